@@ -8,7 +8,7 @@ import fc from "fast-check";
 import { createIssuer, randomDigest } from "../../test-kit/notary.ts";
 import { createNotary } from "../create-notary.ts";
 import type { Notary } from "../notary.ts";
-import type { LogStore } from "../storage/log-store.ts";
+import type { LogStore, LookUpRange } from "../storage/log-store.ts";
 import { targetByKey } from "./look-up-keys.ts";
 import { type EntryQuery, findEntries } from "./search.ts";
 
@@ -113,11 +113,22 @@ test("an entry says when it was registered", async () => {
   }
 });
 
-test("a page scans a limited number of entries, and has a cursor for the next", async () => {
+test("a frequent subject with a rare issuer is answered in one page", async () => {
   const query = { subject: "deed 1", issuer: issuers[2]?.name, limit: 500 };
-  const first = await notary.find(query);
-  assert.ok(first.next !== undefined && first.entries.length < expected(query).length);
-  assert.deepEqual(await findAll(query), expected(query));
+  const { entries, next } = await notary.find(query);
+  assert.deepEqual([entries.map(({ index }) => index), next], [expected(query), undefined]);
+});
+
+test("a page reads a limited number of entries, and has a cursor for the next", async () => {
+  const digest = randomDigest();
+  const entry = await createIssuer().statement();
+  const colliding = {
+    lookUp: async (_key: Uint8Array, { to, limit }: LookUpRange) =>
+      Array.from({ length: limit }, (_, at) => to - 1 - at),
+    readHeadOf: async () => ({ time }),
+    readEntries: async () => [entry],
+  } as unknown as LogStore;
+  assert.deepEqual(await findEntries(colliding, 5000, { digest, limit: 10 }), { entries: [], next: 4000 });
 });
 
 test("one issuer's statements on an entry are found, however many others exist", async () => {

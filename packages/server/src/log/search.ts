@@ -3,6 +3,7 @@
  */
 import { AttestryError, equalBytes, leafHash, parseStatement, type Statement } from "@attestry/core";
 import type { LogStore } from "../storage/log-store.ts";
+import { findCandidates } from "./candidates.ts";
 import { digestKey, issuerKey, subjectKey, targetByKey, targetKey } from "./look-up-keys.ts";
 import { sizeBefore } from "./size-before.ts";
 
@@ -35,26 +36,21 @@ export interface FoundPage {
   readonly next: number | undefined;
 }
 
-/** The most entries that one page reads, so that a rare combination of frequent terms does not delay others. */
+/** The most entries that one page reads, so that many entries under colliding keys do not delay others. */
 const maxExamined = 1000;
 
 export async function findEntries(store: LogStore, size: number, query: EntryQuery): Promise<FoundPage> {
   const from = query.from === undefined ? 0 : await sizeBefore(store, query.from);
   const to = Math.min(size, query.below ?? size, query.to === undefined ? size : await sizeBefore(store, query.to));
   const entries: FoundEntry[] = [];
-  let examined = 0;
-  let before = to;
-  while (before > from && entries.length < query.limit && examined < maxExamined) {
-    const wanted = Math.min(query.limit - entries.length, maxExamined - examined);
-    const candidates = await findCandidates(store, query, { from, to: before, limit: wanted });
-    for (const index of candidates) {
-      const entry = await readEntry(store, index);
-      if (entry !== undefined && matches(entry.statement, query)) entries.push(entry);
-    }
-    examined += candidates.length;
-    before = candidates.length < wanted ? from : (candidates.at(-1) ?? from);
+  const candidates = findCandidates(store, keysOf(query), { from, to, limit: query.limit });
+  for (let examined = 0; entries.length < query.limit && examined < maxExamined; examined++) {
+    const index = await candidates.next();
+    if (index === undefined) break;
+    const entry = await readEntry(store, index);
+    if (entry !== undefined && matches(entry.statement, query)) entries.push(entry);
   }
-  return { entries, next: before > from ? before : undefined };
+  return { entries, next: candidates.before > from ? candidates.before : undefined };
 }
 
 /** The log's newest index, so that an empty page with a `next` is not mistaken for the end. */
@@ -88,25 +84,14 @@ function parseKept(entry: Uint8Array, index: number): Statement {
   }
 }
 
-interface Range {
-  readonly from: number;
-  readonly to: number;
-  readonly limit: number;
-}
-
-async function findCandidates(store: LogStore, query: EntryQuery, range: Range): Promise<number[]> {
-  const key = rarestKey(query);
-  if (key !== undefined) return store.lookUp(key, { ...range, order: "descending" });
-  const count = Math.min(range.limit, range.to - range.from);
-  return Array.from({ length: count }, (_, at) => range.to - 1 - at);
-}
-
-function rarestKey({ digest, relatesTo, subject, issuer }: EntryQuery): Uint8Array | undefined {
-  if (digest !== undefined) return digestKey(digest);
-  if (relatesTo !== undefined) return issuer === undefined ? targetKey(relatesTo) : targetByKey(relatesTo, issuer);
-  if (subject !== undefined) return subjectKey(subject);
-  if (issuer !== undefined) return issuerKey(issuer);
-  return undefined;
+/** The look-up keys that a matching entry has, those first that are usually rare. */
+function keysOf({ digest, relatesTo, subject, issuer }: EntryQuery): Uint8Array[] {
+  const keys: Uint8Array[] = [];
+  if (digest !== undefined) keys.push(digestKey(digest));
+  if (relatesTo !== undefined) keys.push(issuer === undefined ? targetKey(relatesTo) : targetByKey(relatesTo, issuer));
+  if (subject !== undefined) keys.push(subjectKey(subject));
+  if (issuer !== undefined && relatesTo === undefined) keys.push(issuerKey(issuer));
+  return keys;
 }
 
 function matches(statement: Statement, { digest, issuer, subject, relatesTo }: EntryQuery): boolean {

@@ -7,6 +7,7 @@ import { logPart, logSql, turn } from "../../src/storage/sqlserver/log-sql.ts";
 import { objectSql, objectsPart } from "../../src/storage/sqlserver/object-sql.ts";
 import { schemaSql } from "../../src/storage/sqlserver/schema.ts";
 import { type CatalogueTables, changeTables, createTables, sqlServer } from "../../src/vault/catalogue/flavours.ts";
+import { addListingIndexes } from "../../src/vault/catalogue/listing-indexes.ts";
 import { fromFacts } from "../../src/vault/catalogue/rows.ts";
 import { parts } from "../../src/vault/catalogue/sql-catalogue.ts";
 import { nextBatch } from "../log/log-store.contract.ts";
@@ -80,6 +81,7 @@ async function catalogueStatements(): Promise<NamedStatement[]> {
   }
   for (const step of [...createTables(db, sqlServer), ...changeTables(db, sqlServer)]) await step.execute();
   await sqlServer.isCreated.execute(db);
+  await addListingIndexes({ db, flavour: sqlServer });
   await db.selectFrom("vault_schema").select("version").execute();
   const catalogue = parts({ db, flavour: sqlServer, translate: (error) => error as never });
   const upload = sampleUpload({ content: undefined });
@@ -117,6 +119,7 @@ async function catalogueStatements(): Promise<NamedStatement[]> {
     listObjects: () => catalogue.listObjects(id, 5),
     listIds: () => catalogue.listIds(id, 5),
     findObjects: () => catalogue.findObjects(every),
+    missingIndexes: () => catalogue.missingIndexes(),
     addEvent: () => catalogue.addEvent({ objectId: id, sequence: 0, event: key.wrappedKey, statement: key.wrappedKey }),
     withdrawEvent: () => catalogue.withdrawEvent(id, 1),
     settleEvent: () => catalogue.settleEvent(id, 1, 1, facts),

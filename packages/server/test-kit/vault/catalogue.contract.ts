@@ -84,6 +84,10 @@ export function testCatalogue(driver: string, createPlace: (t: TestContext) => P
     return catalogue;
   }
 
+  test(name("a new catalogue has all its indexes"), async (t) => {
+    assert.deepEqual(await (await openNew(t)).missingIndexes(), []);
+  });
+
   test(name("an upload is read back as it was added, once"), async (t) => {
     const catalogue = await openNew(t);
     const plain = sampleUpload();

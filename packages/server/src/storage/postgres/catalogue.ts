@@ -17,7 +17,7 @@ export function openPostgresCatalogue(shared: Database, readOnly = false): Promi
   return onOwnHand(shared, async (database) => {
     await openSchema(database, "vault_schema", postgresSchema, readOnly);
     const db = new Kysely<CatalogueTables>({ dialect: new PostgresDialect({ pool: poolOf(database) }) });
-    return openSqlCatalogue({ db, flavour: postgres, translate });
+    return openSqlCatalogue({ db, flavour: postgres, translate, readOnly });
   });
 }
 

@@ -17,7 +17,7 @@ import { sqlServerSchema } from "./schema.ts";
 export function openSqlServerCatalogue(shared: Database, readOnly = false): Promise<Catalogue> {
   return onOwnHand(shared, async (database) => {
     await openSchema(database, "vault_schema", sqlServerSchema, readOnly);
-    return runAgain(await openSqlCatalogue({ db: tablesOf(database), flavour: sqlServer, translate }));
+    return runAgain(await openSqlCatalogue({ db: tablesOf(database), flavour: sqlServer, translate, readOnly }));
   });
 }
 

@@ -156,6 +156,9 @@ export interface Catalogue {
   /** Newest first. */
   findObjects(query: ObjectQuery): Promise<StoredObject[]>;
 
+  /** Names of the indexes that could not be created. Without them `findObjects` is slow. */
+  missingIndexes(): Promise<string[]>;
+
   /**
    * Stores an event that will be registered next. @throws CONFLICT_EXISTS when the object has one with that sequence
    */

@@ -4,6 +4,7 @@
  */
 import type { Catalogue } from "./catalogue.ts";
 import { openTables } from "./flavours.ts";
+import { addListingIndexes } from "./listing-indexes.ts";
 import { type SqlCustodyOptions, sqlCustody } from "./sql-custody.ts";
 import { sqlKeys } from "./sql-keys.ts";
 import { sqlObjects } from "./sql-objects.ts";
@@ -12,6 +13,8 @@ import { sqlUploads } from "./sql-uploads.ts";
 export interface SqlCatalogueOptions extends SqlCustodyOptions {
   /** The storage's own check: one line for each problem. */
   check?(): Promise<string[]>;
+  /** Adds no index. */
+  readonly readOnly?: boolean | undefined;
 }
 
 /** Opens the catalogue of a database; creates its tables if they do not exist. Closing it closes the connection. */
@@ -25,6 +28,7 @@ export async function openSqlCatalogue(options: SqlCatalogueOptions): Promise<Ca
     }
   };
   await guarded(() => openTables(db, flavour));
+  if (options.readOnly !== true) await addListingIndexes(options);
   const all = { ...parts(options), check: async () => (await options.check?.()) ?? [], close: () => db.destroy() };
   const entries = Object.entries(all).map(([name, method]) => [
     name,

@@ -3,13 +3,16 @@ import { encodeHex } from "@attestry/core";
 import { type RawBuilder, sql } from "kysely";
 import type { Catalogue, ObjectQuery, StoredObject } from "./catalogue.ts";
 import { type CatalogueDatabase, take } from "./flavours.ts";
+import { missingIndexes } from "./listing-indexes.ts";
 import { toObject } from "./rows.ts";
 
 export function sqlObjects({
   db,
   flavour,
-}: CatalogueDatabase): Pick<Catalogue, "readObject" | "listObjects" | "listIds" | "findObjects"> {
+}: CatalogueDatabase): Pick<Catalogue, "readObject" | "listObjects" | "listIds" | "findObjects" | "missingIndexes"> {
   return {
+    missingIndexes: async () => (await missingIndexes({ db, flavour })).map(({ name }) => name),
+
     async readObject(id: string): Promise<StoredObject | undefined> {
       const row = await db.selectFrom("vault_object").selectAll().where("id", "=", id).executeTakeFirst();
       return row && toObject(row);
@@ -47,8 +50,11 @@ export function sqlObjects({
       if (contentHash !== undefined) query = query.where("content_hash", "=", encodeHex(contentHash));
       if (subject !== undefined) query = query.where("subject", "=", subject);
       if (subject !== undefined && flavour.ignoresSpaces) query = query.where(lengthOf("subject"), "=", subject.length);
-      if (recordClass !== undefined) query = query.where("record_class", "=", recordClass);
-      if (state !== undefined) query = query.where("state", "=", state);
+      // SQLite has no statistics, and would prefer the index of a frequent class. A unary plus hides that index.
+      const isHidden = flavour.name === "sqlite" && (contentHash ?? subject) !== undefined;
+      const column = (name: string) => (isHidden ? sql<string>`+${sql.ref(name)}` : sql.ref<string>(name));
+      if (recordClass !== undefined) query = query.where(column("record_class"), "=", recordClass);
+      if (state !== undefined) query = query.where(column("state"), "=", state);
       if (below !== undefined) query = query.where("stored_index", "<", below);
       return (await take(flavour, query, limit).execute()).map(toObject);
     },

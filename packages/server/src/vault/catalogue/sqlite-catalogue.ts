@@ -51,6 +51,7 @@ export async function openSqliteCatalogue({
     const catalogue = await openSqlCatalogue({
       db: sqliteTables(database),
       flavour: sqlite,
+      readOnly,
       translate: translateError,
       // Otherwise the write-ahead log would keep the page with the key until it is overwritten.
       afterErasure: async () => database.exec("PRAGMA wal_checkpoint(TRUNCATE)"),

@@ -1,0 +1,67 @@
+/**
+ * The entries that are under all of several look-up keys, newest first. Each key skips ahead to the other keys' next
+ * entry (a leapfrog join), so the work depends on the rarest key, whichever that is.
+ */
+import type { LogStore } from "../storage/log-store.ts";
+
+export interface Candidates {
+  /** The next index; undefined at the end, and when the limit of work is reached. */
+  next(): Promise<number | undefined>;
+  /** Every candidate from this index on was returned. */
+  readonly before: number;
+}
+
+export interface CandidateRange {
+  readonly from: number;
+  /** First index after the range. */
+  readonly to: number;
+  /** How many the caller expects to take. */
+  readonly limit: number;
+}
+
+/** The most look-ups of one search, so that frequent keys that never meet do not delay others. */
+const maxLookUps = 200;
+/** Rows of a look-up, after a key's first. */
+const rowsAtOnce = 256;
+
+/** Without keys, every index of the range is a candidate. */
+export function findCandidates(
+  store: Pick<LogStore, "lookUp">,
+  keys: readonly Uint8Array[],
+  { from, to, limit }: CandidateRange,
+): Candidates {
+  let before = to;
+  let lookUps = 0;
+
+  /** A function that returns the key's newest index below `before`, or one below the range. */
+  function createCursor(key: Uint8Array): () => Promise<number> {
+    let rows: number[] = []; // oldest first
+    let wanted = limit;
+    let hasMore = true;
+    return async () => {
+      while ((rows.at(-1) ?? -1) >= before) rows.pop();
+      if (rows.length === 0 && hasMore) {
+        rows = (await store.lookUp(key, { from, to: before, limit: wanted, order: "descending" })).reverse();
+        hasMore = rows.length === wanted;
+        wanted = rowsAtOnce;
+        lookUps += 1;
+      }
+      return rows.at(-1) ?? from - 1;
+    };
+  }
+
+  const cursors = keys.map(createCursor);
+  return {
+    get before(): number {
+      return before;
+    },
+    async next(): Promise<number | undefined> {
+      while (before > from && lookUps < maxLookUps) {
+        const start = before;
+        for (const newest of cursors) if (before > from) before = Math.min(before, (await newest()) + 1);
+        if (before === start) return --before;
+      }
+      return undefined;
+    },
+  };
+}
