@@ -17,8 +17,8 @@ const stampFile = ".stamp";
 /** Hash of everything that `dist/` is built from. */
 function sourcesStamp(): string {
   const hash = createHash("sha256");
-  const patterns = ["packages/portal/{src,public}/**/*", "packages/core/src/**/*.ts"];
-  const single = ["packages/portal/index.html", "packages/portal/build.ts", "package-lock.json"];
+  const patterns = ["packages/portal/{src,public}/**/*", "packages/portal/*.ts", "packages/core/src/**/*.ts"];
+  const single = ["packages/portal/index.html", "package-lock.json"];
   const files = globSync(patterns, { cwd: root, withFileTypes: true })
     .filter((entry) => entry.isFile() && !entry.name.endsWith(".test.ts"))
     .map((entry) => join(entry.parentPath, entry.name));
@@ -68,6 +68,7 @@ function replaceDist(folder: string, stamp: string): void {
 
 async function bundle(outDir: string): Promise<void> {
   const { build: viteBuild } = await import("vite");
+  const { styleSheets } = await import("./style-sheets.ts");
   const common = {
     configFile: false,
     root: import.meta.dirname,
@@ -84,11 +85,7 @@ async function bundle(outDir: string): Promise<void> {
       rolldownOptions: { checks: { pluginTimings: false } },
     },
     worker: { format: "es" },
-    css: {
-      preprocessorOptions: {
-        scss: { loadPaths: [join(root, "node_modules/@uswds/uswds/packages")], quietDeps: true },
-      },
-    },
+    plugins: [styleSheets()],
   });
   const assets = globSync("**/*", { cwd: outDir, withFileTypes: true })
     .filter((entry) => entry.isFile() && entry.name !== "index.html")

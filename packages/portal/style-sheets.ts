@@ -1,0 +1,18 @@
+/** Compiles all style sheets in one run of Sass. Each run spends seconds on loading the design system, and Vite makes one for each sheet. */
+import { globSync } from "node:fs";
+import { join, normalize } from "node:path";
+import { compileString } from "sass";
+import type { Plugin } from "vite";
+
+const folder = join(import.meta.dirname, "src/style");
+const designSystem = join(import.meta.dirname, "../../node_modules/@uswds/uswds/packages");
+const separator = "/* next sheet */";
+
+export function styleSheets(): Plugin {
+  const names = globSync("[!_]*.scss", { cwd: folder });
+  const source = `@use "sass:meta";\n${names.map((name) => `${separator}\n@include meta.load-css("${name}");\n`).join("")}`;
+  const { css } = compileString(source, { loadPaths: [folder, designSystem], quietDeps: true });
+  const [, ...sheets] = css.split(separator);
+  const byPath = new Map(names.map((name, at) => [join(folder, name), sheets[at]]));
+  return { name: "style-sheets", load: { filter: { id: /\.scss$/ }, handler: (id) => byPath.get(normalize(id)) } };
+}
