@@ -17,6 +17,7 @@ import fastify, {
 } from "fastify";
 import { type Logger, pino } from "pino";
 import { invalidRequest } from "./invalid-request.ts";
+import { lazySchemas } from "./lazy-schemas.ts";
 import { sendProblem, toProblem } from "./problem.ts";
 import { createRateLimiter, type RateLimit } from "./rate-limit.ts";
 
@@ -102,6 +103,7 @@ function createFastify({ logger, trustProxy, tls, headersTimeout, requestTimeout
     },
     ajv: { customOptions: { removeAdditional: false, coerceTypes: true as const, verbose: true } },
     schemaErrorFormatter: invalidRequest,
+    schemaController: lazySchemas(),
   };
   if (tls !== undefined) {
     checkCertificate(tls);

@@ -1,0 +1,32 @@
+/**
+ * Fastify's own schema compilers, run at a route's first request instead of at start-up. Compiling all routes takes a third
+ * of the processor time of a start.
+ */
+import { AjvCompiler } from "@fastify/ajv-compiler";
+import { SerializerSelector } from "@fastify/fast-json-stringify-compiler";
+import type { FastifyServerOptions } from "fastify";
+
+/** A validator or a serializer. A validator leaves its reasons in `errors`. */
+type Compiled = ((value: unknown) => unknown) & { readonly errors?: unknown };
+type CompilerFactory = (schemas: unknown, options: unknown) => (route: unknown) => Compiled;
+type SchemaController = NonNullable<FastifyServerOptions["schemaController"]>;
+
+/** Fastify does not lower the case of header names for a custom compiler: write them in lower case in schemas. */
+export function lazySchemas(): SchemaController {
+  const compilersFactory = {
+    buildValidator: deferred(AjvCompiler() as CompilerFactory),
+    buildSerializer: deferred(SerializerSelector() as CompilerFactory),
+  };
+  return { compilersFactory } as SchemaController;
+}
+
+function deferred(factory: CompilerFactory): CompilerFactory {
+  return (schemas, options) => (route) => {
+    let compiled: Compiled | undefined;
+    const run: Compiled = (value) => {
+      compiled ??= factory(schemas, options)(route);
+      return compiled(value);
+    };
+    return Object.defineProperty(run, "errors", { get: () => compiled?.errors });
+  };
+}
