@@ -1,7 +1,7 @@
 // Runs every test, or the files named on the command line, with Node's own runner; its closing lines count them.
 import { spawnSync } from "node:child_process";
 import { globSync } from "node:fs";
-import { availableParallelism } from "node:os";
+import { availableParallelism, homedir } from "node:os";
 import { join } from "node:path";
 
 process.chdir(join(import.meta.dirname, ".."));
@@ -16,5 +16,8 @@ const options = [
   "--test-timeout=600000",
   `--test-concurrency=${availableParallelism()}`,
 ];
-const result = spawnSync(process.execPath, [...options, ...files], { stdio: "inherit" });
+// Without the program's compile cache, each test file and each of its threads would strip the types of all it imports again.
+const cache = join(process.env["XDG_CACHE_HOME"] || join(homedir(), ".cache"), "attestry");
+const env = { NODE_COMPILE_CACHE: cache, ...process.env };
+const result = spawnSync(process.execPath, [...options, ...files], { env, stdio: "inherit" });
 process.exit(result.status ?? 1);

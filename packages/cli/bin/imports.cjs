@@ -2,9 +2,15 @@
 // processor time to start.
 const { registerHooks } = require("node:module");
 
+const formats = new Map([
+  [".ts", "module-typescript"],
+  [".mjs", "module"],
+]);
+
 registerHooks({
   resolve(specifier, context, next) {
-    if (!specifier.startsWith(".") || !specifier.endsWith(".ts")) return next(specifier, context);
-    return { url: new URL(specifier, context.parentURL).href, format: "module-typescript", shortCircuit: true };
+    const format = specifier.startsWith(".") && formats.get(specifier.slice(specifier.lastIndexOf(".")));
+    if (!format) return next(specifier, context);
+    return { url: new URL(specifier, context.parentURL).href, format, shortCircuit: true };
   },
 });
