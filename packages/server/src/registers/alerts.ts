@@ -8,7 +8,7 @@ import type { NewFollow, RegisterNews } from "@attestry/core/client";
 import { parseStep } from "@attestry/core/register";
 import type { Logger } from "pino";
 import { isoTime } from "../iso-time.ts";
-import { type Desk, noRecord } from "./desk.ts";
+import { noRecord, type RegisterContext } from "./context.ts";
 import { isPublicStep } from "./discretion.ts";
 import type { Delivery, NewsItem } from "./news-store.ts";
 import { type OwnNetworks, type Posted, postToStranger } from "./public-address.ts";
@@ -28,7 +28,7 @@ export interface Alerts {
 }
 
 export interface AlertsMeans {
-  readonly desk: Desk;
+  readonly context: RegisterContext;
   /** Private networks that may be told, too. */
   readonly own: OwnNetworks;
   /** Where people reach the notary. */
@@ -44,15 +44,15 @@ const longestTry = 30;
 const atOnce = 8;
 const mostFollows = 100_000;
 
-export function createAlerts({ desk, own, base, logger }: AlertsMeans): Alerts {
-  const { store, now } = desk;
+export function createAlerts({ context, own, base, logger }: AlertsMeans): Alerts {
+  const { store, now } = context;
   const stopping = new AbortController();
   let timer: NodeJS.Timeout | undefined;
   let planned = Number.POSITIVE_INFINITY; // when the timer ends
   let working: Promise<void> | undefined;
 
   async function secretOf(id: string): Promise<Uint8Array> {
-    return (await desk.secrets()).keyFor(`webhook ${id}`).subarray(0, 24);
+    return (await context.secrets()).keyFor(`webhook ${id}`).subarray(0, 24);
   }
 
   async function post(url: string, follow: string, id: string, content: object): Promise<Posted> {
@@ -79,7 +79,7 @@ export function createAlerts({ desk, own, base, logger }: AlertsMeans): Alerts {
     if (to === undefined || item === undefined) return store.delivered(id);
     let status = 0;
     try {
-      ({ status } = await post(to.url, follow, `${follow}.${news}`, await describeNews(desk, item, base())));
+      ({ status } = await post(to.url, follow, `${follow}.${news}`, await describeNews(context, item, base())));
     } catch (error) {
       if (stopping.signal.aborted) return;
       logger.info({ err: error, follow }, "somebody who follows a register could not be told");
@@ -127,7 +127,7 @@ export function createAlerts({ desk, own, base, logger }: AlertsMeans): Alerts {
 
   return {
     async follow(register, url, record) {
-      checkTold(desk, register);
+      checkTold(context, register);
       if (record !== undefined && (await store.readRecord(register, record)) === undefined)
         throw noRecord(register, record);
       if ((await store.countFollows()) >= mostFollows)
@@ -170,7 +170,7 @@ export function createAlerts({ desk, own, base, logger }: AlertsMeans): Alerts {
  * Where the law closes the way from one record to another, news of applications would show it.
  * @throws NOT_FOUND, POLICY_FORBIDDEN when the public is told nothing of the register's applications
  */
-export function checkTold({ rules: book }: Desk, register: string): void {
+export function checkTold({ rules: book }: RegisterContext, register: string): void {
   const { rules } = book.current(register);
   if (Object.keys(rules.steps).every((name) => isPublicStep(rules, name))) return;
   const message = `Applications to the register "${register}" are nobody's business but of those concerned.`;
@@ -178,7 +178,7 @@ export function checkTold({ rules: book }: Desk, register: string): void {
 }
 
 /** What everybody may know of it. */
-export async function describeNews({ store }: Desk, item: NewsItem, base: string): Promise<RegisterNews> {
+export async function describeNews({ store }: RegisterContext, item: NewsItem, base: string): Promise<RegisterNews> {
   const { id, register, record, application, state, reason, time } = item;
   const kept = await store.readApplication(register, application);
   const at = `${base}/registers/${encodeURIComponent(register)}`;

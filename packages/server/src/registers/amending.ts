@@ -20,10 +20,10 @@ import {
   withApprovals,
 } from "@attestry/core/register";
 import { isoTime } from "../iso-time.ts";
-import { reconsider } from "./applications.ts";
-import type { Desk } from "./desk.ts";
+import type { RegisterContext } from "./context.ts";
 import { partiesOf } from "./kept-approval.ts";
 import type { RuleFile } from "./rule-book.ts";
+import { reconsider } from "./settling.ts";
 import type { KeptApproval, Proposal } from "./store.ts";
 
 /** Proposals that wait in one register. */
@@ -35,13 +35,13 @@ const maxProposals = 16;
  * @throws MALFORMED_RULES, POLICY_TOO_LARGE
  */
 export function proposeRules(
-  desk: Desk,
+  context: RegisterContext,
   register: string,
   text: string,
   announce: () => Promise<void>,
 ): Promise<RulesChange> {
-  return changeInTurn(desk, register, async () => {
-    const { rules: book } = desk;
+  return changeInTurn(context, register, async () => {
+    const { rules: book } = context;
     const next = parseRules(text);
     if (next.register !== register)
       throw new AttestryError("MALFORMED_RULES", `The rule file is for the register "${next.register}".`);
@@ -49,11 +49,11 @@ export function proposeRules(
       const why = `it does not say whose approval its next version needs; name offices, like "amend": ["officer"]`;
       throw new AttestryError("MALFORMED_RULES", `The rule file cannot be used: amend: ${why}.`);
     }
-    const before = isThere(desk, register) ? book.current(register).rules : undefined;
+    const before = isThere(context, register) ? book.current(register).rules : undefined;
     if (before !== undefined) checkContinuity(before, next);
     const prepared = book.prepare(register, text);
     if (before?.ledger !== undefined) checkOrder(book.all(register), parseRules(prepared));
-    return propose(desk, register, prepared, announce);
+    return propose(context, register, prepared, announce);
   });
 }
 
@@ -73,13 +73,13 @@ function checkOrder(files: readonly RuleFile[], next: Rules): void {
 
 /** Other people in these offices, instead of those who are in them. @throws MALFORMED_RULES for an office that there is not */
 export function proposeOfficials(
-  desk: Desk,
+  context: RegisterContext,
   register: string,
   officials: Readonly<Record<string, readonly Party[]>>,
   announce: () => Promise<void>,
 ): Promise<RulesChange> {
-  return changeInTurn(desk, register, async () => {
-    const { text, rules } = desk.rules.current(register);
+  return changeInTurn(context, register, async () => {
+    const { text, rules } = context.rules.current(register);
     const offices = Object.keys(rules.officials).filter((name) => name !== "keeper");
     const unknown = Object.keys(officials).find((office) => !offices.includes(office));
     if (unknown !== undefined)
@@ -87,7 +87,12 @@ export function proposeOfficials(
         "MALFORMED_RULES",
         `The register has no office "${unknown}". It has ${offices.join(", ")}.`,
       );
-    return propose(desk, register, desk.rules.prepare(register, newVersion(text, rules.version, officials)), announce);
+    return propose(
+      context,
+      register,
+      context.rules.prepare(register, newVersion(text, rules.version, officials)),
+      announce,
+    );
   });
 }
 
@@ -95,11 +100,16 @@ export function proposeOfficials(
  * Somebody in office approves a proposal; the last one that is needed puts it in force.
  * @throws NOT_FOUND, VERIFY_SIGNATURE, POLICY_FORBIDDEN for who is in no office that has a say
  */
-export function approveRules(desk: Desk, register: string, id: string, given: KeptApproval): Promise<RulesChange> {
-  return changeInTurn(desk, register, async () => {
-    const { store, rules: book } = desk;
+export function approveRules(
+  context: RegisterContext,
+  register: string,
+  id: string,
+  given: KeptApproval,
+): Promise<RulesChange> {
+  return changeInTurn(context, register, async () => {
+    const { store, rules: book } = context;
     const before = book.current(register).rules;
-    const proposal = (await listOpen(desk, register)).find((one) => one.id === id);
+    const proposal = (await listOpen(context, register)).find((one) => one.id === id);
     if (proposal === undefined)
       throw new AttestryError("NOT_FOUND", `No such change of the rules of "${register}" waits. Look at what does.`);
     const [party] = await checkApprovals(id, [readApproval(given)], before.page);
@@ -112,39 +122,43 @@ export function approveRules(desk: Desk, register: string, id: string, given: Ke
     }
     const approvals = [...proposal.approvals.filter(({ key }) => key !== given.key), given];
     const signed: Proposal = { ...proposal, approvals };
-    if (missingFor(before, signed).length === 0) return agree(desk, signed);
+    if (missingFor(before, signed).length === 0) return agree(context, signed);
     await store.putProposal(signed);
-    return describeChange(desk, register, signed);
+    return describeChange(context, register, signed);
   });
 }
 
 /** On a ledger, a change that all have approved takes a moment: whoever made it is told what came of it. */
-async function changeInTurn(desk: Desk, register: string, change: () => Promise<RulesChange>): Promise<RulesChange> {
-  const changed = await desk.inTurn(change);
+async function changeInTurn(
+  context: RegisterContext,
+  register: string,
+  change: () => Promise<RulesChange>,
+): Promise<RulesChange> {
+  const changed = await context.inTurn(change);
   if (changed.proposal?.missing.some(({ as }) => as === "ledger") !== true) return changed;
-  await desk.renewRules(register);
-  return describeChange(desk, register, await findAgreed(desk, register));
+  await context.renewRules(register);
+  return describeChange(context, register, await findAgreed(context, register));
 }
 
 /** Those that wait for approvals, the earliest first. @throws NOT_FOUND */
-export async function listProposals(desk: Desk, register: string): Promise<RulesProposal[]> {
-  return (await listOpen(desk, register)).map((one) => describeProposal(desk, one));
+export async function listProposals(context: RegisterContext, register: string): Promise<RulesProposal[]> {
+  return (await listOpen(context, register)).map((one) => describeProposal(context, one));
 }
 
 async function propose(
-  desk: Desk,
+  context: RegisterContext,
   register: string,
   text: string,
   announce: () => Promise<void>,
 ): Promise<RulesChange> {
   const { draft } = parseRules(text);
-  const known = await listOpen(desk, register);
+  const known = await listOpen(context, register);
   const proposal = known.find(({ id }) => id === draft) ?? {
     register,
     id: draft,
     text,
     approvals: [],
-    time: desk.now(),
+    time: context.now(),
   };
   if (known.length >= maxProposals)
     throw new AttestryError(
@@ -152,70 +166,73 @@ async function propose(
       `${maxProposals} changes of these rules wait already. Decide them first.`,
     );
   await announce();
-  const before = isThere(desk, register) ? desk.rules.current(register).rules : undefined;
-  if (before === undefined || missingFor(before, proposal).length === 0) return agree(desk, proposal);
-  await desk.store.putProposal(proposal);
-  return describeChange(desk, register, proposal);
+  const before = isThere(context, register) ? context.rules.current(register).rules : undefined;
+  if (before === undefined || missingFor(before, proposal).length === 0) return agree(context, proposal);
+  await context.store.putProposal(proposal);
+  return describeChange(context, register, proposal);
 }
 
 /**
  * Everybody has approved it whom the rules ask. On a ledger it is in force there first (`renewRules`).
  * @throws CONFLICT_EXISTS while another version is on its way there
  */
-async function agree(desk: Desk, proposal: Proposal): Promise<RulesChange> {
+async function agree(context: RegisterContext, proposal: Proposal): Promise<RulesChange> {
   const { register, id } = proposal;
-  if (!isOnLedger(desk, register)) return enforce(desk, proposal);
-  const agreed = await findAgreed(desk, register);
+  if (!isOnLedger(context, register)) return enforce(context, proposal);
+  const agreed = await findAgreed(context, register);
   if (agreed !== undefined && agreed.id !== id) {
     const { version } = parseRules(agreed.text);
     const message = `Version ${version} of the rules of "${register}" is on its way to the register's ledger. Try again once it is in force.`;
     throw new AttestryError("CONFLICT_EXISTS", message);
   }
-  await desk.store.putProposal(proposal);
-  return describeChange(desk, register, proposal);
+  await context.store.putProposal(proposal);
+  return describeChange(context, register, proposal);
 }
 
-/** What the notary changes in the rules of a register on a ledger: kept, so that it is the same after a crash. Only within `Desk.inTurn`. */
+/** What the notary changes in the rules of a register on a ledger: kept, so that it is the same after a crash. Only within `RegisterContext.inTurn`. */
 export async function proposeRenewal(
-  desk: Desk,
+  context: RegisterContext,
   register: string,
-  text: string | undefined = desk.rules.renewal(register),
+  text: string | undefined = context.rules.renewal(register),
 ): Promise<void> {
   if (text === undefined) return;
   const id = parseRules(text).draft;
-  if ((await desk.store.listProposals(register)).some((one) => one.id === id)) return;
-  await desk.store.putProposal({ register, id, text, approvals: [], time: desk.now() });
+  if ((await context.store.listProposals(register)).some((one) => one.id === id)) return;
+  await context.store.putProposal({ register, id, text, approvals: [], time: context.now() });
 }
 
-function isOnLedger({ rules }: Desk, register: string): boolean {
+function isOnLedger({ rules }: RegisterContext, register: string): boolean {
   return isThere({ rules }, register) && rules.current(register).rules.ledger !== undefined;
 }
 
 /** The next version of the rules that is to be in force on the register's ledger, and then here. It does not lapse: the ledger may have it. */
-export async function findAgreed(desk: Desk, register: string): Promise<Proposal | undefined> {
-  if (!isOnLedger(desk, register)) return undefined;
-  const { rules } = desk.rules.current(register);
+export async function findAgreed(context: RegisterContext, register: string): Promise<Proposal | undefined> {
+  if (!isOnLedger(context, register)) return undefined;
+  const { rules } = context.rules.current(register);
   const isAgreed = (one: Proposal): boolean =>
     parseRules(one.text).version > rules.version && missingFor(rules, one).length === 0;
-  return (await desk.store.listProposals(register)).find(isAgreed);
+  return (await context.store.listProposals(register)).find(isAgreed);
 }
 
 /**
- * What else was proposed was made for the version before: appointments are proposed anew, and other rules are not. Only within `Desk.inTurn`.
+ * What else was proposed was made for the version before: appointments are proposed anew, and other rules are not. Only within `RegisterContext.inTurn`.
  */
-export async function enforce(desk: Desk, { register, id, text, approvals }: Proposal): Promise<RulesChange> {
-  const others = (await listOpen(desk, register)).filter((one) => one.id !== id);
-  const before = others.length === 0 ? undefined : desk.rules.current(register).rules;
-  await desk.rules.put(register, approvals.length === 0 ? text : withApprovals(text, approvals));
-  await desk.store.dropProposals(register);
-  for (const one of others) if (before !== undefined) await proposeAgain(desk, one, before);
-  await reconsider(desk, register); // what was made for other rules is told so
-  return describeChange(desk, register);
+export async function enforce(
+  context: RegisterContext,
+  { register, id, text, approvals }: Proposal,
+): Promise<RulesChange> {
+  const others = (await listOpen(context, register)).filter((one) => one.id !== id);
+  const before = others.length === 0 ? undefined : context.rules.current(register).rules;
+  await context.rules.put(register, approvals.length === 0 ? text : withApprovals(text, approvals));
+  await context.store.dropProposals(register);
+  for (const one of others) if (before !== undefined) await proposeAgain(context, one, before);
+  await reconsider(context, register); // what was made for other rules is told so
+  return describeChange(context, register);
 }
 
 /** Who was to come into office still is, once those in office have approved it for the new version. */
 async function proposeAgain(
-  { rules: book, store }: Desk,
+  { rules: book, store }: RegisterContext,
   { register, text: old, time }: Proposal,
   before: Rules,
 ): Promise<void> {
@@ -229,7 +246,7 @@ async function proposeAgain(
   await store.putProposal({ register, id: parseRules(next).draft, text: next, approvals: [], time });
 }
 
-function isThere({ rules }: Pick<Desk, "rules">, register: string): boolean {
+function isThere({ rules }: Pick<RegisterContext, "rules">, register: string): boolean {
   return shippedRules.has(register) || rules.all(register).length > 0;
 }
 
@@ -238,7 +255,7 @@ function missingFor(before: Rules, { text, approvals }: Proposal): Missing[] {
 }
 
 /** Without those whose time is over, and those that were made for an earlier version. */
-async function listOpen({ store, rules: book, now }: Desk, register: string): Promise<Proposal[]> {
+async function listOpen({ store, rules: book, now }: RegisterContext, register: string): Promise<Proposal[]> {
   const proposals = await store.listProposals(register);
   if (proposals.length === 0) return [];
   const { version, days, holidays } = book.current(register).rules;
@@ -247,13 +264,13 @@ async function listOpen({ store, rules: book, now }: Desk, register: string): Pr
   );
 }
 
-function describeChange(desk: Desk, register: string, proposal?: Proposal): RulesChange {
-  const { rules, text } = desk.rules.current(register);
+function describeChange(context: RegisterContext, register: string, proposal?: Proposal): RulesChange {
+  const { rules, text } = context.rules.current(register);
   const inForce = { register, version: rules.version, hash: rules.hash, text };
-  return { inForce, ...(proposal !== undefined && { proposal: describeProposal(desk, proposal) }) };
+  return { inForce, ...(proposal !== undefined && { proposal: describeProposal(context, proposal) }) };
 }
 
-function describeProposal({ rules: book }: Desk, proposal: Proposal): RulesProposal {
+function describeProposal({ rules: book }: RegisterContext, proposal: Proposal): RulesProposal {
   const { register, id, text, approvals, time } = proposal;
   const before = book.current(register).rules;
   const missing = missingFor(before, proposal);

@@ -17,10 +17,11 @@ import {
   recordsOf,
 } from "@attestry/core/register";
 import { canApprove } from "./application-state.ts";
-import { end, findOpen, settle } from "./applications.ts";
+import { end, findOpen } from "./applications.ts";
+import type { RegisterContext } from "./context.ts";
 import { createDecider } from "./decider.ts";
-import type { Desk } from "./desk.ts";
 import { partiesOf } from "./kept-approval.ts";
+import { settle } from "./settling.ts";
 import type { Application, KeptApproval, Objection } from "./store.ts";
 
 export interface SignedAnswer {
@@ -35,18 +36,23 @@ const maxObjections = 64;
  * The application then waits until the objection is taken back, set aside by a registrar, or overruled by a court.
  * @throws VERIFY_SIGNATURE, MALFORMED_STEP, NOT_FOUND, CONFLICT_EXISTS when it was decided before, POLICY_FORBIDDEN for who has no part in it
  */
-export function object(desk: Desk, register: string, number: number, answer: SignedAnswer): Promise<ApplicationState> {
-  return desk.inTurn(async () => {
-    const application = await findOpen(desk, register, number);
-    const party = await checkAnswer(desk, application, "objection", answer);
-    await checkMayObject(desk, application, party);
-    const { store, now } = desk;
+export function object(
+  context: RegisterContext,
+  register: string,
+  number: number,
+  answer: SignedAnswer,
+): Promise<ApplicationState> {
+  return context.inTurn(async () => {
+    const application = await findOpen(context, register, number);
+    const party = await checkAnswer(context, application, "objection", answer);
+    await checkMayObject(context, application, party);
+    const { store, now } = context;
     const others = (await store.listObjections(register, number)).filter((one) => one.party !== party);
     if (others.length >= maxObjections)
       throw new AttestryError("POLICY_TOO_LARGE", `An application takes ${maxObjections} objections at most.`);
     const { reason, signed } = answer;
     await store.putObjection({ register, application: number, party, reason, time: now(), signed, settled: undefined });
-    return settle(desk, application);
+    return settle(context, application);
   });
 }
 
@@ -55,38 +61,38 @@ export function object(desk: Desk, register: string, number: number, answer: Sig
  * @throws as `object`
  */
 export function refuseAsParty(
-  desk: Desk,
+  context: RegisterContext,
   register: string,
   number: number,
   answer: SignedAnswer,
 ): Promise<ApplicationState> {
-  return desk.inTurn(async () => {
-    const application = await findOpen(desk, register, number);
-    const party = await checkAnswer(desk, application, "refusal", answer);
-    const { rules } = desk.rules.current(register);
-    const decision = await createDecider(desk, rules).ask(
+  return context.inTurn(async () => {
+    const application = await findOpen(context, register, number);
+    const party = await checkAnswer(context, application, "refusal", answer);
+    const { rules } = context.rules.current(register);
+    const decision = await createDecider(context, rules).ask(
       parseStep(application.step),
       partiesOf(application.approvals),
     );
     if (decision.decision !== "wait" || !canApprove(party, decision.missing, rules))
       throw new AttestryError("POLICY_FORBIDDEN", "Only who is asked to approve the application can refuse it.");
-    return end(desk, application, answer.reason);
+    return end(context, application, answer.reason);
   });
 }
 
 /** The applicant takes the application back, or somebody their objection to it. @throws as `object` */
 export function withdraw(
-  desk: Desk,
+  context: RegisterContext,
   register: string,
   number: number,
   answer: SignedAnswer,
 ): Promise<ApplicationState> {
-  return desk.inTurn(async () => {
-    const application = await findOpen(desk, register, number);
-    const party = await checkAnswer(desk, application, "withdrawal", answer);
+  return context.inTurn(async () => {
+    const application = await findOpen(context, register, number);
+    const party = await checkAnswer(context, application, "withdrawal", answer);
     if (party === parseStep(application.step).applicant)
-      return end(desk, application, `The applicant has withdrawn it: ${answer.reason}`);
-    if (await settleObjection(desk, application, party, answer.reason)) return settle(desk, application);
+      return end(context, application, `The applicant has withdrawn it: ${answer.reason}`);
+    if (await settleObjection(context, application, party, answer.reason)) return settle(context, application);
     throw new AttestryError("POLICY_FORBIDDEN", "Only the applicant can withdraw an application.");
   });
 }
@@ -96,7 +102,7 @@ export function withdraw(
  * @param announce told before it is done, which it is only when that resolves @throws NOT_FOUND, CONFLICT_EXISTS
  */
 export function setAside(
-  desk: Desk,
+  context: RegisterContext,
   register: string,
   number: number,
   {
@@ -105,19 +111,19 @@ export function setAside(
     announce,
   }: { readonly party: Party; readonly reason: string; readonly announce: () => Promise<void> },
 ): Promise<ApplicationState> {
-  return desk.inTurn(async () => {
-    const application = await findOpen(desk, register, number);
-    if ((await findObjection(desk, application, party)) === undefined)
+  return context.inTurn(async () => {
+    const application = await findOpen(context, register, number);
+    if ((await findObjection(context, application, party)) === undefined)
       throw new AttestryError("NOT_FOUND", `Nobody with that key objects to application ${number}.`);
     await announce();
-    await settleObjection(desk, application, party, reason);
-    return settle(desk, application);
+    await settleObjection(context, application, party, reason);
+    return settle(context, application);
   });
 }
 
 /** Who has signed the answer. */
 async function checkAnswer(
-  { rules }: Desk,
+  { rules }: RegisterContext,
   { register, step }: Application,
   kind: AnswerKind,
   { reason, signed }: SignedAnswer,
@@ -133,7 +139,7 @@ async function checkAnswer(
  * they are that holder, so anybody may.
  */
 async function checkMayObject(
-  { store, rules }: Desk,
+  { store, rules }: RegisterContext,
   { register, step: bytes }: Application,
   party: Party,
 ): Promise<void> {
@@ -147,16 +153,21 @@ async function checkMayObject(
 }
 
 async function findObjection(
-  { store }: Desk,
+  { store }: RegisterContext,
   { register, number }: Application,
   party: Party,
 ): Promise<Objection | undefined> {
   return (await store.listObjections(register, number)).find((one) => one.party === party && one.settled === undefined);
 }
 
-async function settleObjection(desk: Desk, application: Application, party: Party, reason: string): Promise<boolean> {
-  const objection = await findObjection(desk, application, party);
+async function settleObjection(
+  context: RegisterContext,
+  application: Application,
+  party: Party,
+  reason: string,
+): Promise<boolean> {
+  const objection = await findObjection(context, application, party);
   if (objection === undefined) return false;
-  await desk.store.putObjection({ ...objection, settled: reason });
+  await context.store.putObjection({ ...objection, settled: reason });
   return true;
 }

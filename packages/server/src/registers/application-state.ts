@@ -3,8 +3,8 @@ import { encodeBase64Url } from "@attestry/core";
 import type { ApplicationState, ApplicationSummary } from "@attestry/core/client";
 import { type Decision, type Missing, type Party, parseStep, type Rules } from "@attestry/core/register";
 import { isoTime } from "../iso-time.ts";
+import type { RegisterContext } from "./context.ts";
 import { createDecider } from "./decider.ts";
-import type { Desk } from "./desk.ts";
 import { signedBy } from "./kept-approval.ts";
 import type { Application } from "./store.ts";
 import { findWarnings } from "./warnings.ts";
@@ -37,16 +37,16 @@ export function outlookOf(
 export type Describe = (application: Application, withWarnings?: boolean) => Promise<ApplicationState>;
 
 /** Describes applications as the rules see them now. */
-export function createDescriber(desk: Desk, rules: Rules): Describe {
-  const decider = createDecider(desk, rules);
+export function createDescriber(context: RegisterContext, rules: Rules): Describe {
+  const decider = createDecider(context, rules);
   return async (application, withWarnings = false) => {
     const state = stateOf(application);
     if (isDecided(application)) return state;
     const step = parseStep(application.step);
     const decision = await decider.ask(step, signedBy(application.approvals));
-    const problem = desk.ledgers.problemOf(rules.register, application.number);
+    const problem = context.ledgers.problemOf(rules.register, application.number);
     const outlook = problem === undefined ? outlookOf(decision) : { ...outlookOf(decision), message: problem };
-    const described = { ...state, ...outlook, ...(await objectionsTo(desk, application)) };
+    const described = { ...state, ...outlook, ...(await objectionsTo(context, application)) };
     if (!withWarnings) return described;
     return {
       ...described,
@@ -55,9 +55,9 @@ export function createDescriber(desk: Desk, rules: Rules): Describe {
         rules,
         step,
         decision,
-        now: desk.now(),
+        now: context.now(),
         read: decider.read,
-        store: desk.store,
+        store: context.store,
       }),
     };
   };
@@ -75,7 +75,7 @@ export function canApprove(party: Party, missing: readonly Missing[], { official
 }
 
 async function objectionsTo(
-  { store }: Desk,
+  { store }: RegisterContext,
   { register, number }: Application,
 ): Promise<Pick<ApplicationSummary, "objections">> {
   const open = (await store.listObjections(register, number)).filter(({ settled }) => settled === undefined);

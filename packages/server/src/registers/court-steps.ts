@@ -21,8 +21,8 @@ import {
   signApproval,
   writeApproval,
 } from "@attestry/core/register";
+import { noRecord, type RegisterContext } from "./context.ts";
 import { createDecider } from "./decider.ts";
-import { type Desk, noRecord } from "./desk.ts";
 import type { NewEvent } from "./recording.ts";
 
 /** A step of the court's register that is about to be registered. */
@@ -44,7 +44,7 @@ export interface Followed {
 }
 
 /** Refuses an order on what cannot be frozen, before anybody signs it. @throws NOT_FOUND, MALFORMED_STEP */
-export async function checkNamed({ store, rules: book }: Desk, step: Step): Promise<void> {
+export async function checkNamed({ store, rules: book }: RegisterContext, step: Step): Promise<void> {
   if (!isForOthers(step)) return;
   for (const change of step.change) {
     if (change.verb !== "link" || change.kind !== "freeze") continue;
@@ -61,23 +61,23 @@ export async function checkNamed({ store, rules: book }: Desk, step: Step): Prom
   }
 }
 
-/** Only within `Desk.inTurn`, in a turn that waits for all others (`turnOf`). */
-export async function followCourt(desk: Desk, court: CourtStep): Promise<Followed[]> {
+/** Only within `RegisterContext.inTurn`, in a turn that waits for all others (`turnOf`). */
+export async function followCourt(context: RegisterContext, court: CourtStep): Promise<Followed[]> {
   const step = parseStep(court.bytes);
   const followed: Followed[] = [];
   if (!isForOthers(step)) return followed;
   for (const { register, number } of frozenBy(court.after.links)) {
-    const record = await desk.store.readRecord(register, number);
+    const record = await context.store.readRecord(register, number);
     const wanted = record && orderedBy(step, record);
     if (record === undefined) continue;
-    if (wanted !== undefined) followed.push(await follow(desk, court, record, wanted));
-    else if (court.after.state === "ended") followed.push(...(await forget(desk, court.after, record)));
+    if (wanted !== undefined) followed.push(await follow(context, court, record, wanted));
+    else if (court.after.state === "ended") followed.push(...(await forget(context, court.after, record)));
   }
   return followed;
 }
 
 /** An order that has ended freezes nothing more, whoever would still sign it. */
-async function forget({ store }: Desk, order: RecordState, record: RecordState): Promise<Followed[]> {
+async function forget({ store }: RegisterContext, order: RecordState, record: RecordState): Promise<Followed[]> {
   const { register, number } = record;
   const waiting = (await store.listWaiting(register, [number])).filter(({ step }) =>
     isAboutFreeze(parseStep(step).change, order, record),
@@ -93,16 +93,16 @@ async function forget({ store }: Desk, order: RecordState, record: RecordState):
 }
 
 async function follow(
-  desk: Desk,
+  context: RegisterContext,
   court: CourtStep,
   { register, number, version }: RecordState,
   { name, change, order }: OrderedStep,
 ): Promise<Followed> {
-  const { store, issuer, keeper } = desk;
-  const { rules } = await desk.rules.begin(register);
-  const decider = createDecider(desk, rules);
-  const made = await findMade(desk, register, number, change);
-  const at = made ?? { number: (await store.lastNumber(register)) + 1, time: desk.now() };
+  const { store, issuer, keeper } = context;
+  const { rules } = await context.rules.begin(register);
+  const decider = createDecider(context, rules);
+  const made = await findMade(context, register, number, change);
+  const at = made ?? { number: (await store.lastNumber(register)) + 1, time: context.now() };
   const instruments = [encodeHex(sha256(court.bytes)), ...parseStep(court.bytes).instruments.slice(0, 255)];
   const draft = {
     register,
@@ -139,7 +139,7 @@ async function follow(
 
 /** The same application, where a crash has kept it from the log. */
 async function findMade(
-  { store, keeper }: Desk,
+  { store, keeper }: RegisterContext,
   register: string,
   record: string,
   change: Step["change"],

@@ -3,7 +3,7 @@ import type { PublicKey } from "@attestry/core";
 import { claimsOf, credentialContentType, issueCredential, signedPart } from "@attestry/core/credential";
 import { recordSubject } from "@attestry/core/register";
 import type { Notary } from "../notary.ts";
-import type { Desk } from "./desk.ts";
+import type { RegisterContext } from "./context.ts";
 import { checkInForce } from "./extracting.ts";
 import { describeRecord } from "./reading.ts";
 
@@ -21,22 +21,22 @@ export interface IssuedCredential {
   readonly proof: Uint8Array;
 }
 
-/** @throws NOT_FOUND, POLICY_FORBIDDEN for a record that is no longer in force, MALFORMED_KEY; as `Desk.inTurn` */
+/** @throws NOT_FOUND, POLICY_FORBIDDEN for a record that is no longer in force, MALFORMED_KEY; as `RegisterContext.inTurn` */
 export function issueRecordCredential(
-  desk: Desk,
+  context: RegisterContext,
   register: string,
   number: string,
   { notary, base, before, holderKey }: CredentialMeans,
 ): Promise<IssuedCredential> {
-  return desk.inTurn(async () => {
-    const record = await describeRecord(desk, register, number, true);
-    checkInForce(desk.rules.current(register).rules, record);
+  return context.inTurn(async () => {
+    const record = await describeRecord(context, register, number, true);
+    checkInForce(context.rules.current(register).rules, record);
     const { version } = record;
-    const about = { register, record: number, version, issuer: base, issuedAt: desk.now(), holderKey };
-    const credential = await issueCredential({ ...about, claims: claimsOf(record, before) }, desk.issuer.signer);
+    const about = { register, record: number, version, issuer: base, issuedAt: context.now(), holderKey };
+    const credential = await issueCredential({ ...about, claims: claimsOf(record, before) }, context.issuer.signer);
     const kind = { contentType: credentialContentType, subject: recordSubject(register, number) };
-    const { index, leafHash } = await desk.issuer.register(signedPart(credential), kind);
-    await desk.store.addExtract({ entry: index, leafHash, register, record: number, version });
+    const { index, leafHash } = await context.issuer.register(signedPart(credential), kind);
+    await context.store.addExtract({ entry: index, leafHash, register, record: number, version });
     return { credential, proof: await notary.proofFile(index) };
   });
 }

@@ -15,7 +15,7 @@ import {
   recordsOf,
   type Step,
 } from "@attestry/core/register";
-import type { Desk } from "./desk.ts";
+import type { RegisterContext } from "./context.ts";
 import { partiesOf, type Signed } from "./kept-approval.ts";
 import { awaitsLedger } from "./ledger.ts";
 import { ordersOn } from "./orders.ts";
@@ -45,7 +45,7 @@ const mostTitles = 100;
 
 /** @param inForce the register's rules */
 export function createDecider(
-  { store, rules: book, now }: Pick<Desk, "store" | "rules" | "now">,
+  { store, rules: book, now }: Pick<RegisterContext, "store" | "rules" | "now">,
   inForce: Rules,
 ): Decider {
   const { register, hash } = inForce;

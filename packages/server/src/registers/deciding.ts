@@ -1,7 +1,7 @@
 /** Who decides what is registered, in words that end a sentence: every page and proof says so. */
 import type { RecordOnLedger } from "@attestry/core/client";
 import { headOf, isSameAddress, ledgerRecord, type RecordState, type Rules } from "@attestry/core/register";
-import type { Desk } from "./desk.ts";
+import type { RegisterContext } from "./context.ts";
 
 export function deciderOf({ ledger }: Rules): string {
   if (ledger === undefined) return "the rules engine of this notary alone; no ledger takes part";
@@ -17,7 +17,7 @@ const standings: Readonly<Record<RecordOnLedger["state"], string>> = {
 
 /** As `deciderOf`, and whether the ledger has the record as it is. */
 export async function describeDecider(
-  { ledgers }: Pick<Desk, "ledgers">,
+  { ledgers }: Pick<RegisterContext, "ledgers">,
   rules: Rules,
   record: RecordState,
 ): Promise<{ readonly decidedBy: string; readonly ledger?: RecordOnLedger }> {
@@ -39,7 +39,7 @@ export async function describeDecider(
 }
 
 async function look(
-  ledgers: Desk["ledgers"],
+  ledgers: RegisterContext["ledgers"],
   rules: Rules,
   record: RecordState,
 ): Promise<Pick<RecordOnLedger, "state" | "block">> {

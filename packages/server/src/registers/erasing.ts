@@ -5,32 +5,37 @@
 import { AttestryError, encodeHex } from "@attestry/core";
 import type { ErasureAnswer, ErasureRequest } from "@attestry/core/client";
 import { encodeErasure, type Hash, isNameField, parseRegisteredStep, parseStep } from "@attestry/core/register";
-import { type Desk, noRecord } from "./desk.ts";
+import { noRecord, type RegisterContext } from "./context.ts";
 import type { Secrets } from "./secrets.ts";
 
 /** @param announce told before it is done, which it is only when that resolves */
 export type Erase = ErasureRequest & { readonly announce: () => Promise<void> };
 
-/** @throws NOT_FOUND for a record that there is not, or that has nothing of what is to be erased; as `Desk.inTurn` */
-export function eraseValues(desk: Desk, register: string, number: string, request: Erase): Promise<ErasureAnswer> {
-  return desk.inTurn(async () => {
-    if ((await desk.store.readRecord(register, number)) === undefined) throw noRecord(register, number);
-    const digests = await findDigests(desk, await desk.secrets(), [register, number], request);
+/** @throws NOT_FOUND for a record that there is not, or that has nothing of what is to be erased; as `RegisterContext.inTurn` */
+export function eraseValues(
+  context: RegisterContext,
+  register: string,
+  number: string,
+  request: Erase,
+): Promise<ErasureAnswer> {
+  return context.inTurn(async () => {
+    if ((await context.store.readRecord(register, number)) === undefined) throw noRecord(register, number);
+    const digests = await findDigests(context, await context.secrets(), [register, number], request);
     if (digests.length === 0)
       throw new AttestryError(
         "NOT_FOUND",
         `The register has no such name or value of ${number}, or it was erased before.`,
       );
     await request.announce();
-    const body = encodeErasure({ register, record: number, digests, order: request.order, time: desk.now() });
-    const entryIndex = await desk.recorder.erase({ register, record: number, body });
+    const body = encodeErasure({ register, record: number, digests, order: request.order, time: context.now() });
+    const entryIndex = await context.recorder.erase({ register, record: number, body });
     return { erased: digests.length, entryIndex };
   });
 }
 
 /** Hashes of the record's whole history that still have a value: those of fields and people that are named, or all. */
 async function findDigests(
-  { store }: Desk,
+  { store }: RegisterContext,
   secrets: Secrets,
   [register, number]: readonly [string, string],
   { fields, holders }: ErasureRequest,

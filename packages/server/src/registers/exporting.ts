@@ -1,18 +1,18 @@
 /** All records of a register, page by page, each as an import takes it. */
 import type { ExportPage } from "@attestry/core/client";
 import { current, type RecordState } from "@attestry/core/register";
-import type { Desk } from "./desk.ts";
+import type { RegisterContext } from "./context.ts";
 import { oldRecordOf } from "./old-record.ts";
 import { openNames } from "./reading.ts";
 
 const pageLength = 500;
 
 /** @param after the number of the last record of the page before @throws NOT_FOUND for a register that there is not */
-export async function exportRecords(desk: Desk, register: string, after = ""): Promise<ExportPage> {
-  desk.rules.current(register);
-  const page = await desk.store.scanRecords(register, after, pageLength);
-  const states = page.map(({ state }) => current(JSON.parse(state) as RecordState, desk.now()));
-  const names = await openNames(await desk.secrets(), states);
+export async function exportRecords(context: RegisterContext, register: string, after = ""): Promise<ExportPage> {
+  context.rules.current(register);
+  const page = await context.store.scanRecords(register, after, pageLength);
+  const states = page.map(({ state }) => current(JSON.parse(state) as RecordState, context.now()));
+  const names = await openNames(await context.secrets(), states);
   const records = states.map((state) => oldRecordOf(state, names(state)));
   const next = page.length < pageLength ? undefined : page.at(-1)?.record;
   return { records, ...(next === undefined ? {} : { next }) };

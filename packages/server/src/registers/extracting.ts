@@ -29,7 +29,7 @@ import type { CertificateLanguage } from "../certificate/words.ts";
 import { isoTime } from "../iso-time.ts";
 import { findNewest } from "../log/search.ts";
 import type { Notary } from "../notary.ts";
-import { type Desk, noRecord } from "./desk.ts";
+import { noRecord, type RegisterContext } from "./context.ts";
 import { describeRecord } from "./reading.ts";
 import { relatedSteps } from "./related-steps.ts";
 import type { Secrets } from "./secrets.ts";
@@ -49,20 +49,20 @@ export interface IssuedExtract {
 /** Steps that a proof file has room for. */
 const maxSteps = 500;
 
-/** @throws NOT_FOUND, PUSHBACK, POLICY_TOO_LARGE for a history that no proof file holds; as `Desk.inTurn` */
+/** @throws NOT_FOUND, PUSHBACK, POLICY_TOO_LARGE for a history that no proof file holds; as `RegisterContext.inTurn` */
 export async function issueExtract(
-  desk: Desk,
+  context: RegisterContext,
   register: string,
   number: string,
   means: ExtractMeans,
 ): Promise<IssuedExtract> {
   for (;;) {
-    const record = await describeRecord(desk, register, number, true);
-    const pdf = await print(desk, record, means);
-    const issued = await desk.inTurn(async () => {
-      const kept = await desk.store.readRecord(register, number);
+    const record = await describeRecord(context, register, number, true);
+    const pdf = await print(context, record, means);
+    const issued = await context.inTurn(async () => {
+      const kept = await context.store.readRecord(register, number);
       if (kept === undefined) throw noRecord(register, number);
-      return kept.version === record.version ? registerPages(desk, kept, pdf, means.notary) : undefined;
+      return kept.version === record.version ? registerPages(context, kept, pdf, means.notary) : undefined;
     });
     if (issued !== undefined) return issued; // else the record has changed while the pages were set
   }
@@ -70,7 +70,7 @@ export async function issueExtract(
 
 /** @param file SHA-256 of the extract @throws NOT_FOUND when the notary has not issued it */
 export async function findExtract(
-  { store, rules, issuer, earlierIssuers }: Desk,
+  { store, rules, issuer, earlierIssuers }: RegisterContext,
   notary: ExtractMeans["notary"],
   file: string,
 ): Promise<Omit<ExtractStatus, "since">> {
@@ -88,7 +88,7 @@ export async function findExtract(
 }
 
 function print(
-  { rules, now }: Desk,
+  { rules, now }: RegisterContext,
   record: RegisterRecord,
   { notary, language, base }: ExtractMeans,
 ): Promise<Uint8Array> {
@@ -116,16 +116,16 @@ export function checkInForce(rules: Rules, { number, state }: Pick<RegisterRecor
 }
 
 async function registerPages(
-  desk: Desk,
+  context: RegisterContext,
   record: RecordState,
   pdf: Uint8Array,
   notary: ExtractMeans["notary"],
 ): Promise<IssuedExtract> {
-  const { store, issuer } = desk;
+  const { store, issuer } = context;
   const { register, number, version } = record;
   const last = (await store.readSteps(register, number)).at(-1);
   if (last === undefined) throw new AttestryError("FATAL_CORRUPT", `${number} has no steps. Run attestry audit.`);
-  const history = encodeHistory(await gatherHistory(desk, record, notary));
+  const history = encodeHistory(await gatherHistory(context, record, notary));
   const extract = { register, record: number, version, step: sha256(last.step) };
   const about = { contentType: "application/pdf", subject: recordSubject(register, number), extract };
   const { index, leafHash } = await issuer.register(pdf, about);
@@ -141,34 +141,41 @@ async function registerPages(
 }
 
 /** What the record's state follows from: its own steps, and those of the records that it came out of. */
-async function gatherHistory(desk: Desk, record: RecordState, notary: ExtractMeans["notary"]): Promise<History> {
-  const steps = await relatedSteps(desk.store, record, maxSteps);
+async function gatherHistory(
+  context: RegisterContext,
+  record: RecordState,
+  notary: ExtractMeans["notary"],
+): Promise<History> {
+  const steps = await relatedSteps(context.store, record, maxSteps);
   const parsed = steps.map(({ step }) => parseStep(parseRegisteredStep(step).step));
-  const all = desk.rules.all(record.register);
+  const all = context.rules.all(record.register);
   const named = new Set(parsed.map((step) => step.rules));
   for (const { entry } of steps) named.add(all.findLast((file) => Number(file.entry) < entry)?.rules.hash ?? "");
   const files = all.filter(({ rules }) => named.has(rules.hash));
   const records = new Set(parsed.map((step) => step.record));
-  const erased = [...records].map((number) => desk.store.listErasures(record.register, number));
+  const erased = [...records].map((number) => context.store.listErasures(record.register, number));
   const erasures = (await Promise.all(erased)).flat();
   return {
-    keys: await gatherKeys(desk, notary),
+    keys: await gatherKeys(context, notary),
     rules: await Promise.all(
       files.map(async ({ text, entry }) => ({ text, proof: await notary.proofFile(entry as number) })),
     ),
     steps: await Promise.all(steps.map(async ({ step, entry }) => ({ step, proof: await notary.proofFile(entry) }))),
-    values: await openingsOf(await desk.secrets(), JSON.stringify(parsed)),
+    values: await openingsOf(await context.secrets(), JSON.stringify(parsed)),
     ...(erasures.length > 0 && {
       erasures: await Promise.all(
         erasures.map(async ({ body, entry }) => ({ erasure: body, proof: await notary.proofFile(entry) })),
       ),
     }),
-    ledger: await proveOnLedger(desk, record),
+    ledger: await proveOnLedger(context, record),
   };
 }
 
 /** That its ledger has the record as it is; undefined where the notary decides alone. @throws UNAVAILABLE_LEDGER */
-async function proveOnLedger({ ledgers, rules: book }: Desk, record: RecordState): Promise<Uint8Array | undefined> {
+async function proveOnLedger(
+  { ledgers, rules: book }: RegisterContext,
+  record: RecordState,
+): Promise<Uint8Array | undefined> {
   const { register, number } = record;
   const { rules } = book.current(register);
   if (rules.ledger === undefined) return undefined;
@@ -184,7 +191,10 @@ async function proveOnLedger({ ledgers, rules: book }: Desk, record: RecordState
 }
 
 /** The keys that the notary had before, as far as it still knows them. */
-async function gatherKeys({ earlierIssuers }: Desk, notary: ExtractMeans["notary"]): Promise<History["keys"]> {
+async function gatherKeys(
+  { earlierIssuers }: RegisterContext,
+  notary: ExtractMeans["notary"],
+): Promise<History["keys"]> {
   const keys = earlierIssuers.map(async ({ issuer, until }) => {
     const enrolled = notary.issuers.findKey(parseThumbprintUri(issuer) ?? new Uint8Array());
     return enrolled === undefined ? [] : [{ key: encodeCoseKey(enrolled.key), proof: await notary.proofFile(until) }];

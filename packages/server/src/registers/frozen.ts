@@ -8,11 +8,11 @@ import {
   parseStep,
   type RecordState,
 } from "@attestry/core/register";
-import type { Desk } from "./desk.ts";
+import type { RegisterContext } from "./context.ts";
 
 /** Says of each record that the order names whether it is frozen, and which application about that still waits. */
 export function describeFreezes(
-  { store }: Pick<Desk, "store">,
+  { store }: Pick<RegisterContext, "store">,
   order: Pick<RecordState, "register" | "number">,
   links: readonly RecordLink[],
 ): Promise<RecordLink[]> {

@@ -20,8 +20,8 @@ import {
   type Step,
   signApproval,
 } from "@attestry/core/register";
+import type { RegisterContext } from "./context.ts";
 import { createDecider, type Decider } from "./decider.ts";
-import type { Desk } from "./desk.ts";
 import { isSameRecord, oldRecordOf } from "./old-record.ts";
 import { openNames } from "./reading.ts";
 import type { NewEvent } from "./recording.ts";
@@ -69,17 +69,17 @@ interface Opened {
   readonly secrets: readonly Secret[];
 }
 
-/** @throws NOT_FOUND for a register that there is not or that takes none over; as `Desk.inTurn` */
-export function importRecords(desk: Desk, register: string, options: ImportOptions): Promise<Imported> {
-  return desk.inTurn(async () => {
+/** @throws NOT_FOUND for a register that there is not or that takes none over; as `RegisterContext.inTurn` */
+export function importRecords(context: RegisterContext, register: string, options: ImportOptions): Promise<Imported> {
+  return context.inTurn(async () => {
     const { records, dryRun = false } = options;
-    const { rules } = dryRun ? desk.rules.current(register) : await desk.rules.begin(register);
+    const { rules } = dryRun ? context.rules.current(register) : await context.rules.begin(register);
     if (rules.steps[takeOver] === undefined)
       throw new AttestryError("NOT_FOUND", `The register "${register}" takes no records over out of older ones.`);
-    const secrets = await desk.secrets();
-    const decider = createDecider(desk, rules);
-    const last = await desk.store.lastNumber(register);
-    const open = createOpener(desk, { rules, decider, secrets, source: options.source, last });
+    const secrets = await context.secrets();
+    const decider = createDecider(context, rules);
+    const last = await context.store.lastNumber(register);
+    const open = createOpener(context, { rules, decider, secrets, source: options.source, last });
     const [opened, refused]: [Opened[], RefusedRecord[]] = [[], []];
     let unchanged = 0;
     let names: Awaited<ReturnType<typeof openNames>> | undefined;
@@ -87,7 +87,7 @@ export function importRecords(desk: Desk, register: string, options: ImportOptio
       if (at % pieceLength === 0) names = await lookUp(decider, secrets, records.slice(at, at + pieceLength));
       if (at % atOnce === atOnce - 1) await setImmediate(); // others ask for something too
       const known = await decider.read(record.number);
-      const holding = known && current(known, desk.now());
+      const holding = known && current(known, context.now());
       if (holding !== undefined && names !== undefined && isSameRecord(record, oldRecordOf(holding, names(holding)))) {
         unchanged += 1;
         continue;
@@ -98,7 +98,7 @@ export function importRecords(desk: Desk, register: string, options: ImportOptio
     }
     if (!dryRun && opened.length > 0) {
       await options.announce?.(opened.length);
-      await recordAll(desk, register, opened);
+      await recordAll(context, register, opened);
     }
     return { imported: opened.length, unchanged, refused };
   });
@@ -130,7 +130,7 @@ interface OpenerMeans {
 }
 
 function createOpener(
-  { keeper, now }: Desk,
+  { keeper, now }: RegisterContext,
   { rules, decider, secrets, source, last }: OpenerMeans,
 ): (record: OldRecord) => Promise<Opened | Refusal> {
   const { register } = rules;
@@ -204,21 +204,25 @@ function createOpener(
 }
 
 /** Piece by piece: the next is signed and kept while the log takes the one before. None is begun after one has failed. */
-async function recordAll(desk: Desk, register: string, opened: readonly Opened[]): Promise<void> {
+async function recordAll(context: RegisterContext, register: string, opened: readonly Opened[]): Promise<void> {
   const recording: Promise<void>[] = [];
   for (let at = 0; at < opened.length; at += pieceLength) {
     const piece = opened.slice(at, at + pieceLength);
-    const events = await Promise.all(piece.map((one) => approve(desk, register, one)));
+    const events = await Promise.all(piece.map((one) => approve(context, register, one)));
     if (recording.length > 1) await recording.shift();
     const secrets = piece.flatMap((one) => one.secrets);
-    const recorded = desk.recorder.record(events, secrets);
+    const recorded = context.recorder.record(events, secrets);
     recorded.catch(() => {}); // told below
     recording.push(recorded);
   }
   await Promise.all(recording);
 }
 
-async function approve({ issuer, now }: Desk, register: string, { step, number, after }: Opened): Promise<NewEvent> {
+async function approve(
+  { issuer, now }: RegisterContext,
+  register: string,
+  { step, number, after }: Opened,
+): Promise<NewEvent> {
   const approval = await signApproval(encodeHex(sha256(step)), issuer.signer);
   const body = encodeRegisteredStep({ step, approvals: [approval], orders: [], entered: now() });
   return { kind: "step", register, number, body, after };

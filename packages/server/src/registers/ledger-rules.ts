@@ -8,12 +8,12 @@ import { isAttestryError } from "@attestry/core";
 import { isSameAddress, newVersion, parseRules, type Rules } from "@attestry/core/register";
 import type { Logger } from "pino";
 import { enforce, findAgreed, proposeRenewal } from "./amending.ts";
-import { concludeSent } from "./applications.ts";
-import type { Desk } from "./desk.ts";
+import type { RegisterContext } from "./context.ts";
+import { concludeSent } from "./settling.ts";
 import type { Proposal } from "./store.ts";
 
 export interface RuleRenewals {
-  /** As `Desk.renewRules`. */
+  /** As `RegisterContext.renewRules`. */
   renew(register: string): Promise<void>;
   close(): Promise<void>;
 }
@@ -22,7 +22,7 @@ export interface RuleRenewals {
 const longestWait = 3000;
 const longestPause = 60_000;
 
-export function createRuleRenewals(desk: Desk, logger: Logger): RuleRenewals {
+export function createRuleRenewals(context: RegisterContext, logger: Logger): RuleRenewals {
   const running = new Map<string, Promise<void>>();
   const stopping = new AbortController();
   const { signal } = stopping;
@@ -31,7 +31,7 @@ export function createRuleRenewals(desk: Desk, logger: Logger): RuleRenewals {
   async function renewPatiently(register: string, answer: () => void): Promise<void> {
     for (let pause = 500; !signal.aborted; pause = Math.min(2 * pause, longestPause)) {
       try {
-        return await bringIntoForce(desk, register, signal);
+        return await bringIntoForce(context, register, signal);
       } catch (error) {
         answer();
         logger.warn({ err: error, register }, "new rules of the register wait for its ledger");
@@ -55,46 +55,51 @@ export function createRuleRenewals(desk: Desk, logger: Logger): RuleRenewals {
   };
 }
 
-/** @throws as `RegisterLedger.follow` and `Desk.inTurn` */
-async function bringIntoForce(desk: Desk, register: string, signal: AbortSignal): Promise<void> {
-  for (let next = await findNext(desk, register); next !== undefined; next = await findNext(desk, register)) {
+/** @throws as `RegisterLedger.follow` and `RegisterContext.inTurn` */
+async function bringIntoForce(context: RegisterContext, register: string, signal: AbortSignal): Promise<void> {
+  for (let next = await findNext(context, register); next !== undefined; next = await findNext(context, register)) {
     const rules = parseRules(next.text);
-    const isLeaving = !isSameAddress(desk.rules.current(register).rules.ledger, rules.ledger);
-    const ledger = desk.ledgers.of(register);
+    const isLeaving = !isSameAddress(context.rules.current(register).rules.ledger, rules.ledger);
+    const ledger = context.ledgers.of(register);
     if (!isLeaving && ledger === undefined) return; // once it can be reached, `goOnLedger` comes back to this
-    if (ledger !== undefined) await clearTheWay(desk, register, rules, signal);
+    if (ledger !== undefined) await clearTheWay(context, register, rules, signal);
     if (signal.aborted) return;
     if (!isLeaving) await ledger?.follow(rules);
     const agreed = next;
-    await desk.inTurn(async () => {
-      if (desk.rules.current(register).rules.version >= rules.version) return; // another notary was first
-      if (!isLeaving) await concludeSent(desk, register);
-      await enforce(desk, agreed);
+    await context.inTurn(async () => {
+      if (context.rules.current(register).rules.version >= rules.version) return; // another notary was first
+      if (!isLeaving) await concludeSent(context, register);
+      await enforce(context, agreed);
     });
   }
 }
 
 /** What is on its way would have to be made anew for other terms: as long as the ledger goes by the present ones, it goes first. */
-async function clearTheWay(desk: Desk, register: string, next: Rules, signal: AbortSignal): Promise<void> {
-  const { rules } = desk.rules.current(register);
-  if (next.terms === rules.terms || !desk.ledgers.isBusy(register)) return;
+async function clearTheWay(
+  context: RegisterContext,
+  register: string,
+  next: Rules,
+  signal: AbortSignal,
+): Promise<void> {
+  const { rules } = context.rules.current(register);
+  if (next.terms === rules.terms || !context.ledgers.isBusy(register)) return;
   try {
-    await desk.ledgers.of(register)?.follow(rules);
+    await context.ledgers.of(register)?.follow(rules);
   } catch (error) {
     if (isAttestryError(error) && error.data["reason"] === "other-rules") return;
     throw error;
   }
   const end = Date.now() + longestPause;
-  while (desk.ledgers.isBusy(register) && Date.now() < end && !signal.aborted) await sleep(50);
+  while (context.ledgers.isBusy(register) && Date.now() < end && !signal.aborted) await sleep(50);
 }
 
 /** What was agreed; else the notary's own changes: its key, its address, and the key by which the ledger knows the log. */
-async function findNext(desk: Desk, register: string): Promise<Proposal | undefined> {
-  const ledger = desk.ledgers.of(register);
-  const agreed = await findAgreed(desk, register);
+async function findNext(context: RegisterContext, register: string): Promise<Proposal | undefined> {
+  const ledger = context.ledgers.of(register);
+  const agreed = await findAgreed(context, register);
   if (agreed !== undefined || ledger === undefined) return agreed;
-  const { rules, text } = desk.rules.current(register);
-  let own = desk.rules.renewal(register);
+  const { rules, text } = context.rules.current(register);
+  let own = context.rules.renewal(register);
   try {
     if (own === undefined) await ledger.follow(rules);
   } catch (error) {
@@ -103,6 +108,6 @@ async function findNext(desk: Desk, register: string): Promise<Proposal | undefi
   }
   if (own === undefined) return undefined;
   const renewal = own;
-  await desk.inTurn(() => proposeRenewal(desk, register, renewal));
-  return findAgreed(desk, register);
+  await context.inTurn(() => proposeRenewal(context, register, renewal));
+  return findAgreed(context, register);
 }

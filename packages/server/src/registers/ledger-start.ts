@@ -5,11 +5,11 @@ import { isSameAddress, type LedgerAddress, type Party, parseRules } from "@atte
 import type { Logger } from "pino";
 import type { RegisterHost } from "../anchoring/ledger-config.ts";
 import { proposeRenewal } from "./amending.ts";
-import { reconsider } from "./applications.ts";
-import type { Desk } from "./desk.ts";
+import type { RegisterContext } from "./context.ts";
+import { reconsider } from "./settling.ts";
 
 export interface LedgerStart {
-  readonly desk: Desk;
+  readonly context: RegisterContext;
   /** The log's own key. */
   readonly log: Party;
   readonly logger: Logger;
@@ -26,8 +26,8 @@ export function goOnLedger(
   wanted: readonly string[],
   host: Promise<RegisterHost> | undefined,
 ): void {
-  const { desk, logger } = start;
-  const there = desk.rules.registers.filter((name) => desk.rules.current(name).rules.ledger !== undefined);
+  const { context, logger } = start;
+  const there = context.rules.registers.filter((name) => context.rules.current(name).rules.ledger !== undefined);
   for (const register of new Set([...wanted, ...there])) {
     if (host === undefined)
       logger.error({ register }, "the register is on a ledger, and the notary was started without one");
@@ -36,17 +36,18 @@ export function goOnLedger(
 }
 
 async function openPatiently(start: LedgerStart, register: string, host: Promise<RegisterHost>): Promise<void> {
-  const { desk, log, logger } = start;
+  const { context, log, logger } = start;
   for (let pause = 1000; ; pause = Math.min(2 * pause, longestPause)) {
     try {
       const { openRegister } = await host;
-      const { entry, rules } = desk.rules.current(register);
+      const { entry, rules } = context.rules.current(register);
       const known = rules.ledger;
-      const ledger = await openRegister((await findProposed(desk, register)) ?? known, log);
-      if (entry === undefined || !isSameAddress(known, ledger.address)) await goThere(desk, register, ledger.address);
-      desk.ledgers.use(register, ledger);
-      await desk.inTurn(() => reconsider(desk, register)); // what was on its way when the notary stopped
-      await desk.renewRules(register);
+      const ledger = await openRegister((await findProposed(context, register)) ?? known, log);
+      if (entry === undefined || !isSameAddress(known, ledger.address))
+        await goThere(context, register, ledger.address);
+      context.ledgers.use(register, ledger);
+      await context.inTurn(() => reconsider(context, register)); // what was on its way when the notary stopped
+      await context.renewRules(register);
       return;
     } catch (error) {
       logger.error({ err: error, register }, "the register's ledger cannot be used yet");
@@ -59,25 +60,25 @@ async function openPatiently(start: LedgerStart, register: string, host: Promise
  * @throws POLICY_LEDGER while those in office have not approved that the register leaves its ledger for another one; UNAVAILABLE_LEDGER when
  *   another notary has made a contract at the same time, which is the one that counts
  */
-async function goThere(desk: Desk, register: string, address: LedgerAddress): Promise<void> {
-  desk.rules.setLedger(register, address);
-  const { entry, rules } = desk.rules.current(register);
+async function goThere(context: RegisterContext, register: string, address: LedgerAddress): Promise<void> {
+  context.rules.setLedger(register, address);
+  const { entry, rules } = context.rules.current(register);
   if (entry === undefined || rules.ledger === undefined) {
-    await desk.inTurn(() => desk.rules.begin(register)); // from then on every notary knows the contract
-    const { ledger = address } = desk.rules.current(register).rules;
+    await context.inTurn(() => context.rules.begin(register)); // from then on every notary knows the contract
+    const { ledger = address } = context.rules.current(register).rules;
     if (isSameAddress(ledger, address)) return;
-    desk.rules.setLedger(register, ledger);
+    context.rules.setLedger(register, ledger);
     throw new AttestryError("UNAVAILABLE_LEDGER", "Another notary has just put the register on the ledger.");
   }
-  await desk.inTurn(() => proposeRenewal(desk, register));
-  await desk.renewRules(register);
-  if (isSameAddress(desk.rules.current(register).rules.ledger, address)) return;
+  await context.inTurn(() => proposeRenewal(context, register));
+  await context.renewRules(register);
+  if (isSameAddress(context.rules.current(register).rules.ledger, address)) return;
   const message = `The contract of the register "${register}" is not on this ledger. Those in office have to approve a new one: attestry register rules ${register}`;
   throw new AttestryError("POLICY_LEDGER", message, { data: { reason: "contract-unapproved" } });
 }
 
 /** The contract that was made for it before, and waits for approval. */
-async function findProposed({ store, rules }: Desk, register: string): Promise<LedgerAddress | undefined> {
+async function findProposed({ store, rules }: RegisterContext, register: string): Promise<LedgerAddress | undefined> {
   const { ledger } = rules.current(register).rules;
   const proposed = (await store.listProposals(register)).map(({ text }) => parseRules(text).ledger);
   return ledger && proposed.find((one) => one !== undefined && !isSameAddress(one, ledger));

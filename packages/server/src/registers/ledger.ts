@@ -88,7 +88,7 @@ export interface RegisterLedgersParts {
   readonly logger: Logger;
   /** Whole seconds of Unix time. */
   readonly now: () => number;
-  /** The ledger goes by newer rules than the register: as `Desk.renewRules`. */
+  /** The ledger goes by newer rules than the register: as `RegisterContext.renewRules`. */
   renewRules(register: string): Promise<void>;
   /** Looks at an application again, once all that was written of it before is durable. */
   onTaken(register: string, application: number): Promise<void>;

@@ -3,7 +3,7 @@ import { AttestryError, decodeBase64Url, encodeBase64Url } from "@attestry/core"
 import type { ApplicationPage, ApplicationState, ApplicationSummary, RegisterValue } from "@attestry/core/client";
 import { type Party, parseStep, type Rules } from "@attestry/core/register";
 import { canApprove, createDescriber } from "./application-state.ts";
-import type { Desk } from "./desk.ts";
+import type { RegisterContext } from "./context.ts";
 import { publicApplication } from "./discretion.ts";
 import { partiesOf } from "./kept-approval.ts";
 import { isOutline, isOutlineField } from "./places.ts";
@@ -24,35 +24,43 @@ const pageLength = 50;
 
 /** @throws NOT_FOUND */
 export async function readApplication(
-  desk: Desk,
+  context: RegisterContext,
   register: string,
   number: number,
   withWarnings = false,
 ): Promise<ApplicationState> {
-  const { rules } = desk.rules.current(register);
-  const application = await desk.store.readApplication(register, number);
-  const described = application && (await createDescriber(desk, rules)(application, withWarnings));
+  const { rules } = context.rules.current(register);
+  const application = await context.store.readApplication(register, number);
+  const described = application && (await createDescriber(context, rules)(application, withWarnings));
   const shown = withWarnings ? described : described && publicApplication(rules, described);
   if (shown !== undefined) return shown;
   throw new AttestryError("NOT_FOUND", `There is no application ${number} in the register "${register}".`);
 }
 
 /** With the names in it, and what to look at before it is approved. @throws NOT_FOUND, UNAVAILABLE_* */
-export async function readForOfficers(desk: Desk, register: string, number: number): Promise<ApplicationState> {
-  const state = await readApplication(desk, register, number, true);
-  return { ...state, values: await openValues(await desk.secrets(), { register, number, step: state.step }) };
+export async function readForOfficers(
+  context: RegisterContext,
+  register: string,
+  number: number,
+): Promise<ApplicationState> {
+  const state = await readApplication(context, register, number, true);
+  return { ...state, values: await openValues(await context.secrets(), { register, number, step: state.step }) };
 }
 
 /** With the outlines of land in it: those who are asked to approve see where it is. @throws as `readForOfficers` */
-export async function readForAnybody(desk: Desk, register: string, number: number): Promise<ApplicationState> {
-  const state = await readApplication(desk, register, number);
+export async function readForAnybody(
+  context: RegisterContext,
+  register: string,
+  number: number,
+): Promise<ApplicationState> {
+  const state = await readApplication(context, register, number);
   const isAboutLand = parseStep(decodeBase64Url(state.step)).change.some(
     (change) =>
       (change.verb === "open" && (change.fields ?? []).length > 0) ||
       (change.verb === "set" && isOutlineField(change.field)),
   );
   if (!isAboutLand) return state;
-  const values = await openValues(await desk.secrets(), { register, number, step: state.step });
+  const values = await openValues(await context.secrets(), { register, number, step: state.step });
   const outlines = values.filter(({ field, value }) => isOutlineField(field) && isOutline(value));
   return outlines.length === 0 ? state : { ...state, values: outlines };
 }
@@ -75,17 +83,17 @@ async function openValues(
 
 /** The newest first. What nobody has signed whose approval is needed is not among them: it is nobody's business yet. @throws NOT_FOUND */
 export async function listApplications(
-  desk: Desk,
+  context: RegisterContext,
   register: string,
   { record, party, state, before }: ApplicationQuery,
   withWarnings: boolean,
 ): Promise<ApplicationPage> {
-  const { rules } = desk.rules.current(register);
-  const describe = createDescriber(desk, rules);
+  const { rules } = context.rules.current(register);
+  const describe = createDescriber(context, rules);
   const found: ApplicationSummary[] = [];
   const wanted = party === undefined ? state : "waiting";
   for (let last = before; ; ) {
-    const page = await desk.store.listApplications(register, { record, state: wanted, before: last }, pageLength);
+    const page = await context.store.listApplications(register, { record, state: wanted, before: last }, pageLength);
     const all = await Promise.all(page.map((application) => describe(application, withWarnings)));
     for (const [at, application] of page.entries()) {
       const whole = all[at] as ApplicationState;
@@ -112,10 +120,10 @@ function isAwaited(
 }
 
 /** Those that are pending on a record, its own and others' that touch it: the earliest first. */
-export async function pendingOn(desk: Desk, rules: Rules, record: string): Promise<ApplicationSummary[]> {
-  const waiting = await desk.store.listWaiting(rules.register, [record]);
+export async function pendingOn(context: RegisterContext, rules: Rules, record: string): Promise<ApplicationSummary[]> {
+  const waiting = await context.store.listWaiting(rules.register, [record]);
   if (waiting.length === 0) return [];
-  const describe = createDescriber(desk, rules);
+  const describe = createDescriber(context, rules);
   const all = await Promise.all(waiting.map((application) => describe(application)));
   return all.map(({ step: _, ...summary }) => summary);
 }

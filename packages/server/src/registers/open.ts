@@ -13,9 +13,8 @@ import { openStorage } from "../storage/open.ts";
 import { poll } from "../storage/shared/poll.ts";
 import { openLocalKeyring } from "../vault/open-keys.ts";
 import { createAlerts } from "./alerts.ts";
-import { reconsider, settle } from "./applications.ts";
+import { type RegisterContext, turnOf } from "./context.ts";
 import { deriveRecords } from "./deriving.ts";
-import { type Desk, turnOf } from "./desk.ts";
 import { createRegisterLedgers } from "./ledger.ts";
 import { createRuleRenewals } from "./ledger-rules.ts";
 import { goOnLedger } from "./ledger-start.ts";
@@ -23,6 +22,7 @@ import { createRegisterRecorder } from "./recording.ts";
 import { createRegisters, type Registers } from "./registers.ts";
 import { openRuleBook } from "./rule-book.ts";
 import { openSecrets, type Secrets } from "./secrets.ts";
+import { reconsider, settle } from "./settling.ts";
 import type { RegisterStore } from "./store.ts";
 import { createTurns } from "./turns.ts";
 
@@ -84,18 +84,18 @@ export async function openRegisters({
     signer: notary.signForLedger,
     logger,
     now,
-    renewRules: (register) => desk.renewRules(register),
+    renewRules: (register) => context.renewRules(register),
     async onTaken(register, number) {
       const step = (await store.readApplication(register, number))?.step;
       if (step === undefined) return;
-      await desk.inTurn(async () => {}, parseStep(step)); // durable from here on
-      await desk.inTurn(async () => {
+      await context.inTurn(async () => {}, parseStep(step)); // durable from here on
+      await context.inTurn(async () => {
         const application = await store.readApplication(register, number);
-        if (application?.state === "waiting") await settle(desk, application);
+        if (application?.state === "waiting") await settle(context, application);
       }, parseStep(step));
     },
   });
-  const desk: Desk = {
+  const context: RegisterContext = {
     renewRules: (register) => renewals.renew(register),
     store,
     ledgers,
@@ -123,44 +123,44 @@ export async function openRegisters({
         .finally(() => alerts.wake());
     },
   };
-  const renewals = createRuleRenewals(desk, logger);
+  const renewals = createRuleRenewals(context, logger);
   /** After a turn of another notary. */
   async function catchUp(): Promise<void> {
     recorder.lookAgain();
     await rules.refresh();
   }
   let base = publicUrl ?? "";
-  const alerts = createAlerts({ desk, own: alertNetworks, base: () => base, logger });
+  const alerts = createAlerts({ context, own: alertNetworks, base: () => base, logger });
   const lookAgain = (): Promise<void> =>
-    desk
+    context
       .inTurn(async () => {
-        for (const register of desk.rules.registers) await reconsider(desk, register);
+        for (const register of context.rules.registers) await reconsider(context, register);
       })
       .catch((error: unknown) => logger.error({ err: error }, "applications to the registers could not be looked at"));
   await store.durably(() => store.inTurn(() => derive(store, logger), catchUp)).catch(closing);
   // A log that takes nothing now must not keep the notary from starting.
-  await desk.inTurn(recorder.recover).catch((error: unknown) => {
+  await context.inTurn(recorder.recover).catch((error: unknown) => {
     logger.error({ err: error }, "steps of registers are still on their way into the log");
   });
   await lookAgain();
   const timer = setInterval(lookAgain, interval).unref();
   const stopWatching = store.isShared ? poll(rulesInterval, rules.refresh) : () => {};
   // Whoever runs another notary copies `keys/`, so the keyring is there from the start.
-  if (store.isShared && (await store.readKey()) === undefined) await desk.secrets();
+  if (store.isShared && (await store.readKey()) === undefined) await context.secrets();
   return {
-    ...createRegisters(desk, notary, alerts),
+    ...createRegisters(context, notary, alerts),
     goOnLedger: (registers, host) =>
-      goOnLedger({ desk, log: partyOf(notary.signForLedger.publicKey), logger }, registers, host),
+      goOnLedger({ context, log: partyOf(notary.signForLedger.publicKey), logger }, registers, host),
     async reachedAt(url) {
       base = publicUrl ?? url;
       const own = publicUrl === undefined ? ownPage(url) : undefined;
       if (own === undefined) return;
-      desk.rules.setPage(own);
+      context.rules.setPage(own);
       const renew = async (): Promise<void> => {
-        for (const register of desk.rules.registers)
-          if (desk.rules.current(register).entry !== undefined) await desk.rules.begin(register);
+        for (const register of context.rules.registers)
+          if (context.rules.current(register).entry !== undefined) await context.rules.begin(register);
       };
-      await desk.inTurn(renew).catch((error: unknown) => {
+      await context.inTurn(renew).catch((error: unknown) => {
         logger.error({ err: error }, "the rules of the registers still name the address that the notary had before");
       });
     },

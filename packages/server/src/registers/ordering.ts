@@ -16,10 +16,11 @@ import {
   readApproval,
   type Step,
 } from "@attestry/core/register";
-import { applyAsKeeper, reconsider } from "./applications.ts";
-import { type Desk, noRecord } from "./desk.ts";
+import { applyAsKeeper } from "./applications.ts";
+import { noRecord, type RegisterContext } from "./context.ts";
 import { readApplication } from "./listing.ts";
 import { ordersOn, stateOfOrder } from "./orders.ts";
+import { reconsider } from "./settling.ts";
 import type { KeptApproval, KeptOrder } from "./store.ts";
 
 export interface NewOrder {
@@ -34,10 +35,10 @@ export interface NewOrder {
  * Sending the same order again changes nothing but what it applies for.
  * @throws MALFORMED_STEP, NOT_FOUND, VERIFY_SIGNATURE, POLICY_FORBIDDEN when no court has signed it, CONFLICT_EXISTS for another order's number
  */
-export function takeOrder(desk: Desk, register: string, given: NewOrder): Promise<CourtOrder> {
-  return desk.inTurn(async () => {
-    const { store, now } = desk;
-    const { rules } = await desk.rules.begin(register);
+export function takeOrder(context: RegisterContext, register: string, given: NewOrder): Promise<CourtOrder> {
+  return context.inTurn(async () => {
+    const { store, now } = context;
+    const { rules } = await context.rules.begin(register);
     const order = parseOrder(given.order);
     if (order.register !== register)
       throw new AttestryError("MALFORMED_STEP", `The order is about the register "${order.register}".`);
@@ -58,39 +59,39 @@ export function takeOrder(desk: Desk, register: string, given: NewOrder): Promis
     await store.putOrder(kept, records);
     const applications: ApplicationState[] = [];
     for (const { step, values } of drafts) {
-      const before = await findApplication(desk, kept, step);
+      const before = await findApplication(context, kept, step);
       if (before !== undefined) {
         applications.push(before);
         continue;
       }
       const version = (await store.readRecord(register, step.record))?.version ?? 0;
-      const state = await applyAsKeeper(desk, { ...step, rules: rules.hash, version }, values);
+      const state = await applyAsKeeper(context, { ...step, rules: rules.hash, version }, values);
       kept = { ...kept, applications: [...kept.applications, state.application] };
       await store.putOrder(kept, []);
       applications.push(state);
     }
-    return { ...(await describeOrder(desk, kept)), applications };
+    return { ...(await describeOrder(context, kept)), applications };
   });
 }
 
 /** What was applied for by the order before, and not refused: an order is carried out once. */
 async function findApplication(
-  desk: Desk,
+  context: RegisterContext,
   { register, applications }: KeptOrder,
   wanted: Step,
 ): Promise<ApplicationState | undefined> {
-  const made = await Promise.all(applications.map((number) => desk.store.readApplication(register, number)));
+  const made = await Promise.all(applications.map((number) => context.store.readApplication(register, number)));
   const found = made.find((application) => {
     if (application === undefined || application.state === "refused") return false;
     const { record, change } = parseStep(application.step);
     return record === wanted.record && changeHash(change) === changeHash(wanted.change);
   });
-  return found && readApplication(desk, register, found.number, true);
+  return found && readApplication(context, register, found.number, true);
 }
 
 /** @throws NOT_FOUND */
-export async function readOrder(desk: Desk, register: string, number: string): Promise<CourtOrder> {
-  return describeOrder(desk, await findOrder(desk, register, number));
+export async function readOrder(context: RegisterContext, register: string, number: string): Promise<CourtOrder> {
+  return describeOrder(context, await findOrder(context, register, number));
 }
 
 /**
@@ -98,19 +99,19 @@ export async function readOrder(desk: Desk, register: string, number: string): P
  * @throws NOT_FOUND, VERIFY_SIGNATURE, POLICY_FORBIDDEN
  */
 export function endOrder(
-  desk: Desk,
+  context: RegisterContext,
   register: string,
   number: string,
   { reason, signed }: { readonly reason: string; readonly signed: KeptApproval },
 ): Promise<CourtOrder> {
-  return desk.inTurn(async () => {
-    const kept = await findOrder(desk, register, number);
-    const { rules } = desk.rules.current(register);
+  return context.inTurn(async () => {
+    const kept = await findOrder(context, register, number);
+    const { rules } = context.rules.current(register);
     await checkCourt(rules, answerHash({ kind: "withdrawal", about: encodeHex(sha256(kept.body)), reason }), [signed]);
     const ended: KeptOrder = { ...kept, ended: kept.ended ?? reason };
-    await desk.store.putOrder(ended, []);
-    await reconsider(desk, register);
-    return describeOrder(desk, ended);
+    await context.store.putOrder(ended, []);
+    await reconsider(context, register);
+    return describeOrder(context, ended);
   });
 }
 
@@ -128,13 +129,13 @@ function readDraft(bytes: Uint8Array, { register, records, changes }: Order): St
   throw new AttestryError("MALFORMED_STEP", `The order does not ask for this step of ${step.record}.`);
 }
 
-async function findOrder({ store }: Desk, register: string, number: string): Promise<KeptOrder> {
+async function findOrder({ store }: RegisterContext, register: string, number: string): Promise<KeptOrder> {
   const kept = await store.readOrder(register, number);
   if (kept !== undefined) return kept;
   throw new AttestryError("NOT_FOUND", `The register "${register}" was given no order ${number}.`);
 }
 
-async function describeOrder({ store }: Desk, kept: KeptOrder): Promise<CourtOrder> {
+async function describeOrder({ store }: RegisterContext, kept: KeptOrder): Promise<CourtOrder> {
   const { register, number, ended } = kept;
   const { records, until } = parseOrder(kept.body);
   const resting = new Set<string>();

@@ -10,8 +10,8 @@ import {
   type RecordState,
 } from "@attestry/core/register";
 import { isoTime } from "../iso-time.ts";
+import { noRecord, type RegisterContext } from "./context.ts";
 import { describeDecider } from "./deciding.ts";
-import { type Desk, noRecord } from "./desk.ts";
 import { describeFreezes } from "./frozen.ts";
 import { pendingOn } from "./listing.ts";
 import { placesOf } from "./places.ts";
@@ -20,20 +20,20 @@ import type { KeptStep } from "./store.ts";
 
 /** @param withNames whether the reader may see personal data @throws NOT_FOUND, FATAL_CORRUPT, UNAVAILABLE_* */
 export async function describeRecord(
-  desk: Desk,
+  context: RegisterContext,
   register: string,
   number: string,
   withNames: boolean,
 ): Promise<RegisterRecord> {
-  const { rules } = desk.rules.current(register);
-  const kept = await desk.store.readRecord(register, number);
+  const { rules } = context.rules.current(register);
+  const kept = await context.store.readRecord(register, number);
   if (kept === undefined) throw noRecord(register, number);
-  const record = current(kept, desk.now());
+  const record = current(kept, context.now());
   const [open, names, history, applications] = await Promise.all([
-    openPublic(desk, record),
-    withNames ? desk.secrets().then((secrets) => openNames(secrets, [record])) : undefined,
-    desk.store.readSteps(register, number),
-    pendingOn(desk, rules, number),
+    openPublic(context, record),
+    withNames ? context.secrets().then((secrets) => openNames(secrets, [record])) : undefined,
+    context.store.readSteps(register, number),
+    pendingOn(context, rules, number),
   ]);
   const { nameOf, openValue } = names?.(record) ?? nobody;
   const outline = findOutline(open, record);
@@ -64,12 +64,12 @@ export async function describeRecord(
     fields: record.fields
       .filter(({ name }) => !isNameField(name))
       .map((field) => ({ ...field, ...valued(openValue(field.digest) ?? open(field.digest)) })),
-    ...(links.length > 0 && { links: await describeFreezes(desk, record, links) }),
+    ...(links.length > 0 && { links: await describeFreezes(context, record, links) }),
     ...(outline === undefined ? {} : { outline }),
     applications,
     steps,
     rules: rules.hash,
-    ...(await describeDecider(desk, rules, kept)),
+    ...(await describeDecider(context, rules, kept)),
   };
 }
 
@@ -83,11 +83,11 @@ function ordered({ reliances }: RecordState, steps: readonly RegisterStep[], ent
 type Open = (digest: string | undefined) => string | undefined;
 
 /** The values that everybody may see: where the land is. */
-async function openPublic(desk: Desk, record: RecordState): Promise<Open> {
+async function openPublic(context: RegisterContext, record: RecordState): Promise<Open> {
   const outline = outlineOf(record);
   const fields = [...placesOf(record), ...(outline === undefined ? [] : [outline])];
   if (fields.length === 0) return nobody.openValue;
-  const opened = await (await desk.secrets()).open(fields.map(({ digest }) => digest));
+  const opened = await (await context.secrets()).open(fields.map(({ digest }) => digest));
   return (digest) => (digest === undefined ? undefined : opened(digest)?.value);
 }
 

@@ -21,9 +21,9 @@ import { type Alerts, checkTold, describeNews } from "./alerts.ts";
 import { approveRules, listProposals, proposeOfficials, proposeRules } from "./amending.ts";
 import { object, refuseAsParty, type SignedAnswer, setAside, withdraw } from "./answering.ts";
 import { approve, lodge, refuse } from "./applications.ts";
+import type { RegisterContext } from "./context.ts";
 import { type CredentialMeans, type IssuedCredential, issueRecordCredential } from "./credentials.ts";
 import { deciderOf } from "./deciding.ts";
-import type { Desk } from "./desk.ts";
 import { publicFound, publicRecord } from "./discretion.ts";
 import { type Erase, eraseValues } from "./erasing.ts";
 import { exportRecords } from "./exporting.ts";
@@ -48,7 +48,7 @@ export const mostNews = 100;
 /** Records that one search gives. */
 const mostFound = 1000;
 
-/** All that changes a register throws as `Desk.inTurn`, and NOT_FOUND for a register that there is not. */
+/** All that changes a register throws as `RegisterContext.inTurn`, and NOT_FOUND for a register that there is not. */
 export interface Registers {
   list(): Promise<RegisterSummary[]>;
   /** The rule file in force. @throws NOT_FOUND */
@@ -117,11 +117,11 @@ export interface Registers {
 }
 
 export function createRegisters(
-  desk: Desk,
+  context: RegisterContext,
   notary: ExtractMeans["notary"],
   { follow, unfollow }: Alerts,
 ): Omit<Registers, "close" | "reachedAt" | "goOnLedger"> {
-  const { store, rules: book } = desk;
+  const { store, rules: book } = context;
   return {
     list() {
       const summaries = book.registers.map(async (name): Promise<RegisterSummary> => {
@@ -143,45 +143,45 @@ export function createRegisters(
       return { register, version: rules.version, hash: rules.hash, text };
     },
     async record(register, number, withNames) {
-      const record = await describeRecord(desk, register, number, withNames);
+      const record = await describeRecord(context, register, number, withNames);
       return withNames ? record : publicRecord(book.current(register).rules, record);
     },
     find: async (register, by) =>
       "parcel" in by
         ? store.findRecords(register, [`parcel:${by.parcel}`], mostFound)
-        : findByHolder(desk, register, by.holder, mostFound),
+        : findByHolder(context, register, by.holder, mostFound),
     async search(register, text, withNames) {
-      const found = await searchRecords(desk, register, text, withNames);
+      const found = await searchRecords(context, register, text, withNames);
       return withNames ? found : publicFound(book.current(register).rules, found);
     },
-    importRecords: (register, options) => importRecords(desk, register, options),
-    lodge: (register, draft, values) => lodge(desk, register, draft, values),
+    importRecords: (register, options) => importRecords(context, register, options),
+    lodge: (register, draft, values) => lodge(context, register, draft, values),
     application: async (register, number, forOfficers) =>
-      forOfficers ? readForOfficers(desk, register, number) : readForAnybody(desk, register, number),
-    applications: (register, query, forOfficers) => listApplications(desk, register, query, forOfficers),
-    approve: (register, number, approval) => approve(desk, register, number, approval),
-    refuse: (register, number, reason, announce) => refuse(desk, register, number, reason, announce),
-    refuseAsParty: (register, number, refusal) => refuseAsParty(desk, register, number, refusal),
-    object: (register, number, objection) => object(desk, register, number, objection),
-    setAside: (register, number, settling) => setAside(desk, register, number, settling),
-    withdraw: (register, number, withdrawal) => withdraw(desk, register, number, withdrawal),
-    takeOrder: (register, order) => takeOrder(desk, register, order),
-    readOrder: (register, number) => readOrder(desk, register, number),
-    endOrder: (register, number, withdrawal) => endOrder(desk, register, number, withdrawal),
-    proposals: (register) => listProposals(desk, register),
-    proposeRules: (register, text, announce) => proposeRules(desk, register, text, announce),
-    proposeOfficials: (register, officials, announce) => proposeOfficials(desk, register, officials, announce),
-    approveRules: (register, id, approval) => approveRules(desk, register, id, approval),
+      forOfficers ? readForOfficers(context, register, number) : readForAnybody(context, register, number),
+    applications: (register, query, forOfficers) => listApplications(context, register, query, forOfficers),
+    approve: (register, number, approval) => approve(context, register, number, approval),
+    refuse: (register, number, reason, announce) => refuse(context, register, number, reason, announce),
+    refuseAsParty: (register, number, refusal) => refuseAsParty(context, register, number, refusal),
+    object: (register, number, objection) => object(context, register, number, objection),
+    setAside: (register, number, settling) => setAside(context, register, number, settling),
+    withdraw: (register, number, withdrawal) => withdraw(context, register, number, withdrawal),
+    takeOrder: (register, order) => takeOrder(context, register, order),
+    readOrder: (register, number) => readOrder(context, register, number),
+    endOrder: (register, number, withdrawal) => endOrder(context, register, number, withdrawal),
+    proposals: (register) => listProposals(context, register),
+    proposeRules: (register, text, announce) => proposeRules(context, register, text, announce),
+    proposeOfficials: (register, officials, announce) => proposeOfficials(context, register, officials, announce),
+    approveRules: (register, id, approval) => approveRules(context, register, id, approval),
     title: (register) => book.current(register).rules.title,
     async news(register, which, base, forOfficers = false) {
-      if (!forOfficers) checkTold(desk, register);
+      if (!forOfficers) checkTold(context, register);
       const items = await store.listNews(register, which, mostNews);
-      return Promise.all(items.map((item) => describeNews(desk, item, base)));
+      return Promise.all(items.map((item) => describeNews(context, item, base)));
     },
     follow,
     unfollow,
     async extractStatus(file) {
-      const issued = await findExtract(desk, notary, file);
+      const issued = await findExtract(context, notary, file);
       const { steps } = await this.record(issued.register, issued.number, false);
       const since = steps.filter(({ version }) => version > issued.version);
       return {
@@ -189,9 +189,9 @@ export function createRegisters(
         since: since.map(({ version, name, registeredAt }) => ({ version, name, registeredAt })),
       };
     },
-    extract: (register, number, means) => issueExtract(desk, register, number, { ...means, notary }),
-    credential: (register, number, means) => issueRecordCredential(desk, register, number, { ...means, notary }),
-    exportRecords: (register, after) => exportRecords(desk, register, after),
-    erase: (register, number, request) => eraseValues(desk, register, number, request),
+    extract: (register, number, means) => issueExtract(context, register, number, { ...means, notary }),
+    credential: (register, number, means) => issueRecordCredential(context, register, number, { ...means, notary }),
+    exportRecords: (register, after) => exportRecords(context, register, after),
+    erase: (register, number, request) => eraseValues(context, register, number, request),
   };
 }

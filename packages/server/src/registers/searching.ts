@@ -2,7 +2,7 @@
 import { encodeHex, tidyText } from "@attestry/core";
 import type { FoundRecord } from "@attestry/core/client";
 import type { RecordState } from "@attestry/core/register";
-import type { Desk } from "./desk.ts";
+import type { RegisterContext } from "./context.ts";
 import { holdersNamesOf, placesOf } from "./places.ts";
 
 /** Records that one search gives. */
@@ -10,21 +10,23 @@ const mostFound = 50;
 
 /** @param withNames whether the reader may look for holders, too @throws NOT_FOUND */
 export async function searchRecords(
-  desk: Desk,
+  context: RegisterContext,
   register: string,
   text: string,
   withNames: boolean,
 ): Promise<FoundRecord[]> {
-  desk.rules.current(register); // there is such a register
+  context.rules.current(register); // there is such a register
   const wanted = tidyText(text);
   if (wanted === "") return [];
   const spellings = new Set([wanted, wanted.toUpperCase()]);
-  const begun = [...spellings].map((begins) => desk.store.searchRecords(register, begins, mostFound));
+  const begun = [...spellings].map((begins) => context.store.searchRecords(register, begins, mostFound));
   const found = (await Promise.all(begun)).flat();
-  found.push(...(await findByPlace(desk, register, wanted)));
-  if (withNames) found.push(...(await findByHolder(desk, register, wanted, mostFound)));
+  found.push(...(await findByPlace(context, register, wanted)));
+  if (withNames) found.push(...(await findByHolder(context, register, wanted, mostFound)));
   const numbers = [...new Set(found)].slice(0, mostFound);
-  const records = new Map((await desk.store.readRecords(register, numbers)).map((record) => [record.number, record]));
+  const records = new Map(
+    (await context.store.readRecords(register, numbers)).map((record) => [record.number, record]),
+  );
   return numbers.flatMap((number) => {
     const record = records.get(number);
     return record === undefined ? [] : [{ number, state: record.state, parcels: record.parcels }];
@@ -32,18 +34,23 @@ export async function searchRecords(
 }
 
 /** Numbers of the records about land at that place. */
-async function findByPlace(desk: Desk, register: string, place: string): Promise<string[]> {
-  const digests = await desk.store.findSecrets((await desk.secrets()).lookUpsOf(place));
-  return findByFields(desk, register, digests, placesOf);
+async function findByPlace(context: RegisterContext, register: string, place: string): Promise<string[]> {
+  const digests = await context.store.findSecrets((await context.secrets()).lookUpsOf(place));
+  return findByFields(context, register, digests, placesOf);
 }
 
 /** Numbers of the records that somebody of that name is a holder of. */
-export async function findByHolder(desk: Desk, register: string, name: string, limit: number): Promise<string[]> {
-  const digests = await desk.store.findSecrets((await desk.secrets()).lookUpsOf(name));
+export async function findByHolder(
+  context: RegisterContext,
+  register: string,
+  name: string,
+  limit: number,
+): Promise<string[]> {
+  const digests = await context.store.findSecrets((await context.secrets()).lookUpsOf(name));
   const keys = digests.map((party) => `party:${encodeHex(party)}`);
   const found = await Promise.all([
-    desk.store.findRecords(register, keys, limit),
-    findByFields(desk, register, digests, holdersNamesOf), // who is known by a key has their name in a field
+    context.store.findRecords(register, keys, limit),
+    findByFields(context, register, digests, holdersNamesOf), // who is known by a key has their name in a field
   ]);
   return [...new Set(found.flat())].sort().slice(0, limit);
 }
@@ -52,7 +59,7 @@ export async function findByHolder(desk: Desk, register: string, name: string, l
 const mostSought = 2000;
 
 async function findByFields(
-  { store }: Desk,
+  { store }: RegisterContext,
   register: string,
   digests: readonly Uint8Array[],
   fieldsOf: (record: RecordState) => RecordState["fields"],

@@ -171,7 +171,13 @@ export interface LikenessStore {
 }
 
 /** What is kept beside the records and applications. */
-export interface DeskStore extends ObjectionStore, OrderStore, ProposalStore, NewsStore, PlaceStore, LikenessStore {}
+export interface CaseworkStore
+  extends ObjectionStore,
+    OrderStore,
+    ProposalStore,
+    NewsStore,
+    PlaceStore,
+    LikenessStore {}
 
 /** An extract that was handed out. */
 export interface Extract {
@@ -191,7 +197,7 @@ export function keysOf({ holders, parcels }: RecordState): string[] {
  * What is written can be read at once, and is kept for good when `durably` resolves. Several notaries may share it: then each changes records
  * and applications only within `inTurn`. All throw UNAVAILABLE_STORAGE, FATAL_CORRUPT.
  */
-export interface RegisterStore extends DeskStore {
+export interface RegisterStore extends CaseworkStore {
   /** Where it is, for messages: "registers.db". */
   readonly place: string;
   /** Whether other notaries may use it too. */

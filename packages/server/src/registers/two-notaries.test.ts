@@ -9,7 +9,7 @@ import { createMemoryRegisterLedger } from "../../../ledger/test-kit/memory-regi
 import { temporaryFolder } from "../../test-kit/notary.ts";
 import { person } from "../../test-kit/register.ts";
 import { proposeRenewal } from "./amending.ts";
-import type { Desk } from "./desk.ts";
+import type { RegisterContext } from "./context.ts";
 import { createRuleRenewals } from "./ledger-rules.ts";
 import { goOnLedger } from "./ledger-start.ts";
 import type { RegisterRecorder } from "./recording.ts";
@@ -31,13 +31,15 @@ function meeting(): () => Promise<void> {
   };
 }
 
-/** The desks of two notaries over one store: each has its own rule book. */
-async function openDesks(t: TestContext): Promise<{ store: RegisterStore; desks: readonly [Desk, Desk] }> {
+/** The contexts of two notaries over one store: each has its own rule book. */
+async function openContexts(
+  t: TestContext,
+): Promise<{ store: RegisterStore; contexts: readonly [RegisterContext, RegisterContext] }> {
   const store = openRegisterStore(join(temporaryFolder(t), "registers.db"));
   t.after(() => store.close());
   const [turns, keeper] = [createTurns(), person().party];
   let entry = 0;
-  const open = async (): Promise<Desk> => {
+  const open = async (): Promise<RegisterContext> => {
     const record: RegisterRecorder["record"] = async (events) => {
       const pending = events.map((event) => ({ ...event, statement: new Uint8Array(1) }));
       const added = await store.addPending(pending, []);
@@ -45,25 +47,25 @@ async function openDesks(t: TestContext): Promise<{ store: RegisterStore; desks:
       await rules.refresh();
     };
     const rules = await openRuleBook({ store, recorder: { record } as RegisterRecorder }, keeper);
-    const inTurn: Desk["inTurn"] = (change) => turns.run(() => rules.refresh().then(change));
-    return { store, rules, now: () => 1_800_000_000, inTurn } as unknown as Desk;
+    const inTurn: RegisterContext["inTurn"] = (change) => turns.run(() => rules.refresh().then(change));
+    return { store, rules, now: () => 1_800_000_000, inTurn } as unknown as RegisterContext;
   };
-  return { store, desks: [await open(), await open()] };
+  return { store, contexts: [await open(), await open()] };
 }
 
 test("rules that two notaries bring into force at the same moment are registered once", async (t) => {
-  const { store, desks } = await openDesks(t);
+  const { store, contexts } = await openContexts(t);
   const [memory, meet] = [createMemoryRegisterLedger(), meeting()];
-  const [{ rules, inTurn }] = desks;
+  const [{ rules, inTurn }] = contexts;
   rules.setLedger("land", memory.address);
   const { text, rules: first } = await inTurn(() => rules.begin("land"));
   await memory.follow(first);
-  await proposeRenewal(desks[0], "land", newVersion(text, first.version + 1, {}));
-  await desks[1].rules.refresh();
-  const notaries = desks.map((desk) => {
+  await proposeRenewal(contexts[0], "land", newVersion(text, first.version + 1, {}));
+  await contexts[1].rules.refresh();
+  const notaries = contexts.map((context) => {
     const ledger: RegisterLedger = { ...memory, follow: (next) => memory.follow(next).then(meet) };
     const ledgers = { of: () => ledger, isBusy: () => false };
-    return createRuleRenewals({ ...desk, ledgers } as unknown as Desk, logger);
+    return createRuleRenewals({ ...context, ledgers } as unknown as RegisterContext, logger);
   });
   await Promise.all(notaries.map((notary) => notary.renew("land")));
   for (const notary of notaries) await notary.close();
@@ -72,20 +74,20 @@ test("rules that two notaries bring into force at the same moment are registered
 });
 
 test("of two notaries that each make a contract for a register, both go by the one that its rules name", async (t) => {
-  const { desks } = await openDesks(t);
+  const { contexts } = await openContexts(t);
   const meet = meeting();
-  const used = desks.map(async (desk, at) => {
+  const used = contexts.map(async (context, at) => {
     const { promise, resolve } = Promise.withResolvers<string>();
     const ledgers = { use: (_: string, { address }: RegisterLedger) => resolve(address.contract) };
     const openRegister = async (known?: { contract: string }): Promise<RegisterLedger> => {
       if (known === undefined) await meet();
       return createMemoryRegisterLedger(known?.contract ?? `${at}a`.repeat(20));
     };
-    const own = { ...desk, ledgers, renewRules: async () => {} } as unknown as Desk;
-    goOnLedger({ desk: own, log: person().party, logger }, ["land"], Promise.resolve({ openRegister }));
-    return [await promise, desk.rules.renewal("land")];
+    const own = { ...context, ledgers, renewRules: async () => {} } as unknown as RegisterContext;
+    goOnLedger({ context: own, log: person().party, logger }, ["land"], Promise.resolve({ openRegister }));
+    return [await promise, context.rules.renewal("land")];
   });
   const [one, other] = await Promise.all(used);
   assert.deepEqual(one, other);
-  assert.deepEqual(one, [desks[0].rules.current("land").rules.ledger?.contract, undefined]);
+  assert.deepEqual(one, [contexts[0].rules.current("land").rules.ledger?.contract, undefined]);
 });

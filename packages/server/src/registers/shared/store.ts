@@ -3,7 +3,7 @@ import type { AttestryError } from "@attestry/core";
 import type { Database } from "../../storage/shared/database.ts";
 import type { RegisterStore } from "../store.ts";
 import { applicationMethods } from "./applications.ts";
-import { likenessMethods, objectionMethods, orderMethods, placeMethods, proposalMethods } from "./desk.ts";
+import { likenessMethods, objectionMethods, orderMethods, placeMethods, proposalMethods } from "./casework.ts";
 import { extractMethods } from "./extracts.ts";
 import { newsMethods } from "./news.ts";
 import { pendingMethods } from "./pending.ts";

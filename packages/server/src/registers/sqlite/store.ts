@@ -6,7 +6,7 @@ import { othersOf } from "../related-steps.ts";
 import type { Application, RegisterStore } from "../store.ts";
 import { applicationMethods } from "./applications.ts";
 import { promised } from "./at-once.ts";
-import { addDeskTables, deskMethods } from "./desk.ts";
+import { addCaseworkTables, caseworkMethods } from "./casework.ts";
 import { extractMethods } from "./extracts.ts";
 import { pendingMethods } from "./pending.ts";
 import { createQueries } from "./queries.ts";
@@ -70,7 +70,7 @@ export function openRegisterStore(path: string, options?: OpenOptions): Register
     ...secretMethods(queries),
     ...applicationMethods(queries),
     ...extractMethods(queries),
-    ...deskMethods(queries),
+    ...caseworkMethods(queries),
     close() {
       group.end();
       database.close();
@@ -87,7 +87,7 @@ export function openRegisterStore(path: string, options?: OpenOptions): Register
 
 function prepare(database: DatabaseSync): void {
   database.exec(settings);
-  addDeskTables(database);
+  addCaseworkTables(database);
   if (hasTable(database, "also_about")) return;
   transaction(database, () => {
     database.exec(added);

@@ -4,7 +4,7 @@
  */
 
 import type { DatabaseSync } from "node:sqlite";
-import type { DeskStore } from "../store.ts";
+import type { CaseworkStore } from "../store.ts";
 import type { AtOnce } from "./at-once.ts";
 import { likenessMethods, likenessTables } from "./likeness.ts";
 import { newsMethods, newsTables } from "./news.ts";
@@ -15,11 +15,11 @@ import { proposalMethods, proposalTables } from "./proposals.ts";
 import type { Queries } from "./queries.ts";
 
 /** Adds the tables that are missing. @throws UNAVAILABLE_STORAGE */
-export function addDeskTables(database: DatabaseSync): void {
+export function addCaseworkTables(database: DatabaseSync): void {
   database.exec(objectionTables + orderTables + proposalTables + newsTables + placeTables + likenessTables);
 }
 
-export function deskMethods(queries: Queries): AtOnce<DeskStore> {
+export function caseworkMethods(queries: Queries): AtOnce<CaseworkStore> {
   return {
     ...objectionMethods(queries),
     ...orderMethods(queries),

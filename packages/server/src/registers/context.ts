@@ -9,7 +9,7 @@ import type { RuleBook } from "./rule-book.ts";
 import type { Secrets } from "./secrets.ts";
 import type { RegisterStore } from "./store.ts";
 
-export interface Desk {
+export interface RegisterContext {
   readonly store: RegisterStore;
   readonly recorder: RegisterRecorder;
   readonly rules: RuleBook;

@@ -1,0 +1,180 @@
+/** Decides an application by the rules, and acts on the decision: it waits, is refused, goes to the ledger, or is registered. */
+import { encodeHex, sha256 } from "@attestry/core";
+import type { ApplicationState } from "@attestry/core/client";
+import {
+  type Decision,
+  encodeRegisteredStep,
+  parseStep,
+  type Question,
+  type RecordState,
+  type Rules,
+  readApproval,
+  recordsOf,
+  type Step,
+  signApproval,
+  writeApproval,
+} from "@attestry/core/register";
+import { isDecided, outlookOf, stateOf } from "./application-state.ts";
+import { type RegisterContext, turnOf } from "./context.ts";
+import { followCourt } from "./court-steps.ts";
+import { createDecider, isUnsigned } from "./decider.ts";
+import { signedBy } from "./kept-approval.ts";
+import { type Asked, awaitsLedger, type Taken } from "./ledger.ts";
+import { ordersBehind } from "./orders.ts";
+import type { Application, KeptApproval, Secret } from "./store.ts";
+
+/** Looks again at all that waits, in the register or on some records: time limits end, and what went before may be decided. */
+export async function reconsider(
+  context: RegisterContext,
+  register: string,
+  records?: readonly string[],
+): Promise<void> {
+  for (const { number } of await context.store.listWaiting(register, records)) {
+    const application = await context.store.readApplication(register, number);
+    if (application?.state === "waiting") await settle(context, application);
+  }
+}
+
+/** Others may have waited for a step that is decided now. */
+export async function reconsiderAfter(context: RegisterContext, step: Step): Promise<void> {
+  // On a ledger others may have waited for the same land, too.
+  const opensLand = step.ledger !== undefined && turnOf(step) === undefined;
+  await reconsider(context, step.register, opensLand ? undefined : recordsOf(step));
+}
+
+/** What the rules say of it now, and what follows from that. Only within `RegisterContext.inTurn`. */
+export async function settle(context: RegisterContext, application: Application): Promise<ApplicationState> {
+  const state = await settleOne(context, application);
+  if (isDecided(state)) await reconsiderAfter(context, parseStep(application.step));
+  return state;
+}
+
+/** As `settle`, and leaves those alone that waited for it: for a turn that is about this application's records only. */
+export async function settleOne(context: RegisterContext, application: Application): Promise<ApplicationState> {
+  const { register, number, step: bytes } = application;
+  const { rules } = context.rules.current(register);
+  const step = parseStep(bytes);
+  if (application.reason === awaitsLedger) {
+    const standing = await context.ledgers.take(askLedger(context, rules, application));
+    if (standing === "underway") return stateOf(application);
+    if (standing !== "void") return enter(context, rules, application, standing);
+  }
+  const { approvals, decision, entered } = await decide(context, rules, application);
+  if (decision.decision === "register") {
+    if (step.ledger === undefined) {
+      const taken = { decision, approvals: approvals.map(readApproval), entered };
+      return enter(context, rules, { ...application, approvals }, taken);
+    }
+    const underway: Application = { ...application, approvals, state: "waiting", reason: awaitsLedger };
+    await context.store.putApplication(underway);
+    context.ledgers.wake(register, number); // nothing leaves before the approvals are stored
+    return stateOf(underway);
+  }
+  if (decision.decision === "wait") context.ledgers.announce(rules, step);
+  const isOver = decision.decision === "refuse" && !isUnsigned(decision);
+  const state = isOver ? "refused" : decision.decision === "wait" ? "waiting" : "received";
+  const decided: Application = { ...application, state, reason: decision.message };
+  await context.store.putApplication(decided);
+  return { ...stateOf(decided), ...outlookOf(decision) };
+}
+
+/** Has the log take the step in, and whatever else a court's step asks for. Only within `RegisterContext.inTurn`. */
+async function enter(
+  context: RegisterContext,
+  rules: Rules,
+  application: Application,
+  taken: Taken,
+): Promise<ApplicationState> {
+  const { register, number, step: bytes } = application;
+  const step = parseStep(bytes);
+  const { decision, approvals: signed, entered } = taken;
+  const after = [decision.record, ...decision.others];
+  const orders = await ordersBehind(context.store, step);
+  const body = encodeRegisteredStep({ step: bytes, approvals: signed, orders, entered });
+  await context.store.putApplication({ ...application, state: "waiting" });
+  if (decision.others.length > 0) await passOnFollows(context, step, decision.others);
+  const followed = await followCourt(context, { bytes, approvals: signed, after: decision.record });
+  const events = [
+    { kind: "step" as const, register, number, body, after },
+    ...followed.flatMap(({ event }) => event ?? []),
+  ];
+  await context.recorder.record(events, await carryNames(context, rules, step));
+  for (const one of followed) await reconsider(context, one.register, [one.number]);
+  return stateOf({ ...application, state: "registered", reason: followed.map(({ message }) => message).join(" ") });
+}
+
+/**
+ * The ledger goes by newer rules than the register: what it has taken by the earlier ones is entered, before the newer ones are in force here.
+ * All else that was on its way is to be decided by those. Only within `RegisterContext.inTurn`.
+ */
+export async function concludeSent(context: RegisterContext, register: string): Promise<void> {
+  const { rules } = context.rules.current(register);
+  for (const { number } of await context.store.listWaiting(register)) {
+    const application = await context.store.readApplication(register, number);
+    if (application?.state !== "waiting" || application.reason !== awaitsLedger) continue;
+    const taken = await context.ledgers.conclude(askLedger(context, rules, application));
+    if (taken !== "void") await enter(context, rules, application, taken);
+    else await context.store.putApplication({ ...application, reason: "The rules of the register have changed." });
+  }
+}
+
+/** Whoever follows a title that is split or merged follows what comes out of it. */
+function passOnFollows(
+  { store }: RegisterContext,
+  { register, record }: Step,
+  others: readonly RecordState[],
+): Promise<void> {
+  const isNew = ({ version }: RecordState): boolean => version === 1;
+  const numbers = (records: readonly RecordState[]): string[] => records.map(({ number }) => number);
+  return store.passOnFollows(
+    register,
+    [record, ...numbers(others.filter((one) => !isNew(one)))],
+    numbers(others.filter(isNew)),
+  );
+}
+
+interface Decided {
+  readonly approvals: readonly KeptApproval[];
+  readonly decision: Decision;
+  readonly entered: number;
+}
+
+/** Where the rules are content with the notary's own approval and nothing else is missing, it approves. */
+async function decide(
+  context: RegisterContext,
+  rules: Rules,
+  { step: bytes, approvals }: Application,
+): Promise<Decided> {
+  const entered = context.now();
+  const step = parseStep(bytes);
+  const signed = signedBy(approvals);
+  const decider = createDecider({ ...context, now: () => entered }, rules);
+  const decision = await decider.ask(step, signed);
+  const isForKeeper = decision.decision === "wait" && decision.missing.some(({ as }) => as === "keeper");
+  if (!isForKeeper) return { approvals, decision, entered };
+  const withOwn = await decider.ask(step, { ...signed, approvals: [...signed.approvals, context.keeper] });
+  if (withOwn.decision !== "register") return { approvals, decision, entered };
+  return { approvals: [...approvals, await approveAsKeeper(context, bytes)], decision: withOwn, entered };
+}
+
+function askLedger(context: RegisterContext, rules: Rules, { number, step: bytes, approvals }: Application): Asked {
+  const step = parseStep(bytes);
+  const question = (now: number): Promise<Question> =>
+    createDecider({ ...context, now: () => now }, rules).question(step, signedBy(approvals), true);
+  return { application: number, step: bytes, approvals: approvals.map(readApproval), question };
+}
+
+export async function approveAsKeeper({ issuer }: RegisterContext, step: Uint8Array): Promise<KeptApproval> {
+  return writeApproval(await signApproval(encodeHex(sha256(step)), issuer.signer));
+}
+
+/** Where a key takes the place of a name, the name stays known. */
+async function carryNames(context: RegisterContext, rules: Rules, { name, change }: Step): Promise<Secret[]> {
+  if (rules.steps[name]?.replaces !== true) return [];
+  const secrets = await context.secrets();
+  const opened = await secrets.open(change.flatMap((one) => (one.verb === "move" ? [one.from.party] : [])));
+  return change.flatMap((one) => {
+    const known = one.verb === "move" ? opened(one.from.party)?.value : undefined;
+    return one.verb === "move" && known !== undefined ? [secrets.sealName(one.to.party, known)] : [];
+  });
+}
