@@ -38,6 +38,7 @@ export const commands: readonly Entry[] = [
   { name: "issuer", summary: "manage who may register at a notary", load: () => import("./commands/issuer.ts") },
   { name: "token", summary: "create and revoke tokens, open the portal", load: () => import("./commands/token.ts") },
   { name: "proof", summary: "refresh proof files: add new evidence", load: () => import("./commands/proof.ts") },
+  { name: "trust", summary: "make the trust file that an agency publishes", load: () => import("./commands/trust.ts") },
   { name: "status", summary: "show a notary's status", load: () => import("./commands/status.ts") },
   { name: "anchors", summary: "show where the log was anchored", load: () => import("./commands/anchors.ts") },
   { name: "ledger", summary: "deploy and manage the ledger contract", load: () => import("./commands/ledger.ts") },

@@ -8,8 +8,10 @@ import { parseTrustedLedger } from "./anchor/trusted.ts";
 import { equalBytes } from "./bytes.ts";
 import { parseThumbprintUri } from "./cose/key.ts";
 import { parseTrustedCode, type TrustedCode } from "./evidence/trusted-code.ts";
+import type { WitnessRule } from "./note/quorum.ts";
 import { parseVerifierKey, signatureType, type VerifierKey } from "./note/vkey.ts";
 import { asList, asObject, asString, asTexts, attempt, parseJson, refuse } from "./trust-members.ts";
+import { parseQuorum } from "./trust-quorum.ts";
 import { parsePemCertificates } from "./x509/pem.ts";
 
 /** A log that may vouch for entries. Every key of `verifierKeys` must have signed a checkpoint. */
@@ -32,13 +34,9 @@ export interface TrustedIssuer {
   readonly keys: readonly Uint8Array[];
 }
 
-export interface Trust {
+export interface Trust extends WitnessRule {
   /** Two entries with one origin are two generations of its keys. */
   readonly logs: readonly TrustedLog[];
-  /** Cosignature keys of the witnesses that count. */
-  readonly witnesses: readonly VerifierKey[];
-  /** How many different witnesses must have cosigned; 0 asks for none. */
-  readonly quorum: number;
   readonly issuers: readonly TrustedIssuer[];
   /** DER certificates that issuers' chains may lead to. */
   readonly issuerRoots: readonly Uint8Array[];
@@ -100,7 +98,7 @@ export function parseTrustFile(text: string): Trust {
   return {
     logs,
     witnesses,
-    quorum,
+    ...quorum,
     issuers,
     issuerRoots: parseRoots(file["issuerRoots"], "issuerRoots"),
     acceptEnrolled,
@@ -133,15 +131,6 @@ function checkWitnessKeys(witnesses: readonly VerifierKey[], logs: readonly Trus
 
 function parseRoots(value: unknown, place: string): Uint8Array[] {
   return asTexts(value, place).flatMap((pem, at) => attempt(`${place}[${at}]`, () => parsePemCertificates(pem)));
-}
-
-function parseQuorum(value: unknown, witnesses: readonly VerifierKey[]): number {
-  const names = new Set(witnesses.map((key) => key.name));
-  const quorum = value === undefined ? names.size : value; // witnesses that are named without a quorum are all asked for
-  if (typeof quorum !== "number" || !Number.isSafeInteger(quorum) || quorum < 0 || quorum > names.size) {
-    refuse("quorum", `it is a whole number from 0 to the number of witnesses, ${names.size}`);
-  }
-  return quorum;
 }
 
 function parseLog(value: unknown, at: number): TrustedLog {

@@ -1,6 +1,6 @@
 /** `attestry verify`: checks files against their proofs, and says what each verdict rests on. */
 import { existsSync, statSync } from "node:fs";
-import { AttestryError, isAttestryError, parseTrustFile } from "@attestry/core";
+import { AttestryError, isAttestryError } from "@attestry/core";
 import { type Reached, reachNotary } from "@attestry/core/client/judge";
 import type { Command } from "commander";
 import { action, type Context, type ExitCode } from "../command.ts";
@@ -14,9 +14,10 @@ import { cameraSignature } from "../recording/camera.ts";
 import { openRecordingNote } from "../recording/open.ts";
 import { createRows } from "../recording/rows.ts";
 import { findSegments } from "../recording/segments.ts";
-import { dataFolder, nodeUrl, optionValue, readText, serverUrl } from "../settings/settings.ts";
+import { dataFolder, nodeUrl, serverUrl } from "../settings/settings.ts";
 import { type Output, plain, printError, quoted } from "../terminal/output.ts";
 import { count, createProgress, followTotals } from "../terminal/progress.ts";
+import { trustFrom } from "../trust/read.ts";
 import { readCredentialFile, withCredential } from "../verify/credential.ts";
 import { createInventory } from "../verify/missing.ts";
 import { withOwnProof } from "../verify/own-proof.ts";
@@ -30,6 +31,7 @@ interface Options {
   readonly server?: string;
   readonly offline?: boolean;
   readonly trust?: string;
+  readonly policy?: string;
   readonly ledger?: readonly string[];
   readonly data?: string;
 }
@@ -48,6 +50,7 @@ export function configure(command: Command): void {
     .option("--server <url>", "the notary to ask (default: $ATTESTRY_SERVER or http://127.0.0.1:8080)")
     .option("--offline", "use no network at all")
     .option("--trust <file>", "trust file: the logs, witnesses and issuers that you trust")
+    .option("--policy <file>", "C2SP policy file: its witnesses and quorum replace the trust file's")
     .option(
       "--ledger <url>",
       "check anchors with this ledger node; may be repeated",
@@ -109,15 +112,13 @@ function isKind(path: string | undefined, kind: "file" | "folder"): boolean {
 
 async function openMeans(options: Options): Promise<VerifyMeans> {
   const pins = openPins(dataFolder(options.data));
-  const { trust: file } = options;
-  const trust =
-    file === undefined ? {} : { trust: optionValue(`--trust ${file}`, () => parseTrustFile(readText(file))) };
-  if (options.offline) return { pins, ...trust };
+  const trust = await trustFrom(options);
+  if (options.offline) return { pins, trust };
   const urls = options.ledger?.map(nodeUrl);
   const ledgers = urls && (await import("../verify/ledger-node.ts")).openLedgerNodes(urls);
   const url = serverUrl(options.server);
   let reached: Promise<Reached> | undefined;
-  return { pins, ...trust, ledgers, reach: () => (reached ??= reachNotary({ url, timeout: 5000 })) };
+  return { pins, trust, ledgers, reach: () => (reached ??= reachNotary({ url, timeout: 5000 })) };
 }
 
 async function verifyFiles(

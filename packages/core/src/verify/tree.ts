@@ -9,6 +9,7 @@ import { verifySignature } from "../crypto/index.ts";
 import { AttestryError, type ErrorCode, isAttestryError } from "../errors.ts";
 import { parseCheckpoint } from "../note/checkpoint.ts";
 import { type Cosignature, checkNote, type Note, parseNote } from "../note/note.ts";
+import { describeGroup, groupOf, satisfies } from "../note/quorum.ts";
 import { parseVerifierKey, type VerifierKey } from "../note/vkey.ts";
 import { type Receipt, receiptRoot, receiptToBeSigned } from "../statement/receipt.ts";
 import type { Trust, TrustedLog } from "../trust.ts";
@@ -183,23 +184,21 @@ async function checkWitnesses(
   const known = knownSigners(note, witnesses);
   if (note === undefined || note instanceof AttestryError || known.length === 0) return cosignedBy([], trust);
   const { verified, cosignatures } = await checkNote(note, known).catch(signatureAs("VERIFY_COSIGNATURE"));
-  const names = [...new Set(verified.map(({ name }) => name))];
-  times.push(...quorumTime(cosignatures, quorum));
-  return cosignedBy(names, trust);
+  times.push(...quorumTime(cosignatures, trust));
+  return cosignedBy(verified, trust);
 }
 
 /**
  * The time by which a quorum had cosigned. Fewer witnesses than that are not to be believed, so one of them alone does not set
  * the time, neither to an earlier one nor before the others have signed.
  */
-function quorumTime(cosignatures: readonly Cosignature[], quorum: number): TimeBound[] {
+function quorumTime(cosignatures: readonly Cosignature[], trust: Trust): TimeBound[] {
   const inOrder = cosignatures.toSorted((a, b) => a.timestamp - b.timestamp);
-  const votes = new Map<string, number>(); // one each, however many keys a witness has
-  for (const { key, timestamp } of inOrder) if (!votes.has(key.name)) votes.set(key.name, timestamp);
-  const needed = [...votes].slice(0, Math.max(quorum, 1));
-  const time = needed.at(-1)?.[1];
-  if (time === undefined || needed.length < quorum) return [];
-  const names = needed.map(([name]) => name);
+  const keys = inOrder.map(({ key }) => key);
+  const last = keys.findIndex((_, at) => satisfies(keys.slice(0, at + 1), groupOf(trust)));
+  const time = inOrder[last]?.timestamp;
+  if (time === undefined) return [];
+  const names = [...new Set(keys.slice(0, last + 1).map(({ name }) => name))];
   const basis = `the witness${names.length > 1 ? "es" : ""} ${names.join(", ")}`;
   return [{ time, basis, source: "witnesses", names, independent: true }];
 }
@@ -220,11 +219,16 @@ export function knownSigners(note: Note | AttestryError | undefined, keys: reado
   );
 }
 
-function cosignedBy(names: readonly string[], { quorum }: Trust): Finding {
-  if (names.length < quorum)
+function cosignedBy(keys: readonly VerifierKey[], trust: Trust): Finding {
+  const { quorum, witnessGroup } = trust;
+  const names = [...new Set(keys.map(({ name }) => name))];
+  const detail = `Cosigned by ${names.join(", ") || "nobody"}; ${witnessGroup ? describeGroup(witnessGroup) : quorum} required.`;
+  if (!satisfies(keys, groupOf(trust))) {
+    if (witnessGroup !== undefined) return missing(`A cosignature is still missing. ${detail}`);
     return missing(`${names.length} of the ${quorum} witnesses that the trust file asks for have cosigned so far.`);
+  }
   return {
-    detail: `Cosigned by ${names.join(", ") || "nobody"}; ${quorum} required.`,
+    detail,
     trust: "the trust file's witnesses",
     facts: { quorum },
   };

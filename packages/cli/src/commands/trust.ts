@@ -1,0 +1,170 @@
+/** `attestry trust`: makes the trust file that an agency publishes, shows one, and exports it for other tools. */
+import { existsSync } from "node:fs";
+import {
+  AttestryError,
+  describeLedger,
+  encodeHex,
+  encodeUtf8,
+  parseTrustFile,
+  sha256,
+  signatureType,
+  type Trust,
+} from "@attestry/core";
+import { describeGroup, encodeLogList, encodePolicy, groupOf } from "@attestry/core/tlog";
+import { parseCertificate } from "@attestry/core/x509";
+import { type Command, Option } from "commander";
+import { action, type Context, type ExitCode } from "../command.ts";
+import { writeFileWhole } from "../files/write-file.ts";
+import { examples } from "../help.ts";
+import { contactNotary } from "../settings/contact.ts";
+import { dataFolder, optionValue, readBytes, serverUrl, wholeNumber } from "../settings/settings.ts";
+import { type Output, plain, quoted, writeOut } from "../terminal/output.ts";
+import { type DraftOptions, draftTrustFile } from "../trust/draft.ts";
+import { readTrust } from "../trust/read.ts";
+
+interface NewOptions extends DraftOptions {
+  readonly out: string;
+  readonly force?: boolean;
+  readonly server?: string;
+  readonly data?: string;
+}
+
+interface ExportOptions {
+  readonly format: "policy" | "log-list";
+  readonly contact?: string;
+  readonly perDay: string;
+}
+
+export function configure(command: Command): void {
+  command.description("A trust file names the logs, witnesses and issuers that a verifier relies on.");
+  const create = command
+    .command("new")
+    .summary("Makes a notary's trust file, to be published.")
+    .description("Makes a trust file with the notary's keys, witnesses and ledgers, and says what it left out.")
+    .option("--out <file>", "where to write it", "trust.json")
+    .option("--force", "replace that file if it exists")
+    .option("--quorum <n>", "how many of the notary's witnesses must have cosigned (default: more than half)")
+    .addOption(
+      new Option("--policy <file>", "take witnesses and quorum from this C2SP policy file").conflicts("quorum"),
+    )
+    .option("--issuers", "trust only the keys that are enrolled now (default: whomever the notary enrols)")
+    .option("--issuer-root <file...>", "trust issuers with a certificate under this root")
+    .option("--revoker <issuer...>", "this issuer may revoke the records of others, as a court does")
+    .option("--ledger-file <file...>", "trust the ledger that this JSON file describes")
+    .option("--time-stamp-root <file...>", "trust time stamps under this root")
+    .option("--server <url>", "the notary (default: $ATTESTRY_SERVER or http://127.0.0.1:8080)")
+    .option("--data <dir>", "folder with the pinned keys of known logs (default: $ATTESTRY_DATA or ~/.attestry)")
+    .option("--json", "print the result as JSON")
+    .addHelpText(
+      "after",
+      examples(
+        ["attestry trust new --out county.trust.json", "the log and its witnesses"],
+        ["attestry trust new --issuers --issuer-root county-ca.cer", "names the signers too"],
+      ),
+    );
+  action<NewOptions>(create, makeTrustFile);
+
+  const show = command
+    .command("show")
+    .description("Shows whom a trust file trusts, and its fingerprint.")
+    .argument("<file>", "the trust file")
+    .option("--json", "print the result as JSON")
+    .addHelpText(
+      "after",
+      examples(["attestry trust show county.trust.json", "compare the fingerprint with the published one"]),
+    );
+  action(show, async ({ output }, _options, file) => showTrustFile(file as string, output));
+
+  const convert = command
+    .command("export")
+    .description("Prints a trust file's logs and witnesses in a format of other tools.")
+    .argument("<file>", "the trust file")
+    .addOption(
+      new Option("--format <name>", "a C2SP policy file, or the witness network's list of logs")
+        .choices(["policy", "log-list"])
+        .default("policy"),
+    )
+    .option("--contact <text>", "for a list of logs: how witnesses reach the log's operator")
+    .option("--per-day <n>", "for a list of logs: the most checkpoints a day that the log sends", "86400")
+    .addHelpText(
+      "after",
+      examples(
+        ["attestry trust export county.trust.json > county.policy", "for tools that check .tlog-proof files"],
+        ["attestry trust export county.trust.json --format log-list --contact it@example.gov", "for witnesses"],
+      ),
+    );
+  action<ExportOptions>(convert, async (_context, options, file) => {
+    writeOut(exported(readTrust(file as string, file as string), options));
+    return 0;
+  });
+}
+
+async function makeTrustFile({ output }: Context, options: NewOptions): Promise<ExitCode> {
+  const { out } = options;
+  if (existsSync(out) && !options.force)
+    throw new AttestryError(
+      "CONFLICT_EXISTS",
+      `${out} exists. Name another file with --out, or replace it with --force.`,
+    );
+  const contact = await contactNotary(serverUrl(options.server), dataFolder(options.data));
+  const { text, leftOut } = await draftTrustFile(contact, options);
+  optionValue(`${out} was not written`, () => summaryOf(parseTrustFile(text)));
+  writeFileWhole(out, encodeUtf8(text), { durable: true });
+  showTrustFile(out, output, leftOut);
+  output.line(
+    "\nPublish the file, and its fingerprint by another way, such as the official gazette. Then anybody can run:",
+  );
+  output.line(plain(`  attestry verify deed.pdf --trust ${quoted(out)}`));
+  return 0;
+}
+
+function showTrustFile(file: string, output: Output, leftOut?: readonly string[]): ExitCode {
+  const summary = optionValue(file, () => summaryOf(readTrust(file, file)));
+  const fingerprint = encodeHex(sha256(readBytes(file)));
+  output.value({ file, fingerprint, ...summary, leftOut });
+  output.line(plain(file));
+  for (const [member, values] of Object.entries({ fingerprint: [`SHA-256 ${fingerprint}`], ...summary, leftOut })) {
+    const label = member.replace(/[A-Z]/g, (letter) => ` ${letter.toLowerCase()}`);
+    for (const [at, value] of (values ?? []).entries())
+      output.line(`  ${(at === 0 ? label : "").padEnd(18)}${plain(value)}`);
+  }
+  return 0;
+}
+
+/** Each member of the file as lines for people. @throws MALFORMED_CERTIFICATE */
+function summaryOf(trust: Trust): Record<string, readonly string[]> {
+  const subjects = (roots: readonly Uint8Array[] = []): string[] => roots.map((der) => parseCertificate(der).subject);
+  const ledgers = (list: Trust["ledgers"] = []): string[] => list.map((one) => `${one.name}: ${describeLedger(one)}`);
+  return {
+    logs: trust.logs.map(
+      ({ origin, verifierKeys }) => `${origin} (keys ${verifierKeys.map(({ keyId }) => encodeHex(keyId)).join(", ")})`,
+    ),
+    witnesses: [...new Set(trust.witnesses.map(({ name }) => name))],
+    quorum: [describeGroup(groupOf(trust))],
+    issuers: trust.acceptEnrolled ? ["everybody whom the log enrols"] : trust.issuers.map(({ issuer }) => issuer),
+    issuerRoots: subjects(trust.issuerRoots),
+    revokers: trust.revokers,
+    ledgers: ledgers(trust.ledgers),
+    registers: ledgers(trust.registers),
+    timeStampRoots: subjects(trust.timeStampRoots),
+    cameraRoots: subjects(trust.cameraRoots),
+    evidence: (trust.evidence ?? []).map(({ name }) => name),
+  };
+}
+
+function exported(trust: Trust, { format, contact, perDay }: ExportOptions): string {
+  if (format === "policy")
+    return encodePolicy({ ...trust, logs: trust.logs.flatMap(({ verifierKeys }) => verifierKeys) });
+  if (contact === undefined)
+    throw new AttestryError("USAGE", "A list of logs requires --contact, such as a mail address.");
+  const qpd = wholeNumber(perDay, "--per-day", 1, 2 ** 31 - 1);
+  // A list has each origin once, with an Ed25519 key: that of the last generation.
+  const newest = new Map(trust.logs.map((log) => [log.origin, log.verifierKeys]));
+  const logs = [...newest].map(([origin, keys]) => {
+    const vkey = keys.find(({ type }) => type === signatureType.ed25519)?.text;
+    if (vkey === undefined)
+      throw new AttestryError("USAGE", `The trust file names no Ed25519 key of the log ${origin}.`);
+    return { vkey, origin, qpd, contact };
+  });
+  return optionValue("--contact", () => encodeLogList(logs));
+}

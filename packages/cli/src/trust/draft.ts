@@ -1,0 +1,91 @@
+/** Writes a trust file (docs/format/README.md) from what a notary shows and what its operator adds. */
+import {
+  AttestryError,
+  decodeBase64Url,
+  encodeBase64Url,
+  encodePemCertificates,
+  sha256,
+  thumbprintUri,
+} from "@attestry/core";
+import type { EnrolledIssuer, NotaryStatus } from "@attestry/core/client";
+import { acceptsLog } from "@attestry/core/tlog";
+import type { Contact } from "../settings/contact.ts";
+import { optionValue, readCertificates, wholeNumber } from "../settings/settings.ts";
+import { ledgersOf } from "./ledgers.ts";
+import { readPolicy } from "./read.ts";
+
+export interface DraftOptions {
+  readonly quorum?: string;
+  readonly policy?: string;
+  readonly issuers?: boolean;
+  readonly issuerRoot?: readonly string[];
+  readonly revoker?: readonly string[];
+  readonly ledgerFile?: readonly string[];
+  readonly timeStampRoot?: readonly string[];
+}
+
+export interface Draft {
+  readonly text: string;
+  /** What the notary has and the file does not name, each with how to add it. */
+  readonly leftOut: readonly string[];
+}
+
+/** @throws USAGE, USAGE_FILE, UNAVAILABLE_*, VERIFY_* when the log does not sign with the keys that it shows */
+export async function draftTrustFile(contact: Contact, options: DraftOptions): Promise<Draft> {
+  const { notary, status } = contact;
+  await notary.newestCheckpoint();
+  const leftOut: string[] = [];
+  const issuerRoots = readRoots("--issuer-root", options.issuerRoot);
+  const timeStampRoots = readRoots("--time-stamp-root", options.timeStampRoot);
+  const enrolled = options.issuers || issuerRoots ? await notary.listIssuers() : [];
+  const named = enrolled.filter(({ kind, revokedAt }) => options.issuers && kind === "key" && revokedAt === undefined);
+  const roots = (issuerRoots ?? []).map((der) => encodeBase64Url(sha256(der)));
+  leftOut.push(...enrolled.filter((one) => !named.includes(one) && !roots.includes(one.thumbprint)).map(issuerLeftOut));
+  for (const { kind, name } of status.anchoring?.places ?? [])
+    if (kind === "authority" && timeStampRoots === undefined)
+      leftOut.push(`The time stamps of ${name} do not count. Add its root with --time-stamp-root.`);
+  const ledgers = await ledgersOf(contact, options.ledgerFile ?? [], leftOut);
+  const file = {
+    logs: logsOf(status),
+    ...(await witnessesOf(status, options)),
+    issuers: options.issuers ? byName(named) : undefined,
+    issuerRoots: issuerRoots?.map((der) => encodePemCertificates([der])),
+    revokers: options.revoker,
+    ledgers: ledgers.length > 0 ? ledgers : undefined,
+    timeStampRoots: timeStampRoots?.map((der) => encodePemCertificates([der])),
+  };
+  return { text: `${JSON.stringify(file, null, 2)}\n`, leftOut };
+}
+
+function logsOf({ origin, verifierKeys, receiptKey }: NotaryStatus): object[] {
+  return [{ origin, verifierKeys, receiptKeys: [receiptKey] }];
+}
+
+async function witnessesOf(status: NotaryStatus, { policy: path, quorum }: DraftOptions): Promise<object> {
+  if (path !== undefined) {
+    const policy = await readPolicy(path);
+    if (!acceptsLog(policy, status.verifierKeys))
+      throw new AttestryError("USAGE", `--policy ${path} names logs, but no key of this one, ${status.origin}.`);
+    return { witnesses: policy.witnesses.map(({ text }) => text), quorum: policy.witnessGroup ?? 0 };
+  }
+  const { witnesses = [] } = status;
+  const count = new Set(witnesses.map(({ name }) => name)).size;
+  const needed = quorum === undefined ? Math.floor(count / 2) + 1 : wholeNumber(quorum, "--quorum", 0, count);
+  return count === 0 ? {} : { witnesses: witnesses.flatMap(({ verifierKeys }) => verifierKeys), quorum: needed };
+}
+
+function byName(keys: readonly EnrolledIssuer[]): object[] {
+  const uriOf = ({ thumbprint }: EnrolledIssuer): string => thumbprintUri(decodeBase64Url(thumbprint));
+  const groups = Map.groupBy(keys, (key) => key.issuer ?? uriOf(key));
+  return [...groups].map(([issuer, own]) => ({ issuer, keys: own.map(uriOf) }));
+}
+
+function issuerLeftOut({ kind, issuer, id, revokedAt }: EnrolledIssuer): string {
+  const what = `Records under the ${kind} ${id}${issuer === undefined ? "" : ` of ${issuer}`} are not trusted`;
+  if (revokedAt !== undefined) return `${what}, not even earlier ones: it was revoked on ${revokedAt.slice(0, 10)}.`;
+  return `${what}. Add it with ${kind === "key" ? "--issuers" : "--issuer-root"}.`;
+}
+
+function readRoots(option: string, paths: readonly string[] | undefined): Uint8Array[] | undefined {
+  return paths?.flatMap((path) => optionValue(`${option} ${path}`, () => readCertificates(path)));
+}

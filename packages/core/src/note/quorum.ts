@@ -1,0 +1,59 @@
+/** Which witnesses are enough: groups with thresholds, as in C2SP tlog-policy (https://c2sp.org/tlog-policy). */
+import { encodeHex } from "../bytes.ts";
+import type { VerifierKey } from "./vkey.ts";
+
+/** A group has cosigned when at least `threshold` of its members have. */
+export interface WitnessGroup {
+  readonly threshold: number;
+  /** Groups, and witnesses: `name` stands for any key of that name, `name+keyid` for one key. */
+  readonly members: readonly (string | WitnessGroup)[];
+}
+
+/** The witnesses that count, and how many of them must have cosigned. */
+export interface WitnessRule {
+  /** Cosignature keys of the witnesses that count. */
+  readonly witnesses: readonly VerifierKey[];
+  /** How many different witnesses must have cosigned; 0 asks for none. With `witnessGroup`, the fewest that satisfy it. */
+  readonly quorum: number;
+  /** Which witnesses must have cosigned, where a number does not say it. */
+  readonly witnessGroup?: WitnessGroup | undefined;
+}
+
+/** Groups are nested no deeper than this. */
+export const maxGroupDepth = 32;
+
+/** `name+keyid`: a group's name for exactly this key. */
+export function keyLabel({ name, keyId }: VerifierKey): string {
+  return `${name}+${encodeHex(keyId)}`;
+}
+
+/** The keys that a group's member stands for. */
+export function keysOfMember(member: string, keys: readonly VerifierKey[]): VerifierKey[] {
+  return keys.filter((key) => member === key.name || member === keyLabel(key));
+}
+
+/** The rule as one group. */
+export function groupOf({ witnesses, quorum, witnessGroup }: WitnessRule): WitnessGroup {
+  return witnessGroup ?? { threshold: quorum, members: [...new Set(witnesses.map(({ name }) => name))] };
+}
+
+/** Whether cosignatures of these keys are enough. */
+export function satisfies(keys: readonly VerifierKey[], { threshold, members }: WitnessGroup): boolean {
+  const cosigned = members.filter((member) =>
+    typeof member === "string" ? keysOfMember(member, keys).length > 0 : satisfies(keys, member),
+  );
+  return cosigned.length >= threshold;
+}
+
+/** The fewest cosignatures that can satisfy the group. */
+export function fewestFor({ threshold, members }: WitnessGroup): number {
+  const costs = members.map((member) => (typeof member === "string" ? 1 : fewestFor(member))).sort((a, b) => a - b);
+  return costs.slice(0, threshold).reduce((sum, cost) => sum + cost, 0);
+}
+
+/** For people: "all of (2 of (a, b, c), 1 of (d, e))". */
+export function describeGroup({ threshold, members }: WitnessGroup): string {
+  const names = members.map((member) => (typeof member === "string" ? member : describeGroup(member))).join(", ");
+  if (threshold === 0) return "none";
+  return members.length === 1 ? names : `${threshold === members.length ? "all" : threshold} of (${names})`;
+}

@@ -1,0 +1,68 @@
+/** The lists from which public witnesses learn of logs: `logs/v0` (https://witness-network.org/log-list-format). */
+import { readLines, refuse } from "./lines.ts";
+
+export interface ListedLog {
+  /** Its verifier key, not parsed: one log with a key of an unknown type must not make the list useless. */
+  readonly vkey: string;
+  readonly origin: string;
+  /** The most requests a day that it sends to a witness. */
+  readonly qpd: number;
+  /** How people reach its operator. */
+  readonly contact: string;
+}
+
+const header = "logs/v0";
+
+/** The keywords that may follow each; their order is fixed. */
+const next: Readonly<Record<string, readonly string[]>> = {
+  "": [header],
+  [header]: ["vkey"],
+  vkey: ["origin", "qpd"],
+  origin: ["qpd"],
+  qpd: ["contact"],
+  contact: ["vkey"],
+};
+
+/** @throws MALFORMED_TRUST_FILE with the line */
+export function parseLogList(text: string): ListedLog[] {
+  const logs: ListedLog[] = [];
+  let log = { vkey: "", origin: "", qpd: 0 };
+  let last = "";
+  readLines(text, (line) => {
+    const [, keyword = "", value = ""] = /^(\S*)\s*(.*)$/s.exec(line) ?? [];
+    if (!next[last]?.includes(keyword)) refuse(`A list of logs has ${expected(last)} here.`);
+    if (value === "" && keyword !== header) refuse(`"${keyword}" has no value.`);
+    if (keyword === "vkey") log = { vkey: value, origin: keyName(value), qpd: 0 };
+    if (keyword === "origin") log.origin = value;
+    if (keyword === "qpd") log.qpd = parseRate(value);
+    if (keyword === "contact") logs.push({ ...log, contact: value });
+    last = keyword;
+  });
+  if (last !== header && last !== "contact") refuse(`The list of logs ends where ${expected(last)} should follow.`);
+  return logs;
+}
+
+/** @throws MALFORMED_TRUST_FILE for a value that the format does not allow */
+export function encodeLogList(logs: readonly ListedLog[]): string {
+  const items = logs.map(({ vkey, origin, qpd, contact }) => {
+    const named = origin === keyName(vkey) ? [] : [`origin ${origin}`];
+    const lines = [`vkey ${vkey}`, ...named, `qpd ${parseRate(String(qpd))}`, `contact ${contact}`];
+    if (!lines.every((line) => /^\w+ +\S\P{Cc}*$/u.test(line))) refuse("A value is one line of text.");
+    return `\n${lines.join("\n")}\n`;
+  });
+  return `${header}\n${items.join("")}`;
+}
+
+function expected(last: string): string {
+  return (next[last] ?? []).map((keyword) => `"${keyword}"`).join(" or ");
+}
+
+function keyName(vkey: string): string {
+  return vkey.split("+", 1).join();
+}
+
+function parseRate(text: string): number {
+  return /^[1-9]\d*$/.test(text) && Number(text) < 2 ** 31
+    ? Number(text)
+    : refuse('"qpd" is a number from 1 to 2^31 − 1.');
+}

@@ -1,0 +1,163 @@
+/** Policy files, which name logs, witnesses and a quorum of groups: C2SP tlog-policy (https://c2sp.org/tlog-policy). */
+import { equalBytes } from "../bytes.ts";
+import {
+  fewestFor,
+  groupOf,
+  keyLabel,
+  keysOfMember,
+  maxGroupDepth,
+  type WitnessGroup,
+  type WitnessRule,
+} from "../note/quorum.ts";
+import { parseVerifierKey, signatureType, type VerifierKey } from "../note/vkey.ts";
+import type { Trust } from "../trust.ts";
+import { readLines, refuse } from "./lines.ts";
+
+export interface Policy extends WitnessRule {
+  /** One signature of any is enough. A key's name is its log's origin. Empty where the logs are known otherwise. */
+  readonly logs: readonly VerifierKey[];
+  /** The addresses that the file gives, by the key's text. */
+  readonly urls: ReadonlyMap<string, string>;
+}
+
+type Member = WitnessGroup["members"][number];
+
+/** What the lines so far have defined. */
+interface Draft {
+  readonly logs: VerifierKey[];
+  readonly witnesses: VerifierKey[];
+  readonly urls: Map<string, string>;
+  readonly names: Map<string, Member>;
+  readonly grouped: Set<string>;
+  quorum?: WitnessGroup;
+}
+
+const maxKeys = 1024;
+
+/** @throws MALFORMED_TRUST_FILE with the line */
+export function parsePolicy(text: string): Policy {
+  const draft: Draft = { logs: [], witnesses: [], urls: new Map(), names: new Map(), grouped: new Set() };
+  readLines(text, (line) => {
+    const [keyword, ...items] = line.split(/[ \t]+/);
+    if (keyword === "log") addLog(draft, items);
+    else if (keyword === "witness") addWitness(draft, items);
+    else if (keyword === "group") addGroup(draft, items);
+    else if (keyword === "quorum") setQuorum(draft, items);
+    else refuse("A policy's line starts with log, witness, group or quorum.");
+  });
+  const { logs, witnesses, urls, quorum } = draft;
+  if (quorum === undefined) refuse('The policy has no quorum. End it with "quorum NAME" or "quorum none".');
+  return { logs, witnesses, urls, quorum: fewestFor(quorum), witnessGroup: quorum.threshold > 0 ? quorum : undefined };
+}
+
+function addLog(draft: Draft, items: readonly string[]): void {
+  const key = readKey(draft, items, "log VKEY [URL]");
+  if (key.type === signatureType.ed25519Cosignature) refuse("This is a witness's key, not a log's.");
+  draft.logs.push(key);
+}
+
+function addWitness(draft: Draft, [name = "", ...items]: readonly string[]): void {
+  const key = readKey(draft, items, "witness NAME VKEY [URL]");
+  if (key.type === signatureType.ed25519) refuse("A witness's key is a cosignature key, of type 04 or 06.");
+  define(draft, name, keyLabel(key));
+  draft.witnesses.push(key);
+}
+
+function readKey({ logs, witnesses, urls }: Draft, [vkey, url, ...rest]: readonly string[], form: string): VerifierKey {
+  if (vkey === undefined || rest.length > 0) refuse(`The line has the form: ${form}`);
+  const key = parseVerifierKey(vkey);
+  const known = [...logs, ...witnesses];
+  if (known.length >= maxKeys) refuse(`A policy has at most ${maxKeys} keys.`);
+  if (known.some((other) => isSameKey(other, key) || keyLabel(other) === keyLabel(key)))
+    refuse("An earlier line has the same key.");
+  if (url !== undefined) urls.set(key.text, url);
+  return key;
+}
+
+function addGroup(draft: Draft, [name = "", needed = "", ...names]: readonly string[]): void {
+  if (names.length === 0) refuse("The line has the form: group NAME all|any|NUMBER MEMBER…");
+  const threshold = needed === "all" ? names.length : needed === "any" ? 1 : /^\d+$/.test(needed) ? Number(needed) : 0;
+  if (threshold < 1 || threshold > names.length)
+    refuse(`The group's threshold is all, any, or a number from 1 to ${names.length}.`);
+  const members = names.map((member) => {
+    if (draft.grouped.has(member)) refuse(`${member} is a member already, and would count twice.`);
+    draft.grouped.add(member);
+    return lookUp(draft, member);
+  });
+  if (depthOf({ threshold, members }) > maxGroupDepth) refuse(`Groups are nested at most ${maxGroupDepth} deep.`);
+  define(draft, name, { threshold, members });
+}
+
+function depthOf(member: Member): number {
+  return typeof member === "string" ? 0 : 1 + Math.max(...member.members.map(depthOf));
+}
+
+function setQuorum(draft: Draft, [name, ...rest]: readonly string[]): void {
+  if (name === undefined || rest.length > 0) refuse("The line has the form: quorum NAME");
+  if (draft.quorum !== undefined) refuse("A policy has one quorum.");
+  const member = name === "none" ? { threshold: 0, members: [] } : lookUp(draft, name);
+  draft.quorum = typeof member === "string" ? { threshold: 1, members: [member] } : member;
+}
+
+function define({ names }: Draft, name: string, member: Member): void {
+  if (name === "none" || names.has(name)) refuse(`The name ${name} is taken.`);
+  names.set(name, member);
+}
+
+function lookUp({ names }: Draft, name: string): Member {
+  return names.get(name) ?? refuse(`No earlier line defines a witness or group ${name}.`);
+}
+
+function isSameKey(a: VerifierKey, b: VerifierKey): boolean {
+  return equalBytes(a.publicKey.bytes, b.publicKey.bytes);
+}
+
+/** A policy file. Of a log or witness with keys of both kinds it names the Ed25519 ones, which every tool reads. */
+export function encodePolicy(policy: Omit<Policy, "urls">): string {
+  const logs = [...Map.groupBy(policy.logs, ({ name }) => name).values()].flatMap(preferEd25519);
+  const lines = [...logs.map(({ text }) => `log ${text}`), ""];
+  const counts = { witness: 0, group: 0 };
+  const add = (keyword: keyof typeof counts, rest: string): string => {
+    const name = `${keyword}-${++counts[keyword]}`;
+    lines.push(`${keyword} ${name} ${rest}`);
+    return name;
+  };
+  const addAll = (threshold: number, names: readonly string[]): string =>
+    names.length === 1 ? names.join() : add("group", `${threshold} ${names.join(" ")}`);
+  const addMember = (member: Member): string => {
+    if (typeof member !== "string") return addAll(member.threshold, member.members.map(addMember));
+    const names = preferEd25519(keysOfMember(member, policy.witnesses)).map(({ text }) => add("witness", text));
+    return addAll(1, names);
+  };
+  const quorum = policy.quorum === 0 ? "none" : addMember(groupOf(policy));
+  return `${lines.join("\n")}\nquorum ${quorum}\n`;
+}
+
+function preferEd25519(keys: readonly VerifierKey[]): readonly VerifierKey[] {
+  const distinct = [...new Map(keys.map((key) => [key.text, key])).values()];
+  const usual = distinct.filter(({ publicKey }) => publicKey.algorithm === "EdDSA");
+  return usual.length > 0 ? usual : distinct;
+}
+
+/**
+ * The trust with the policy's witnesses and quorum in place of its own. Where the policy names logs, no others remain.
+ * @throws MALFORMED_TRUST_FILE when a witness has a log's key
+ */
+export function withPolicy(trust: Trust, policy: Policy): Trust {
+  const { witnesses, quorum, witnessGroup } = policy;
+  const logKeys = trust.logs.flatMap(({ verifierKeys }) => verifierKeys);
+  const own = witnesses.find((key) => logKeys.some((other) => isSameKey(key, other)));
+  if (own !== undefined) refuse(`The key of the witness ${own.name} is a log's own.`);
+  const logs = trust.logs.filter(({ verifierKeys }) =>
+    acceptsLog(
+      policy,
+      verifierKeys.map(({ text }) => text),
+    ),
+  );
+  return { ...trust, logs, witnesses, quorum, witnessGroup };
+}
+
+/** Whether the policy names one of a log's verifier keys, or no log at all. */
+export function acceptsLog({ logs }: Policy, verifierKeys: readonly string[]): boolean {
+  return logs.length === 0 || logs.some(({ text }) => verifierKeys.includes(text));
+}

@@ -1,0 +1,47 @@
+/** The member `quorum` of a trust file: a number of witnesses, or groups of them. */
+import { fewestFor, keysOfMember, maxGroupDepth, type WitnessGroup, type WitnessRule } from "./note/quorum.ts";
+import type { VerifierKey } from "./note/vkey.ts";
+import { asList, asObject, refuse } from "./trust-members.ts";
+
+/** @throws MALFORMED_TRUST_FILE */
+export function parseQuorum(value: unknown, witnesses: readonly VerifierKey[]): Omit<WitnessRule, "witnesses"> {
+  if (typeof value === "object" && value !== null) {
+    const witnessGroup = parseGroup(value, witnesses);
+    return { quorum: fewestFor(witnessGroup), witnessGroup };
+  }
+  const names = new Set(witnesses.map((key) => key.name));
+  const quorum = value === undefined ? names.size : value; // witnesses that are named without a quorum are all asked for
+  if (!isBetween(quorum, 0, names.size))
+    refuse("quorum", `it is a whole number from 0 to the number of witnesses, ${names.size}`);
+  return { quorum };
+}
+
+function parseGroup(top: unknown, witnesses: readonly VerifierKey[]): WitnessGroup {
+  const counted = new Set<string>();
+
+  function witness(member: string, place: string): string {
+    const keys = keysOfMember(member, witnesses);
+    if (keys.length === 0) refuse(place, `${member} is not among "witnesses"`);
+    if (keys.some(({ text }) => counted.has(text))) refuse(place, `${member} would count twice`);
+    for (const { text } of keys) counted.add(text);
+    return member;
+  }
+
+  function group(value: unknown, place: string, depth: number): WitnessGroup {
+    if (depth > maxGroupDepth) refuse("quorum", `groups are nested at most ${maxGroupDepth} deep`);
+    const { threshold, members: list } = asObject(value, place, ["threshold", "members"]);
+    const members = asList(list, `${place}.members`).map((member, at) => {
+      const where = `${place}.members[${at}]`;
+      return typeof member === "string" ? witness(member, where) : group(member, where, depth + 1);
+    });
+    if (!isBetween(threshold, 1, members.length))
+      refuse(`${place}.threshold`, `it is a whole number from 1 to the number of members, ${members.length}`);
+    return { threshold, members };
+  }
+
+  return group(top, "quorum", 1);
+}
+
+function isBetween(value: unknown, least: number, most: number): value is number {
+  return typeof value === "number" && Number.isSafeInteger(value) && value >= least && value <= most;
+}
