@@ -96,7 +96,7 @@ test("a certificate states the record, the signer, the time, and the log entry",
     text,
     [
       "Certificate of Registration",
-      "Entry 1",
+      "Registration 1",
       "In force",
       "On June 1, 2026 at 12:01:00 UTC the log held no later statement",
       "Deed 2026-4711",
@@ -111,10 +111,10 @@ test("a certificate states the record, the signer, the time, and the log entry",
       "it may have been signed long before",
       "log.example.gov/1",
       encodeHex(leafHash(statement.entry)),
-      "2 entries",
+      "2 registrations",
       encodeHex(rootHash),
       "No witness so far",
-      "None covers this entry yet",
+      "None covers this registration yet",
       "https://notary.example.gov/v1/entries/1/proof",
       "https://notary.example.gov/entry/1",
       "attestry verify FILE --offline",
@@ -133,7 +133,7 @@ test("a certificate of a statement that quotes a checkpoint states the earliest 
   const { origin, size, rootHash } = parseCheckpoint(parseNote(checkpointAfter).text);
   const index = await registered(log, { after: { origin, size, rootHash } });
   const proof = await log.proof(index, { evidence: { coseKey: issuer.publicKey, checkpointAfter } });
-  const parts = ["Signed no earlier than", "June 1, 2026 at 12:00:00 UTC", "log.example.gov/1 at 1 entry"];
+  const parts = ["Signed no earlier than", "June 1, 2026 at 12:00:00 UTC", "log.example.gov/1 at 1 registration"];
   assertInOrder(textOf(await certify(proof, log.trust)), parts);
   const bare = await log.proof(index, { evidence: { coseKey: issuer.publicKey } });
   assertInOrder(textOf(await certify(bare, log.trust)), ["Signed no earlier than", "Not proven"]);
@@ -194,13 +194,13 @@ test("a revocation or a replacement comes first", { skip: noPoppler }, async () 
   assertInOrder(revoked, [
     "Revoked",
     issuerName,
-    "in entry 1 of the log",
+    "in registration 1 of the log",
     "“recorded in the wrong county”",
     "The record",
   ]);
   assert.ok(!revoked.includes("In force"));
   const itself = textOf(await certify(later, log.trust));
-  assertInOrder(itself, ["This entry revokes an earlier one", "wrong county", "The record"]);
+  assertInOrder(itself, ["This registration revokes an earlier one", "wrong county", "The record"]);
   assert.ok(!itself.includes("In force"));
   const replacing = await registered(log, { relation: { ...relation, kind: "supersedes" } });
   const replaced = textOf(await certify(await log.proof(index, { later: [await log.proof(replacing)] }), log.trust));

@@ -109,7 +109,7 @@ const es: ExtractWords = {
   subtitle: (number) => `Inscripción ${number}`,
   version: (version) => `Versión ${version}`,
   intro:
-    "Esto es lo que el registro dice de la inscripción. El archivo de prueba que acompaña a este extracto muestra que cada paso desde la primera inscripción está en el registro público de entradas y cumplió las reglas vigentes ese día.",
+    "Esto es lo que el registro dice de la inscripción. El archivo de prueba que acompaña a este extracto muestra que cada paso desde la primera inscripción está en la bitácora pública y cumplió las reglas vigentes ese día.",
   holds: {
     heading: "Vigente",
     text: (time) =>
@@ -144,13 +144,13 @@ const es: ExtractWords = {
   history: {
     heading: "Historial",
     step: ({ name, application, lodged, registered, entry }) =>
-      `${name}: solicitud ${application} del ${lodged}, inscrita el ${registered}, entrada ${entry} del registro público`,
+      `${name}: solicitud ${application} del ${lodged}, inscrita el ${registered}, asiento ${entry} de la bitácora pública`,
   },
   rests: {
     heading: "Quién decidió",
-    text: "Cada paso lo decidió únicamente el motor de reglas de esta notaría; no interviene ninguna cadena de bloques. Quien controle las claves de la notaría habría podido inscribir un paso que las reglas permiten a su encargado y a sus funcionarios. Lo que deben aprobar las partes lo muestran sus propias firmas.",
+    text: "Cada paso lo decidió únicamente el motor de reglas de este servicio; no interviene ninguna cadena de bloques. Quien controle las claves del servicio habría podido inscribir un paso que las reglas permiten a su encargado y a sus funcionarios. Lo que deben aprobar las partes lo muestran sus propias firmas.",
     onLedger:
-      "Cada paso lo decidió el motor de reglas de esta notaría. Desde que la inscripción consta en la cadena de bloques del registro, decide también un contrato en ella, que no acepta ningún paso sin las firmas que exigen las reglas.",
+      "Cada paso lo decidió el motor de reglas de este servicio. Desde que la inscripción consta en la cadena de bloques del registro, decide también un contrato en ella, que no acepta ningún paso sin las firmas que exigen las reglas.",
   },
   steps: {
     heading: "Cómo comprobarlo",

@@ -75,25 +75,25 @@ test("an administrator enrols a clerk's key and revokes it; each action links to
   if ((await openBrowser(t)) === undefined) return;
   const { server, page } = await enter(t, { at: "" });
   await page.getByRole("link", { name: "Issuers" }).and(page.locator("[aria-current=page]")).waitFor();
-  await page.getByText("Enrol an issuer").click();
+  await page.getByText("Enroll an issuer").click();
   await page.getByLabel("Key or certificate").fill("no key at all");
-  await page.getByRole("button", { name: "Enrol", exact: true }).click();
+  await page.getByRole("button", { name: "Enroll", exact: true }).click();
   await page.getByText("This is neither a key").waitFor();
   await page.locator("#issuer-what:focus").waitFor();
   const key = encodeBase64Url(encodeCoseKey(createIssuer().signer.publicKey));
   await page.getByLabel("Key or certificate").fill(`  ${key}\n`);
   await page.getByLabel("Name in the statements").fill(hostile);
   await look(page, "admin-issuers-form");
-  await page.getByRole("button", { name: "Enrol", exact: true }).click();
+  await page.getByRole("button", { name: "Enroll", exact: true }).click();
   await row(page, "<img src=x").waitFor();
   assert.equal(await page.locator(".name", { hasText: "<img src=x" }).first().textContent(), hostile);
   assert.match((await page.locator(".done").textContent()) ?? "", /Done, and in the record of actions/);
   assert.deepEqual(await actions(server, 1), ["issuer-added"]);
   // the same key again under another name
-  await page.getByText("Enrol an issuer").click();
+  await page.getByText("Enroll an issuer").click();
   await page.getByLabel("Key or certificate").fill(key);
   await page.getByLabel("Name in the statements").fill("https://other.example");
-  await page.getByRole("button", { name: "Enrol", exact: true }).click();
+  await page.getByRole("button", { name: "Enroll", exact: true }).click();
   await page.getByText("This name, key or certificate already exists.").waitFor();
   const notary = row(page, "The notary’s own key");
   await notary.waitFor();
@@ -119,7 +119,7 @@ test("a token's secret is shown once, can be copied, works, and stops working wh
   if ((await openBrowser(t)) === undefined) return;
   const { server, page } = await enter(t, { at: "/tokens", permissions: ["clipboard-read", "clipboard-write"] });
   await page.getByText("There are no tokens or certificates yet.").waitFor();
-  await page.getByText("Create a token or enrol a certificate").click();
+  await page.getByText("Create a token or enroll a certificate").click();
   await page.getByLabel("Last day").fill("2001-01-01");
   await page.getByRole("button", { name: "Create the token" }).click();
   for (const text of ["Enter a name of 1 to 64", "Choose at least one role.", "Choose a day that is not in the past."])
@@ -159,15 +159,15 @@ test("a token's secret is shown once, can be copied, works, and stops working wh
   await page.reload();
   await row(page, "case system").waitFor();
   assert.ok(!(await page.content()).includes("atk_"));
-  await page.getByText("Create a token or enrol a certificate").click();
+  await page.getByText("Create a token or enroll a certificate").click();
   await page.getByLabel("Client certificate").check();
   await page.getByLabel("Name", { exact: true }).fill("gateway");
   await page.getByLabel("Name in the certificate").fill(`CN=${hostile}`);
   await page.getByLabel("Creator").check();
-  await page.getByRole("button", { name: "Enrol the certificate" }).click();
+  await page.getByRole("button", { name: "Enroll the certificate" }).click();
   await page.getByText("The notary refused this.").waitFor(); // a name that turns the text around
   await page.getByLabel("Name in the certificate").fill("CN=<b>gateway</b>,O=Kent");
-  await page.getByRole("button", { name: "Enrol the certificate" }).click();
+  await page.getByRole("button", { name: "Enroll the certificate" }).click();
   await row(page, "CN=<b>gateway</b>,O=Kent").waitFor();
   assert.equal(await page.locator(".secret").count(), 0, "a certificate has no secret to show");
   await row(page, "case system").getByRole("button", { name: "Revoke" }).click();
@@ -219,13 +219,13 @@ test("an issuer is enrolled by its root certificate, and whom the root vouches f
     return entries[0]?.get("index");
   };
   assert.equal(await register(), undefined);
-  await page.getByText("Enrol an issuer").click();
+  await page.getByText("Enroll an issuer").click();
   await page.getByLabel("Key or certificate").fill(pem(root.der).replace("\nMII", "\nMIJ"));
-  await page.getByRole("button", { name: "Enrol", exact: true }).click();
+  await page.getByRole("button", { name: "Enroll", exact: true }).click();
   await page.getByText("The notary cannot read this certificate.").waitFor();
   await page.getByLabel("Key or certificate").fill(pem(root.der));
   await page.getByLabel("Name in the statements").fill("https://deeds.kent.example.gov");
-  await page.getByRole("button", { name: "Enrol", exact: true }).click();
+  await page.getByRole("button", { name: "Enroll", exact: true }).click();
   const enrolled = row(page, "https://deeds.kent.example.gov");
   await enrolled.getByText("Root certificate").waitFor();
   await page.locator(".done:focus").waitFor();

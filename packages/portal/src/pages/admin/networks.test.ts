@@ -19,12 +19,12 @@ test("the form says what a plan survives, and gives the files", async (t) => {
   await page.getByText("It does not run.").waitFor();
 
   await page.getByRole("button", { name: "See what it survives" }).click();
-  await page.getByText("Name at least one organisation.").waitFor();
-  await page.getByLabel("Organisations").fill("county, court, police, County");
+  await page.getByText("Name at least one organization.").waitFor();
+  await page.getByLabel("Organizations").fill("county, court, police, County");
   await page.getByLabel("Regions").fill("usgovvirginia, usgovarizona");
   await page.getByRole("button", { name: "See what it survives" }).click();
   await page.getByText('"county" is named twice.').waitFor();
-  await page.getByLabel("Organisations").fill("county, court, police, state");
+  await page.getByLabel("Organizations").fill("county, court, police, state");
   await page.getByRole("button", { name: "See what it survives" }).click();
   await page.getByText("The smallest plan that goes on has 6 nodes in 3 regions.").waitFor();
   await page

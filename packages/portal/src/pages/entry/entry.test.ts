@@ -105,7 +105,7 @@ test("an entry shows its whole chain, verified in the browser, with its proof an
     "Valid, under the key that the notary names",
     "Chain 1337",
     "Block 4711",
-    "The log has none that replaces or revokes this entry.",
+    "The log has none that replaces or revokes this registration.",
   ])
     assert.ok(await page.locator(".chain").getByText(text).first().isVisible(), text);
   assert.equal(await page.locator(".chain__status--pass").count(), 5);
@@ -167,7 +167,7 @@ test("a missing entry, a changed proof and an unreachable notary have their own 
   await server.batch([await server.issuer.statement()]);
   const page = await openPage(t, `${server.url}/entry/5`);
   assert.ok(page);
-  await page.getByText("There is no such entry").waitFor();
+  await page.getByText("There is no such registration").waitFor();
   await checkAccessibility(page);
   await page.route("**/v1/entries/0/proof", async (route) => {
     const body = await (await route.fetch()).body();

@@ -39,7 +39,7 @@ const office = "https://deeds.kent.example.gov";
 
 async function enrol(page: Page): Promise<void> {
   await page.getByLabel("Name in your statements").fill(office);
-  await page.getByRole("button", { name: "Enrol this key" }).click();
+  await page.getByRole("button", { name: "Enroll this key" }).click();
   await page.locator(".file-drop").waitFor();
 }
 
@@ -84,7 +84,7 @@ test("a clerk's first day: the key is created and enrolled, files are dropped, a
   const archive = readFileSync(await zip.path()).toString("latin1");
   assert.ok(archive.includes("Deed 2026-1.pdf.proof") && archive.includes("Deed 2026-2 (2).pdf.proof"));
   await state(page, "Deed 2026-1.pdf")
-    .getByRole("link", { name: /^Entry \d+$/ })
+    .getByRole("link", { name: /^Registration \d+$/ })
     .click();
   await page.locator(".verdict[data-outcome=registered]").waitFor();
 });
@@ -350,7 +350,7 @@ test("without a sign-in or enrolment the page says what to do", async (t) => {
   });
   await page.goto(`${server.url}/notarize`);
   await page.getByText("Not enrolled yet.").waitFor();
-  assert.equal(await page.getByRole("button", { name: "Enrol this key" }).count(), 0);
+  assert.equal(await page.getByRole("button", { name: "Enroll this key" }).count(), 0);
   const command = await page.getByText(/^attestry issuer add --key [\w-]{40,}$/).textContent();
   await server.fetch("/v1/issuers", {
     method: "POST",
@@ -362,7 +362,7 @@ test("without a sign-in or enrolment the page says what to do", async (t) => {
   const issuer = server.notary.issuers.list().find((one) => one.issuer === office);
   await server.notary.issuers.revoke(issuer?.id ?? "", "has left the office");
   await drop(page, testFile("late.txt", Buffer.from("late")));
-  await page.getByText("Refused: the enrolment of your key was withdrawn.").waitFor();
+  await page.getByText("Refused: the enrollment of your key was withdrawn.").waitFor();
   await page.reload();
   await page.getByText("has left the office").waitFor();
   assert.equal(await page.locator(".file-drop").count(), 0);

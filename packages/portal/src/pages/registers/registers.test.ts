@@ -66,7 +66,7 @@ test("anybody finds a title by its number or parcel, and sees what holds; names 
   await page.getByRole("button", { name: "Search" }).click();
   await page.getByRole("link", { name: "KT4711" }).click();
   await page.getByRole("img", { name: "Map of parcel 02-022-003" }).waitFor();
-  await page.getByText(/Entry \d+ in the public log/).waitFor();
+  await page.getByText(/Registration \d+ in the public log/).waitFor();
   await page.getByText("Mill Lane 3").waitFor();
   assert.doesNotMatch(await page.locator("main").innerText(), /Moreau/);
   assert.deepEqual(await page.locator(".holders__share").allInnerTexts(), ["1/2", "1/2"]);

@@ -35,23 +35,23 @@ test("entries are found by record number, issuer and day, a page at a time, unde
   const server = await startFilled(t);
   const page = await openPage(t, `${server.url}/search`);
   assert.ok(page);
-  await page.getByText("20 entries on this page").waitFor();
+  await page.getByText("20 registrations on this page").waitFor();
   await page.getByText("No record number").waitFor();
-  await page.getByText("Revokes an earlier entry").waitFor();
+  await page.getByText("Revokes an earlier registration").waitFor();
   await checkAccessibility(page);
   await checkNoSideways(page);
   await screenshot(page, "search-desktop");
-  await page.getByRole("link", { name: "Older entries" }).click();
-  await page.getByText("10 entries on this page").waitFor();
-  assert.equal(await page.getByRole("link", { name: "Older entries" }).count(), 0);
+  await page.getByRole("link", { name: "Older registrations" }).click();
+  await page.getByText("10 registrations on this page").waitFor();
+  assert.equal(await page.getByRole("link", { name: "Older registrations" }).count(), 0);
   const older = page.url();
   await page.goto(older);
   await page.getByText("Deed 2026-1000").waitFor();
   await page.getByRole("link", { name: "Newest", exact: true }).click();
-  await page.getByText("20 entries on this page").waitFor();
+  await page.getByText("20 registrations on this page").waitFor();
   await page.getByLabel("Record number").fill(" Deed 2026-1010 ");
   await page.getByRole("button", { name: "Search" }).click();
-  await page.getByText("2 entries on this page").waitFor();
+  await page.getByText("2 registrations on this page").waitFor();
   assert.match(page.url(), /subject=Deed\+2026-1010/);
   await page.getByLabel("Record number").fill("");
   await page.getByLabel("Issuer", { exact: true }).fill(server.issuer.name);
@@ -60,7 +60,7 @@ test("entries are found by record number, issuer and day, a page at a time, unde
   await page.getByText("Nothing was found.").waitFor();
   await page.getByLabel("Registered until").fill(new Date().toISOString().slice(0, 10));
   await page.getByRole("button", { name: "Search" }).click();
-  await page.getByText("20 entries on this page").waitFor();
+  await page.getByText("20 registrations on this page").waitFor();
 });
 
 test("a file finds its own entries, by its hash, without leaving the browser", async (t) => {
@@ -68,7 +68,7 @@ test("a file finds its own entries, by its hash, without leaving the browser", a
   const server = await startFilled(t);
   const page = await openPage(t, `${server.url}/search`);
   assert.ok(page);
-  await page.getByLabel("SHA-256 hash of the file").fill("12ab");
+  await page.getByLabel("Digital fingerprint of the file").fill("12ab");
   await page.getByRole("button", { name: "Search" }).click();
   await page.getByText("has 64 digits").first().waitFor();
   assert.equal(new URL(page.url()).search, "");
@@ -82,8 +82,8 @@ test("a file finds its own entries, by its hash, without leaving the browser", a
     encodeHex(sha256(content)),
   );
   await page.getByRole("button", { name: "Search" }).click();
-  await page.getByText("2 entries on this page").waitFor();
-  await page.getByText("Entry 10 · text/plain").waitFor();
+  await page.getByText("2 registrations on this page").waitFor();
+  await page.getByText("Registration 10 · text/plain").waitFor();
   await page.getByRole("link", { name: "Deed 2026-1010" }).last().click();
   await page.waitForURL("**/entry/10");
 });
@@ -103,6 +103,6 @@ test("the search works in Spanish, on a phone, by keyboard alone, and reports an
   await screenshot(page, "search-phone-es");
   await page.route("**/v1/entries?**", (route) => route.abort());
   await page.goto(`${server.url}/search?lang=es&subject=x`);
-  await page.getByText("No se puede contactar con el notario.").waitFor();
+  await page.getByText("No se puede contactar con el servicio.").waitFor();
   await checkAccessibility(page);
 });

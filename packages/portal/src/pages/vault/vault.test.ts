@@ -338,7 +338,7 @@ test("a custodian holds, releases, reclassifies and erases by order; erasing nee
   await dialog.getByRole("button", { name: "Erase permanently" }).click();
   const tombstone = page.locator(".banner[data-standing=erased]");
   await tombstone.getByText("By the order “order 77”.").waitFor();
-  await tombstone.getByRole("link", { name: `Signed fingerprint, entry ${entryIndex}` }).waitFor();
+  await tombstone.getByRole("link", { name: `Signed fingerprint, registration ${entryIndex}` }).waitFor();
   await act(page, "erased").getByText("expungement").waitFor();
   await agreement(page, "holds").waitFor();
   assert.equal(await page.locator(".act, .use").count(), 0);
@@ -356,7 +356,7 @@ test("a custodian holds, releases, reclassifies and erases by order; erasing nee
 
   await page.goto(`${server.url}/vault/${kept.id}`);
   await panel("reclassify").locator("summary").click();
-  await panel("reclassify").getByLabel("Record class").selectOption("births (for ever)");
+  await panel("reclassify").getByLabel("Record class").selectOption("births (forever)");
   await panel("reclassify").getByLabel("Purpose").fill("it is a birth");
   await panel("reclassify").locator("button[type=submit]").click();
   await page.locator(".banner[data-standing=retained]", { hasText: "It can never be erased." }).waitFor();

@@ -90,7 +90,7 @@ test("a registered file is verified from its content alone: who, when, where, an
   const facts = await page.locator(".facts").innerText();
   assert.match(facts, /deed 4711/);
   assert.match(facts, /Existed by \w+ \d+, \d{4}/);
-  assert.match(facts, /Entry 0 of the log/);
+  assert.match(facts, /Registration 0 of the log/);
   await page.getByText(/^Every check \(\d+\)$/).click();
   const check = page.locator('[data-check="signature"]');
   assert.match(await check.innerText(), /Passed/);

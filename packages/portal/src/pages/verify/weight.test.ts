@@ -114,7 +114,7 @@ test("cancelling stops hashing at once, and the next file verifies", async (t) =
   await page.locator("progress").waitFor();
   await screenshot(page, "verify-hashing");
   await page.getByRole("button", { name: "Cancel" }).click();
-  await page.getByText("Cancelled. Nothing was checked.").waitFor();
+  await page.getByText("Canceled. Nothing was checked.").waitFor();
   assert.equal(await page.locator("progress").count(), 0);
   const small = sparseFile(t, 2 * mebibyte);
   await page.locator(".file-drop input").first().setInputFiles(small.path);

@@ -34,7 +34,7 @@ export const words = {
   },
   footer: {
     about:
-      "This notary keeps signed fingerprints of files in a log that can only grow. The files themselves stay with their owners.",
+      "This notary keeps signed digital fingerprints of files in a log that can only grow. The files themselves stay with their owners.",
     interface: "Interface for programs",
     checkpoint: "Newest checkpoint of the log",
   },

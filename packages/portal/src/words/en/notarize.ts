@@ -16,11 +16,11 @@ export const words = {
     command: "Command",
     name: "Name in your statements",
     nameHint: "An address of your office, such as https://deeds.example.gov. If empty, the key itself is the name.",
-    enrol: "Enrol this key",
+    enrol: "Enroll this key",
     again: "Look again",
     waiting: "Not enrolled yet.",
     failed: "The key could not be enrolled. Somebody else may have that name.",
-    revoked: "The enrolment of this key was withdrawn. It can no longer register.",
+    revoked: "The enrollment of this key was withdrawn. It can no longer register.",
     reason: "Reason",
   },
   files: {
@@ -64,12 +64,12 @@ export const words = {
       giveUp: "Discard unfinished files",
       question: (count: number): string =>
         count === 1
-          ? "One file is not finished. Discard it? Registered entries remain."
-          : `${count} files are not finished. Discard them? Registered entries remain.`,
+          ? "One file is not finished. Discard it? Registered registrations remain."
+          : `${count} files are not finished. Discard them? Registered registrations remain.`,
     },
     zip: "Download all proofs (ZIP)",
     clear: "Clear the list",
-    clearNote: "Unfinished files stay in the list. The entries stay in the log, and the notary has their proofs.",
+    clearNote: "Unfinished files stay in the list. The registrations stay in the log, and the notary has their proofs.",
     states: {
       waiting: "Waiting",
       reading: "Computing the fingerprint",
@@ -83,11 +83,11 @@ export const words = {
     },
     refusals: {
       POLICY_ISSUER_UNKNOWN: "Refused: your key is not enrolled.",
-      POLICY_ISSUER_REVOKED: "Refused: the enrolment of your key was withdrawn.",
+      POLICY_ISSUER_REVOKED: "Refused: the enrollment of your key was withdrawn.",
       POLICY_CLAIMS: "Refused: this device’s clock is wrong. Correct it and drop the file again.",
     },
     refused: "Refused",
-    entry: (index: number): string => `Entry ${index}`,
+    entry: (index: number): string => `Registration ${index}`,
     proof: "Proof",
     certificate: "Certificate",
     of: (name: string): string => `of ${name}`,

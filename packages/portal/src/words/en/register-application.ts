@@ -86,7 +86,7 @@ export const words = {
   },
   exactly: {
     heading: "Exactly what is signed",
-    text: "Your passkey signs this fingerprint. This page has worked it out on your device, from the data below.",
+    text: "Your passkey signs this digital fingerprint. This page has worked it out on your device, from the data below.",
   },
   apply: {
     title: "Apply for a change",
@@ -150,7 +150,7 @@ export const words = {
       parcel: "Parcel",
       parcelHint: "As the survey numbers it",
       area: "Area in m²",
-      areaWrong: "Write whole square metres.",
+      areaWrong: "Write whole square meters.",
       anotherParcel: "Another parcel",
       areas: (given: string, total: string): string => `${given} of ${total} m² are in the new records`,
       same: "Those who hold it today",

@@ -58,7 +58,7 @@ export const words = {
     with: "Together with",
     application: (number: number): string => `Application ${number}`,
     lodged: "received",
-    entry: (index: number): string => `Entry ${index} in the public log`,
+    entry: (index: number): string => `Registration ${index} in the public log`,
     documents: (count: number): string => (count === 1 ? "1 document behind it" : `${count} documents behind it`),
     fingerprintText:
       "The document itself stays with those concerned. Whoever has it can compare its digital fingerprint:",

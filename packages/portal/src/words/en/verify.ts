@@ -41,12 +41,12 @@ export const words = {
     title: "You followed the link of a certificate",
     text: "The record that it names is shown below. Add the file that you were given, and it is compared with that record.",
   },
-  hashing: (name: string): string => `Computing the fingerprint of ${name}`,
+  hashing: (name: string): string => `Computing the digital fingerprint of ${name}`,
   comparing: (name: string): string => `Comparing ${name} with the recording that was signed`,
   checking: "Checking the proof",
   amount: (done: string, all: string): string => `${done} of ${all}`,
   cancel: "Cancel",
-  cancelled: "Cancelled. Nothing was checked.",
+  cancelled: "Canceled. Nothing was checked.",
   file: "File",
   proofFile: "Proof",
   proofFromNotary: "from this notary",
@@ -58,7 +58,7 @@ export const words = {
     other_keys:
       "This notary shows other keys than the ones that you trust, so nothing more was asked. See what you trust, below.",
     entry_lost:
-      "The proof shows an entry that this notary no longer has: the log was rewritten, or restored from an old copy. Keep the proof: it is the evidence.",
+      "The proof shows a registration that this notary no longer has: the log was rewritten, or restored from an old copy. Keep the proof: it is the evidence.",
     proof_keys_changed:
       "The proof shows other keys for its log than this browser saved at first contact. Somebody may be impersonating that log. Ask the agency for the proof again.",
     keys_changed:
@@ -76,7 +76,7 @@ export const words = {
   others: (names: string): string =>
     `Others also registered the same content, and their records are valid; the verdict is about the first record. They are: ${names}`,
   withdrawn: (index: number, reason: string): string =>
-    `The same signer registered this content again, as entry ${index}, and revoked that: ${reason}. Ask whether this record is affected too.`,
+    `The same signer registered this content again, as registration ${index}, and revoked that: ${reason}. Ask whether this record is affected too.`,
   ownEntry: "Show the file’s own record",
   download: "Download the proof",
   another: "Start over",

@@ -11,7 +11,7 @@ export const words: typeof en = {
     search: "Buscar",
     registers: "Registros",
     status: "Estado",
-    notarize: "Notarizar",
+    notarize: "Certificar",
     vault: "Custodia",
     admin: "Administración",
   },
@@ -19,7 +19,7 @@ export const words: typeof en = {
   signIn: {
     heading: "Primero inicie sesión",
     with: (label) => `Iniciar sesión con ${label}`,
-    local: "En la propia máquina del notario: abra el enlace que muestra la orden al iniciar el notario.",
+    local: "En la propia máquina del servicio: abra el enlace que muestra la orden al iniciar el servicio.",
   },
   signOut: "Cerrar sesión",
   signOutFailed: "No se pudo cerrar la sesión. Inténtelo de nuevo.",
@@ -29,15 +29,15 @@ export const words: typeof en = {
     goesOn: "Se sigue certificando mientras mira esta página. No cierre esta pestaña hasta que termine.",
   },
   problem: {
-    unreachable: "No se puede contactar con el notario.",
+    unreachable: "No se puede contactar con el servicio.",
     rate: "Fue demasiado a la vez. Espere unos segundos.",
-    refused: "El notario no pudo responder a esto.",
+    refused: "El servicio no pudo responder a esto.",
     shown: "Lo que ve es del",
   },
   footer: {
     about:
-      "Este notario guarda huellas firmadas de archivos en un registro que solo puede crecer. Los archivos mismos quedan con sus dueños.",
+      "Este servicio de certificación guarda huellas digitales firmadas de archivos en una bitácora que solo puede crecer. Los archivos mismos quedan con sus dueños.",
     interface: "Interfaz para programas",
-    checkpoint: "Último punto de control del registro",
+    checkpoint: "Último punto de control de la bitácora",
   },
 };

@@ -38,7 +38,7 @@ export const devices: typeof en = {
     },
     unregistered: {
       what: (time) => `No se registró nada desde hace ${time}.`,
-      cure: "Compruebe que el dispositivo puede conectarse con este notario.",
+      cure: "Compruebe que el dispositivo puede conectarse con este servicio.",
     },
     disk: {
       what: () => "Su disco está casi lleno.",

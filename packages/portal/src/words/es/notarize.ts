@@ -2,16 +2,16 @@
 import type { words as en } from "../en/notarize.ts";
 
 export const words: typeof en = {
-  title: "Notarizar archivos",
+  title: "Certificar archivos",
   intro:
-    "Firme las huellas de archivos y asiéntelas en el registro. Los archivos no salen de este dispositivo, salvo que los guarde en la bóveda.",
+    "Firme las huellas de archivos y asiéntelas en la bitácora. Los archivos no salen de este dispositivo, salvo que los guarde en la bóveda.",
   loading: "Un momento…",
-  signIn: "Notarizar es para el personal de la agencia. Comprobar un archivo no requiere cuenta.",
+  signIn: "Certificar es para el personal de la agencia. Comprobar un archivo no requiere cuenta.",
   storage:
     "Este navegador no guarda nada para esta página, así que no puede tener su clave. Salga de la navegación privada o use otro navegador.",
   enrolment: {
     heading: "Haga inscribir su clave",
-    text: "Este navegador ha creado una clave de firma para usted. No se puede copiar fuera de este navegador. El notario acepta sus firmas cuando un administrador la haya inscrito.",
+    text: "Este navegador ha creado una clave de firma para usted. No se puede copiar fuera de este navegador. El servicio acepta sus firmas cuando un administrador la haya inscrito.",
     key: "Su clave",
     request: "Para el administrador",
     requestNote: "Envíe este texto, o que el administrador ejecute la orden de abajo.",
@@ -35,13 +35,13 @@ export const words: typeof en = {
       one: "El mismo para todos:",
       name: "El nombre de cada archivo, sin su extensión",
     },
-    recordHint: "Figura en el registro a la vista de todos: sin nombres ni otros datos personales.",
+    recordHint: "Figura en la bitácora a la vista de todos: sin nombres ni otros datos personales.",
     drop: "Suelte aquí archivos o carpetas, cuantos quiera, o",
     choose: "elíjalos en este dispositivo",
     hint: "De cualquier tipo y tamaño. Solo se envían sus huellas.",
     keep: {
       also: "Guardar también los archivos en la bóveda",
-      hint: "Entonces también se envían al notario, que los cifra y anota cada uso de ellos.",
+      hint: "Entonces también se envían al servicio, que los cifra y anota cada uso de ellos.",
       recordClass: "Clase documental",
       dropHint: "De cualquier tipo y tamaño. Los archivos se envían a la bóveda.",
       sending: "En camino a la bóveda",
@@ -57,11 +57,11 @@ export const words: typeof en = {
       },
     },
     troubles: {
-      away: "No se puede contactar con el notario. Lo firmado se guarda aquí y se envía en cuanto responda.",
-      keys: "Las claves de este notario no son las que este navegador conoce. Alguien podría hacerse pasar por él. Lo firmado se guarda aquí. Si el operador del notario confirma las claves nuevas, olvide las anotadas en la página Verificar, o instale allí un archivo de confianza que las nombre, y abra esta página otra vez.",
+      away: "No se puede contactar con el servicio. Lo firmado se guarda aquí y se envía en cuanto responda.",
+      keys: "Las claves de este servicio no son las que este navegador conoce. Alguien podría hacerse pasar por él. Lo firmado se guarda aquí. Si el operador del servicio confirma las claves nuevas, olvide las anotadas en la página Verificar, o instale allí un archivo de confianza que las nombre, y abra esta página otra vez.",
     },
     passedOver: (count) =>
-      `${count === 1 ? "Se omitió un archivo de prueba" : `Se omitieron ${count} archivos de prueba`}: las pruebas no se notarizan.`,
+      `${count === 1 ? "Se omitió un archivo de prueba" : `Se omitieron ${count} archivos de prueba`}: las pruebas no se certifican.`,
     listed: (names) =>
       `${names.length === 1 ? "Un archivo ya estaba" : `${names.length} archivos ya estaban`} en la lista, por su contenido: ${names.slice(0, 3).join(", ")}${names.length > 3 ? " …" : ""}`,
     progress: (done, all) => `${done} de ${all} registrados`,
@@ -77,17 +77,17 @@ export const words: typeof en = {
     zip: "Descargar todas las pruebas (ZIP)",
     clear: "Vaciar la lista",
     clearNote:
-      "Al vaciarla queda lo no terminado. Los asientos quedan en el registro, y sus pruebas se pueden pedir al notario.",
+      "Al vaciarla queda lo no terminado. Los asientos quedan en la bitácora, y sus pruebas se pueden pedir al servicio.",
     states: {
       waiting: "En espera",
       reading: "Tomando la huella",
       dropped: "Aún sin registrar: suelte el archivo otra vez.",
       unreadable: "No se pudo leer el archivo. Suéltelo otra vez.",
       unsigned: "No se pudo firmar. ¿El número es demasiado largo o el dispositivo está lleno?",
-      signed: "Firmado, en camino al registro",
+      signed: "Firmado, en camino a la bitácora",
       registered: "Registrado",
-      known: "Ya estaba en el registro",
-      doubtful: "Registrado, pero el recibo no es válido. Avise al operador del notario.",
+      known: "Ya estaba en la bitácora",
+      doubtful: "Registrado, pero el recibo no es válido. Avise al operador del servicio.",
     },
     refusals: {
       POLICY_ISSUER_UNKNOWN: "Rechazado: su clave no está inscrita.",

@@ -20,7 +20,7 @@ export const words: typeof en = {
     until: "Se puede aprobar hasta el",
     notice: "Si nadie lo hace, se inscribe después del",
     registered: "Inscrito",
-    registeredText: "El cambio está en el registro y en el registro público de entradas. Nadie puede quitarlo de allí.",
+    registeredText: "El cambio está en el registro y en la bitácora pública. Nadie puede quitarlo de allí.",
     refused: "Rechazada",
     refusedText: "No se cambió nada.",
   },
@@ -76,7 +76,7 @@ export const words: typeof en = {
     },
     decision: {
       heading: "Rechazar como registrador",
-      text: "Entonces la solicitud no sigue adelante. Lo que haga consta en el registro público de entradas.",
+      text: "Entonces la solicitud no sigue adelante. Lo que haga consta en la bitácora pública.",
       go: "Rechazar",
     },
   },
@@ -198,8 +198,8 @@ export const words: typeof en = {
     next: "Después lo ve una vez más y lo aprueba con su llave de acceso.",
     errors: {
       NOT_FOUND: "No existe una inscripción que se nombra aquí. Mire su número.",
-      PUSHBACK: "El notario tiene demasiado trabajo. Inténtelo de nuevo en un minuto.",
-      VERIFY_DIGEST: "El notario devolvió algo distinto de lo que usted solicitó. No se firmó nada.",
+      PUSHBACK: "El servicio tiene demasiado trabajo. Inténtelo de nuevo en un minuto.",
+      VERIFY_DIGEST: "El servicio devolvió algo distinto de lo que usted solicitó. No se firmó nada.",
     },
   },
   own: {
@@ -218,6 +218,6 @@ export const words: typeof en = {
       "Solo puede rechazar a quien se le pide la aprobación, oponerse quien tiene un derecho en la inscripción, y retirar quien hizo la solicitud.",
     USAGE: "No se firmó nada. Su dispositivo no le preguntó, o usted no quiso.",
     CONFLICT_EXISTS: "Esto se decidió entretanto. Cargue la página de nuevo.",
-    VERIFY_SIGNATURE: "El notario no aceptó la firma. Cargue la página de nuevo y compare lo que muestra.",
+    VERIFY_SIGNATURE: "El servicio no aceptó la firma. Cargue la página de nuevo y compare lo que muestra.",
   },
 };

@@ -75,7 +75,7 @@ export const terms: typeof en = {
   elsewhere: {
     there: "Las llaves de acceso solo funcionan en una dirección, para que nadie pueda atraerle a otra. Continúe en",
     nowhere:
-      "Las llaves de acceso todavía no funcionan aquí: quien opera este notario no ha dicho cuál es su dirección pública.",
+      "Las llaves de acceso todavía no funcionan aquí: quien opera este servicio no ha dicho cuál es su dirección pública.",
     noPasskeys: "Este navegador no tiene llaves de acceso. Use uno más nuevo, o su teléfono.",
   },
   amount: (amount) => `${amount} céntimos`,

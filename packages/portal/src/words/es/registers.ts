@@ -18,7 +18,7 @@ export const words: typeof en = {
     found: (count) => (count === 1 ? "1 inscripción" : `${count} inscripciones`),
     most: "Hay más. Escriba más cifras del número.",
     none: "No se encontró ninguna inscripción. Mire el número en la escritura o en el extracto.",
-    noRegisters: "Este notario no lleva registros.",
+    noRegisters: "Este servicio no lleva registros.",
     all: "Todos los registros",
     records: (count) => (count === "1" ? "1 inscripción" : `${count} inscripciones`),
     empty: "Todavía sin inscripciones",
@@ -58,14 +58,14 @@ export const words: typeof en = {
     with: "Junto con",
     application: (number) => `Solicitud ${number}`,
     lodged: "recibida el",
-    entry: (index) => `Asiento ${index} del registro público`,
+    entry: (index) => `Asiento ${index} de la bitácora pública`,
     documents: (count) => (count === 1 ? "1 documento que lo respalda" : `${count} documentos que lo respaldan`),
     fingerprintText:
       "El documento mismo queda en manos de los interesados. Quien lo tenga puede comparar su huella digital:",
     decided: "Quién decide",
     decidedBy: (ledger) => {
       if (ledger === undefined)
-        return "solo el motor de reglas de este notario. No interviene ninguna cadena de bloques.";
+        return "solo el motor de reglas de este servicio. No interviene ninguna cadena de bloques.";
       const { chainId, contract, state, block } = ledger;
       const standing = {
         "in force": `El contrato tiene esta versión de la inscripción${block === undefined ? "" : `, desde el bloque ${block}`}.`,
@@ -73,7 +73,7 @@ export const words: typeof en = {
         different: "El contrato tiene esta inscripción de otra forma. Pregunte al registro antes de confiar en ella.",
         unreachable: "Ahora no se puede acceder a la cadena de bloques.",
       }[state];
-      return `el motor de reglas de este notario y el contrato del registro en una cadena de bloques (cadena ${chainId}, ${contract}). ${standing}`;
+      return `el motor de reglas de este servicio y el contrato del registro en una cadena de bloques (cadena ${chainId}, ${contract}). ${standing}`;
     },
     apply: "Solicitar un cambio",
     invite: (name) => `Añadir la llave de acceso de ${name}`,
@@ -95,6 +95,6 @@ export const words: typeof en = {
   },
   errors: {
     NOT_FOUND: "No hay ninguna inscripción con este número.",
-    PUSHBACK: "El notario tiene demasiado trabajo. Inténtelo de nuevo en un minuto.",
+    PUSHBACK: "El servicio tiene demasiado trabajo. Inténtelo de nuevo en un minuto.",
   },
 };

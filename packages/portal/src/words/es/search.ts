@@ -2,15 +2,15 @@
 import type { words as en } from "../en/search.ts";
 
 export const words: typeof en = {
-  title: "Buscar en el registro",
+  title: "Buscar en la bitácora",
   intro: "Encuentre asientos por lo que dicen. Deje vacíos todos los campos para ver los más recientes.",
   subject: "Número del documento",
   subjectHint: "Exactamente como está en el documento",
   issuer: "Emisor",
   issuerHint: "El nombre del emisor, como https://deeds.example.gov",
-  hash: "Hash SHA-256 del archivo",
+  hash: "Huella digital del archivo (SHA-256)",
   hashHint: "64 dígitos del 0 al 9 y de la a a la f. O elija el archivo: no sale de su dispositivo.",
-  hashWrong: "Un hash SHA-256 tiene 64 dígitos del 0 al 9 y de la a a la f.",
+  hashWrong: "Una huella digital tiene 64 dígitos del 0 al 9 y de la a a la f.",
   chooseFile: "¿Tiene el archivo? Suéltelo aquí o",
   choose: "elíjalo",
   hashing: "Leyendo el archivo…",
@@ -24,7 +24,7 @@ export const words: typeof en = {
   searching: "Buscando…",
   found: (count: number) => (count === 1 ? "1 asiento en esta página" : `${count} asientos en esta página`),
   none: "No se encontró nada.",
-  noneYet: "Nada hasta ahora. El registro es largo: siga para buscar más allá.",
+  noneYet: "Nada hasta ahora. La bitácora es larga: siga para buscar más allá.",
   entry: (index: number) => `Asiento ${index}`,
   noSubject: "Sin número",
   by: "de",

@@ -2,9 +2,9 @@
 import type { words as en } from "../en/status.ts";
 
 export const words: typeof en = {
-  title: "Estado del registro",
-  intro: "Qué contiene este registro, quién responde por él y cómo ha funcionado. Cualquiera puede verlo.",
-  loading: "Preguntando al notario…",
+  title: "Estado de la bitácora",
+  intro: "Qué contiene esta bitácora, quién responde por ella y cómo ha funcionado. Cualquiera puede verlo.",
+  loading: "Preguntando al servicio…",
   live: {
     on: "Esta página se actualiza sola cada pocos segundos.",
     off: "Las actualizaciones están en pausa.",
@@ -12,7 +12,7 @@ export const words: typeof en = {
     resume: "Reanudar las actualizaciones",
   },
   figures: {
-    entries: "Asientos en el registro",
+    entries: "Asientos en la bitácora",
     cosigned: "Testigos al día",
     of: (count: number, all: number) => `${count} de ${all}`,
     noWitness: "ninguno",
@@ -22,27 +22,27 @@ export const words: typeof en = {
   checkpoint: {
     heading: "Último punto de control",
     intro:
-      "Un punto de control resume todo el registro en un hash. Su navegador acaba de comprobar las firmas que lleva.",
-    origin: "Registro",
+      "Un punto de control resume toda la bitácora en un hash. Su navegador acaba de comprobar las firmas que lleva.",
+    origin: "Bitácora",
     size: "Asientos",
     root: "Hash raíz",
     time: "Firmado",
-    signature: "Firma del registro",
+    signature: "Firma de la bitácora",
     holds: "Es válida",
     fails: "No es válida",
-    failNote: "No confíe en este registro hasta que su operador lo explique.",
-    schemes: "Ed25519 y ML-DSA-44, con las claves que muestra el notario",
+    failNote: "No confíe en esta bitácora hasta que su operador lo explique.",
+    schemes: "Ed25519 y ML-DSA-44, con las claves que muestra el servicio",
     cosignatures: "Cofirmas",
     cosignature: "Cofirmado",
     notYet: "Aún no ha cofirmado este punto de control",
-    none: "No se pide a ningún testigo que cofirme este registro.",
+    none: "No se pide a ningún testigo que cofirme esta bitácora.",
     raw: "El punto de control como lo leen los programas",
   },
   places: {
     heading: "Anclajes y sellos de tiempo",
     intro:
       "Los puntos de control se asientan en libros mayores que otros llevan, y los sellan autoridades de sellado de tiempo.",
-    none: "Este registro no está anclado en ninguna parte.",
+    none: "Esta bitácora no está anclada en ninguna parte.",
     covered: (size: string) => `Cubre los primeros ${size} asientos`,
     since: "El más reciente:",
     nothing: "Allí todavía no hay nada definitivo",
@@ -58,7 +58,7 @@ export const words: typeof en = {
     heading: "A lo largo del tiempo",
     spans: { hour: "Última hora", day: "Último día", month: "Últimos 30 días" },
     choose: "Período",
-    growth: "Asientos en el registro",
+    growth: "Asientos en la bitácora",
     growthSummary: (from: string, to: string) => `De ${from} a ${to} asientos.`,
     rate: "Asientos nuevos",
     rateSteps: { hour: "un minuto", day: "un cuarto de hora", month: "seis horas" },

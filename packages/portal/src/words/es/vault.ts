@@ -5,7 +5,7 @@ import { recording } from "./recording.ts";
 export const words: typeof en = {
   recording,
   title: "Custodia y bóveda",
-  intro: "Grabaciones y documentos tal como los guarda la agencia: cifrados, y con cada uso anotado en el registro.",
+  intro: "Grabaciones y documentos tal como los guarda la agencia: cifrados, y con cada uso anotado en la bitácora.",
   loading: "Un momento…",
   signIn: "La bóveda es para el personal de la agencia. Comprobar un archivo no requiere cuenta.",
   forbidden: {
@@ -55,7 +55,7 @@ export const words: typeof en = {
     erasedAt: "El contenido y su clave se destruyeron el",
     erasedBy: (order) => `Por la orden «${order}».`,
     proof:
-      "Lo que aún prueba que existió: su huella firmada y cada acto sobre él siguen en el registro. Quien tenga una copia puede aún demostrar que es este documento.",
+      "Lo que aún prueba que existió: su huella firmada y cada acto sobre él siguen en la bitácora. Quien tenga una copia puede aún demostrar que es este documento.",
     thumbprint: (index) => `Huella firmada, asiento ${index}`,
     erasure: (index) => `Su borrado, asiento ${index}`,
   },
@@ -99,7 +99,7 @@ export const words: typeof en = {
     amount: (done, all) => `${done} de ${all}`,
     checking: "Comprobando la copia con su huella",
     cancel: "Cancelar",
-    cancelled: "Cancelado. El registro dice que se empezó una exportación.",
+    cancelled: "Cancelado. La bitácora dice que se empezó una exportación.",
     good: "La copia está completa y es exactamente aquello de lo que se tomó la huella.",
     bad: "Lo que llegó no es aquello de lo que se tomó la huella. No se guardó nada. Avise a quien opera la bóveda.",
     brokenOff:
@@ -110,17 +110,17 @@ export const words: typeof en = {
   },
   custody: {
     heading: "Custodia",
-    intro: "Quién hizo qué, lo más reciente primero. Cada acto se comprueba aquí, en su navegador, con el registro.",
+    intro: "Quién hizo qué, lo más reciente primero. Cada acto se comprueba aquí, en su navegador, con la bitácora.",
     none: "No hay nada anotado.",
-    checking: "Comprobando con el registro…",
+    checking: "Comprobando con la bitácora…",
     all: (count) =>
       count === 1
-        ? "El acto de abajo está en el registro tal como figura aquí."
-        : `Los ${count} actos de abajo están en el registro tal como figuran aquí.`,
+        ? "El acto de abajo está en la bitácora tal como figura aquí."
+        : `Los ${count} actos de abajo están en la bitácora tal como figuran aquí.`,
     broken: (count) =>
       count === 1
-        ? "1 acto de abajo no coincide con el registro."
-        : `${count} actos de abajo no coinciden con el registro.`,
+        ? "1 acto de abajo no coincide con la bitácora."
+        : `${count} actos de abajo no coinciden con la bitácora.`,
     open: "No se pudo comprobar todo. Eso no dice nada en contra.",
     earlier: (count) => `Mostrar ${count} anteriores`,
     by: "por",
@@ -141,20 +141,20 @@ export const words: typeof en = {
       erased: "Borrado",
     },
     unknownAction: "Ilegible",
-    statuses: { holds: "En el registro", broken: "No se sostiene", unknown: "Sin comprobar", waiting: "Comprobándose" },
+    statuses: { holds: "En la bitácora", broken: "No se sostiene", unknown: "Sin comprobar", waiting: "Comprobándose" },
     problems: {
-      malformed: "Lo que el notario guarda de este acto no se puede leer.",
+      malformed: "Lo que el servicio guarda de este acto no se puede leer.",
       another_object: "Es un acto sobre otro objeto.",
       gap: "Faltan actos anteriores a este.",
       order: "Viene por segunda vez o fuera de orden.",
-      edited: "Fue modificado: el registro tiene otra cosa.",
+      edited: "Fue modificado: la bitácora tiene otra cosa.",
       proof: "Su prueba no se sostiene.",
       another_entry: "Su prueba es de otro asiento.",
-      another_signer: "Su asiento lo firmó alguien que no es el notario.",
+      another_signer: "Su asiento lo firmó alguien que no es el servicio.",
       another_statement: "Su asiento trata de otra cosa.",
-      open: "Su prueba no está completa, o este navegador no confía en el registro.",
+      open: "Su prueba no está completa, o este navegador no confía en la bitácora.",
     },
-    unreachable: "No se pudo preguntar al registro.",
+    unreachable: "No se pudo preguntar a la bitácora.",
   },
   acts: {
     heading: "Órdenes y clase documental",
@@ -197,7 +197,7 @@ export const words: typeof en = {
     },
     confirm: {
       title: "¿Borrar para siempre?",
-      text: "Nadie podrá recuperarlo: ni la agencia ni quien opera el notario.",
+      text: "Nadie podrá recuperarlo: ni la agencia ni quien opera el servicio.",
       read: "Tengo la orden delante y nombra este documento.",
       erase: "Borrar para siempre",
       keep: "Conservarlo",
@@ -211,8 +211,8 @@ export const words: typeof en = {
     POLICY_ERASED: "El contenido fue borrado. Su huella aún prueba qué era.",
     CONFLICT_EXISTS: "El contenido se guarda más de una vez. Abra el que corresponda.",
     NOT_FOUND: "La bóveda no tiene nada aquí.",
-    MALFORMED_REQUEST: "El notario no aceptó esto. No se hizo nada.",
-    PUSHBACK: "El notario tiene demasiado trabajo. Espere unos segundos. No se hizo nada.",
+    MALFORMED_REQUEST: "El servicio no aceptó esto. No se hizo nada.",
+    PUSHBACK: "El servicio tiene demasiado trabajo. Espere unos segundos. No se hizo nada.",
     FATAL_CORRUPT: "Lo guardado no es lo que debería ser. No se muestra nada más. Pida una auditoría de la bóveda.",
   },
 };

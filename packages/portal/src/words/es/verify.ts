@@ -17,7 +17,7 @@ export const words: typeof en = {
     "Compruebe quién firmó un documento, una foto o una grabación, cuándo existía ya, y que nada en ello ha cambiado desde entonces. No hace falta cuenta.",
   drop: "Suelte aquí un archivo, con su prueba si la tiene, o",
   choose: "elíjalo en este dispositivo",
-  dropHint: "De cualquier tipo y tamaño. El archivo se queda en su dispositivo: solo se compara su huella.",
+  dropHint: "De cualquier tipo y tamaño. El archivo se queda en su dispositivo: solo se compara su huella digital.",
   dropMore: {
     proof: "¿Tiene su archivo de prueba (.proof)? Suéltelo aquí, o",
     file: "Suelte aquí el archivo que quiere comparar, o",
@@ -30,7 +30,7 @@ export const words: typeof en = {
     },
     independent: {
       title: "Independiente",
-      text: "La prueba se comprueba en su dispositivo, paso a paso. No tiene que creer a este notario.",
+      text: "La prueba se comprueba en su dispositivo, paso a paso. No tiene que creer a este servicio.",
     },
     offline: {
       title: "Sin red",
@@ -39,9 +39,9 @@ export const words: typeof en = {
   },
   link: {
     title: "Siguió el enlace de un certificado",
-    text: "Abajo se muestra el registro que nombra. Añada el archivo que recibió, y se compara con ese registro.",
+    text: "Abajo se muestra el asiento que nombra. Añada el archivo que recibió, y se compara con ese asiento.",
   },
-  hashing: (name: string): string => `Tomando la huella de ${name}`,
+  hashing: (name: string): string => `Tomando la huella digital de ${name}`,
   comparing: (name: string): string => `Comparando ${name} con la grabación que se firmó`,
   checking: "Comprobando la prueba",
   amount: (done: string, all: string): string => `${done} de ${all}`,
@@ -49,36 +49,36 @@ export const words: typeof en = {
   cancelled: "Cancelado. No se comprobó nada.",
   file: "Archivo",
   proofFile: "Prueba",
-  proofFromNotary: "de este notario",
+  proofFromNotary: "de este servicio",
   cautions: {
     unreachable:
-      "El notario no responde. La prueba se comprobó de todos modos; solo no se sabe si últimamente se sustituyó o revocó.",
+      "El servicio no responde. La prueba se comprobó de todos modos; solo no se sabe si últimamente se sustituyó o revocó.",
     another_log:
-      "Este notario no lleva el registro del que viene la prueba, así que no se le pudo preguntar si se sustituyó o revocó.",
+      "Este servicio no lleva la bitácora de la que viene la prueba, así que no se le pudo preguntar si se sustituyó o revocó.",
     other_keys:
-      "Este notario muestra otras claves que aquellas en las que usted confía, así que no se le preguntó nada más. Vea abajo en qué confía.",
+      "Este servicio muestra otras claves que aquellas en las que usted confía, así que no se le preguntó nada más. Vea abajo en qué confía.",
     entry_lost:
-      "La prueba muestra un asiento que este notario ya no tiene: el registro se reescribió, o se repuso una copia antigua. Guarde la prueba: es la evidencia.",
+      "La prueba muestra un asiento que este servicio ya no tiene: la bitácora se reescribió, o se repuso una copia antigua. Guarde la prueba: es la evidencia.",
     proof_keys_changed:
-      "La prueba muestra para su registro otras claves que las que este navegador anotó en el primer contacto. Alguien puede estar haciéndose pasar por ese registro. Pida la prueba otra vez a la agencia.",
+      "La prueba muestra para su bitácora otras claves que las que este navegador anotó en el primer contacto. Alguien puede estar haciéndose pasar por esa bitácora. Pida la prueba otra vez a la agencia.",
     keys_changed:
-      "Las claves de este notario no son las que este navegador anotó en el primer contacto. Alguien puede estar haciéndose pasar por él. Pregunte a su operador antes de seguir.",
+      "Las claves de este servicio no son las que este navegador anotó en el primer contacto. Alguien puede estar haciéndose pasar por él. Pregunte a su operador antes de seguir.",
   },
   obstacles: {
     other_keys:
-      "Este notario muestra otras claves que aquellas en las que usted confía, así que su respuesta no cuenta. Añada el archivo de prueba para comprobar el archivo sin él.",
+      "Este servicio muestra otras claves que aquellas en las que usted confía, así que su respuesta no cuenta. Añada el archivo de prueba para comprobar el archivo sin él.",
     too_many:
-      "Este notario tiene demasiados registros de este contenido para encontrar el primero. Añada el archivo de prueba.",
+      "Este servicio tiene demasiados asientos de este contenido para encontrar el primero. Añada el archivo de prueba.",
     damaged_copy:
-      "Este notario tiene el contenido, y su copia de la prueba está dañada. Eso no dice nada sobre el archivo. Añada su archivo de prueba, o pídalo a la agencia.",
+      "Este servicio tiene el contenido, y su copia de la prueba está dañada. Eso no dice nada sobre el archivo. Añada su archivo de prueba, o pídalo a la agencia.",
   },
-  ended: "El notario no acepta a este firmante desde el",
-  registeredBefore: "Este registro es anterior y sigue valiendo.",
+  ended: "El servicio no acepta a este firmante desde el",
+  registeredBefore: "Este asiento es anterior y sigue valiendo.",
   others: (names: string): string =>
     `Otros también registraron el mismo contenido, y eso sigue vigente; el veredicto es sobre su primer asiento. Son: ${names}`,
   withdrawn: (index: number, reason: string): string =>
-    `El mismo firmante registró este contenido otra vez, en el asiento ${index}, y lo retiró: ${reason}. Pregunte si también se refería a este registro.`,
-  ownEntry: "Ver el registro propio del archivo",
+    `El mismo firmante registró este contenido otra vez, en el asiento ${index}, y lo retiró: ${reason}. Pregunte si también se refería a este asiento.`,
+  ownEntry: "Ver el asiento propio del archivo",
   download: "Descargar la prueba",
   another: "Empezar de nuevo",
   addFile: "Añadir el archivo",
@@ -86,10 +86,10 @@ export const words: typeof en = {
     heading: "En qué se apoya este veredicto",
     idle: "En qué confía esta página",
     noted: (origin: string): string =>
-      `Las claves del registro ${origin}, como este navegador las anotó en su primer contacto con este notario el `,
+      `Las claves de la bitácora ${origin}, como este navegador las anotó en su primer contacto con este servicio el `,
     notedMeaning:
       "Eso vale tanto como valía su conexión entonces. Para un tribunal o una suma grande, instale el archivo de confianza que publica la agencia.",
-    nothing: "Nada todavía: este navegador no había visto antes a este notario.",
+    nothing: "Nada todavía: este navegador no había visto antes a este servicio.",
     file: (name: string): string => `El archivo de confianza ${name}, que usted instaló. Nombra: `,
     install: "Instalar un archivo de confianza:",
     choose: "elija un archivo .json",
@@ -105,6 +105,6 @@ export const words: typeof en = {
     unreadable: "El archivo no se pudo leer. Quizá se movió o cambió entretanto. Elíjalo otra vez.",
     failed: "La comprobación no se pudo iniciar. Recargue la página e inténtelo de nuevo.",
     trust: "El archivo de confianza instalado ya no se puede usar. Quítelo o instálelo de nuevo, abajo.",
-    link: "El enlace no nombra ningún registro. Compruebe que se copió entero.",
+    link: "El enlace no nombra ningún bitácora. Compruebe que se copió entero.",
   },
 };

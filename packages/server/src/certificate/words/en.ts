@@ -2,10 +2,10 @@
 import type { CertificateWords } from "./certificate-words.ts";
 
 export const en: CertificateWords = {
-  documentTitle: (index) => `Certificate of registration, entry ${index}`,
+  documentTitle: (index) => `Certificate of registration ${index}`,
   title: "Certificate of Registration",
   subtitle: "of a digital record in an append-only log",
-  entry: (index) => `Entry ${index}`,
+  entry: (index) => `Registration ${index}`,
   intro:
     "The log named below holds a signed statement about a record. This certificate describes what the proof of that shows. The proof is a separate file; if the two ever differ, the proof file is right.",
   checkHere: "Check this record",
@@ -18,20 +18,20 @@ export const en: CertificateWords = {
   revoked: {
     heading: "Revoked",
     text: (issuer, time, entry, reason) =>
-      `${issuer} revoked this statement on ${time}, in entry ${entry} of the log. Reason given: “${reason}”`,
+      `${issuer} revoked this statement on ${time}, in registration ${entry} of the log. Reason given: “${reason}”`,
   },
   superseded: {
     heading: "Replaced",
     text: (issuer, time, entry, reason) =>
-      `${issuer} replaced this statement on ${time}, by entry ${entry} of the log. Reason given: “${reason}”`,
+      `${issuer} replaced this statement on ${time}, by registration ${entry} of the log. Reason given: “${reason}”`,
   },
   revokes: {
-    heading: "This entry revokes an earlier one",
-    text: (target, reason) => `It revokes the entry with the leaf hash ${target}. Reason given: “${reason}”`,
+    heading: "This registration revokes an earlier one",
+    text: (target, reason) => `It revokes the registration with the leaf hash ${target}. Reason given: “${reason}”`,
   },
   supersedes: {
-    heading: "This entry replaces an earlier one",
-    text: (target, reason) => `It replaces the entry with the leaf hash ${target}. Reason given: “${reason}”`,
+    heading: "This registration replaces an earlier one",
+    text: (target, reason) => `It replaces the registration with the leaf hash ${target}. Reason given: “${reason}”`,
   },
   record: {
     heading: "The record",
@@ -64,16 +64,16 @@ export const en: CertificateWords = {
     byLog: "by the log's own clock; the proof has no witness's time",
     signedAfter: "Signed no earlier than",
     byQuoted: ({ origin, size }) =>
-      `it quotes the hash of the log ${origin} at ${size} ${size === 1 ? "entry" : "entries"}, which nobody could know before; by that log's clock`,
+      `it quotes the hash of the log ${origin} at ${size} ${size === 1 ? "registration" : "registrations"}, which nobody could know before; by that log's clock`,
     noLowerBound: "Not proven: it may have been signed long before.",
   },
   log: {
     heading: "Position in the log",
     origin: "Log",
-    index: "Entry",
+    index: "Registration",
     leafHash: "Leaf hash",
     treeSize: "Tree size",
-    entries: (count) => (count === 1 ? "1 entry" : `${count.toLocaleString("en-US")} entries`),
+    entries: (count) => (count === 1 ? "1 registration" : `${count.toLocaleString("en-US")} registrations`),
     rootHash: "Root hash",
     signedBy: "Checkpoint signed by",
     signedByLog: "The log, with Ed25519 and with ML-DSA-44",
@@ -84,8 +84,8 @@ export const en: CertificateWords = {
   anchors: {
     heading: "Anchors and time stamps",
     meaning:
-      "Each is evidence from outside the log that the log held this entry by then. It is listed as found; whether to trust a ledger or an authority is for the reader to decide.",
-    none: "None covers this entry yet.",
+      "Each is evidence from outside the log that the log held this registration by then. It is listed as found; whether to trust a ledger or an authority is for the reader to decide.",
+    none: "None covers this registration yet.",
     ledger: "Ledger",
     anchor: ({ chainId, contract, channel, chaincode, block, orderers, orderer, endorsers, notary }, time) => {
       if (notary !== undefined) return `Corda, notary ${notary}, no later than ${time}`;
@@ -120,6 +120,6 @@ export const en: CertificateWords = {
       "A program created it, and nobody signed it. It is not the certification by a qualified person that Federal Rules of Evidence 902(13) and 902(14) require; such a person may base one on the checks above.",
     ],
   },
-  footer: (origin, index, time) => `${origin} · entry ${index} · made ${time}`,
+  footer: (origin, index, time) => `${origin} · registration ${index} · made ${time}`,
   page: (number, count) => `Page ${number} of ${count}`,
 };

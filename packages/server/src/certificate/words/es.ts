@@ -4,26 +4,26 @@ import type { CertificateWords } from "./certificate-words.ts";
 export const es: CertificateWords = {
   documentTitle: (index) => `Certificado de registro, asiento ${index}`,
   title: "Certificado de registro",
-  subtitle: "de un documento digital en un registro de solo adición",
+  subtitle: "de un documento digital en una bitácora de solo adición",
   entry: (index) => `Asiento ${index}`,
   intro:
-    "El registro que se nombra abajo contiene una declaración firmada sobre un documento. Este certificado expresa en palabras lo que muestra su prueba. La prueba es un archivo aparte; si alguna vez difieren, vale el archivo de prueba.",
+    "La bitácora que se nombra abajo contiene una declaración firmada sobre un documento. Este certificado expresa en palabras lo que muestra su prueba. La prueba es un archivo aparte; si alguna vez difieren, vale el archivo de prueba.",
   checkHere: "Compruebe este documento",
   qrAlt: (url) => `Código QR que lleva a ${url}`,
   inForce: {
     heading: "Vigente",
     text: (time) =>
-      `El ${time} el registro no contenía ninguna declaración posterior del emisor que reemplace esta o la retire. La dirección del código QR dice si sigue siendo así.`,
+      `El ${time} la bitácora no contenía ninguna declaración posterior del emisor que reemplace esta o la retire. La dirección del código QR dice si sigue siendo así.`,
   },
   revoked: {
     heading: "Revocado",
     text: (issuer, time, entry, reason) =>
-      `${issuer} retiró esta declaración el ${time}, en el asiento ${entry} del registro. Motivo indicado: «${reason}»`,
+      `${issuer} retiró esta declaración el ${time}, en el asiento ${entry} de la bitácora. Motivo indicado: «${reason}»`,
   },
   superseded: {
     heading: "Reemplazado",
     text: (issuer, time, entry, reason) =>
-      `${issuer} reemplazó esta declaración el ${time}, con el asiento ${entry} del registro. Motivo indicado: «${reason}»`,
+      `${issuer} reemplazó esta declaración el ${time}, con el asiento ${entry} de la bitácora. Motivo indicado: «${reason}»`,
   },
   revokes: {
     heading: "Este asiento revoca uno anterior",
@@ -50,33 +50,33 @@ export const es: CertificateWords = {
     certificate: "Certificado",
     certified: (subject, issuer, from, to) => `${subject}. Emitido por ${issuer}. Válido del ${from} al ${to}.`,
     knownBy: "Conocido por",
-    byCertificate: "El certificado, que lleva a una autoridad inscrita en el registro",
-    byKey: "La clave, que está inscrita en el registro; nadie más dice de quién es",
+    byCertificate: "El certificado, que lleva a una autoridad inscrita en la bitácora",
+    byKey: "La clave, que está inscrita en la bitácora; nadie más dice de quién es",
   },
   time: {
     heading: "Cuándo",
     stated: "Según el emisor",
     statedBy: "por el reloj del propio emisor: una afirmación, no una prueba",
     registered: "Registrado",
-    registeredBy: "por el reloj del propio registro",
+    registeredBy: "por el reloj de la propia bitácora",
     notAfter: "Existía a más tardar",
-    byWitnesses: (names) => `cofirmado por ${names}, que no dependen del registro`,
-    byLog: "por el reloj del propio registro; la prueba no trae la hora de ningún testigo",
+    byWitnesses: (names) => `cofirmado por ${names}, que no dependen de la bitácora`,
+    byLog: "por el reloj de la propia bitácora; la prueba no trae la hora de ningún testigo",
     signedAfter: "No se firmó antes del",
     byQuoted: ({ origin, size }) =>
-      `cita el hash del registro ${origin} con ${size} ${size === 1 ? "asiento" : "asientos"}, que nadie podía conocer antes; por el reloj de ese registro`,
+      `cita el hash de la bitácora ${origin} con ${size} ${size === 1 ? "asiento" : "asientos"}, que nadie podía conocer antes; por el reloj de esa bitácora`,
     noLowerBound: "Nada lo muestra aquí: puede haberse firmado mucho antes.",
   },
   log: {
-    heading: "Dónde está en el registro",
-    origin: "Registro",
+    heading: "Dónde está en la bitácora",
+    origin: "Bitácora",
     index: "Asiento",
     leafHash: "Hash de hoja",
     treeSize: "Tamaño del árbol",
     entries: (count) => (count === 1 ? "1 asiento" : `${count.toLocaleString("es-US")} asientos`),
     rootHash: "Hash raíz",
     signedBy: "Punto de control",
-    signedByLog: "Firmado por el registro, con Ed25519 y con ML-DSA-44",
+    signedByLog: "Firmado por la bitácora, con Ed25519 y con ML-DSA-44",
     witnesses: "Cofirmado por",
     witness: (name, time) => `${name}, ${time}`,
     noWitness: "Ningún testigo hasta ahora",
@@ -84,11 +84,11 @@ export const es: CertificateWords = {
   anchors: {
     heading: "Anclajes y sellos de tiempo",
     meaning:
-      "Cada uno es evidencia, guardada por otros que el registro, de que el registro ya contenía este asiento. Se indican tal como se encontraron; si un libro mayor o una autoridad merece confianza lo decide el lector.",
+      "Cada uno es evidencia, guardada fuera de la bitácora, de que esta ya contenía este asiento. Se indican tal como se encontraron; si un libro mayor o una autoridad merece confianza lo decide el lector.",
     none: "Ninguno cubre este asiento todavía.",
     ledger: "Libro mayor",
     anchor: ({ chainId, contract, channel, chaincode, block, orderers, orderer, endorsers, notary }, time) => {
-      if (notary !== undefined) return `Corda, notario ${notary}, a más tardar el ${time}`;
+      if (notary !== undefined) return `Corda, nodo validador ${notary}, a más tardar el ${time}`;
       if (channel === undefined) return `Cadena ${chainId}, contrato ${contract}, bloque ${block} del ${time}`;
       const order =
         orderers === undefined ? `un nodo de ordenamiento, de ${orderer}` : `los nodos de ordenamiento de ${orderers}`;
@@ -107,7 +107,7 @@ export const es: CertificateWords = {
       "Calcule el hash SHA-256 del archivo con cualquier programa y compárelo con el hash de arriba.",
       `Abra ${entry} y suelte allí el archivo. El navegador comprueba toda la prueba; el archivo no sale de su computadora.`,
       "O compruébelo sin ninguna red: attestry verify ARCHIVO --offline. También pueden hacerlo programas de otros: la prueba es una declaración transparente SCITT (RFC 9943) con un recibo COSE (RFC 9942) y un punto de control C2SP.",
-      "Compare las claves del registro, abajo, con las que la agencia publica en otro lugar.",
+      "Compare las claves de la bitácora, abajo, con las que la agencia publica en otro lugar.",
     ],
     verifierKey: "Clave de control",
     receiptKey: "Clave de recibos",
@@ -116,7 +116,7 @@ export const es: CertificateWords = {
     heading: "Lo que este certificado no dice",
     list: (time) => [
       "No dice que sea verdad lo que el documento afirma, ni que el emisor tuviera derecho a emitirlo.",
-      "El registro no contiene el archivo. Sin el archivo, nada aquí muestra lo que decía.",
+      "La bitácora no contiene el archivo. Sin el archivo, nada aquí muestra lo que decía.",
       `Vale para el ${time}. Una declaración posterior puede reemplazarlo o revocarlo.`,
       "Lo hizo un programa y nadie lo firmó. No es la certificación por una persona calificada que piden las Reglas Federales de Evidencia 902(13) y 902(14); tal persona puede basar una en las comprobaciones de arriba.",
     ],

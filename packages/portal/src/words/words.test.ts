@@ -1,0 +1,47 @@
+/** The vocabulary of the pages and the certificate. */
+import assert from "node:assert/strict";
+import { readdirSync } from "node:fs";
+import { test } from "node:test";
+import { en } from "../../../server/src/certificate/words/en.ts";
+import { es } from "../../../server/src/certificate/words/es.ts";
+
+/** Every text by its key. Of a function: the literal parts of its source. */
+function textsOf(value: unknown, key: string): [key: string, text: string][] {
+  if (typeof value === "string") return [[key, value]];
+  if (typeof value !== "function")
+    return Object.entries(value ?? {}).flatMap(([name, inner]) => textsOf(inner, `${key}.${name}`));
+  const literals = String(value).match(/"[^"]*"|`[^`]*`/g) ?? [];
+  return [[key, literals.join(" ").replaceAll(/\$\{[^}"]*\}/g, "")]];
+}
+
+async function read(language: "en" | "es"): Promise<Map<string, string>> {
+  const files = readdirSync(new URL(language, import.meta.url));
+  const pages = await Promise.all(files.map(async (file) => textsOf(await import(`./${language}/${file}`), file)));
+  return new Map([...pages.flat(), ...textsOf({ en, es }[language], "certificate")]);
+}
+
+const english = await read("en");
+const spanish = await read("es");
+const matching = (texts: Map<string, string>, pattern: RegExp) => [...texts].filter(([, text]) => pattern.test(text));
+
+test("the English is American", () => {
+  const british = /\b(enrol(s|ment)?|(notar|organ|author|recogn)is\w+|cancelled|metres?|colour|licence|for ever)\b/i;
+  assert.deepEqual(matching(english, british), []);
+});
+
+test("citizens read of registrations and digital fingerprints", () => {
+  const found = matching(english, /thumbprint|\bentr(y|ies)\b|(?<!digital )fingerprint/i);
+  assert.deepEqual(
+    found.filter(([key]) => /^(common|verify|entry|search|status|certificate)\./.test(key)),
+    [],
+  );
+});
+
+test("the Spanish promises no lawyer, and has a word for the log alone", () => {
+  assert.deepEqual(matching(spanish, /\bnotar[ií]/i), []);
+  const isOfRegisters = (key: string): boolean => /regist(er|ration)s?\b/i.test(`${key} ${english.get(key)}`);
+  assert.deepEqual(
+    matching(spanish, /\bregistros?\b/i).filter(([key]) => !isOfRegisters(key)),
+    [],
+  );
+});
