@@ -14,6 +14,8 @@ export interface TestMember {
   readonly authority: Issued;
   /** Further authorities, DER. */
   readonly authorities?: readonly Uint8Array[];
+  /** DER. */
+  readonly revocationLists?: readonly Uint8Array[];
   readonly orderer: Issued;
   readonly peer: Issued;
   readonly client: Issued;
@@ -63,10 +65,10 @@ const group = (
   return encodeProto({ 2: entries(groups), 3: entries(Object.fromEntries(wrapped)) });
 };
 
-function organisationGroup({ name, authority, authorities = [] }: TestMember): Uint8Array {
+function organisationGroup({ name, authority, authorities = [], revocationLists = [] }: TestMember): Uint8Array {
   const unit = (text: string): Uint8Array => encodeProto({ 1: pem(authority.der), 2: text });
   const units = encodeProto({ 1: 1, 2: unit("client"), 3: unit("peer"), 4: unit("admin"), 5: unit("orderer") });
-  const msp = encodeProto({ 1: name, 2: [pem(authority.der, ...authorities)], 11: units });
+  const msp = encodeProto({ 1: name, 2: [pem(authority.der, ...authorities)], 5: revocationLists, 11: units });
   return group({}, { MSP: encodeProto({ 2: msp }) });
 }
 

@@ -2,9 +2,13 @@
  * The chaincode that stores anchors on a Hyperledger Fabric channel. Every organisation runs it beside its peers; a result
  * counts once the peers of more than half of them have signed it.
  *
- * `anchor` reads nothing: Fabric undoes a transaction when another one has changed what it read. So each anchor has a key of
- * its own, with the log's key and the root hash in it. Nobody can replace or hide an anchor, two roots of one size stand
- * side by side, and whoever reads counts those under the log's key.
+ * `anchor` reads nothing: Fabric undoes a transaction when another one has changed what it read. So each transaction has a key
+ * of its own, with the log's key and the root hash in it. Nobody can replace or hide an anchor: two roots of one size stand
+ * side by side, and of an anchor that is sent again the earliest counts.
+ *
+ *     sent    origin, log's key, size, root, transaction    what `find` and `newest` read
+ *     anchor  origin, "proof", size, root                   what verifiers look for in the transaction; never read here
+ *     anchor  origin, log's key, size, root                 what the first version stored; read, and never written
  */
 import { createHash, createPublicKey, verify } from "node:crypto";
 import { type Context, Contract } from "fabric-contract-api";
@@ -57,18 +61,21 @@ export class Anchors extends Contract {
     const difference = Math.round(time - Date.now() / 1000);
     if (Math.abs(difference) > longestDifference)
       throw new Error(`The sender's clock and this peer's differ by ${Math.abs(difference)} seconds.`);
-    const value = { time, transaction: stub.getTxID(), organisation };
-    await stub.putState(stub.createCompositeKey("anchor", [...parts, root]), Buffer.from(JSON.stringify(value)));
+    const transaction = stub.getTxID();
+    const value = Buffer.from(JSON.stringify({ time, transaction, organisation }));
+    await stub.putState(stub.createCompositeKey("sent", [...parts, root, transaction]), value);
+    await stub.putState(stub.createCompositeKey("anchor", [...parts.with(1, "proof"), root]), value);
   }
 
   /** The log's anchors of that size, as a JSON list: one, unless the log signed two histories. */
   async find(ctx: Context, origin: string, key: string, size: string): Promise<string> {
-    return JSON.stringify(await readAnchors(ctx, keyParts(origin, key, size), 10));
+    return JSON.stringify(await readAnchors(ctx, keyParts(origin, key, size)));
   }
 
   /** The log's largest anchor, as a JSON list of one or none. */
   async newest(ctx: Context, origin: string, key: string): Promise<string> {
-    return JSON.stringify(await readAnchors(ctx, keyParts(origin, key, "1").slice(0, 2), 1));
+    const largest = await readAnchors(ctx, keyParts(origin, key, "1").slice(0, 2));
+    return JSON.stringify(largest.slice(0, 1));
   }
 }
 
@@ -98,17 +105,25 @@ function isSignedByLog(message: string, key: string, signature: string): boolean
   }
 }
 
-async function readAnchors({ stub }: Context, parts: readonly string[], most: number): Promise<StoredAnchor[]> {
+/** The anchors of the largest size under those parts of a key: the earliest of each root hash. */
+async function readAnchors(ctx: Context, parts: readonly string[]): Promise<StoredAnchor[]> {
+  const found = [...(await readLargest(ctx, "anchor", parts)), ...(await readLargest(ctx, "sent", parts))];
+  found.sort((a, b) => b.size - a.size || a.time - b.time);
+  const largest = found.filter(({ size }) => size === found[0]?.size);
+  return [...Map.groupBy(largest, ({ root }) => root).values()].flatMap((same) => same.slice(0, 1));
+}
+
+async function readLargest({ stub }: Context, type: string, parts: readonly string[]): Promise<StoredAnchor[]> {
   const found: StoredAnchor[] = [];
-  for await (const { key, value } of stub.getStateByPartialCompositeKey("anchor", [...parts])) {
+  for await (const { key, value } of stub.getStateByPartialCompositeKey(type, [...parts])) {
     const [, , descending, root = ""] = stub.splitCompositeKey(key).attributes;
     const size = Number.MAX_SAFE_INTEGER - Number(descending);
+    if (size < (found[0]?.size ?? 0)) break;
     found.push({
       size,
       root,
       ...(JSON.parse(Buffer.from(value).toString("utf8")) as Omit<StoredAnchor, "size" | "root">),
     });
-    if (found.length === most) break;
   }
   return found;
 }

@@ -61,6 +61,7 @@ test("a notary anchors on a Fabric channel, and a court sees offline which organ
 test("a file that describes no channel is refused with what is missing", async (t) => {
   const home = temporaryHome(t);
   const path = join(home, "records.json");
+  await assert.rejects(readChannelFile(path), { code: "NOT_FOUND", message: /JSON file with peer, .*docs\/fabric/ });
   for (const [text, message] of [
     ["[]", /it is not a JSON object/],
     ["{", /it is not a JSON object/],
@@ -79,7 +80,10 @@ test("a file that describes no channel is refused with what is missing", async (
     key: "no.key",
   };
   writeFileSync(path, JSON.stringify(whole));
-  await assert.rejects(readChannelFile(path), { code: "NOT_FOUND", message: /no\.(pem|key) cannot be read/ });
+  await assert.rejects(readChannelFile(path), {
+    code: "NOT_FOUND",
+    message: /no\.(pem|key) cannot be read\. Correct "(certificate|key)" in /,
+  });
 });
 
 test("the commands that install the chaincode can be pasted, whatever the folder is called", async (t) => {

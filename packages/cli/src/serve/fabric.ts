@@ -7,6 +7,10 @@ import type { FabricLedgerSettings } from "@attestry/server";
 const members = ["peer", "channel", "chaincode", "organisation", "certificate", "key"] as const;
 const known: readonly string[] = [...members, "tlsRoots"];
 
+const howToGet =
+  `--fabric takes a JSON file with ${members.join(", ")}. ` +
+  "Write it as docs/fabric.md shows, or use the one that attestry network files writes into MEMBER/notary.";
+
 /**
  * Reads the file and those that it names, which are relative to it.
  * @throws NOT_FOUND, USAGE_FILE with what is wrong
@@ -14,7 +18,7 @@ const known: readonly string[] = [...members, "tlsRoots"];
 export async function readChannelFile(path: string): Promise<FabricLedgerSettings> {
   const refuse = (what: string): AttestryError =>
     new AttestryError("USAGE_FILE", `${path} does not describe a Fabric channel: ${what}. See docs/fabric.md.`);
-  const parsed = parse(await readText(path));
+  const parsed = parse(await readText(path, howToGet));
   if (parsed === undefined) throw refuse("it is not a JSON object");
   const stranger = Object.keys(parsed).find((member) => !known.includes(member));
   if (stranger !== undefined) throw refuse(`"${stranger}" is unknown; allowed are ${known.join(", ")}`);
@@ -23,16 +27,20 @@ export async function readChannelFile(path: string): Promise<FabricLedgerSetting
     if (typeof value !== "string" || value === "") throw refuse(`"${member}" is missing`);
     return value;
   };
-  const beside = (member: string): Promise<string> => readText(resolve(dirname(path), text(member)));
+  const beside = (member: string): Promise<string> =>
+    readText(
+      resolve(dirname(path), text(member)),
+      `Correct "${member}" in ${path}; a relative path starts at that file's folder.`,
+    );
   const [peer, channel, chaincode, organisation] = members.slice(0, 4).map(text) as [string, string, string, string];
   const [certificate, key] = await Promise.all([beside("certificate"), beside("key")]);
   const tlsRoots = parsed["tlsRoots"] === undefined ? undefined : await beside("tlsRoots");
   return { peer, channel, chaincode, organisation, certificate, key, tlsRoots };
 }
 
-async function readText(path: string): Promise<string> {
+async function readText(path: string, cure: string): Promise<string> {
   return readFile(path, "utf8").catch((cause: unknown) => {
-    throw new AttestryError("NOT_FOUND", `${path} cannot be read.`, { cause });
+    throw new AttestryError("NOT_FOUND", `${path} cannot be read. ${cure}`, { cause });
   });
 }
 

@@ -11,7 +11,9 @@ import { findLibraries } from "../../test-kit/fabric/grpc.ts";
 import { createFabricSetting, type FabricSetting, lacksFabric } from "../../test-kit/fabric/setting.ts";
 import { testLedger } from "../../test-kit/ledger.contract.ts";
 import type { AnchorTarget, Submission } from "../ledger.ts";
+import { openChannel } from "./channel.ts";
 import { createFabricLedger } from "./fabric-ledger.ts";
+import { proposeCall } from "./proposal.ts";
 
 const origin = "log.example.gov/1";
 
@@ -118,6 +120,35 @@ describe("where a channel fails", { skip: lacksFabric }, () => {
     assert.equal(count(target), 1);
     assert.equal((await restarted.readAnchor(target)).state, "final");
   });
+
+  for (const version of ["this", "the first"]) {
+    test(`an anchor of ${version} version of the chaincode keeps its time when a writer sends it again`, async () => {
+      const { network, options, signer } = setting;
+      const ledger = setting.ledger();
+      const target = nextTarget();
+      const root = encodeHex(target.rootHash);
+      await ledger.submitAnchor(target, submission());
+      await network.order();
+      if (version === "the first") {
+        for (const [key, value] of [...network.state].filter(([name]) => name.includes(root))) {
+          network.state.delete(key);
+          if (key.startsWith("\0sent")) network.state.set(key.replace("sent", "anchor").slice(0, -65), value);
+        }
+      }
+      const first = await ledger.readAnchor(target);
+      assert.ok(first.state === "final");
+      const message = `attestry/fabric-anchor/v1\nrecords\n${origin}\n${size}\n${root}\n`;
+      const signature = encodeHex(await signer.sign(Buffer.from(message)));
+      const args = ["anchor", origin, String(size), root, encodeHex(signer.publicKey.bytes), signature];
+      const channel = openChannel(options);
+      await channel.send(proposeCall(options, target, 7, args, Date.now() + 30_000)).finally(() => channel.close());
+      await network.order();
+      assert.equal(count(target), 2);
+      assert.deepEqual(await ledger.readAnchor(target), first);
+      assert.deepEqual((await ledger.collectProof(target, first.place)).place, first.place);
+      assert.equal((await ledger.readNewest?.(origin))?.size, size);
+    });
+  }
 
   test("what was sent is not sent again before its time", async () => {
     const target = nextTarget();

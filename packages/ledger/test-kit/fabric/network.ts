@@ -24,6 +24,8 @@ export interface FabricNetwork {
   order(): Promise<void>;
   /** How many transactions took effect that wrote a key with that text in it. */
   countWrites(text: string): number;
+  /** What the chaincode has stored. */
+  readonly state: Map<string, Uint8Array>;
   close(): Promise<void>;
 }
 
@@ -128,6 +130,7 @@ export async function startFabric(
     url: `grpc://127.0.0.1:${port}`,
     blocks,
     order,
+    state,
     countWrites: (text: string) =>
       [...outcomes.values()].filter(({ outcome, writes }) => outcome === 0 && writes.some((key) => key.includes(text)))
         .length,

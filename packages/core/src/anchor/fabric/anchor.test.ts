@@ -7,9 +7,10 @@ import {
   signBlock,
   testFabric,
 } from "../../../test-kit/fabric.ts";
+import { revocationList } from "../../../test-kit/intel-platform.ts";
 import { sha256 } from "../../crypto/index.ts";
 import { isAttestryError } from "../../errors.ts";
-import { extendedKeyUsage, issue } from "../../x509/test-certificates.ts";
+import { extendedKeyUsage, type Issued, issue } from "../../x509/test-certificates.ts";
 import type { AnchorFinding } from "../finding.ts";
 import { encodeFabricAnchor, type FabricAnchor, parseFabricAnchor } from "./anchor.ts";
 import { type FabricBlock, fabricBlockHash } from "./block.ts";
@@ -103,6 +104,20 @@ test("more than half of the organisations must have endorsed, with certificates 
   await refuses(judge({ endorsers: [impostor, ...by(1, 2).endorsers] }), "VERIFY_ANCHOR_ENDORSEMENTS");
   await refuses(judge({ sender: impostor }), "VERIFY_ANCHOR_TRANSACTION");
   await refuses(judge({ sender: await createTestMember("Stranger") }), "VERIFY_ANCHOR_TRANSACTION");
+});
+
+test("a certificate is revoked by its own issuer's list, and not by its serial number on another's", async () => {
+  const [county] = members;
+  assert.ok(county);
+  const second = await issue({ subject: county.authority.subject, ca: {} }); // the same name, another key
+  const endorsers = async (by: Issued) => {
+    const revocationLists = [await revocationList(by, time - 365 * 86_400, [county.peer])];
+    const revoking = members.with(0, { ...county, authorities: [second.der], revocationLists });
+    const configurations = [configurationBlock({ ...options, members: revoking })];
+    return (await check({ configurations }, { ...trusted, configurations: [] })).signers?.["endorsers"];
+  };
+  assert.deepEqual(await endorsers(county.authority), ["Clerk", "Court", "Recorder"]);
+  assert.deepEqual(await endorsers(second), ["Clerk", "County", "Court", "Recorder"]);
 });
 
 test("an organisation with more authorities than are worth trying is refused", () => {

@@ -4,8 +4,8 @@ import { verifySignature } from "../../crypto/index.ts";
 import { AttestryError, type ErrorCode, isAttestryError } from "../../errors.ts";
 import { type Certificate, checkChain, parseCertificate } from "../../x509/chain.ts";
 import { parsePemCertificates } from "../../x509/pem.ts";
-import { parseRevocationList } from "../../x509/revocation-list.ts";
-import { rawEcdsaSignature } from "../../x509/signature.ts";
+import { parseRevocationList, type RevocationList } from "../../x509/revocation-list.ts";
+import { isSignedWith, parseSignatureScheme, rawEcdsaSignature } from "../../x509/signature.ts";
 import type { Organisation } from "./configuration.ts";
 import { parseProto } from "./protobuf.ts";
 
@@ -36,13 +36,25 @@ export async function findFault(
   at: number,
 ): Promise<string | undefined> {
   try {
-    await checkChain({ chain: [certificate.der], roots: authorities, at, signs: "transactions" });
-    const isRevoked = revocationLists.some((list) => parseRevocationList(list).revoked.has(certificate.serialNumber));
-    return isRevoked ? "Its certificate is revoked." : undefined;
+    const { root } = await checkChain({ chain: [certificate.der], roots: authorities, at, signs: "transactions" });
+    for (const list of revocationLists.map(parseRevocationList)) {
+      if (list.revoked.has(certificate.serialNumber) && (await mayBeFrom(list, root)))
+        return "Its certificate is revoked.";
+    }
+    return undefined;
   } catch (error) {
     if (isAttestryError(error)) return error.message;
     throw error;
   }
+}
+
+/**
+ * A serial number means something only with its issuer. Like Fabric's peers, this goes by the issuer's key and ignores the list's
+ * dates (`validateCertAgainstChain` in `msp/mspimplvalidate.go`). A list whose signature cannot be checked counts.
+ */
+async function mayBeFrom({ raw }: RevocationList, issuer: Certificate): Promise<boolean> {
+  const scheme = parseSignatureScheme(raw.signatureAlgorithm);
+  return typeof scheme === "string" || (await isSignedWith(issuer.subjectKey, raw, scheme)) !== false;
 }
 
 /** Half the order of P-256: Fabric's peers refuse an s above it, since −s would be a second signature (`bccsp/utils/ecdsa.go`). */
