@@ -67,7 +67,7 @@ export function testDevice({ folder, clock = systemClock, step = () => {}, makeR
         step("register");
         await sleep(line.delay);
         if (line.isCut) throw new AttestryError("UNAVAILABLE_SERVER");
-        const { recording, issuedAt, subject } = parseStatement(statement);
+        const { recording, issuedAt = 0, subject } = parseStatement(statement);
         if (issuedAt > logTime + 300) throw new AttestryError("POLICY_CLAIMS"); // as a notary does
         const proof = await log.proof(log.append(statement));
         registered.push(recording?.size ?? 0);

@@ -73,7 +73,7 @@ export interface StatementVector {
         readonly leafHash: string;
         readonly issuer: string;
         readonly subject: string;
-        readonly issuedAt: number;
+        readonly issuedAt: number | undefined;
         readonly sha256: string;
         readonly algorithm: string;
       }

@@ -134,7 +134,7 @@ function printEntry(entry: EntrySummary, output: Output): void {
   const facts: [string, string | undefined][] = [
     ["hash", entry.hash],
     ["signed by", entry.issuer],
-    ["signed at", `${entry.issuedAt} (signer's clock)`],
+    ["signed at", entry.issuedAt === undefined ? "not stated" : `${entry.issuedAt} (signer's clock)`],
     ["record", entry.subject],
     ["media type", entry.contentType],
     [

@@ -55,7 +55,7 @@ async function describe({ statement, evidence, receipts, later }: ProofFile): Pr
     statement: {
       issuer: statement.issuer,
       subject: statement.subject,
-      issuedAt: iso(statement.issuedAt),
+      ...(statement.issuedAt !== undefined && { issuedAt: iso(statement.issuedAt) }),
       hash: `sha256:${encodeHex(statement.digest)}`,
       ...(contentType === undefined ? {} : { contentType }),
       ...(relation === undefined ? {} : { [relation.kind]: encodeHex(relation.target), reason: relation.reason }),
@@ -129,7 +129,9 @@ function describeCheckpoint(bytes: Uint8Array): Value {
 
 function describeCertificate(der: Uint8Array): Value {
   try {
-    const { subject, issuer, validFrom, validTo } = new X509Certificate(der);
+    // Node looks for PEM first, even inside DER, and some certificates contain another one as PEM.
+    const pem = `-----BEGIN CERTIFICATE-----\n${Buffer.from(der).toString("base64")}\n-----END CERTIFICATE-----\n`;
+    const { subject, issuer, validFrom, validTo } = new X509Certificate(pem);
     return { subject: subject.replaceAll("\n", ", "), issuer: issuer.replaceAll("\n", ", "), validFrom, validTo };
   } catch {
     return "a certificate that cannot be read";
@@ -139,7 +141,12 @@ function describeCertificate(der: Uint8Array): Value {
 function describeLater(bytes: Uint8Array): Value {
   try {
     const { issuer, issuedAt, relation } = parseProofFile(bytes).statement;
-    return { kind: relation?.kind ?? "(no relation)", reason: relation?.reason ?? "", issuer, issuedAt: iso(issuedAt) };
+    return {
+      kind: relation?.kind ?? "(no relation)",
+      reason: relation?.reason ?? "",
+      issuer,
+      ...(issuedAt !== undefined && { issuedAt: iso(issuedAt) }),
+    };
   } catch (error) {
     return unreadable(error);
   }

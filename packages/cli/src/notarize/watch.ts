@@ -143,7 +143,7 @@ function createScanner({ folder, out, quiet }: WatchOptions, walkEvents: WalkEve
 function isProvenSince(proofPath: string, { mtimeMs, ctimeMs }: Look): boolean {
   try {
     const { statement, receipts } = parseProofFile(decodeSavedProof(readFileSync(proofPath)));
-    return receipts.length > 0 && Math.max(mtimeMs, ctimeMs) < statement.issuedAt * 1000;
+    return receipts.length > 0 && Math.max(mtimeMs, ctimeMs) < (statement.issuedAt ?? 0) * 1000;
   } catch {
     return false; // missing or unreadable: the file's content decides
   }

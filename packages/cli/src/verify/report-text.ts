@@ -67,7 +67,8 @@ function factsOf({ statement, entry, notAfter, notBefore, source, proof, camera 
   if (statement !== undefined) {
     facts.push(["signed by", statement.issuer]);
     if (statement.subject !== defaultSubject(statement.digest)) facts.push(["record", statement.subject]);
-    facts.push(["signed at", `${when(statement.issuedAt)}, by the signer's own clock`]);
+    if (statement.issuedAt !== undefined)
+      facts.push(["signed at", `${when(statement.issuedAt)}, by the signer's own clock`]);
   }
   if (notAfter !== undefined) {
     const caution = notAfter.independent ? "" : " (no independent witness of the time)";
@@ -133,7 +134,7 @@ export function statementJson(statement: NonNullable<Report["statement"]>): obje
   const { digest, keyThumbprint, relation, after, issuedAt, ...rest } = statement;
   return {
     ...rest,
-    issuedAt: iso(issuedAt),
+    ...(issuedAt !== undefined && { issuedAt: iso(issuedAt) }),
     hash: encodeHex(digest),
     key: thumbprintUri(keyThumbprint),
     ...(relation && { relation: { ...relation, target: encodeHex(relation.target) } }),

@@ -17,7 +17,7 @@ import {
   encodeCbor,
 } from "../cose/cbor.ts";
 import { keyThumbprint } from "../cose/key.ts";
-import { parseSign1, type Sign1 } from "../cose/sign1.ts";
+import type { Sign1 } from "../cose/sign1.ts";
 import { type PublicKey, verifySignature } from "../crypto/index.ts";
 import { AttestryError } from "../errors.ts";
 import { leafHash } from "../merkle/hash.ts";
@@ -34,6 +34,7 @@ import {
   receiptEncoder,
   receiptToBeSigned,
 } from "../statement/receipt.ts";
+import { parseEnvelope } from "../statement/signed-header.ts";
 import { type QuotedCheckpoint, statementFromSign1 } from "../statement/statement.ts";
 import { isErrorCode } from "./http.ts";
 
@@ -164,7 +165,7 @@ function proofWrapper(
     return last.write;
   };
   return (statement, { index, path }, { check, encoder }) => {
-    const sign1 = parseSign1(statement, "MALFORMED_STATEMENT");
+    const sign1 = parseEnvelope(statement);
     const { entry, after } = statementFromSign1(sign1);
     check({ index, leafHash: leafHash(entry), path });
     const write = writerFor(sign1, shown !== undefined && isSameTree(after, shown.checkpoint));

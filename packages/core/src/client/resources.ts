@@ -60,7 +60,7 @@ export interface EntrySummary {
   readonly issuer: string;
   readonly subject: string;
   /** ISO 8601; by the issuer's clock. */
-  readonly issuedAt: string;
+  readonly issuedAt?: string;
   /** ISO 8601; by the log's clock. */
   readonly registeredAt: string;
   readonly contentType?: string;

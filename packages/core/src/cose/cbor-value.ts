@@ -3,7 +3,16 @@ import { AttestryError, type ErrorCode } from "../errors.ts";
 
 export type CborKey = number | string;
 export type CborMap = Map<CborKey, CborValue>;
-export type CborValue = number | string | boolean | null | Uint8Array | CborValue[] | CborMap | Tagged;
+export type CborValue = number | string | boolean | null | Uint8Array | CborValue[] | CborMap | Tagged | Float;
+
+/** A floating-point number (RFC 8949 §3.3), which only others write. It is wrapped, so that it never passes for an integer. */
+export class Float {
+  readonly float: number;
+
+  constructor(float: number) {
+    this.float = float;
+  }
+}
 
 /** A tagged data item (RFC 8949 §3.4). */
 export class Tagged {

@@ -1,7 +1,7 @@
 /** Writes deterministic CBOR (RFC 8949 §4.2.1). */
 import { encodeUtf8 } from "../bytes.ts";
 import { AttestryError } from "../errors.ts";
-import { type CborKey, type CborMap, type CborValue, Tagged } from "./cbor-value.ts";
+import { type CborKey, type CborMap, type CborValue, Float, Tagged } from "./cbor-value.ts";
 
 function compareBytes(a: Uint8Array, b: Uint8Array): number {
   const length = Math.min(a.length, b.length);
@@ -58,7 +58,8 @@ export class CborWriter {
     else if (value instanceof Tagged) {
       this.head(6, value.tag);
       this.item(value.value);
-    } else this.head(7, value === null ? 22 : value ? 21 : 20);
+    } else if (value instanceof Float) throw new AttestryError("MALFORMED_CBOR", "Floats cannot be encoded.");
+    else this.head(7, value === null ? 22 : value ? 21 : 20);
   }
 
   integer(value: number): void {

@@ -5,7 +5,7 @@
  */
 import { decodeUtf8 } from "../bytes.ts";
 import { AttestryError, type ErrorCode } from "../errors.ts";
-import { type CborMap, type CborValue, Tagged } from "./cbor-value.ts";
+import { type CborMap, type CborValue, Float, Tagged } from "./cbor-value.ts";
 
 export * from "./cbor-value.ts";
 export * from "./cbor-writer.ts";
@@ -29,6 +29,8 @@ export interface DecodeOptions {
    * §3.2.2), for what others write. Default `shortest` (§4.2.1).
    */
   readonly lengths?: "shortest" | "any";
+  /** Accepts floats, for headers that others signed. Default false. */
+  readonly floats?: boolean;
 }
 
 /**
@@ -42,11 +44,19 @@ export function decodeCbor(bytes: Uint8Array, options: DecodeOptions = {}): Cbor
   return value;
 }
 
+/** IEEE 754 binary16, which older browsers and Node 22 cannot read. */
+function halfFloat(bits: number): number {
+  const [sign, exponent, fraction] = [bits >> 15 ? -1 : 1, (bits >> 10) & 31, (bits & 1023) / 1024];
+  if (exponent === 31) return fraction === 0 ? sign * Number.POSITIVE_INFINITY : Number.NaN;
+  return sign * (exponent === 0 ? fraction * 2 ** -14 : (1 + fraction) * 2 ** (exponent - 15));
+}
+
 class Decoder {
   readonly bytes: Uint8Array;
   readonly code: ErrorCode;
   readonly keyOrder: "sorted" | "any";
   readonly lengths: "shortest" | "any";
+  readonly floats: boolean;
   offset = 0;
   items = 0;
 
@@ -55,6 +65,7 @@ class Decoder {
     this.code = options.code ?? "MALFORMED_CBOR";
     this.keyOrder = options.keyOrder ?? "sorted";
     this.lengths = options.lengths ?? "shortest";
+    this.floats = options.floats ?? false;
   }
 
   refuse(what: string): never {
@@ -92,11 +103,18 @@ class Decoder {
     }
   }
 
-  simple(info: number): boolean | null {
+  simple(info: number): boolean | null | Float {
     if (info === 20) return false;
     if (info === 21) return true;
     if (info === 22) return null;
+    if (this.floats && info >= 25 && info <= 27) return new Float(this.float(1 << (info - 24)));
     return this.refuse("it holds a float, undefined or another simple value");
+  }
+
+  float(width: number): number {
+    const { buffer, byteOffset } = this.take(width);
+    const view = new DataView(buffer, byteOffset, width);
+    return width === 8 ? view.getFloat64(0) : width === 4 ? view.getFloat32(0) : halfFloat(view.getUint16(0));
   }
 
   /** RFC 8949 §3, in the shortest form only (§4.2.1). */

@@ -11,7 +11,7 @@ const crv = -1;
 const x = -2;
 const y = -3;
 
-/** COSE algorithm identifiers (RFC 9053 §2); EdDSA is -8, and its fully specified form for Ed25519 -19 (RFC 9864) is read too. */
+/** COSE algorithm identifiers (RFC 9053 §2). Their fully specified forms -9, -51 and -19 (RFC 9864 §2) are read too. */
 export const coseAlgorithm: Readonly<Record<Exclude<Algorithm, "ML-DSA-44">, number>> = {
   ES256: -7,
   ES384: -35,
@@ -20,8 +20,8 @@ export const coseAlgorithm: Readonly<Record<Exclude<Algorithm, "ML-DSA-44">, num
 
 /** @throws VERIFY_ALGORITHM for one that Attestry does not accept */
 export function algorithmFromCose(id: unknown): Exclude<Algorithm, "ML-DSA-44"> {
-  if (id === -7) return "ES256";
-  if (id === -35) return "ES384";
+  if (id === -7 || id === -9) return "ES256";
+  if (id === -35 || id === -51) return "ES384";
   if (id === -8 || id === -19) return "EdDSA";
   throw new AttestryError("VERIFY_ALGORITHM", `Algorithm ${String(id)} is not accepted; ES256, ES384 and EdDSA are.`);
 }

@@ -65,7 +65,8 @@ async function readHandOvers({ earlier = [] }: CustodyIssuers, means: CustodyMea
       trust: means.trust,
     });
     const isThere = entry?.origin === means.origin && entry.index === until;
-    if (!["verified", "incomplete", "untrusted"].includes(verdict) || !isThere || statement === undefined) continue;
+    if (!["verified", "incomplete", "untrusted"].includes(verdict) || !isThere || statement?.issuedAt === undefined)
+      continue;
     if (statement.contentType !== handOverKind.contentType || statement.subject !== handOverKind.subject) continue;
     found.push({ issuer, until, by: statement.issuer, time: statement.issuedAt });
   }

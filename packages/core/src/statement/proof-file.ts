@@ -13,7 +13,7 @@ import {
   encodeAround,
   encodeCbor,
 } from "../cose/cbor.ts";
-import { coseSign1Tag, parseSign1, type Sign1 } from "../cose/sign1.ts";
+import { coseSign1Tag, type Sign1 } from "../cose/sign1.ts";
 import { AttestryError } from "../errors.ts";
 import { nameEvidence } from "../evidence/bundle.ts";
 import { type QuotedCheckpoint, quotedToCbor } from "../note/quoted.ts";
@@ -22,6 +22,7 @@ import { decodeSavedText } from "../saved-text.ts";
 import { type Evidence, encodeEvidence, parseEvidence } from "./evidence.ts";
 import { findStrangeLabel, label } from "./labels.ts";
 import { parseReceipt, type Receipt } from "./receipt.ts";
+import { parseEnvelope } from "./signed-header.ts";
 import { type Statement, statementFromSign1, withUnprotected } from "./statement.ts";
 
 const code = "MALFORMED_PROOF_FILE";
@@ -67,6 +68,7 @@ export interface ProofFileParts {
 
 export function encodeProofFile(parts: ProofFileParts): Uint8Array {
   const unprotected: CborMap = encodeEvidence(parts.evidence);
+  if (parts.statement.signedChain !== undefined) unprotected.delete(label.x5chain); // RFC 9052 §3: not in both
   // RFC 9942 §2: the label is left out when there is no receipt.
   if (parts.receipts.length > 0) unprotected.set(label.receipts, [...parts.receipts]);
   if (parts.later !== undefined && parts.later.length > 0) unprotected.set(label.later, [...parts.later]);
@@ -129,7 +131,7 @@ function parseSource(bytes: Uint8Array, { recording: own }: ProofFile): SourcePr
 /** Without reading the source's proof, so that none can be inside another without end. */
 function parseAlone(bytes: Uint8Array): { readonly proof: ProofFile; readonly source: Uint8Array | undefined } {
   if (bytes.length > maxProofFileLength) throw new AttestryError(code, "The file is too large for a proof file.");
-  const sign1 = parseSign1(bytes, code);
+  const sign1 = parseEnvelope(bytes, code);
   if (findStrangeLabel(sign1.unprotected) !== undefined) throw new AttestryError(code, "It has an unknown header.");
   const items = (key: number | string, what: string, most: number): Uint8Array[] => {
     if (!sign1.unprotected.has(key)) return [];
@@ -139,7 +141,8 @@ function parseAlone(bytes: Uint8Array): { readonly proof: ProofFile; readonly so
     return list.map((item) => asBytes(item, what, code));
   };
   const statement = statementFromSign1(sign1);
-  const evidence = parseEvidence(sign1.unprotected);
+  const chain = statement.key.kind === "x5t" ? statement.signedChain : undefined;
+  const evidence: Evidence = { ...parseEvidence(sign1.unprotected), ...(chain && { chain }) };
   if (evidence.checkpointAfter !== undefined && statement.after === undefined)
     throw new AttestryError(code, "It has the note of a quoted checkpoint, and the statement quotes none.");
   const source = sign1.unprotected.get(label.source);

@@ -6,7 +6,7 @@
 import { encodeBase64Url } from "../bytes.ts";
 import { asArray, asBytes, asInteger, asMap, asText, type CborMap, type CborValue, encodeCbor } from "../cose/cbor.ts";
 import { algorithmFromCose, coseAlgorithm, keyThumbprint } from "../cose/key.ts";
-import { encodeSign1, parseSign1, type Sign1, sigStructure } from "../cose/sign1.ts";
+import { encodeSign1, type Sign1, sigStructure } from "../cose/sign1.ts";
 import { type Algorithm, type Signer, sha256 } from "../crypto/index.ts";
 import { AttestryError } from "../errors.ts";
 import { type QuotedCheckpoint, quotedFromCbor, quotedToCbor } from "../note/quoted.ts";
@@ -14,12 +14,20 @@ import { checkRecordingHead, type RecordingHead, recordingHeadFromCbor } from ".
 import { isAllSeen } from "../unseen.ts";
 import { type Evidence, encodeEvidence } from "./evidence.ts";
 import { claim, label, sha256Algorithm } from "./labels.ts";
+import {
+  type KeyName,
+  parseContentType,
+  parseEnvelope,
+  parseIssuedAt,
+  parseKeyName,
+  parseSignedChain,
+} from "./signed-header.ts";
 
 export type { QuotedCheckpoint } from "../note/quoted.ts";
 
 /** What an issuer says of a file. */
 export interface StatementClaims {
-  /** CWT `iss`: a URI of the issuer; 1 to 512 characters. */
+  /** CWT `iss`: a URI of the issuer; 1 to 8,192 characters. */
   readonly issuer: string;
   /** CWT `sub`: an opaque record number, never personal data; 1 to 512 characters. */
   readonly subject: string;
@@ -60,12 +68,19 @@ export interface Relation {
   readonly reason: string;
 }
 
-export interface Statement extends StatementClaims {
+/** The claims of a statement that any tool may have signed. */
+interface ParsedClaims extends Omit<StatementClaims, "issuedAt"> {
+  /** CWT `iat`, in whole seconds; undefined when the issuer states no time. */
+  readonly issuedAt: number | undefined;
+}
+
+export interface Statement extends ParsedClaims {
   /** COSE_Sign1 with its unprotected header emptied: the log's entry. */
   readonly entry: Uint8Array;
   readonly algorithm: Exclude<Algorithm, "ML-DSA-44">;
-  /** How the signed header names the key: COSE key thumbprint (RFC 9679) or certificate hash (RFC 9360). */
-  readonly key: { readonly kind: "kid" | "x5t"; readonly thumbprint: Uint8Array };
+  readonly key: KeyName;
+  /** The issuer's certificates (DER), where they are in the signed header and not beside it. */
+  readonly signedChain?: readonly Uint8Array[] | undefined;
   readonly toBeSigned: Uint8Array;
   readonly signature: Uint8Array;
   /** The unsigned header; `parseEvidence` reads the key or chain from it. */
@@ -75,6 +90,8 @@ export interface Statement extends StatementClaims {
 /** An entry bundle gives each entry a 16-bit length (C2SP tlog-tiles). */
 export const maxEntryLength = 65_535;
 const maxText = 512;
+/** RFC 9943 §6. */
+const maxIssuer = 8192;
 /** The subject of a file that has no record number: its hash, as RFC 6920 names it. */
 export function defaultSubject(digest: Uint8Array): string {
   return `ni:///sha-256;${encodeBase64Url(digest)}`;
@@ -126,7 +143,7 @@ export async function signStatement(
 
 /** The statement with that evidence in its unprotected header, and nothing else there. */
 export function withUnprotected(statement: Statement, unprotected: CborMap): Uint8Array {
-  const { protectedBytes, payload, signature } = parseSign1(statement.entry, "MALFORMED_STATEMENT");
+  const { protectedBytes, payload, signature } = parseEnvelope(statement.entry);
   return encodeSign1({ protectedBytes, unprotected, payload, signature });
 }
 
@@ -136,7 +153,7 @@ export function withUnprotected(statement: Statement, unprotected: CborMap): Uin
  * @throws MALFORMED_STATEMENT, MALFORMED_KEY, VERIFY_ALGORITHM
  */
 export function parseStatement(bytes: Uint8Array): Statement {
-  return statementFromSign1(parseSign1(bytes, "MALFORMED_STATEMENT"));
+  return statementFromSign1(parseEnvelope(bytes));
 }
 
 /** As `parseStatement`, for one that is parsed as COSE already. */
@@ -156,28 +173,33 @@ export function statementFromSign1(sign1: Sign1): Statement {
   // RFC 8392 §3.1.4, §3.1.5: a verifier must heed them, and a proof is for decades.
   if (cwt.has(claim.exp) || cwt.has(claim.nbf))
     throw new AttestryError(code, "A statement must not have exp or nbf claims: it does not expire.");
-  const contentType = header.get(label.preimageContentType);
+  const contentType = parseContentType(header.get(label.preimageContentType));
   const relation = header.get(label.relation);
   const after = header.get(label.after);
   const extract = header.get(label.extract);
   const recording = header.get(label.recording);
-  const claims: StatementClaims = {
+  const issuedAt = parseIssuedAt(cwt.get(claim.iat));
+  if (issuedAt === undefined && (relation ?? extract ?? recording) !== undefined)
+    throw new AttestryError(code, "A replacement, revocation, extract or recording needs a time (iat).");
+  const claims: ParsedClaims = {
     issuer: asText(cwt.get(claim.iss), "The issuer (iss)", code),
     subject: asText(cwt.get(claim.sub), "The subject (sub)", code),
-    issuedAt: asInteger(cwt.get(claim.iat), "The time (iat)", code),
+    issuedAt,
     digest,
-    ...(contentType === undefined ? {} : { contentType: asText(contentType, "The file's content type", code) }),
+    ...(contentType === undefined ? {} : { contentType }),
     ...(relation === undefined ? {} : { relation: parseRelation(relation) }),
     ...(extract === undefined ? {} : { extract: parseExtract(extract) }),
     ...(after === undefined ? {} : { after: quotedFromCbor(after, code) }),
     ...(recording === undefined ? {} : { recording: recordingHeadFromCbor(recording, code) }),
   };
   checkClaims(claims);
+  const signedChain = parseSignedChain(header);
   return {
     ...claims,
     entry,
     algorithm: algorithmFromCose(header.get(label.alg)),
-    key: parseKeyName(header),
+    key: parseKeyName(header, signedChain?.[0]),
+    signedChain,
     toBeSigned: sigStructure(protectedBytes, digest),
     signature,
     unprotected,
@@ -209,23 +231,12 @@ function parseExtract(value: CborValue): ExtractedRecord {
   };
 }
 
-/** RFC 9943 §6.1: kid, unless x5t is protected. Both at once would leave open which of them counts. */
-function parseKeyName(header: CborMap): Statement["key"] {
-  const code = "MALFORMED_STATEMENT";
-  if (header.has(label.x5t) === header.has(label.kid))
-    throw new AttestryError(code, "The signed header needs a kid or an x5t, and not both.");
-  if (header.has(label.kid)) return { kind: "kid", thumbprint: asBytes(header.get(label.kid), "The kid", code, 32) };
-  const [algorithm, hash, ...more] = asArray(header.get(label.x5t), "The x5t", code);
-  if (algorithm !== sha256Algorithm || more.length > 0) throw new AttestryError(code, "The x5t is not a SHA-256 hash.");
-  return { kind: "x5t", thumbprint: asBytes(hash, "The x5t's hash", code, 32) };
-}
-
 /** They choose the form of a character, as names in Japanese registers need (UTS #37); a key or an issuer is never known by one alone. */
 const variants = /\p{Variation_Selector}/gu;
 
 /** @throws MALFORMED_STATEMENT */
-export function checkClaims(claims: StatementClaims): void {
-  checkText("issuer", claims.issuer);
+export function checkClaims(claims: ParsedClaims): void {
+  checkText("issuer", claims.issuer, undefined, maxIssuer);
   checkText("subject", claims.subject, variants);
   if (claims.contentType !== undefined) checkText("contentType", claims.contentType);
   if (claims.relation !== undefined) checkText("reason", claims.relation.reason, variants);
@@ -244,12 +255,12 @@ export function checkClaims(claims: StatementClaims): void {
 }
 
 /** @param allowed invisible characters that it may contain */
-function checkText(name: string, text: string, allowed?: RegExp): void {
-  const fits = text.length > 0 && text.length <= maxText;
+function checkText(name: string, text: string, allowed?: RegExp, most = maxText): void {
+  const fits = text.length > 0 && text.length <= most;
   // A lone surrogate is refused too: it would be signed as U+FFFD.
   if (fits && (isAllSeen(text) || (allowed !== undefined && isAllSeen(text.replaceAll(allowed, ""))))) return;
   throw new AttestryError(
     "MALFORMED_STATEMENT",
-    `The ${name} must have 1 to ${maxText} characters, without control or invisible characters.`,
+    `The ${name} must have 1 to ${most} characters, without control or invisible characters.`,
   );
 }

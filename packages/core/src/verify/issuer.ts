@@ -70,8 +70,9 @@ async function checkStatementSignature(statement: Statement, key: PublicKey | un
   }
   if (!(await verifySignature(key, statement.toBeSigned, statement.signature)))
     throw new AttestryError("VERIFY_SIGNATURE");
+  const rest = statement.issuedAt === undefined ? " and the record" : ", the record and the time";
   return {
-    detail: `The issuer's ${statement.algorithm} signature covers the file's hash, the record and the time.`,
+    detail: `The issuer's ${statement.algorithm} signature covers the file's hash${rest}.`,
     trust: mathematics,
   };
 }

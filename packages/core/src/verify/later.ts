@@ -112,7 +112,11 @@ function weigh(
   earlier: Earlier & { readonly isCarried: boolean },
 ): Candidate | string {
   const { relation, issuer, issuedAt, entry } = candidate;
-  if (relation === undefined || !entryHashes(earlier.statement).some((hash) => equalBytes(hash, relation.target)))
+  if (
+    relation === undefined ||
+    issuedAt === undefined ||
+    !entryHashes(earlier.statement).some((hash) => equalBytes(hash, relation.target))
+  )
     return "one is about another entry";
   const mayDoSo = issuer === earlier.statement.issuer || earlier.trust.revokers.includes(issuer);
   if (!mayDoSo) return `one is by ${issuer}, who is neither the issuer nor named for this in the trust file`;

@@ -104,7 +104,7 @@ export interface Report {
     readonly issuer: string;
     readonly subject: string;
     /** By the issuer's clock: a claim, not a proven time. */
-    readonly issuedAt: number;
+    readonly issuedAt: number | undefined;
     readonly digest: Uint8Array;
     readonly contentType?: string;
     readonly keyThumbprint: Uint8Array;

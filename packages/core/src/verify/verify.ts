@@ -155,9 +155,11 @@ async function examineProof(proof: ProofFile, trust: Trust): Promise<Examined> {
     await step("inclusion", "nothing", () => missing("The proof holds no receipt: it is not in a log yet.")),
   ];
   const issuer = await examineIssuer(proof, trust, tree, notAfter, key);
-  const clockOff = isWithin(proof.statement.issuedAt, notBefore, notAfter)
-    ? ""
-    : ` The time that the signer claims, ${isoTime(proof.statement.issuedAt)}, is wrong: it is outside the proven bounds.`;
+  const { issuedAt } = proof.statement;
+  const clockOff =
+    issuedAt === undefined || isWithin(issuedAt, notBefore, notAfter)
+      ? ""
+      : ` The time that the signer claims, ${isoTime(issuedAt)}, is wrong: it is outside the proven bounds.`;
   const time = await step("time", "nothing", () => {
     if (said === undefined) return missing("No trusted time covers the entry.");
     if (notAfter === undefined)

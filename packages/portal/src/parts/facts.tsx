@@ -82,7 +82,7 @@ function When({ words, report: { statement, notAfter, notBefore } }: FactsProps)
           {words.quotes(String(statement.after.size), statement.after.origin)}
         </dd>
       )}
-      {statement !== undefined && (
+      {statement?.issuedAt !== undefined && (
         <dd>
           {words.claimed} <Time at={statement.issuedAt} />, {words.claimedBasis}
         </dd>

@@ -80,7 +80,7 @@ async function* auditAll(
     store,
     deriveEntry(entry: Uint8Array) {
       const statement = parseStatement(entry);
-      return { issuedAt: statement.issuedAt, keys: lookUpKeys(statement) };
+      return { issuedAt: statement.issuedAt ?? 0, keys: lookUpKeys(statement) };
     },
     checkHead: verifier.check,
     checkNote: notes.check,

@@ -131,7 +131,9 @@ function timeRows(facts: CertificateFacts, { words: { time: said }, time }: Text
   const { statement, registeredAt, notAfter, notBefore } = facts;
   const basis = notAfter.source === "log" ? said.byLog : said.byWitnesses(printable(notAfter.names.join(", ")));
   return [
-    { label: said.stated, value: time(statement.issuedAt), note: said.statedBy },
+    ...(statement.issuedAt === undefined
+      ? []
+      : [{ label: said.stated, value: time(statement.issuedAt), note: said.statedBy }]),
     { label: said.registered, value: time(registeredAt), note: said.registeredBy },
     { label: said.notAfter, value: time(notAfter.time), note: basis },
     notBefore === undefined || statement.after === undefined

@@ -2,6 +2,9 @@
 import { AttestryError } from "@attestry/core";
 import type { FastifyInstance, FastifyRequest } from "fastify";
 
+/** The media types of a signed statement: COSE's own (RFC 9052), and SCITT's (RFC 9943). */
+export const statementTypes: readonly string[] = ["application/cose", "application/scitt-statement+cose"];
+
 /** Counts the bytes of bodies that are being received or processed. */
 export interface Intake {
   readonly bytes: number;

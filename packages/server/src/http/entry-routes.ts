@@ -118,7 +118,7 @@ function toJson({ index, leafHash, statement, registeredAt }: FoundEntry): Entry
     hash: encodeHex(statement.digest),
     issuer: statement.issuer,
     subject: statement.subject,
-    issuedAt: isoTime(issuedAt),
+    ...(issuedAt === undefined ? {} : { issuedAt: isoTime(issuedAt) }),
     registeredAt: isoTime(registeredAt),
     ...(contentType === undefined ? {} : { contentType }),
     ...(relation === undefined ? {} : { relation: { ...relation, target: encodeHex(relation.target) } }),

@@ -5,7 +5,7 @@
 import { AttestryError, CborWriter, decodeCbor, encodeCbor } from "@attestry/core";
 import type { FastifyInstance, FastifyReply, FastifyRequest } from "fastify";
 import type { Registered } from "../log/registration.ts";
-import { takeBytes } from "./body.ts";
+import { statementTypes, takeBytes } from "./body.ts";
 import type { RouteContext } from "./context.ts";
 import { toRefusal } from "./problem.ts";
 import { failures } from "./schemas.ts";
@@ -39,7 +39,7 @@ export async function batchRoutes(app: FastifyInstance, context: RouteContext): 
 
 /** `POST /entries`: one signed statement, answered with its receipt (draft-ietf-scitt-scrapi-11 §2.1.2). */
 export async function statementRoutes(app: FastifyInstance, context: RouteContext): Promise<void> {
-  takeBytes(app, ["application/cose"], context.intake);
+  takeBytes(app, statementTypes, context.intake);
   app.post("/entries", {
     // A certificate chain may be attached, which the entry does not contain.
     bodyLimit: 256 * 1024,

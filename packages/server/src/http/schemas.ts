@@ -5,6 +5,7 @@ import { type TSchema, Type } from "typebox";
 const uint = Type.Integer({ minimum: 0, maximum: Number.MAX_SAFE_INTEGER });
 const hash = Type.String({ pattern: "^[0-9a-f]{64}$", description: "32 bytes, lower-case hexadecimal" });
 const text = Type.String({ minLength: 1, maxLength: 512 });
+const issuerName = Type.String({ minLength: 1, maxLength: 8192 });
 const time = Type.String({ maxLength: 40, description: "ISO 8601, e.g. 2026-11-22T10:00:00Z" });
 const strict = { additionalProperties: false } as const;
 
@@ -82,7 +83,7 @@ export interface EntryQueryParams {
 export const entryQuery: TSchema = Type.Object(
   {
     hash: Type.Optional(hash),
-    issuer: Type.Optional(text),
+    issuer: Type.Optional(issuerName),
     subject: Type.Optional(text),
     relatesTo: Type.Optional(hash),
     from: Type.Optional(time),
@@ -101,7 +102,7 @@ export const entrySchema: TSchema = Type.Object({
   hash,
   issuer: Type.String(),
   subject: Type.String(),
-  issuedAt: time,
+  issuedAt: Type.Optional(time),
   registeredAt: time,
   contentType: Type.Optional(Type.String()),
   relation: Type.Optional(
@@ -121,11 +122,14 @@ export type IssuerBody =
 export const issuerBody: TSchema = Type.Union(
   [
     Type.Object(
-      { issuer: Type.Optional(text), key: Type.String({ maxLength: 1000, description: "COSE_Key, base64url" }) },
+      { issuer: Type.Optional(issuerName), key: Type.String({ maxLength: 1000, description: "COSE_Key, base64url" }) },
       strict,
     ),
     Type.Object(
-      { issuer: Type.Optional(text), certificateRoot: Type.String({ maxLength: 32_768, description: "X.509, PEM" }) },
+      {
+        issuer: Type.Optional(issuerName),
+        certificateRoot: Type.String({ maxLength: 32_768, description: "X.509, PEM" }),
+      },
       strict,
     ),
   ],

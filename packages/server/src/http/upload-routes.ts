@@ -7,7 +7,7 @@ import { AttestryError, encodeHex, isAttestryError } from "@attestry/core";
 import type { FastifyInstance, FastifyReply, FastifyRequest } from "fastify";
 import { principalOf } from "../access/hook.ts";
 import type { Upload, Vault } from "../vault/vault.ts";
-import { streamBody, takeBytes } from "./body.ts";
+import { statementTypes, streamBody, takeBytes } from "./body.ts";
 import type { RouteContext } from "./context.ts";
 import { actorOf } from "./object-routes.ts";
 import {
@@ -143,7 +143,7 @@ async function tusRoutes(app: FastifyInstance, { vault }: { vault: Vault }): Pro
 
 /** The last step: a complete upload becomes an object with its signed statement. */
 async function commitRoute(app: FastifyInstance, context: RouteContext & { vault: Vault }): Promise<void> {
-  takeBytes(app, ["application/cose"], context.intake);
+  takeBytes(app, statementTypes, context.intake);
   app.post<{ Params: UploadParams; Querystring: PurposeQuery }>("/v1/uploads/:id/commit", {
     bodyLimit: 256 * 1024,
     config,

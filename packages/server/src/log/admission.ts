@@ -4,7 +4,6 @@
  */
 import {
   AttestryError,
-  type Evidence,
   encodeBase64Url,
   equalBytes,
   keyThumbprint,
@@ -156,7 +155,8 @@ function createCertifiedKeys(
   }
 
   return async (statement, bytes, time) => {
-    const id = encodeBase64Url(statement.key.thumbprint);
+    // A proof cannot replace a signed chain by the stored one, so each signed chain must hold by itself.
+    const id = encodeBase64Url(statement.key.thumbprint) + statement.chainId;
     let key = known.get(id);
     const root = key && issuers.find(key.root);
     if (key === undefined || time < key.notBefore || time > key.notAfter || root?.revoked !== undefined) {
@@ -170,10 +170,10 @@ function createCertifiedKeys(
   };
 }
 
-/** The chain beside the statement, or the one that was stored when its leaf was first seen. */
+/** The chain in or beside the statement, or the one that was stored when its leaf was first seen. */
 async function chainOf(thumbprint: Uint8Array, bytes: Uint8Array, issuers: Issuers): Promise<readonly Uint8Array[]> {
-  const evidence: Evidence = parseEvidence(parseStatement(bytes).unprotected);
-  const chain = evidence.chain ?? (await issuers.readChain(thumbprint));
+  const { signedChain, unprotected } = parseStatement(bytes);
+  const chain = signedChain ?? parseEvidence(unprotected).chain ?? (await issuers.readChain(thumbprint));
   const leaf = chain?.[0];
   if (chain === undefined || leaf === undefined) {
     throw new AttestryError(

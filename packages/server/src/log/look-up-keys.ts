@@ -6,7 +6,7 @@ import { concatBytes, encodeUtf8, type StatementClaims, sha256 } from "@attestry
 import { keyLength } from "../storage/log-store.ts";
 
 /** All keys of an entry. The order is fixed, since the audit derives them again. */
-export function lookUpKeys(claims: StatementClaims): Uint8Array {
+export function lookUpKeys(claims: Omit<StatementClaims, "issuedAt">): Uint8Array {
   const keys = [digestKey(claims.digest), issuerKey(claims.issuer), subjectKey(claims.subject)];
   if (claims.relation !== undefined) {
     const { target } = claims.relation;

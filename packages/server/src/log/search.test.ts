@@ -13,7 +13,7 @@ import { targetByKey } from "./look-up-keys.ts";
 import { type EntryQuery, findEntries } from "./search.ts";
 
 interface Known {
-  readonly claims: StatementClaims;
+  readonly claims: Omit<StatementClaims, "issuedAt">;
   readonly registeredAt: number;
 }
 

@@ -38,7 +38,7 @@ export function createAppliedSteps({
     async add(step) {
       const statement = await issuer.sign(step, { contentType: appliedContentType, subject: subjectOf(step) });
       await issuer.submit(statement);
-      const { issuedAt } = parseStatement(statement);
+      const issuedAt = parseStatement(statement).issuedAt as number; // the notary states a time
       known.set(hashOf(step), issuedAt);
       return issuedAt;
     },

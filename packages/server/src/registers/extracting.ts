@@ -80,7 +80,7 @@ export async function findExtract(
     const record = extract && (await store.readRecord(extract.register, extract.record));
     if (found === undefined || extract === undefined || record === undefined) continue;
     const { register, record: number, version } = extract;
-    const issuedAt = isoTime(found.statement.issuedAt);
+    const issuedAt = isoTime(found.statement.issuedAt ?? found.registeredAt);
     const worth = standing(record, version, rules.current(register).rules);
     return { register, number, version, standing: worth, issuedAt, entryIndex: found.index };
   }

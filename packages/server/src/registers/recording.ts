@@ -117,7 +117,7 @@ export function createRegisterRecorder({ store, issuer, notary, onRules }: Regis
   async function findEntry({ statement }: Pending): Promise<number | undefined> {
     const { digest, subject, issuedAt, issuer: name } = parseStatement(statement);
     const found = await findNewest(notary, { digest, subject, issuer: name });
-    return found?.statement.issuedAt === issuedAt ? found.index : undefined;
+    return found?.statement.issuedAt === issuedAt ? found?.index : undefined;
   }
 
   /** Keeps them in the store, and then brings them into the log. Gives the last entry. */

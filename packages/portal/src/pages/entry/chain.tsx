@@ -90,7 +90,9 @@ function StatementRows({ words: { statement: said }, answer, contents: { stateme
         { label: said.record, value: answer.record ?? said.noRecord },
         { label: said.hash, value: <Hash hex={encodeHex(digest)} /> },
         contentType === undefined ? undefined : { label: said.mediaType, value: contentType },
-        { label: said.issued, value: <Time at={issuedAt} />, note: said.issuedNote },
+        issuedAt === undefined
+          ? undefined
+          : { label: said.issued, value: <Time at={issuedAt} />, note: said.issuedNote },
         { label: said.issuer, value: issuer },
         { label: said.algorithm, value: algorithm },
         relation && { label: said.relation[relation.kind], value: <Hash hex={encodeHex(relation.target)} /> },

@@ -39,11 +39,11 @@ export function packChecked(checked: readonly Checked[]): Uint8Array<ArrayBuffer
   const signers = new Map<string, Signer>();
   const rows = checked.map((one): CborValue => {
     if ("error" in one) return [one.error.code, one.error.message];
-    const { entry, leafHash, issuedAt, keys, issuer, algorithm, key, isSigned = null } = one;
+    const { entry, leafHash, issuedAt, keys, issuer, algorithm, key, chainId, isSigned = null } = one;
     const id = `${algorithm} ${key.kind} ${encodeHex(key.thumbprint)} ${issuer}`;
     const signer = signers.get(id) ?? { place: signers.size, issuer, algorithm, key };
     signers.set(id, signer);
-    return [entry, leafHash, issuedAt, keys, signer.place, isSigned];
+    return [entry, leafHash, issuedAt, keys, signer.place, chainId, isSigned];
   });
   const named = [...signers.values()].map(({ issuer, algorithm, key }): CborValue => {
     return [issuer, algorithm, key.kind, key.thumbprint];
@@ -61,9 +61,9 @@ export function unpackChecked(message: Uint8Array): Checked[] {
   }));
   return rows.map((row): Checked => {
     if (row.length === 2) return { error: new AttestryError(row[0], row[1]) };
-    const [entry, leafHash, issuedAt, keys, place, isSigned] = row;
+    const [entry, leafHash, issuedAt, keys, place, chainId, isSigned] = row;
     const { issuer, algorithm, key } = signers[place] as Omit<Signer, "place">;
-    return { entry, leafHash, issuedAt, keys, issuer, algorithm, key, isSigned: isSigned ?? undefined };
+    return { entry, leafHash, issuedAt, keys, issuer, algorithm, key, chainId, isSigned: isSigned ?? undefined };
   });
 }
 
@@ -85,6 +85,7 @@ type Fields = [
   issuedAt: number,
   keys: Uint8Array,
   signer: number,
+  chainId: string,
   isSigned: boolean | null,
 ];
 

@@ -48,7 +48,7 @@ function assertStatement(one: CheckedStatement, bytes: Uint8Array, isSigned: boo
   const statement = parseStatement(bytes);
   const { entry, issuer, issuedAt, algorithm, key } = statement;
   const expected = { entry, leafHash: leafHash(entry), issuedAt, keys: lookUpKeys(statement), issuer, algorithm, key };
-  assert.deepEqual(one, { ...expected, isSigned });
+  assert.deepEqual(one, { ...expected, chainId: "", isSigned });
 }
 
 test("messages to and from a thread are encoded without loss", async () => {

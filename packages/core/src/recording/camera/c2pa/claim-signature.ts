@@ -50,7 +50,7 @@ export async function checkClaimSignature(
   bytes: Uint8Array,
   stampRoots: readonly Uint8Array[],
 ): Promise<ClaimSignature> {
-  const sign1 = parseSign1(bytes, code, { keyOrder: "any", lengths: "any" });
+  const sign1 = parseSign1(bytes, code);
   const chain = readChain(sign1);
   const scheme = schemes.get(sign1.protectedHeader.get(1));
   const stamp = await readStamp(sign1, claim, stampRoots).catch(unlessRefused);

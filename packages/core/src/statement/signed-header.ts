@@ -1,0 +1,90 @@
+/** The parts of a statement's protected header that signing tools write in several forms (RFC 9943 §6.1). */
+import { asArray, asBytes, asInteger, asText, type CborMap, type CborValue, Float } from "../cose/cbor.ts";
+import { parseSign1, type Sign1 } from "../cose/sign1.ts";
+import { sha256 } from "../crypto/index.ts";
+import { AttestryError, type ErrorCode } from "../errors.ts";
+import { label, sha256Algorithm } from "./labels.ts";
+
+const code = "MALFORMED_STATEMENT";
+
+const understood: ReadonlySet<unknown> = new Set([
+  label.alg,
+  label.kid,
+  label.cwtClaims,
+  label.x5chain,
+  label.x5t,
+  label.payloadHashAlg,
+  label.preimageContentType,
+  label.relation,
+  label.after,
+  label.extract,
+  label.recording,
+]);
+
+/** As `parseSign1`, for a statement or a proof file: the headers that a verifier reads may be critical. */
+export function parseEnvelope(bytes: Uint8Array, refusal: ErrorCode = code): Sign1 {
+  return parseSign1(bytes, refusal, { understood });
+}
+
+/** How the signed header names the key. */
+export interface KeyName {
+  /** By its COSE key thumbprint (RFC 9679), or by the SHA-256 of its certificate (RFC 9360). */
+  readonly kind: "kid" | "x5t";
+  readonly thumbprint: Uint8Array;
+}
+
+/**
+ * The certificates of the signed header (RFC 9360 §2); undefined without an x5chain. A malformed one has none: logs may
+ * hold such entries, which must stay readable.
+ */
+export function parseSignedChain(header: CborMap): Uint8Array[] | undefined {
+  const value = header.get(label.x5chain);
+  if (value === undefined) return undefined;
+  const items = Array.isArray(value) ? value : [value];
+  return items.every((item) => item instanceof Uint8Array) ? items : [];
+}
+
+/** @param leaf the first certificate of the signed header. @throws MALFORMED_STATEMENT */
+export function parseKeyName(header: CborMap, leaf: Uint8Array | undefined): KeyName {
+  const [kid, x5t] = [header.get(label.kid), header.get(label.x5t)];
+  if (leaf === undefined && (kid === undefined) === (x5t === undefined))
+    throw new AttestryError(code, "The signed header needs an x5chain, or else a kid or an x5t, and not both.");
+  if (x5t !== undefined) {
+    const [algorithm, hash, ...more] = asArray(x5t, "The x5t", code);
+    if (algorithm !== sha256Algorithm || more.length > 0)
+      throw new AttestryError(code, "The x5t is not a SHA-256 hash.");
+    return { kind: "x5t", thumbprint: asBytes(hash, "The x5t's hash", code, 32) };
+  }
+  // Beside certificates, a kid that is no key thumbprint is only a hint (RFC 9052 §3.1).
+  const isThumbprint = kid instanceof Uint8Array && kid.length === 32;
+  if (leaf !== undefined && !isThumbprint) return { kind: "x5t", thumbprint: sha256(leaf) };
+  return { kind: "kid", thumbprint: asBytes(kid, "The kid", code, 32) };
+}
+
+/** Whole seconds of a NumericDate, which may have a fraction (RFC 8392 §2). @throws MALFORMED_STATEMENT */
+export function parseIssuedAt(value: CborValue | undefined): number | undefined {
+  if (value === undefined) return undefined;
+  const seconds = value instanceof Float ? Math.floor(value.float) : value;
+  return asInteger(Number.isSafeInteger(seconds) ? seconds : undefined, "The time (iat)", code);
+}
+
+/** IANA "CoAP Content-Formats": those of files. */
+const contentFormats: Readonly<Record<number, string>> = {
+  0: "text/plain; charset=utf-8",
+  21: "image/gif",
+  22: "image/jpeg",
+  23: "image/png",
+  41: "application/xml",
+  42: "application/octet-stream",
+  50: "application/json",
+  60: "application/cbor",
+  258: "application/swid+cbor",
+  30000: "image/svg+xml",
+};
+
+/** The file's media type, given as text or by number (RFC 9995); undefined for an unknown number. @throws MALFORMED_STATEMENT */
+export function parseContentType(value: CborValue | undefined): string | undefined {
+  if (value === undefined) return undefined;
+  if (typeof value === "number" && value >= 0) return contentFormats[value];
+  return asText(value, "The file's content type", code);
+}
