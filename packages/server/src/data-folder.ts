@@ -20,6 +20,8 @@ export interface DataFolder {
   readonly access: string;
   /** How users sign in at the portal; written by the operator. */
   readonly portal: string;
+  /** The name, seal and contact in the portal; written by the operator. */
+  readonly agency: string;
   readonly adminToken: string;
   readonly witness: string;
   /** A checkpoint of the log that others have seen and that the log lacks. */
@@ -54,6 +56,7 @@ export function dataFolder(folder: string): DataFolder {
     issuers: join(folder, "issuers.db"),
     access: join(folder, "access.db"),
     portal: join(folder, "portal.json"),
+    agency: join(folder, "agency.json"),
     adminToken: join(folder, "admin.token"),
     witness: join(folder, "witness.db"),
     missingCheckpoint: join(folder, "missing.checkpoint"),

@@ -6,6 +6,7 @@ import { isAttestryError, keyThumbprint } from "@attestry/core";
 import { type Logger, pino } from "pino";
 import { openAccess } from "./access/access.ts";
 import { localUserName } from "./access/issuers.ts";
+import { readAgency } from "./agency.ts";
 import { openAuditing } from "./audit/schedule.ts";
 import { createNotary } from "./create-notary.ts";
 import { checkNoWitness, createDataFolder, openAdminToken } from "./data-folder.ts";
@@ -70,6 +71,7 @@ export async function startServer(options: ServerOptions): Promise<RunningServer
   checkPassphrase(options, host);
   const folder = createDataFolder(options.data);
   checkNoWitness(folder);
+  const agency = options.agency ?? readAgency(folder.agency);
   await using opening = new AsyncDisposableStack();
   const notary = opening.adopt(await createNotary(options), (one) => one.close());
   const adminToken = await openAdminToken(folder.adminToken);
@@ -120,6 +122,7 @@ export async function startServer(options: ServerOptions): Promise<RunningServer
   const app = await createApp({
     ...options,
     notary,
+    agency,
     authority,
     access,
     vault,

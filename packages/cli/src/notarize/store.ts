@@ -4,7 +4,7 @@
  * its id in the journal).
  */
 import { existsSync } from "node:fs";
-import { resolve } from "node:path";
+import { basename, resolve } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { AttestryError, decodeBase64, encodeBase64, encodeHex, equalBytes, isAttestryError } from "@attestry/core";
 import type { UploadState, VaultClient } from "@attestry/core/client";
@@ -190,6 +190,8 @@ async function begin({ file, parts, options, connection }: Storing): Promise<Jou
   const { size, mtime } = parts;
   const wanted = { size, ...(contentType && { contentType }), ...(recordClass && { recordClass }) };
   const id = await patiently(() => connection.vault.beginUpload(wanted));
+  const modifiedAt = new Date(Number(mtime) / 1e6).toISOString();
+  await patiently(() => connection.vault.labelUpload(id, { file: { name: basename(file.path), modifiedAt } }));
   const entry: JournalEntry = { server, path: resolve(file.path), size, mtime, id };
   journal.save(entry);
   return entry;

@@ -88,6 +88,7 @@ export {
   type CustodyEntry,
   createVaultClient,
   type NewUpload,
+  type ObjectLabel,
   type ObjectQuery,
   type RecordClass,
   type UploadState,

@@ -3,7 +3,7 @@
  * for each call; every act is recorded under the token's name.
  */
 import { encodeHex, encodeUtf8 } from "../bytes.ts";
-import { AttestryError } from "../errors.ts";
+import { AttestryError, isAttestryError } from "../errors.ts";
 import { createSend, createStreamingSend, type HttpOptions } from "./http.ts";
 import { getJson, postJson } from "./notary-client.ts";
 
@@ -25,6 +25,14 @@ export interface VaultObject {
   /** The orders that hold it. */
   readonly holds: readonly string[];
   readonly erasedAt?: string;
+}
+
+/** What tells objects apart in a list. It is private, and its uploader's word: nothing of it is signed. */
+export interface ObjectLabel {
+  /** `modifiedAt`: ISO 8601, in UTC. */
+  readonly file?: { readonly name: string; readonly modifiedAt?: string | undefined } | undefined;
+  /** Of a recording. `thumbnail`: a JPEG picture, base64. */
+  readonly preview?: { readonly seconds?: number | undefined; readonly thumbnail?: string | undefined } | undefined;
 }
 
 /** What was done to an object, by whom, when and why, with the facts of its own. */
@@ -104,6 +112,15 @@ export interface VaultClient {
   /** @throws CONFLICT_UPLOAD when the upload has another offset; `upload` gives it */
   append(id: string, offset: number, content: Uint8Array): Promise<UploadState>;
   cancelUpload(id: string): Promise<void>;
+  /**
+   * Labels an upload. Safe to repeat.
+   * @returns false when the notary did not keep the label, as an older one cannot: the upload goes on without it
+   * @throws UNAVAILABLE_SERVER
+   */
+  labelUpload(id: string, label: ObjectLabel): Promise<boolean>;
+  label(ref: string): Promise<ObjectLabel>;
+  /** Adds a preview to a label that has none (role custodian). */
+  addPreview(ref: string, preview: NonNullable<ObjectLabel["preview"]>): Promise<ObjectLabel>;
   /** Turns a complete upload into an object, with a signed statement about its content. Safe to repeat. */
   commit(id: string, statement: Uint8Array, purpose: string): Promise<VaultObject>;
   find(query: ObjectQuery): Promise<{ readonly objects: readonly VaultObject[]; readonly next?: string }>;
@@ -161,6 +178,17 @@ export function createVaultClient(options: HttpOptions): VaultClient {
     async cancelUpload(id): Promise<void> {
       await send({ path: `/v1/uploads/${id}`, method: "DELETE", headers: tus });
     },
+    async labelUpload(id, label): Promise<boolean> {
+      try {
+        await postJson(send, `/v1/uploads/${id}/label`, label);
+        return true;
+      } catch (error) {
+        if (isAttestryError(error) && error.code !== "UNAVAILABLE_SERVER") return false;
+        throw error;
+      }
+    },
+    label: (ref) => getJson(send, at(ref, "/label"), []),
+    addPreview: (ref, preview) => postJson(send, at(ref, "/preview"), preview),
     async commit(id, statement, purpose): Promise<VaultObject> {
       const path = `/v1/uploads/${id}/commit?${new URLSearchParams({ purpose })}`;
       const answer = await send({ path, method: "POST", body: statement, contentType: "application/cose" });

@@ -3,6 +3,7 @@ import type { FastifyInstance } from "fastify";
 import type { Access } from "../access/access.ts";
 import { addAccessHook } from "../access/hook.ts";
 import { createIdentify } from "../access/identify.ts";
+import type { Agency } from "../agency.ts";
 import type { Auditing } from "../audit/schedule.ts";
 import type { Networks } from "../networks.ts";
 import type { Notary } from "../notary.ts";
@@ -22,13 +23,15 @@ import { entryRoutes, scrapiRoutes } from "./entry-routes.ts";
 import { createHttp, type HttpOptions } from "./fastify.ts";
 import { historyRoutes } from "./history-routes.ts";
 import { issuerRoutes } from "./issuer-routes.ts";
+import { labelRoutes } from "./label-routes.ts";
 import { logRoutes } from "./log-routes.ts";
 import { networkRoutes } from "./network-routes.ts";
 import { objectRoutes } from "./object-routes.ts";
-import { hasPortal, portalRoutes } from "./portal-routes.ts";
+import { addPortal, hasPortal } from "./portal-routes.ts";
 import { createRateLimiter, type RateLimit } from "./rate-limit.ts";
 import { registerRoutes } from "./register-routes.ts";
 import { batchRoutes, statementRoutes } from "./registration-routes.ts";
+import { searchRoutes } from "./search-routes.ts";
 import { sessionRoutes } from "./session-routes.ts";
 import { statusRoutes } from "./status-routes.ts";
 import { uploadRoutes } from "./upload-routes.ts";
@@ -64,12 +67,15 @@ export interface AppOptions extends HttpOptions {
   readonly networks?: Networks | undefined;
   /** Folder of the built portal, served at `/`. Without it there is a plain front page. */
   readonly portal?: string;
+  /** Whose portal it is. */
+  readonly agency?: Agency | undefined;
 }
 
 const groups = [
   batchRoutes,
   statementRoutes,
   entryRoutes,
+  searchRoutes,
   certificateRoutes,
   issuerRoutes,
   accessRoutes,
@@ -77,6 +83,7 @@ const groups = [
   sessionRoutes,
   objectRoutes,
   uploadRoutes,
+  labelRoutes,
   vaultRoutes,
   registerRoutes,
   auditRoutes,
@@ -118,7 +125,7 @@ export async function createApp(options: AppOptions): Promise<FastifyInstance> {
   addAccessHook(app, options.access?.identify ?? createIdentify({ adminToken: options.adminToken }));
   await openApi(app);
   for (const routes of groups) await app.register(routes, context);
-  if (hasPortal(options.portal)) await app.register(portalRoutes, { folder: options.portal });
+  if (hasPortal(options.portal)) addPortal(app, options.portal, options.agency);
   else await app.register(homeRoutes, context);
   await app.ready();
   return app;

@@ -110,7 +110,7 @@ export async function scrapiRoutes(app: FastifyInstance, { notary }: RouteContex
   });
 }
 
-function toJson({ index, leafHash, statement, registeredAt }: FoundEntry): EntrySummary {
+export function toJson({ index, leafHash, statement, registeredAt }: FoundEntry): EntrySummary {
   const { relation, after, contentType, issuedAt } = statement;
   return {
     index,
@@ -127,7 +127,7 @@ function toJson({ index, leafHash, statement, registeredAt }: FoundEntry): Entry
 }
 
 /** Whole seconds of Unix time, rounded up: an entry registered within a second has that second's time. */
-function parseTime(text: string | undefined): number | undefined {
+export function parseTime(text: string | undefined): number | undefined {
   if (text === undefined) return undefined;
   const milliseconds = /^\d{4}-\d\d-\d\d(T\d\d:\d\d(:\d\d(\.\d+)?)?(Z|[+-]\d\d:\d\d))?$/.test(text)
     ? Date.parse(text)

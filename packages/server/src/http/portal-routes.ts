@@ -6,6 +6,7 @@ import { createHash } from "node:crypto";
 import { existsSync, globSync, readFileSync } from "node:fs";
 import { join, posix, relative, sep } from "node:path";
 import type { FastifyInstance, FastifyReply, FastifyRequest } from "fastify";
+import type { Agency } from "../agency.ts";
 
 /** Addresses of pages; `packages/portal/src/pages.ts` resolves them. */
 const pages = [
@@ -22,12 +23,16 @@ const pages = [
   "/status",
 ];
 
+const sealPath = "/seal";
+const html = "text/html; charset=utf-8";
+
 const policy: string = [
   "default-src 'none'",
   "script-src 'self' 'wasm-unsafe-eval'",
   "style-src 'self'",
   "img-src 'self' data: blob:",
   "media-src 'self' blob:",
+  "frame-src blob:", // the browser's own viewer shows the PDF that was verified
   "connect-src 'self'",
   "font-src 'self'",
   "worker-src 'self'",
@@ -51,7 +56,7 @@ const headers: Readonly<Record<string, string>> = {
 
 const types: Readonly<Record<string, string>> = {
   ".css": "text/css; charset=utf-8",
-  ".html": "text/html; charset=utf-8",
+  ".html": html,
   ".js": "text/javascript; charset=utf-8",
   ".png": "image/png",
   ".svg": "image/svg+xml",
@@ -79,14 +84,46 @@ export function hasPortal(folder: string | undefined): folder is string {
   return folder !== undefined && existsSync(join(folder, "index.html"));
 }
 
-export async function portalRoutes(app: FastifyInstance, { folder }: { readonly folder: string }): Promise<void> {
+/** @param app the whole application: a browser gets a page for whatever any route does not find */
+export function addPortal(app: FastifyInstance, folder: string, agency: Agency | undefined): void {
   const config = { unlimited: true }; // they are served from memory, and one page needs many of them
   const schema = { hide: true };
-  for (const [name, asset] of readAssets(folder)) {
+  const assets = readAssets(folder);
+  const document = withAgency(readFileSync(join(folder, "index.html"), "utf8"), agency);
+  if (agency !== undefined) assets.set("/index.html", assetOf(html, Buffer.from(document)));
+  if (agency?.seal !== undefined) assets.set(sealPath, assetOf(agency.seal.type, agency.seal.bytes));
+  for (const [name, asset] of assets) {
     const addresses = name === "/index.html" ? pages : [name];
     for (const address of addresses)
       app.get(address, { config, schema }, async (request, reply) => send(request, reply, asset));
   }
+  app.addHook("onSend", (request, reply, payload, done) => {
+    if (reply.statusCode !== 404 || !isNavigation(request)) return done(null, payload);
+    reply.headers(headers).header("cache-control", "no-store").type(html);
+    done(null, document);
+  });
+}
+
+/** Browsers ask for both types when they open an address. Java's HTTP client names the first by default. */
+function isNavigation({ method, url, headers: { accept = "" } }: FastifyRequest): boolean {
+  const isApi = /^\/(v1|entries|log|\.well-known)\//.test(url);
+  return method === "GET" && accept.includes(isApi ? "application/xhtml+xml" : "text/html");
+}
+
+/** The agency is in the document itself, so that the header has it at once, and without a network. */
+function withAgency(document: string, agency: Agency | undefined): string {
+  if (agency === undefined) return document;
+  const json = JSON.stringify({ ...agency, seal: agency.seal && sealPath });
+  const content = json.replaceAll(/["&<>]/g, (character) => `&#${character.charCodeAt(0)};`);
+  return document.replace("</head>", () => `<meta name="agency" content="${content}"></head>`);
+}
+
+function assetOf(type: string, bytes: Buffer): Asset {
+  return { type, immutable: false, variants: new Map([["identity", variantOf(bytes)]]) };
+}
+
+function variantOf(bytes: Buffer): Variant {
+  return { bytes, tag: `"${createHash("sha256").update(bytes).digest("base64url").slice(0, 22)}"` };
 }
 
 /** Every file of the folder except hidden ones, by its address. */
@@ -105,11 +142,7 @@ function readAsset(path: string): Asset {
   ];
   const variants = codings
     .filter(({ file }) => existsSync(file))
-    .map(({ coding, file }): [string, Variant] => {
-      const bytes = readFileSync(file);
-      const digest = createHash("sha256").update(bytes).digest("base64url").slice(0, 22);
-      return [coding, { bytes, tag: `"${digest}"` }];
-    });
+    .map(({ coding, file }): [string, Variant] => [coding, variantOf(readFileSync(file))]);
   const type = types[posix.extname(path)] ?? "application/octet-stream";
   return { type, immutable: path.includes(`${sep}assets${sep}`), variants: new Map(variants) };
 }

@@ -3,7 +3,7 @@
  * record.
  */
 import { AttestryError, type CustodyAct, checkCustodyText } from "@attestry/core";
-import type { ObjectFacts } from "./catalogue/catalogue.ts";
+import type { Catalogue, ObjectFacts } from "./catalogue/catalogue.ts";
 import { type LookUp, toVaultObject } from "./lookup.ts";
 import type { ObjectStore } from "./objects/object-store.ts";
 import { checkActor, type Recorder } from "./recording.ts";
@@ -13,6 +13,7 @@ import type { Actor, Vault, VaultObject } from "./vault.ts";
 export interface ActParts {
   readonly recorder: Recorder;
   readonly lookUp: LookUp;
+  readonly catalogue: Pick<Catalogue, "removeLabel">;
   readonly objects: ObjectStore;
   readonly recordClasses: RecordClasses;
   /** Whole seconds of Unix time. */
@@ -73,6 +74,7 @@ export function createActs(parts: ActParts): Pick<Vault, "hold" | "release" | "e
         return { action: "erased", order };
       });
       await objects.remove((await lookUp.latest(object.id)).place); // ciphertext whose key is destroyed
+      await parts.catalogue.removeLabel(object.id);
       return object;
     },
   };

@@ -2,6 +2,7 @@
 import { pino } from "pino";
 import { createActs } from "./acts.ts";
 import { createHousekeeping } from "./housekeeping.ts";
+import { createLabels } from "./labels.ts";
 import { createLookUp } from "./lookup.ts";
 import { createReading } from "./reading.ts";
 import { createRecorder } from "./recording.ts";
@@ -40,6 +41,7 @@ export async function createVault(options: VaultOptions): Promise<Vault> {
     ...uploads,
     ...createReading(parts),
     ...createActs(parts),
+    ...createLabels(parts),
     ...housekeeping,
     custodyIssuer: issuer.name,
     rotate: rotation.rotate,

@@ -182,6 +182,7 @@ async function remove({ catalogue, objects }: UploadParts, id: string): Promise<
   const place = (await catalogue.readUpload(id))?.place ?? id;
   await catalogue.removeUpload(id);
   await objects.remove(place);
+  await catalogue.removeLabel(id);
   return true;
 }
 

@@ -10,6 +10,7 @@ import type { NotaryIssuer } from "../access/notary-issuer.ts";
 import type { Notary } from "../notary.ts";
 import type { Catalogue, Content, ObjectFacts, ObjectQuery } from "./catalogue/catalogue.ts";
 import type { KeyWrapper } from "./keys/key-wrapper.ts";
+import type { Labels } from "./labels.ts";
 import type { ObjectStore } from "./objects/object-store.ts";
 import type { RecordClasses, Retention } from "./retention.ts";
 import type { Rotation } from "./rotation.ts";
@@ -97,7 +98,7 @@ export interface SweepSummary {
  * FATAL_CORRUPT; and of those that record an event also PUSHBACK and UNAVAILABLE_* of the log. None of them contains
  * content or a key.
  */
-export interface Vault {
+export interface Vault extends Labels {
   readonly recordClasses: RecordClasses;
   /**
    * Adds a record class, or changes its retention for objects that are stored or moved there from now on; stored

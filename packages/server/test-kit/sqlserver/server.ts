@@ -52,7 +52,7 @@ export function sqlServerForTests(): TestSqlServer {
 
 const tables = [
   ...["log", "entry", "tile", "seen", "look_up", "head", "cosigned", "issuer", "chain", "segment", "object", "part"],
-  ...["vault_object", "vault_custody", "vault_upload", "vault_schema"],
+  ...["vault_object", "vault_custody", "vault_upload", "vault_label", "vault_schema"],
   ...registerTables,
 ];
 const emptying = [

@@ -361,6 +361,20 @@ export function testCatalogue(driver: string, createPlace: (t: TestContext) => P
     assert.deepEqual(await catalogue.listWrappers(), ["wrapper-2"]);
   });
 
+  test(name("each part of a label is stored once, until the label is removed"), async (t) => {
+    const catalogue = await (await createPlace(t)).open();
+    t.after(() => catalogue.close());
+    const [id, other, file, preview] = [newObjectId(), newObjectId(), bytes(60), bytes(20_000)];
+    assert.deepEqual(await catalogue.readLabel(id), []);
+    await catalogue.removeLabel(id);
+    await Promise.all([catalogue.addLabel(id, "preview", preview), catalogue.addLabel(other, "file", file)]);
+    await catalogue.addLabel(id, "file", file);
+    await assert.rejects(catalogue.addLabel(id, "file", bytes(60)), { code: "CONFLICT_EXISTS" });
+    assert.deepEqual(await catalogue.readLabel(id), [file, preview]);
+    await catalogue.removeLabel(id);
+    assert.deepEqual([await catalogue.readLabel(id), await catalogue.readLabel(other)], [[], [file]]);
+  });
+
   test(name("everything is there after closing and opening, and nothing is wrong with it"), async (t) => {
     const place = await createPlace(t);
     const first = await place.open();

@@ -177,6 +177,12 @@ export interface Catalogue {
   /** Settled events in the order of the log, after the given index. */
   scanEvents(after: number, limit: number): Promise<SettledEvent[]>;
 
+  /** Stores an encrypted part of an upload's or object's label. @throws CONFLICT_EXISTS when it has that part */
+  addLabel(id: string, part: string, sealed: Uint8Array): Promise<void>;
+  /** Its parts, ordered by their names. */
+  readLabel(id: string): Promise<Uint8Array[]>;
+  removeLabel(id: string): Promise<void>;
+
   /** Keys of objects and uploads that are wrapped with another key-encryption key than this one, ordered by id. */
   listKeys(otherThan: string, after: string | undefined, limit: number): Promise<WrappedKey[]>;
   countKeys(otherThan: string): Promise<number>;

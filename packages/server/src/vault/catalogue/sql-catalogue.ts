@@ -7,6 +7,7 @@ import { openTables } from "./flavours.ts";
 import { addListingIndexes } from "./listing-indexes.ts";
 import { type SqlCustodyOptions, sqlCustody } from "./sql-custody.ts";
 import { sqlKeys } from "./sql-keys.ts";
+import { sqlLabels } from "./sql-labels.ts";
 import { sqlObjects } from "./sql-objects.ts";
 import { sqlUploads } from "./sql-uploads.ts";
 
@@ -39,5 +40,11 @@ export async function openSqlCatalogue(options: SqlCatalogueOptions): Promise<Ca
 
 /** The statements only; they throw the driver's own errors. */
 export function parts(options: SqlCatalogueOptions): Omit<Catalogue, "check" | "close"> {
-  return { ...sqlUploads(options), ...sqlObjects(options), ...sqlCustody(options), ...sqlKeys(options) };
+  return {
+    ...sqlUploads(options),
+    ...sqlObjects(options),
+    ...sqlCustody(options),
+    ...sqlKeys(options),
+    ...sqlLabels(options),
+  };
 }

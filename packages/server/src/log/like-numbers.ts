@@ -1,0 +1,33 @@
+/** The record numbers that somebody may mean by what they typed. The index has whole numbers only, so each is tried. */
+import { spellingsOf, tidyText } from "@attestry/core";
+
+const maxDigits = 10;
+const maxNumbers = 100;
+
+/**
+ * The number with more or fewer leading zeros, in other case, and with hyphens for dashes; the likeliest first.
+ * "2026-4711" gives "2026-004711", and the other way round.
+ */
+export function likeNumbers(typed: string): string[] {
+  const plain = tidyText(typed).replaceAll(/ *\p{Pd} */gu, "-");
+  return [...new Set([...spellingsOf(typed), ...paddings(plain).flatMap(cases)])].slice(0, maxNumbers);
+}
+
+/** Pads the last group of digits, then all groups alike, then each of the three before the last. */
+function paddings(text: string): string[] {
+  const [last, ...earlier] = [...text.matchAll(/\d+/g)].map(({ index }) => index).reverse();
+  const pad = (place: number | undefined, width: number): string =>
+    text.replaceAll(/\d+/g, (digits, at) =>
+      place === undefined || place === at ? digits.replace(/^0+/, "").padStart(width, "0") : digits,
+    );
+  const widths = Array.from({ length: maxDigits }, (_, at) => at + 1);
+  return [
+    text,
+    ...[last, undefined, ...earlier.slice(0, 3)].flatMap((place) => widths.map((width) => pad(place, width))),
+  ];
+}
+
+function cases(text: string): string[] {
+  const lower = text.toLowerCase();
+  return [text, text.toUpperCase(), lower, lower.replace(/^\p{L}/u, (first) => first.toUpperCase())];
+}

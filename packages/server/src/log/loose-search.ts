@@ -1,0 +1,83 @@
+/** The search for people: a record number as they remember it, and a part of an issuer's name. It merges exact searches. */
+import { custodyContentType, tidyText } from "@attestry/core";
+import { likeNumbers } from "./like-numbers.ts";
+import type { EntryQuery, FoundEntry, FoundPage } from "./search.ts";
+
+export interface LooseQuery extends EntryQuery {
+  /** Whether the vault's custody events are listed too. */
+  readonly custody: boolean;
+}
+
+export interface Searched {
+  find(query: EntryQuery): Promise<FoundPage>;
+  /** An issuer without a name is a root whose certificates may use any of theirs. */
+  readonly issuers: { list(): readonly { readonly issuer?: string | undefined }[] };
+}
+
+/** One exact search, and where it goes on. */
+type Branch = Pick<EntryQuery, "subject" | "issuer" | "below">;
+
+/** The most entries that a page reads before it ends with a `next`, beyond the first look at each branch. */
+const maxRead = 1000;
+/** With more matching issuers than this, the log is read in order. */
+const maxIssuers = 50;
+
+/** Newest first. A page may be empty and still have a `next`. */
+export async function findLoosely(log: Searched, query: LooseQuery): Promise<FoundPage> {
+  const branches = await branchesOf(log, query);
+  const step = Math.min(query.limit, Math.ceil(maxRead / branches.length));
+  const isWanted = filterOf(query);
+  const found: FoundEntry[] = [];
+  const open: (Branch & { readonly below: number })[] = [];
+  const advance = async (branch: Branch): Promise<void> => {
+    const { entries, next } = await log.find({
+      ...query,
+      subject: undefined,
+      issuer: undefined,
+      ...branch,
+      limit: step,
+    });
+    found.push(...entries.filter(isWanted));
+    if (next !== undefined) open.push({ ...branch, below: next });
+  };
+  for (const branch of branches) await advance(branch);
+  for (let read = 0; ; read += step) {
+    // Below the branch that is least far, entries may still be missing.
+    const behind = open.sort((a, b) => a.below - b.below).pop();
+    const certain = found.filter(({ index }) => index >= (behind?.below ?? 0)).sort((a, b) => b.index - a.index);
+    const entries = certain.slice(0, query.limit);
+    if (certain.length > query.limit) return { entries, next: entries.at(-1)?.index };
+    if (behind === undefined || read >= maxRead) return { entries, next: behind?.below };
+    await advance(behind);
+  }
+}
+
+/** Each branch has one key of the index, so that what it reads is what it returns. */
+async function branchesOf(log: Searched, { digest, subject, issuer }: LooseQuery): Promise<Branch[]> {
+  if (digest !== undefined) return [{}];
+  if (subject !== undefined) return likeNumbers(subject).map((number) => ({ subject: number }));
+  if (issuer === undefined) return [{}];
+  const enrolled = log.issuers.list().map((one) => one.issuer);
+  const names = new Set(enrolled.filter((name) => name !== undefined && hasPart(name, issuer)));
+  const isWholeName = (await log.find({ issuer, limit: 1 })).entries.length > 0;
+  if (isWholeName) names.add(issuer);
+  if (names.size > maxIssuers || (enrolled.includes(undefined) && !isWholeName)) return [{}];
+  return [...names].map((name) => ({ issuer: name }));
+}
+
+function filterOf({ subject, issuer, custody }: LooseQuery): (entry: FoundEntry) => boolean {
+  const numbers = subject === undefined ? undefined : new Set(likeNumbers(subject));
+  return ({ statement }) =>
+    (custody || statement.contentType !== custodyContentType) &&
+    (numbers === undefined || numbers.has(statement.subject)) &&
+    (issuer === undefined || hasPart(statement.issuer, issuer));
+}
+
+/** Whether the name has every typed word, whatever its case and accents. */
+function hasPart(name: string, typed: string): boolean {
+  const fold = (text: string): string => tidyText(text).normalize("NFD").replaceAll(/\p{M}/gu, "").toLowerCase();
+  const folded = fold(name);
+  return fold(typed)
+    .split(" ")
+    .every((word) => folded.includes(word));
+}

@@ -1,0 +1,55 @@
+/**
+ * Labels tell objects apart in a list: the file's name and time, a recording's length and thumbnail. They are private
+ * and prove nothing, so they are encrypted and never reach the log.
+ */
+import { AttestryError, decodeUtf8, encodeUtf8, isAttestryError } from "@attestry/core";
+import type { ObjectLabel } from "@attestry/core/client";
+import type { Catalogue, WrappedKey } from "./catalogue/catalogue.ts";
+import { openLabel, sealLabel } from "./format/label.ts";
+import type { KeyWrapper } from "./keys/key-wrapper.ts";
+
+export interface Labels {
+  /** Labels an upload or object. Its file and its preview are each set once: repeating changes nothing. */
+  addLabel(id: string, label: ObjectLabel): Promise<void>;
+  /** Empty for an object without one. @throws NOT_FOUND, POLICY_ERASED */
+  label(id: string): Promise<ObjectLabel>;
+}
+
+export function createLabels({ catalogue, keys }: { catalogue: Catalogue; keys: KeyWrapper }): Labels {
+  async function keyOf(id: string): Promise<WrappedKey> {
+    const key = (await catalogue.readUpload(id)) ?? (await catalogue.readObject(id));
+    if (key === undefined) throw new AttestryError("NOT_FOUND", "The vault has no such object.");
+    if (key.wrappedKey.length === 0) throw new AttestryError("POLICY_ERASED");
+    return key;
+  }
+
+  async function withKey<T>({ id, wrappedKey }: WrappedKey, use: (dataKey: Uint8Array) => T): Promise<T> {
+    const dataKey = await keys.unwrap(wrappedKey, id);
+    try {
+      return use(dataKey);
+    } finally {
+      dataKey.fill(0);
+    }
+  }
+
+  return {
+    async addLabel(id, label) {
+      const key = await keyOf(id);
+      for (const part of ["file", "preview"] as const) {
+        if (label[part] === undefined) continue;
+        const plaintext = encodeUtf8(JSON.stringify({ [part]: label[part] }));
+        const sealed = await withKey(key, (dataKey) => sealLabel(dataKey, id, plaintext));
+        await catalogue.addLabel(id, part, sealed).catch((error: unknown) => {
+          if (!isAttestryError(error) || error.code !== "CONFLICT_EXISTS") throw error;
+        });
+      }
+    },
+    async label(id) {
+      const key = await keyOf(id);
+      const parts = await catalogue.readLabel(id);
+      if (parts.length === 0) return {};
+      const opened = await withKey(key, (dataKey) => parts.map((part) => openLabel(dataKey, id, part)));
+      return Object.assign({}, ...opened.map((part) => JSON.parse(decodeUtf8(part))));
+    },
+  };
+}
