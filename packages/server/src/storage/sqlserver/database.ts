@@ -6,6 +6,7 @@ import { AttestryError } from "@attestry/core";
 import { closedDatabase, type Querier, type Row, type Database as SharedDatabase } from "../shared/database.ts";
 import { type ConnectSqlServer, loadDriver, type SqlServerConnection, type SqlValue } from "./driver.ts";
 import { isDeadConnection, isUndone, translateError, translateOpenError } from "./errors.ts";
+import { retryDuringFailover } from "./failover.ts";
 import { createPool, type Pool } from "./pool.ts";
 import { parseSqlServerUrl } from "./settings.ts";
 
@@ -23,6 +24,7 @@ const poolSize = 8;
 /** Milliseconds. Connecting may take longer than with a local server: a token may have to be fetched first. */
 const timeouts = { connect: 15_000, request: 20_000 };
 const lockTimeout = 3000;
+const failoverTimeout = 60_000;
 
 /**
  * Connects, and checks that the server's settings make commits durable.
@@ -32,13 +34,19 @@ const lockTimeout = 3000;
 export async function openDatabase(url: string, connect?: ConnectSqlServer): Promise<Database> {
   const settings = parseSqlServerUrl(url);
   const open = connect ?? (await loadDriver());
+  const closing = new AbortController();
+  const failover = { host: settings.host, patience: failoverTimeout, signal: closing.signal };
   const pool = createPool({
-    connect: async () => prepare(await open({ ...settings, timeouts })),
+    connect: retryDuringFailover(async () => prepare(await open({ ...settings, timeouts })), failover),
     size: poolSize,
     patience: timeouts.connect,
     idle: 30_000,
   });
-  const database = share(pool, { hands: 0 });
+  const close = (): Promise<void> => {
+    closing.abort();
+    return pool.close();
+  };
+  const database = share({ ...pool, close }, { hands: 0 });
   try {
     await checkServer(pool);
     return database;

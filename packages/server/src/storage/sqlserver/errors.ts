@@ -88,12 +88,19 @@ export function isDuplicate(error: unknown): boolean {
 
 /** Whether the connection was closed, as opposed to an unreachable or slow server. */
 export function isDeadConnection(error: unknown): boolean {
+  if (isAttestryError(error)) return false; // no connection could be had
   const { code } = (error ?? {}) as ConnectionError;
-  // 596: the session was killed. 6005: the server is shutting down. 40197, 40613: the database is moving to another
-  // machine.
+  // 596: the session was killed. 6005: the server is shutting down.
   return (
-    /^(ECLOSE|ESOCKET|ECONNRESET|EPIPE|EINVALIDSTATE)$/.test(String(code)) || [596, 6005].includes(numberOf(error) ?? 0)
+    /^(ECLOSE|ESOCKET|ECONNRESET|EPIPE|EINVALIDSTATE)$/.test(String(code)) ||
+    [596, 6005].includes(numberOf(error) ?? 0) ||
+    isFailingOver(error)
   );
+}
+
+/** Whether Azure SQL is moving the database to another machine, or is too busy for the moment. */
+export function isFailingOver(error: unknown): boolean {
+  return [40197, 40613, 40501, 49918, 49919, 49920].includes(numberOf(error) ?? 0);
 }
 
 export function numberOf(error: unknown): number | undefined {

@@ -1,0 +1,39 @@
+/** Waits out a failover, during which the server refuses logins (Azure SQL: "Troubleshoot transient connection errors"). */
+import { setTimeout as sleep } from "node:timers/promises";
+import { isFailingOver, numberOf, translateError } from "./errors.ts";
+
+export interface FailoverOptions {
+  readonly host: string;
+  /** How long one connection is tried, in milliseconds. */
+  readonly patience: number;
+  /** Ends the waiting. */
+  readonly signal: AbortSignal;
+}
+
+/** "Cannot open database": it is missing, or has not arrived on this machine yet. */
+const cannotOpen = 4060;
+const azureHost = /\.database\.(windows\.net|usgovcloudapi\.net|chinacloudapi\.cn)$/i;
+
+/** Wraps `connect`, so that it is tried again while the database moves. When the waiting ends it throws UNAVAILABLE_STORAGE. */
+export function retryDuringFailover<T>(
+  connect: () => Promise<T>,
+  { host, patience, signal }: FailoverOptions,
+): () => Promise<T> {
+  // Elsewhere, a database that was never open is most likely misspelt, and its operator should hear so at once.
+  let mayBeMoving = azureHost.test(host);
+  return async () => {
+    const deadline = performance.now() + patience;
+    for (let pause = 100; ; pause = Math.min(2 * pause, 5000)) {
+      try {
+        const connection = await connect();
+        mayBeMoving = true;
+        return connection;
+      } catch (error) {
+        const isTransient = isFailingOver(error) || (mayBeMoving && numberOf(error) === cannotOpen);
+        if (!isTransient) throw error;
+        if (performance.now() + pause > deadline) throw translateError(error);
+        await sleep(pause, undefined, { signal }).catch(() => Promise.reject(translateError(error)));
+      }
+    }
+  };
+}
