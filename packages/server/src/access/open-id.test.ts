@@ -193,6 +193,18 @@ test("private_key_jwt and claims from the userinfo endpoint work, as Login.gov n
   );
 });
 
+test("the secret is sent as the provider's metadata says, or as the operator does", async (t) => {
+  const basic = "client_secret_basic";
+  for (const options of [{ clientAuthMethods: [basic] }, { provider: { clientSecretMethod: basic } }]) {
+    const scene = await createScene(t, { ...options, client: { token_endpoint_auth_method: basic } });
+    scene.openId.intercept = (path, { authorization }) =>
+      path === "/token" && authorization === undefined ? { status: 401 } : undefined;
+    scene.openId.account = { sub: "22", groups: ["Clerks"] };
+    await scene.browser.fetch((await comeBack(scene)).href);
+    assert.equal((await scene.session()).name, "agency:22");
+  }
+});
+
 test("a public client signs people in with PKCE", async (t) => {
   const scene = await createScene(t, {
     provider: { clientSecretFile: undefined },

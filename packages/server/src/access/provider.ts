@@ -111,7 +111,8 @@ interface Opened {
   readonly at: OpenIdClient.Configuration;
 }
 
-async function discover({ issuer, clientId, clientKeyId }: ProviderConfig, secret: Secret): Promise<Opened> {
+async function discover(config: ProviderConfig, secret: Secret): Promise<Opened> {
+  const { issuer, clientId, clientKeyId, clientSecretMethod } = config;
   const client = await import("openid-client"); // loaded with the first sign-in
   const url = new URL(issuer);
   const toTokenEndpoint = {
@@ -123,7 +124,15 @@ async function discover({ issuer, clientId, clientKeyId }: ProviderConfig, secre
   };
   const authentication = (): OpenIdClient.ClientAuth => {
     if (secret === undefined) return client.None();
-    if (typeof secret === "string") return client.ClientSecretPost(secret);
+    if (typeof secret === "string") {
+      return (server, ...request) => {
+        // Discovery 1.0 §3: a provider that names no method takes client_secret_basic.
+        const methods =
+          clientSecretMethod === undefined ? server.token_endpoint_auth_methods_supported : [clientSecretMethod];
+        const method = methods?.includes("client_secret_post") ? client.ClientSecretPost : client.ClientSecretBasic;
+        return method(secret)(server, ...request);
+      };
+    }
     const key = clientKeyId === undefined ? secret : { key: secret, kid: clientKeyId };
     return client.PrivateKeyJwt(key, toTokenEndpoint);
   };

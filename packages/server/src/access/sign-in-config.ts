@@ -17,6 +17,8 @@ export interface ProviderConfig {
   readonly clientId: string;
   /** File with the client's secret; relative to the data folder. Without it and `clientKeyFile`: a public client. */
   readonly clientSecretFile?: string;
+  /** How the secret is sent. Default: `client_secret_post` if the provider lists it. */
+  readonly clientSecretMethod?: "client_secret_basic" | "client_secret_post";
   /** PEM file of the key for `private_key_jwt` (RFC 7523), and its `kid` at the provider. */
   readonly clientKeyFile?: string;
   readonly clientKeyId?: string;
@@ -44,6 +46,7 @@ const provider = Type.Object(
     issuer: text,
     clientId: text,
     clientSecretFile: Type.Optional(text),
+    clientSecretMethod: Type.Optional(Type.Enum(["client_secret_basic", "client_secret_post"])),
     clientKeyFile: Type.Optional(text),
     clientKeyId: Type.Optional(text),
     scope: Type.Optional(text),

@@ -4,7 +4,7 @@
  */
 import { generateKeyPairSync, randomBytes } from "node:crypto";
 import { once } from "node:events";
-import { createServer, type Server } from "node:http";
+import { createServer, type IncomingHttpHeaders, type Server } from "node:http";
 import type { AddressInfo } from "node:net";
 import type { TestContext } from "node:test";
 import { Provider } from "oidc-provider";
@@ -22,7 +22,9 @@ export interface OpenId {
   /** Who signs in next; undefined: they refuse. */
   account: Account | undefined;
   /** What it does with requests before the provider sees them; to play one that misbehaves. */
-  intercept: ((path: string) => { readonly status: number; readonly body?: string } | undefined) | undefined;
+  intercept:
+    | ((path: string, headers: IncomingHttpHeaders) => { readonly status: number; readonly body?: string } | undefined)
+    | undefined;
   /** The claims of each assertion by which a client showed who it is (RFC 7523). */
   readonly assertions: Readonly<Record<string, unknown>>[];
   /** Begins to serve; from then on it is an OpenID provider. */
@@ -36,6 +38,8 @@ export interface ServeOptions {
   readonly claimedIssuer?: string;
   /** Whether claims are in the ID token; otherwise only at the userinfo endpoint. */
   readonly claimsInIdToken?: boolean;
+  /** The methods of client authentication that it lists and takes. Default: all. */
+  readonly clientAuthMethods?: readonly string[];
 }
 
 export async function startOpenId(t: TestContext): Promise<OpenId> {
@@ -58,12 +62,19 @@ export async function startOpenId(t: TestContext): Promise<OpenId> {
   return openId;
 }
 
-function serve(server: Server, openId: OpenId, { clients, claimedIssuer, claimsInIdToken = true }: ServeOptions): void {
-  const provider = new Provider(claimedIssuer ?? openId.issuer, configuration(openId, clients, claimsInIdToken));
+function serve(
+  server: Server,
+  openId: OpenId,
+  { clients, claimedIssuer, claimsInIdToken = true, ...more }: ServeOptions,
+): void {
+  const provider = new Provider(claimedIssuer ?? openId.issuer, {
+    ...configuration(openId, clients, claimsInIdToken),
+    ...more,
+  });
   const answer = provider.callback();
   server.on("request", (request, response) => {
     const path = request.url ?? "/";
-    const instead = openId.intercept?.(path);
+    const instead = openId.intercept?.(path, request.headers);
     if (instead !== undefined) response.writeHead(instead.status).end(instead.body);
     else if (path.startsWith("/interaction/")) {
       const { account } = openId;
