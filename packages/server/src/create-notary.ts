@@ -30,6 +30,7 @@ import { openLatency } from "./metrics/latency.ts";
 import { createMetrics, type Gauges } from "./metrics/metrics.ts";
 import type { Notary, NotaryOptions, NotaryStatus } from "./notary.ts";
 import type { CurrentHead, LogStore } from "./storage/log-store.ts";
+import { warnOfNetworkShare } from "./storage/network-share.ts";
 import { writeAheadFiles } from "./storage/sqlite/write-ahead.ts";
 import { createWitnessClient, type WitnessClient } from "./witness/client.ts";
 import { createWitnessesSeen } from "./witness/seen.ts";
@@ -42,6 +43,7 @@ import { createWitnessesSeen } from "./witness/seen.ts";
 export async function createNotary(options: NotaryOptions): Promise<Notary> {
   if (options.origin !== undefined) checkOrigin(options.origin); // before a log exists that has this origin
   const folder = createDataFolder(options.data);
+  warnOfNetworkShare(folder.folder, options.logger);
   await using opening = new AsyncDisposableStack();
   const log = opening.adopt(await openLog(folder, options), (one) => one.close());
   return await compose(folder, log, options, opening);

@@ -7,6 +7,7 @@ import { checkNoNotary, createDataFolder, type DataFolder } from "../data-folder
 import type { HttpOptions } from "../http/fastify.ts";
 import { isLoopback, listen, stop } from "../http/listen.ts";
 import { openOrCreateSigner } from "../keys/file-signer.ts";
+import { warnOfNetworkShare } from "../storage/network-share.ts";
 import { createWitnessApp } from "./http.ts";
 import { openWitnessState, type WitnessState } from "./state.ts";
 import { createWitness, type Witness } from "./witness.ts";
@@ -36,6 +37,7 @@ export interface RunningWitness {
 /** @throws CONFLICT_LOCKED, MALFORMED_KEY, USAGE, USAGE_FILE, USAGE_PASSPHRASE, FATAL_CORRUPT, UNAVAILABLE_STORAGE */
 export async function startWitness(options: WitnessServerOptions): Promise<RunningWitness> {
   const folder = createDataFolder(options.data);
+  warnOfNetworkShare(folder.folder, options.logger);
   checkNoNotary(folder);
   checkMemory(folder);
   const state = openWitnessState(folder.witness);
