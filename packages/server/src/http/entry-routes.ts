@@ -4,12 +4,11 @@
  */
 import {
   AttestryError,
-  decodeBase64Url,
   decodeHex,
+  encodeBase64Url,
   encodeHex,
   encodeKeySet,
   encodeNamedCoseKey,
-  equalBytes,
   keyThumbprint,
 } from "@attestry/core";
 import type { EntrySummary } from "@attestry/core/client";
@@ -78,9 +77,7 @@ export async function entryRoutes(app: FastifyInstance, { notary }: RouteContext
 }
 
 export async function scrapiRoutes(app: FastifyInstance, { notary }: RouteContext): Promise<void> {
-  const config = { problems: "cbor" } as const;
   app.get<{ Params: IndexParams }>("/entries/:index", {
-    config,
     schema: { tags: ["SCRAPI"], summary: "An entry's receipt", params: indexParams },
     async handler({ params }, reply) {
       reply.type("application/cose").header("cache-control", "no-cache");
@@ -89,7 +86,6 @@ export async function scrapiRoutes(app: FastifyInstance, { notary }: RouteContex
   });
 
   app.get("/.well-known/scitt-keys", {
-    config,
     schema: { tags: ["SCRAPI"], summary: "The log's receipt keys, as a COSE Key Set" },
     async handler(_request, reply) {
       reply.type("application/cbor").header("cache-control", "max-age=3600");
@@ -98,11 +94,9 @@ export async function scrapiRoutes(app: FastifyInstance, { notary }: RouteContex
   });
 
   app.get<{ Params: { kid: string } }>("/.well-known/scitt-keys/:kid", {
-    config,
     schema: { tags: ["SCRAPI"], summary: "One of the log's receipt keys, by its kid (base64url)" },
     async handler({ params }, reply) {
-      const kid = decodeBase64Url(params.kid);
-      if (!equalBytes(kid, keyThumbprint(notary.receiptKey)))
+      if (params.kid !== encodeBase64Url(keyThumbprint(notary.receiptKey)))
         throw new AttestryError("NOT_FOUND", "The log has no such key.");
       reply.type("application/cbor").header("cache-control", "max-age=3600");
       return encodeNamedCoseKey(notary.receiptKey);

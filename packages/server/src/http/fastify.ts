@@ -18,6 +18,7 @@ import fastify, {
 import { type Logger, pino } from "pino";
 import { invalidRequest } from "./invalid-request.ts";
 import { lazySchemas } from "./lazy-schemas.ts";
+import { overrideMethod } from "./method-override.ts";
 import { sendProblem, toProblem } from "./problem.ts";
 import { createRateLimiter, type RateLimit } from "./rate-limit.ts";
 
@@ -97,6 +98,7 @@ function createFastify({ logger, trustProxy, tls, headersTimeout, requestTimeout
     bodyLimit: 64 * 1024,
     return503OnClosing: false, // replaced by a problem document
     routerOptions: { maxParamLength: 200 },
+    rewriteUrl: overrideMethod,
     clientErrorHandler: refuseConnection,
     frameworkErrors: (error: FastifyError, request: FastifyRequest, reply: FastifyReply): void => {
       void sendProblem(error, request, reply);

@@ -4,8 +4,8 @@ import type { FastifyInstance } from "fastify";
 import { takeBytes } from "./body.ts";
 import type { RouteContext } from "./context.ts";
 
-/** Even a checkpoint with many cosignatures is far shorter. */
-const noteLimit = 64 * 1024;
+/** Room for 16 post-quantum signatures, which C2SP signed-note has verifiers accept. */
+const noteLimit = 128 * 1024;
 
 export async function logRoutes(app: FastifyInstance, { notary, intake }: RouteContext): Promise<void> {
   await app.register(async (scope) => {

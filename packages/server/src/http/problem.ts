@@ -2,16 +2,22 @@
  * Errors for clients: RFC 9457 problem documents, and RFC 9290 concise ones in CBOR for SCRAPI. The code is for
  * programs, the detail for people; it never contains a path, a secret or other internals.
  */
-import { type AttestryError, type ErrorCode, encodeCbor, errorCatalogue, isAttestryError } from "@attestry/core";
+import {
+  type AttestryError,
+  type CborValue,
+  type ErrorCode,
+  encodeCbor,
+  errorCatalogue,
+  isAttestryError,
+} from "@attestry/core";
 import type { FastifyError, FastifyReply, FastifyRequest } from "fastify";
 import { isoTime } from "../iso-time.ts";
 
-declare module "fastify" {
-  interface FastifyContextConfig {
-    /** The format of the route's errors. Default "json". */
-    problems?: "json" | "cbor";
-  }
-}
+/** SCRAPI's addresses, also those that no route has. */
+export const scrapiPath: RegExp = /^\/(entries|\.well-known\/scitt-[a-z]+)([/?]|$)/;
+
+/** The key of Attestry's own entry in a concise problem. RFC 9290 §3.2 asks for a URI, which is never fetched. */
+export const problemKey = "urn:uuid:2fdd40c8-2da6-4032-9289-70d28a012e3d";
 
 export interface Problem {
   readonly status: number;
@@ -48,13 +54,12 @@ export function sendProblem(error: unknown, request: FastifyRequest, reply: Fast
   if (problem.retryAfter !== undefined) reply.header("retry-after", String(problem.retryAfter));
   if (problem.status === 401) reply.header("www-authenticate", 'Bearer realm="attestry"'); // RFC 6750 §3
   reply.code(problem.status).header("cache-control", "no-store");
-  if (request.routeOptions?.config?.problems === "cbor") {
-    // RFC 9290 §2: -1 title, -2 detail, -4 response code; custom members have unsigned keys or text.
-    const members = new Map<number | string, string | number>([
+  if (scrapiPath.test(request.url)) {
+    // RFC 9290 §2: -1 title, -2 detail. -4 is left out: it is a code of CoAP, not of HTTP.
+    const members = new Map<number | string, CborValue>([
       [-1, problem.title],
       [-2, problem.detail],
-      [-4, problem.status],
-      ["code", problem.code],
+      [problemKey, new Map([["code", problem.code]])],
     ]);
     return reply
       .type("application/concise-problem-details+cbor")

@@ -43,7 +43,7 @@ export async function statementRoutes(app: FastifyInstance, context: RouteContex
   app.post("/entries", {
     // A certificate chain may be attached, which the entry does not contain.
     bodyLimit: 256 * 1024,
-    config: { unlimited: true, problems: "cbor" },
+    config: { unlimited: true },
     schema: {
       tags: ["SCRAPI"],
       summary: "Register a signed statement",

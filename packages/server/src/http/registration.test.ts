@@ -126,8 +126,20 @@ test("SCRAPI: refusals are concise problem documents in CBOR (RFC 9290)", async 
     assert.equal(response.status, status, code);
     assert.equal(response.headers.get("content-type"), "application/concise-problem-details+cbor");
     const problem = decodeCbor(await bytesOf(response)) as CborMap;
-    assert.deepEqual([problem.get("code"), problem.get(-4)], [code, status]);
+    assert.deepEqual([...problem].slice(2), [
+      ["urn:uuid:2fdd40c8-2da6-4032-9289-70d28a012e3d", new Map([["code", code]])],
+    ]);
     assert.ok(typeof problem.get(-1) === "string" && typeof problem.get(-2) === "string");
+  }
+  for (const path of [
+    "/entries",
+    "/entries/1/more",
+    "/entries/%zz",
+    `/entries/${"1".repeat(300)}`,
+    "/.well-known/scitt-configuration",
+  ]) {
+    const { headers } = await server.fetch(path);
+    assert.equal(headers.get("content-type"), "application/concise-problem-details+cbor", path);
   }
 });
 

@@ -37,6 +37,7 @@ import {
   trustIn,
 } from "../../test-kit/notary.ts";
 import { until } from "../../test-kit/postgres/until.ts";
+import { problemKey } from "./problem.ts";
 
 interface EntryAnswer {
   readonly index: number;
@@ -212,7 +213,7 @@ test("SCRAPI: the key set holds the receipt key, also by its kid", async (t) => 
   assert.ok(parseCoseKey(encodeCoseKey(server.notary.receiptKey)));
   for (const [wrong, status] of [
     [encodeBase64Url(randomDigest()), 404],
-    ["*", 400],
+    ["*", 404],
   ] as const) {
     const response = await server.fetch(`/.well-known/scitt-keys/${wrong}`);
     assert.equal(response.status, status);
@@ -220,7 +221,7 @@ test("SCRAPI: the key set holds the receipt key, also by its kid", async (t) => 
   }
   const none = await server.fetch("/entries/0");
   assert.equal(none.status, 404);
-  assert.equal((decodeCbor(await bytesOf(none)) as CborMap).get("code"), "NOT_FOUND");
+  assert.deepEqual((decodeCbor(await bytesOf(none)) as CborMap).get(problemKey), new Map([["code", "NOT_FOUND"]]));
 });
 
 test("tlog-tiles: the checkpoint is signed, tiles and bundles are exact, full ones can be cached forever", async (t) => {

@@ -39,7 +39,7 @@ interface AskOptions {
   readonly signal: AbortSignal;
 }
 
-const longestAnswer = 64 * 1024;
+const longestAnswer = 128 * 1024;
 
 /**
  * Requests a cosignature of the head. A witness that has another size than `lastSize` says so, and gets one more

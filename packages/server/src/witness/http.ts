@@ -13,8 +13,8 @@ export interface WitnessAppOptions extends HttpOptions {
   readonly rateLimit?: RateLimit;
 }
 
-/** A checkpoint and 63 hashes need far less. */
-const bodyLimit = 64 * 1024;
+/** Room for 63 hashes and a checkpoint with 16 post-quantum signatures (C2SP signed-note). */
+const bodyLimit = 128 * 1024;
 
 export async function createWitnessApp(options: WitnessAppOptions): Promise<FastifyInstance> {
   const { witness } = options;

@@ -150,7 +150,7 @@ test("each refusal has its status", async (t) => {
   for (const [what, body, status] of expected) assert.equal((await add(witness, body)).status, status, what);
   const conflict = await add(witness, await log.request(9, 11));
   assert.deepEqual([conflict.text, conflict.type], ["10\n", "text/x.tlog.size"]);
-  assert.equal((await add(witness, new Uint8Array(70_000))).status, 413);
+  assert.equal((await add(witness, new Uint8Array(128 * 1024 + 1))).status, 413);
   assert.equal((await fetch(`${witness.url}/${"0".repeat(64)}/checkpoint`)).status, 404);
 });
 
