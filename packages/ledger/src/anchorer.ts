@@ -93,6 +93,8 @@ interface Memory {
   newestFinal: AnchorRecord | undefined;
   /** Submitted and included anchors, ordered by size. */
   unfinished: AnchorRecord[];
+  /** The ledger's progress at the last check of the included anchors, when it was first seen, and when they were checked. */
+  checked?: { readonly progress: string; readonly since: number; readonly at: number };
 }
 
 async function loadMemory({ ledger, store, origin }: AnchorerOptions): Promise<Memory> {
@@ -112,9 +114,18 @@ async function loadMemory({ ledger, store, origin }: AnchorerOptions): Promise<M
 
 /** One check: advances every unfinished anchor, oldest first, then makes a new one if it is due. */
 async function look(options: AnchorerOptions, memory: Memory, signal: AbortSignal): Promise<void> {
+  const hasIncluded = memory.unfinished.some(({ state }) => state === "included");
+  const progress = hasIncluded ? await options.ledger.readProgress?.() : undefined;
+  const same = memory.checked?.progress === progress ? memory.checked : undefined;
+  const now = performance.now();
+  // Hosted nodes count calls. Without progress only a failed proof is asked for again, at doubling intervals.
+  const isRetry = same === undefined || now - same.at >= Math.min(same.at - same.since, options.maxBackoffMs ?? 60_000);
   for (const record of [...memory.unfinished]) {
-    if (!signal.aborted) await advance(options, memory, record);
+    const mayHaveChanged =
+      same === undefined || record.state === "submitted" || (isRetry && record.problem !== undefined);
+    if (mayHaveChanged && !signal.aborted) await advance(options, memory, record);
   }
+  if (progress !== undefined && isRetry) memory.checked = { progress, since: same?.since ?? now, at: now };
   // One at a time until it is included: on a slow ledger, the next anchor covers more entries.
   if (signal.aborted || memory.unfinished.some(({ state }) => state === "submitted")) return;
   const checkpoint = await options.readCheckpoint();
@@ -164,6 +175,11 @@ async function finish(
     const proven = await options.ledger.collectProof(anchor, record.place, record.journal);
     await keep(options, memory, { ...anchor, state: "final", ...proven });
   } catch (error) {
+    if (isAttestryError(error) && error.data["reason"] === "not-final") {
+      if (record.state !== "included" || record.problem !== undefined)
+        await keep(options, memory, { ...anchor, state: "included" });
+      return;
+    }
     const { message } = describe(error);
     if (record.problem !== message) await keep(options, memory, { ...anchor, state: "included", problem: message });
   }

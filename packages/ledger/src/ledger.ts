@@ -79,9 +79,16 @@ export interface Ledger {
   /**
    * The proof of an anchor at `place`, already accepted by core's check. If the node no longer has the state of that
    * block, the proof is for a newer final one, whose position is returned with it.
-   * @throws UNAVAILABLE_LEDGER also when the node's answers do not prove the anchor
+   * @throws UNAVAILABLE_LEDGER also when the node's answers do not prove the anchor; with `data.reason` "not-final"
+   *   when the proof only waits for its block to become final
    */
   collectProof(target: AnchorTarget, place: AnchorPlace, journal?: string): Promise<ProvenAnchor>;
+
+  /**
+   * Names the ledger's newest final state, at the cost of one call at most. Included anchors need not be read again
+   * until it changes.
+   */
+  readProgress?(): Promise<string>;
 
   /** The log's largest checkpoint on the ledger, whoever sent it; undefined for ledgers that store none. */
   readNewest?(origin: string): Promise<Pick<AnchorTarget, "size" | "rootHash"> | undefined>;

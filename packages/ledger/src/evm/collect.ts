@@ -9,32 +9,15 @@ import {
   type EvmLedger,
   encodeEvmAnchor,
   encodeHex,
-  isAttestryError,
 } from "@attestry/core";
-import type { AnchorPlace, AnchorTarget, ProvenAnchor } from "../ledger.ts";
+import type { AnchorTarget, ProvenAnchor } from "../ledger.ts";
 import { toHex } from "./contract.ts";
-import { type Connection, readFinalBlock } from "./finality.ts";
+import type { Connection } from "./finality.ts";
 import { readHeader } from "./header.ts";
 import { asRecord, parseData, toQuantity } from "./rpc.ts";
 
-/** `Ledger.collectProof`. @param name the ledger's name */
-export async function collectProof(
-  connection: Connection,
-  name: string,
-  target: AnchorTarget,
-  place: AnchorPlace,
-): Promise<ProvenAnchor> {
-  try {
-    return await collectAt(connection, name, target, place.block, place.id);
-  } catch (error) {
-    // Nodes keep the state of only a few dozen blocks; the contract's storage has the anchor in every later one too.
-    const final = await readFinalBlock(connection.rpc, connection.finality);
-    if (!isAttestryError(error) || final === undefined || final <= place.block) throw error;
-    return collectAt(connection, name, target, final);
-  }
-}
-
-async function collectAt(
+/** The proof in the state after a block, checked. @param name the ledger's name @throws UNAVAILABLE_LEDGER */
+export async function collectAt(
   { rpc, chainId, contract }: Connection,
   name: string,
   target: AnchorTarget,

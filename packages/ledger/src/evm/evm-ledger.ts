@@ -9,11 +9,11 @@ import type {
   Submission,
 } from "../ledger.ts";
 import type { EvmAccount } from "./account.ts";
-import { collectProof } from "./collect.ts";
 import { type ConnectOptions, checkChain, connect } from "./connect.ts";
 import { readContract } from "./contract.ts";
-import { type Connection, type Finality, findFinality } from "./finality.ts";
+import { type Connection, createProgressReader, type Finality, findFinality } from "./finality.ts";
 import { type NewestAnchor, readNewest, readPlace, readPosition } from "./position.ts";
+import { createProver } from "./prover.ts";
 import { parseQuantity } from "./rpc.ts";
 import { parseJournal, submitAnchor } from "./submit.ts";
 
@@ -37,6 +37,8 @@ export interface EvmLedgerOptions extends ConnectOptions {
 /** Does not contact the node: errors of node or options are reported at the first use, which can be repeated. */
 export function createEvmLedger(options: EvmLedgerOptions): Ledger {
   const { name, account, patience } = options;
+  const prover = createProver(name);
+  const readProgress = createProgressReader();
   let connected: Connection | undefined;
   const connection = async (): Promise<Connection> => {
     if (connected === undefined) {
@@ -54,10 +56,13 @@ export function createEvmLedger(options: EvmLedgerOptions): Ledger {
       }),
     readAnchor: async (target: AnchorTarget, text?: string): Promise<AnchorPosition> => {
       const at = await connection();
-      return readPosition(at, target, parseJournal(text, at, account)?.fromBlock ?? 0);
+      const position = await readPosition(at, target, parseJournal(text, at, account)?.fromBlock ?? 0);
+      if (position.state === "included") await prover.prepare(at, target);
+      return position;
     },
     collectProof: async (target: AnchorTarget, place: AnchorPlace): Promise<ProvenAnchor> =>
-      collectProof(await connection(), name, target, place),
+      prover.collect(await connection(), target, place),
+    readProgress: async (): Promise<string> => readProgress(connected ?? (await connection())),
     readNewest: async (origin: string): Promise<NewestAnchor | undefined> => readNewest(await connection(), origin),
     health: async (): Promise<LedgerHealth> => readHealth(await connection(), account),
   };

@@ -40,3 +40,21 @@ export async function readFinalBlock(rpc: Rpc, finality: Finality): Promise<numb
   const newest = Number(parseQuantity(await rpc.call("eth_blockNumber", []), "the newest block's number"));
   return newest < finality ? undefined : newest - finality;
 }
+
+/**
+ * `Ledger.readProgress`: the hash of the finalized block, or of the head where confirmations count. A chain that takes
+ * minutes to finalize is not asked every second: an answer is reused for a sixtieth of its block's age, 15 s at most.
+ */
+export function createProgressReader(): (connection: Connection) => Promise<string> {
+  let last = { hash: "", until: 0 };
+  return async ({ rpc, finality }) => {
+    if (performance.now() < last.until) return last.hash;
+    const answer = finality === "finalized" ? await rpc.ask("eth_getBlockByNumber", ["finalized", false]) : undefined;
+    const final = answer !== undefined && "result" in answer ? answer.result : null;
+    const block = asRecord(final ?? (await rpc.call("eth_getBlockByNumber", ["latest", false])), "the block");
+    const age = Date.now() - 1000 * Number(parseQuantity(block["timestamp"], "the block's time"));
+    const pause = final === null || block["number"] === "0x0" ? 0 : Math.min(age / 60, 15_000); // a genesis has any time
+    last = { hash: String(block["hash"]), until: performance.now() + pause };
+    return last.hash;
+  };
+}

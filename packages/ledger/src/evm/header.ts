@@ -20,7 +20,7 @@ const fields: readonly (readonly [name: string, kind: "bytes" | "number"])[] = [
   ["mixHash", "bytes"],
   ["nonce", "bytes"],
 ];
-// Each was added by a fork and requires the previous ones: London, Shanghai, Cancun (three), Prague.
+// Each was added by a fork and requires the previous ones: London, Shanghai, Cancun (three), Prague, Amsterdam (two).
 const laterFields: typeof fields = [
   ["baseFeePerGas", "number"],
   ["withdrawalsRoot", "bytes"],
@@ -28,6 +28,8 @@ const laterFields: typeof fields = [
   ["excessBlobGas", "number"],
   ["parentBeaconBlockRoot", "bytes"],
   ["requestsHash", "bytes"],
+  ["blockAccessListHash", "bytes"],
+  ["slotNumber", "number"],
 ];
 
 /** The RLP of a block's header, and its hash according to the node. @throws UNAVAILABLE_LEDGER */

@@ -1,0 +1,62 @@
+/**
+ * Chooses the block in which an anchor is proved. The contract's storage has it in its own block and in every later one,
+ * but nodes prove only recent state: geth some hundred blocks, Reth the head alone. So a proof is also taken at the head,
+ * and held in memory until that block is final.
+ */
+import { AttestryError, encodeHex, isAttestryError } from "@attestry/core";
+import type { AnchorPlace, AnchorTarget, ProvenAnchor } from "../ledger.ts";
+import { collectAt } from "./collect.ts";
+import { type Connection, readFinalBlock } from "./finality.ts";
+import { readPlace } from "./position.ts";
+import { toQuantity } from "./rpc.ts";
+
+export interface Prover {
+  /** Takes a proof of an included anchor at the head, unless one is held. The node's failures are left to `collect`. */
+  prepare(connection: Connection, target: AnchorTarget): Promise<void>;
+  /** `Ledger.collectProof`. */
+  collect(connection: Connection, target: AnchorTarget, place: AnchorPlace): Promise<ProvenAnchor>;
+}
+
+/** @param name the ledger's name */
+export function createProver(name: string): Prover {
+  const held = new Map<string, ProvenAnchor>();
+  const keyOf = ({ origin, size, rootHash }: AnchorTarget): string => `${origin} ${size} ${encodeHex(rootHash)}`;
+
+  async function hold(connection: Connection, target: AnchorTarget): Promise<void> {
+    if (held.has(keyOf(target))) return;
+    const { block, id } = await readPlace(connection.rpc, "latest");
+    held.set(keyOf(target), await collectAt(connection, name, target, block, id));
+  }
+
+  async function collectLater(connection: Connection, target: AnchorTarget, place: AnchorPlace): Promise<ProvenAnchor> {
+    const { rpc, finality } = connection;
+    const final = (await readFinalBlock(rpc, finality)) ?? -1;
+    const early = held.get(keyOf(target));
+    if (early !== undefined && early.place.block <= final) {
+      if ((await readPlace(rpc, toQuantity(early.place.block))).id === early.place.id) return early;
+      held.delete(keyOf(target)); // a reorganisation replaced its block
+    }
+    // Where the head is final there is nothing to wait for, and a chain at rest makes no further block.
+    if (finality === 0) return collectAt(connection, name, target, final);
+    const late = final >= place.block ? await collectAt(connection, name, target, final).catch(ignoreOurs) : undefined;
+    if (late !== undefined) return late;
+    await hold(connection, target);
+    const message = "The node proves only its newest blocks. The proof waits for its block to become final.";
+    throw new AttestryError("UNAVAILABLE_LEDGER", message, { data: { reason: "not-final" } });
+  }
+
+  return {
+    prepare: (connection, target) => hold(connection, target).catch(ignoreOurs),
+    async collect(connection, target, place): Promise<ProvenAnchor> {
+      const own = await collectAt(connection, name, target, place.block, place.id).catch(ignoreOurs);
+      const proven = own ?? (await collectLater(connection, target, place));
+      held.delete(keyOf(target));
+      return proven;
+    },
+  };
+}
+
+function ignoreOurs(error: unknown): undefined {
+  if (!isAttestryError(error)) throw error;
+  return undefined;
+}
