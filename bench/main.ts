@@ -11,6 +11,7 @@ import { benchHashing } from "./hashing.ts";
 import { benchNetwork } from "./network.ts";
 import { benchPortal } from "./portal.ts";
 import { benchPostgres } from "./postgres.ts";
+import { benchAudit, benchQueries } from "./queries.ts";
 import { benchRecordings } from "./recordings.ts";
 import { benchRegisterLedger } from "./register-ledger.ts";
 import { benchRegisterSize } from "./register-size.ts";
@@ -32,6 +33,8 @@ const parts: Readonly<Record<string, Bench>> = {
   recordings: benchRecordings,
   postgres: benchPostgres,
   growth: benchGrowth,
+  queries: benchQueries,
+  audit: benchAudit,
   portal: benchPortal,
 };
 

@@ -1,0 +1,94 @@
+/** Searches, listings and the audit at large sizes, in processor time. The rows are made up, since only their number matters. */
+import assert from "node:assert/strict";
+import { mkdirSync } from "node:fs";
+import { join } from "node:path";
+import { DatabaseSync } from "node:sqlite";
+import { issuerKey, subjectKey } from "../packages/server/src/log/look-up-keys.ts";
+import { findEntries } from "../packages/server/src/log/search.ts";
+import { entriesPerRun } from "../packages/server/src/storage/log-store.ts";
+import { openSqliteStore } from "../packages/server/src/storage/sqlite/log-store.ts";
+import { openSqliteCatalogue } from "../packages/server/src/vault/catalogue/sqlite-catalogue.ts";
+import { collectAudit, openSequencer, origin, sampleEntry } from "../packages/server/test-kit/log/sample-log.ts";
+import { createIssuer } from "../packages/server/test-kit/notary.ts";
+import { type Bench, type Figure, spent } from "./figure.ts";
+
+export const benchQueries: Bench = async ({ folder, quick }) => [
+  await search(newFolder(folder, "search"), quick ? 300_000 : 3_000_000),
+  ...(await listing(newFolder(folder, "listing"), quick ? 50_000 : 500_000)),
+];
+
+export const benchAudit: Bench = async ({ folder, quick }) => {
+  const [small, large] = quick ? [40_000, 400_000] : [100_000, 3_000_000];
+  const limit = { name: `at ${words(small)} entries`, value: await auditRate(newFolder(folder, "audit-small"), small) };
+  const value = await auditRate(newFolder(folder, "audit-large"), large);
+  const name = `audit of ${words(large)} short entries`;
+  return [{ name, value, unit: "/s", limit, target: { of: "ratio", atLeast: 0.8 } }];
+};
+
+const words = (count: number): string => count.toLocaleString("en");
+const upTo = (count: number): string =>
+  `WITH RECURSIVE n(i) AS (SELECT 0 UNION ALL SELECT i + 1 FROM n LIMIT ${count})`;
+const target = { of: "value", atMost: 100 } as const;
+
+function newFolder(parent: string, name: string): string {
+  mkdirSync(join(parent, name));
+  return join(parent, name);
+}
+
+/** Every entry has the subject; the issuer made only the first. */
+async function search(folder: string, size: number): Promise<Figure> {
+  const store = openSqliteStore({ folder, origin });
+  const [issuer, subject] = [createIssuer(), "deed"];
+  using database = new DatabaseSync(join(folder, "log.db"));
+  database
+    .prepare(`${upTo(size)} INSERT INTO look_up SELECT i / ${entriesPerRun}, ?, i FROM n`)
+    .run(subjectKey(subject));
+  database.prepare("INSERT INTO look_up VALUES (0, ?, 0)").run(issuerKey(issuer.name));
+  database.prepare("INSERT INTO entry VALUES (0, ?)").run(await issuer.statement({ subject }));
+  database.exec(`INSERT INTO head VALUES (${size}, x'', 1, x'', x'', 0)`);
+  const { processor } = await spent(async () => {
+    const { entries } = await findEntries(store, size, { subject, issuer: issuer.name, limit: 50 });
+    assert.equal(entries.length, 1);
+  });
+  await store.close();
+  const name = `search by a frequent subject and a rare issuer, ${words(size)} entries`;
+  return { name, value: processor * 1000, unit: "ms", target };
+}
+
+/** Only the oldest objects have the class. The catalogue starts without its listing indexes, as after an upgrade. */
+async function listing(folder: string, size: number): Promise<Figure[]> {
+  await (await openSqliteCatalogue({ folder })).close();
+  using database = new DatabaseSync(join(folder, "vault.db"));
+  for (const name of ["record_class", "state", "record_class_state"])
+    database.exec(`DROP INDEX vault_object_by_${name}`);
+  database.exec(`${upTo(size)} INSERT INTO vault_object SELECT printf('%032x', i), 'whole', printf('%064x', i), 1, 1,
+    iif(i < 10, 'rare', 'usual'), NULL, 'deed', i, i, 1, 1, '[]', NULL, 1, zeroblob(40), zeroblob(60), 'local', NULL FROM n`);
+  const list = async (): Promise<number> => {
+    const catalogue = await openSqliteCatalogue({ folder, readOnly: true });
+    const { processor } = await spent(async () => {
+      assert.equal((await catalogue.findObjects({ recordClass: "rare", limit: 50 })).length, 10);
+    });
+    await catalogue.close();
+    return processor * 1000;
+  };
+  const limit = { name: "without the index", value: await list() };
+  const indexing = await spent(async () => (await openSqliteCatalogue({ folder })).close());
+  return [
+    { name: `listing by a rare class, ${words(size)} objects`, value: await list(), unit: "ms", limit, target },
+    { name: "adding its indexes, once", value: indexing.processor, unit: "s" },
+  ];
+}
+
+/** Entries that the audit checks in a second. All were issued in the same second, which scatters their rows the most. */
+async function auditRate(folder: string, size: number): Promise<number> {
+  const writing = openSqliteStore({ folder, origin });
+  const sequencer = await openSequencer(writing);
+  for (let done = 0; done < size; done += 4000)
+    await sequencer.submit(Array.from({ length: 4000 }, (_, at) => sampleEntry(`entry-${done + at}`)));
+  await sequencer.close();
+  await writing.close();
+  const store = openSqliteStore({ folder, readOnly: true });
+  const { processor } = await spent(async () => assert.deepEqual((await collectAudit(store)).findings, []));
+  await store.close();
+  return size / processor;
+}
