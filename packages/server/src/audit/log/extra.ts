@@ -16,12 +16,15 @@ export async function* checkUnexpectedEntries(context: AuditContext, size: numbe
 }
 
 /** Finds tiles, or hashes of a tile, that a tree of this size does not have. */
-export async function* checkTileRows(context: AuditContext, size: number): AsyncGenerator<void> {
-  for await (const page of scanPages(context, "tiles", 32)) {
+export async function* checkTileRows(context: AuditContext, size: number, after?: Tile): AsyncGenerator<void> {
+  for await (const page of scanPages(context, "tiles", 32, after)) {
     for (const tile of page) {
       const needed = sizeFor(tile);
-      if (needed <= size || (await context.hasGrownTo(needed))) continue;
+      if (needed <= size) continue;
       const { level, index } = tile;
+      // From here on this level has grown: continue with the next.
+      if (await context.hasGrownTo(needed))
+        return yield* checkTileRows(context, size, { ...tile, level: level + 1, index: -1 });
       const message = `The tile at level ${level}, index ${index} has more hashes than a log of ${size} entries needs.`;
       context.found.push({ record: "tile", problem: "extra", at: { level, index }, message });
     }

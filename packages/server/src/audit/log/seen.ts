@@ -1,6 +1,7 @@
 /** Audits the rows that detect duplicates: exactly one for each entry. */
 import { encodeHex, equalBytes, leafHash } from "@attestry/core";
 import type { AdmittedEntry, LogRows } from "../../storage/log-store.ts";
+import type { Finding } from "../finding.ts";
 import type { AuditContext } from "./context.ts";
 import { reasonOf, scanPages } from "./scan.ts";
 
@@ -28,6 +29,7 @@ export function createSeenChecker(context: AuditContext): SeenChecker {
   const { store, found } = context;
   let right = 0;
   let recalls = 0;
+  let lastIssued = Number.NEGATIVE_INFINITY; // among the audited entries
   const expected = new Map<number, Uint8Array>(); // of entries that are findings themselves
   const wrong = new Set<string>(); // rows that `check` has reported
 
@@ -53,6 +55,19 @@ export function createSeenChecker(context: AuditContext): SeenChecker {
     }
   }
 
+  /**
+   * The table in pages. A log may grow faster than it is read, so the scan ends beyond the audited entries' rows, at a
+   * page of rows that were all added since the scan began.
+   */
+  async function* scanRows(unreadable: Finding[]): AsyncGenerator<LogRows["seen"][]> {
+    const size = (await store.readHead())?.size ?? 0;
+    for await (const page of scanPages({ store, found: unreadable }, "seen", 1024)) {
+      yield page;
+      const isNew = page.every(({ index, issuedAt }) => index >= size && issuedAt > lastIssued);
+      if (isNew && (await context.hasGrownTo(Math.max(...page.map(({ index }) => index)) + 1))) return;
+    }
+  }
+
   function reportExtra(row: LogRows["seen"]): void {
     const at = { index: row.index, issuedAt: row.issuedAt, leafHash: encodeHex(row.leafHash) };
     const message = `A row says that a statement is entry ${row.index}, which is a different one.`;
@@ -68,6 +83,7 @@ export function createSeenChecker(context: AuditContext): SeenChecker {
       }
     },
     check(statement: Statement, index: number, foundIndex: number | undefined): void {
+      lastIssued = Math.max(lastIssued, statement.issuedAt);
       if (foundIndex === index) {
         right += 1;
         return;
@@ -98,7 +114,7 @@ export function createSeenChecker(context: AuditContext): SeenChecker {
     },
     async *checkRows(size: number): AsyncGenerator<void> {
       let rows = 0;
-      for await (const page of scanPages(context, "seen", 1024)) {
+      for await (const page of scanRows(found)) {
         for (const row of page) {
           if (row.index < size) rows += 1;
           else if (!(await context.hasGrownTo(row.index + 1))) reportExtra(row);
@@ -107,7 +123,7 @@ export function createSeenChecker(context: AuditContext): SeenChecker {
       }
       if (rows === right) return;
       // There are surplus rows, so it is worth reading each row's entry.
-      for await (const page of scanPages({ store, found: [] }, "seen", 1024)) {
+      for await (const page of scanRows([])) {
         for (const row of page) {
           if (row.index < size && !wrong.has(rowKey(row)) && !(await isOfEntry(row))) reportExtra(row);
         }
