@@ -40,6 +40,12 @@ const putAnchor = `INSERT INTO anchor VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?
 
 const states: readonly AnchorState[] = ["submitted", "included", "final", "lost"];
 
+export interface SqliteAnchorOptions {
+  readonly readOnly?: boolean;
+  /** Opens the file, where that takes more than SQLite's defaults. */
+  readonly open?: (path: string) => DatabaseSync;
+}
+
 /**
  * Opens or creates `anchors.db` in an existing folder, and migrates an earlier version; with `readOnly`, opens an
  * existing one unchanged, for reading beside its writer.
@@ -48,9 +54,9 @@ const states: readonly AnchorState[] = ["submitted", "included", "final", "lost"
  */
 export function openSqliteAnchorStore(
   folder: string,
-  { readOnly = false }: { readonly readOnly?: boolean } = {},
+  { readOnly = false, open = (path) => new DatabaseSync(path, { timeout: 5000, readOnly }) }: SqliteAnchorOptions = {},
 ): AnchorStore {
-  const db = translate(() => new DatabaseSync(join(folder, "anchors.db"), { timeout: 5000, readOnly }));
+  const db = translate(() => open(join(folder, "anchors.db")));
   try {
     return translate(() => {
       const version = prepareSchema(db, readOnly);

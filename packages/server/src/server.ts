@@ -16,6 +16,7 @@ import { openOrCreatePublicKey } from "./keys/file-signer.ts";
 import { addAuditMetrics } from "./metrics/metrics.ts";
 import type { Notary, NotaryOptions } from "./notary.ts";
 import { openRegisters } from "./registers/open.ts";
+import { releaseReserve } from "./storage/reserve.ts";
 import { openTimeStampAuthority } from "./tsa/open.ts";
 import { openVault } from "./vault/open.ts";
 
@@ -73,6 +74,7 @@ export async function startServer(options: ServerOptions): Promise<RunningServer
   checkNoWitness(folder);
   const agency = options.agency ?? readAgency(folder.agency);
   await using opening = new AsyncDisposableStack();
+  opening.defer(await releaseReserve(folder.folder));
   const notary = opening.adopt(await createNotary(options), (one) => one.close());
   const adminToken = await openAdminToken(folder.adminToken);
   const isProxied = options.trustProxy !== undefined && options.trustProxy !== false;

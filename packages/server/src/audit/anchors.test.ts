@@ -64,5 +64,5 @@ test("the audit names invalid anchors and time stamps, and those of other trees"
 test("anchors that cannot be read are a finding", async (t) => {
   const { data } = await startWithOne(t);
   writeFileSync(join(data, "anchors.db"), "This is no database. ".repeat(99));
-  assert.deepEqual(await audit(data), { named: ["anchor unreadable"], findings: 1 });
+  assert.deepEqual(await audit(data), { named: ["storage unreadable anchors.db", "anchor unreadable"], findings: 2 });
 });

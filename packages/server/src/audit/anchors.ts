@@ -5,6 +5,7 @@ import { encodeHex, equalBytes } from "@attestry/core";
 import { type AnchorRecord, type AnchorStore, openSqliteAnchorStore } from "@attestry/ledger";
 import { checkKeptProof } from "../anchoring/check.ts";
 import type { LogStore } from "../storage/log-store.ts";
+import { openReadOnly } from "../storage/sqlite/read-only.ts";
 import type { Finding } from "./finding.ts";
 import { reasonOf } from "./log/scan.ts";
 
@@ -27,7 +28,7 @@ export async function* auditAnchors({ folder, log }: AnchorAuditOptions): AsyncG
   if (!existsSync(join(folder, "anchors.db"))) return counts;
   let store: AnchorStore | undefined;
   try {
-    store = openSqliteAnchorStore(folder, { readOnly: true });
+    store = openSqliteAnchorStore(folder, { readOnly: true, open: openReadOnly });
     for await (const record of finalAnchors(store, log.origin)) {
       counts.set(record.ledger, (counts.get(record.ledger) ?? 0) + 1);
       for (const finding of [await checkProof(record), await checkHead(record, log)]) {

@@ -12,10 +12,12 @@ import type { LogStore } from "../storage/log-store.ts";
 import { openStorage } from "../storage/open.ts";
 import type { Storage } from "../storage/storage.ts";
 import { auditAnchors, type KeptAnchors } from "./anchors.ts";
+import { checkFiles } from "./files.ts";
 import type { Finding } from "./finding.ts";
 import { checkKept, readMark } from "./kept.ts";
 import { type AuditSummary, auditLog } from "./log/audit.ts";
 import { createNoteChecker } from "./log/notes.ts";
+import { auditPart } from "./parts.ts";
 import { auditedLog } from "./read-log.ts";
 import type { RegistersAuditSummary } from "./registers/audit.ts";
 import { auditSettings } from "./settings/settings.ts";
@@ -68,6 +70,12 @@ export async function* auditData(options: AuditDataOptions): AsyncGenerator<Find
   }
 }
 
+const parts = {
+  beside: { name: "issuers, tokens and anchors", files: ["issuers.db", "access.db", "anchors.db"] },
+  vault: { name: "the vault", files: ["vault.db"] },
+  registers: { name: "the registers", files: ["registers.db"] },
+};
+
 async function* auditAll(
   folder: DataFolder,
   storage: Storage,
@@ -87,17 +95,24 @@ async function* auditAll(
     isCorrection: (entry, before, head) => isCorrection(verifier, entry, before, head),
     ...(onProgress === undefined ? {} : { onProgress }),
   });
-  const beside = yield* auditBeside(folder, storage, store);
+  const damage = checkFiles(folder.folder, storage.isShared);
+  yield* damage;
+  const beside = (yield* auditPart(parts.beside, damage, auditBeside(folder, storage, store))) ?? {
+    unknown: [],
+    limits: [],
+  };
   const { auditVaultData } = await import("./vault/open.ts");
-  const vault = yield* auditVaultData({ folder, storage, passphrase, log: store, onProgress: onObjects });
+  const vaultSteps = auditVaultData({ folder, storage, passphrase, log: store, onProgress: onObjects });
+  const vault = yield* auditPart(parts.vault, damage, vaultSteps);
   const { auditRegisters } = await import("./registers/audit.ts");
   const issuers = namesOf(await readOwnKeys(folder));
-  const registers = yield* auditRegisters({
+  const registerSteps = auditRegisters({
     storage,
     place: { data: folder.folder, database },
     log: auditedLog(store),
     issuers,
   });
+  const registers = yield* auditPart(parts.registers, damage, registerSteps);
   const limits = [...beside.unknown, ...notes.limits(), ...beside.limits, ...summary.limits, ...(vault?.limits ?? [])];
   if (registers !== undefined) limits.push(registersLimit);
   return { ...summary, limits, unknown: beside.unknown, vault, registers };

@@ -14,6 +14,8 @@ import type { LogStore } from "../storage/log-store.ts";
 
 /** A log that was already audited. */
 export interface AuditedLog {
+  /** Its size now. */
+  size(): Promise<number>;
   /** An entry's statement; undefined beyond the log's end, and when it cannot be read. */
   entry(index: number): Promise<Statement | undefined>;
   /** The custody statements of those issuers, in order. */
@@ -64,6 +66,7 @@ export function auditedLog(store: LogStore): AuditedLog {
   }
 
   return {
+    size: async () => (await store.readHead())?.size ?? 0,
     entry,
     async *custody(issuers) {
       for await (const one of statements(issuers.map(issuerKey), issuers)) {

@@ -12,6 +12,8 @@ export interface Acts {
   readonly isWhole: boolean;
   /** How many are not here, where another notary with the same keys may have them. */
   readonly elsewhere: number;
+  /** How many were signed by a key that is not in the data folder. They prove nothing. */
+  readonly foreign: number;
 }
 
 const pageSize = 500;
@@ -29,9 +31,18 @@ export async function checkActs(
   isShared: boolean,
 ): Promise<Acts> {
   const rows = new Map<number, Action>();
-  for await (const row of allActions(store)) if (row.entryIndex !== undefined) rows.set(row.entryIndex, row);
+  for await (const row of allActions(store)) {
+    const { entryIndex: entry } = row;
+    if (entry === undefined) continue;
+    const other = rows.get(entry);
+    if (other !== undefined && !equalBytes(other.event, row.event)) {
+      const message = `access.db has several administrative actions for entry ${entry} of the log. ${cure}`;
+      found.push({ record: "act", problem: "extra", at: { entry }, message });
+    }
+    rows.set(entry, row);
+  }
   const list: RecordedAction[] = [];
-  let [isWhole, elsewhere] = [true, 0];
+  let [isWhole, elsewhere, foreign] = [true, 0, 0];
   for await (const { index, statement } of log.acts(own)) {
     const row = rows.get(index);
     rows.delete(index);
@@ -54,13 +65,16 @@ export async function checkActs(
   for (const [index, { event }] of rows) {
     isWhole = false;
     const statement = await log.entry(index);
-    // An unreadable entry is reported by the log's own audit. A signature by another key, which is no longer here,
-    // proves nothing.
-    if (statement === undefined || equalBytes(statement.digest, sha256(event))) continue;
-    const message = `access.db has an administrative action for entry ${index} of the log, which is a different one. ${cure}`;
+    if (statement === undefined && index >= 0 && index < (await log.size())) continue; // the log's audit reports it
+    if (statement !== undefined && equalBytes(statement.digest, sha256(event))) {
+      foreign += 1;
+      continue;
+    }
+    const which = statement === undefined ? "does not exist" : "is a different one";
+    const message = `access.db has an administrative action for entry ${index} of the log, which ${which}. ${cure}`;
     found.push({ record: "act", problem: "extra", at: { entry: index }, message });
   }
-  return { list, isWhole, elsewhere };
+  return { list, isWhole, elsewhere, foreign };
 }
 
 async function* allActions(store: Pick<AccessStore, "listActions">): AsyncGenerator<Action> {

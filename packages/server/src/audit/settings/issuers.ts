@@ -116,6 +116,14 @@ function checkIssuer(stored: Issuer, expected: ExpectedIssuer, parts: IssuerAudi
     const message = `Issuer ${issuer} is revoked in ${place}, but no administrator revoked it. ${restore(place)}.`;
     const differing = { expected: "enrolled", found: "revoked" };
     found.push({ record: "issuer", problem: "changed", at: { ...at, field: "revoked" }, ...differing, message });
+  } else if (
+    revoked !== undefined &&
+    expected.revoked?.reason !== undefined &&
+    expected.revoked.reason !== revoked.reason
+  ) {
+    const message = `Issuer ${issuer} is revoked for another reason in ${place} than the log recorded. ${restore(place)}.`;
+    const differing = { expected: expected.revoked.reason, found: revoked.reason };
+    found.push({ record: "issuer", problem: "changed", at: { ...at, field: "reason" }, ...differing, message });
   }
 }
 
@@ -129,6 +137,8 @@ function extra({ id, issuer }: Issuer, place: string): Finding {
 /** The id that the stored key or certificate must have. */
 function idOf({ kind, material }: Issuer): string | undefined {
   try {
+    // A key's thumbprint is the hash of its encoding too, so only the form tells them apart: a key is a CBOR map.
+    if (kind === "root" && (material[0] ?? 0) >> 5 === 5) return undefined;
     return encodeBase64Url(kind === "key" ? keyThumbprint(parseCoseKey(material)) : sha256(material));
   } catch {
     return undefined;

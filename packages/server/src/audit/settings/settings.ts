@@ -45,14 +45,16 @@ export interface SettingsAudit {
 
 /** Seconds in which a recorded action may not be carried out yet. */
 const underWay = 5;
+/** Where administrators never pause for so long, findings are reported after this many comparisons. */
+const maxRepeats = 20;
 
 /** Changes nothing, and may run beside the notary. @throws as `readVaultConfig`; UNAVAILABLE_STORAGE */
 export async function auditSettings(options: SettingsAuditOptions): Promise<SettingsAudit> {
-  for (;;) {
+  for (let left = maxRepeats; ; left--) {
     const audit = await compare(options);
     const newest = audit.acts.at(-1)?.time ?? 0;
     const isDone = Math.abs(Date.now() / 1000 - newest) > underWay;
-    if (audit.findings.length === 0 || isDone) return audit;
+    if (audit.findings.length === 0 || isDone || left === 0) return audit;
     await sleep(500); // the most recent actions may still be in progress
   }
 }
@@ -66,7 +68,11 @@ async function compare(options: SettingsAuditOptions): Promise<SettingsAudit> {
   try {
     const acts = access
       ? await checkActs(access, options.log, options.own, findings, storage.isShared)
-      : { list: [], isWhole: false, elsewhere: 0 };
+      : { list: [], isWhole: false, elsewhere: 0, foreign: 0 };
+    if (acts.foreign > 0)
+      unknown.push(
+        `Whether administrators created all tokens: access.db has ${acts.foreign} actions that no key of this notary signed. Review attestry token list.`,
+      );
     if (acts.elsewhere > 0)
       unknown.push(
         `Administrative actions that are not in this data folder: ${acts.elsewhere}. Another notary of this database has them in its own: audit that, too.`,

@@ -81,5 +81,5 @@ function extra({ id, name, roles }: Credential): Finding {
 }
 
 function timeOf(seconds: number | undefined): string {
-  return seconds === undefined ? "none" : new Date(seconds * 1000).toISOString();
+  return seconds === undefined ? "none" : (new Date(seconds * 1000).toJSON() ?? String(seconds));
 }

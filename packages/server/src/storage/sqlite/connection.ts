@@ -3,6 +3,7 @@
  */
 import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
+import { openReadOnly } from "./read-only.ts";
 
 /** The path of a folder's log. */
 export function databasePath(folder: string): string {
@@ -24,13 +25,18 @@ const settings = `
   PRAGMA journal_size_limit = 67108864;
 `;
 
+/** The audit probes the table of duplicates at random; with the default of 2 MiB each probe of a large log is a read. */
+const readerSettings = "PRAGMA cell_size_check = ON; PRAGMA cache_size = -32768";
+
 const busyTimeout = 5000;
 
 /** @throws SQLite's errors */
 export function connect(folder: string, { readOnly }: { readOnly: boolean }): DatabaseSync {
-  const db = new DatabaseSync(databasePath(folder), { readOnly, timeout: busyTimeout });
+  const db = readOnly
+    ? openReadOnly(databasePath(folder))
+    : new DatabaseSync(databasePath(folder), { timeout: busyTimeout });
   try {
-    db.exec(readOnly ? "PRAGMA cell_size_check = ON" : settings);
+    db.exec(readOnly ? readerSettings : settings);
     return db;
   } catch (error) {
     db.close();

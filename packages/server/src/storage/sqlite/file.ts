@@ -5,6 +5,7 @@
 import { DatabaseSync } from "node:sqlite";
 import { AttestryError } from "@attestry/core";
 import { cannotBeUsed } from "./database.ts";
+import { openReadOnly } from "./read-only.ts";
 
 export interface SqliteFile {
   /** Its name for users, at the start of a sentence: "The access store". */
@@ -27,7 +28,7 @@ export function openSqliteFile(path: string, file: SqliteFile, { readOnly = fals
   return guard(
     file,
     () => {
-      const database = new DatabaseSync(path, { timeout: 5000, readOnly });
+      const database = readOnly ? openReadOnly(path) : new DatabaseSync(path, { timeout: 5000 });
       try {
         if (!readOnly) database.exec("PRAGMA journal_mode = WAL; PRAGMA synchronous = FULL;");
         prepareSchema(database, file, readOnly);

@@ -8,6 +8,7 @@ import { DatabaseSync, type SQLInputValue } from "node:sqlite";
 import { AttestryError, type ErrorCode } from "@attestry/core";
 import { Kysely, SqliteDialect } from "kysely";
 import { syncFolder, translate } from "../../storage/sqlite/database.ts";
+import { openReadOnly } from "../../storage/sqlite/read-only.ts";
 import type { Catalogue } from "./catalogue.ts";
 import { type CatalogueTables, sqlite } from "./flavours.ts";
 import { openSqlCatalogue } from "./sql-catalogue.ts";
@@ -73,7 +74,7 @@ export function sqliteTables(database: DatabaseSync): Kysely<CatalogueTables> {
 
 function openDatabase(path: string, readOnly: boolean): DatabaseSync {
   try {
-    const database = new DatabaseSync(path, { readOnly, timeout: busyTimeout });
+    const database = readOnly ? openReadOnly(path) : new DatabaseSync(path, { timeout: busyTimeout });
     database.exec(readOnly ? "PRAGMA cell_size_check = ON" : settings);
     return database;
   } catch (error) {

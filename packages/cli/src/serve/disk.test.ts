@@ -1,0 +1,85 @@
+// On a real file system of a few megabytes: full, then read-only.
+import assert from "node:assert/strict";
+import { execFileSync, spawn } from "node:child_process";
+import { appendFileSync, globSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { type TestContext, test } from "node:test";
+import { firstLine, type Json, temporaryHome } from "../../test-kit/program.ts";
+
+const attestry = join(import.meta.dirname, "../../bin/attestry");
+
+/** A small disk at `folder`, in a mount namespace that ends with the test. Undefined where that is not allowed. */
+async function smallDisk(t: TestContext, folder: string) {
+  mkdirSync(folder);
+  const holder = spawn("sh", [
+    "-c",
+    `exec unshare --mount sh -c 'mount -t tmpfs -o size=16m disk "$0" && echo && exec cat' "$0"`,
+    folder,
+  ]);
+  t.after(() => void holder.kill());
+  if ((await firstLine(holder).catch(() => undefined)) === undefined) return undefined;
+  const enter = ["--mount", "--target", String(holder.pid)];
+  return {
+    /** The folder, for this process. */
+    path: `/proc/${holder.pid}/root${folder}`,
+    run: (...command: string[]): string => execFileSync("nsenter", [...enter, ...command], { encoding: "utf8" }),
+    async up(data: string) {
+      const child = spawn("nsenter", [
+        ...enter,
+        attestry,
+        "up",
+        "--data",
+        data,
+        "--port",
+        "0",
+        "--no-ledger",
+        "--json",
+      ]);
+      const ended = new Promise((resolve) => child.once("exit", resolve));
+      const stop = () => child.kill() && ended;
+      t.after(stop);
+      const line = await firstLine(child);
+      return { url: (JSON.parse(line).url as string | undefined) ?? assert.fail(line), stop };
+    },
+  };
+}
+
+test("a notary starts and answers look-ups on a full disk; read-only snapshots can be audited", async (t) => {
+  const home = temporaryHome(t);
+  const [folder, deed] = [join(home, "disk"), join(home, "deed.txt")];
+  const disk = await smallDisk(t, folder);
+  if (disk === undefined) return t.skip("needs the right to mount a file system, on Linux");
+  const data = join(folder, "notary");
+  const fill = () => assert.throws(() => appendFileSync(join(disk.path, "fill"), Buffer.alloc(16 << 20)), /ENOSPC/);
+  const checkAudit = (name: string): void => {
+    const { ok, treeSize, vault }: Json = JSON.parse(
+      disk.run(attestry, "audit", "--data", join(folder, name), "--json"),
+    );
+    assert.deepEqual([ok, treeSize, vault.objects], [true, 2, 1], name);
+  };
+
+  const first = await disk.up(data);
+  writeFileSync(deed, "a deed");
+  disk.run(attestry, "notarize", deed, "--store", "--data", data, "--server", first.url);
+  // Snapshots of a running notary have its newest entries in write-ahead files only.
+  disk.run("cp", "-a", data, join(folder, "running"));
+  disk.run("cp", "-a", data, join(folder, "without-index"));
+  for (const name of globSync("without-index/*-shm", { cwd: disk.path })) rmSync(join(disk.path, name));
+  await first.stop();
+  disk.run("cp", "-a", data, join(folder, "stopped"));
+  fill();
+  checkAudit("notary");
+
+  const { url, stop } = await disk.up(data);
+  fill();
+  const headers = { authorization: `Bearer ${readFileSync(join(disk.path, "notary/admin.token"), "utf8").trim()}` };
+  const ask = (path: string): Promise<Response> => fetch(url + path, { headers });
+  const object = `/v1/objects/${((await (await ask("/v1/objects")).json()) as Json).objects[0].id}`;
+  for (const path of ["/readyz", `${object}/content`]) assert.equal((await ask(path)).status, 503, path);
+  for (const path of ["/v1/entries", "/v1/entries/0/proof", object, `${object}/custody`, "/v1/registers", "/metrics"])
+    assert.equal((await ask(path)).status, 200, path);
+  await stop();
+
+  disk.run("mount", "-o", "remount,ro", folder);
+  for (const name of ["stopped", "running", "without-index"]) checkAudit(name);
+});
