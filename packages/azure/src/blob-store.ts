@@ -104,7 +104,7 @@ function accountOf({ hostname, pathname }: URL): string {
   return pathname.split("/")[1] || (hostname.split(".")[0] ?? "");
 }
 
-function connect(options: BlobStoreOptions): Blobs.ContainerClient {
+export function connect(options: BlobStoreOptions): Blobs.ContainerClient {
   const { BlobServiceClient, StorageSharedKeyCredential } = loadSdk<typeof Blobs>("@azure/storage-blob");
   const retryOptions = { maxTries: 3, retryDelayInMs: 200, maxRetryDelayInMs: 5000 };
   const { connectionString, endpoint = "", key, container } = options;
@@ -122,7 +122,7 @@ function connect(options: BlobStoreOptions): Blobs.ContainerClient {
  * An identity that may only use a container may be refused creating it even if it exists, so only its existence is
  * checked.
  */
-async function openContainer(container: Blobs.ContainerClient, abortSignal: AbortSignal): Promise<void> {
+export async function openContainer(container: Blobs.ContainerClient, abortSignal: AbortSignal): Promise<void> {
   if (!(await container.exists({ abortSignal }))) await container.createIfNotExists({ abortSignal });
 }
 
@@ -205,7 +205,7 @@ async function checkBlobs(container: Blobs.ContainerClient, abortSignal: AbortSi
   return findings;
 }
 
-async function whereThereIs<T>(answer: Promise<T>): Promise<T | undefined> {
+export async function whereThereIs<T>(answer: Promise<T>): Promise<T | undefined> {
   try {
     return await answer;
   } catch (error) {

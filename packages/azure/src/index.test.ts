@@ -21,7 +21,7 @@ import * as azure from "./index.ts";
 
 test("the package exports the drivers that vault.json and --database can name", () => {
   const drivers: AzureDrivers & { connectSqlServer: ConnectSqlServer } = azure;
-  const names = ["connectSqlServer", "openBlobStore", "openCosmosStore", "openKeyVault"];
+  const names = ["connectSqlServer", "openBlobBackup", "openBlobStore", "openCosmosStore", "openKeyVault"];
   assert.deepEqual(Object.keys(drivers).sort(), names);
 });
 

@@ -47,6 +47,9 @@ export const commands: readonly Entry[] = [
   { name: "vault", summary: "list, get, hold and erase stored records", load: () => import("./commands/vault.ts") },
   { name: "register", summary: "keep registers of land by rules", load: () => import("./commands/register.ts") },
   { name: "custody", summary: "show who did what to a record", load: () => import("./commands/custody.ts") },
+  { name: "backup", summary: "back up a notary while it runs", load: () => import("./commands/backup.ts") },
+  { name: "restore", summary: "restore or move a notary from its backup", load: () => import("./commands/restore.ts") },
+  { name: "resubmit", summary: "register lost entries again", load: () => import("./commands/resubmit.ts") },
   { name: "audit", summary: "check everything that a notary stores", load: () => import("./commands/audit.ts") },
   {
     name: "install",

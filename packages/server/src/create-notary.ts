@@ -12,6 +12,7 @@ import { createIssuers, localUserName } from "./access/issuers.ts";
 import { createAnchoring } from "./anchoring/anchoring.ts";
 import { createPrinter } from "./certificate/printer.ts";
 import { createDataFolder, type DataFolder } from "./data-folder.ts";
+import { whyRetired } from "./folder-state.ts";
 import { createAdmission } from "./log/admission.ts";
 import { type ClockCheck, createClockCheck, httpClock } from "./log/clock.ts";
 import { makeCorrection } from "./log/clock-correction.ts";
@@ -63,6 +64,8 @@ async function compose(
   const size = (): number => sequencer.head.size;
   const continuity = await createContinuity({ store, signer, path: folder.missingCheckpoint, logger });
   if (options.serveOnly === true) continuity.refuse("The notary was started with --serve-only.", afterServing);
+  const retired = whyRetired(folder.folder);
+  if (retired !== undefined) continuity.refuse(retired, "It serves proofs, and registers nothing (docs/restore.md).");
   const anchoring = await createAnchoring({
     origin: signer.origin,
     ledgers: options.anchoring ?? [],

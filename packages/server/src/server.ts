@@ -10,6 +10,7 @@ import { readAgency } from "./agency.ts";
 import { openAuditing } from "./audit/schedule.ts";
 import { createNotary } from "./create-notary.ts";
 import { checkNoWitness, createDataFolder, openAdminToken } from "./data-folder.ts";
+import { checkRestored } from "./folder-state.ts";
 import { type AppOptions, createApp } from "./http/app.ts";
 import { isLoopback, listen, passphraseWanted, stop } from "./http/listen.ts";
 import { openOrCreatePublicKey } from "./keys/file-signer.ts";
@@ -73,6 +74,7 @@ export async function startServer(options: ServerOptions): Promise<RunningServer
   const folder = createDataFolder(options.data);
   checkNoWitness(folder);
   const agency = options.agency ?? readAgency(folder.agency);
+  checkRestored(folder.folder);
   await using opening = new AsyncDisposableStack();
   opening.defer(await releaseReserve(folder.folder));
   const notary = opening.adopt(await createNotary(options), (one) => one.close());

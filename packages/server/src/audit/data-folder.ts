@@ -8,6 +8,7 @@ import { namesOf, readOwnKeys } from "../keys/own-keys.ts";
 import { isCorrection } from "../log/clock-correction.ts";
 import { createHeadVerifier, readLogPublicKeys } from "../log/heads.ts";
 import { lookUpKeys } from "../log/look-up-keys.ts";
+import { inheritedSize } from "../log/succession.ts";
 import type { LogStore } from "../storage/log-store.ts";
 import { openStorage } from "../storage/open.ts";
 import type { Storage } from "../storage/storage.ts";
@@ -138,7 +139,9 @@ async function* auditBeside(
   });
   yield* settings.findings;
   const anchors = yield* auditAnchors({ folder: folder.folder, log: store });
-  const { acts } = settings;
+  // Earlier actions count a predecessor's anchors. Unreadable entries are reported by the log's own audit.
+  const inherited = await inheritedSize(store, namesOf(keys)).catch(() => 0);
+  const acts = settings.acts.filter(({ entryIndex }) => entryIndex >= inherited);
   const unknown = await checkKept({ folder, log: store, isEmbedded: !storage.isShared, mark, acts, anchors }, found);
   yield* found;
   return { unknown: [...settings.unknown, ...unknown], limits: [anchorLimit(anchors), settingsLimit] };

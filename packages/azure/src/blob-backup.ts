@@ -1,0 +1,65 @@
+/** The `BackupStore` in Azure Blob Storage: a block blob for each file. Put Blob is atomic and durable. */
+import { AttestryError } from "@attestry/core";
+import type { BackupStore, BlobPlace } from "@attestry/server/backup";
+import { checkAddress } from "./account.ts";
+import { connect, openContainer, whereThereIs } from "./blob-store.ts";
+import { createGuard } from "./guard.ts";
+
+/** The container is created with the first file. @throws USAGE for a wrong address, or when the library is not installed */
+export function openBlobBackup({ url, connectionString }: BlobPlace): BackupStore {
+  const { endpoint, name, prefix } = parsePlace(url);
+  const container = open(endpoint, name, connectionString);
+  const guard = createGuard("Azure Blob Storage");
+  const blob = (file: string) => container.getBlockBlobClient(prefix + file);
+  let opening: Promise<void> | undefined;
+
+  const readPage = guard(async (abortSignal, folder: string, continuationToken: string) => {
+    const pages = container.listBlobsFlat({ prefix: `${prefix}${folder}/`, abortSignal }).byPage({ continuationToken });
+    const page = await whereThereIs(pages.next());
+    return page?.done === false ? page.value : undefined;
+  });
+
+  return {
+    put: guard(async (abortSignal, file: string, bytes: Uint8Array) => {
+      opening ??= openContainer(container, abortSignal);
+      await opening;
+      await blob(file).upload(bytes, bytes.length, { abortSignal });
+    }),
+    get: guard((abortSignal, file: string) => whereThereIs(blob(file).downloadToBuffer(0, undefined, { abortSignal }))),
+    async list(folder) {
+      const names: string[] = [];
+      let next = "";
+      do {
+        const page = await readPage(folder, next);
+        for (const item of page?.segment.blobItems ?? []) names.push(item.name.slice(prefix.length));
+        next = page?.continuationToken ?? "";
+      } while (next !== "");
+      return names;
+    },
+    remove: guard(async (abortSignal, file: string) => void (await blob(file).deleteIfExists({ abortSignal }))),
+  };
+}
+
+function open(endpoint: string, name: string, connectionString: string | undefined): ReturnType<typeof connect> {
+  if (connectionString === undefined) return connect({ endpoint, container: name });
+  try {
+    const container = connect({ connectionString, container: name });
+    if (container.url.startsWith(`${endpoint}/`)) return container;
+  } catch (error) {
+    if (error instanceof AttestryError) throw error; // the library's own may quote the secret
+  }
+  throw new AttestryError("USAGE", `AZURE_STORAGE_CONNECTION_STRING is not a connection string of ${endpoint}.`);
+}
+
+function parsePlace(text: string): Record<"endpoint" | "name" | "prefix", string> {
+  const { origin, protocol, pathname, search, username } = checkAddress(text);
+  const parts = pathname.split("/").filter(Boolean);
+  const account = parts.splice(0, protocol === "http:" ? 1 : 0); // an emulator has it in the path
+  const [name, ...folders] = parts;
+  if (name === undefined || search !== "" || username !== "") {
+    const message =
+      "An address in Blob Storage looks like https://ACCOUNT.blob.core.windows.net/CONTAINER. A key or a signature belongs in AZURE_STORAGE_CONNECTION_STRING.";
+    throw new AttestryError("USAGE", message);
+  }
+  return { endpoint: [origin, ...account].join("/"), name, prefix: folders.map((one) => `${one}/`).join("") };
+}

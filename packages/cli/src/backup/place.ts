@@ -1,0 +1,22 @@
+/** What `backup` and `restore` share: where a backup is, and how a snapshot is shown. */
+import { AttestryError } from "@attestry/core";
+import type { BackupPlace, Snapshot } from "@attestry/server/backup";
+import { count } from "../terminal/progress.ts";
+
+/** @throws USAGE for an empty name, as an unset variable gives: it would be the working folder */
+export function backupPlace(place: string, keysPlace: string | undefined): Omit<BackupPlace, "passphrase"> {
+  if (place === "" || keysPlace === "") throw new AttestryError("USAGE", "The name of the backup's place is empty.");
+  return { place, keysPlace, connectionString: process.env["AZURE_STORAGE_CONNECTION_STRING"] || undefined };
+}
+
+export function snapshotJson(snapshot: Snapshot): object {
+  const { number, time, version, origin, treeSize, rootHash, records, isFinal, problems } = snapshot;
+  return { snapshot: number, time, version, origin, treeSize, rootHash, records, final: isFinal, problems };
+}
+
+export const entries = (number: number): string => `${count(number)} ${number === 1 ? "entry" : "entries"}`;
+
+export function describeSnapshot({ number, time, origin, treeSize, records, isFinal }: Snapshot): string {
+  const stored = `${count(records)} stored ${records === 1 ? "record" : "records"}`;
+  return `${isFinal ? "final " : ""}snapshot ${number} of ${origin}, ${time}: ${entries(treeSize)}, ${stored}`;
+}

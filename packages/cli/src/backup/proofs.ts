@@ -1,0 +1,40 @@
+/** The proofs that clients hold, from files and folders. */
+import { readdirSync, statSync } from "node:fs";
+import { join } from "node:path";
+import { AttestryError, isProofFileName, type ProofFile, parseProofFile } from "@attestry/core";
+import { asAttestryError, fileError } from "../errors.ts";
+import { proofPath, readProof } from "../verify/proof.ts";
+
+export interface HeldProof {
+  readonly path: string;
+  readonly proof: ProofFile;
+}
+
+/** Proof files, those beside the named files, and those below the named folders. @throws USAGE_FILE */
+export function findProofs(given: readonly string[]): string[] {
+  return given.flatMap((path) => {
+    try {
+      if (!statSync(path).isDirectory()) return [proofPath(path)];
+      const names = readdirSync(path, { recursive: true, encoding: "utf8" }).filter(isProofFileName);
+      if (names.length === 0) throw new AttestryError("USAGE_FILE", `${path} has no proof files.`);
+      return names.sort().map((name) => join(path, name));
+    } catch (error) {
+      throw fileError(error, path, "read");
+    }
+  });
+}
+
+/** Each proof, then the revocations and replacements that it carries. A damaged file does not stop the others. */
+export function* readProofs(
+  paths: readonly string[],
+  onProblem: (path: string, error: AttestryError) => void,
+): Generator<HeldProof> {
+  for (const path of paths) {
+    try {
+      const proof = readProof(path);
+      yield* [proof, ...proof.later.map((later) => parseProofFile(later))].map((one) => ({ path, proof: one }));
+    } catch (error) {
+      onProblem(path, asAttestryError(error));
+    }
+  }
+}

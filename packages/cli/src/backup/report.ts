@@ -1,0 +1,74 @@
+/** What a restore tells its operator: what is there, what is missing, and what to do next. */
+import type { RestoreOptions, RestoreResult } from "@attestry/server/backup";
+import { type Output, plain, quoted } from "../terminal/output.ts";
+import { describeSnapshot, entries, snapshotJson } from "./place.ts";
+
+/** The indexes of the entries that are known to be lost. */
+function lostRange({ snapshot, missing }: RestoreResult): { readonly from: number; readonly to: number } | undefined {
+  const size = missing?.lacked?.size ?? 0;
+  return size > snapshot.treeSize ? { from: snapshot.treeSize, to: size - 1 } : undefined;
+}
+
+export function restoredJson(result: RestoreResult): object {
+  const { snapshot, missing, registers = false, ...rest } = result;
+  const { answers: seenBy, lostProofs } = missing ?? {};
+  return { ...snapshotJson(snapshot), ...rest, registers, seenBy, missing: lostRange(result), lostProofs };
+}
+
+export function printRestored(result: RestoreResult, options: RestoreOptions, output: Output): void {
+  const lines = [
+    `${options.prepare ? "Prepared" : "Restored"} ${describeSnapshot(result.snapshot)}.`,
+    ...result.problems.map((problem) => `✗ ${problem}`),
+    ...(options.prepare
+      ? ["Run the restore again after the final backup, without --prepare."]
+      : [...missingLines(result), ...recordLines(result), "", ...nextLines(result, options)]),
+  ];
+  for (const line of lines) output.line(plain(line));
+}
+
+function* missingLines(result: RestoreResult): Generator<string> {
+  const { answers = [], lostProofs = [], lacked, hasAskedOthers } = result.missing ?? {};
+  for (const answer of answers)
+    yield "problem" in answer
+      ? `  ? Seen by ${answer.who}: unknown. ${answer.problem}`
+      : `  ${answer.isHeld ? "✓" : "✗"} Seen by ${answer.who}: ${entries(answer.treeSize)}.`;
+  const lost = lostRange(result);
+  if (lost !== undefined)
+    yield `Missing: at least ${entries(lost.to - lost.from + 1)}, from ${lost.from} to ${lost.to}.`;
+  else if (lacked !== undefined) yield `Others have seen another history of this log, of ${entries(lacked.size)}.`;
+  for (const { index, subject, path } of lostProofs) yield `  entry ${index}: ${path} (${subject})`;
+  if (!hasAskedOthers && !result.snapshot.isFinal)
+    yield "Not checked: what was registered after the backup. --witness, --ledger and --proofs show that.";
+}
+
+function* recordLines({ erased, erasuresUntil, snapshot, hasLeftObjectStore }: RestoreResult): Generator<string> {
+  if (hasLeftObjectStore)
+    yield "The copy has its own stored records: its vault.json no longer names the store in Azure.";
+  if (erased.length > 0) yield "Left out, because they were erased after this snapshot:";
+  for (const one of erased)
+    yield "object" in one
+      ? `  ${one.subject ?? "an upload"}. Record that again: attestry vault erase ${one.object} --order ORDER --purpose TEXT`
+      : `  values of record ${one.record} in the register ${one.register}, by order ${one.order}`;
+  if (snapshot.isFinal) return;
+  yield `Erasures after ${erasuresUntil} are undone. So are holds, revocations and register steps after ${snapshot.time}. Repeat them.`;
+}
+
+function* nextLines(result: RestoreResult, { data, database }: RestoreOptions): Generator<string> {
+  const { successor, registers, snapshot, missing } = result;
+  const start = `attestry up --data ${quoted(data)}${database === undefined ? "" : " --database URL"}`;
+  if (successor !== undefined) {
+    yield `The successor ${successor.origin} names its predecessor in entry ${successor.index}.`;
+    yield `  1. Start it: ${start}`;
+    yield `  2. Enrol it with witnesses and ledgers: ${successor.verifierKeys[0]}`;
+    yield `  3. Publish ${successor.announcement} and its proof.`;
+    yield "  4. Ask clients to run: attestry resubmit FOLDER";
+  } else if (registers) {
+    yield `Start it: ${start}`;
+    if (!snapshot.isFinal)
+      yield "Do so only if the old notary is gone, and registered nothing more. Otherwise restore with --successor ORIGIN.";
+  } else {
+    const first = missing?.lacked === undefined ? "Restore again when all can be asked" : "Restore a newer backup";
+    yield "This copy serves proofs, and registers nothing: that could fork the log.";
+    yield `${first}, or continue as a new log: restore with --successor ORIGIN.`;
+  }
+}

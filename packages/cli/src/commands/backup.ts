@@ -1,0 +1,83 @@
+/** `attestry backup`: adds a snapshot of everything that a notary stores to a folder or to Blob Storage. */
+import type { Command } from "commander";
+import { backupPlace, describeSnapshot, snapshotJson } from "../backup/place.ts";
+import { action, type Context, type ExitCode } from "../command.ts";
+import { examples } from "../help.ts";
+import { ownFilesOnly, passphraseOfFolder, withPassphrase } from "../serve/serving.ts";
+import { databaseUrl, dataFolder, wholeNumber } from "../settings/settings.ts";
+import { plain } from "../terminal/output.ts";
+import { count, createProgress, size } from "../terminal/progress.ts";
+
+interface Options {
+  readonly to: string;
+  readonly data?: string;
+  readonly database?: string;
+  readonly keys?: string;
+  readonly passphraseFile?: string;
+  readonly keep?: string;
+  readonly reread?: boolean;
+  readonly final?: boolean;
+  readonly scratch?: string;
+}
+
+export function configure(command: Command): void {
+  command
+    .description(
+      "Backs up everything that a notary stores, as of one moment. The notary may be running. Only what has changed since " +
+        "the last backup is written; it is checked, encrypted, and read back (docs/restore.md).",
+    )
+    .requiredOption("--to <place>", "a folder, or https://ACCOUNT.blob.core.windows.net/CONTAINER")
+    .option("--data <dir>", "the notary's data folder (default: $ATTESTRY_DATA or ~/.attestry)")
+    .option("--database <url>", "the notary's database, if it has one (or set ATTESTRY_DATABASE)")
+    .option("--keys <place>", "keep the keys in this other place")
+    .option(
+      "--passphrase-file <file>",
+      "the notary's passphrase, which encrypts the backup (or set ATTESTRY_PASSPHRASE)",
+    )
+    .option("--keep <n>", "remove all but the newest n snapshots (default: keep all)")
+    .option("--reread", "also read what earlier backups wrote, and replace what is damaged")
+    .option("--final", "before a move: the notary is stopped, and this folder never registers again")
+    .option("--scratch <dir>", "folder for a temporary copy of the databases (default: the data folder)")
+    .option("--json", "print one JSON object")
+    .addHelpText(
+      "after",
+      `${examples(
+        ["attestry backup --data /srv/notary --to /mnt/backup", "the first time everything, then what is new"],
+        ["attestry backup --to /mnt/backup --keys /mnt/safe --keep 48", "keys apart; two days of hourly snapshots"],
+      )}\nExit codes: 0 done · 1 the notary has damaged data, or less than the backup · 3 try again later\n`,
+    );
+  action<Options>(command, backup);
+}
+
+async function backup({ output }: Context, options: Options): Promise<ExitCode> {
+  process.umask(ownFilesOnly);
+  const passphrase = await passphraseOfFolder(options);
+  const progress = createProgress("Backing up", !output.json, "records");
+  const settings = {
+    ...backupPlace(options.to, options.keys),
+    ...(passphrase !== undefined && { passphrase }),
+    data: dataFolder(options.data),
+    database: databaseUrl(options.database),
+    keep: options.keep === undefined ? undefined : wholeNumber(options.keep, "--keep", 1, 1_000_000),
+    reread: options.reread,
+    isFinal: options.final,
+    scratch: options.scratch,
+    onRecord: () => progress.addFiles(1),
+  };
+  const { backUp } = await import("@attestry/server/backup");
+  const { snapshot, bytesWritten, repaired, isProtected } = await withPassphrase(settings, backUp).finally(
+    progress.end,
+  );
+  const ok = snapshot.problems.length === 0;
+  output.value({ ok, ...snapshotJson(snapshot), bytesWritten, repaired, protected: isProtected });
+  output.line(plain(`${ok ? "✓" : "✗"} Wrote ${describeSnapshot(snapshot)}; ${size(bytesWritten)} new.`));
+  for (const problem of snapshot.problems) output.line(plain(`  ${problem}`));
+  if (!ok) output.line("  Run attestry audit. No earlier snapshot was removed.");
+  if (repaired > 0) output.line(`  Damaged files in the backup: ${count(repaired)}. Check its storage.`);
+  if (snapshot.isFinal) output.line("  This folder registers nothing from now on. Next: attestry restore.");
+  if (!isProtected) {
+    const where = plain(options.keys ?? options.to);
+    output.note(`Warning: whoever can read ${where} has the notary's keys. Set a passphrase: --passphrase-file FILE.`);
+  }
+  return ok ? 0 : 1;
+}

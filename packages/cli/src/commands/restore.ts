@@ -1,0 +1,144 @@
+/** `attestry restore`: makes a new data folder from a backup, says what is missing since, and audits the result. */
+import { AttestryError } from "@attestry/core";
+import type { AuditDataOptions, Finding } from "@attestry/server";
+import type { RestoreOptions, RestoreResult } from "@attestry/server/backup";
+import { Command, Option } from "commander";
+import { backupPlace, describeSnapshot, snapshotJson } from "../backup/place.ts";
+import { findProofs, readProofs } from "../backup/proofs.ts";
+import { printRestored, restoredJson } from "../backup/report.ts";
+import { action, type Context, type ExitCode } from "../command.ts";
+import { examples } from "../help.ts";
+import { type AnchoringOptions, addAnchoringOptions, configureLedgers } from "../serve/anchoring.ts";
+import { ownFilesOnly, withPassphrase } from "../serve/serving.ts";
+import { openWithPassphrase } from "../settings/passphrase.ts";
+import { databaseUrl, dataFolder, serverUrl, wholeNumber } from "../settings/settings.ts";
+import { type Output, plain } from "../terminal/output.ts";
+import { count, createProgress } from "../terminal/progress.ts";
+
+interface Options extends AnchoringOptions {
+  readonly from: string;
+  readonly data?: string;
+  readonly database?: string;
+  readonly keys?: string;
+  readonly passphraseFile?: string;
+  readonly list?: boolean;
+  readonly snapshot?: string;
+  readonly witness?: readonly string[];
+  readonly proofs?: readonly string[];
+  readonly successor?: string;
+  readonly keepObjectStore?: boolean;
+  readonly prepare?: boolean;
+}
+
+/** Those of `attestry up` that say where a ledger is. */
+const ledgerOptions = ["ledger", "contract", "fabric", "corda", "network", "member"];
+
+export function configure(command: Command): void {
+  command
+    .description(
+      "Makes a new data folder from a backup, and audits it. Witnesses, ledgers and clients' proofs show what was registered " +
+        "after the backup. A copy that lacks entries registers nothing, unless it becomes a successor log (docs/restore.md).",
+    )
+    .requiredOption("--from <place>", "the backup: a folder, or its address in Blob Storage")
+    .option("--data <dir>", "the new data folder (default: $ATTESTRY_DATA or ~/.attestry)")
+    .option("--database <url>", "restore into this empty PostgreSQL or SQL Server database (or set ATTESTRY_DATABASE)")
+    .option("--keys <place>", "the place of the backup's keys, if they are apart")
+    .option("--passphrase-file <file>", "the backup's passphrase (or set ATTESTRY_PASSPHRASE)")
+    .option("--list", "only list the snapshots")
+    .option("--snapshot <n>", "restore this snapshot (default: the newest)")
+    .option("--successor <origin>", "continue as a new log of this name, because entries are lost")
+    .option("--witness <url...>", "ask this witness what it has seen; VKEY=URL is taken too")
+    .option("--proofs <path...>", "compare these proof files, or folders of them");
+  for (const option of addAnchoringOptions(new Command()).options)
+    if (ledgerOptions.includes(option.name())) command.option(option.flags, "a ledger to ask, as for attestry up");
+  command
+    .option("--keep-object-store", "go on with the store in Azure that vault.json names; the old notary is gone")
+    .addOption(new Option("--prepare", "before a move: only copy the stored records ahead").conflicts("successor"))
+    .option("--json", "print one JSON object; with --list, one for each snapshot")
+    .addHelpText(
+      "after",
+      `${examples(
+        ["attestry restore --from /mnt/backup --data /srv/new --witness https://w.example", "and say what is missing"],
+        [
+          "attestry restore --from /mnt/backup --data /srv/new --successor log.example.gov/2",
+          "after a loss of entries",
+        ],
+      )}\nExit codes: 0 restored, and no inconsistencies · 1 damaged data · 3 a witness or ledger gave no answer\n`,
+    );
+  action<Options>(command, ({ output }: Context, options) => {
+    const run = (given: { readonly passphrase?: string }): Promise<ExitCode> =>
+      (options.list ? list : restore)(output, options, given.passphrase);
+    return openWithPassphrase(options.passphraseFile, (passphrase) =>
+      withPassphrase(passphrase ? { passphrase } : {}, run),
+    );
+  });
+}
+
+async function list(output: Output, { from, keys }: Options, passphrase: string | undefined): Promise<ExitCode> {
+  const { readSnapshots } = await import("@attestry/server/backup");
+  let code: ExitCode = 0;
+  for await (const snapshot of readSnapshots({ ...backupPlace(from, keys), passphrase })) {
+    if (typeof snapshot === "number") {
+      code = 1;
+      output.value({ snapshot, damaged: true });
+      output.line(`snapshot ${snapshot} is damaged`);
+    } else {
+      output.value(snapshotJson(snapshot));
+      output.line(plain(describeSnapshot(snapshot) + (snapshot.problems.length > 0 ? "; of damaged data" : "")));
+    }
+  }
+  return code;
+}
+
+async function restore(output: Output, options: Options, passphrase: string | undefined): Promise<ExitCode> {
+  process.umask(ownFilesOnly);
+  const [data, database] = [dataFolder(options.data), databaseUrl(options.database)];
+  const unreadProofs: string[] = [];
+  const progress = createProgress("Restoring", !output.json, "records");
+  const settings: RestoreOptions = {
+    ...backupPlace(options.from, options.keys),
+    passphrase,
+    data,
+    database,
+    snapshot: options.snapshot === undefined ? undefined : wholeNumber(options.snapshot, "--snapshot", 1, 99_999_999),
+    successor: options.successor,
+    keepObjectStore: options.keepObjectStore,
+    prepare: options.prepare,
+    witnesses: [...new Set(options.witness?.map(witnessUrl))],
+    ledgers: () => configureLedgers(options, data),
+    proofs: options.proofs && readProofs(findProofs(options.proofs), (path) => unreadProofs.push(path)),
+    onRecord: () => progress.addFiles(1),
+  };
+  const result = await (await import("@attestry/server/backup")).restore(settings).finally(progress.end);
+  printRestored(result, settings, output);
+  for (const path of unreadProofs) output.note(plain(`${path} cannot be read as a proof, and was not compared.`));
+  const findings = options.prepare
+    ? 0
+    : await audit({ data, passphrase, ...(database && { database }) }, result, output);
+  const ok = findings === 0 && result.problems.length === 0;
+  output.value({ ok, ...restoredJson(result), unreadProofs, findings });
+  if (!ok) return 1;
+  return result.missing?.answers.some((answer) => "problem" in answer) ? 3 : 0;
+}
+
+function witnessUrl(text: string): string {
+  const url = /(?:^|=)(https?:\/\/.+)$/.exec(text)?.[1];
+  if (url === undefined) throw new AttestryError("USAGE", `--witness takes URL or VKEY=URL, not "${text}".`);
+  return serverUrl(url);
+}
+
+/** The number of inconsistencies, apart from records that were left out on purpose. */
+async function audit(options: AuditDataOptions, { erased }: RestoreResult, output: Output): Promise<number> {
+  const { auditData } = await import("@attestry/server");
+  const leftOut = new Set<unknown>(erased.flatMap((one) => ("object" in one ? one.object : [])));
+  const isMeant = ({ problem, at }: Finding): boolean => problem === "missing" && leftOut.has(at.object);
+  output.line("\nAuditing the copy. The notary can be started meanwhile.");
+  let found = 0;
+  for await (const finding of auditData(options)) {
+    if (isMeant(finding)) continue;
+    found += 1;
+    output.line(`✗ ${plain(finding.message)}`);
+  }
+  output.line(found === 0 ? "✓ No inconsistencies." : `✗ Inconsistencies: ${count(found)}.`);
+  return found;
+}

@@ -1,0 +1,88 @@
+/** `attestry resubmit`: registers the statements of proof files with a successor log, after its predecessor lost them. */
+import { AttestryError, encodeProofFile, type Statement } from "@attestry/core";
+import { createNotaryClient } from "@attestry/core/client";
+import type { Command } from "commander";
+import { findProofs, type HeldProof, readProofs } from "../backup/proofs.ts";
+import { action, type Context, type ExitCode } from "../command.ts";
+import { examples } from "../help.ts";
+import { serverUrl } from "../settings/settings.ts";
+import { plain } from "../terminal/output.ts";
+import { count } from "../terminal/progress.ts";
+
+interface Options {
+  readonly server?: string;
+}
+
+export function configure(command: Command): void {
+  command
+    .description(
+      "Registers the signed statements in proof files again, with the log that took over after a loss of data. Neither the " +
+        "files nor the issuer's key are needed. The proofs stay as they are, and prove the first time. Safe to repeat.",
+    )
+    .argument("<path...>", "proof files, the files beside them, or folders")
+    .option("--server <url>", "the notary (default: $ATTESTRY_SERVER or http://127.0.0.1:8080)")
+    .option("--json", "print one JSON object per statement, each on its own line")
+    .addHelpText("after", examples(["attestry resubmit scans/", "every proof below that folder"]));
+  action<Options>(command, (context, options, paths) => resubmit(context, options, paths as readonly string[]));
+}
+
+const batchLength = 100;
+
+async function resubmit({ output }: Context, options: Options, given: readonly string[]): Promise<ExitCode> {
+  const paths = findProofs(given);
+  const notary = createNotaryClient({ url: serverUrl(options.server) });
+  const { origin } = await notary.status();
+  const done = { added: 0, known: 0, refused: 0 };
+
+  function refuse(path: string, { code, message }: AttestryError): void {
+    done.refused += 1;
+    output.value({ proof: path, error: { code, message } });
+    output.line(plain(`✗ ${path}: ${message}`));
+  }
+
+  async function register(held: readonly HeldProof[]): Promise<void> {
+    // An older copy of the same log must learn what it lacks, and not give out the indexes again.
+    const own = held.flatMap(({ proof }) => proof.receipts).filter(({ claims }) => claims.iss === origin);
+    const checkpoint = own.sort((a, b) => b.size - a.size)[0]?.evidence.checkpoint;
+    if (checkpoint !== undefined) await notary.compareCheckpoint(checkpoint);
+    const statements = held.map(
+      ({
+        proof: {
+          statement,
+          evidence: { chain },
+        },
+      }) => encodeProofFile({ statement, evidence: chain === undefined ? {} : { chain }, receipts: [] }),
+    );
+    for (const [at, result] of (await notary.register(statements)).entries()) {
+      const { path } = held[at] as HeldProof;
+      if ("error" in result) refuse(path, result.error);
+      else {
+        done[result.isNew ? "added" : "known"] += 1;
+        output.value({ proof: path, index: result.index, isNew: result.isNew });
+        if (result.isNew) output.line(plain(`✓ ${path}: entry ${result.index}`));
+      }
+    }
+  }
+
+  const batch: HeldProof[] = [];
+  for (const held of readProofs(paths, refuse)) {
+    if (isNotarysOwn(held.proof.statement)) refuse(held.path, new AttestryError("POLICY_CLAIMS", notarysOwn));
+    else if (batch.push(held) === batchLength) await register(batch.splice(0));
+  }
+  if (batch.length > 0) await register(batch);
+  const { added, known, refused } = done;
+  output.line(
+    plain(`${origin}: ${count(added)} registered again, ${count(known)} there already, ${count(refused)} refused.`),
+  );
+  return refused === 0 ? 0 : 1;
+}
+
+const notarysOwn =
+  "The notary made this statement about its own data. If it is lost, repeat the act, or ask for a new extract.";
+
+/** Its hash in the log would claim an act that the notary has no record of. */
+function isNotarysOwn({ contentType = "", extract }: Statement): boolean {
+  return (
+    extract !== undefined || /^application\/vnd\.attestry\.(custody|action|register-|succession)/.test(contentType)
+  );
+}

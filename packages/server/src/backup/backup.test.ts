@@ -1,0 +1,123 @@
+import assert from "node:assert/strict";
+import { cpSync, existsSync, globSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { DatabaseSync } from "node:sqlite";
+import { test } from "node:test";
+import { createDeviceClient, createRegisterDataClient } from "@attestry/core/client";
+import { findingsOf, startCopy, startFullNotary } from "../../test-kit/backup.ts";
+import { temporaryFolder } from "../../test-kit/notary.ts";
+import { startServer } from "../server.ts";
+import { backUp } from "./backup.ts";
+import { restore } from "./restore.ts";
+
+/** Twice, it undoes itself. */
+function flipBit(path: string): void {
+  const bytes = readFileSync(path);
+  bytes[60] = (bytes[60] ?? 0) ^ 1;
+  writeFileSync(path, bytes);
+}
+
+test("the backups of one notary", async (t) => {
+  const { server, deed, store, vault, registrar } = await startFullNotary(t);
+  const { data } = server;
+  const home = temporaryFolder(t);
+  const at = (name: string): string => join(home, name);
+  const place = at("backup");
+  const segments = (id: string): string[] => globSync(`${place}/objects/*/${id}.*`);
+
+  await t.test("one that is taken under load has what was acknowledged before, and audits clean", async () => {
+    const acknowledged = server.notary.status.head.size;
+    let isBusy = true;
+    const repeat = async (act: (at: number) => Promise<unknown>): Promise<void> => {
+      for (let at = 0; isBusy; at++) await act(at);
+    };
+    const holders = [{ name: "B. Okafor", share: [1, 1] as const }];
+    const load = [
+      repeat(() => store()),
+      repeat((at) => registrar.importRecords("land", { records: [{ number: `L-${at}`, holders }] })),
+    ];
+    const { snapshot } = await backUp({ data, place }).finally(() => {
+      isBusy = false;
+    });
+    await Promise.all(load);
+    assert.ok(snapshot.treeSize >= acknowledged);
+    assert.deepEqual((await restore({ place, data: at("busy") })).problems, []);
+    assert.deepEqual(await findingsOf({ data: at("busy") }), []);
+  });
+
+  await t.test("a copy has records, registers, devices and unknown files, and no unfinished upload", async (t) => {
+    mkdirSync(join(data, "notes"));
+    writeFileSync(join(data, "notes", "für später.txt"), "kept");
+    const upload = await vault.beginUpload({ size: 10 });
+    await backUp({ data, place });
+    assert.equal((await restore({ place, data: at("whole") })).registers, true);
+    const copy = await startCopy(t, { data: at("whole") });
+    assert.deepEqual(await copy.read(deed.id), deed.content);
+    assert.match(await copy.title("T-1"), /Moreau/);
+    assert.equal((await createDeviceClient(copy).list())[0]?.name, "camera-1");
+    assert.equal(readFileSync(at("whole/notes/für später.txt"), "utf8"), "kept");
+    assert.ok(!readFileSync(at("whole/vault.db")).includes(upload));
+  });
+
+  await t.test("the next one writes only what changed; the one that is kept is whole", async () => {
+    await server.notary.register([await server.issuer.statement()]);
+    const before = globSync(`${place}/chunks/*/*`);
+    const { bytesWritten } = await backUp({ data, place, keep: 1 });
+    assert.ok(bytesWritten > 0 && bytesWritten < deed.content.length, String(bytesWritten));
+    assert.deepEqual(readdirSync(join(place, "snapshots")), ["00000003"]);
+    assert.ok(before.some((path) => !existsSync(path)));
+  });
+
+  await t.test("an older copy cannot be backed up over a newer one, nor a folder restored over", async () => {
+    await assert.rejects(backUp({ data: at("busy"), place }), { code: "VERIFY_CONSISTENCY" });
+    await assert.rejects(restore({ place, data }), { code: "CONFLICT_EXISTS" });
+    await assert.rejects(backUp({ data, place: join(data, "backup") }), /is in the data folder/);
+    await assert.rejects(backUp({ data, place: at("other"), keysPlace: place }), /keys of another backup/);
+    await assert.rejects(backUp({ data, place, isFinal: true }), /The notary is running/);
+  });
+
+  await t.test("damage in the backup is named, keeps a notary from starting, and is repaired", async () => {
+    const options = { place, data: at("damaged") };
+    flipBit(segments(deed.id)[0] ?? "");
+    assert.match(String((await restore({ ...options, prepare: true })).problems), new RegExp(deed.id));
+    const [first = "", second = ""] = globSync(`${place}/keys/chunks/*`);
+    cpSync(first, second);
+    await assert.rejects(restore(options), { code: "FATAL_CORRUPT" });
+    await assert.rejects(startServer({ data: options.data, port: 0 }), /is not finished/);
+    assert.equal((await backUp({ data, place, reread: true })).repaired, 2);
+    assert.deepEqual((await restore(options)).problems, []);
+    assert.deepEqual(await findingsOf(options), []);
+  });
+
+  await t.test("what was erased leaves the backup, and does not come back with an earlier snapshot", async (t) => {
+    await restore({ place, data: at("earlier"), prepare: true });
+    await vault.erase(deed.id, "order 7", "expungement");
+    await createRegisterDataClient({ url: server.url, token: server.token }).erase("land", "T-1", {
+      order: "8".repeat(64),
+      reason: "a court order",
+    });
+    const { snapshot } = await backUp({ data, place });
+    assert.deepEqual(segments(deed.id), []);
+    const { erased, registers } = await restore({ place, data: at("earlier"), snapshot: snapshot.number - 1 });
+    assert.deepEqual(erased, [
+      { object: deed.id, subject: "record 17" },
+      { register: "land", record: "T-1", order: "8".repeat(64) },
+    ]);
+    assert.equal(registers, false);
+    assert.deepEqual(globSync(at(`earlier/objects/*/${deed.id}*`)), []);
+    assert.doesNotMatch(await (await startCopy(t, { data: at("earlier") })).title("T-1"), /Moreau/);
+  });
+
+  await t.test("damage at the notary is named, and removes no earlier snapshot", async () => {
+    const [changed, lost] = [await store(), await store()];
+    await server.close();
+    flipBit(join(data, "objects", changed.id.slice(0, 2), changed.id));
+    rmSync(join(data, "objects", lost.id.slice(0, 2), lost.id));
+    using db = new DatabaseSync(join(data, "log.db"));
+    db.exec("UPDATE entry SET entry = x'00' WHERE idx = 1");
+    const { problems } = (await backUp({ data, place, keep: 1 })).snapshot;
+    for (const part of [`${changed.id} is damaged`, `${lost.id} is missing`, "entries do not lead"])
+      assert.ok(String(problems).includes(part), part);
+    assert.equal(readdirSync(join(place, "snapshots")).length, 4);
+  });
+});

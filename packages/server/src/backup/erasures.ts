@@ -1,0 +1,36 @@
+/** What was erased after a snapshot does not come back with it: the newest snapshot lists every erasure. */
+import { existsSync } from "node:fs";
+import { join } from "node:path";
+import { DatabaseSync } from "node:sqlite";
+import { decodeBase64, decodeHex, encodeBase64 } from "@attestry/core";
+import { parseErasure } from "@attestry/core/register";
+import { erasedRecords } from "./records.ts";
+import type { Erasures } from "./repository/snapshot.ts";
+import { rowsOf } from "./rows.ts";
+
+/** Something that the restored log does not know to be erased. */
+export type LaterErasure =
+  | { readonly object: string; readonly subject: string | undefined }
+  | { readonly register: string; readonly record: string; readonly order: string };
+
+export function listErasures(copy: string): Erasures {
+  const rows = [...rowsOf<{ entry: number; body: Uint8Array }>(copy, "registers.db", "erasures")];
+  return {
+    objects: erasedRecords(copy).map(({ id }) => id),
+    values: rows.map(({ entry, body }) => ({ entry, body: encodeBase64(body) })),
+  };
+}
+
+/** Removes the names and values of registers that were erased after the log had that size. */
+export function eraseValuesAgain(folder: string, { values }: Erasures, treeSize: number): LaterErasure[] {
+  const later = values.filter(({ entry }) => entry >= treeSize).map(({ body }) => parseErasure(decodeBase64(body)));
+  const path = join(folder, "registers.db");
+  if (later.length === 0 || !existsSync(path)) return [];
+  using db = new DatabaseSync(path);
+  db.exec("PRAGMA secure_delete = ON");
+  for (const table of ["secrets", "applied_secrets"]) {
+    const remove = db.prepare(`DELETE FROM ${table} WHERE digest = ?`);
+    for (const digest of later.flatMap(({ digests }) => digests)) remove.run(decodeHex(digest));
+  }
+  return later.map(({ register, record, order }) => ({ register, record, order }));
+}

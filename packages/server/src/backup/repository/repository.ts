@@ -1,0 +1,104 @@
+/**
+ * A backup's files, each encrypted and bound to its name (docs/format/backup.md; HKDF: RFC 5869, AES-GCM: NIST SP
+ * 800-38D). Those below `keys/` may be in another place than the rest.
+ */
+import { createCipheriv, createDecipheriv, createHmac, hkdfSync, randomBytes, randomUUID } from "node:crypto";
+import { AttestryError, encodeUtf8, equalBytes } from "@attestry/core";
+import { type BackupKey, readKey, writeKey } from "./key.ts";
+import { isAddress, openStore } from "./open-store.ts";
+import type { BackupStore } from "./store.ts";
+
+export interface BackupPlace {
+  /** A folder, or an address in Blob Storage. */
+  readonly place: string;
+  /** The same for the keys. Default: with the rest. */
+  readonly keysPlace?: string | undefined;
+  readonly passphrase?: string | undefined;
+  /** For Blob Storage. Default: Entra ID. */
+  readonly connectionString?: string | undefined;
+}
+
+export interface Repository extends Pick<BackupStore, "list" | "remove">, Pick<BackupKey, "isProtected"> {
+  /** Writes a file, and reads it back. @throws UNAVAILABLE_STORAGE */
+  write(name: string, content: Uint8Array): Promise<void>;
+  /** Undefined when it is missing, or not as it was written. @throws UNAVAILABLE_STORAGE */
+  read(name: string): Promise<Uint8Array | undefined>;
+  /** A name that equal contents share, and that says nothing about them: 64 hexadecimal digits. */
+  idOf(content: Uint8Array): string;
+}
+
+/** @throws USAGE_FILE when there is no backup to read, or its keys are elsewhere; as `readKey` */
+export async function openRepository(where: BackupPlace, use: "read" | "write"): Promise<Repository> {
+  const { place, keysPlace = place, passphrase, connectionString } = where;
+  if (use === "write" && passphrase === undefined && isAddress(keysPlace))
+    throw new AttestryError("USAGE_PASSPHRASE", "Keys in Blob Storage need a passphrase: --passphrase-file FILE.");
+  const data = await openStore(place, connectionString);
+  const keys = await openStore(keysPlace, connectionString);
+  let key = await readKey(keys, passphrase);
+  if (key === undefined && (await data.list("snapshots")).length > 0) {
+    const message = `${keysPlace} lacks keys/backup.keyring. Name the place of the backup's keys: --keys PLACE.`;
+    throw new AttestryError("USAGE_FILE", message);
+  }
+  if (use === "write") await checkPair(data, keys, keysPlace);
+  if (use === "write" && (key === undefined || (!key.isProtected && passphrase !== undefined)))
+    key = await writeKey(keys, passphrase, key?.secret);
+  if (key === undefined) throw noBackup(place);
+  return encrypted(key, (name) => (name.startsWith("keys") ? keys : data));
+}
+
+/** Two backups with one place for their keys would remove each other's. Both places have the same random name. */
+async function checkPair(data: BackupStore, keys: BackupStore, keysPlace: string): Promise<void> {
+  const [own, paired] = [await data.get("backup.id"), await keys.get("keys/backup.id")];
+  const id = own ?? encodeUtf8(`${randomUUID()}\n`);
+  if (paired !== undefined && !equalBytes(paired, id))
+    throw new AttestryError("CONFLICT_EXISTS", `${keysPlace} has the keys of another backup. Give each its own place.`);
+  if (own === undefined) await data.put("backup.id", id);
+  if (paired === undefined) await keys.put("keys/backup.id", id);
+}
+
+export function noBackup(place: string): AttestryError {
+  return new AttestryError(
+    "USAGE_FILE",
+    `${place} has no finished backup. Name the place that attestry backup wrote to.`,
+  );
+}
+
+const [saltLength, tagLength] = [32, 16];
+/** Each file has a key of its own, so the nonce need not change. */
+const nonce = new Uint8Array(12);
+
+function encrypted({ secret, isProtected }: BackupKey, storeOf: (name: string) => BackupStore): Repository {
+  const derive = (salt: Uint8Array, use: string): Uint8Array =>
+    new Uint8Array(hkdfSync("sha256", secret, salt, encodeUtf8(`attestry backup ${use}`), 32));
+  const naming = derive(new Uint8Array(), "names");
+  return {
+    isProtected,
+    list: (folder) => storeOf(folder).list(folder),
+    remove: (name) => storeOf(name).remove(name),
+    idOf: (content) => createHmac("sha256", naming).update(content).digest("hex"),
+
+    async write(name, content) {
+      const store = storeOf(name);
+      const salt = randomBytes(saltLength);
+      const cipher = createCipheriv("aes-256-gcm", derive(salt, name), nonce);
+      const sealed = Buffer.concat([salt, cipher.update(content), cipher.final(), cipher.getAuthTag()]);
+      await store.put(name, sealed);
+      if (sealed.equals((await store.get(name)) ?? new Uint8Array())) return;
+      await store.remove(name); // or the next backup would rely on it
+      throw new AttestryError("UNAVAILABLE_STORAGE", `The backup's storage does not return ${name} as it was written.`);
+    },
+
+    async read(name) {
+      const sealed = await storeOf(name).get(name);
+      if (sealed === undefined || sealed.length < saltLength + tagLength) return undefined;
+      const decipher = createDecipheriv("aes-256-gcm", derive(sealed.subarray(0, saltLength), name), nonce);
+      const content = decipher.setAuthTag(sealed.subarray(-tagLength)).update(sealed.subarray(saltLength, -tagLength));
+      try {
+        decipher.final();
+        return content;
+      } catch {
+        return undefined;
+      }
+    },
+  };
+}

@@ -1,0 +1,91 @@
+/** A snapshot: the list of what a notary stored at one moment. It is written last, so it lists only what is there. */
+import { AttestryError, encodeUtf8 } from "@attestry/core";
+import { Type } from "typebox";
+import { Value } from "typebox/value";
+import type { Repository } from "./repository.ts";
+
+export interface Snapshot {
+  readonly format: 1;
+  /** 1 for the first of its backup. */
+  readonly number: number;
+  /** ISO 8601. */
+  readonly time: string;
+  /** Of the program that made it. */
+  readonly version: string;
+  readonly origin: string;
+  readonly treeSize: number;
+  /** Hexadecimal. */
+  readonly rootHash: string;
+  /** The log's checkpoint when the backup ended. A busy log has grown by then. */
+  readonly lastCheckpoint: string;
+  /** Whether the notary was retired with it, so that nothing came later. */
+  readonly isFinal: boolean;
+  /** Number of stored records. */
+  readonly records: number;
+  /** Paths below the data folder, with "/"; the names of their chunks, in order. */
+  readonly files: readonly { readonly path: string; readonly chunks: readonly string[] }[];
+  /** Everything that was ever erased. */
+  readonly erased: Erasures;
+  /** What was damaged at the notary, as sentences. */
+  readonly problems: readonly string[];
+}
+
+export interface Erasures {
+  /** Ids of stored records. */
+  readonly objects: readonly string[];
+  /** Erasures in registers: the log's entry, and its content in base64. */
+  readonly values: readonly { readonly entry: number; readonly body: string }[];
+}
+
+const [text, count] = [Type.String(), Type.Integer({ minimum: 0 })];
+/** A path that stays below the folder that it is joined to. */
+const below = Type.String({ pattern: "^(?!(?:[^]*[/\\\\])?\\.\\.(?:[/\\\\]|$))[^/\\\\]" });
+const form = Type.Object({
+  format: Type.Literal(1),
+  number: count,
+  time: text,
+  version: text,
+  origin: text,
+  treeSize: count,
+  rootHash: text,
+  lastCheckpoint: text,
+  isFinal: Type.Boolean(),
+  records: count,
+  files: Type.Array(Type.Object({ path: below, chunks: Type.Array(below) })),
+  erased: Type.Object({ objects: Type.Array(text), values: Type.Array(Type.Object({ entry: count, body: text })) }),
+  problems: Type.Array(text),
+});
+
+export const snapshotName = (number: number): string => `snapshots/${String(number).padStart(8, "0")}`;
+
+/** Their numbers, the newest first. */
+export async function listSnapshots(repository: Repository): Promise<number[]> {
+  const numbers = (await repository.list("snapshots")).flatMap((name) => /^snapshots\/(\d{8})$/.exec(name)?.[1] ?? []);
+  return numbers.map(Number).sort((a, b) => b - a);
+}
+
+export function writeSnapshot(repository: Repository, snapshot: Snapshot): Promise<void> {
+  return repository.write(snapshotName(snapshot.number), encodeUtf8(JSON.stringify(snapshot)));
+}
+
+/** Undefined when it is damaged. @throws FATAL_VERSION */
+export async function readSnapshot(repository: Repository, number: number): Promise<Snapshot | undefined> {
+  const bytes = await repository.read(snapshotName(number));
+  if (bytes === undefined) return undefined;
+  const value: unknown = JSON.parse(new TextDecoder().decode(bytes));
+  if (Value.Check(form, value)) return value;
+  const message = `Snapshot ${number} has a form that this version does not know. Use the version that made it.`;
+  throw new AttestryError("FATAL_VERSION", message);
+}
+
+/** The first of these that is not damaged; undefined for an empty list. @throws FATAL_CORRUPT when all are */
+export async function readNewest(repository: Repository, numbers: readonly number[]): Promise<Snapshot | undefined> {
+  if (numbers.length === 0) return undefined;
+  for (const number of numbers) {
+    const snapshot = await readSnapshot(repository, number);
+    if (snapshot !== undefined) return snapshot;
+  }
+  const message =
+    "No snapshot of the backup can be read: they are damaged, or --keys names the keys of another backup.";
+  throw new AttestryError("FATAL_CORRUPT", message);
+}

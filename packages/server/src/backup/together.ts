@@ -1,0 +1,15 @@
+/** Several things at once, to hide the waits for a disk or a network. */
+
+const atOnce = 8;
+
+/** Acts on each item. Ends at the first error, once the running actions have ended. */
+export async function together<T>(items: Iterable<T>, act: (item: T) => Promise<void>): Promise<void> {
+  const queue = (function* () {
+    yield* items;
+  })();
+  const work = async (): Promise<void> => {
+    for (const item of queue) await act(item); // an error closes the queue for all
+  };
+  const results = await Promise.allSettled(Array.from({ length: atOnce }, work));
+  for (const result of results) if (result.status === "rejected") throw result.reason;
+}

@@ -1,0 +1,65 @@
+/** What the tests of backups share: a notary that has some of everything, and ways to look at a copy. */
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import type { TestContext } from "node:test";
+import { sha256 } from "@attestry/core";
+import { createDeviceClient, createRegisterClient, createVaultClient, type VaultClient } from "@attestry/core/client";
+import { type AuditDataOptions, auditData } from "../src/audit/data-folder.ts";
+import { type RunningServer, type ServerOptions, startServer } from "../src/server.ts";
+import { randomContent } from "./http/vault.ts";
+import { createIssuer } from "./notary.ts";
+import { person, type RegisterStage, startRegister } from "./register.ts";
+
+export interface Stored {
+  readonly id: string;
+  readonly content: Uint8Array;
+}
+
+export interface FullNotary extends RegisterStage {
+  readonly vault: VaultClient;
+  /** It has two segments. */
+  readonly deed: Stored;
+  store(length?: number): Promise<Stored>;
+}
+
+/** With a stored record, the title T-1 of A. Moreau, and the device "camera-1". */
+export async function startFullNotary(t: TestContext, options: Partial<ServerOptions> = {}): Promise<FullNotary> {
+  const stage = await startRegister(t, options);
+  const { url, token, issuer } = stage.server;
+  const vault = createVaultClient({ url, token });
+  async function store(length = 100): Promise<Stored> {
+    const content = randomContent(length);
+    const id = await vault.beginUpload({ size: length });
+    await vault.append(id, 0, content);
+    await vault.commit(id, await issuer.statement({ digest: sha256(content) }), "filing");
+    return { id, content };
+  }
+  await stage.ownTitle("T-1", person());
+  const devices = createDeviceClient({ url, token });
+  await devices.enrol((await devices.invite("camera-1")).code, createIssuer().signer.publicKey);
+  return { ...stage, vault, store, deed: await store(1_100_000) };
+}
+
+export interface RunningCopy extends RunningServer {
+  readonly token: string;
+  read(id: string): Promise<Uint8Array>;
+  /** Everything that a registrar sees of a title, as JSON. */
+  title(number: string): Promise<string>;
+}
+
+export async function startCopy(t: TestContext, options: ServerOptions): Promise<RunningCopy> {
+  const server = await startServer({ port: 0, ...options });
+  t.after(() => server.close());
+  const contact = { url: server.url, token: readFileSync(join(options.data, "admin.token"), "utf8").trim() };
+  return {
+    ...server,
+    ...contact,
+    read: async (id) =>
+      new Uint8Array(Buffer.concat(await Array.fromAsync(await createVaultClient(contact).read(id, "a test")))),
+    title: async (number) => JSON.stringify(await createRegisterClient(contact).record("land", number)),
+  };
+}
+
+export async function findingsOf(options: AuditDataOptions): Promise<string[]> {
+  return (await Array.fromAsync(auditData(options))).map(({ message }) => message);
+}
