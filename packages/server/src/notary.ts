@@ -67,7 +67,7 @@ export interface NotaryStatus {
   readonly anchoring: AnchoringStatus;
 }
 
-export interface Notary extends Pick<Prover, "receipts" | "receipt" | "receiptOf" | "proofFile"> {
+export interface Notary extends Pick<Prover, "receipts" | "receipt" | "receiptOf" | "proofFile" | "entryStates"> {
   /** The log's ES256 key, where a ledger checks it. */
   readonly signForLedger: Signer;
   readonly origin: string;

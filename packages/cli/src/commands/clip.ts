@@ -12,10 +12,12 @@ import {
   startOf,
   withTreeEvidence,
 } from "@attestry/core";
+import { checkClock } from "@attestry/core/client";
 import type { Command } from "commander";
 import { action, type Context, type ExitCode } from "../command.ts";
 import { hashFile } from "../files/hash-file.ts";
 import { mediaType } from "../files/media-type.ts";
+import { checkWritable } from "../files/writable.ts";
 import { writeFileWhole } from "../files/write-file.ts";
 import { examples } from "../help.ts";
 import { registerOne } from "../notarize/registration.ts";
@@ -162,6 +164,8 @@ async function clipRedacted(
   const server = serverUrl(options.server);
   const data = dataFolder(options.data);
   const { notary } = await contactNotary(server, data);
+  checkWritable(`${out}.proof`);
+  await checkClock({ url: server });
   const identity = await openIdentity(options, { data, server, notary }, output);
   const after = await notary.newestCheckpoint();
 

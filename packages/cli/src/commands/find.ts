@@ -16,6 +16,7 @@ import { fault, notAFile } from "../files/read-and-hash.ts";
 import { keepCopy, writeFileWhole } from "../files/write-file.ts";
 import { examples } from "../help.ts";
 import { checkText, serverUrl, wholeNumber } from "../settings/settings.ts";
+import { parseTime } from "../settings/time.ts";
 import { type Output, plain } from "../terminal/output.ts";
 import { count } from "../terminal/progress.ts";
 
@@ -105,8 +106,8 @@ async function queriesOf(options: Options, what: string | undefined): Promise<En
   const query = {
     ...(what === undefined ? {} : { digest: await digestOf(what) }),
     ...(issuer === undefined ? {} : { issuer }),
-    ...(from === undefined ? {} : { from: timeOf(from, "--from", 0) }),
-    ...(to === undefined ? {} : { to: timeOf(to, "--to", 1) }),
+    ...(from === undefined ? {} : { from: parseTime(from, "--from") }),
+    ...(to === undefined ? {} : { to: parseTime(to, "--to", 86_400) }),
   };
   return subject === undefined ? [query] : spellingsOf(subject).map((spelt) => ({ ...query, subject: spelt }));
 }
@@ -118,15 +119,6 @@ async function digestOf(what: string): Promise<Uint8Array> {
   if (isThere) return (await hashFile(what)).digest;
   const message = `"${what}" is neither an existing file nor a SHA-256 hash (64 hexadecimal digits).`;
   throw new AttestryError("USAGE_FILE", message, { data: { path: what } });
-}
-
-/** A time; for a date its start (UTC), `days` later. */
-function timeOf(text: string, option: string, days: number): Date {
-  const [, date, time] = /^(\d{4}-\d\d-\d\d)(T\d\d:\d\d(?::\d\d(?:\.\d+)?)?(?:Z|[+-]\d\d:\d\d))?$/.exec(text) ?? [];
-  const parsed = new Date(time === undefined ? `${date}T00:00:00Z` : text);
-  if (time === undefined) parsed.setUTCDate(parsed.getUTCDate() + days);
-  if (!Number.isNaN(parsed.getTime())) return parsed;
-  throw new AttestryError("USAGE", `${option} takes a time like 2026-11-22 or 2026-11-22T10:30:00Z, not "${text}".`);
 }
 
 function printEntry(entry: EntrySummary, output: Output): void {

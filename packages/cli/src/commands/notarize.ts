@@ -1,12 +1,14 @@
 /** `attestry notarize`: hashes and signs files, registers the statements, and writes each proof. */
 import { join } from "node:path";
 import { AttestryError, checkClaims, encodeHex, type Relation, tidyText } from "@attestry/core";
-import { createVaultClient, recordClassName, type VaultClient } from "@attestry/core/client";
+import { checkClock, createVaultClient, recordClassName, type VaultClient } from "@attestry/core/client";
 import type { Command } from "commander";
 import { action, type Context, type ExitCode } from "../command.ts";
+import { excludeOption } from "../files/exclude.ts";
 import { hashStandardInput } from "../files/hash-file.ts";
 import { mediaTypeForm } from "../files/media-type.ts";
 import { type FoundFile, standardInput, type WalkEvents, walkFiles } from "../files/walk.ts";
+import { checkWritable } from "../files/writable.ts";
 import { writeFileWhole } from "../files/write-file.ts";
 import { examples } from "../help.ts";
 import { type Connection, type NotarizeOptions, notarizeFiles } from "../notarize/notarize.ts";
@@ -27,6 +29,10 @@ interface Options extends IdentityOptions {
   readonly server?: string;
   readonly data?: string;
   readonly out?: string;
+  readonly exclude?: readonly string[];
+  readonly list?: string;
+  readonly columns?: string;
+  readonly encoding?: string;
   readonly subject?: string;
   readonly type?: string;
   readonly supersedes?: string;
@@ -41,18 +47,20 @@ interface Options extends IdentityOptions {
 /** Time-out for one part on a slow connection, in milliseconds. What arrived by then counts. */
 const vaultTimeout = 120_000;
 
+const inputProof = "standard-input.proof";
+
 export function configure(command: Command): void {
   command
     .description(
       "Hashes each file, signs the hash with your key, registers it at the notary, and writes the " +
         "proof to FILE.proof. The file itself never leaves this machine, except with --store, which keeps it in the notary's " +
         "vault, encrypted.\n\n" +
-        "Folders are searched recursively; symbolic links in them, proof files, and temporary files of systems and office programs " +
+        "Folders are searched recursively; symbolic links in them, proof files, .git, and temporary files of systems and office programs " +
         "are skipped. So are files that already have a proof. A file that changed since its proof, " +
         "or whose proof differs from your options, is reported and not notarised: --force notarises it again and " +
         "keeps the earlier proof as FILE.proof.1, FILE.proof.2, …",
     )
-    .argument("<path...>", 'files, folders, quoted globs, or "-" for standard input')
+    .argument("[path...]", 'files, folders, quoted globs, or "-" for standard input')
     .option("--server <url>", "the notary (default: $ATTESTRY_SERVER or http://127.0.0.1:8080)")
     .option("--data <dir>", "data folder with your key (default: $ATTESTRY_DATA or ~/.attestry)")
     .option("--out <dir>", "write the proofs into this folder instead, laid out like the files")
@@ -61,6 +69,10 @@ export function configure(command: Command): void {
       "number of the record that the file belongs to; no personal data (default: the file's hash)",
       tidyText,
     )
+    .option(...excludeOption)
+    .option("--list <file>", 'notarise the files of this table (CSV), with its columns "file" and "record"')
+    .option("--columns <file,record>", "the names of those two columns, if the table has others")
+    .option("--encoding <name>", "the table's encoding, such as windows-1252 (default: UTF-8 or UTF-16)")
     .option("--type <media-type>", "media type of the file (default: by its extension)")
     .option("--supersedes <proof>", "declare that this file replaces the one of an earlier proof")
     .option("--reason <text>", "the reason, shown to everybody who verifies the earlier one")
@@ -77,6 +89,7 @@ export function configure(command: Command): void {
     "after",
     examples(
       ["attestry notarize deed.pdf", "writes deed.pdf.proof"],
+      ["attestry notarize --list scans/index.csv", "each file with its own record number"],
       [
         "attestry notarize scans/ 'video/*.mp4' --out proofs",
         "a whole folder and some videos; the proofs go to proofs/",
@@ -99,6 +112,9 @@ async function notarize(context: Context, options: Options, paths: readonly stri
   const { output } = context;
   checkUse(options, paths, output.json);
   checkValues(options);
+  const listed =
+    options.list === undefined ? undefined : (await import("../notarize/list.ts")).readList(options.list, options);
+  if (paths[0] === standardInput && options.out !== undefined) checkWritable(join(options.out, inputProof));
   const { supersedes, reason = "" } = options;
   const relation = supersedes === undefined ? undefined : relationTo(readProof(supersedes), "supersedes", reason);
   const server = serverUrl(options.server);
@@ -107,6 +123,7 @@ async function notarize(context: Context, options: Options, paths: readonly stri
   const token = options.store ? bearerToken(options, "a token with the role creator") : undefined;
   const connect = async (): Promise<VaultConnection> => {
     const { notary, status } = await contactNotary(server, data);
+    await checkClock({ url: server });
     const identity = await openIdentity(options, { data, server, notary }, output);
     checkStatement(options, identity, relation);
     origin = status.origin;
@@ -126,7 +143,9 @@ async function notarize(context: Context, options: Options, paths: readonly stri
 
   const progress = createProgress(options.store ? "Storing" : "Notarising", !output.json);
   const summary = createRunSummary(output, progress, () => ({ server, origin }));
-  const walk = (events: WalkEvents): AsyncGenerator<FoundFile> => walkFiles(paths, events, options.out);
+  async function* walk(events: WalkEvents): AsyncGenerator<FoundFile> {
+    yield* listed ?? walkFiles(paths, events, options.out, options.exclude);
+  }
   followTotals(progress, walk({ onProblem() {}, onSkipped() {} }));
   const { recordClass, purpose = "storing" } = options;
   const journal = openJournal(data, server);
@@ -145,6 +164,11 @@ function checkUse(options: Options, paths: readonly string[], json: boolean): vo
   const usage = (message: string): never => {
     throw new AttestryError("USAGE", message);
   };
+  if (options.list === undefined) {
+    if (paths.length === 0) usage("Name the files or folders to notarise, or a table of them with --list.");
+    if ((options.columns ?? options.encoding) !== undefined) usage("--columns and --encoding require --list.");
+  } else if ((paths[0] ?? options.subject ?? options.exclude) !== undefined)
+    usage("--list names the files and their record numbers, so it excludes paths, --subject and --exclude.");
   if (paths.includes(standardInput) && paths.length > 1)
     usage('Standard input ("-") cannot be combined with other paths.');
   if (paths[0] === standardInput && options.out === undefined && (json || process.stdout.isTTY)) {
@@ -214,7 +238,7 @@ async function fromStandardInput({ output }: Context, options: Options, what: No
   const { proof, index } = await registerOne(identity, notary, await signDigest(digest, connection, what));
   if (options.out === undefined) writeOut(proof);
   else {
-    const path = join(options.out, "standard-input.proof");
+    const path = join(options.out, inputProof);
     writeFileWhole(path, proof);
     output.line(`${output.style("green", "✓")} standard input → ${path} (entry ${index})`);
     output.value({ file: standardInput, status: "notarized", proof: path, hash: encodeHex(digest), index });

@@ -1,5 +1,6 @@
 /** `attestry revoke`: registers a statement that revokes an earlier one, with a reason that verifiers are shown. */
 import { AttestryError, encodeHex, leafHash, type Statement } from "@attestry/core";
+import { checkClock } from "@attestry/core/client";
 import type { Command } from "commander";
 import { action, type Context, type ExitCode } from "../command.ts";
 import { examples } from "../help.ts";
@@ -55,6 +56,7 @@ async function revoke({ output }: Context, options: Options, path: string): Prom
   const server = serverUrl(options.server);
   const data = dataFolder(options.data);
   const { notary } = await contactNotary(server, data);
+  await checkClock({ url: server });
   const identity = await openIdentity(options, { data, server, notary }, output);
   const { issuer, digest } = proof.statement;
   if (identity.issuer !== issuer) {

@@ -1,10 +1,12 @@
 /** `attestry verify`: checks files against their proofs, and says what each verdict rests on. */
 import { existsSync, statSync } from "node:fs";
-import { AttestryError, isAttestryError } from "@attestry/core";
-import { type Reached, reachNotary } from "@attestry/core/client/judge";
+import { resolve } from "node:path";
+import { AttestryError, isAttestryError, isProofFileName } from "@attestry/core";
+import { maxEntryStates, type Reached, reachNotary, reachNotaryForMany } from "@attestry/core/client/judge";
 import type { Command } from "commander";
 import { action, type Context, type ExitCode } from "../command.ts";
 import { asAttestryError } from "../errors.ts";
+import { excludeOption } from "../files/exclude.ts";
 import { hashStandardInput } from "../files/hash-file.ts";
 import { type HashOutcome, hashFiles } from "../files/hash-pool.ts";
 import { type FoundFile, standardInput, walkFiles } from "../files/walk.ts";
@@ -16,18 +18,20 @@ import { createRows } from "../recording/rows.ts";
 import { findSegments } from "../recording/segments.ts";
 import { dataFolder, nodeUrl, serverUrl } from "../settings/settings.ts";
 import { type Output, plain, printError, quoted } from "../terminal/output.ts";
-import { count, createProgress, followTotals } from "../terminal/progress.ts";
+import { createProgress, followTotals } from "../terminal/progress.ts";
 import { trustFrom } from "../trust/read.ts";
 import { readCredentialFile, withCredential } from "../verify/credential.ts";
 import { createInventory } from "../verify/missing.ts";
 import { withOwnProof } from "../verify/own-proof.ts";
 import { openPins } from "../verify/pins.ts";
 import { readProofBytes } from "../verify/proof.ts";
-import { detailLines, reportJson, verdictLine } from "../verify/report-text.ts";
+import { detailLines, hashLines, reportJson, verdictLine } from "../verify/report-text.ts";
+import { createSummary } from "../verify/summary.ts";
 import { exitOf, type FileReport, type VerifyMeans, verifyByLookUp, verifyWithProof } from "../verify/verification.ts";
 
 interface Options {
   readonly proof?: string;
+  readonly exclude?: readonly string[];
   readonly server?: string;
   readonly offline?: boolean;
   readonly trust?: string;
@@ -47,6 +51,7 @@ export function configure(command: Command): void {
     )
     .argument("<path...>", 'files, folders, quoted globs, or "-" for standard input')
     .option("--proof <file>", "the proof file; for several files, the folder with their proofs")
+    .option(...excludeOption)
     .option("--server <url>", "the notary to ask (default: $ATTESTRY_SERVER or http://127.0.0.1:8080)")
     .option("--offline", "use no network at all")
     .option("--trust <file>", "trust file: the logs, witnesses and issuers that you trust")
@@ -76,9 +81,9 @@ async function verifyPaths({ output }: Context, options: Options, paths: readonl
   if (paths.includes(standardInput) && paths.length > 1)
     throw new AttestryError("USAGE", 'Standard input ("-") cannot be combined with other paths.');
   const placeOf = proofPlaces(paths, options.proof);
-  const means = await openMeans(options);
+  const means = await openMeans(options, isOneFile(paths) ? reachNotary : reachNotaryForMany);
   means.reach?.(); // while the first file is hashed
-  if (paths[0] !== standardInput) return verifyFiles(paths, options.proof, placeOf, means, output);
+  if (paths[0] !== standardInput) return verifyFiles(paths, options, placeOf, means, output);
   const { digest } = await hashStandardInput();
   return show(standardInput, await judge(undefined, digest, placeOf(undefined), means), output, true);
 }
@@ -87,6 +92,8 @@ async function verifyPaths({ output }: Context, options: Options, paths: readonl
 interface ProofPlace {
   readonly path: string;
   readonly required: boolean;
+  /** The folder of proofs that the user named. */
+  readonly folder?: string | undefined;
 }
 
 /** @throws USAGE when one proof is named for several files */
@@ -95,8 +102,9 @@ function proofPlaces(
   option: string | undefined,
 ): (file: FoundFile | undefined) => ProofPlace | undefined {
   if (option === undefined || isKind(option, "folder"))
-    return (file) => file && { path: proofPathFor(file), required: false };
+    return (file) => file && { path: proofPathFor(file), required: false, folder: option };
   if (paths.length > 1 || isKind(paths[0], "folder")) {
+    if (!existsSync(option)) throw new AttestryError("USAGE", `--proof: there is no folder ${resolve(option)}.`);
     throw new AttestryError(
       "USAGE",
       "--proof names a single file's proof. For several files, name the folder with their proofs.",
@@ -110,7 +118,11 @@ function isKind(path: string | undefined, kind: "file" | "folder"): boolean {
   return (kind === "file" ? found?.isFile() : found?.isDirectory()) ?? false;
 }
 
-async function openMeans(options: Options): Promise<VerifyMeans> {
+function isOneFile(paths: readonly string[]): boolean {
+  return paths.length === 1 && (paths[0] === standardInput || isKind(paths[0], "file"));
+}
+
+async function openMeans(options: Options, reach: typeof reachNotary): Promise<VerifyMeans> {
   const pins = openPins(dataFolder(options.data));
   const trust = await trustFrom(options);
   if (options.offline) return { pins, trust };
@@ -118,36 +130,40 @@ async function openMeans(options: Options): Promise<VerifyMeans> {
   const ledgers = urls && (await import("../verify/ledger-node.ts")).openLedgerNodes(urls);
   const url = serverUrl(options.server);
   let reached: Promise<Reached> | undefined;
-  return { pins, trust, ledgers, reach: () => (reached ??= reachNotary({ url, timeout: 5000 })) };
+  return { pins, trust, ledgers, reach: () => (reached ??= reach({ url, timeout: 5000 })) };
 }
 
 async function verifyFiles(
   paths: readonly string[],
-  proof: string | undefined,
+  { proof, exclude }: Options,
   placeOf: (file: FoundFile) => ProofPlace | undefined,
   means: VerifyMeans,
   output: Output,
 ): Promise<ExitCode> {
-  const inDetail = paths.length === 1 && isKind(paths[0], "file");
+  const inDetail = isOneFile(paths);
   const progress = createProgress("Verifying", !output.json);
-  const exits: ExitCode[] = [];
+  const summary = createSummary(means.trust !== undefined);
   const skipped: string[] = [];
   const fail = (path: string, error: AttestryError): void => {
     progress.clear();
-    exits.push(error.facts.exit);
+    summary.add(error.facts.exit);
     if (output.json) output.value({ file: path, error: { code: error.code, message: error.message } });
     else printError(error, output);
   };
-  followTotals(progress, walkFiles(paths, { onProblem() {}, onSkipped() {} }));
+  followTotals(progress, walkFiles(paths, { onProblem() {}, onSkipped() {} }, undefined, exclude));
   const proofs = isKind(proof, "folder") ? proof : undefined;
-  const inventory = createInventory(paths.some((path) => isKind(path, "folder")) ? proofs : undefined);
+  const inventory = createInventory(paths.some((path) => isKind(path, "folder")) ? proofs : undefined, exclude);
   const rows = createRows();
   const events = {
     onProblem: fail,
-    onSkipped: (path: string) => void skipped.push(path),
+    onSkipped(path: string, why: string): void {
+      skipped.push(path);
+      progress.clear();
+      if (!isProofFileName(path)) output.note(`  ${plain(path)} is skipped: ${why}`);
+    },
     onLoneProof: inventory.addLoneProof,
   };
-  for await (const outcomes of hashFiles(walkFiles(paths, events, proofs), progress.addBytes)) {
+  for await (const outcomes of gathered(hashFiles(walkFiles(paths, events, proofs, exclude), progress.addBytes))) {
     for (const { file, digest } of outcomes) {
       inventory.addFile(proofPathFor(file), digest);
       if (!inDetail) rows.add(file.path, placeOf(file)?.path);
@@ -156,27 +172,40 @@ async function verifyFiles(
       progress.addFiles(1);
       progress.clear();
       if (isAttestryError(report)) fail(path, report);
-      else exits.push(show(path, report, output, inDetail));
+      else summary.add(show(path, report, output, inDetail), report);
     }
   }
   progress.end();
-  for (const { file, report } of inventory.missing()) exits.push(show(file, report, output, false));
+  for (const { file, report } of inventory.missing()) summary.add(show(file, report, output, false));
   for (const file of rows.afterMissing())
     output.note(`The recording that the device made before ${plain(file)} is not among these files.`);
-  if (exits.length === 0) throw nothingToVerify(skipped[0]);
-  if (exits.length > 1) output.line(closing(exits));
-  return worst(exits);
+  if (summary.files() === 0) throw nothingToVerify(skipped[0]);
+  if (!inDetail) for (const line of summary.lines()) output.line(line);
+  return summary.exit();
 }
 
-/** Verifies a group's files, a few at a time, and returns the reports in the files' order. */
+/** Joins small groups that follow each other within half a second, so that one request asks about them all. */
+async function* gathered(groups: AsyncIterable<readonly HashOutcome[]>): AsyncGenerator<readonly HashOutcome[]> {
+  const waiting: HashOutcome[] = [];
+  let since = performance.now();
+  for await (const group of groups) {
+    if (waiting.push(...group) < maxEntryStates && performance.now() - since < 500) continue;
+    yield waiting.splice(0);
+    since = performance.now();
+  }
+  yield waiting;
+}
+
+/** Verifies a group's files, several at a time, and returns the reports in the files' order. */
 async function judgeAll(
   outcomes: readonly HashOutcome[],
   placeOf: (file: FoundFile) => ProofPlace | undefined,
   means: VerifyMeans,
 ): Promise<readonly (readonly [FoundFile, FileReport | AttestryError])[]> {
   const results: (readonly [FoundFile, FileReport | AttestryError])[] = [];
-  for (let at = 0; at < outcomes.length; at += 16) {
-    const some = outcomes.slice(at, at + 16).map(async ({ file, digest, error }) => {
+  const atOnce = means.reach !== undefined && means.ledgers === undefined ? maxEntryStates : 16; // nodes are asked for each file
+  for (let at = 0; at < outcomes.length; at += atOnce) {
+    const some = outcomes.slice(at, at + atOnce).map(async ({ file, digest, error }) => {
       if (digest === undefined) return [file, asAttestryError(error)] as const;
       return [file, await judge(file.path, digest, placeOf(file), means).catch(asAttestryError)] as const;
     });
@@ -195,39 +224,25 @@ async function judge(
   const credential = await readCredentialFile(path);
   const digest = credential?.digest ?? whole;
   if (place === undefined || !(place.required || existsSync(place.path))) {
-    const found = await verifyByLookUp(digest, means);
+    const found = await verifyByLookUp(digest, means, place?.folder === undefined ? undefined : place.path);
     const note = path !== undefined && found.verdict === "not_found" ? openRecordingNote(path) : undefined;
     const told = note === undefined ? found : { ...found, warnings: [...found.warnings, note] };
-    return withCredential(told, credential);
+    return withCredential({ ...told, hash: whole }, credential);
   }
   const proof = readProofBytes(place.path);
   const report = await verifyWithProof(proof, place.path, digest, means, await findSegments(proof, path, digest));
   const at = report.statement?.issuedAt ?? Date.now() / 1000;
   const camera = path && (await cameraSignature(path, means.trust, at));
-  const told = { ...report, ...(camera && { camera }) };
+  const told = { ...report, hash: whole, ...(camera && { camera }) };
   return withCredential(withOwnProof(told, path ?? standardInput, place.path, digest), credential);
 }
 
 function show(file: string, report: FileReport, output: Output, inDetail: boolean): ExitCode {
   output.line(verdictLine(file, report, output));
-  if (inDetail && report.checks.length > 1) for (const line of detailLines(report, output)) output.line(line);
+  for (const line of inDetail ? detailLines(report, output) : hashLines(report)) output.line(line);
   for (const warning of report.warnings) output.note(plain(warning));
   output.value(reportJson(file, report));
   return exitOf[report.verdict];
-}
-
-/** A negative verdict takes precedence over an unreadable file, and that over an unknown result. */
-function worst(exits: readonly ExitCode[]): ExitCode {
-  return ([1, 2, 3] as const).find((exit) => exits.includes(exit)) ?? 0;
-}
-
-function closing(exits: readonly ExitCode[]): string {
-  const names = ["verified", "with a negative verdict", "that could not be read", "with an unknown result"];
-  const parts = names.flatMap((name, exit) => {
-    const number = exits.filter((one) => one === exit).length;
-    return number === 0 ? [] : [`${count(number)} ${name}`];
-  });
-  return `${count(exits.length)} files: ${parts.join(", ")}.`;
 }
 
 function nothingToVerify(skipped: string | undefined): AttestryError {

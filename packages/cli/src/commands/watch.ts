@@ -1,9 +1,11 @@
 /** `attestry watch`: notarises new files in a folder. */
 import { statSync } from "node:fs";
 import { AttestryError } from "@attestry/core";
+import { checkClock } from "@attestry/core/client";
 import type { Command } from "commander";
 import { action, type Context, type ExitCode } from "../command.ts";
 import { fileError } from "../errors.ts";
+import { excludeOption } from "../files/exclude.ts";
 import { examples } from "../help.ts";
 import type { Connection } from "../notarize/notarize.ts";
 import { createRunSummary } from "../notarize/output.ts";
@@ -18,6 +20,7 @@ interface Options extends IdentityOptions {
   readonly server?: string;
   readonly data?: string;
   readonly out?: string;
+  readonly exclude?: readonly string[];
   readonly settle: string;
   readonly once?: boolean;
 }
@@ -34,6 +37,7 @@ export function configure(command: Command): void {
     .option("--server <url>", "the notary (default: $ATTESTRY_SERVER or http://127.0.0.1:8080)")
     .option("--data <dir>", "data folder with your key (default: $ATTESTRY_DATA or ~/.attestry)")
     .option("--out <dir>", "write the proofs into this folder instead, laid out like the files")
+    .option(...excludeOption)
     .option("--settle <seconds>", "how long a file must be unchanged before it is notarised", "2")
     .option("--once", "stop when every present file has its proof")
     .option("--json", "print one JSON object per file, each on its own line");
@@ -58,15 +62,24 @@ async function watch(context: Context, options: Options, folder: string): Promis
   let place = { server, origin: "the notary" };
   const connect = async (): Promise<Connection> => {
     const { notary, status } = await contactNotary(server, data);
+    await checkClock({ url: server });
     const identity = await openIdentity(options, { data, server, notary }, output);
     place = { server, origin: status.origin };
     return { notary, identity };
   };
   const summary = createRunSummary(output, createProgress("", false), () => place, Number.POSITIVE_INFINITY);
   output.note(`Watching ${plain(folder)}. ${options.once ? "" : "Ctrl-C stops."}`);
-  const { out } = options;
+  const { out, exclude } = options;
   await watchAndNotarize(
-    { folder, quiet, once: options.once === true, connect, stop: stop.signal, ...(out === undefined ? {} : { out }) },
+    {
+      folder,
+      quiet,
+      exclude,
+      once: options.once === true,
+      connect,
+      stop: stop.signal,
+      ...(out === undefined ? {} : { out }),
+    },
     {
       walk: summary.walk,
       files: summary.files,

@@ -10,6 +10,7 @@ import { glob, readdir, stat } from "node:fs/promises";
 import { basename, dirname, join, resolve } from "node:path";
 import { AttestryError, decodeSavedText, isProofFileName } from "@attestry/core";
 import { fileError } from "../errors.ts";
+import { isExcluded, isInExcluded, whyLitter } from "./exclude.ts";
 import { proofPlaces } from "./proof-place.ts";
 
 export interface FoundFile {
@@ -19,6 +20,8 @@ export interface FoundFile {
   readonly relative: string;
   /** Path of its proof; default: FILE.proof. */
   readonly proof?: string;
+  /** Its own record number, from a list. */
+  readonly subject?: string;
 }
 
 export interface WalkEvents {
@@ -30,24 +33,32 @@ export interface WalkEvents {
   onLoneProof?(proof: string): void;
 }
 
+interface Search extends WalkEvents {
+  readonly exclude: readonly string[];
+}
+
+const excluded = "--exclude names it";
+
 /** Standard input, for commands that accept it. */
 export const standardInput = "-";
 
 /**
  * The files, each once, in the order of the arguments, and ordered by name within a folder. Never throws.
  * @param proofs the folder of their proofs, if these are not beside them
+ * @param exclude patterns of what to skip
  */
 export async function* walkFiles(
   paths: readonly string[],
   events: WalkEvents,
   proofs?: string,
+  exclude: readonly string[] = [],
 ): AsyncGenerator<FoundFile> {
   const seen = paths.length > 1 ? new Set<string>() : undefined;
   const [first = ""] = paths;
   const isOneFolder = paths.length === 1 && (statSync(first, { throwIfNoEntry: false })?.isDirectory() ?? false);
   const placeOf = proofPlaces(proofs, isOneFolder);
   for (const path of paths) {
-    for await (const file of walkArgument(path, events)) {
+    for await (const file of walkArgument(path, { ...events, exclude })) {
       const absolute = resolve(file.path);
       if (seen?.has(absolute)) continue;
       seen?.add(absolute);
@@ -60,9 +71,6 @@ export async function* walkFiles(
 
 /** This program's own files: temporary ones, and what a recorder has not registered yet. */
 const unfinished = /^\.(attestry-[^/]*\.tmp|.+\.spool(-wal|-shm|\.reserve|\.damaged-.*)?)$/;
-
-/** Files that Finder, Explorer and office programs create beside users' files. */
-const litter = /^(\.DS_Store|\._.*|Thumbs\.db|ehthumbs\.db|desktop\.ini|~\$.*|\.~lock\..*#)$/i;
 
 /**
  * Whether it is a proof: its file is beside it, or it has a proof's first bytes. An ordinary file may have such a name
@@ -93,7 +101,7 @@ function beginsLikeProof(path: string): boolean {
   }
 }
 
-async function* walkArgument(path: string, events: WalkEvents): AsyncGenerator<FoundFile> {
+async function* walkArgument(path: string, events: Search): AsyncGenerator<FoundFile> {
   const found = await stat(path).catch((error: unknown) => error as Error);
   if (found instanceof Error) {
     const missing = (found as NodeJS.ErrnoException).code === "ENOENT";
@@ -103,7 +111,7 @@ async function* walkArgument(path: string, events: WalkEvents): AsyncGenerator<F
   else yield* oneFile(path, found, events);
 }
 
-async function* walkGlob(pattern: string, events: WalkEvents): AsyncGenerator<FoundFile> {
+async function* walkGlob(pattern: string, events: Search): AsyncGenerator<FoundFile> {
   const matches = (await Array.fromAsync(glob(pattern))).sort();
   if (matches.length === 0) {
     events.onProblem(
@@ -117,14 +125,15 @@ async function* walkGlob(pattern: string, events: WalkEvents): AsyncGenerator<Fo
   }
 }
 
-function* oneFile(path: string, found: Stats, events: WalkEvents): Generator<FoundFile> {
+function* oneFile(path: string, found: Stats, events: Search): Generator<FoundFile> {
   if (!found.isFile()) events.onProblem(path, notRegular(path));
   else if (unfinished.test(basename(path)) || isProof(path, (name) => existsSync(join(dirname(path), name))))
     events.onSkipped(path, "it is a proof file");
+  else if (isInExcluded(path, events.exclude)) events.onSkipped(path, excluded);
   else yield { path, relative: basename(path) };
 }
 
-async function* walkFolder(root: string, below: string, events: WalkEvents): AsyncGenerator<FoundFile> {
+async function* walkFolder(root: string, below: string, events: Search): AsyncGenerator<FoundFile> {
   const folder = join(root, below);
   let items: Dirent[];
   try {
@@ -136,18 +145,21 @@ async function* walkFolder(root: string, below: string, events: WalkEvents): Asy
   items.sort((a, b) => (a.name < b.name ? -1 : 1));
   const names = new Set(items.map(({ name }) => name.normalize("NFC")));
   const isThere = (name: string): boolean => names.has(name.normalize("NFC"));
+  const isUnwanted = (relative: string): boolean =>
+    events.exclude.length > 0 && [relative, join(root, relative)].some((path) => isExcluded(path, events.exclude));
   for (const item of items) {
     const relative = join(below, item.name);
     const path = join(root, relative);
-    if (item.isDirectory()) yield* walkFolder(root, relative, events);
+    const why = isUnwanted(relative) ? excluded : whyLitter(item.name, item.isDirectory());
+    if (why !== undefined) events.onSkipped(path, why);
+    else if (item.isDirectory()) yield* walkFolder(root, relative, events);
     else if (item.isSymbolicLink()) events.onSkipped(path, "it is a symbolic link");
     else if (!item.isFile()) events.onSkipped(path, "it is not a file but a device, pipe or socket");
     else if (item.name.includes("\ufffd")) events.onProblem(path, unreadableName(path));
-    else if (litter.test(item.name))
-      events.onSkipped(path, "it is a temporary file of the system or an office program");
     else if (unfinished.test(item.name)) continue;
     else if (!isProof(path, isThere)) yield { path, relative };
-    else if (item.name.endsWith(".proof") && !isThere(fileOf(item.name))) events.onLoneProof?.(path);
+    else if (item.name.endsWith(".proof") && !isThere(fileOf(item.name)) && !isUnwanted(fileOf(relative)))
+      events.onLoneProof?.(path);
   }
 }
 

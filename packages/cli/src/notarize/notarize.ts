@@ -9,11 +9,12 @@ import { asAttestryError } from "../errors.ts";
 import { type HashOutcome, hashFiles } from "../files/hash-pool.ts";
 import type { SigningContext } from "../files/hash-worker.ts";
 import type { FoundFile } from "../files/walk.ts";
+import { proofPlaceProblem } from "../files/writable.ts";
 import { keepCopy, writeFileWhole } from "../files/write-file.ts";
 import { loadKeys } from "../settings/load-keys.ts";
 import { endsTheRun, registerAs } from "./registration.ts";
 import { refusal, type Wanted } from "./standing.ts";
-import { proofPathFor, type StatementOptions, type Stating, stateFile, wantedOf } from "./thumbprint.ts";
+import { optionsFor, proofPathFor, type StatementOptions, type Stating, stateFile, wantedOf } from "./thumbprint.ts";
 
 /** The notary and the issuer. */
 export interface Connection extends Stating {
@@ -82,10 +83,16 @@ async function runPipeline(
     open.delete(file);
     events.onOutcome(file, outcome);
   };
+  const writable = new Set<string>();
+  const hasPlace = ({ file }: Signed): boolean => {
+    const error = proofPlaceProblem(proofPathFor(file, options.out), writable);
+    if (error !== undefined) settle(file, { status: "failed", error });
+    return error === undefined;
+  };
   const batches = createBatches(options, settle);
   for await (const outcomes of hashFiles(tracked(files, open), events.onBytes, openSigningContext(options))) {
     const signed = await Promise.all(outcomes.map((outcome) => sign(outcome, options, settle)));
-    await batches.add(signed.filter((one) => one !== undefined));
+    await batches.add(signed.filter((one) => one !== undefined).filter(hasPlace));
     if (batches.stopped() !== undefined) break;
   }
   await batches.finish();
@@ -119,7 +126,7 @@ async function sign(outcome: HashOutcome, options: NotarizeOptions, settle: Sett
   if (typeof statement !== "string") return { file, digest, statement };
   const proofPath = proofPathFor(file, options.out);
   if (statement === "proven") settle(file, { status: "already", proofPath, digest });
-  else settle(file, refused(statement, file, proofPath, wantedOf(options, connection.identity)));
+  else settle(file, refused(statement, file, proofPath, wantedOf(optionsFor(file, options), connection.identity)));
   return undefined;
 }
 

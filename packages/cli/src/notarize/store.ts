@@ -13,6 +13,7 @@ import { hashFile } from "../files/hash-file.ts";
 import { mediaType } from "../files/media-type.ts";
 import { openParts, type PartReader } from "../files/part-reader.ts";
 import type { FoundFile } from "../files/walk.ts";
+import { proofPlaceProblem } from "../files/writable.ts";
 import { readProof } from "../verify/proof.ts";
 import {
   type Connection,
@@ -25,7 +26,7 @@ import {
 import { endsTheRun, explainRefusal } from "./registration.ts";
 import { standingOf } from "./standing.ts";
 import { storeSegments } from "./store-segments.ts";
-import { proofPathFor, signDigest, wantedOf } from "./thumbprint.ts";
+import { optionsFor, proofPathFor, signDigest, wantedOf } from "./thumbprint.ts";
 import type { Journal, JournalEntry } from "./uploads.ts";
 
 export interface VaultConnection extends Connection {
@@ -58,7 +59,7 @@ export async function storeFiles(
     for (let found = await files.next(); !found.done; found = await files.next()) {
       const outcome: Outcome =
         stopped === undefined
-          ? await storeFile(found.value, options, connection, events.onBytes)
+          ? await storeFile(found.value, optionsFor(found.value, options), connection, events.onBytes)
           : { status: "left", error: stopped };
       if (outcome.status === "failed" && isSameForAll(outcome.error)) stopped ??= outcome.error;
       const isLeft = outcome.status === "failed" && outcome.error === stopped;
@@ -106,6 +107,7 @@ async function store(storing: Storing): Promise<Outcome> {
   const { journal, out, force, relation } = options;
   const known = await knownUpload(storing);
   const proofPath = proofPathFor(file, out);
+  let needsProof = true;
   if (force !== true && relation === undefined && existsSync(proofPath)) {
     const wanted = wantedOf(options, connection.identity);
     const { digest } = await hashFile(file.path); // before anything is sent
@@ -113,7 +115,10 @@ async function store(storing: Storing): Promise<Outcome> {
     if (standing === "changed" || standing === "differs") return refused(standing, file, proofPath, wanted);
     if (standing === "proven" && encodeHex(digest) === known?.stored)
       return { status: "already", proofPath, digest, object: known.id };
+    needsProof = standing !== "proven" || readProof(proofPath).statement.issuer !== connection.identity.issuer;
   }
+  const error = needsProof ? proofPlaceProblem(proofPath) : undefined;
+  if (error !== undefined) return { status: "failed", error };
   const { entry, digest } = await upload(storing, known?.stored === undefined ? known : undefined);
   const { statement, isProven } = await statementFor(storing, entry, digest);
   journal.save({ ...entry, statement: encodeBase64(statement) });

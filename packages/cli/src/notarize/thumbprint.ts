@@ -41,8 +41,9 @@ export async function stateFile(
   file: FoundFile,
   digest: Uint8Array,
   stating: Stating,
-  options: StatementOptions,
+  common: StatementOptions,
 ): Promise<Uint8Array | Exclude<Standing, "open">> {
+  const options = optionsFor(file, common);
   if (!options.force && options.relation === undefined) {
     const standing = standingOf(proofPathFor(file, options.out), digest, wantedOf(options, stating.identity));
     if (standing !== "open" && !(standing === "changed" && options.renewChanged)) return standing;
@@ -69,6 +70,11 @@ export function signDigest(
     ...(after === undefined ? {} : { after }),
   };
   return signStatement(claims, signer, chain === undefined ? {} : { chain });
+}
+
+/** The options of a run, with the file's own record number if it has one. */
+export function optionsFor<Options extends StatementOptions>({ subject }: FoundFile, options: Options): Options {
+  return subject === undefined ? options : { ...options, subject };
 }
 
 /** The claims that the user requested. */

@@ -14,6 +14,7 @@ import { proofPathFor } from "./thumbprint.ts";
 export interface WatchOptions {
   readonly folder: string;
   readonly out?: string;
+  readonly exclude?: readonly string[] | undefined;
   /** How long a file must be unchanged before it is notarised, in milliseconds; at least 1,000. */
   readonly quiet: number;
   /** Stop once every present file is complete and notarised. */
@@ -84,7 +85,7 @@ interface Scanner {
   trouble(): AttestryError | undefined;
 }
 
-function createScanner({ folder, out, quiet }: WatchOptions, walkEvents: WalkEvents): Scanner {
+function createScanner({ folder, out, quiet, exclude }: WatchOptions, walkEvents: WalkEvents): Scanner {
   const settling = createSettling(quiet);
   const looks = new Map<string, string>();
   const finished = new Map<string, string>();
@@ -102,7 +103,7 @@ function createScanner({ folder, out, quiet }: WatchOptions, walkEvents: WalkEve
       const ready: FoundFile[] = [];
       const there = new Set<string>();
       let waiting = false;
-      for await (const file of walkFiles([folder], events, out)) {
+      for await (const file of walkFiles([folder], events, out, exclude)) {
         const look = await stat(file.path).catch(() => undefined);
         if (look === undefined || basename(file.path).startsWith(".")) continue;
         there.add(file.path);

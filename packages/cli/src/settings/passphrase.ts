@@ -14,7 +14,7 @@ export function newPassphraseFrom(file: string | undefined): string | undefined 
 
 /**
  * The result of `open` with the passphrase from a file or $ATTESTRY_PASSPHRASE; if `open` throws USAGE_PASSPHRASE, the
- * file's other interpretation is tried.
+ * file's other interpretations are tried.
  * @throws USAGE_PASSPHRASE, USAGE_FILE, and the errors of `open`
  */
 export async function openWithPassphrase<T>(
@@ -29,10 +29,17 @@ export async function openWithPassphrase<T>(
     passphrase = readPassphrase(file, bytes);
     return await open(passphrase);
   } catch (error) {
-    if (!isAboutPassphrase(error) || whole === "" || whole === passphrase) throw error;
-    return open(whole).catch((second: unknown) => {
-      throw isAboutPassphrase(second) ? error : second;
-    });
+    if (!isAboutPassphrase(error)) throw error;
+    // A code page is not guessed for a new key. Here the key shows whether the guess is right.
+    const legacy = passphrase ?? withoutBlankLines(new TextDecoder("windows-1252").decode(bytes));
+    for (const other of new Set([whole, legacy]).difference(new Set(["", passphrase]))) {
+      try {
+        return await open(other);
+      } catch (second) {
+        if (!isAboutPassphrase(second)) throw second;
+      }
+    }
+    throw error;
   }
 }
 
@@ -53,6 +60,10 @@ function isAboutPassphrase(error: unknown): boolean {
   return isAttestryError(error) && error.code === "USAGE_PASSPHRASE";
 }
 
+function withoutBlankLines(text: string): string {
+  return text.replace(/^\s*[\r\n]|[\r\n]\s*$/g, "");
+}
+
 function readPassphrase(file: string, bytes: Uint8Array): string {
   const wrong = (what: string, cause?: unknown): AttestryError =>
     new AttestryError("USAGE_PASSPHRASE", `The passphrase file ${file} ${what}`, { cause });
@@ -64,7 +75,7 @@ function readPassphrase(file: string, bytes: Uint8Array): string {
   } catch (cause) {
     throw wrong("is not in UTF-8. Save it in that encoding, with only the passphrase in it.", cause);
   }
-  const passphrase = text.replace(/^\s*[\r\n]|[\r\n]\s*$/g, "");
+  const passphrase = withoutBlankLines(text);
   if (passphrase === "") throw wrong("is empty.");
   if (/[\r\n]/.test(passphrase)) throw wrong("has several lines. Leave only the passphrase in it.");
   return passphrase;

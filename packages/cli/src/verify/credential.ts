@@ -1,6 +1,6 @@
 /** Credentials are verified by the part that their issuer signed; the rest is what their holder chose to show. */
 import { readFileSync } from "node:fs";
-import { decodeHex, equalBytes, isAttestryError, sha256 } from "@attestry/core";
+import { decodeHex, decodeSavedText, equalBytes, isAttestryError, sha256 } from "@attestry/core";
 import type { ShownCredential } from "@attestry/core/credential";
 import type { FileReport } from "./verification.ts";
 
@@ -14,7 +14,7 @@ export interface CredentialFile {
 export async function readCredentialFile(path: string | undefined): Promise<CredentialFile | undefined> {
   if (path === undefined || !/\.sd-jwt$/i.test(path)) return undefined;
   const { readCredential, signedPart } = await import("@attestry/core/credential"); // few files need it
-  const text = readFileSync(path, "utf8");
+  const text = decodeSavedText(readFileSync(path), "replace");
   try {
     return { shown: await readCredential(text), digest: sha256(signedPart(text)) };
   } catch (error) {

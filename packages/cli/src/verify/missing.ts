@@ -2,6 +2,7 @@
 import { globSync } from "node:fs";
 import { basename, join, resolve } from "node:path";
 import { encodeHex, type ProofFile } from "@attestry/core";
+import { isInExcluded } from "../files/exclude.ts";
 import { readProof } from "./proof.ts";
 import type { FileReport } from "./verification.ts";
 
@@ -18,10 +19,11 @@ export interface Inventory {
 }
 
 /** @param proofs the folder of the proofs, when whole folders are verified whose proofs are not beside the files */
-export function createInventory(proofs: string | undefined): Inventory {
+export function createInventory(proofs: string | undefined, exclude: readonly string[] = []): Inventory {
   const contents = new Set<string>();
   const used = new Set<string>();
   const lone = new Set<string>();
+  const isWanted = (proof: string): boolean => !isInExcluded(proof.slice(0, -".proof".length), exclude);
   return {
     addFile(proof, digest) {
       if (proofs !== undefined) used.add(resolve(proof));
@@ -30,7 +32,7 @@ export function createInventory(proofs: string | undefined): Inventory {
     addLoneProof: (proof) => void lone.add(proof),
     missing() {
       const kept = proofs === undefined ? [] : globSync("**/*.proof", { cwd: proofs }).sort();
-      const all = new Set([...lone, ...kept.map((name) => join(proofs ?? "", name))]);
+      const all = new Set([...lone, ...kept.filter(isWanted).map((name) => join(proofs ?? "", name))]);
       return [...all].flatMap((path) => {
         if (used.has(resolve(path)) || !isRecord(path, contents)) return [];
         return [

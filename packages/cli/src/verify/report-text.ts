@@ -50,7 +50,9 @@ export function verdictLine(file: string, report: FileReport, output: Output): s
 
 /** Who, when, where, and every check with its basis. */
 export function detailLines(report: FileReport, output: Output): string[] {
-  const facts = factsOf(report).map(([name, text]) => `  ${name.padEnd(14)}${plain(text)}`);
+  const checked = [...hashLines(report), factLine(["checked at", when(Math.floor(Date.now() / 1000))])];
+  if (report.checks.length <= 1) return checked;
+  const facts = [...factsOf(report).map(factLine), ...checked];
   const checks = report.checks.map(({ name, status, detail, trust }) => {
     const symbol = {
       pass: output.style("green", "✓"),
@@ -60,6 +62,15 @@ export function detailLines(report: FileReport, output: Output): string[] {
     return `  ${symbol} ${name.padEnd(11)} ${plain(detail)} ${output.style("dim", `[${plain(trust)}]`)}`;
   });
   return [...facts, "", ...checks];
+}
+
+/** The hash says which content the verdict is about; a file's name does not. */
+export function hashLines({ hash }: FileReport): string[] {
+  return hash === undefined ? [] : [factLine(["SHA-256", encodeHex(hash)])];
+}
+
+function factLine([name, text]: readonly [string, string]): string {
+  return `  ${name.padEnd(14)}${plain(text)}`;
 }
 
 function factsOf({ statement, entry, notAfter, notBefore, source, proof, camera }: FileReport): [string, string][] {
@@ -96,6 +107,7 @@ export function reportJson(file: string, report: FileReport): object {
   const { proof, ended, ownEntry, ownProof, segments, source, credential, camera } = report;
   return {
     file,
+    hash: report.hash && encodeHex(report.hash),
     verdict,
     summary,
     vouchedBy,

@@ -38,6 +38,8 @@ export type FileVerdict = Verdict | "issuer_revoked";
 export interface FileReport extends Omit<Report, "checks" | "verdict"> {
   readonly verdict: FileVerdict;
   readonly checks: readonly FileCheck[];
+  /** SHA-256 of the file, as it was read. */
+  readonly hash?: Uint8Array | undefined;
   /** Source of the proof: its path, or the notary. */
   readonly proof?: string;
   /** When and why the signer's enrolment was revoked. */
@@ -81,15 +83,19 @@ export async function verifyWithProof(
   means: VerifyMeans,
   segments?: SegmentsReport | undefined,
 ): Promise<FileReport> {
-  return reportOn({ proof, digest, segments }, means, source);
+  return reportOn({ proof, digest, segments }, means, { source });
 }
 
-/** Verifies content without a given proof: the notary is asked for one. */
-export async function verifyByLookUp(digest: Uint8Array, means: VerifyMeans): Promise<FileReport> {
-  return reportOn({ digest }, means);
+/** Verifies content without a given proof: the notary is asked for one. @param sought where the proof was expected, if not beside the file */
+export async function verifyByLookUp(digest: Uint8Array, means: VerifyMeans, sought?: string): Promise<FileReport> {
+  return reportOn({ digest }, means, { sought });
 }
 
-async function reportOn(question: Question, means: VerifyMeans, source?: string): Promise<FileReport> {
+async function reportOn(
+  question: Question,
+  means: VerifyMeans,
+  { source, sought }: { source?: string; sought?: string | undefined },
+): Promise<FileReport> {
   const reached = await means.reach?.();
   // The user was given this proof, perhaps from a log that is not known here yet.
   const answer = await judge(question, { ...means, takesKeysOfProofs: true });
@@ -98,7 +104,7 @@ async function reportOn(question: Question, means: VerifyMeans, source?: string)
   const { report, ended, ownEntry } = answer;
   if (report === undefined) {
     const treeSize = reached !== undefined && "status" in reached ? reached.status.treeSize : 0;
-    return { ...withoutProof(answer, who, treeSize), warnings };
+    return { ...withoutProof(answer, who, treeSize, sought), warnings };
   }
   const checks = report.checks.map((check) => (check.name === "later" ? explainLater(check, answer.why) : check));
   const verdict = answer.outcome === "issuer_revoked" ? "issuer_revoked" : report.verdict;
@@ -143,16 +149,20 @@ const saysNothing = "This says nothing about the file.";
 const nextStep =
   "Ask the agency for the proof or for the original file: a scan, a photo or a messenger's copy never matches.";
 
-function withoutProof({ outcome, obstacle, why }: Answer, who: string, treeSize: number): Omit<FileReport, "warnings"> {
+function withoutProof(
+  { outcome, obstacle, why }: Answer,
+  who: string,
+  treeSize: number,
+  sought: string | undefined,
+): Omit<FileReport, "warnings"> {
+  const missing = `There is no proof ${sought === undefined ? "beside the file" : `at ${sought}`}`;
   const open = (detail: string, trust = "nothing"): Omit<FileReport, "warnings"> =>
     noProof("incomplete", "unknown", detail, trust);
   switch (obstacle) {
     case "not_asked":
-      return open("There is no proof beside the file, and no notary was asked (--offline).");
+      return open(`${missing}, and no notary was asked (--offline).`);
     case "other_keys":
-      return open(
-        `There is no proof beside the file, and ${who} shows other keys than the trusted ones. ${saysNothing}`,
-      );
+      return open(`${missing}, and ${who} shows other keys than the trusted ones. ${saysNothing}`);
     case "too_many": {
       const many = `${who} has more than ${maxLookedUp} entries of this content, too many to search for the first`;
       return open(`${many}. Verify it with a proof file.`, who);
@@ -161,9 +171,8 @@ function withoutProof({ outcome, obstacle, why }: Answer, who: string, treeSize:
       return open(`${who} has this content, but its copy of the proof is not valid: ${why} ${saysNothing}`);
     default:
   }
-  if (outcome !== "not_found")
-    return open(`There is no proof beside the file, and none could be fetched: ${why} ${saysNothing}`);
-  const none = `${who} has no entry of exactly this content, among ${treeSize}`;
+  if (outcome !== "not_found") return open(`${missing}, and none could be fetched: ${why} ${saysNothing}`);
+  const none = `${sought === undefined ? "" : `${missing}, and `}${who} has no entry of exactly this content, among ${treeSize}`;
   const meaning =
     "Do not rely on it yet: it was never registered there, or was changed since, perhaps by a single letter";
   return noProof("not_found", "fail", `${none}. ${meaning}. ${nextStep}`, who);

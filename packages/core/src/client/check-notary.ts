@@ -25,6 +25,8 @@ export interface ReachedNotary {
   readonly status: NotaryStatus;
   /** Asked for once, however many files are verified. @throws as `NotaryClient.listIssuers` */
   issuers(): Promise<readonly EnrolledIssuer[]>;
+  /** Whether it has this entry and no later statement about it; false in doubt. See `reachNotaryForMany`. */
+  isUnchanged?(entry: { readonly index: number; readonly leafHash: Uint8Array }): Promise<boolean>;
 }
 
 /** A notary as it was found: reached, or why not. */

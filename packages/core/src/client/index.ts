@@ -11,6 +11,7 @@ export {
   type PortalSession,
 } from "./access-client.ts";
 export type { Registration } from "./answer.ts";
+export { checkClock } from "./clock.ts";
 export {
   createDeviceClient,
   type DeviceClient,

@@ -8,6 +8,7 @@ import type { SegmentsReport } from "../recording/differences.ts";
 import { isWhole } from "../recording/recording.ts";
 import { type ProofFile, parseProofFile } from "../statement/proof-file.ts";
 import type { Trust } from "../trust.ts";
+import { withNothingLater } from "../verify/later.ts";
 import type { Check, Report, Verdict } from "../verify/report.ts";
 import { isOpen, type VerifyOptions, verify } from "../verify/verify.ts";
 import { isInLog } from "./ask-later.ts";
@@ -163,7 +164,9 @@ async function judgeProof(
   );
   const about = { ...given, ...news.later, source: await askSource(proof, alone, trust, notary) };
   let report =
-    news.proof === undefined && about.source === undefined ? alone : await verify({ proof: bytes, ...about });
+    news.proof === undefined && about.source === undefined
+      ? withNothingLater(alone, about.askedForLater)
+      : await verify({ proof: bytes, ...about });
   let best = bytes;
   // The notary knows only the statement, and not which parts of a file are of a recording.
   const isWholeFile = proof?.source === undefined && (proof?.recording === undefined || isWhole(proof.recording));

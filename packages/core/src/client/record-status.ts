@@ -50,7 +50,7 @@ export async function askRecordStatus(
   if (verified.proof.receipts.length === 0) return { contact: "not_asked", why: "The proof names no log to ask." };
   const { notary, status } = reached;
   const [news, enrolment] = await Promise.all([
-    askLater(notary, status, verified),
+    isUnchanged(verified, reached).then((is) => (is ? nothingNew : askLater(notary, status, verified))),
     askEnrolment(verified.proof, reached),
   ]);
   const { ended } = enrolment;
@@ -71,6 +71,15 @@ export async function askRecordStatus(
     default:
       return { contact: "unreachable", why: news.error.message, ended };
   }
+}
+
+const nothingNew = { kind: "told", proof: undefined, later: [], gap: undefined } as const;
+
+/** Whether a proof lacks nothing, and the notary has nothing to add: then the notary's own proof is not needed. */
+async function isUnchanged({ proof, report }: Verified, reached: ReachedNotary): Promise<boolean> {
+  const { verdict, entry } = report;
+  if (verdict !== "verified" || proof.later.length > 0 || entry?.origin !== reached.status.origin) return false;
+  return (await reached.isUnchanged?.(entry)) ?? false;
 }
 
 /** Whether the notary that enrolled the issuer, by its key or by a certificate of its chain, has withdrawn that. */

@@ -10,7 +10,7 @@ import { type ProofFile, parseProofFile } from "../statement/proof-file.ts";
 import type { Statement } from "../statement/statement.ts";
 import { entryHashes } from "../statement/twin.ts";
 import type { Trust } from "../trust.ts";
-import type { Check, LaterStatement } from "./report.ts";
+import type { Check, LaterStatement, Report } from "./report.ts";
 import { mathematics } from "./step.ts";
 
 /** Who was asked for later statements, and when nobody was: undefined. */
@@ -82,6 +82,13 @@ export async function examineLater(
   const damaged = own.find(({ broken }) => broken !== undefined)?.broken;
   const check = laterCheck(later, open, ignored, answered);
   return { checks: damaged === undefined ? [check] : [check, damage(damaged)], later, isOpen: open !== undefined };
+}
+
+/** The report on a proof without later statements, once `asked` has named none either. No other check depends on that. */
+export function withNothingLater(report: Report, asked: AskedForLater): Report {
+  if (asked === undefined) return report;
+  const answered = laterCheck([], undefined, [], asked);
+  return { ...report, checks: report.checks.map((check) => (check.name === "later" ? answered : check)) };
 }
 
 function damage({ code, detail }: NonNullable<Examined["broken"]>): Check {

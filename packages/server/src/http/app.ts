@@ -20,6 +20,7 @@ import type { RouteContext } from "./context.ts";
 import { deviceRoutes } from "./device-routes.ts";
 import { docsRoutes, homeRoutes, openApi } from "./docs.ts";
 import { entryRoutes, scrapiRoutes } from "./entry-routes.ts";
+import { entryStateRoutes } from "./entry-state-routes.ts";
 import { createHttp, type HttpOptions } from "./fastify.ts";
 import { historyRoutes } from "./history-routes.ts";
 import { issuerRoutes } from "./issuer-routes.ts";
@@ -76,6 +77,7 @@ const groups = [
   statementRoutes,
   entryRoutes,
   searchRoutes,
+  entryStateRoutes,
   certificateRoutes,
   issuerRoutes,
   accessRoutes,

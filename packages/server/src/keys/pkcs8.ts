@@ -14,6 +14,7 @@ import {
 } from "node:crypto";
 import { promisify } from "node:util";
 import { type Algorithm, AttestryError, concatBytes, decodeBase64Url, type PublicKey, publicKey } from "@attestry/core";
+import { normalPassphrase, passphraseForms } from "./passphrase-forms.ts";
 
 // OpenSSL refuses more than 32 MiB, so N is 2^14 (16 MiB), and p makes a guess as expensive as N = 2^17, p = 1.
 const cost = { N: 16384, r: 8, p: 5 } as const;
@@ -48,7 +49,7 @@ export async function encodeKeyPem(key: KeyObject, passphrase?: string): Promise
   const hidden =
     passphrase === undefined
       ? pem("PRIVATE KEY", der)
-      : pem("ENCRYPTED PRIVATE KEY", await encryptPkcs8(der, passphrase));
+      : pem("ENCRYPTED PRIVATE KEY", await encryptPkcs8(der, normalPassphrase(passphrase)));
   return hidden + createPublicKey(key).export({ type: "spki", format: "pem" });
 }
 
@@ -62,14 +63,16 @@ export function parseKeyPem(text: string, passphrase?: string): KeyObject {
   if (encrypted && passphrase === undefined) {
     throw new AttestryError("USAGE_PASSPHRASE", "The key is encrypted and no passphrase was given.");
   }
-  try {
-    return createPrivateKey({ key: text, format: "pem", ...(passphrase === undefined ? {} : { passphrase }) });
-  } catch {
-    // Without the cause: OpenSSL's details of a failed decryption would help only somebody who guesses.
-    throw encrypted
-      ? new AttestryError("USAGE_PASSPHRASE", "The passphrase is wrong, or the key is damaged.")
-      : new AttestryError("MALFORMED_KEY", "The text has no PKCS#8 private key.");
+  for (const form of passphraseForms(passphrase ?? "")) {
+    try {
+      return createPrivateKey({ key: text, format: "pem", passphrase: form });
+    } catch {
+      // Not kept as the cause: OpenSSL's details of a failed decryption would help only somebody who guesses.
+    }
   }
+  throw encrypted
+    ? new AttestryError("USAGE_PASSPHRASE", "The passphrase is wrong, or the key is damaged.")
+    : new AttestryError("MALFORMED_KEY", "The text has no PKCS#8 private key.");
 }
 
 /**

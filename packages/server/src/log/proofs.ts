@@ -14,11 +14,13 @@ import {
   type Statement,
   type VerifierKey,
 } from "@attestry/core";
+import type { EntryState } from "@attestry/core/client";
 import type { Logger } from "pino";
 import type { Issuers } from "../access/issuers.ts";
 import type { AnchoredHead } from "../anchoring/stored-anchors.ts";
 import type { CurrentHead, LogStore } from "../storage/log-store.ts";
 import { createKeptNotes } from "../witness/kept.ts";
+import { readEntryStates } from "./entry-states.ts";
 import type { HeadSigner } from "./heads.ts";
 import { targetByKey, targetKey } from "./look-up-keys.ts";
 import type { LogReader } from "./reader.ts";
@@ -42,6 +44,8 @@ export interface Prover {
    * invalid one
    */
   proofFile(index: number): Promise<Uint8Array>;
+  /** Whether later statements may be about these entries. Those that the log lacks are left out. */
+  entryStates(indexes: readonly number[]): Promise<EntryState[]>;
 }
 
 export interface ProverOptions {
@@ -231,6 +235,7 @@ export function createProver(options: ProverOptions): Prover {
   return {
     receipts,
     receiptOf,
+    entryStates: (indexes) => readEntryStates(store, indexes, size()),
     receipt: async (index) => checkedReceipt(await entryAt(index), await headFor(index)),
 
     async proofFile(index: number): Promise<Uint8Array> {

@@ -5,6 +5,7 @@
  */
 import { createCipheriv, createDecipheriv, createSecretKey, type KeyObject, randomBytes } from "node:crypto";
 import { AttestryError, concatBytes } from "@attestry/core";
+import { normalPassphrase, passphraseForms } from "../../keys/passphrase-forms.ts";
 import { readPrivateFile, replacePrivateFile, writePrivateFile } from "../../keys/private-file.ts";
 import {
   checkDataKey,
@@ -22,6 +23,7 @@ import {
   newLock,
   openSeal,
   parseKeyring,
+  type SealedKeyring,
   sealKeyring,
   unlock,
 } from "./keyring-file.ts";
@@ -71,7 +73,7 @@ interface State {
  */
 export async function createKeyring(path: string, passphrase: string): Promise<Keyring> {
   const lock = newLock();
-  const state = sealState([newKey()], lock, await unlock(lock, passphrase));
+  const state = sealState([newKey()], lock, await unlock(lock, normalPassphrase(passphrase)));
   await writePrivateFile(path, state.text);
   return keyringOf(path, state);
 }
@@ -83,14 +85,27 @@ export async function createKeyring(path: string, passphrase: string): Promise<K
 export async function openKeyring(path: string, passphrase: string): Promise<Keyring> {
   const text = await readPrivateFile(path);
   const file = parseKeyring(text, path);
-  const lockKey = await unlock(file.lock, passphrase);
-  const bytes = openSeal(file, lockKey);
+  const { lockKey, bytes } = await unseal(file, passphraseForms(passphrase));
   const keys = file.names.map((name, at) => ({
     ...name,
     secret: createSecretKey(bytes.subarray(at * keyLength, (at + 1) * keyLength)),
   }));
   bytes.fill(0);
   return keyringOf(path, { keys, lock: file.lock, lockKey, text });
+}
+
+/** With the first of a passphrase's forms that fits. */
+async function unseal(
+  file: SealedKeyring,
+  [form = "", ...others]: readonly string[],
+): Promise<{ lockKey: KeyObject; bytes: Uint8Array }> {
+  const lockKey = await unlock(file.lock, form);
+  try {
+    return { lockKey, bytes: openSeal(file, lockKey) };
+  } catch (error) {
+    if (others.length === 0) throw error;
+    return unseal(file, others);
+  }
 }
 
 function newKey(): Key {
@@ -150,7 +165,7 @@ function keyringOf(path: string, opened: State): Keyring {
     changePassphrase: (passphrase) =>
       change(async ({ keys }) => {
         const lock = newLock();
-        return [sealState(keys, lock, await unlock(lock, passphrase)), undefined];
+        return [sealState(keys, lock, await unlock(lock, normalPassphrase(passphrase))), undefined];
       }),
   };
 }

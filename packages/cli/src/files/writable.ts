@@ -1,0 +1,43 @@
+/** Finds out whether a file can be written, before something is done that cannot be undone. */
+import { rmSync, statSync } from "node:fs";
+import { dirname, join } from "node:path";
+import { AttestryError } from "@attestry/core";
+import { fileError } from "../errors.ts";
+import { fault } from "./read-and-hash.ts";
+import { writeFileWhole } from "./write-file.ts";
+
+/** About as long as a proof. Only writing tells: a share's permissions and a full disk show in no mode. */
+const sample = new Uint8Array(8192);
+
+/**
+ * Creates the file's folder, and leaves nothing in it.
+ * @param tried folders that were found writable; this one is added
+ * @throws UNAVAILABLE_STORAGE, USAGE_FILE
+ */
+export function checkWritable(path: string, tried: Set<string> = new Set()): void {
+  const folder = dirname(path);
+  try {
+    if (!tried.has(folder)) {
+      const probe = join(folder, `.attestry-${process.pid}-probe.tmp`);
+      writeFileWhole(probe, sample);
+      rmSync(probe);
+      tried.add(folder);
+    }
+    if (statSync(path, { throwIfNoEntry: false })?.isDirectory()) throw fault("EISDIR");
+  } catch (error) {
+    throw fileError((error as Error).cause ?? error, path, "written");
+  }
+}
+
+/** Why a proof could not be written there, with the cure; undefined when it can. */
+export function proofPlaceProblem(path: string, tried?: Set<string>): AttestryError | undefined {
+  try {
+    checkWritable(path, tried);
+    return undefined;
+  } catch (error) {
+    const { code, message, data, cause } = error as AttestryError;
+    const isLong = (cause as NodeJS.ErrnoException | undefined)?.code === "ENAMETOOLONG";
+    const cure = isLong ? "Give it a shorter name." : "Name another folder for the proofs with --out.";
+    return new AttestryError(code, `${message} The file was not registered. ${cure}`, { data, cause });
+  }
+}

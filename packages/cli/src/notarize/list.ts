@@ -1,0 +1,112 @@
+/** `notarize --list`: a table of files with their record numbers. All of it is checked before anything is registered. */
+import { existsSync, statSync } from "node:fs";
+import { basename, dirname, isAbsolute, join, relative, resolve } from "node:path";
+import { AttestryError, decodeSavedText, isAttestryError, tidyText } from "@attestry/core";
+import { proofPlaces } from "../files/proof-place.ts";
+import type { FoundFile } from "../files/walk.ts";
+import { isSameName, readTable, type Table } from "../register/table.ts";
+import { checkText, readBytes } from "../settings/settings.ts";
+
+export interface ListOptions {
+  /** Names of the column of files and of that of record numbers, with a comma between them. */
+  readonly columns?: string;
+  readonly encoding?: string;
+  readonly out?: string;
+}
+
+const usualNames = [
+  /^(file([ _-]?(name|path))?|path|archivo)$/i,
+  /^(record([ _-]?(number|no\.?|id))?|subject|expediente)$/i,
+] as const;
+
+const problemsShown = 10;
+
+/** The listed files, each once. Their paths start from the list's folder. @throws USAGE, USAGE_FILE */
+export function readList(list: string, options: ListOptions): FoundFile[] {
+  const { rows, fileColumn, subjectColumn, width } = readColumns(list, options);
+  const placeOf = proofPlaces(options.out, false);
+  const files = new Map<string, FoundFile>();
+  const add = (cells: readonly string[]): void => {
+    if (cells.slice(width).some((cell) => cell.trim() !== "")) refuse("It has more cells than there are columns.");
+    const file = findFile(dirname(list), cells[fileColumn] ?? "");
+    const subject = readSubject(cells[subjectColumn] ?? "");
+    const before = files.get(resolve(file.path));
+    if (before?.subject === subject) return;
+    if (before !== undefined) refuse(`An earlier row gives ${file.path} the record number ${before.subject}.`);
+    const proof = placeOf(file) ?? refuse(`The proof of ${file.path} would have the path of another's.`);
+    files.set(resolve(file.path), { ...file, proof, subject });
+  };
+  const problems: string[] = [];
+  for (const { row, cells } of rows) {
+    try {
+      add(cells);
+    } catch (error) {
+      if (!isAttestryError(error)) throw error;
+      problems.push(`Row ${row}: ${error.message}`);
+    }
+  }
+  if (problems.length === 0) return files.size > 0 ? [...files.values()] : refuse(`${list} lists no file.`);
+  const more = problems.length > problemsShown ? ` ${problems.length - problemsShown} more rows have problems.` : "";
+  const message = `Nothing was registered. Correct ${list}. ${problems.slice(0, problemsShown).join(" ")}${more}`;
+  throw new AttestryError("USAGE_FILE", message, { data: { path: list, problems } });
+}
+
+interface Columns extends Pick<Table, "rows"> {
+  readonly fileColumn: number;
+  readonly subjectColumn: number;
+  readonly width: number;
+}
+
+function readColumns(list: string, { columns, encoding }: ListOptions): Columns {
+  const wanted = columns?.split(",") ?? [];
+  if (columns !== undefined && wanted.length !== 2)
+    throw new AttestryError("USAGE", `--columns takes two names, as in "Scan,Case number", not "${columns}".`);
+  const bytes = readBytes(list);
+  const table = readTable(bytes, { encoding, wanted: columns === undefined ? namesIn(bytes) : wanted });
+  const [fileColumn = 0, subjectColumn = 0] = usualNames.map((usual, which) => {
+    const name = wanted[which];
+    const fits = (column: string): boolean =>
+      name === undefined ? usual.test(tidyText(column)) : isSameName(column, name);
+    if (table.columns.filter(fits).length === 1) return table.columns.findIndex(fits);
+    const [first = "file", second = "record"] = wanted;
+    return refuse(
+      `${list} needs one column "${first}" and one column "${second}"; it has: ${table.columns.join(", ")}. Add a row with these names, or name yours: --columns "Scan,Case number"`,
+    );
+  });
+  return { rows: table.rows, fileColumn, subjectColumn, width: table.columns.length };
+}
+
+/** The usual names as the first line with both spells them: they tell the head from the titles above it. */
+function namesIn(bytes: Uint8Array): string[] {
+  for (const line of decodeSavedText(bytes.subarray(0, 65_536), "replace").split(/[\r\n]/)) {
+    const cells = line.split(/[,;\t|"]/);
+    const names = usualNames.flatMap((usual) => cells.find((cell) => usual.test(tidyText(cell))) ?? []);
+    if (names.length === usualNames.length) return names;
+  }
+  return [];
+}
+
+function findFile(folder: string, cell: string): FoundFile {
+  const name = cell.trim().replace(/^"(.*)"$/, "$1"); // Explorer's "Copy as path" adds quotes
+  if (name === "") refuse("It names no file.");
+  const slashed = name.replaceAll("\\", "/");
+  const spellings = [name, cell, slashed, slashed.normalize("NFC"), slashed.normalize("NFD")];
+  const paths = spellings.map((one) => (isAbsolute(one) ? one : join(folder, one)));
+  const path = paths.find((one) => existsSync(one)) ?? refuse(`There is no file ${resolve(folder, name)}.`);
+  if (!statSync(path).isFile()) refuse(`${path} is not a file.`);
+  const below = relative(folder, path);
+  return { path, relative: /^\.\.[\\/]/.test(below) || isAbsolute(below) ? basename(path) : below };
+}
+
+function readSubject(cell: string): string {
+  const subject = tidyText(cell).replace(/^="(.*)"$/, "$1"); // how exports keep a spreadsheet from dropping zeros
+  if (subject === "") refuse("It has no record number.");
+  if (/^\d([.,]\d+)?E\+\d+$|^#(N\/A|[A-Z/0]+[!?]|#+)$/i.test(subject))
+    refuse(`A spreadsheet replaced the record number by ${subject}. Format the column as text, and enter it again.`);
+  checkText("the record number", subject);
+  return subject;
+}
+
+function refuse(message: string): never {
+  throw new AttestryError("USAGE_FILE", message);
+}

@@ -1,0 +1,16 @@
+/** Times in options: ISO 8601, or as this program shows them ("2026-11-22 10:41:03 UTC"). */
+import { AttestryError, tidyText } from "@attestry/core";
+
+const form = /^(\d{4}-\d\d-\d\d)(?:[T ](\d\d:\d\d(?::\d\d(?:\.\d+)?)?) ?(Z|UTC|[+-]\d\d:\d\d))?$/;
+
+/** @param intoDay for a date alone: seconds after its start (UTC) @throws USAGE */
+export function parseTime(text: string, option: string, intoDay = 0): Date {
+  const [, date, time, zone = "Z"] = form.exec(tidyText(text).toUpperCase()) ?? [];
+  const day = new Date(`${date}T00:00Z`);
+  const parsed = new Date(
+    time === undefined ? day.getTime() + intoDay * 1000 : `${date}T${time}${zone.replace("UTC", "Z")}`,
+  );
+  // Date takes 30 February for a day in March.
+  if (!Number.isNaN(parsed.getTime()) && day.toISOString().slice(0, 10) === date) return parsed;
+  throw new AttestryError("USAGE", `${option} takes a time like 2026-11-22 or 2026-11-22T10:30:00Z, not "${text}".`);
+}

@@ -1,0 +1,50 @@
+/** The last lines about many files. They are what gets copied into a case file, so they repeat the caveats. */
+import type { ExitCode } from "../command.ts";
+import { count } from "../terminal/progress.ts";
+import { when } from "./report-text.ts";
+import type { FileReport } from "./verification.ts";
+
+export interface Summary {
+  /** @param report undefined for a file that could not be read */
+  add(exit: ExitCode, report?: FileReport): void;
+  files(): number;
+  /** A negative verdict takes precedence over an unreadable file, and that over an unknown result. */
+  exit(): ExitCode;
+  lines(): string[];
+}
+
+const results = ["verified", "with a negative verdict", "that could not be read", "with an unknown result"];
+
+/** @param hasTrustFile whether the logs' keys come from one */
+export function createSummary(hasTrustFile: boolean): Summary {
+  const tally: Record<ExitCode, number> = { 0: 0, 1: 0, 2: 0, 3: 0 };
+  const caveats = new Map<string, number>();
+  const files = (): number => Object.values(tally).reduce((sum, number) => sum + number);
+  return {
+    add(exit, report) {
+      tally[exit]++;
+      if (report?.verdict !== "verified") return;
+      for (const caveat of caveatsOf(report, hasTrustFile)) caveats.set(caveat, (caveats.get(caveat) ?? 0) + 1);
+    },
+    files,
+    exit: () => ([1, 2, 3] as const).find((exit) => tally[exit] > 0) ?? 0,
+    lines() {
+      const parts = Object.values(tally).flatMap((number, exit) =>
+        number === 0 ? [] : `${count(number)} ${results[exit]}`,
+      );
+      return [
+        `Checked at ${when(Math.floor(Date.now() / 1000))}.`,
+        ...[...caveats].map(([caveat, number]) => `For ${count(number)} of the verified files, ${caveat}`),
+        ...(files() > 1 ? [`${count(files())} files: ${parts.join(", ")}.`] : []),
+      ];
+    },
+  };
+}
+
+function* caveatsOf({ vouchedBy, checks }: FileReport, hasTrustFile: boolean): Generator<string> {
+  if (vouchedBy?.signer === "nobody")
+    yield "the log's keys came from the proofs themselves, and anybody can make both. Use the agency's trust file (--trust).";
+  else if (!hasTrustFile) yield "the log's keys are those pinned at first contact; no trust file confirms them.";
+  if (checks.some(({ name, status }) => name === "later" && status === "unknown"))
+    yield "no notary said whether they were superseded or revoked since.";
+}

@@ -1,0 +1,30 @@
+/** Compares this machine's clock with a notary's, before a statement claims a time that the log then keeps for good. */
+import { AttestryError, isAttestryError } from "../errors.ts";
+import { clocksDiffer } from "../verify/not-before.ts";
+import { createStreamingSend, type HttpOptions } from "./http.ts";
+
+/**
+ * A notary refuses a time in its future, but not one in its past: recorders register what they signed days ago. So a
+ * signer has to notice a slow clock itself. Resolves when the notary does not tell its time (RFC 9110 §6.6.1).
+ * @throws POLICY_CLAIMS when this clock is so slow that every verdict would contradict it
+ */
+export async function checkClock(options: HttpOptions): Promise<void> {
+  const theirs = await readClock(options);
+  const ours = Date.now();
+  if (!(theirs - ours > clocksDiffer * 1000)) return;
+  const [here, there] = [ours, theirs].map(
+    (time) => `${new Date(time).toISOString().slice(0, 16).replace("T", " ")} UTC`,
+  );
+  const message = `This computer's clock says ${here}, and the notary's says ${there}. Nothing was registered. Set the date, time and time zone, and try again. If they are right, tell the notary's operator.`;
+  throw new AttestryError("POLICY_CLAIMS", message, { data: { behind: Math.round((theirs - ours) / 1000) } });
+}
+
+async function readClock(options: HttpOptions): Promise<number> {
+  try {
+    const { headers } = await createStreamingSend(options)({ path: "/healthz", method: "HEAD" });
+    return Date.parse(headers.get("date") ?? "");
+  } catch (error) {
+    if (isAttestryError(error)) return Number.NaN;
+    throw error;
+  }
+}

@@ -1,0 +1,106 @@
+/**
+ * Asks a notary about many files. Most entries were never superseded or revoked, and one request says so of hundreds.
+ * The others are asked about one by one, a few at a time, and within the notary's rate limit.
+ */
+import { encodeHex } from "../bytes.ts";
+import { isAttestryError } from "../errors.ts";
+import { type Reached, reachNotary } from "./check-notary.ts";
+import { createSend, type Send } from "./http.ts";
+import { getJson, type NotaryClientOptions } from "./notary-client.ts";
+
+/** An item of `GET /v1/entry-states`. */
+export interface EntryState {
+  readonly index: number;
+  readonly leafHash: string;
+  /** Whether a later statement, by anybody, may be about it. Its proof file has them. */
+  readonly hasLater: boolean;
+}
+
+/** The most entries in one request. Its address stays below the 2 kB that some proxies allow. */
+export const maxEntryStates = 128;
+
+const requestsAtOnce = 16;
+/** Seconds that a request waits in all for the rate limit. */
+const patience = 30;
+
+/** As `reachNotary`, for calls of `judge()` that run at the same time. */
+export async function reachNotaryForMany(options: NotaryClientOptions): Promise<Reached> {
+  const reached = await reachNotary(options);
+  if ("error" in reached) return reached;
+  const { notary } = reached;
+  const inTurn = createQueue();
+  const stateOf = gatherStates(createSend(options));
+  return {
+    ...reached,
+    notary: {
+      ...notary,
+      proofFile: (index) => inTurn(() => notary.proofFile(index)),
+      find: (query) => inTurn(() => notary.find(query)),
+    },
+    async isUnchanged({ index, leafHash }) {
+      const state = await stateOf(index);
+      return state?.hasLater === false && state.leafHash === encodeHex(leafHash);
+    },
+  };
+}
+
+/** One request is under way at a time, and the next takes the questions that came meanwhile. */
+function gatherStates(send: Send): (index: number) => Promise<EntryState | undefined> {
+  let open: number[] | undefined;
+  let answer = Promise.resolve<readonly EntryState[]>([]);
+  return async (index) => {
+    if (open === undefined || open.length >= maxEntryStates) {
+      const indexes: number[] = [];
+      open = indexes;
+      answer = answer.then(async () => {
+        await pause(0);
+        if (open === indexes) open = undefined;
+        return fetchStates(send, indexes);
+      });
+    }
+    open.push(index);
+    return (await answer).find((state) => state?.index === index);
+  };
+}
+
+/** None when the notary does not answer this question, as an older version does not. */
+async function fetchStates(send: Send, indexes: readonly number[]): Promise<readonly EntryState[]> {
+  try {
+    const path = `/v1/entry-states?indexes=${indexes.join(",")}`;
+    const { entries } = await withinRate(() => getJson<{ entries: EntryState[] }>(send, path, ["entries"]));
+    return Array.isArray(entries) ? entries : [];
+  } catch (error) {
+    if (isAttestryError(error)) return [];
+    throw error;
+  }
+}
+
+function createQueue(): <T>(request: () => Promise<T>) => Promise<T> {
+  const lanes: Promise<unknown>[] = [];
+  let count = 0;
+  return (request) => {
+    const lane = count++ % requestsAtOnce;
+    const result = Promise.resolve(lanes[lane]).then(() => withinRate(request));
+    lanes[lane] = result.catch(() => {});
+    return result;
+  };
+}
+
+/** Repeats a request that the rate limit refused, after the time that the notary names. @throws as `request` */
+export async function withinRate<T>(request: () => Promise<T>): Promise<T> {
+  for (let waited = 0; ; ) {
+    try {
+      return await request();
+    } catch (error) {
+      if (!isAttestryError(error) || error.data["status"] !== 429) throw error;
+      const seconds = Math.max(Number(error.data["retryAfter"]) || 0, 1);
+      waited += seconds;
+      if (waited > patience) throw error;
+      await pause(seconds);
+    }
+  }
+}
+
+function pause(seconds: number): Promise<void> {
+  return new Promise((resolve) => setTimeout(resolve, seconds * 1000));
+}
