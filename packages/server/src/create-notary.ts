@@ -211,7 +211,13 @@ function checkOfClock(folder: DataFolder, { shared }: LogStore, options: NotaryO
 /** The trust that the notary checks with: its own keys, and its witnesses'. */
 function ownTrust({ origin, verifierKeys, receiptKeyThumbprint }: HeadSigner, options: NotaryOptions): Trust {
   const log = { origin, verifierKeys, receiptKeys: [receiptKeyThumbprint], basis: "the notary's own keys" };
-  return { ...emptyTrust, logs: [log], witnesses: witnessKeysOf(options), quorum: quorumOf(options) };
+  return {
+    ...emptyTrust,
+    logs: [log],
+    witnesses: witnessKeysOf(options),
+    quorum: quorumOf(options),
+    witnessGroup: options.witnessGroup,
+  };
 }
 
 function witnessKeysOf({ witnesses = [] }: NotaryOptions): VerifierKey[] {
@@ -270,6 +276,7 @@ function createWitnesses(options: NotaryOptions, parts: WitnessParts): Witnesses
   const client = createWitnessClient({
     targets,
     quorum,
+    group: options.witnessGroup,
     logger,
     consistencyPath,
     keep: store.putCosigned.bind(store),

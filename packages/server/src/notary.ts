@@ -1,6 +1,7 @@
 /** The notary without HTTP, as the rest of the server uses it. */
 import type { AttestryError, PublicKey, Signer, TileAddress } from "@attestry/core";
 import type { HistorySpan } from "@attestry/core/client";
+import type { WitnessGroup } from "@attestry/core/tlog";
 import type { Logger } from "pino";
 import type { Issuers } from "./access/issuers.ts";
 import type { AnchoringStatus, AnchorSummary } from "./anchoring/anchoring.ts";
@@ -39,6 +40,8 @@ export interface NotaryOptions {
   readonly witnesses?: readonly WitnessOption[];
   /** How many of them make a checkpoint count as cosigned. Default: more than half. */
   readonly witnessQuorum?: number;
+  /** Which of them, where a number does not say it. */
+  readonly witnessGroup?: WitnessGroup | undefined;
   /** The most milliseconds that an answer waits for cosignatures. Default 1,000. */
   readonly witnessWait?: number;
   /** The ledgers and time stamp authorities to anchor the log on. An unreachable one affects nothing else. */

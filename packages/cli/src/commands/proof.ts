@@ -1,4 +1,6 @@
-/** `attestry proof refresh`: adds to a proof file what is new: cosignatures, anchors, time stamps, later statements. */
+/** `attestry proof`: adds to proof files what is new, and exports and checks proofs in the format of other logs. */
+
+import { statSync } from "node:fs";
 import {
   AttestryError,
   emptyTrust,
@@ -8,10 +10,18 @@ import {
   type Trust,
   verify,
 } from "@attestry/core";
-import { createNotaryClient, findProof, type NotaryClient, placesOf, trustedLog } from "@attestry/core/client";
+import {
+  createNotaryClient,
+  findProof,
+  type NotaryClient,
+  placesOf,
+  trustedLog,
+  withinRate,
+} from "@attestry/core/client";
 import type { Command } from "commander";
 import { action, type Context, type ExitCode } from "../command.ts";
 import { asAttestryError } from "../errors.ts";
+import { walkFiles } from "../files/walk.ts";
 import { writeFileWhole } from "../files/write-file.ts";
 import { examples } from "../help.ts";
 import { hasMore, mergeProofs } from "../notarize/merge-proofs.ts";
@@ -19,6 +29,7 @@ import { dataFolder, serverUrl } from "../settings/settings.ts";
 import { plain, printError } from "../terminal/output.ts";
 import { openPins } from "../verify/pins.ts";
 import { parseProofAt, proofPath, readProofBytes } from "../verify/proof.ts";
+import { asTlogProof, type CheckOptions, checkProof, type ExportOptions, exportProof } from "../verify/tlog-proof.ts";
 
 interface Options {
   readonly server?: string;
@@ -26,7 +37,7 @@ interface Options {
 }
 
 export function configure(command: Command): void {
-  command.description("Updates proof files.");
+  command.description("Updates proof files, and exchanges them with the tools of other transparency logs.");
   const refresh = command
     .command("refresh")
     .summary("Adds what is new: cosignatures, anchors, time stamps, later statements.")
@@ -34,29 +45,72 @@ export function configure(command: Command): void {
       "Fetches each proof again, checks that it proves the same entry, and replaces the old file. The notary " +
         "cannot make a proof worse: an invalid one is refused, and evidence that only the old one has is kept.",
     )
-    .argument("<proof...>", "proof files, or the files beside them")
+    .argument("<proof...>", "proof files, the files beside them, or folders")
     .option("--server <url>", "the notary (default: $ATTESTRY_SERVER or http://127.0.0.1:8080)")
     .option("--data <dir>", "folder with the pinned keys of known logs (default: $ATTESTRY_DATA or ~/.attestry)")
     .option("--json", "print one JSON object per proof, each on its own line")
-    .addHelpText("after", examples(["attestry proof refresh deed.pdf.proof", "with the first anchor that covers it"]));
+    .addHelpText(
+      "after",
+      examples(
+        ["attestry proof refresh deed.pdf.proof", "with the first anchor that covers it"],
+        ["attestry proof refresh scans/", "every proof in the folder and below it"],
+      ),
+    );
   action<Options>(refresh, (context, options, paths) => refreshAll(context, options, paths as readonly string[]));
+
+  const convert = command
+    .command("export")
+    .description("Writes a proof as C2SP tlog-proof. attestry verify reads that too.")
+    .argument("<proof>", "a proof file, or the file beside it")
+    .option("--out <file>", "where to write it (default: FILE.tlog-proof)")
+    .option("--entry <file>", "also write the log's entry, which other tools hash as the leaf")
+    .option("--force", "replace existing files")
+    .option("--json", "print the result as JSON")
+    .addHelpText("after", examples(["attestry proof export deed.pdf", "writes deed.pdf.tlog-proof"]));
+  action<ExportOptions>(convert, async ({ output }, options, path) => exportProof(path as string, options, output));
+
+  const check = command
+    .command("check")
+    .description("Checks a C2SP tlog-proof of any log: the entry is in the log, and enough witnesses cosigned.")
+    .argument("<proof>", "a .tlog-proof file")
+    .requiredOption("--policy <file>", "C2SP policy file with the logs and witnesses that you trust")
+    .option("--entry <file>", "the log's entry, byte for byte (default: the statement in an exported proof)")
+    .option("--json", "print the result as JSON")
+    .addHelpText(
+      "after",
+      examples([
+        "attestry proof check release.tlog-proof --entry release.txt --policy vendor.policy",
+        "without a network",
+      ]),
+    );
+  action<CheckOptions>(check, ({ output }, options, path) => checkProof(path as string, options, output));
+}
+
+/** The proof that a path names, or all in a folder. */
+async function proofsAt(path: string, onProblem: (path: string, error: AttestryError) => void): Promise<string[]> {
+  if (!statSync(path, { throwIfNoEntry: false })?.isDirectory()) return [proofPath(path)];
+  const proofs: string[] = [];
+  await Array.fromAsync(walkFiles([path], { onProblem, onSkipped() {}, onProof: (proof) => proofs.push(proof) }));
+  if (proofs.length === 0) onProblem(path, new AttestryError("USAGE_FILE", `There is no proof in the folder ${path}.`));
+  return proofs;
 }
 
 async function refreshAll({ output }: Context, options: Options, paths: readonly string[]): Promise<ExitCode> {
   const notary = createNotaryClient({ url: serverUrl(options.server) });
   const exits: ExitCode[] = [0];
-  for (const given of paths) {
-    const path = proofPath(given);
+  const fail = (path: string, error: AttestryError): void => {
+    exits.push(error.facts.exit);
+    if (output.json) output.value({ proof: path, error: { code: error.code, message: error.message } });
+    else printError(error, output);
+  };
+  for (const path of (await Promise.all(paths.map((given) => proofsAt(given, fail)))).flat()) {
     try {
       const { changed, anchors, timeStamps } = await refreshOne(path, notary, options);
       output.value({ proof: path, changed, anchors, timeStamps });
       const holds = `${plural(anchors, "ledger anchor")}, ${plural(timeStamps, "time stamp")}`;
       output.line(plain(`${changed ? "✓" : "="} ${path}: ${changed ? "refreshed" : "nothing new"} (${holds})`));
     } catch (thrown) {
-      const error = asAttestryError(thrown);
-      exits.push(error.facts.exit);
-      if (output.json) output.value({ proof: path, error: { code: error.code, message: error.message } });
-      else printError(error, output);
+      fail(path, asAttestryError(thrown));
     }
   }
   return exits.reduce((worst, exit) => (exit > worst ? exit : worst));
@@ -92,7 +146,7 @@ async function refreshOne(path: string, notary: NotaryClient, options: Options):
   const held = (await faultOf(bytes)) === undefined; // a damaged proof is replaced as a whole
   const changed = !held || hasMore(fresh, before);
   const after = !changed ? bytes : held ? mergeProofs(before, fresh) : fetched;
-  if (changed) writeFileWhole(path, after, { durable: true });
+  if (changed) writeFileWhole(path, path.endsWith(".tlog-proof") ? asTlogProof(after) : after, { durable: true });
   const { receipts } = parseProofFile(after);
   const sum = (list: "anchors" | "timeStamps"): number =>
     receipts.reduce((total, { evidence }) => total + (evidence[list]?.length ?? 0), 0);
@@ -106,7 +160,7 @@ async function askFor(
   indexes: readonly number[],
 ): Promise<Uint8Array | undefined> {
   try {
-    return await findProof(notary, before, indexes);
+    return await withinRate(() => findProof(notary, before, indexes));
   } catch (cause) {
     if (!isAttestryError(cause) || !cause.code.startsWith("MALFORMED_")) throw cause;
     const message = "The server's answer is not a proof. Check the notary's address.";

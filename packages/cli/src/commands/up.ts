@@ -18,6 +18,7 @@ import {
   servingSettings,
   withPassphrase,
 } from "../serve/serving.ts";
+import { policySettings } from "../serve/witness-files.ts";
 import {
   databaseUrl,
   dataFolder,
@@ -36,6 +37,7 @@ interface Options extends ServingOptions, AnchoringOptions {
   readonly origin?: string;
   readonly witness?: readonly string[];
   readonly quorum?: string;
+  readonly witnessPolicy?: string;
   readonly clientCa?: string;
   readonly publicUrl?: string;
   readonly trustProxy?: string;
@@ -61,6 +63,7 @@ export function configure(command: Command): void {
     .option("--origin <name>", "the log's permanent name, at its first start (default: derived from its key)")
     .option("--witness <vkey=url...>", "request this witness's cosignatures; repeat it for each of its keys")
     .option("--quorum <n>", "how many witnesses must cosign a checkpoint (default: more than half)")
+    .option("--witness-policy <file>", "C2SP policy file with the witnesses, their addresses and groups")
     .option("--client-ca <file>", "PEM authorities of accepted client certificates (enrol each: attestry token add)")
     .option("--audit-every <hours>", "audit everything that is stored at this interval; off: only on request", "24")
     .option(
@@ -127,6 +130,7 @@ async function up(context: Context, options: Options): Promise<ExitCode> {
     portal,
     witnesses,
     ...quorum,
+    ...(await policySettings(options)),
     ...origin,
     ...database,
     ...publicUrl,

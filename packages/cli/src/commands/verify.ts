@@ -24,7 +24,7 @@ import { readCredentialFile, withCredential } from "../verify/credential.ts";
 import { createInventory } from "../verify/missing.ts";
 import { withOwnProof } from "../verify/own-proof.ts";
 import { openPins } from "../verify/pins.ts";
-import { readProofBytes } from "../verify/proof.ts";
+import { orExported, readProofBytes } from "../verify/proof.ts";
 import { detailLines, hashLines, reportJson, verdictLine } from "../verify/report-text.ts";
 import { createSummary } from "../verify/summary.ts";
 import { exitOf, type FileReport, type VerifyMeans, verifyByLookUp, verifyWithProof } from "../verify/verification.ts";
@@ -102,7 +102,7 @@ function proofPlaces(
   option: string | undefined,
 ): (file: FoundFile | undefined) => ProofPlace | undefined {
   if (option === undefined || isKind(option, "folder"))
-    return (file) => file && { path: proofPathFor(file), required: false, folder: option };
+    return (file) => file && { path: orExported(proofPathFor(file)), required: false, folder: option };
   if (paths.length > 1 || isKind(paths[0], "folder")) {
     if (!existsSync(option)) throw new AttestryError("USAGE", `--proof: there is no folder ${resolve(option)}.`);
     throw new AttestryError(

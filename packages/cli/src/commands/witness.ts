@@ -1,5 +1,5 @@
 /** `attestry witness`: runs a witness, which cosigns a log's checkpoints only if each extends the last one. */
-import { parseVerifierKey } from "@attestry/core";
+import { AttestryError, parseVerifierKey } from "@attestry/core";
 import type { RunningWitness, WitnessServerOptions } from "@attestry/server";
 import type { Command } from "commander";
 import { action, type Context, type ExitCode } from "../command.ts";
@@ -11,11 +11,13 @@ import {
   servingSettings,
   withPassphrase,
 } from "../serve/serving.ts";
+import { readLogLists } from "../serve/witness-files.ts";
 import { dataFolder, optionValue } from "../settings/settings.ts";
 import { type Output, plain } from "../terminal/output.ts";
 
 interface Options extends ServingOptions {
-  readonly log: readonly string[];
+  readonly log?: readonly string[];
+  readonly logList?: readonly string[];
   readonly name?: string;
 }
 
@@ -25,7 +27,8 @@ export function configure(command: Command): void {
       "be shown another history. Run it on another machine, under other administrators than the log's, with its own data folder.",
   );
   addServingOptions(command, "8081")
-    .requiredOption("--log <vkey...>", "cosign for the log with this verifier key, which /v1/status shows")
+    .option("--log <vkey...>", "cosign for the log with this verifier key, which /v1/status shows")
+    .option("--log-list <file...>", "cosign for the logs in this list of the witness network (logs/v0)")
     .option("--name <name>", "name of its keys, like a URL without scheme (default: derived from its key)")
     .addHelpText(
       "after",
@@ -41,9 +44,13 @@ async function witness(context: Context, options: Options): Promise<ExitCode> {
   process.umask(ownFilesOnly);
   const { output } = context;
   const name = options.name === undefined ? {} : { name: options.name };
-  const logs = options.log.map((vkey) => optionValue("--log", () => parseVerifierKey(vkey)).text);
+  const logs = (options.log ?? []).map((vkey) => optionValue("--log", () => parseVerifierKey(vkey)).text);
+  const { logs: listed, skipped } = readLogLists(options.logList ?? [], logs);
+  for (const line of skipped) output.note(plain(line));
+  if (logs.length + listed.length === 0)
+    throw new AttestryError("USAGE", "There is no log to cosign for. Name one with --log VKEY or --log-list FILE.");
   const { noPassphrase, ...rest } = await servingSettings(options);
-  const settings: WitnessServerOptions = { ...rest, data: dataFolder(options.data), logs, ...name };
+  const settings: WitnessServerOptions = { ...rest, data: dataFolder(options.data), logs, listed, ...name };
   const { passphraseWanted, startWitness } = await import("@attestry/server");
   if (settings.passphrase === undefined && !noPassphrase && !isLocal(options.host)) {
     throw passphraseWanted(options.host);

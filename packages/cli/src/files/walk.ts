@@ -29,6 +29,8 @@ export interface WalkEvents {
   onProblem(path: string, error: AttestryError): void;
   /** Something skipped on purpose. */
   onSkipped(path: string, why: string): void;
+  /** Any proof in a folder, kept earlier ones too. */
+  onProof?(proof: string): void;
   /** A proof in a folder without its file. */
   onLoneProof?(proof: string): void;
 }
@@ -78,22 +80,27 @@ const unfinished = /^\.(attestry-[^/]*\.tmp|.+\.spool(-wal|-shm|\.reserve|\.dama
  */
 function isProof(path: string, isThere: (name: string) => boolean): boolean {
   const name = basename(path);
+  if (name.endsWith(".tlog-proof")) return beginsLikeProof(path); // another application's is an ordinary file
   return isProofFileName(name) && (isThere(fileOf(name)) || beginsLikeProof(path));
 }
 
 /** The name of a proof's file. */
 function fileOf(proof: string): string {
-  return proof.replace(/\.proof(\.\d+)?$/, "");
+  return proof.replace(/\.(tlog-)?proof(\.\d+)?$/, "");
 }
 
-function beginsLikeProof(path: string): boolean {
+export function beginsLikeProof(path: string): boolean {
   let descriptor: number | undefined;
   try {
     descriptor = openSync(path, "r");
-    const start = Buffer.alloc(64);
-    const length = readSync(descriptor, start, 0, 64, 0);
-    // CBOR's tag of a signed message, or the same in base64
-    return length === 0 || start[0] === 0xd2 || decodeSavedText(start, "replace").trimStart().startsWith("0o");
+    const start = Buffer.alloc(128);
+    const length = readSync(descriptor, start, 0, start.length, 0);
+    // CBOR's tag of a signed message, or the same in base64, alone or in a .tlog-proof
+    return (
+      length === 0 ||
+      start[0] === 0xd2 ||
+      /^\s*(c2sp\.org\/tlog-proof@v1\s+extra )?0o/.test(decodeSavedText(start, "replace"))
+    );
   } catch {
     return true; // reading it later reports the error
   } finally {
@@ -147,6 +154,11 @@ async function* walkFolder(root: string, below: string, events: Search): AsyncGe
   const isThere = (name: string): boolean => names.has(name.normalize("NFC"));
   const isUnwanted = (relative: string): boolean =>
     events.exclude.length > 0 && [relative, join(root, relative)].some((path) => isExcluded(path, events.exclude));
+  const tellOfProof = (relative: string): void => {
+    const [path, file] = [join(root, relative), fileOf(relative)];
+    events.onProof?.(path);
+    if (path.endsWith("proof") && !isThere(basename(file)) && !isUnwanted(file)) events.onLoneProof?.(path);
+  };
   for (const item of items) {
     const relative = join(below, item.name);
     const path = join(root, relative);
@@ -158,8 +170,7 @@ async function* walkFolder(root: string, below: string, events: Search): AsyncGe
     else if (item.name.includes("\ufffd")) events.onProblem(path, unreadableName(path));
     else if (unfinished.test(item.name)) continue;
     else if (!isProof(path, isThere)) yield { path, relative };
-    else if (item.name.endsWith(".proof") && !isThere(fileOf(item.name)) && !isUnwanted(fileOf(relative)))
-      events.onLoneProof?.(path);
+    else tellOfProof(relative);
   }
 }
 

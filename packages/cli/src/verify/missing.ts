@@ -36,7 +36,7 @@ export function createInventory(proofs: string | undefined, exclude: readonly st
       return [...all].flatMap((path) => {
         if (used.has(resolve(path)) || !isRecord(path, contents)) return [];
         return [
-          { file: path.slice(0, -".proof".length), report: lone.has(path) ? goneReport(path) : openReport(path) },
+          { file: path.replace(/\.(tlog-)?proof$/, ""), report: lone.has(path) ? goneReport(path) : openReport(path) },
         ];
       });
     },

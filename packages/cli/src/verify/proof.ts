@@ -1,5 +1,5 @@
 /** Reads proof files from disk, for the commands. */
-import { readFileSync, statSync } from "node:fs";
+import { existsSync, readFileSync, statSync } from "node:fs";
 import {
   AttestryError,
   decodeSavedProof,
@@ -12,6 +12,7 @@ import {
   type Relation,
 } from "@attestry/core";
 import { fileError } from "../errors.ts";
+import { beginsLikeProof } from "../files/walk.ts";
 import { quoted } from "../terminal/output.ts";
 
 /**
@@ -38,8 +39,14 @@ export function readProof(path: string): ProofFile {
 
 /** The path of the proof beside that file, if there is one; otherwise the given path. */
 export function proofPath(given: string): string {
-  const beside = `${given}.proof`;
+  const beside = orExported(`${given}.proof`);
   return !given.endsWith(".proof") && isFile(beside) ? beside : given;
+}
+
+/** The path of a proof; where that is missing and was exported as `.tlog-proof`, the path of that. */
+export function orExported(proof: string): string {
+  const exported = proof.replace(/proof$/, "tlog-proof");
+  return !existsSync(proof) && existsSync(exported) && beginsLikeProof(exported) ? exported : proof;
 }
 
 /** Parses what was read from that path. @throws MALFORMED_* with the path, and how to get a proof */
@@ -58,6 +65,8 @@ function noProofFile(path: string, code: ErrorCode, reason: string, cause?: unkn
 }
 
 function remedy(path: string): string {
+  if (path.endsWith(".tlog-proof"))
+    return ": it is damaged, or another application's. Those are checked by attestry proof check.";
   if (!path.endsWith(".proof")) {
     const given = quoted(path);
     const find = `attestry find ${given} --save ${quoted(`${path}.proof`)}`;

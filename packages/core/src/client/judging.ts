@@ -13,5 +13,5 @@ export { type Answer, type JudgeMeans, judge, type Obstacle, type Outcome, type 
 export { type LogKeys, type Pin, type Pins, pinnedLog, proofItself, sameKeys, trustedLog } from "./known-logs.ts";
 export type { LedgerNode } from "./ledger-nodes.ts";
 export { type Judgement, type LookUp, lookUp, maxLookedUp } from "./look-up.ts";
-export { type EntryState, maxEntryStates, reachNotaryForMany } from "./many.ts";
+export { type EntryState, maxEntryStates, reachNotaryForMany, withinRate } from "./many.ts";
 export type { NotaryContact, Withdrawal } from "./record-status.ts";

@@ -50,7 +50,7 @@ export async function askRecordStatus(
   if (verified.proof.receipts.length === 0) return { contact: "not_asked", why: "The proof names no log to ask." };
   const { notary, status } = reached;
   const [news, enrolment] = await Promise.all([
-    isUnchanged(verified, reached).then((is) => (is ? nothingNew : askLater(notary, status, verified))),
+    isUnchanged(verified, reached).then(async (is) => (is ? nothingNew : askLater(notary, status, verified))),
     askEnrolment(verified.proof, reached),
   ]);
   const { ended } = enrolment;

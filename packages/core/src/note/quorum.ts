@@ -19,16 +19,19 @@ export interface WitnessRule {
   readonly witnessGroup?: WitnessGroup | undefined;
 }
 
+/** A key, or a checked signature of one. */
+type Named = Pick<VerifierKey, "name" | "keyId">;
+
 /** Groups are nested no deeper than this. */
 export const maxGroupDepth = 32;
 
 /** `name+keyid`: a group's name for exactly this key. */
-export function keyLabel({ name, keyId }: VerifierKey): string {
+export function keyLabel({ name, keyId }: Named): string {
   return `${name}+${encodeHex(keyId)}`;
 }
 
 /** The keys that a group's member stands for. */
-export function keysOfMember(member: string, keys: readonly VerifierKey[]): VerifierKey[] {
+export function keysOfMember<Key extends Named>(member: string, keys: readonly Key[]): Key[] {
   return keys.filter((key) => member === key.name || member === keyLabel(key));
 }
 
@@ -38,7 +41,7 @@ export function groupOf({ witnesses, quorum, witnessGroup }: WitnessRule): Witne
 }
 
 /** Whether cosignatures of these keys are enough. */
-export function satisfies(keys: readonly VerifierKey[], { threshold, members }: WitnessGroup): boolean {
+export function satisfies(keys: readonly Named[], { threshold, members }: WitnessGroup): boolean {
   const cosigned = members.filter((member) =>
     typeof member === "string" ? keysOfMember(member, keys).length > 0 : satisfies(keys, member),
   );

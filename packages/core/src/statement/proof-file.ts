@@ -19,6 +19,8 @@ import { nameEvidence } from "../evidence/bundle.ts";
 import { type QuotedCheckpoint, quotedToCbor } from "../note/quoted.ts";
 import { isWhole, type Recording, recordingFromCbor, recordingToCbor, startOf } from "../recording/recording.ts";
 import { decodeSavedText } from "../saved-text.ts";
+import { fromTlogProof } from "../tlog/convert.ts";
+import { parseTlogProof, tlogProofHeader } from "../tlog/proof.ts";
 import { type Evidence, encodeEvidence, parseEvidence } from "./evidence.ts";
 import { findStrangeLabel, label } from "./labels.ts";
 import { parseReceipt, type Receipt } from "./receipt.ts";
@@ -99,13 +101,13 @@ export function proofFileWriter(evidence: Evidence): WriteProofFile {
   };
 }
 
-/** Decodes a proof file that a mail program saved as base64; returns other bytes unchanged. */
+/** Decodes a proof file that a mail program saved as base64, or that was exported as `.tlog-proof`; returns other bytes unchanged. */
 export function decodeSavedProof(bytes: Uint8Array): Uint8Array {
   if (bytes[0] === 0xd2) return bytes; // CBOR's head of tag 18
-  const text = decodeSavedText(bytes, "replace").replace(/\s/g, "");
-  if (!text.startsWith("0o")) return bytes; // that octet, in base64
+  const text = decodeSavedText(bytes, "replace").trimStart();
   try {
-    return decodeBase64(text);
+    if (text.startsWith(tlogProofHeader)) return fromTlogProof(parseTlogProof(text));
+    return text.startsWith("0o") ? decodeBase64(text.replace(/\s/g, "")) : bytes; // that octet, in base64
   } catch {
     return bytes;
   }

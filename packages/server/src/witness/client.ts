@@ -4,6 +4,7 @@
  * waits here, except for callers that ask for a cosigned head, up to a time limit.
  */
 import { type ErrorCode, encodeNote, encodeUtf8, isAttestryError, type NoteSignature, parseNote } from "@attestry/core";
+import { satisfies, type WitnessGroup } from "@attestry/core/tlog";
 import type { Logger } from "pino";
 import type { CurrentHead } from "../storage/log-store.ts";
 import { askWitness, type WitnessTarget } from "./ask.ts";
@@ -30,6 +31,8 @@ export interface WitnessClientOptions {
   readonly targets: readonly WitnessTarget[];
   /** How many witnesses make a head count as cosigned. */
   readonly quorum: number;
+  /** Which witnesses do, in place of that number. */
+  readonly group?: WitnessGroup | undefined;
   readonly consistencyPath: (size1: number, size2: number) => Promise<Uint8Array[]>;
   /** Stores a cosigned checkpoint durably. */
   readonly keep: (size: number, note: Uint8Array) => Promise<void>;
@@ -112,8 +115,13 @@ export function createWitnessClient(options: WitnessClientOptions): WitnessClien
     }
   }
 
+  function hasQuorum({ signatures }: Round): boolean {
+    if (options.group === undefined) return signatures.size >= quorum;
+    return satisfies([...signatures.values()].flat(), options.group);
+  }
+
   function isOver(current: Round | undefined): boolean {
-    if (current === undefined || current.signatures.size >= quorum) return true;
+    if (current === undefined || hasQuorum(current)) return true;
     return asked.every(({ busy }) => !busy) || performance.now() - current.startedAt > timeout;
   }
 
@@ -135,7 +143,7 @@ export function createWitnessClient(options: WitnessClientOptions): WitnessClien
       };
       witness.answered.resolve();
       current.signatures.set(witness.target.url, signatures);
-      if (current.signatures.size >= quorum) finish(current);
+      if (hasQuorum(current)) finish(current);
     } catch (error) {
       if (stopping.signal.aborted) return;
       fail(witness, error);

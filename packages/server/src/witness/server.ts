@@ -10,11 +10,11 @@ import { openOrCreateSigner } from "../keys/file-signer.ts";
 import { warnOfNetworkShare } from "../storage/network-share.ts";
 import { createWitnessApp } from "./http.ts";
 import { openWitnessState, type WitnessState } from "./state.ts";
-import { createWitness, type Witness } from "./witness.ts";
+import { createWitness, type Witness, type WitnessOptions } from "./witness.ts";
 
 const keyFile = "witness-ed25519.pem";
 
-export interface WitnessServerOptions extends HttpOptions {
+export interface WitnessServerOptions extends HttpOptions, Pick<WitnessOptions, "listed"> {
   /** Data folder; created if it does not exist. */
   readonly data: string;
   /** C2SP verifier keys of the logs that it cosigns for. */
@@ -73,7 +73,7 @@ async function startWith(
     mlDsa44: await open("witness-mldsa44.pem", "ML-DSA-44"),
   };
   const name = options.name ?? `witness.localhost/${encodeHex(sha256(keys.ed25519.publicKey.bytes).subarray(0, 4))}`;
-  const witness = createWitness({ name, keys, logs: options.logs, state });
+  const witness = createWitness({ name, keys, logs: options.logs, listed: options.listed, state });
   const rateLimit = isLoopback(host) ? undefined : { perSecond: 50, burst: 200 };
   const app = await createWitnessApp({ ...options, witness, logger, ...(rateLimit && { rateLimit }) });
   const url = await listen(app, host, port);

@@ -49,6 +49,8 @@ export interface WitnessOptions {
   readonly keys: { readonly ed25519: Signer; readonly mlDsa44: Signer };
   /** C2SP verifier keys of the logs. A log's name is its origin; a log with several keys needs one good signature. */
   readonly logs: readonly string[];
+  /** Further logs, whose origin need not be their key's name. */
+  readonly listed?: readonly { readonly origin: string; readonly vkey: string }[] | undefined;
   readonly state: WitnessState;
   /** Whole seconds of Unix time. */
   readonly now?: () => number;
@@ -62,6 +64,8 @@ export function createWitness(options: WitnessOptions): Witness {
     createNoteSigner(name, keys.mlDsa44, signatureType.mlDsaCosignature, now),
   ];
   const logs = Map.groupBy(options.logs.map(parseVerifierKey), (key) => key.name);
+  for (const { origin, vkey } of options.listed ?? [])
+    if (!logs.has(origin)) logs.set(origin, [parseVerifierKey(vkey)]);
 
   return {
     verifierKeys: signers.map(({ verifierKey }) => verifierKey),

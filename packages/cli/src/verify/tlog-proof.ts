@@ -1,0 +1,77 @@
+/** `attestry proof export` and `check`: proofs in the format of other transparency logs, C2SP tlog-proof. */
+import { existsSync } from "node:fs";
+import {
+  AttestryError,
+  encodeHex,
+  encodeUtf8,
+  equalBytes,
+  isAttestryError,
+  leafHash,
+  parseProofFile,
+} from "@attestry/core";
+import { checkTlogProof, encodeTlogProof, parseTlogProof, type TlogProof, toTlogProof } from "@attestry/core/tlog";
+import type { ExitCode } from "../command.ts";
+import { writeFileWhole } from "../files/write-file.ts";
+import { optionValue, readBytes, readText } from "../settings/settings.ts";
+import { type Output, plain } from "../terminal/output.ts";
+import { readPolicy } from "../trust/read.ts";
+import { parseProofAt, proofPath, readProofBytes } from "./proof.ts";
+
+export interface ExportOptions {
+  readonly out?: string;
+  readonly entry?: string;
+  readonly force?: boolean;
+}
+
+export interface CheckOptions {
+  readonly policy: string;
+  readonly entry?: string;
+}
+
+export function asTlogProof(proofFile: Uint8Array): Uint8Array {
+  return encodeUtf8(encodeTlogProof(toTlogProof(proofFile)));
+}
+
+export function exportProof(given: string, options: ExportOptions, output: Output): ExitCode {
+  const path = proofPath(given);
+  const bytes = readProofBytes(path);
+  const { entry } = parseProofAt(path, bytes).statement;
+  const { out = `${path.replace(/\.(tlog-)?proof$/, "")}.tlog-proof` } = options;
+  const files = new Map([[out, asTlogProof(bytes)]]);
+  if (options.entry === out) throw new AttestryError("USAGE", "--entry and --out name the same file.");
+  if (options.entry !== undefined) files.set(options.entry, entry);
+  for (const [name, content] of files)
+    if (!options.force && existsSync(name) && !equalBytes(readBytes(name), content))
+      throw new AttestryError("CONFLICT_EXISTS", `${name} exists. Name another file, or replace it with --force.`);
+  for (const [name, content] of files) writeFileWhole(name, content);
+  const hash = encodeHex(leafHash(entry));
+  output.value({ proof: path, out, entry: options.entry, leafHash: hash });
+  output.line(plain(`✓ ${path} → ${[...files.keys()].join(", ")} (leaf hash ${hash})`));
+  return 0;
+}
+
+export async function checkProof(path: string, options: CheckOptions, output: Output): Promise<ExitCode> {
+  const policy = await readPolicy(options.policy);
+  const proof = optionValue(path, () => parseTlogProof(readText(path)));
+  const leaf = leafHash(options.entry === undefined ? ownEntry(path, proof) : readBytes(options.entry));
+  const { origin, size, witnesses } = await checkTlogProof(proof, leaf, policy);
+  output.value({ proof: path, origin, index: proof.index, treeSize: size, leafHash: encodeHex(leaf), witnesses });
+  const what = options.entry ?? "The statement in the proof";
+  output.line(
+    plain(`✓ ${what} is entry ${proof.index} of the log ${origin}, cosigned by ${witnesses.join(", ") || "nobody"}.`),
+  );
+  if (options.entry === undefined)
+    output.line("This says nothing about a file or its signer. For that, use attestry verify.");
+  return 0;
+}
+
+function ownEntry(path: string, { extra = new Uint8Array() }: TlogProof): Uint8Array {
+  try {
+    return parseProofFile(extra).statement.entry;
+  } catch (cause) {
+    if (!isAttestryError(cause)) throw cause;
+    throw new AttestryError("USAGE", `${path} holds no statement. Name the file with the log's entry: --entry FILE`, {
+      cause,
+    });
+  }
+}

@@ -1,0 +1,56 @@
+/** Between proof files and `.tlog-proof` files. The line `extra` holds the proof file, so nothing is lost either way. */
+import { encodeUtf8 } from "../bytes.ts";
+import { asArray, asBytes } from "../cose/cbor.ts";
+import { encodeSign1, parseSign1, type Sign1 } from "../cose/sign1.ts";
+import { AttestryError } from "../errors.ts";
+import { parseCheckpoint } from "../note/checkpoint.ts";
+import { encodeNote, parseNote } from "../note/note.ts";
+import { label } from "../statement/labels.ts";
+import { parseReceipt, withTreeEvidence } from "../statement/receipt.ts";
+import type { TlogProof } from "./proof.ts";
+
+const code = "MALFORMED_PROOF_FILE";
+
+/** With the checkpoint that has the most signatures. @throws MALFORMED_*, NOT_FOUND when the proof has no checkpoint */
+export function toTlogProof(proofFile: Uint8Array): TlogProof {
+  const [best] = receiptsOf(parseSign1(proofFile, code))
+    .map(parseReceipt)
+    .flatMap(({ index, path, evidence }) =>
+      evidence.checkpoint ? { index, path, checkpoint: parseNote(evidence.checkpoint) } : [],
+    )
+    .sort((a, b) => b.checkpoint.signatures.length - a.checkpoint.signatures.length);
+  if (best === undefined)
+    throw new AttestryError("NOT_FOUND", "The proof has no checkpoint. Get it again: attestry proof refresh");
+  return { ...best, extra: proofFile };
+}
+
+/**
+ * The proof file in `extra`, with the index, path and checkpoint of the other lines in its receipt. So a verdict is
+ * about what other tools see, and cosignatures that they added count.
+ * @throws MALFORMED_* when it is another application's
+ */
+export function fromTlogProof({ extra = new Uint8Array(), index, path, checkpoint }: TlogProof): Uint8Array {
+  const sign1 = parseSign1(extra, code);
+  const { origin, size } = parseCheckpoint(checkpoint.text);
+  const receipts = receiptsOf(sign1);
+  const parsed = receipts.map(parseReceipt);
+  const signers = ({ signatures }: TlogProof["checkpoint"]): string[] => signatures.map(({ keyId }) => keyId.join());
+  // After a change of keys a proof may have two receipts of one tree. A note's first signature is the log's.
+  const receipt = parsed.find(
+    ({ claims, size: own, evidence }) =>
+      claims.iss === origin &&
+      own === size &&
+      evidence.checkpoint &&
+      signers(checkpoint).includes(signers(parseNote(evidence.checkpoint))[0] ?? ""),
+  );
+  if (receipt === undefined) throw new AttestryError(code, "It has no receipt for its checkpoint.");
+  const shown = withTreeEvidence({ ...receipt, index, path }, { checkpoint: encodeUtf8(encodeNote(checkpoint)) });
+  const unprotected = new Map(sign1.unprotected).set(label.receipts, receipts.with(parsed.indexOf(receipt), shown));
+  return encodeSign1({ ...sign1, unprotected });
+}
+
+function receiptsOf({ unprotected }: Sign1): Uint8Array[] {
+  return asArray(unprotected.get(label.receipts) ?? [], "The receipts", code).map((item) =>
+    asBytes(item, "A receipt", code),
+  );
+}

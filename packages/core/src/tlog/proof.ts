@@ -1,0 +1,53 @@
+/** Proofs of inclusion as text, `.tlog-proof`: C2SP tlog-proof (https://c2sp.org/tlog-proof@v1). */
+import { decodeBase64, encodeBase64 } from "../bytes.ts";
+import { AttestryError } from "../errors.ts";
+import { hashLength } from "../merkle/hash.ts";
+import { parseTreeSize } from "../note/checkpoint.ts";
+import { encodeNote, type Note, parseNote } from "../note/note.ts";
+
+const code = "MALFORMED_PROOF_FILE";
+const maxPathLength = 64;
+
+export const tlogProofHeader = "c2sp.org/tlog-proof@v1";
+
+export interface TlogProof {
+  /** The application's own data; nothing vouches for it. */
+  readonly extra?: Uint8Array | undefined;
+  readonly index: number;
+  /** From the leaf's sibling up. */
+  readonly path: readonly Uint8Array[];
+  readonly checkpoint: Note;
+}
+
+export function encodeTlogProof({ extra, index, path, checkpoint }: TlogProof): string {
+  const extras = extra === undefined ? [] : [`extra ${encodeBase64(extra)}`];
+  return [tlogProofHeader, ...extras, `index ${index}`, ...path.map(encodeBase64), "", encodeNote(checkpoint)].join(
+    "\n",
+  );
+}
+
+/**
+ * Checks no signature. Line ends and last empty lines may be as mail programs and editors leave them.
+ * @throws MALFORMED_PROOF_FILE, MALFORMED_NOTE
+ */
+export function parseTlogProof(saved: string): TlogProof {
+  const text = `${saved.replace(/\r\n?/g, "\n").trim()}\n`;
+  const blank = text.indexOf("\n\n");
+  const [header, ...lines] = text.slice(0, blank).split("\n");
+  if (header !== tlogProofHeader) throw new AttestryError(code, `Its first line is not ${tlogProofHeader}.`);
+  if (blank < 0) throw new AttestryError(code, "It has no checkpoint.");
+  const take = (keyword: string): string | undefined =>
+    lines[0]?.startsWith(`${keyword} `) ? lines.shift()?.slice(keyword.length + 1) : undefined;
+  const [extra, index] = [take("extra"), take("index")];
+  if (index === undefined) throw new AttestryError(code, "It has no line with the index.");
+  if (lines.length > maxPathLength) throw new AttestryError(code, `A path has at most ${maxPathLength} hashes.`);
+  const path = lines.map((line) => decodeBase64(line, code));
+  if (path.some(({ length }) => length !== hashLength))
+    throw new AttestryError(code, "A line of its path is no SHA-256 hash.");
+  return {
+    extra: extra === undefined ? undefined : decodeBase64(extra, code),
+    index: parseTreeSize(index, code),
+    path,
+    checkpoint: parseNote(text.slice(blank + 2)),
+  };
+}
