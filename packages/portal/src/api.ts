@@ -1,21 +1,40 @@
 /** Requests from the pages to the notary that served the portal. */
 import { AttestryError } from "@attestry/core";
-import { createNotaryClient, type NotaryClient } from "@attestry/core/client";
+import { createNotaryClient, type EntryPage, type NotaryClient } from "@attestry/core/client";
 
 export const notary: NotaryClient = createNotaryClient({ url: location.origin });
 
 /** The newest checkpoint with its cosignatures: a C2SP signed note. @throws UNAVAILABLE_SERVER, MALFORMED_REQUEST */
-export function fetchCheckpoint(): Promise<string> {
-  return fetchText("/log/checkpoint");
+export async function fetchCheckpoint(): Promise<string> {
+  return (await get("/log/checkpoint")).text();
 }
 
-async function fetchText(path: string): Promise<string> {
+/** An entry's certificate, a PDF. @throws UNAVAILABLE_SERVER, POLICY_RATE */
+export async function fetchCertificate(index: number, language: string): Promise<Blob> {
+  return (await get(`/v1/entries/${index}/certificate.pdf?lang=${language}`)).blob();
+}
+
+/** So many empty pages are skipped before the user is asked whether to go on. */
+const maxEmptyPages = 30;
+
+/** The forgiving search. @param terms of `GET /v1/search` @throws UNAVAILABLE_SERVER, POLICY_RATE, MALFORMED_REQUEST */
+export async function search(terms: Readonly<Record<string, string>>): Promise<EntryPage> {
+  const query = new URLSearchParams(terms);
+  for (let skipped = 0; ; skipped++) {
+    const page: EntryPage = await (await get(`/v1/search?${query}`)).json();
+    if (page.entries.length > 0 || page.next === undefined || skipped === maxEmptyPages) return page;
+    query.set("cursor", page.next);
+  }
+}
+
+async function get(path: string): Promise<Response> {
   let response: Response;
   try {
     response = await fetch(path, { signal: AbortSignal.timeout(30_000) });
   } catch (cause) {
     throw new AttestryError("UNAVAILABLE_SERVER", undefined, { cause });
   }
+  if (response.status === 429) throw new AttestryError("POLICY_RATE");
   if (!response.ok) throw new AttestryError(response.status >= 500 ? "UNAVAILABLE_SERVER" : "MALFORMED_REQUEST");
-  return response.text();
+  return response;
 }

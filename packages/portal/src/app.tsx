@@ -1,8 +1,9 @@
 /** The frame: header, the open page, footer. Links within the portal change the page without reloading the document. */
 import type { VNode } from "preact";
 import { useCallback, useEffect, useRef, useState } from "preact/hooks";
+import { siteName } from "./agency.ts";
 import { chooseLanguage, currentLanguage, type Language } from "./language.ts";
-import { findPage, type OpenPage } from "./pages.ts";
+import { findPage, missingPage, type OpenPage } from "./pages.ts";
 import { Footer } from "./parts/footer.tsx";
 import { Header } from "./parts/header.tsx";
 import { type CommonWords, ShellContext } from "./shell.ts";
@@ -31,7 +32,7 @@ export function App(): VNode | null {
       const next = await open(currentLanguage());
       if (turn.current !== own) return; // the user has navigated on meanwhile
       document.documentElement.lang = next.language;
-      document.title = `${next.title} | Attestry`;
+      document.title = `${next.title} | ${siteName}`;
       setFailed(false);
       setShown(next);
       // Screen readers continue at the start of the new page.
@@ -92,8 +93,11 @@ export function App(): VNode | null {
 }
 
 async function open(language: Language): Promise<Shown> {
-  const found = findPage(new URL(location.href)) ?? findPage(new URL("/", location.href));
-  if (found === undefined) throw new Error("There is no front page.");
+  const url = new URL(location.href);
+  const found = findPage(url) ?? {
+    page: missingPage,
+    place: { path: url.pathname, query: url.searchParams, parts: {} },
+  };
   const [{ words: common }, page] = await Promise.all([
     commonWords[language](),
     found.page.open(language, found.place),

@@ -99,6 +99,12 @@ export const pages: readonly PageEntry[] = [
   }),
 ];
 
+/** For every other address. */
+export const missingPage: PageEntry = page("missing", /^/, () => import("./pages/missing/index.tsx"), {
+  en: () => import("./words/en/missing.ts"),
+  es: () => import("./words/es/missing.ts"),
+});
+
 /** The page at an address, with its parameters; undefined when there is none. */
 export function findPage(url: URL): { readonly page: PageEntry; readonly place: Place } | undefined {
   for (const entry of pages) {

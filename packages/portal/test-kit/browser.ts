@@ -128,10 +128,14 @@ export async function look(page: Page, name: string): Promise<void> {
 }
 
 /** Keeps a picture of the whole page, to be looked at: `.tmp/screenshots/NAME.png`. */
-export async function screenshot(page: Page, name: string): Promise<void> {
+export async function screenshot(
+  page: Page,
+  name: string,
+  { fullPage = true }: { readonly fullPage?: boolean } = {},
+): Promise<void> {
   mkdirSync(screenshots, { recursive: true });
   await page.evaluate(() => document.fonts.ready.then(() => undefined));
-  await page.screenshot({ path: join(screenshots, `${name}.png`), fullPage: true });
+  await page.screenshot({ path: join(screenshots, `${name}.png`), fullPage });
 }
 
 /** Presses Tab until what has the focus matches the selector. @throws when it is not among the next `most` stops */

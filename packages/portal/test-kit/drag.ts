@@ -3,6 +3,7 @@ import type { Locator } from "playwright-core";
 
 export async function dropPaths(target: Locator, paths: readonly string[]): Promise<void> {
   const page = target.page();
+  await target.scrollIntoViewIfNeeded();
   const box = await target.boundingBox();
   if (box === null) throw new Error("there is nothing to drop on");
   const [x, y] = [box.x + box.width / 2, box.y + box.height / 2];

@@ -28,11 +28,14 @@ export interface ChecksProps {
 
 export function Checks({ words, checks, basis }: ChecksProps): VNode {
   return (
-    <ul class="checks">
-      {checks.map((check, at) => (
-        <Item key={`${at}-${check.name}`} words={words} check={check} basis={basis} />
-      ))}
-    </ul>
+    <>
+      <h3>{words.heading(checks.length)}</h3>
+      <ul class="checks">
+        {checks.map((check, at) => (
+          <Item key={`${at}-${check.name}`} words={words} check={check} basis={basis} />
+        ))}
+      </ul>
+    </>
   );
 }
 

@@ -16,6 +16,8 @@ export function droppedFiles({ items, files }: DataTransfer): Promise<File[]> {
   return Promise.all(found).then((lists) => lists.flat());
 }
 
+const versionControl = new Set([".git", ".hg", ".svn"]);
+
 function isFolder(entry: FileSystemEntry): entry is FileSystemDirectoryEntry {
   return entry.isDirectory;
 }
@@ -24,6 +26,7 @@ async function filesIn(folder: FileSystemDirectoryEntry): Promise<File[]> {
   const entries = (await entriesOf(folder)).sort((a, b) => (a.name < b.name ? -1 : 1));
   const files: File[] = [];
   for (const entry of entries) {
+    if (versionControl.has(entry.name)) continue;
     if (isFolder(entry)) files.push(...(await filesIn(entry)));
     else files.push(await new Promise<File>((resolve, reject) => (entry as FileSystemFileEntry).file(resolve, reject)));
   }

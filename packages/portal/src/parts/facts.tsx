@@ -22,10 +22,15 @@ export function Facts(props: FactsProps): VNode {
   );
 }
 
+/** Whether an issuer's name is only its key's thumbprint (RFC 9679). */
+export function isKeyName(issuer: string): boolean {
+  return issuer.startsWith("urn:ietf:params:oauth:ckt:");
+}
+
 function Who({ words, report: { statement, checks }, record }: FactsProps): VNode | null {
   if (statement === undefined) return null;
   const hardware = checks.find(({ name }) => name === "evidence")?.facts;
-  const isKey = statement.issuer.startsWith("urn:ietf:params:oauth:ckt:");
+  const isKey = isKeyName(statement.issuer);
   return (
     <div class="facts__group">
       <dt>{words.who}</dt>

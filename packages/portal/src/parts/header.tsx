@@ -1,9 +1,11 @@
-/** The header of every page: the notary's name, navigation, the signed-in user, the language. */
+/** The header of every page: the agency, navigation, the signed-in user, the language. */
 import type { VNode } from "preact";
+import { agency, siteName } from "../agency.ts";
 import { languages } from "../language.ts";
 import { useRemote } from "../remote.ts";
 import { fetchSession, type Session } from "../session.ts";
 import { type CommonWords, useShell } from "../shell.ts";
+import { Contact } from "./contact.tsx";
 import { Icon } from "./icons.tsx";
 import { Person } from "./person.tsx";
 import { UnderWay } from "./under-way.tsx";
@@ -38,10 +40,11 @@ export function Header(): VNode {
   const { value: session } = useRemote(fetchSession, "session"); // unreachable: the page itself reports it if it matters
   return (
     <header class="site-header">
+      <Contact />
       <div class="wide site-header__row">
         <a class="site-header__name" href="/">
-          <Icon name="seal" size={32} />
-          Attestry
+          {agency?.seal ? <img src={agency.seal} alt="" height={48} /> : <Icon name="seal" size={32} />}
+          {siteName}
         </a>
         <nav class="site-header__nav" aria-label={words.navigation}>
           {links

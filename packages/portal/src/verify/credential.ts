@@ -1,5 +1,5 @@
 /** A register's credential: the log has the hash of the part that the notary signed, and its holder chose what to show. */
-import { encodeHex, isAttestryError, sha256 } from "@attestry/core";
+import { decodeSavedText, encodeHex, isAttestryError, sha256 } from "@attestry/core";
 import type { Answer as Judged } from "@attestry/core/client";
 import type { ShownCredential } from "@attestry/core/credential";
 import type { RemoteContent } from "./recording.ts";
@@ -16,9 +16,9 @@ const maxSize = 1_000_000;
 /** Undefined for other files, and for a credential that was changed: as a whole it matches no entry. */
 export async function findCredential(content: Blob | RemoteContent | undefined): Promise<CredentialFound | undefined> {
   if (!(content instanceof Blob) || content.size > maxSize) return undefined;
-  if ((await content.slice(0, 3).text()) !== "eyJ") return undefined;
+  if (!(await textOf(content.slice(0, 32))).startsWith("eyJ")) return undefined;
   const { isCredential, readCredential, signedPart } = await import("@attestry/core/credential");
-  const text = await content.text();
+  const text = await textOf(content);
   if (!isCredential(text)) return undefined;
   try {
     return { shown: await readCredential(text), hash: encodeHex(sha256(signedPart(text))) };
@@ -26,6 +26,10 @@ export async function findCredential(content: Blob | RemoteContent | undefined):
     if (isAttestryError(error)) return undefined;
     throw error;
   }
+}
+
+async function textOf(blob: Blob): Promise<string> {
+  return decodeSavedText(new Uint8Array(await blob.arrayBuffer()), "replace").trim();
 }
 
 /** A credential that somebody else signed than who registered it is worth nothing. */

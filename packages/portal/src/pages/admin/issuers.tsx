@@ -1,11 +1,18 @@
 /** The issuers: enrolled keys and root certificates. */
-import { decodeBase64Url, isAttestryError, parseCoseKey } from "@attestry/core";
+import {
+  decodeBase64Url,
+  encodePemCertificates,
+  isAttestryError,
+  parseCertificateFile,
+  parseCoseKey,
+} from "@attestry/core";
 import type { EnrolledIssuer } from "@attestry/core/client";
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import { useDoing } from "../../doing.ts";
 import { Failure } from "../../parts/failure.tsx";
 import { TextField } from "../../parts/field.tsx";
+import { FileDrop } from "../../parts/file-drop.tsx";
 import { Key } from "../../parts/rows.tsx";
 import { Time } from "../../parts/time.tsx";
 import type { AdminContext } from "./context.ts";
@@ -111,6 +118,11 @@ function Enrol({ context, onDone }: { readonly context: AdminContext; onDone(): 
     const named = name.trim() === "" ? {} : { issuer: name.trim() };
     if (await run(() => context.notary.addIssuer({ ...enrolled, ...named }))) onDone();
   };
+  const take = async ([file]: readonly File[]): Promise<void> => {
+    const pem = file && (await readRoot(file));
+    setWrong(pem === undefined);
+    setWhat(pem ?? "");
+  };
   return (
     <form onSubmit={submit}>
       <div class="field">
@@ -135,6 +147,7 @@ function Enrol({ context, onDone }: { readonly context: AdminContext; onDone(): 
           {wrong && words.whatWrong}
         </p>
       </div>
+      <FileDrop label={words.drop} action={words.choose} compact onFiles={take} />
       <TextField id="issuer-name" label={words.name} hint={words.nameHint} value={name} onInput={setName} />
       {error && <Failure words={context.words} error={error} />}
       <button type="submit" class="usa-button" disabled={busy}>
@@ -144,6 +157,15 @@ function Enrol({ context, onDone }: { readonly context: AdminContext; onDone(): 
   );
 }
 
+/** The certificates of a file as Windows or OpenSSL export it, as PEM; undefined for any other file. */
+async function readRoot(file: File): Promise<string | undefined> {
+  try {
+    return encodePemCertificates(parseCertificateFile(new Uint8Array(await file.slice(0, 1024 * 1024).arrayBuffer())));
+  } catch {
+    return undefined;
+  }
+}
+
 /** A COSE_Key as shown on the page `notarize`, or a certificate; undefined when it is neither. */
 function parseEnrolled(
   text: string,
@@ -151,7 +173,7 @@ function parseEnrolled(
   const trimmed = text.trim();
   if (trimmed.startsWith("-----BEGIN CERTIFICATE-----")) return { certificateRoot: trimmed };
   try {
-    return { key: parseCoseKey(decodeBase64Url(trimmed)) };
+    return { key: parseCoseKey(decodeBase64Url(trimmed.replaceAll(/\s/g, ""))) };
   } catch (error) {
     if (isAttestryError(error)) return undefined;
     throw error;

@@ -94,6 +94,7 @@ test("an entry shows its whole chain, verified in the browser, with its proof an
   const page = await openPage(t, `${server.url}/entry/0`);
   assert.ok(page);
   await page.locator(".verdict[data-outcome=registered]").waitFor();
+  await page.locator(".details > summary").click();
   for (const text of [
     "Deed 2026-4711",
     "text/plain",
@@ -154,11 +155,13 @@ test("a revocation shows first, on a phone and in Spanish, with a link to its st
   await checkAccessibility(page);
   await checkNoSideways(page);
   await screenshot(page, "entry-revoked-phone-es");
-  await tabTo(page, ".chain a");
+  await tabTo(page, ".verdict a");
   await page.keyboard.press("Enter");
+  await page.locator("h1", { hasText: "asiento 1" }).waitFor();
+  await page.locator(".details > summary").click();
   await page.getByText("Revoca el asiento con el hash de hoja").waitFor();
   assert.match(page.url(), /\/entry\/1\?lang=es/);
-  assert.equal(await page.locator("h1").textContent(), "Asiento 1");
+  assert.equal(await page.locator("h1").textContent(), `Acta 17 ${server.notary.origin}, asiento 1`);
 });
 
 test("a missing entry, a changed proof and an unreachable notary have their own messages", async (t) => {
@@ -176,6 +179,8 @@ test("a missing entry, a changed proof and an unreachable notary have their own 
   });
   await page.goto(`${server.url}/entry/0`);
   await page.locator(".verdict[data-outcome=invalid]").waitFor();
+  assert.equal(await page.locator("h1").innerText(), "Registration 0", "what it only claims is no title");
+  await page.locator(".details > summary").click();
   await page.locator(".chain__link").first().locator(".chain__status--fail").waitFor();
   await checkAccessibility(page);
   await page.route("**/v1/**", (route) => route.abort());

@@ -1,16 +1,19 @@
 /** The page `entry`: one entry with all its evidence, verified in the browser. A certificate's QR code leads here. */
-
 import type { VNode } from "preact";
-import { useEffect, useMemo, useRef } from "preact/hooks";
+import { useEffect, useRef } from "preact/hooks";
+import { agency, siteName } from "../../agency.ts";
 import type { PageProps } from "../../page.ts";
 import { Checks } from "../../parts/checks.tsx";
+import { Contact } from "../../parts/contact.tsx";
 import { Facts } from "../../parts/facts.tsx";
 import { FileDrop } from "../../parts/file-drop.tsx";
-import { Icon } from "../../parts/icons.tsx";
+import { Later } from "../../parts/later.tsx";
+import { Panel } from "../../parts/panel.tsx";
 import { Progress } from "../../parts/progress.tsx";
+import { Summary } from "../../parts/summary.tsx";
 import { Verdict } from "../../parts/verdict.tsx";
-import { useShell } from "../../shell.ts";
 import type { Answer } from "../../verify/question.ts";
+import { Amend } from "./amend.tsx";
 import { Chain } from "./chain.tsx";
 import type { EntryWords } from "./context.ts";
 import { type EntryState, useEntry } from "./use-entry.ts";
@@ -18,17 +21,34 @@ import "../../style/entry.scss";
 
 export function Page({ words, place }: PageProps<EntryWords>): VNode {
   const index = Number(place.parts["index"]);
-  const { state, compare } = useEntry(index);
+  const { state, compare, refresh } = useEntry(index);
+  const proven = state.answer && isProven(state.answer) ? state.answer : undefined;
+  const title = proven?.record ?? words.heading(index);
+  const origin = proven?.report?.entry?.origin;
+  useEffect(() => {
+    document.title = `${title} | ${siteName}`;
+  }, [title, place]);
   return (
     <div class="narrow entry">
-      <h1>{words.heading(index)}</h1>
+      <h1>
+        {title}{" "}
+        {origin !== undefined && <span class="entry__agency">{words.keptBy(index, agency?.name ?? origin)}</span>}
+      </h1>
       <Course words={words} state={state} />
       {state.answer && <Found words={words} index={index} state={state} answer={state.answer} onFiles={compare} />}
       {state.problem === "unreadable" && (
         <FileDrop label={words.compare} action={words.choose} compact onFiles={compare} />
       )}
+      {proven?.report?.later.length === 0 && state.contents !== undefined && (
+        <Amend key={index} words={words.amend} statement={state.contents.statement} onDone={refresh} />
+      )}
     </div>
   );
+}
+
+/** What a proof only claims must not become the page's title. */
+function isProven({ report, outcome }: Answer): boolean {
+  return report?.statement !== undefined && outcome !== "invalid" && outcome !== "untrusted";
 }
 
 /** The progress, or an error. */
@@ -62,62 +82,55 @@ interface FoundProps {
 }
 
 function Found({ words, index, state, answer, onFiles }: FoundProps): VNode | null {
-  const { outcome, report, basis, record, proof, reason } = answer;
-  const { contents, compared = false } = state;
+  const { outcome, report, basis, record, reason } = answer;
+  const { contents, file, isAsked } = state;
   const heading = useRef<HTMLHeadingElement>(null);
   useEffect(() => {
-    if (compared) heading.current?.focus(); // a page that was only opened does not move the focus
-  }, [compared, answer]);
+    if (isAsked) heading.current?.focus(); // a page that was only opened does not move the focus
+  }, [isAsked, answer]);
   if (report === undefined && outcome === "not_found") return null;
   const { verdicts } = words;
   return (
     <>
       <Verdict words={verdicts} outcome={outcome} vouchedBy={report?.vouchedBy} heading={heading}>
         {reason !== undefined && reason.name !== "content" && <p>{verdicts.checks[reason.status][reason.name]}</p>}
+        {report?.later.map((later) => (
+          <Later key={later.index} words={verdicts} later={later} signer={report.statement?.issuer} />
+        ))}
       </Verdict>
+      <Summary words={verdicts} answer={answer} file={file} proofName={`entry-${index}.proof`} />
       {report?.statement !== undefined && (
         <FileDrop
-          label={compared ? words.another : words.compare}
+          label={file ? words.another : words.compare}
           action={words.choose}
-          {...(compared ? {} : { hint: words.compareHint })}
-          compact={compared}
+          hint={file ? undefined : words.compareHint}
+          compact
           onFiles={onFiles}
         />
       )}
-      {report?.statement !== undefined && <Facts words={verdicts.facts} report={report} record={record} />}
-      {proof !== undefined && <Downloads words={words} index={index} proof={proof} />}
-      {contents !== undefined && <Chain words={words} answer={answer} contents={contents} />}
+      {(outcome === "registered" || outcome === "altered") && <Paper words={words.paper} />}
       {report !== undefined && (
-        <details class="panel">
-          <summary>
-            <h2>{verdicts.checks.heading(report.checks.length)}</h2>
-            <Icon name="chevron" />
-          </summary>
+        <Panel title={verdicts.summary.details} name="details">
+          {report.statement !== undefined && <Facts words={verdicts.facts} report={report} record={record} />}
+          {contents !== undefined && <Chain words={words} answer={answer} contents={contents} />}
           <Checks words={verdicts.checks} checks={report.checks} basis={basis} />
-        </details>
+        </Panel>
       )}
     </>
   );
 }
 
-interface DownloadsProps {
-  readonly words: EntryWords;
-  readonly index: number;
-  readonly proof: Uint8Array;
-}
-
-function Downloads({ words, index, proof }: DownloadsProps): VNode {
-  const { language } = useShell();
-  const url = useMemo(() => URL.createObjectURL(new Blob([proof as BlobPart], { type: "application/cose" })), [proof]);
-  useEffect(() => () => URL.revokeObjectURL(url), [url]);
+function Paper({ words }: { readonly words: EntryWords["paper"] }): VNode {
   return (
-    <p class="entry__downloads">
-      <a class="usa-button" href={url} download={`entry-${index}.proof`}>
-        {words.proof}
-      </a>
-      <a class="usa-button usa-button--outline" href={`/v1/entries/${index}/certificate.pdf?lang=${language}`}>
-        {words.certificate}
-      </a>
-    </p>
+    <section class="paper" aria-labelledby="paper">
+      <h2 id="paper">{words.heading}</h2>
+      <p>{words.text}</p>
+      <ol>
+        {words.steps.map((step) => (
+          <li key={step}>{step}</li>
+        ))}
+      </ol>
+      <Contact />
+    </section>
   );
 }

@@ -16,14 +16,18 @@ export interface EntryState {
   readonly contents?: Contents;
   /** The file that is being read, and the progress. */
   readonly reading?: { readonly name: string; readonly share: number };
-  /** Whether the answer is about a file. */
-  readonly compared?: boolean;
+  /** The file that the answer is about. */
+  readonly file?: { readonly content: File; readonly hash: string } | undefined;
+  /** Whether the answer follows something that the user did on this page. */
+  readonly isAsked?: boolean;
   readonly problem?: "failed" | "unreadable";
 }
 
 export interface EntryView {
   readonly state: EntryState;
   compare(files: readonly File[]): void;
+  /** Verifies the entry again, without a file. */
+  refresh(): Promise<void>;
 }
 
 export function useEntry(index: number): EntryView {
@@ -31,7 +35,7 @@ export function useEntry(index: number): EntryView {
   const turn = useRef(0);
 
   const check = useCallback(
-    async (file?: File): Promise<void> => {
+    async (isAsked: boolean, file?: File): Promise<void> => {
       turn.current += 1;
       const own = turn.current;
       const show = (next: EntryState): void => {
@@ -45,14 +49,14 @@ export function useEntry(index: number): EntryView {
         hash = await hashFile(file, { onBytes }).catch(() => undefined);
         if (hash === undefined) return show({ problem: "unreadable" });
       }
-      show(await judge(index, hash));
+      show({ ...(await judge(index, hash)), isAsked, file: file && hash ? { content: file, hash } : undefined });
     },
     [index],
   );
 
   useEffect(() => {
     setState({});
-    void check();
+    void check(false);
     return () => {
       turn.current += 1;
     };
@@ -60,8 +64,9 @@ export function useEntry(index: number): EntryView {
 
   return {
     state,
+    refresh: () => check(true),
     compare: ([file]) => {
-      if (file !== undefined) void check(file);
+      if (file !== undefined) void check(true, file);
     },
   };
 }
@@ -74,7 +79,7 @@ async function judge(index: number, hash: string | undefined): Promise<EntryStat
     const answer = await asked;
     if (answer.firstContact) notePin(answer.firstContact);
     const contents = answer.proof && (await readContents(answer.proof, await status).catch(() => undefined));
-    return { answer, compared: hash !== undefined, ...(contents && { contents }) };
+    return { answer, ...(contents && { contents }) };
   } catch {
     return { problem: "failed" };
   }

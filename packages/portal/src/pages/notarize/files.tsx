@@ -1,5 +1,4 @@
 /** The drop area, and what happens to the files. */
-import { isProofFileName } from "@attestry/core";
 import type { EnrolledIssuer } from "@attestry/core/client";
 import type { VNode } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
@@ -10,6 +9,8 @@ import { Items } from "./items.tsx";
 import type { Journal, KeepWish } from "./journal.ts";
 import { KeepFields } from "./keep.tsx";
 import type { OwnKey } from "./own-key.ts";
+import { lacksNumber, type RecordChoice, RecordFields, subjectOf } from "./record-fields.tsx";
+import { type SortedOut, sortOut } from "./sort-out.ts";
 import { useWork } from "./use-work.ts";
 
 type Words = NotarizeWords["files"];
@@ -28,17 +29,28 @@ export function Files({ words, ownKey, issuer, journal, session }: FilesProps): 
   const { vault } = view;
   const [keep, setKeep] = useState<KeepWish>();
   const [record, setRecord] = useState<RecordChoice>({ kind: "none", text: "" });
-  const [passedOver, setPassedOver] = useState(0);
+  const [skipped, setSkipped] = useState<Omit<SortedOut, "files">>({ proofs: 0, litter: [] });
+  const [waiting, setWaiting] = useState<readonly File[]>([]);
   const heading = useRef<HTMLHeadingElement>(null);
   const was = useRef(issuer);
   useEffect(() => {
     if (was.current === undefined && issuer !== undefined) heading.current?.focus(); // the form that had the focus is closed
     was.current = issuer;
   }, [issuer]);
+  // The list is below the edge of a laptop's screen, and has the dropped files only a moment later.
+  const list = useRef<HTMLDivElement>(null);
+  const isDropped = useRef(false);
+  useEffect(() => {
+    if (isDropped.current) list.current?.scrollIntoView();
+    isDropped.current = false;
+  }, [view.items]);
   if (issuer === undefined && view.items.length === 0) return null;
-  const take = (dropped: readonly File[]): void => {
-    const files = dropped.filter(({ name }) => !isProofFileName(name));
-    setPassedOver(dropped.length - files.length);
+  const take = async (dropped: readonly File[]): Promise<void> => {
+    setWaiting(lacksNumber(record) ? [...waiting, ...dropped] : []);
+    if (lacksNumber(record)) return document.querySelector<HTMLElement>("#record-number")?.focus();
+    const { files, ...rest } = await sortOut([...waiting, ...dropped]);
+    setSkipped(rest);
+    isDropped.current = true;
     view.add(files, (file) => subjectOf(record, file), keep);
   };
   return (
@@ -51,7 +63,13 @@ export function Files({ words, ownKey, issuer, journal, session }: FilesProps): 
           <p>
             {words.issuer} <strong class="issuer">{issuer.issuer}</strong>
           </p>
-          <RecordFields words={words} record={record} onChange={setRecord} />
+          <RecordFields
+            words={words}
+            record={record}
+            waiting={waiting.length}
+            onChange={setRecord}
+            onGoOn={() => take([])}
+          />
           {vault !== undefined && <KeepFields words={words.keep} vault={vault} keep={keep} onChange={setKeep} />}
           <FileDrop
             label={words.drop}
@@ -60,67 +78,16 @@ export function Files({ words, ownKey, issuer, journal, session }: FilesProps): 
             multiple
             onFiles={take}
           />
-          <div role="status">
-            {passedOver > 0 && <p>{words.passedOver(passedOver)}</p>}
-            {view.listed.length > 0 && <p>{words.listed(view.listed)}</p>}
-          </div>
         </>
       )}
-      {view.trouble && (
-        <div class="usa-alert usa-alert--warning usa-alert--slim" role="alert">
-          <div class="usa-alert__body">
-            <p class="usa-alert__text">{words.troubles[view.trouble]}</p>
-          </div>
+      <div ref={list}>
+        <div role="status">
+          {skipped.proofs > 0 && <p>{words.passedOver(skipped.proofs)}</p>}
+          {skipped.litter.length > 0 && <p>{words.litter(skipped.litter)}</p>}
+          {view.listed.length > 0 && <p>{words.listed(view.listed)}</p>}
         </div>
-      )}
-      {view.items.length > 0 && <Items words={words} view={view} session={session} />}
+        {view.items.length > 0 && <Items words={words} view={view} session={session} />}
+      </div>
     </section>
-  );
-}
-
-interface RecordChoice {
-  readonly kind: "none" | "one" | "name";
-  readonly text: string;
-}
-
-function subjectOf({ kind, text }: RecordChoice, { name }: File): string | undefined {
-  const chosen = kind === "one" ? text.trim() : kind === "name" ? name.replace(/(?<=.)\.[^.]*$/, "") : "";
-  return chosen === "" ? undefined : chosen;
-}
-
-interface RecordFieldsProps {
-  readonly words: Words;
-  readonly record: RecordChoice;
-  onChange(record: RecordChoice): void;
-}
-
-function RecordFields({ words, record, onChange }: RecordFieldsProps): VNode {
-  return (
-    <fieldset class="record" aria-describedby="record-hint">
-      <legend>{words.record}</legend>
-      {(["none", "one", "name"] as const).map((kind) => (
-        <div key={kind} class="record__choice">
-          <label>
-            <input
-              type="radio"
-              name="record"
-              checked={record.kind === kind}
-              onChange={() => onChange({ ...record, kind })}
-            />{" "}
-            {words.recordChoices[kind]}
-          </label>
-          {kind === "one" && (
-            <input
-              class="usa-input"
-              aria-label={words.record}
-              value={record.text}
-              maxLength={512}
-              onInput={(event) => onChange({ kind: "one", text: event.currentTarget.value })}
-            />
-          )}
-        </div>
-      ))}
-      <p id="record-hint">{words.recordHint}</p>
-    </fieldset>
   );
 }

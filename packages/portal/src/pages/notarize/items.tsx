@@ -1,15 +1,16 @@
 /** The list of files, with the state of each, what it still needs, and its result. */
-import { concatBytes } from "@attestry/core";
+
 import type { VNode } from "preact";
 import { Icon, type IconName } from "../../parts/icons.tsx";
+import { Time } from "../../parts/time.tsx";
 import { may, type Session } from "../../session.ts";
 import { useShell } from "../../shell.ts";
+import { createZip } from "../../zip.ts";
 import type { NotarizeWords } from "./context.ts";
 import type { Item } from "./item.ts";
 import { KeepLine } from "./keep.tsx";
 import { type Standing, standingOf } from "./standing.ts";
 import type { WorkView } from "./use-work.ts";
-import { createZip } from "./zip.ts";
 
 type Words = NotarizeWords["files"];
 
@@ -20,22 +21,70 @@ export interface ItemsProps {
 }
 
 export function Items({ words, view, session }: ItemsProps): VNode {
-  const { items, clear, giveUp } = view;
+  const { items, trouble, decide, clear, giveUp } = view;
   const registered = items.filter((item) => item.state === "registered");
   const toKeep = registered.filter(({ keep }) => keep !== undefined);
   const kept = toKeep.filter(({ keep }) => keep?.object !== undefined);
   const unfinished = items.filter((item) => standingOf(item) === "unfinished");
   const signedOut = unfinished.filter(isSignedOut);
-  const saveAll = (): void => {
-    const files = registered.map(({ name, proof }) => ({ name: `${name}.proof`, bytes: proof }));
-    save(createZip(files), "proofs.zip", "application/zip");
+  const undecided = items.filter((item) => standingOf(item) === "undecided");
+  const refused = items.filter((item) => lookOf(item) === "refused");
+  // Items that need the user come first: among hundreds of files they would not be found.
+  const ordered = new Set([...refused, ...unfinished, ...undecided, ...items.toReversed()]);
+  const saveAll = async (): Promise<void> => {
+    const files = registered.map(({ name, proof }) => ({ name: `${name}.proof`, content: proof }));
+    save(await createZip(files), "proofs.zip");
   };
   return (
     <>
-      <p role="status">
-        <strong>{words.progress(registered.length, items.length)}</strong>
-        {toKeep.length > 0 && <> · {words.keep.progress(kept.length, toKeep.length)}</>}
-      </p>
+      <div class="items__bar">
+        <p role="status">
+          <strong>{words.progress(registered.length, items.length)}</strong>
+          {toKeep.length > 0 && <> · {words.keep.progress(kept.length, toKeep.length)}</>}
+        </p>
+        {registered.length > 0 && (
+          <button type="button" class="usa-button" onClick={saveAll}>
+            {words.zip}
+          </button>
+        )}
+        <progress
+          aria-label={words.heading}
+          max={items.length + toKeep.length}
+          value={registered.length + kept.length}
+        />
+      </div>
+      {trouble && (
+        <Alert>
+          <p class="usa-alert__text">{words.troubles[trouble]}</p>
+        </Alert>
+      )}
+      {refused.length > 0 && (
+        <Alert>
+          <p class="usa-alert__text">{words.problems(refused.length)}</p>
+        </Alert>
+      )}
+      {undecided.length > 0 && (
+        <Alert>
+          <p class="usa-alert__text">{words.twice.question(undecided.length)}</p>
+          <p class="buttons">
+            {decisions.map((decision) => (
+              <button
+                key={decision}
+                type="button"
+                class={decision === "again" ? "usa-button usa-button--outline" : "usa-button"}
+                onClick={() =>
+                  decide(
+                    undecided.map(({ id }) => id),
+                    decision,
+                  )
+                }
+              >
+                {words.twice.all[decision]}
+              </button>
+            ))}
+          </p>
+        </Alert>
+      )}
       {signedOut.length > 0 && <SignedOut words={words} session={session} />}
       {unfinished.length > signedOut.length && (
         <Alert>
@@ -43,17 +92,17 @@ export function Items({ words, view, session }: ItemsProps): VNode {
         </Alert>
       )}
       <ul class="items">
-        {/* Items that need the user come first: among hundreds of files they would not be found. */}
-        {[...unfinished, ...items.filter((item) => standingOf(item) !== "unfinished").reverse()].map((item) => (
-          <Line key={item.id} words={words} item={item} mayRead={may(session, "object:read", "custody:read")} />
+        {[...ordered].map((item) => (
+          <Line
+            key={item.id}
+            words={words}
+            item={item}
+            decide={decide}
+            mayRead={may(session, "object:read", "custody:read")}
+          />
         ))}
       </ul>
       <div class="items__buttons">
-        {registered.length > 0 && (
-          <button type="button" class="usa-button" onClick={saveAll}>
-            {words.zip}
-          </button>
-        )}
         {items.length > unfinished.length && (
           <button type="button" class="usa-button usa-button--outline" onClick={clear}>
             {words.clear}
@@ -73,6 +122,10 @@ export function Items({ words, view, session }: ItemsProps): VNode {
     </>
   );
 }
+
+const decisions = ["earlier", "again"] as const;
+
+const lookOf = (item: Item): Standing => (item.state === "registered" && !item.holds ? "refused" : standingOf(item));
 
 const isSignedOut = (item: Item): boolean => item.state === "registered" && item.course === "signed out";
 
@@ -106,6 +159,7 @@ function SignedOut({ words, session }: Pick<ItemsProps, "words" | "session">): V
 const icons: Readonly<Record<Standing, IconName>> = {
   "under way": "file",
   unfinished: "warning",
+  undecided: "question",
   done: "check",
   refused: "cross",
 };
@@ -113,32 +167,58 @@ const icons: Readonly<Record<Standing, IconName>> = {
 interface LineProps {
   readonly words: Words;
   readonly item: Item;
+  readonly decide: WorkView["decide"];
   /** Whether the user may see objects on the vault's page. */
   readonly mayRead: boolean;
 }
 
-function Line({ words, item, mayRead }: LineProps): VNode {
+function Line({ words, item, decide, mayRead }: LineProps): VNode {
   const { language } = useShell();
   const { name, state } = item;
-  const standing = item.state === "registered" && !item.holds ? "refused" : standingOf(item);
+  const standing = lookOf(item);
+  const earlier = item.state === "signed" && standing === "undecided" ? item.earlier : undefined;
   return (
     <li class={`items__one items__one--${standing.replace(" ", "-")}`} data-state={state}>
       <Icon key={standing} name={icons[standing]} /> {/* drawn anew: Chromium leaves the old colour */}
       <div class="items__words">
         <p class="items__name">{name}</p>
-        <p>{describe(item, words)}</p>
+        {earlier === undefined ? (
+          <p>{describe(item, words)}</p>
+        ) : (
+          <p>
+            {words.twice.as}{" "}
+            <a href={`/entry/${earlier.index}`}>
+              {earlier.subject.startsWith("ni:///") ? words.entry(earlier.index) : earlier.subject}
+            </a>
+            , <Time at={earlier.registeredAt} day />, {earlier.issuer}
+          </p>
+        )}
         {item.state === "registered" && <KeepLine words={words.keep} item={item} mayRead={mayRead} />}
         {item.state === "reading" && (
           <progress aria-label={`${words.states.reading}: ${name}`} max={1} value={item.share} />
         )}
       </div>
+      {earlier !== undefined && (
+        <p class="items__links">
+          {decisions.map((decision) => (
+            <button
+              key={decision}
+              type="button"
+              class="usa-button usa-button--unstyled"
+              onClick={() => decide([item.id], decision)}
+            >
+              {words.twice.one[decision]} <span class="usa-sr-only">({name})</span>
+            </button>
+          ))}
+        </p>
+      )}
       {item.state === "registered" && (
         <p class="items__links">
           <a href={`/entry/${item.index}`}>{words.entry(item.index)}</a>
           <button
             type="button"
             class="usa-button usa-button--unstyled"
-            onClick={() => save(item.proof, `${name}.proof`, "application/cose")}
+            onClick={() => save(new Blob([item.proof as BlobPart], { type: "application/cose" }), `${name}.proof`)}
           >
             {words.proof} <span class="usa-sr-only">{words.of(name)}</span>
           </button>
@@ -160,8 +240,8 @@ function describe(item: Item, { states, refusals, refused }: Words): string {
 }
 
 /** Lets the browser save the bytes as a file. */
-function save(bytes: Uint8Array, name: string, type: string): void {
-  const url = URL.createObjectURL(new Blob([concatBytes(bytes) as BlobPart], { type }));
+function save(content: Blob, name: string): void {
+  const url = URL.createObjectURL(content);
   const link = document.createElement("a");
   link.href = url;
   link.download = name;

@@ -4,6 +4,7 @@
  * user must drop them again.
  */
 import type { ErrorCode } from "@attestry/core";
+import type { EntrySummary } from "@attestry/core/client";
 import type { Database } from "./database.ts";
 
 /** That a file is also stored in the vault. */
@@ -52,7 +53,13 @@ export interface Signed extends Described {
   /** SHA-256. */
   readonly digest: Uint8Array;
   readonly keep?: KeepWish;
+  /** An entry of the same content. The statement is not sent unless the user says so. */
+  readonly earlier?: EntrySummary;
+  readonly decision?: Decision;
 }
+
+/** What to do about content that is in the log already: use its entry, or register it again. */
+export type Decision = "earlier" | "again";
 
 export interface Registered extends Described {
   readonly state: "registered";
@@ -66,7 +73,8 @@ export interface Registered extends Described {
 
 export interface Refused extends Described {
   readonly state: "refused";
-  readonly code: ErrorCode;
+  /** `WITHDRAWN`: the user chose the earlier entry, which is revoked or superseded. */
+  readonly code: ErrorCode | "WITHDRAWN";
 }
 
 export type JournalEntry = Dropped | Signed | Registered | Refused;

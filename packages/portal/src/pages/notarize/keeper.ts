@@ -5,13 +5,17 @@
  */
 import { type ErrorCode, encodeHex, errorCatalogue, isAttestryError, parseStatement } from "@attestry/core";
 import type { VaultClient } from "@attestry/core/client";
+import { labelOf } from "../../label.ts";
 import { type Entered, statementOf } from "./content.ts";
 import type { Course } from "./item.ts";
 import type { Journal, Keeping, KeepWish, Registered } from "./journal.ts";
 import { thisTab } from "./tab.ts";
 
 export interface KeeperParts {
-  readonly vault: Pick<VaultClient, "beginUpload" | "upload" | "append" | "cancelUpload" | "commit" | "find">;
+  readonly vault: Pick<
+    VaultClient,
+    "beginUpload" | "labelUpload" | "upload" | "append" | "cancelUpload" | "commit" | "find"
+  >;
   /** Whether the user may read the vault's objects. */
   readonly mayFind: boolean;
   readonly journal: Journal;
@@ -209,6 +213,7 @@ async function send(
     const piece = new Uint8Array(await file.slice(offset, offset + pieceLength).arrayBuffer());
     ({ offset } = await vault.append(upload, offset, piece));
   }
+  await vault.labelUpload(upload, await labelOf(file));
   return done((await vault.commit(upload, statement, purpose)).id);
 }
 

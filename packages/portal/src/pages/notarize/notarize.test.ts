@@ -110,7 +110,7 @@ test("proof files among the chosen files are skipped and counted", async (t) => 
   await enrol(page);
   const size = server.notary.status.head.size;
   const said = (text: string) => page.locator("[role=status]", { hasText: text });
-  await drop(page, testFile("deed.txt.proof", Buffer.from("a proof")));
+  await drop(page, testFile("deed.txt.proof", Buffer.of(0xd2, 0x84, 0x58)));
   await said("One proof file was skipped").waitFor();
   const folder = join(temporaryFolder(t), "deeds");
   mkdirSync(folder);
@@ -273,6 +273,7 @@ test("a listed file gets no second entry; a removed one is no longer asked for",
   await page.getByText("The same for all:").click();
   await page.locator(".record .usa-input").fill("2026-17");
   await drop(page, deed);
+  await page.getByRole("button", { name: "Yes, register again" }).click();
   await page.getByText("3 of 3 registered").waitFor();
   assert.equal(server.notary.status.head.size, size + 3, "another record of the same content is another entry");
   await page.locator(".record .usa-input").fill("2026\u202e17");

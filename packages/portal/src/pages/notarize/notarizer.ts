@@ -6,18 +6,19 @@ import { decodeHex, defaultSubject, type QuotedCheckpoint, signStatement } from 
 import type { NotaryClient } from "@attestry/core/client";
 import type { Entered } from "./content.ts";
 import type { Pending } from "./item.ts";
-import type { Dropped, JournalEntry, KeepWish, Signed } from "./journal.ts";
+import type { Decision, Dropped, JournalEntry, KeepWish, Signed } from "./journal.ts";
 import type { Keeper } from "./keeper.ts";
 import { createOutbox, type OutboxParts } from "./outbox.ts";
 import type { OwnKey } from "./own-key.ts";
 import { sampleOf } from "./sample.ts";
+import { standingOf } from "./standing.ts";
 import { thisTab } from "./tab.ts";
 
 export interface NotarizerParts extends OutboxParts {
   readonly key: OwnKey;
   /** The name that the key is enrolled under: the `iss` of statements. */
   readonly issuer: string;
-  readonly notary: Pick<NotaryClient, "register" | "newestCheckpoint">;
+  readonly notary: OutboxParts["notary"] & Pick<NotaryClient, "newestCheckpoint">;
   hash(file: File, onShare: (share: number) => void): Promise<string>;
   /** The item with that content and record number; undefined for any number. */
   find(digest: Uint8Array, subject: string | undefined): Entered | undefined;
@@ -33,6 +34,8 @@ export interface Notarizer {
   add(files: readonly File[], subjectOf: (file: File) => string | undefined, keep: KeepWish | undefined): void;
   /** Sends signed, unanswered statements, including those of earlier visits, and resumes uploads. */
   resume(entries: readonly JournalEntry[]): void;
+  /** Goes on with statements that were held back. */
+  decide(held: readonly Signed[], decision: Decision): void;
   /** Stops asking for these files. */
   giveUp(ids: readonly number[]): void;
   /** Whether a file is not signed yet: it would have to be dropped again. */
@@ -147,11 +150,19 @@ export function createNotarizer(parts: NotarizerParts): Notarizer {
       arriving -= 1;
     },
     resume(entries) {
-      outbox.send(entries.filter((entry) => entry.state === "signed"));
+      outbox.send(
+        entries.filter((entry) => entry.state === "signed").filter((entry) => standingOf(entry) !== "undecided"),
+      );
       for (const entry of entries) {
         if (entry.state === "dropped") missing.set(entry.id, entry);
         if (entry.state === "registered") keeper.keep(entry);
       }
+    },
+    decide(held, decision) {
+      const decided = held.map((signed) => ({ ...signed, decision }));
+      for (const signed of decided) onItem(signed);
+      void journal.write(...decided).catch(() => {}); // at worst the next visit asks again
+      outbox.send(decided);
     },
     giveUp(ids) {
       for (const id of ids) missing.delete(id);

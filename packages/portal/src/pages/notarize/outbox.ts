@@ -1,6 +1,19 @@
-/** Signed, unanswered statements: sent many at a time, with retries, and recorded with the answer. */
-import { AttestryError, type ErrorCode, errorCatalogue, isAttestryError, type Trust, verify } from "@attestry/core";
+/**
+ * Signed, unanswered statements: sent many at a time, with retries, and recorded with the answer. One whose
+ * content the log has already is held back until the user decides.
+ */
+import {
+  AttestryError,
+  type ErrorCode,
+  encodeHex,
+  errorCatalogue,
+  isAttestryError,
+  parseProofFile,
+  type Trust,
+  verify,
+} from "@attestry/core";
 import type { NotaryClient, Registration } from "@attestry/core/client";
+import { findEarlier } from "./earlier.ts";
 import type { Item, Trouble } from "./item.ts";
 import type { Journal, Refused, Registered, Signed } from "./journal.ts";
 import type { Keeper } from "./keeper.ts";
@@ -11,7 +24,7 @@ const longestPause = 30_000;
 
 export interface OutboxParts {
   readonly journal: Journal;
-  readonly notary: Pick<NotaryClient, "register">;
+  readonly notary: Pick<NotaryClient, "register" | "receiptKey" | "find" | "proofFile">;
   /** The trust for checking the notary's receipts. */
   readonly trust: () => Trust;
   readonly keeper: Pick<Keeper, "withdraw" | "keep">;
@@ -28,7 +41,9 @@ export interface Outbox {
 
 /** Sends everything that waits in a few requests, with retries while the notary is unreachable. */
 export function createOutbox({ notary, journal, trust, keeper, onItem, onTrouble }: OutboxParts): Outbox {
-  const waiting: Signed[] = [];
+  const waiting = new Set<Signed>();
+  /** Those whose content the log did not have. */
+  const fresh = new WeakSet<Signed>();
   let sending = false;
   let failures = 0;
   let timer: ReturnType<typeof setTimeout> | undefined;
@@ -38,28 +53,54 @@ export function createOutbox({ notary, journal, trust, keeper, onItem, onTrouble
     if (sending) return;
     sending = true;
     try {
-      while (waiting.length > 0 && !closed) {
-        const batch = waiting.slice(0, batchLength);
-        const answers = await notary.register(batch.map(({ statement }) => statement));
-        for (const [at, signed] of batch.entries()) {
-          await settle(signed, answers[at]);
-          waiting.shift();
-        }
+      while (waiting.size > 0 && !closed) {
+        await sendBatch();
         failures = 0;
         onTrouble(undefined);
       }
     } catch (error) {
-      failures += 1;
-      onTrouble(isAttestryError(error) && error.code.startsWith("VERIFY_") ? "keys" : "away");
+      const code = isAttestryError(error) ? error.code : "";
+      // Thousands of files reach the notary's rate limit, which only sets the pace.
+      failures = code === "POLICY_RATE" ? 1 : failures + 1;
+      if (code !== "POLICY_RATE") onTrouble(code.startsWith("VERIFY_") ? "keys" : "away");
       if (!closed) timer = setTimeout(sendAll, Math.min(longestPause, 500 * 2 ** failures));
     }
     sending = false;
+  }
+
+  async function sendBatch(): Promise<void> {
+    await notary.receiptKey(); // a notary with other keys is not even asked
+    // Of two files with one content the second waits, and then finds the first in the log.
+    const contents = Map.groupBy([...waiting].slice(0, batchLength), ({ digest }) => encodeHex(digest));
+    const next = [...contents.values()].flatMap((same) => same.slice(0, 1));
+    const failed = (await Promise.allSettled(next.map(holdBack))).find((one) => one.status === "rejected");
+    if (failed !== undefined) throw failed.reason;
+    const batch = next.filter((signed) => waiting.has(signed));
+    if (batch.length === 0) return;
+    const answers = await notary.register(batch.map(({ statement }) => statement));
+    for (const [at, signed] of batch.entries()) await settle(signed, answers[at]);
+  }
+
+  /** Takes a statement out of the queue if the log has its content, unless the user wants it registered again. */
+  async function holdBack(signed: Signed): Promise<void> {
+    if (signed.decision === "again" || fresh.has(signed)) return;
+    const earlier = signed.earlier ?? (await findEarlier(notary, signed));
+    if (earlier === undefined) return void fresh.add(signed);
+    if (signed.decision === "earlier") {
+      const { index } = earlier;
+      const proof = await notary.proofFile(index);
+      return settle(signed, { index, proof, isNew: false });
+    }
+    await journal.write({ ...signed, earlier });
+    waiting.delete(signed);
+    onItem({ ...signed, earlier });
   }
 
   async function settle(signed: Signed, answer: Registration | undefined): Promise<void> {
     const entry =
       answer === undefined || "error" in answer ? refusal(signed, answer) : await receive(signed, answer, trust());
     await journal.write(entry);
+    waiting.delete(signed);
     onItem(entry);
     if (entry.state === "registered") keeper.keep(entry);
     else keeper.withdraw(entry.id);
@@ -67,7 +108,7 @@ export function createOutbox({ notary, journal, trust, keeper, onItem, onTrouble
 
   return {
     send(signed) {
-      waiting.push(...signed);
+      for (const one of signed) waiting.add(one);
       void sendAll();
     },
     close() {
@@ -86,12 +127,13 @@ function refusal({ id, name, size }: Signed, answer: { readonly error: AttestryE
 }
 
 async function receive(
-  { id, name, size, digest, statement, keep, tab }: Signed,
+  { id, name, size, digest, keep, tab }: Signed,
   { index, isNew, proof }: Exclude<Registration, { readonly error: unknown }>,
   trust: Trust,
-): Promise<Registered> {
+): Promise<Registered | Refused> {
   // Later cosignatures and anchors may still be missing, but the receipt must be valid.
   const { verdict } = await verify({ proof, digest, trust });
+  if (verdict === "revoked" || verdict === "superseded") return { id, name, size, state: "refused", code: "WITHDRAWN" };
   return {
     id,
     name,
@@ -101,6 +143,6 @@ async function receive(
     isNew,
     proof,
     holds: verdict === "verified" || verdict === "incomplete",
-    ...(keep && { keep: { ...keep, statement, digest }, tab }),
+    ...(keep && { keep: { ...keep, statement: parseProofFile(proof).statement.entry, digest }, tab }),
   };
 }

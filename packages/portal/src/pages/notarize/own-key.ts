@@ -23,7 +23,16 @@ export interface OwnKey extends Signer {
 
 /** The key of this device, created if there is none. @throws DOMException when the browser stores nothing */
 export async function openOwnKey(database: Database): Promise<OwnKey> {
-  const stored = (await database.get<StoredKey>("keys", id)) ?? (await makeKey(database));
+  return (await findOwnKey(database)) ?? toOwnKey(await makeKey(database));
+}
+
+/** The key of this device, if it has one. */
+export async function findOwnKey(database: Database): Promise<OwnKey | undefined> {
+  const stored = await database.get<StoredKey>("keys", id);
+  return stored && toOwnKey(stored);
+}
+
+function toOwnKey(stored: StoredKey): OwnKey {
   const known = publicKey("ES256", stored.publicKey);
   return {
     publicKey: known,

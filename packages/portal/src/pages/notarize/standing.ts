@@ -1,15 +1,16 @@
 /** What an item of the list still needs: processing, the user, or nothing. */
 import type { Item } from "./item.ts";
 
-/** "unfinished" needs the user: to drop the file again, or to sign in. */
-export type Standing = "under way" | "unfinished" | "done" | "refused";
+/** "unfinished" needs the user: to drop the file again, or to sign in. So does "undecided": to say whether it is registered again. */
+export type Standing = "under way" | "unfinished" | "undecided" | "done" | "refused";
 
 export function standingOf(item: Item): Standing {
   switch (item.state) {
     case "waiting":
     case "reading":
-    case "signed":
       return "under way";
+    case "signed":
+      return item.earlier !== undefined && item.decision === undefined ? "undecided" : "under way";
     case "dropped":
     case "unreadable":
     case "unsigned":

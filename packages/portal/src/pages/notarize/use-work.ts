@@ -3,11 +3,11 @@ import { useLayoutEffect, useState } from "preact/hooks";
 import type { ListState } from "./list.ts";
 import { type Work, type WorkPlace, workFor } from "./work.ts";
 
-export interface WorkView extends ListState, Pick<Work, "vault" | "add" | "clear" | "giveUp"> {}
+export interface WorkView extends ListState, Pick<Work, "vault" | "add" | "decide" | "clear" | "giveUp"> {}
 
 export function useWork(place: WorkPlace): WorkView {
   const work = workFor(place); // synchronous: a file that is dropped on the displayed list must find it
   const [state, setState] = useState<ListState>({ items: [], listed: [] });
   useLayoutEffect(() => work.watch(setState), [work]);
-  return { ...state, vault: work.vault, add: work.add, clear: work.clear, giveUp: work.giveUp };
+  return { ...state, vault: work.vault, add: work.add, decide: work.decide, clear: work.clear, giveUp: work.giveUp };
 }

@@ -10,7 +10,7 @@ import { checkKeys, trustFrom } from "../../verify/trust.ts";
 import { trustInput } from "../../verify/trust-store.ts";
 import { findContent } from "./content.ts";
 import type { Course, Item } from "./item.ts";
-import type { Journal, JournalEntry, KeepWish, Registered } from "./journal.ts";
+import type { Decision, Journal, JournalEntry, KeepWish, Registered } from "./journal.ts";
 import { createKeeper } from "./keeper.ts";
 import { createList, type List } from "./list.ts";
 import { createNotarizer, type NotarizerParts } from "./notarizer.ts";
@@ -31,6 +31,8 @@ export interface Work {
   readonly vault: VaultClient | undefined;
   /** @param subjectOf the record number of a file; undefined for none @param keep undefined: not in the vault */
   add(files: readonly File[], subjectOf: (file: File) => string | undefined, keep: KeepWish | undefined): void;
+  /** Answers for files whose content is in the log already. */
+  decide(ids: readonly number[], decision: Decision): void;
   /** Removes finished and refused items. */
   clear(): void;
   /** Removes unfinished items: their files are not needed any more. Registered entries remain. */
@@ -113,6 +115,13 @@ function startWork({ key, issuer, journal, session: own }: WorkPlace): Running {
       listed = [];
       list.setListed(listed);
       notarizer?.add(files, subjectOf, keep);
+    },
+    decide(ids, decision) {
+      const held = list.items.filter((item) => standingOf(item) === "undecided" && ids.includes(item.id));
+      notarizer?.decide(
+        held.filter((item) => item.state === "signed"),
+        decision,
+      );
     },
     clear: () => void journal.forget(list.take("done", "refused").map(({ id }) => id)),
     giveUp() {

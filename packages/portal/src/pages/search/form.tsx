@@ -66,6 +66,14 @@ export function SearchForm({ words, fields }: { readonly words: Words; readonly 
       </div>
       {date("from")}
       {date("to")}
+      <label class="search__custody">
+        <input
+          type="checkbox"
+          checked={typed.custody !== ""}
+          onChange={(event) => change({ custody: event.currentTarget.checked ? "yes" : "" })}
+        />{" "}
+        {words.custody}
+      </label>
       <div class="search__buttons">
         <button type="submit" class="usa-button">
           {words.search}

@@ -1,6 +1,6 @@
 /** The page `search`: entries by record number, issuer, file and day. The address contains the whole search. */
 import type { VNode } from "preact";
-import { notary } from "../../api.ts";
+import { search } from "../../api.ts";
 import type { PageProps } from "../../page.ts";
 import { Problem } from "../../parts/problem.tsx";
 import { useRemote } from "../../remote.ts";
@@ -14,7 +14,7 @@ export function Page({ words, place }: PageProps<typeof en>): VNode {
   const fields = readFields(place.query);
   const cursor = place.query.get("cursor");
   const key = searchHref(fields, cursor ?? undefined);
-  const { value, problem } = useRemote(() => notary.find(toQuery(fields, cursor)), key);
+  const { value, problem } = useRemote(() => search(toQuery(fields, cursor)), key);
   return (
     <div class="wide">
       <h1>{words.title}</h1>

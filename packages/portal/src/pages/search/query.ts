@@ -1,6 +1,4 @@
 /** The search parameters in the page's address, so that a search can be shared as a link. */
-import { decodeHex } from "@attestry/core";
-import type { EntryQuery } from "@attestry/core/client";
 
 /** As typed; empty if not given. */
 export interface SearchFields {
@@ -11,15 +9,19 @@ export interface SearchFields {
   /** Days: 2026-11-22. */
   readonly from: string;
   readonly to: string;
+  /** "yes" lists custody events too. */
+  readonly custody: string;
 }
 
-const names = ["subject", "issuer", "hash", "from", "to"] as const;
+const names = ["subject", "issuer", "hash", "from", "to", "custody"] as const;
 const pageLength = 20;
 const day = 86_400_000;
 
 export function readFields(query: URLSearchParams): SearchFields {
-  const [subject = "", issuer = "", hash = "", from = "", to = ""] = names.map((name) => query.get(name) ?? "");
-  return { subject, issuer, hash, from, to };
+  const [subject = "", issuer = "", hash = "", from = "", to = "", custody = ""] = names.map(
+    (name) => query.get(name) ?? "",
+  );
+  return { subject, issuer, hash, from, to, custody };
 }
 
 /** The search's address; `cursor` is the start of an older page. */
@@ -40,16 +42,17 @@ export function isHash(text: string): boolean {
 }
 
 /** The query for the notary. Invalid values, such as half a date, are left out. */
-export function toQuery(fields: SearchFields, cursor: string | null): EntryQuery {
+export function toQuery(fields: SearchFields, cursor: string | null): Record<string, string> {
   const from = Date.parse(fields.from);
   const to = Date.parse(fields.to);
   return {
-    limit: pageLength,
+    limit: String(pageLength),
+    custody: String(fields.custody !== ""),
     ...(fields.subject !== "" && { subject: fields.subject }),
     ...(fields.issuer !== "" && { issuer: fields.issuer }),
-    ...(isHash(fields.hash) && { digest: decodeHex(tidyHash(fields.hash)) }),
-    ...(!Number.isNaN(from) && { from: new Date(from) }),
-    ...(!Number.isNaN(to) && { to: new Date(to + day) }), // including the whole last day
+    ...(isHash(fields.hash) && { hash: tidyHash(fields.hash) }),
+    ...(!Number.isNaN(from) && { from: new Date(from).toISOString() }),
+    ...(!Number.isNaN(to) && { to: new Date(to + day).toISOString() }), // including the whole last day
     ...(cursor !== null && { cursor }),
   };
 }

@@ -1,4 +1,5 @@
 /** One page of results, newest first. */
+import { custodyContentType } from "@attestry/core";
 import type { EntryPage, EntrySummary } from "@attestry/core/client";
 import type { VNode } from "preact";
 import { Time } from "../../parts/time.tsx";
@@ -51,7 +52,7 @@ function Result({ words, entry }: { readonly words: Words; readonly entry: Entry
       </h3>
       <p>
         {unnamed ? words.noSubject : words.entry(index)}
-        {contentType !== undefined && <> · {contentType}</>}
+        {contentType !== undefined && <> · {contentType === custodyContentType ? words.custodyEvent : contentType}</>}
         {relation !== undefined && (
           <>
             {" · "}

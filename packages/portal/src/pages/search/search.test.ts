@@ -101,7 +101,7 @@ test("the search works in Spanish, on a phone, by keyboard alone, and reports an
   await checkAccessibility(page);
   await checkNoSideways(page);
   await screenshot(page, "search-phone-es");
-  await page.route("**/v1/entries?**", (route) => route.abort());
+  await page.route("**/v1/search?**", (route) => route.abort());
   await page.goto(`${server.url}/search?lang=es&subject=x`);
   await page.getByText("No se puede contactar con el servicio.").waitFor();
   await checkAccessibility(page);

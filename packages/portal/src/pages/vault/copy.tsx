@@ -8,14 +8,16 @@ import { Failure } from "../../parts/failure.tsx";
 import { Icon } from "../../parts/icons.tsx";
 import { Progress } from "../../parts/progress.tsx";
 import { formatBytes } from "../../parts/size.ts";
+import { type Shell, useShell } from "../../shell.ts";
 import type { VaultContext } from "./context.ts";
+import { preparePackage } from "./package.tsx";
 import { fileName, receive } from "./receive.ts";
 
 export interface CopyProps {
   readonly context: VaultContext;
   readonly object: VaultObject;
-  /** `download`: a view, for the user alone. */
-  readonly way: "download" | "export";
+  /** `download`: a view, for the user alone. `package`: an export with its evidence. */
+  readonly way: "download" | "export" | "package";
   readonly purpose: string;
   /** Called when it is recorded. */
   onUsed(): void;
@@ -31,12 +33,13 @@ type Stage =
 export function Copy({ context, object, way, purpose, onUsed }: CopyProps): VNode {
   const words = context.words.use;
   const [stage, setStage] = useState<Stage>({ name: "receiving", bytes: 0 });
+  const shell = useShell();
   const stop = useRef(new AbortController());
   const link = useRef<HTMLAnchorElement>(null);
   useEffect(() => {
     const { signal } = stop.current;
     let url: string | undefined;
-    takeOut({ context, object, way, purpose, onUsed, signal, onStage: setStage })
+    takeOut({ context, object, way, purpose, onUsed, shell, signal, onStage: setStage })
       .then((copy) => {
         if (typeof copy === "string") return setStage({ name: copy });
         url = URL.createObjectURL(copy);
@@ -69,7 +72,15 @@ export function Copy({ context, object, way, purpose, onUsed }: CopyProps): VNod
       {stage.name === "good" && (
         <p class="copy__good" role="status">
           <Icon name="check" /> {words.good}{" "}
-          <a href={stage.url} download={fileName(object)} ref={link}>
+          <a
+            href={stage.url}
+            download={
+              way === "package"
+                ? `${fileName(object).replace(/\.\w+$/, "")}-${object.entryIndex}.zip`
+                : fileName(object)
+            }
+            ref={link}
+          >
             {words.again}
           </a>
         </p>
@@ -96,6 +107,7 @@ function Alert({ text, command }: { readonly text: string; readonly command?: st
 }
 
 interface TakeOut extends CopyProps {
+  readonly shell: Shell;
   readonly signal: AbortSignal;
   onStage(stage: Stage): void;
 }
@@ -107,18 +119,21 @@ async function takeOut({
   way,
   purpose,
   onUsed,
+  shell,
   signal,
   onStage,
 }: TakeOut): Promise<Blob | "bad" | "broken off"> {
   const { vault } = context;
-  const content = await (way === "export" ? vault.export(object.id, purpose) : vault.read(object.id, purpose));
+  const pack = way === "package" ? await preparePackage({ context, object, shell, signal }) : undefined;
+  const content = await (way === "download" ? vault.read(object.id, purpose) : vault.export(object.id, purpose));
   onUsed();
   const blob = await receive(content, signal, (bytes) => onStage({ name: "receiving", bytes })).catch(() => undefined);
   signal.throwIfAborted();
   // The notary stops at the first damaged part, which looks like a lost connection.
   if (blob === undefined) return "broken off";
   const hash = await hashFile(blob, { signal, onBytes: (bytes) => onStage({ name: "checking", bytes }) });
-  return hash === object.hash ? blob : "bad";
+  if (hash !== object.hash) return "bad";
+  return pack === undefined ? blob : pack(blob);
 }
 
 function failureOf(error: unknown): Stage {

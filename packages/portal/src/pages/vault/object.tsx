@@ -1,6 +1,6 @@
 /** One record: its state, its facts, viewing and export, its custody, and the actions on it. */
 import { encodeHex, readCustody } from "@attestry/core";
-import type { Custody, VaultObject } from "@attestry/core/client";
+import type { Custody, ObjectLabel, VaultObject } from "@attestry/core/client";
 import type { VNode } from "preact";
 import { useRef, useState } from "preact/hooks";
 import { Failure } from "../../parts/failure.tsx";
@@ -14,6 +14,7 @@ import type { VaultContext } from "./context.ts";
 import { recordName, StandingBanner } from "./state.tsx";
 import { Timeline } from "./timeline.tsx";
 import { Use } from "./use.tsx";
+import { formatLength, useLabel } from "./use-label.ts";
 
 interface RecordingProps {
   readonly context: VaultContext;
@@ -28,6 +29,7 @@ export function Recording({ context, reference }: RecordingProps): VNode {
   const [changed, setChanged] = useState<VaultObject>();
   const [acts, setActs] = useState(0); // called after custody was extended
   const object = changed ?? (value === "unseen" ? undefined : value);
+  const label = useLabel(context, object);
   const ref = mayRead ? object?.id : reference;
   const custody = useLasting(
     useRemote(
@@ -41,13 +43,14 @@ export function Recording({ context, reference }: RecordingProps): VNode {
   return (
     <div class="narrow vault">
       <h1>{about === undefined ? words.title : recordName(about, words)}</h1>
+      {label.file && <p class="intro">{label.file.name}</p>}
       {problem && <Failure words={words} error={problem} />}
       {!value && !problem && <p role="status">{words.loading}</p>}
       {object !== undefined && (
         <>
           <StandingBanner words={words.state} object={object} erasure={erasure} />
           {object.state === "whole" && <Use context={context} object={object} onUsed={added} />}
-          <Facts context={context} object={object} />
+          <Facts context={context} object={object} label={label} />
         </>
       )}
       <History context={context} reference={ref} custody={custody} />
@@ -95,7 +98,13 @@ function useLasting<T>(remote: Remote<T>): Remote<T> {
   return { ...remote, value: last.current };
 }
 
-function Facts({ context, object }: { readonly context: VaultContext; readonly object: VaultObject }): VNode {
+interface FactsProps {
+  readonly context: VaultContext;
+  readonly object: VaultObject;
+  readonly label: ObjectLabel;
+}
+
+function Facts({ context, object, label: { file, preview } }: FactsProps): VNode {
   const words = context.words.facts;
   const { hash, size, contentType, recordClass, storedAt, entryIndex, id } = object;
   return (
@@ -104,6 +113,10 @@ function Facts({ context, object }: { readonly context: VaultContext; readonly o
       <Rows
         rows={[
           { label: words.kind, value: contentType ?? context.words.unknownKind },
+          preview?.seconds === undefined ? undefined : { label: words.length, value: formatLength(preview.seconds) },
+          file?.modifiedAt === undefined
+            ? undefined
+            : { label: words.modified, value: <Time at={file.modifiedAt} />, note: words.modifiedNote },
           { label: words.size, value: formatBytes(size) },
           { label: words.hash, value: <Hash hex={hash} /> },
           { label: words.recordClass, value: recordClass },

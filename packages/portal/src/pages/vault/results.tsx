@@ -2,12 +2,15 @@
 import type { VaultObject } from "@attestry/core/client";
 import type { VNode } from "preact";
 import { Failure } from "../../parts/failure.tsx";
+import { Icon } from "../../parts/icons.tsx";
 import { formatBytes } from "../../parts/size.ts";
 import { Time } from "../../parts/time.tsx";
 import { useRemote } from "../../remote.ts";
-import type { VaultContext, VaultWords } from "./context.ts";
+import type { VaultContext } from "./context.ts";
+import { findObjects } from "./find.ts";
 import { toQuery, type VaultFields, vaultHref } from "./query.ts";
 import { recordName, StateTag } from "./state.tsx";
+import { formatLength, useLabel } from "./use-label.ts";
 
 export interface ResultsProps {
   readonly context: VaultContext;
@@ -19,7 +22,7 @@ export interface ResultsProps {
 export function Results({ context, fields, cursor }: ResultsProps): VNode {
   const words = context.words.results;
   const { value, problem } = useRemote(
-    () => context.vault.find(toQuery(fields, cursor)),
+    () => findObjects(context.vault, toQuery(fields, cursor)),
     vaultHref(fields, cursor ?? undefined),
   );
   const none = cursor === null ? words.none : words.noneLater;
@@ -33,7 +36,7 @@ export function Results({ context, fields, cursor }: ResultsProps): VNode {
           <p role="status">{value.objects.length === 0 ? none : words.found(value.objects.length)}</p>
           <ul class="found">
             {value.objects.map((object) => (
-              <Result key={object.id} words={context.words} object={object} />
+              <Result key={object.id} context={context} object={object} />
             ))}
           </ul>
           <nav class="found__pages" aria-label={words.pages}>
@@ -54,18 +57,41 @@ export function Results({ context, fields, cursor }: ResultsProps): VNode {
   );
 }
 
-function Result({ words, object }: { readonly words: VaultWords; readonly object: VaultObject }): VNode {
+function Result({ context, object }: { readonly context: VaultContext; readonly object: VaultObject }): VNode {
+  const { words } = context;
+  const { file, preview } = useLabel(context, object);
   const { id, contentType = words.unknownKind, size, recordClass, storedAt } = object;
   return (
     <li class="found__one">
+      <span class="found__thumbnail">
+        {preview?.thumbnail ? (
+          <img src={`data:image/jpeg;base64,${preview.thumbnail}`} alt="" />
+        ) : (
+          <Icon name="file" size={32} />
+        )}
+      </span>
       <div>
         <h3>
-          <a href={`/vault/${id}`}>{recordName(object, words)}</a>
+          <a href={`/vault/${id}`}>
+            {recordName(object, words)}
+            {file && (
+              <>
+                {" "}
+                · <bdi>{file.name}</bdi>
+              </>
+            )}
+          </a>
         </h3>
         <p>
+          {preview?.seconds !== undefined && `${words.facts.length} ${formatLength(preview.seconds)} · `}
           {contentType} · {formatBytes(size)} · {recordClass}
         </p>
         <p class="found__when">
+          {file?.modifiedAt && (
+            <>
+              {words.facts.modified} <Time at={file.modifiedAt} /> ·{" "}
+            </>
+          )}
           {words.results.stored} <Time at={storedAt} />
         </p>
       </div>

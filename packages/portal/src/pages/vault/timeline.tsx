@@ -57,6 +57,26 @@ export function Timeline({ words, reference, custody }: TimelineProps): VNode {
   );
 }
 
+/** All of the events, checked already. @param events newest first */
+export function CheckedTimeline({
+  words,
+  events,
+}: {
+  readonly words: Words;
+  readonly events: readonly CheckedEvent[];
+}): VNode {
+  return (
+    <>
+      <Summary words={words} checked={events} />
+      <ol reversed>
+        {events.map((event) => (
+          <Act key={event.given.event} words={words} read={event} checked={event} isOneOfMany={false} />
+        ))}
+      </ol>
+    </>
+  );
+}
+
 interface SummaryProps {
   readonly words: Words;
   readonly checked: readonly (CheckedEvent | undefined)[];

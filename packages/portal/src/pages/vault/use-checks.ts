@@ -50,7 +50,7 @@ export function useChecks(shown: readonly ReadEvent[], issuers: CustodyIssuers):
   return checks;
 }
 
-async function findMeans(): Promise<CustodyMeans> {
+export async function findMeans(): Promise<CustodyMeans> {
   await meetNotary(); // its keys are pinned before they are used
   const { origin } = await notary.status();
   return { notary, origin, trust: trustFrom(trustInput()) };

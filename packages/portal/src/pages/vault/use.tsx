@@ -18,7 +18,7 @@ export interface UseProps {
 }
 
 interface Wish {
-  readonly way: "view" | "download" | "export";
+  readonly way: "view" | "download" | "export" | "package";
   readonly purpose: string;
   /** Each request is separate. */
   readonly turn: number;
@@ -70,14 +70,19 @@ export function Use({ context, object, onUsed }: UseProps): VNode | null {
               {words.download}
             </button>
           )}
-          {context.may("object:export") && (
-            <button type="button" class="usa-button usa-button--outline" onClick={() => ask("export")}>
-              {words.export}
-            </button>
-          )}
+          {context.may("object:export") &&
+            (["export", "package"] as const).map((way) => (
+              <button key={way} type="button" class="usa-button usa-button--outline" onClick={() => ask(way)}>
+                {words[way]}
+              </button>
+            ))}
         </div>
         {!isShown && <p class="use__note">{words.downloadNote}</p>}
-        {context.may("object:export") && <p class="use__note">{words.exportNote}</p>}
+        {context.may("object:export") && (
+          <p class="use__note">
+            {words.exportNote} {words.packageNote}
+          </p>
+        )}
       </form>
       {wish?.way === "view" && (
         <Viewer key={wish.turn} context={context} object={object} purpose={wish.purpose} onUsed={onUsed} />

@@ -28,6 +28,7 @@ test("a recording that was signed in an enclave says by which code, in both lang
     .locator(".trust input")
     .setInputFiles(testFile("agency.json", Buffer.from(JSON.stringify(trust))) as never);
   await page.locator(":is(.verify, .next) > .file-drop input").setInputFiles([file, proof] as never);
+  await page.locator(".details > summary").click();
   await page
     .locator(".facts")
     .getByText("By Attestry agent 1 inside an SGX enclave, up to date when it signed")

@@ -8,13 +8,14 @@ import { useEffect, useMemo, useRef } from "preact/hooks";
 import { prepareHashing } from "../../hash/hash-file.ts";
 import type { PageProps } from "../../page.ts";
 import { FileDrop } from "../../parts/file-drop.tsx";
+import { Panel } from "../../parts/panel.tsx";
 import { Progress } from "../../parts/progress.tsx";
 import { formatBytes } from "../../parts/size.ts";
 import { meetNotary } from "../../verify/first-contact.ts";
 import type { Link } from "../../verify/question.ts";
 import { prepareVerifier } from "../../verify/verifier.ts";
 import type { VerifyWords } from "./context.ts";
-import { Next, Result } from "./result.tsx";
+import { Details, Next, Result } from "./result.tsx";
 import { TrustPanel } from "./trust-panel.tsx";
 import { type Stage, useVerification } from "./use-verification.ts";
 import "../../style/verify.scss";
@@ -32,6 +33,7 @@ export function Page({ words, place }: PageProps<VerifyWords>): VNode {
     if (answer !== undefined) heading.current?.focus();
   }, [answer]);
 
+  const trust = <TrustPanel words={words.trust} {...(answer && { answer })} onChange={repeat} />;
   return (
     <div class="narrow verify">
       <h1>{words.title}</h1>
@@ -47,7 +49,15 @@ export function Page({ words, place }: PageProps<VerifyWords>): VNode {
       {stage.kind === "done" && (
         <Result words={words} subject={stage.subject} answer={stage.answer} heading={heading} />
       )}
-      <TrustPanel words={words.trust} {...(answer && { answer })} onChange={repeat} />
+      {stage.kind === "idle" ? (
+        trust
+      ) : (
+        // Hidden, not removed: it stays open when a change of the trust repeats the check.
+        <Panel title={words.verdicts.summary.details} name="details" hidden={stage.kind !== "done"}>
+          {stage.kind === "done" && <Details words={words} subject={stage.subject} answer={stage.answer} />}
+          {trust}
+        </Panel>
+      )}
       {stage.kind === "done" && (
         <Next words={words} subject={stage.subject} answer={stage.answer} onFiles={drop} onAnother={reset} />
       )}

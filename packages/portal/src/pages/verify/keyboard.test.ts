@@ -25,6 +25,7 @@ test("the verify page works by keyboard alone", async (t) => {
   await page.keyboard.press("Enter");
   const checks = await page.locator(".checks__item").count();
   assert.ok(checks >= 10);
+  await tabTo(page, ".facts a", 1);
   for (let opened = 0; opened < checks; opened++) {
     await tabTo(page, ".checks summary", 1);
     await page.keyboard.press("Space");

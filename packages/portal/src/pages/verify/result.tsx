@@ -1,17 +1,17 @@
 /** The result of a verification: the verdict, who, when and where, every check, and the next steps. */
-import { encodeHex, type LaterStatement } from "@attestry/core";
+import { encodeHex } from "@attestry/core";
 import type { ShownCredential } from "@attestry/core/credential";
 import { Fragment, type Ref, type VNode } from "preact";
-import { useEffect, useMemo } from "preact/hooks";
 import { Checks } from "../../parts/checks.tsx";
 import { Facts } from "../../parts/facts.tsx";
 import { FileDrop } from "../../parts/file-drop.tsx";
 import { Hash } from "../../parts/hash.tsx";
-import { Icon } from "../../parts/icons.tsx";
+import { Later } from "../../parts/later.tsx";
 import { formatBytes } from "../../parts/size.ts";
+import { Summary } from "../../parts/summary.tsx";
 import { Time } from "../../parts/time.tsx";
 import { Verdict } from "../../parts/verdict.tsx";
-import type { Answer, Outcome } from "../../verify/question.ts";
+import type { Answer } from "../../verify/question.ts";
 import type { VerifyWords } from "./context.ts";
 import { FileRecording } from "./recording.tsx";
 import type { Subject } from "./use-verification.ts";
@@ -24,16 +24,10 @@ export interface ResultProps {
   readonly heading: Ref<HTMLHeadingElement>;
 }
 
-/** Facts that are not about this file, or not proven, must not look as if they were. */
-const captions: { readonly [outcome in Outcome]?: "ofProof" | "claims" } = {
-  altered: "ofProof",
-  other_file: "ofProof",
-  untrusted: "claims",
-  invalid: "claims",
-};
-
 export function Result({ words, subject, answer, heading }: ResultProps): VNode {
-  const { outcome, report, basis, record } = answer;
+  const { outcome, report } = answer;
+  const { file, proof, link } = subject;
+  const name = `${file?.name ?? (link !== undefined && "index" in link ? `entry-${link.index}` : "file")}.proof`;
   const verdictWords = words.verdicts;
   return (
     <>
@@ -47,26 +41,24 @@ export function Result({ words, subject, answer, heading }: ResultProps): VNode 
         <Beside words={words} answer={answer} />
       </Verdict>
       <Warnings words={words} answer={answer} />
+      <Summary words={verdictWords} answer={answer} file={file} proofName={proof === undefined ? name : undefined} />
       {answer.credential !== undefined && <Shown words={words} credential={answer.credential} />}
       {answer.recording !== undefined && subject.file !== undefined && (
         <FileRecording words={words.recording} recording={answer.recording} content={subject.file.content} />
       )}
-      {report?.statement !== undefined && (
-        <>
-          {captions[outcome] !== undefined && <h3>{verdictWords.facts[captions[outcome]]}</h3>}
-          <Facts words={verdictWords.facts} report={report} record={record} />
-        </>
-      )}
+    </>
+  );
+}
+
+/** For experts: all facts, what was compared, and every check. */
+export function Details({ words, subject, answer }: Omit<ResultProps, "heading">): VNode {
+  const { report, basis, record } = answer;
+  const { facts, checks } = words.verdicts;
+  return (
+    <>
+      {report?.statement !== undefined && <Facts words={facts} report={report} record={record} />}
       <Compared words={words} subject={subject} answer={answer} />
-      {report !== undefined && (
-        <details class="panel">
-          <summary>
-            <h2>{verdictWords.checks.heading(report.checks.length)}</h2>
-            <Icon name="chevron" />
-          </summary>
-          <Checks words={verdictWords.checks} checks={report.checks} basis={basis} />
-        </details>
-      )}
+      {report !== undefined && <Checks words={checks} checks={report.checks} basis={basis} />}
     </>
   );
 }
@@ -114,7 +106,7 @@ function Beside({ words, answer }: Pick<ResultProps, "words" | "answer">): VNode
       )}
       {ended !== undefined && outcome === "verified" && <p>{words.registeredBefore}</p>}
       {report?.later.map((later) => (
-        <Later key={later.index} words={words} later={later} signer={report.statement?.issuer} />
+        <Later key={later.index} words={words.verdicts} later={later} signer={report.statement?.issuer} />
       ))}
       {others.length > 0 && <p>{words.others(others.join(", "))}</p>}
       {withdrawn.map(({ entry, later }) => (
@@ -129,25 +121,6 @@ function Beside({ words, answer }: Pick<ResultProps, "words" | "answer">): VNode
         <p class="verdict__caution">{words.cautions[contact]}</p>
       )}
     </>
-  );
-}
-
-interface LaterProps {
-  readonly words: VerifyWords;
-  readonly later: LaterStatement;
-  readonly signer: string | undefined;
-}
-
-/** By whom, when and why it was superseded or revoked. */
-function Later({ words, later: { kind, issuer, issuedAt, reason, index }, signer }: LaterProps): VNode {
-  const { facts } = words.verdicts;
-  return (
-    <p>
-      {facts.later[kind]} {issuer === signer ? facts.later.self : issuer}, <Time at={issuedAt} />. {facts.reason}:{" "}
-      <strong>{reason}</strong>
-      <br />
-      <a href={`/entry/${index}`}>{facts.later.show}</a>
-    </p>
   );
 }
 
@@ -216,13 +189,12 @@ export interface NextProps extends Omit<ResultProps, "heading"> {
   onAnother(): void;
 }
 
-/** The next steps: add what is missing, check another file, save the proof. */
+/** The next steps: add what is missing, or check another file. */
 export function Next({ words, subject, answer, onFiles, onAnother }: NextProps): VNode {
-  const { file, proof, link } = subject;
+  const { file, proof } = subject;
   const waitsForFile = file === undefined && answer.report !== undefined && answer.report.verdict !== "invalid";
   const waitsForProof = proof === undefined && file !== undefined && answer.report === undefined;
   const more = words.dropMore;
-  const name = `${file?.name ?? (link !== undefined && "index" in link ? `entry-${link.index}` : "file")}.proof`;
   return (
     <div class="next">
       <FileDrop
@@ -232,30 +204,11 @@ export function Next({ words, subject, answer, onFiles, onAnother }: NextProps):
         compact={!waitsForFile}
         onFiles={onFiles}
       />
-      <div class="next__buttons">
-        {answer.proof !== undefined && proof === undefined && (
-          <Download words={words} bytes={answer.proof} name={name} />
-        )}
+      <div class="buttons">
         <button type="button" class="usa-button usa-button--outline" onClick={onAnother}>
           {words.another}
         </button>
       </div>
     </div>
-  );
-}
-
-interface DownloadProps {
-  readonly words: VerifyWords;
-  readonly bytes: Uint8Array;
-  readonly name: string;
-}
-
-function Download({ words, bytes, name }: DownloadProps): VNode {
-  const url = useMemo(() => URL.createObjectURL(new Blob([bytes as BlobPart], { type: "application/cose" })), [bytes]);
-  useEffect(() => () => URL.revokeObjectURL(url), [url]);
-  return (
-    <a class="usa-button" href={url} download={name}>
-      {words.download}
-    </a>
   );
 }

@@ -1,8 +1,9 @@
 /** The page's trust, and how the user changes it: pinned keys, or a trust file. */
+import { decodeSavedText } from "@attestry/core";
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import { FileDrop } from "../../parts/file-drop.tsx";
-import { Icon } from "../../parts/icons.tsx";
+import { Panel } from "../../parts/panel.tsx";
 import { Time } from "../../parts/time.tsx";
 import type { Answer } from "../../verify/question.ts";
 import { forgetPin, installTrustFile, loadPins, loadTrustFile, removeTrustFile } from "../../verify/trust-store.ts";
@@ -29,7 +30,7 @@ export function TrustPanel({ words, answer, onChange }: TrustPanelProps): VNode 
   const install = async ([chosen]: readonly File[]): Promise<void> => {
     if (chosen === undefined) return;
     try {
-      const text = await chosen.text();
+      const text = decodeSavedText(new Uint8Array(await chosen.arrayBuffer()));
       installTrustFile({ name: chosen.name, text, logs: await readTrustFile(text) });
       changed("installed");
     } catch (error) {
@@ -37,45 +38,33 @@ export function TrustPanel({ words, answer, onChange }: TrustPanelProps): VNode 
     }
   };
   return (
-    <details class="panel trust">
-      <summary>
-        <h2>{answer === undefined ? words.idle : words.heading}</h2>
-        <Icon name="chevron" />
-      </summary>
-      <div class="panel__body">
-        {file === undefined ? (
-          <Noted words={words} answer={answer} onForget={() => changed("forgotten")} />
-        ) : (
-          <>
-            <p>
-              {words.file(file.name)}
-              <strong>{file.logs.join(", ")}</strong>
-            </p>
-            <button
-              type="button"
-              class="usa-button usa-button--outline"
-              onClick={() => {
-                removeTrustFile();
-                changed("removed");
-              }}
-            >
-              {words.remove}
-            </button>
-          </>
-        )}
-        <p role="status" class="trust__notice">
-          {notice !== undefined && words[notice.kind]}
-          {notice?.detail !== undefined && <span lang="en"> {notice.detail}</span>}
-        </p>
-        <FileDrop
-          label={words.install}
-          action={words.choose}
-          accept=".json,application/json"
-          compact
-          onFiles={install}
-        />
-      </div>
-    </details>
+    <Panel title={answer === undefined ? words.idle : words.heading} name="trust">
+      {file === undefined ? (
+        <Noted words={words} answer={answer} onForget={() => changed("forgotten")} />
+      ) : (
+        <>
+          <p>
+            {words.file(file.name)}
+            <strong>{file.logs.join(", ")}</strong>
+          </p>
+          <button
+            type="button"
+            class="usa-button usa-button--outline"
+            onClick={() => {
+              removeTrustFile();
+              changed("removed");
+            }}
+          >
+            {words.remove}
+          </button>
+        </>
+      )}
+      <p role="status" class="trust__notice">
+        {notice !== undefined && words[notice.kind]}
+        {notice?.detail !== undefined && <span lang="en"> {notice.detail}</span>}
+      </p>
+      <FileDrop label={words.install} action={words.choose} accept=".json,application/json" compact onFiles={install} />
+    </Panel>
   );
 }
 

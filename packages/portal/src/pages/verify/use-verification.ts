@@ -87,7 +87,7 @@ export function useVerification(link: Link | undefined): Verification {
 
   const drop = (files: readonly File[]): void =>
     void run(async (signal) => {
-      const dropped = await sortDropped(files);
+      const dropped = await sortDropped(files, subject.current.proof ? undefined : subject.current.file?.name);
       if (dropped === undefined) return setStage({ kind: "idle", problem: "many" });
       const hash = async (file: File): Promise<HashedFile> => {
         const { name, size } = file;

@@ -37,12 +37,14 @@ async function verdict(page: Page): Promise<{ outcome: string | null; title: str
   return { outcome, title: await panel.locator("h2").innerText(), words: await panel.innerText() };
 }
 
-/** Installs a trust file that names this notary's log and more. */
+/** Installs a trust file that names this notary's log and more, as PowerShell saves it. */
 async function installTrust(page: Page, { notary }: TestServer, more: object): Promise<void> {
   const { origin, verifierKeys, receiptKeyUri } = notary;
   const file = { logs: [{ origin, verifierKeys, receiptKeys: [receiptKeyUri] }], ...more };
   const input = page.locator(".trust input");
-  await input.setInputFiles(testFile("agency.json", Buffer.from(JSON.stringify(file))) as never);
+  await input.setInputFiles(
+    testFile("agency.json", Buffer.from(`\ufeff${JSON.stringify(file)}\r\n`, "utf16le")) as never,
+  );
 }
 
 const wordsOf = { en, es } as const;
@@ -87,11 +89,12 @@ test("a registered file is verified from its content alone: who, when, where, an
   const { outcome, title, words } = await verdict(page);
   assert.deepEqual([outcome, title], ["verified", "Verified"]);
   assert.doesNotMatch(words, /cannot be reached/);
+  await page.locator(".details > summary").click();
   const facts = await page.locator(".facts").innerText();
   assert.match(facts, /deed 4711/);
   assert.match(facts, /Existed by \w+ \d+, \d{4}/);
   assert.match(facts, /Registration 0 of the log/);
-  await page.getByText(/^Every check \(\d+\)$/).click();
+  await page.getByText(/^Every check \(\d+\)$/).waitFor();
   const check = page.locator('[data-check="signature"]');
   assert.match(await check.innerText(), /Passed/);
   await check.locator("summary").click();
@@ -110,6 +113,7 @@ test("a record that quotes a checkpoint shows its earliest time, and by whose cl
   const { file } = await register(server, { claims: { after: { origin, ...status.head } } });
   await drop(page, file);
   assert.equal((await verdict(page)).outcome, "verified");
+  await page.locator(".details > summary").click();
   const facts = await page.locator(".facts").innerText();
   assert.match(facts, /Signed after \w+ \d+, \d{4}.*, as it quotes tree size 1 of the log .*, by that log’s clock/);
   await examine(page, "interval");
@@ -250,6 +254,7 @@ test("a proof without its file asks for the file; one that lacks what the trust 
   await page.locator('.verdict[data-outcome="verified"]').waitFor();
 
   // A witness that has not cosigned, and then an issuer that is somebody else.
+  await page.locator(".details > summary").click();
   await page.getByText("What this verdict rests on").click();
   const key = publicKey("EdDSA", createIssuer("ed25519").signer.publicKey.bytes);
   const witness = encodeVerifierKey("w.example/1", key, signatureType.ed25519Cosignature);
@@ -287,7 +292,7 @@ test("in Spanish, on a phone: the checks and the trust", async (t) => {
   await screenshot(page, "verify-front-es-phone");
   await drop(page, file);
   assert.equal((await verdict(page)).title, "Verificado");
-  await page.getByText(/^Todas las comprobaciones/).click();
+  await page.locator(".details > summary").click();
   await page.locator('[data-check="content"] summary').click();
   await page.getByText("En qué se apoya").first().click();
   await checkAccessibility(page);

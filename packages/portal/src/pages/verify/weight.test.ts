@@ -87,7 +87,7 @@ test("a large file is hashed with accessible progress and constant memory", asyn
   t.diagnostic(`memory grew by ${Math.round((grown ?? 0) / mebibyte)} MiB`);
   // Some 30 MiB as a rule. V8 may let up to 64 MiB of the pieces that were read wait for its collector.
   if (grown !== undefined) assert.ok(grown < 128 * mebibyte, `${grown} bytes more for a file of ${length}`);
-  assert.equal((await page.locator(".compared .hash").innerText()).replaceAll(/\s/g, ""), hash);
+  assert.equal(await page.locator(".compared .hash").textContent(), hash);
 });
 
 test("garbage collection does not interrupt hashing", async (t) => {
@@ -100,7 +100,7 @@ test("garbage collection does not interrupt hashing", async (t) => {
   const { path, hash } = sparseFile(t, 512 * mebibyte);
   await page.locator(".file-drop input").first().setInputFiles(path);
   await page.locator(".verdict").waitFor();
-  assert.equal((await page.locator(".compared .hash").innerText()).replaceAll(/\s/g, ""), hash);
+  assert.equal(await page.locator(".compared .hash").textContent(), hash);
 });
 
 test("cancelling stops hashing at once, and the next file verifies", async (t) => {
@@ -119,7 +119,7 @@ test("cancelling stops hashing at once, and the next file verifies", async (t) =
   const small = sparseFile(t, 2 * mebibyte);
   await page.locator(".file-drop input").first().setInputFiles(small.path);
   await page.locator(".verdict").waitFor();
-  assert.equal((await page.locator(".compared .hash").innerText()).replaceAll(/\s/g, ""), small.hash);
+  assert.equal(await page.locator(".compared .hash").textContent(), small.hash);
 });
 
 test("the page's size limit for proofs is core's", () => {

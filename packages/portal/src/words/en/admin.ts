@@ -88,6 +88,8 @@ export const words = {
     add: "Enroll an issuer",
     what: "Key or certificate",
     whatHint: "The text that the page Notarize shows to a clerk, or one root certificate (PEM).",
+    drop: "Have the root certificate as a file (.cer, .crt, .pem, .p7b)? Drop it here, or",
+    choose: "choose it",
     whatWrong: "This is neither a key from the page Notarize nor a certificate in PEM.",
     name: "Name in the statements",
     nameHint:

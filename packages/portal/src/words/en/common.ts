@@ -13,6 +13,7 @@ export const words = {
     vault: "Vault",
     admin: "Administration",
   },
+  contact: "Contact:",
   signedInAs: "Signed in as",
   signIn: {
     heading: "Sign in first",

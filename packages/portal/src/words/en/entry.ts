@@ -17,8 +17,50 @@ export const words = {
   compareHint: "It is compared with this registration and stays on your device.",
   another: "Compare another file: drop it here, or",
   hashing: (name: string): string => `Computing the digital fingerprint of ${name}`,
-  proof: "Download the proof",
-  certificate: "Certificate to print (PDF)",
+  keptBy: (index: number, agency: string): string => `${agency}, registration ${index}`,
+  paper: {
+    heading: "Only have paper?",
+    text: "This page shows that a file was registered. It cannot show that your paper says the same, and a scan or photo of the paper never matches.",
+    steps: [
+      "Check that the address of this page is the agency’s own.",
+      "Compare the signer, the record number and the date above with your certificate. If they differ, do not rely on it.",
+      "Ask the agency, or whoever gave you the paper, for the original file. Drop it here, and compare what it shows with the paper.",
+    ] as readonly string[],
+  },
+  amend: {
+    heading: "Replace or revoke",
+    text: "This cannot be undone. The registration stays in the log, and whoever verifies the file sees your reason.",
+    another: (issuer: string): string =>
+      `Only its signer, ${issuer}, can replace or revoke this registration. Use a browser whose key is enrolled under that name (page Notarize), or the command attestry revoke with the signer’s key.`,
+    kind: "What do you want to do?",
+    replace: {
+      choice: "Replace it with a new version",
+      submit: "Replace",
+      question: (reason: string): string => `Replace this registration permanently? Everybody will read: ${reason}`,
+    },
+    revoke: {
+      choice: "Revoke it",
+      submit: "Revoke",
+      question: (reason: string): string => `Revoke this registration permanently? Everybody will read: ${reason}`,
+    },
+    drop: "Drop the new version here, or",
+    choose: "choose it",
+    chosen: (name: string): string => `New version: ${name}`,
+    hashing: "Reading the file…",
+    unreadable: "The file could not be read. Choose it again.",
+    noFile: "Choose one file as the new version.",
+    same: "This is the file that is registered. Choose the new version.",
+    reason: "Reason",
+    reasonHint: "Everybody can read it: no names or other personal data.",
+    noReason: "Enter the reason.",
+    other: (index: number): string =>
+      `Registration ${index} has the same file under another record number. It is not affected.`,
+    errors: {
+      MALFORMED_STATEMENT: "The reason has an invisible character. Type it instead of pasting it.",
+      POLICY_CLAIMS: "Refused: this device’s clock is wrong. Correct it and reload the page.",
+      POLICY_ISSUER_REVOKED: "Refused: the enrollment of your key was withdrawn.",
+    },
+  },
   chain: {
     heading: "Content of the proof",
     intro:

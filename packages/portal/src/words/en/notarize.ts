@@ -53,6 +53,25 @@ export const words = {
       away: "The notary cannot be reached. Signed files are kept here and sent as soon as it answers.",
       keys: "The keys of this notary are not the ones that this browser knows. Somebody may be impersonating it. Signed files are kept here. If the notary’s operator confirms the new keys, remove the saved ones on the page Verify, or install a trust file that names them there, and open this page again.",
     },
+    noNumber: {
+      text: "Nothing is registered yet: the record number is missing. Enter it, or choose None.",
+      goOn: (count: number): string => (count === 1 ? "Register the file" : `Register ${count} files`),
+    },
+    twice: {
+      question: (count: number): string =>
+        count === 1
+          ? "One file is already registered. Register it a second time? That cannot be undone."
+          : `${count} files are already registered. Register them a second time? That cannot be undone.`,
+      all: { earlier: "No, use what is registered", again: "Yes, register again" },
+      one: { earlier: "Use that", again: "Register again" },
+      as: "Already registered:",
+    },
+    problems: (count: number): string =>
+      count === 1
+        ? "One file has a problem. It is first in the list."
+        : `${count} files have problems. They are first in the list.`,
+    litter: (names: readonly string[]): string =>
+      `Temporary files of the system or an office program were skipped: ${names.slice(0, 3).join(", ")}${names.length > 3 ? " …" : ""}`,
     passedOver: (count: number): string =>
       `${count === 1 ? "One proof file was" : `${count} proof files were`} skipped: proofs are not notarized.`,
     listed: (names: readonly string[]): string =>
@@ -82,6 +101,7 @@ export const words = {
       doubtful: "Registered, but the receipt is not valid. Tell the notary’s operator.",
     },
     refusals: {
+      WITHDRAWN: "Its earlier registration was revoked or replaced. Nothing new was registered.",
       POLICY_ISSUER_UNKNOWN: "Refused: your key is not enrolled.",
       POLICY_ISSUER_REVOKED: "Refused: the enrollment of your key was withdrawn.",
       POLICY_CLAIMS: "Refused: this device’s clock is wrong. Correct it and drop the file again.",

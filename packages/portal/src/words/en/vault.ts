@@ -13,7 +13,7 @@ export const words = {
   },
   find: {
     subject: "Record number",
-    subjectHint: "Exactly as it is on the record",
+    subjectHint: "Leading zeros may be left out: 2026-4711 finds 2026-004711",
     hash: "SHA-256 hash of the file",
     hashHint: "64 digits from 0 to 9 and a to f. Or choose the file: it stays on your device.",
     hashWrong: "A SHA-256 hash has 64 digits from 0 to 9 and a to f.",
@@ -60,6 +60,9 @@ export const words = {
   facts: {
     heading: "What it is",
     hash: "SHA-256 of the content",
+    length: "Length",
+    modified: "File dated",
+    modifiedNote: "by the device that it came from: not proven",
     size: "Size",
     kind: "Kind",
     recordClass: "Record class",
@@ -79,6 +82,8 @@ export const words = {
     download: "Download to view",
     downloadNote: "For your safety, this kind of file is not shown in the page. The file is for you alone.",
     export: "Export a copy",
+    package: "Export a package (ZIP)",
+    packageNote: "A package also has its proof, its certificate and the custody report.",
     exportNote: "Export creates a copy for use outside the agency. It is checked here before it is saved.",
     player: (record: string): string => `Recording of ${record}`,
     picture: (record: string): string => `Picture of ${record}`,
@@ -105,6 +110,14 @@ export const words = {
     tooLarge: "This browser has no room for a copy of this size. Use the command",
     again: "Save it again",
     playFailed: "This browser cannot play or show it. Export a copy, and open it with another program.",
+  },
+  report: {
+    title: "Custody report",
+    agency: "Agency",
+    file: "File",
+    made: "Report made",
+    check:
+      "Nobody signed this report. The evidence is beside it: the file with its proof, and in the folder custody each action with its proof. To check them:",
   },
   custody: {
     heading: "Custody",

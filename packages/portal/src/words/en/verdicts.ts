@@ -181,6 +181,18 @@ export const verdicts = {
       nobody: "The proof file alone.",
     },
   },
+  summary: {
+    signer: "Signed by",
+    record: "Record number",
+    noRecord: "None was given",
+    certificate: "Certificate to print",
+    proof: "Download the proof",
+    preview: "The file that was checked",
+    noPreview: "This browser has no preview of this file.",
+    open: "Open the file",
+    checked: "Checked on",
+    details: "Details",
+  },
   facts: {
     ofProof: "The record that the proof is of",
     claims: "What the proof claims, without anybody who vouches for it",

@@ -56,7 +56,7 @@ export const words = {
     another_log:
       "This notary does not serve the log of this proof, so it could not be asked whether the record was replaced or revoked.",
     other_keys:
-      "This notary shows other keys than the ones that you trust, so nothing more was asked. See what you trust, below.",
+      "This notary shows other keys than the ones that you trust, so nothing more was asked. See what you trust, under Details.",
     entry_lost:
       "The proof shows a registration that this notary no longer has: the log was rewritten, or restored from an old copy. Keep the proof: it is the evidence.",
     proof_keys_changed:
@@ -78,7 +78,6 @@ export const words = {
   withdrawn: (index: number, reason: string): string =>
     `The same signer registered this content again, as registration ${index}, and revoked that: ${reason}. Ask whether this record is affected too.`,
   ownEntry: "Show the file’s own record",
-  download: "Download the proof",
   another: "Start over",
   addFile: "Add the file",
   trust: {

@@ -94,6 +94,8 @@ export const words: typeof en = {
     add: "Inscribir un emisor",
     what: "Clave o certificado",
     whatHint: "El texto que la página Certificar muestra al funcionario, o un certificado raíz (PEM).",
+    drop: "¿Tiene el certificado raíz en un archivo (.cer, .crt, .pem, .p7b)? Suéltelo aquí, o",
+    choose: "elíjalo",
     whatWrong: "No es una clave como la muestra la página Certificar ni un certificado en PEM.",
     name: "Nombre que llevan las declaraciones",
     nameHint:

@@ -15,6 +15,7 @@ export const words: typeof en = {
     vault: "Custodia",
     admin: "Administración",
   },
+  contact: "Contacto:",
   signedInAs: "Sesión de",
   signIn: {
     heading: "Primero inicie sesión",

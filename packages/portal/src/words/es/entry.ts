@@ -18,8 +18,49 @@ export const words: typeof en = {
   compareHint: "Se compara con este asiento y no sale de su dispositivo.",
   another: "Comparar otro archivo: suéltelo aquí, o",
   hashing: (name) => `Tomando la huella digital de ${name}`,
-  proof: "Descargar la prueba",
-  certificate: "Certificado para imprimir (PDF)",
+  keptBy: (index, agency) => `${agency}, asiento ${index}`,
+  paper: {
+    heading: "¿Solo tiene el papel?",
+    text: "Esta página muestra que se registró un archivo. No puede mostrar que su papel diga lo mismo, y un escaneo o una foto del papel nunca coinciden.",
+    steps: [
+      "Compruebe que la dirección de esta página es la de la agencia.",
+      "Compare el firmante, el número del documento y la fecha de arriba con su certificado. Si difieren, no confíe en él.",
+      "Pida el archivo original a la agencia o a quien le dio el papel. Suéltelo aquí y compare lo que muestra con el papel.",
+    ],
+  },
+  amend: {
+    heading: "Reemplazar o revocar",
+    text: "No se puede deshacer. El asiento queda en la bitácora, y quien verifique el archivo verá su motivo.",
+    another: (issuer) =>
+      `Solo su firmante, ${issuer}, puede reemplazar o revocar este asiento. Use un navegador cuya clave esté inscrita con ese nombre (página Certificar), o la orden attestry revoke con la clave del firmante.`,
+    kind: "¿Qué quiere hacer?",
+    replace: {
+      choice: "Reemplazarlo por una versión nueva",
+      submit: "Reemplazar",
+      question: (reason) => `¿Reemplazar este asiento para siempre? Todos leerán: ${reason}`,
+    },
+    revoke: {
+      choice: "Revocarlo",
+      submit: "Revocar",
+      question: (reason) => `¿Revocar este asiento para siempre? Todos leerán: ${reason}`,
+    },
+    drop: "Suelte aquí la versión nueva, o",
+    choose: "elíjala",
+    chosen: (name) => `Versión nueva: ${name}`,
+    hashing: "Leyendo el archivo…",
+    unreadable: "No se pudo leer el archivo. Elíjalo de nuevo.",
+    noFile: "Elija un archivo como versión nueva.",
+    same: "Este es el archivo que está registrado. Elija la versión nueva.",
+    reason: "Motivo",
+    reasonHint: "Queda a la vista de todos: sin nombres ni otros datos personales.",
+    noReason: "Escriba el motivo.",
+    other: (index) => `El asiento ${index} tiene el mismo archivo con otro número. No se ve afectado.`,
+    errors: {
+      MALFORMED_STATEMENT: "El motivo tiene un carácter invisible. Escríbalo en lugar de pegarlo.",
+      POLICY_CLAIMS: "Rechazado: el reloj de este dispositivo está mal. Ajústelo y vuelva a cargar la página.",
+      POLICY_ISSUER_REVOKED: "Rechazado: la inscripción de su clave fue retirada.",
+    },
+  },
   chain: {
     heading: "Qué contiene la prueba",
     intro:

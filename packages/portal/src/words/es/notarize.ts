@@ -60,6 +60,25 @@ export const words: typeof en = {
       away: "No se puede contactar con el servicio. Lo firmado se guarda aquí y se envía en cuanto responda.",
       keys: "Las claves de este servicio no son las que este navegador conoce. Alguien podría hacerse pasar por él. Lo firmado se guarda aquí. Si el operador del servicio confirma las claves nuevas, olvide las anotadas en la página Verificar, o instale allí un archivo de confianza que las nombre, y abra esta página otra vez.",
     },
+    noNumber: {
+      text: "Aún no se registró nada: falta el número del documento. Escríbalo o elija Ninguno.",
+      goOn: (count) => (count === 1 ? "Registrar el archivo" : `Registrar ${count} archivos`),
+    },
+    twice: {
+      question: (count) =>
+        count === 1
+          ? "Un archivo ya está registrado. ¿Registrarlo por segunda vez? No se puede deshacer."
+          : `${count} archivos ya están registrados. ¿Registrarlos por segunda vez? No se puede deshacer.`,
+      all: { earlier: "No, usar lo ya registrado", again: "Sí, registrar otra vez" },
+      one: { earlier: "Usar ese", again: "Registrar otra vez" },
+      as: "Ya registrado:",
+    },
+    problems: (count) =>
+      count === 1
+        ? "Un archivo tiene un problema. Es el primero de la lista."
+        : `${count} archivos tienen problemas. Son los primeros de la lista.`,
+    litter: (names) =>
+      `Se omitieron archivos temporales del sistema o de un programa de oficina: ${names.slice(0, 3).join(", ")}${names.length > 3 ? " …" : ""}`,
     passedOver: (count) =>
       `${count === 1 ? "Se omitió un archivo de prueba" : `Se omitieron ${count} archivos de prueba`}: las pruebas no se certifican.`,
     listed: (names) =>
@@ -90,6 +109,7 @@ export const words: typeof en = {
       doubtful: "Registrado, pero el recibo no es válido. Avise al operador del servicio.",
     },
     refusals: {
+      WITHDRAWN: "Su asiento anterior fue revocado o reemplazado. No se registró nada nuevo.",
       POLICY_ISSUER_UNKNOWN: "Rechazado: su clave no está inscrita.",
       POLICY_ISSUER_REVOKED: "Rechazado: la inscripción de su clave fue retirada.",
       POLICY_CLAIMS: "Rechazado: el reloj de este dispositivo está mal. Ajústelo y suelte el archivo otra vez.",

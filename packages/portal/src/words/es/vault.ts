@@ -14,7 +14,7 @@ export const words: typeof en = {
   },
   find: {
     subject: "Número del documento",
-    subjectHint: "Exactamente como está en el documento",
+    subjectHint: "Puede omitir los ceros iniciales: 2026-4711 encuentra 2026-004711",
     hash: "Hash SHA-256 del archivo",
     hashHint: "64 dígitos del 0 al 9 y de la a a la f. O elija el archivo: no sale de su dispositivo.",
     hashWrong: "Un hash SHA-256 tiene 64 dígitos del 0 al 9 y de la a a la f.",
@@ -62,6 +62,9 @@ export const words: typeof en = {
   facts: {
     heading: "Qué es",
     hash: "SHA-256 del contenido",
+    length: "Duración",
+    modified: "Archivo del",
+    modifiedNote: "según el dispositivo del que vino: no está probado",
     size: "Tamaño",
     kind: "Tipo",
     recordClass: "Clase documental",
@@ -81,6 +84,8 @@ export const words: typeof en = {
     download: "Descargar para verlo",
     downloadNote: "Por su seguridad, este tipo no se muestra en la página. El archivo es solo para usted.",
     export: "Exportar una copia",
+    package: "Exportar un paquete (ZIP)",
+    packageNote: "El paquete lleva además su prueba, su certificado y el informe de custodia.",
     exportNote: "Exporte solo una copia que sale de manos de la agencia. Se comprueba aquí antes de guardarse.",
     player: (record) => `Grabación de ${record}`,
     picture: (record) => `Imagen de ${record}`,
@@ -107,6 +112,14 @@ export const words: typeof en = {
     tooLarge: "Este navegador no tiene sitio para una copia de este tamaño. Use la orden",
     again: "Guardarla otra vez",
     playFailed: "Este navegador no puede reproducirlo ni mostrarlo. Exporte una copia y ábrala con otro programa.",
+  },
+  report: {
+    title: "Informe de custodia",
+    agency: "Agencia",
+    file: "Archivo",
+    made: "Fecha del informe",
+    check:
+      "Nadie firmó este informe. La evidencia lo acompaña: el archivo con su prueba y, en la carpeta custody, cada acto con su prueba. Para comprobarlos:",
   },
   custody: {
     heading: "Custodia",

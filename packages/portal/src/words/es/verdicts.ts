@@ -185,6 +185,18 @@ export const verdicts: typeof en = {
       nobody: "Solo el archivo de prueba.",
     },
   },
+  summary: {
+    signer: "Firmado por",
+    record: "Número del documento",
+    noRecord: "No se indicó ninguno",
+    certificate: "Certificado para imprimir",
+    proof: "Descargar la prueba",
+    preview: "El archivo que se comprobó",
+    noPreview: "Este navegador no tiene vista previa de este archivo.",
+    open: "Abrir el archivo",
+    checked: "Comprobado el",
+    details: "Detalles",
+  },
   facts: {
     ofProof: "El documento al que pertenece la prueba",
     claims: "Lo que la prueba afirma, sin nadie que responda de ello",

@@ -56,7 +56,7 @@ export const words: typeof en = {
     another_log:
       "Este servicio no lleva la bitácora de la que viene la prueba, así que no se le pudo preguntar si se sustituyó o revocó.",
     other_keys:
-      "Este servicio muestra otras claves que aquellas en las que usted confía, así que no se le preguntó nada más. Vea abajo en qué confía.",
+      "Este servicio muestra otras claves que aquellas en las que usted confía, así que no se le preguntó nada más. Vea en Detalles en qué confía.",
     entry_lost:
       "La prueba muestra un asiento que este servicio ya no tiene: la bitácora se reescribió, o se repuso una copia antigua. Guarde la prueba: es la evidencia.",
     proof_keys_changed:
@@ -79,7 +79,6 @@ export const words: typeof en = {
   withdrawn: (index: number, reason: string): string =>
     `El mismo firmante registró este contenido otra vez, en el asiento ${index}, y lo retiró: ${reason}. Pregunte si también se refería a este asiento.`,
   ownEntry: "Ver el asiento propio del archivo",
-  download: "Descargar la prueba",
   another: "Empezar de nuevo",
   addFile: "Añadir el archivo",
   trust: {

@@ -1,0 +1,16 @@
+/** Whose portal this is. The notary writes it into the document, from its `agency.json`. */
+export interface Agency {
+  readonly name: string;
+  /** Address of a picture. */
+  readonly seal?: string;
+  readonly phone?: string;
+  readonly email?: string;
+  readonly website?: string;
+}
+
+const content = document.querySelector<HTMLMetaElement>("meta[name=agency]")?.content;
+
+/** Undefined when none is configured. */
+export const agency: Agency | undefined = content === undefined ? undefined : JSON.parse(content);
+
+export const siteName: string = agency?.name ?? "Attestry";

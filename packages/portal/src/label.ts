@@ -1,0 +1,44 @@
+/** Makes the labels of the vault's objects. The browser decodes the recordings, so that the notary never has to. */
+import type { ObjectLabel } from "@attestry/core/client";
+
+/** Pixels of a thumbnail's longer side: enough to tell scenes apart. */
+const side = 160;
+/** Milliseconds. A browser may put off decoding for as long as the tab is hidden. */
+const patience = 15_000;
+
+export async function labelOf(file: File): Promise<ObjectLabel> {
+  const preview = /^(video|audio)\//.test(file.type) ? await readPreview(file) : undefined;
+  return { file: { name: file.name, modifiedAt: new Date(file.lastModified).toISOString() }, preview };
+}
+
+/** The length and the current picture of what a player has loaded. */
+export function previewOf(player: HTMLMediaElement): NonNullable<ObjectLabel["preview"]> {
+  const seconds = Number.isFinite(player.duration) ? player.duration : undefined;
+  if (!(player instanceof HTMLVideoElement) || player.videoWidth === 0) return { seconds };
+  const scale = side / Math.max(player.videoWidth, player.videoHeight);
+  const canvas = document.createElement("canvas");
+  canvas.width = Math.ceil(player.videoWidth * scale);
+  canvas.height = Math.ceil(player.videoHeight * scale);
+  canvas.getContext("2d")?.drawImage(player, 0, 0, canvas.width, canvas.height);
+  return { seconds, thumbnail: canvas.toDataURL("image/jpeg", 0.7).split(",")[1] };
+}
+
+/** Undefined when this browser cannot play it. */
+async function readPreview(file: File): Promise<ObjectLabel["preview"]> {
+  const { promise, resolve } = Promise.withResolvers<ObjectLabel["preview"]>();
+  const timer = setTimeout(() => resolve(undefined), patience);
+  const player = document.createElement("video");
+  player.preload = "auto";
+  player.onerror = () => resolve(undefined);
+  player.onloadedmetadata = () => {
+    player.currentTime = Math.min(1, player.duration / 2); // the first picture is often black
+  };
+  player.onseeked = () => resolve(previewOf(player));
+  player.src = URL.createObjectURL(file);
+  const preview = await promise;
+  clearTimeout(timer);
+  URL.revokeObjectURL(player.src);
+  player.removeAttribute("src");
+  player.load(); // frees the decoder
+  return preview;
+}

@@ -1,0 +1,296 @@
+/** A day at a records office, against the real program: a clerk on a laptop, a citizen, an evidence officer. */
+import assert from "node:assert/strict";
+import { mkdirSync, readFileSync, utimesSync, writeFileSync } from "node:fs";
+import { dirname, join } from "node:path";
+import { type TestContext, test } from "node:test";
+import { sha256 } from "@attestry/core";
+import { createNotaryClient, type NotaryClient } from "@attestry/core/client";
+import type { Locator, Page } from "playwright-core";
+import { firstLine, run, start, temporaryHome } from "../../cli/test-kit/program.ts";
+import { issue } from "../../core/src/x509/test-certificates.ts";
+import { buildIfNeeded } from "../build.ts";
+import { look, openBrowser, openPage, screenshot, widths } from "../test-kit/browser.ts";
+import { deedPdf, seal } from "../test-kit/documents.ts";
+import { dropPaths } from "../test-kit/drag.ts";
+import { encodeVideo } from "../test-kit/media.ts";
+import { testFile } from "../test-kit/records.ts";
+import { readZip } from "../test-kit/zip.ts";
+
+const agency = {
+  name: 'Kent County Deeds & "Records"',
+  phone: "(616) 555-0100 ext. 4",
+  email: "deeds@kent.example.gov",
+};
+const issuer = "https://deeds.kent.example.gov";
+const laptop = { width: 1366, height: 650 };
+const deed = testFile("2026-004711.pdf", await deedPdf("2026-004711"));
+const corrected = testFile("2026-004711.pdf", await deedPdf("2026-004711", "$25,000"));
+
+interface Office {
+  readonly home: string;
+  readonly url: string;
+  readonly notary: NotaryClient;
+  readonly clerk: Page;
+  readonly citizen: Page;
+}
+
+test("a day at the office", async (t) => {
+  if ((await openBrowser(t)) === undefined) return;
+  const office = await openOffice(t);
+  await t.test("fifty scans: progress and proofs are in sight, litter is left out", () => fiftyScans(office));
+  await t.test("a missing number and a second registration are asked about", () => questions(office));
+  await t.test("a citizen sees signer, record, date and the file, on paper too", () => result(office));
+  await t.test("the QR code's page names record and agency; a wrong address is a page", () => qrCode(office));
+  await t.test("the signer replaces and revokes, with a reason", () => amend(office));
+  await t.test("recordings of one case are told apart", () => recordings(office));
+  await t.test("an exported package verifies", () => exportPackage(office));
+  await t.test("a root certificate is enrolled as Windows exports it", () => enrolRoot(office));
+});
+
+async function openOffice(t: TestContext): Promise<Office> {
+  await buildIfNeeded();
+  let stop = (): boolean => false;
+  t.after(() => stop()); // before its folder is removed
+  const home = temporaryHome(t);
+  write(join(home, "data/agency.json"), JSON.stringify({ ...agency, seal: "seal.svg" }));
+  write(join(home, "data/seal.svg"), seal);
+  const child = start(["up", "--data", "data", "--port", "0", "--json", "--no-ledger"], { home });
+  stop = () => child.kill("SIGKILL");
+  const { url, portalLink } = JSON.parse(await firstLine(child));
+  const [clerk, citizen] = [await openPage(t, portalLink, { viewport: laptop }), await openPage(t, url)];
+  assert.ok(clerk && citizen);
+  await clerk.getByRole("link", { name: "Notarize" }).click();
+  await clerk.getByLabel("Name in your statements").fill(issuer);
+  await press(clerk, "Enroll this key");
+  return { home, url, notary: createNotaryClient({ url }), clerk, citizen };
+}
+
+function write(path: string, content: string | Uint8Array): void {
+  mkdirSync(dirname(path), { recursive: true, mode: 0o700 });
+  writeFileSync(path, content);
+}
+
+const press = (page: Page, name: string) => page.getByRole("button", { name, exact: true }).click();
+const verdict = (page: Page, outcome: string) => page.locator(`.verdict[data-outcome=${outcome}]`);
+const chooser = (page: Page) => page.locator(".file-drop:visible input").first();
+const entriesOf = async ({ notary }: Office, content: Uint8Array) =>
+  (await notary.find({ digest: sha256(content) })).entries;
+
+async function inSight(locator: Locator): Promise<void> {
+  await locator.page().waitForFunction(
+    (element) => {
+      const box = element?.getBoundingClientRect();
+      return box !== undefined && box.top >= 0 && box.bottom <= innerHeight;
+    },
+    await locator.elementHandle(),
+  );
+}
+
+async function download(page: Page, button: string): Promise<ReturnType<typeof readZip>> {
+  const [saved] = await Promise.all([page.waitForEvent("download"), press(page, button)]);
+  return readZip(readFileSync(await saved.path()));
+}
+
+async function fiftyScans({ clerk, home }: Office): Promise<void> {
+  const scans = Array.from({ length: 48 }, (_, at) => `2026-00${4600 + at}.tif`);
+  for (const name of [...scans, "brochure.proof", "Thumbs.db", "~$deed.docx", ".git/HEAD"])
+    write(join(home, "scans", name), name);
+  write(join(home, "scans", deed.name), deed.buffer);
+  await clerk.getByText("Each file’s own name").click();
+  await dropPaths(clerk.locator(".file-drop"), [join(home, "scans")]);
+  for (const text of ["50 of 50 registered", "skipped: Thumbs.db, ~$deed.docx", "Download all proofs"])
+    await inSight(clerk.getByText(text));
+  await screenshot(clerk, "office-scans", { fullPage: false });
+  await clerk.locator(".items__one").last().scrollIntoViewIfNeeded();
+  await inSight(clerk.getByText("Download all proofs"));
+  assert.equal((await download(clerk, "Download all proofs (ZIP)")).length, 50);
+  await press(clerk, "Clear the list");
+}
+
+async function questions(office: Office): Promise<void> {
+  const { clerk } = office;
+  const scan = testFile("again.tif", Buffer.from("2026-004600.tif"));
+  const annex = testFile("annex.txt", Buffer.from("annex"));
+  const numbers = async ({ buffer }: typeof scan) => (await entriesOf(office, buffer)).map(({ subject }) => subject);
+  await clerk.getByText("The same for all:").click();
+  await chooser(clerk).setInputFiles([deed, scan, annex]);
+  await clerk.getByText("the record number is missing").waitFor();
+  await screenshot(clerk, "office-no-number", { fullPage: false });
+  await clerk.locator("#record-number:focus").fill("2026\u2011004711\u00a0");
+  await press(clerk, "Register 3 files");
+  await clerk.getByText("1 of 3 registered").waitFor();
+  await inSight(clerk.getByText("2 files are already registered."));
+  await clerk.reload();
+  await clerk.getByText("2 files are already registered.").waitFor();
+  await look(clerk, "office-twice");
+  assert.deepEqual([await numbers(deed), await numbers(annex)], [["2026-004711"], ["2026-004711"]]);
+  await press(clerk, `Register again (${deed.name})`);
+  await clerk.getByText("2 of 3 registered").waitFor();
+  await press(clerk, "No, use what is registered");
+  await clerk.getByText("3 of 3 registered").waitFor();
+  assert.deepEqual([await numbers(deed), await numbers(scan)], [["2026-004711", "2026-004711"], ["2026-004600"]]);
+
+  await clerk.getByText("Each file’s own name").click();
+  await chooser(clerk).setInputFiles(["A.txt", "B.txt"].map((name) => testFile(name, Buffer.from("saved twice"))));
+  await clerk.locator(".items__one", { hasText: "B.txt" }).getByText("Already registered: A").waitFor();
+}
+
+async function result({ citizen }: Office): Promise<void> {
+  await chooser(citizen).setInputFiles(deed);
+  await verdict(citizen, "verified").waitFor();
+  assert.match(
+    await citizen.locator(".summary dl").innerText(),
+    /deeds\.kent.*2026-004711.*Existed by\s+\w+ \d+, \d{4}/s,
+  );
+  await citizen.locator(".preview").getByRole("link", { name: "Open the file" }).waitFor();
+  await inSight(citizen.getByRole("link", { name: "Certificate to print" }));
+  assert.doesNotMatch(await citizen.locator("main").innerText(), /SHA-256|Every check|rests on/);
+  await look(citizen, "office-verified");
+  await citizen.emulateMedia({ media: "print" });
+  const printed = await citizen.locator("body").innerText();
+  assert.match(printed, new RegExp(`Kent County.*Verified.*Checked on.*${sha256(deed.buffer).toHex()}`, "s"));
+  assert.doesNotMatch(printed, /Start over|Español/);
+  const ink = await citizen.locator(".verdict__symbol").evaluate((symbol) => getComputedStyle(symbol).color);
+  assert.equal(ink, "rgb(0, 0, 0)");
+  await screenshot(citizen, "office-printed");
+  await citizen.emulateMedia({ media: "screen" });
+
+  await chooser(citizen).setInputFiles(testFile("photo.png", await citizen.locator("h1").screenshot()));
+  await citizen.locator(".preview img").evaluate((image: HTMLImageElement) => image.decode());
+  await chooser(citizen).setInputFiles({ ...testFile("seal.svg", Buffer.from(seal)), mimeType: "image/svg+xml" });
+  await citizen.locator(".preview pre", { hasText: "<svg" }).waitFor();
+}
+
+async function qrCode(office: Office): Promise<void> {
+  const { citizen, url } = office;
+  const index = (await entriesOf(office, deed.buffer)).at(-1)?.index;
+  await citizen.setViewportSize(widths.phone);
+  await citizen.goto(`${url}/entry/${index}`);
+  await citizen.getByRole("heading", { name: `2026-004711 ${agency.name}, registration ${index}` }).waitFor();
+  await citizen.waitForFunction((title) => document.title === title, `2026-004711 | ${agency.name}`);
+  await citizen.getByRole("region", { name: "Only have paper?" }).locator('a[href="tel:6165550100"]').waitFor();
+  await citizen.locator("header img").evaluate((image: HTMLImageElement) => image.decode());
+  await look(citizen, "office-qr-phone");
+  assert.equal(await citizen.getByText("Replace or revoke").count(), 0);
+  await citizen.setViewportSize(widths.desktop);
+  await chooser(citizen).setInputFiles(corrected);
+  await verdict(citizen, "altered").waitFor();
+  assert.equal(await citizen.getByText("Certificate to print").count(), 0, "it would be taken for this file's");
+  await look(citizen, "office-altered");
+
+  for (const path of ["/entri/5", "/v1/entries/99999/certificate.pdf"]) {
+    assert.equal((await citizen.goto(url + path))?.status(), 404);
+    await citizen.getByRole("heading", { name: "Page not found" }).waitFor();
+    assert.equal((await (await fetch(url + path)).json()).code, "NOT_FOUND");
+  }
+  await look(citizen, "office-missing");
+}
+
+async function amend(office: Office): Promise<void> {
+  const { clerk, citizen, url } = office;
+  await clerk.goto(`${url}/search?subject=2026-4711&issuer=Kent`);
+  await clerk.getByText("3 registrations on this page").waitFor();
+  await clerk.locator(".results a").first().click(); // the deed's second registration
+  await clerk.getByRole("heading", { name: "Replace or revoke" }).click();
+  await press(clerk, "Replace");
+  await clerk.getByText("Enter the reason.").waitFor();
+  await clerk.locator(".amend input[type=file]").setInputFiles(deed);
+  await clerk.getByText("This is the file that is registered.").waitFor();
+  await clerk.locator(".amend input[type=file]").setInputFiles(corrected);
+  await clerk.getByText(`New version: ${corrected.name}`).waitFor();
+  await clerk.getByLabel("Reason").fill("price corrected");
+  await look(clerk, "office-replace");
+  clerk.on("dialog", (dialog) => void dialog.accept());
+  await press(clerk, "Replace");
+  await verdict(clerk, "superseded").getByText("price corrected").waitFor();
+  await citizen.goto(url);
+  await chooser(citizen).setInputFiles(deed);
+  await verdict(citizen, "superseded").waitFor();
+  await chooser(citizen).setInputFiles(corrected);
+  await verdict(citizen, "verified").waitFor();
+
+  await clerk.getByRole("link", { name: "Show that record" }).click();
+  await clerk.getByRole("heading", { name: "Replace or revoke" }).click();
+  await clerk.getByLabel("What do you want to do?").selectOption("revoke");
+  await clerk.getByLabel("Reason").fill("wrong county");
+  await press(clerk, "Revoke");
+  await verdict(clerk, "revoked").waitFor();
+  await chooser(citizen).setInputFiles(corrected);
+  await verdict(citizen, "revoked").getByText("wrong county").waitFor();
+}
+
+async function recordings({ clerk, home, url }: Office): Promise<void> {
+  await clerk.goto(`${url}/notarize`);
+  await clerk.locator("#record-number").fill("Case 26-0047");
+  await clerk.getByLabel("Also store the files in the vault").check();
+  await chooser(clerk).setInputFiles({
+    ...testFile("Front door.webm", await encodeVideo(clerk, 3, 10)),
+    mimeType: "video/webm",
+  });
+  await clerk.getByText("1 of 1 in the vault").waitFor();
+  write(join(home, "Yard.webm"), await encodeVideo(clerk, 5, 10));
+  utimesSync(join(home, "Yard.webm"), new Date(), new Date("2026-05-03T10:15:00Z"));
+  const stored = await run(
+    ["notarize", "Yard.webm", "--store", "--subject", "Case 26-0047", "--server", url, "--data", "data"],
+    { home },
+  );
+  assert.equal(stored.code, 0, stored.stderr);
+
+  await clerk.goto(`${url}/vault?subject=case+26-47`);
+  const row = (name: string) => clerk.locator(".found__one", { hasText: name });
+  await row("Front door.webm").getByText("Length 0:03").waitFor();
+  await row("Front door.webm")
+    .locator("img")
+    .evaluate((image: HTMLImageElement) => image.decode());
+  await row("Yard.webm")
+    .getByText(/May 3, 2026.*10:15/)
+    .waitFor();
+  await row("Yard.webm").getByRole("link").click();
+  await clerk.getByLabel("What do you need it for?").fill("review");
+  await Promise.all([clerk.waitForResponse("**/preview"), press(clerk, "Play here")]);
+  await clerk.goBack();
+  await row("Yard.webm").getByText("Length 0:05").waitFor();
+  await clerk.setViewportSize(widths.phone);
+  await look(clerk, "office-vault-phone");
+  await clerk.setViewportSize(laptop);
+  await screenshot(clerk, "office-vault");
+
+  await clerk.goto(`${url}/search?subject=case+26-47`);
+  await clerk.getByText("2 registrations on this page").waitFor();
+  await clerk.getByLabel("Also show custody events").check();
+  await press(clerk, "Search");
+  await clerk.getByText("5 registrations on this page").waitFor();
+  await clerk.locator(".results__one", { hasText: "local user" }).getByRole("link").click();
+  await clerk.getByRole("heading", { name: "Replace or revoke" }).click();
+  await clerk.getByText("Only its signer, local user").waitFor();
+}
+
+async function exportPackage({ clerk, citizen, home, url }: Office): Promise<void> {
+  await clerk.goto(`${url}/vault`);
+  await clerk.getByRole("link", { name: "Yard.webm" }).click();
+  await clerk.getByLabel("What do you need it for?").fill("order <b>12</b>");
+  const files = await download(clerk, "Export a package (ZIP)");
+  for (const { name, content } of files) write(join(home, name), content);
+  assert.match(readFileSync(join(home, "certificate.pdf"), "latin1"), /^%PDF/);
+  assert.equal(files.filter(({ name }) => name.startsWith("custody/")).length, 6);
+  await citizen.goto("about:blank");
+  await citizen.setContent(readFileSync(join(home, "custody-report.html"), "utf8"));
+  const report = await citizen.locator("main").innerText();
+  assert.match(report, /All 3 actions below match the log.*Exported.*order <b>12<\/b>.*Looked at.*Stored/s);
+  assert.doesNotMatch(report, /Yard/, "the private name stays in the agency");
+  await look(citizen, "office-report");
+  const [, ...command] = (await citizen.locator("code").innerText()).split(" ");
+  const { code, stdout, stderr } = await run(command, { home });
+  assert.equal(code, 0, stdout + stderr);
+}
+
+async function enrolRoot({ clerk, notary, url }: Office): Promise<void> {
+  const { der } = await issue({ subject: "CN=Kent County Root", ca: {} });
+  await clerk.goto(`${url}/admin`);
+  await clerk.getByText("Enroll an issuer").click();
+  await chooser(clerk).setInputFiles(testFile("root.cer", der));
+  await clerk.waitForFunction(() => document.querySelector("textarea")?.value.includes("BEGIN CERTIFICATE"));
+  await press(clerk, "Enroll");
+  await clerk.getByText("Done, and in the").waitFor();
+  assert.ok((await notary.listIssuers()).some(({ kind }) => kind === "root"));
+}

@@ -1,0 +1,149 @@
+/** Lets staff replace or revoke a registration. Only its own issuer's word counts for that, so nobody else gets the form. */
+import { decodeHex, encodeBase64Url, encodeHex, type Signer, type Statement, tidyText } from "@attestry/core";
+import type { VNode } from "preact";
+import { useRef, useState } from "preact/hooks";
+import { notary } from "../../api.ts";
+import { useDoing } from "../../doing.ts";
+import { Failure } from "../../parts/failure.tsx";
+import { ChoiceField, TextField } from "../../parts/field.tsx";
+import { FileDrop } from "../../parts/file-drop.tsx";
+import { hashDropped } from "../../parts/hash-dropped.ts";
+import { Panel } from "../../parts/panel.tsx";
+import { Problem } from "../../parts/problem.tsx";
+import { useRemote } from "../../remote.ts";
+import { fetchSession } from "../../session.ts";
+import { openDatabase } from "../notarize/database.ts";
+import { findOwnKey } from "../notarize/own-key.ts";
+import { findCopies, signAmendment, submitAmendment } from "./amendment.ts";
+import type { EntryWords } from "./context.ts";
+
+export interface AmendProps {
+  readonly words: EntryWords["amend"];
+  readonly statement: Statement;
+  onDone(): Promise<void>;
+}
+
+export function Amend(props: AmendProps): VNode | null {
+  const { words, statement } = props;
+  const isStaff = useRemote(fetchSession, "session").value?.signedIn === true;
+  const { value: key, problem } = useRemote(async () => (isStaff ? keyOf(statement.issuer) : undefined), `${isStaff}`);
+  if (!isStaff || statement.relation?.kind === "revokes" || key === "notary") return null;
+  return (
+    <Panel title={words.heading} name="amend">
+      {problem && <Problem error={problem} />}
+      {key === "another" && <p>{words.another(statement.issuer)}</p>}
+      {typeof key === "object" && <Form {...props} signer={key} />}
+    </Panel>
+  );
+}
+
+/** This browser's key, if it is enrolled under that name; otherwise whose name it is. */
+async function keyOf(name: string): Promise<Signer | "another" | "notary"> {
+  const enrolled = (await notary.listIssuers()).filter(({ issuer, revokedAt }) => issuer === name && !revokedAt);
+  if (enrolled.some(({ isNotary }) => isNotary)) return "notary";
+  const key = await openDatabase().then(findOwnKey, () => undefined);
+  return key && enrolled.some(({ id }) => id === encodeBase64Url(key.thumbprint)) ? key : "another";
+}
+
+function Form({ words, statement, signer, onDone }: AmendProps & { readonly signer: Signer }): VNode {
+  const [kind, setKind] = useState<"replace" | "revoke">("replace");
+  const [typed, setTyped] = useState("");
+  const [isTried, setTried] = useState(false);
+  const [version, setVersion] = useState<Version>();
+  const { busy, error, run } = useDoing();
+  /** A second try sends the same statements: the first may have arrived. */
+  const signed = useRef(new Map<string, Uint8Array[]>());
+  const copies = useRemote(() => findCopies(statement), "copies").value ?? [];
+  const others = copies.filter(({ subject }) => subject !== statement.subject);
+  const reason = tidyText(typed);
+
+  const submit = (event: Event): void => {
+    event.preventDefault();
+    setTried(true);
+    const chosen = kind === "replace" ? version : undefined;
+    if (reason === "" || (kind === "replace" && !chosen) || !confirm(words[kind].question(reason))) return;
+    const content = chosen && { digest: decodeHex(chosen.hash), ...(chosen.type && { contentType: chosen.type }) };
+    void run(async () => {
+      const wish = `${chosen?.hash} ${reason}`;
+      const statements = signed.current.get(wish) ?? (await signAmendment(statement, { reason, content }, signer));
+      signed.current.set(wish, statements);
+      await submitAmendment(statements);
+      await onDone();
+    });
+  };
+  return (
+    <form onSubmit={submit}>
+      <p>{words.text}</p>
+      <ChoiceField
+        id="amend-kind"
+        label={words.kind}
+        options={[
+          ["replace", words.replace.choice],
+          ["revoke", words.revoke.choice],
+        ]}
+        value={kind}
+        onChange={(value) => setKind(value === "revoke" ? value : "replace")}
+      />
+      {kind === "replace" && <VersionField {...{ words, statement, version, isTried }} onChange={setVersion} />}
+      <TextField
+        id="amend-reason"
+        label={words.reason}
+        hint={words.reasonHint}
+        error={isTried && reason === "" ? words.noReason : undefined}
+        value={typed}
+        onInput={setTyped}
+      />
+      {others.map(({ index }) => (
+        <p key={index}>
+          <a href={`/entry/${index}`}>{words.other(index)}</a>
+        </p>
+      ))}
+      {error && <Failure words={words} error={error} />}
+      <p class="buttons">
+        <button type="submit" class="usa-button usa-button--secondary" disabled={busy}>
+          {words[kind].submit}
+        </button>
+      </p>
+    </form>
+  );
+}
+
+interface Version {
+  readonly name: string;
+  readonly type: string;
+  readonly hash: string;
+}
+
+interface VersionFieldProps extends Omit<AmendProps, "onDone"> {
+  readonly version: Version | undefined;
+  readonly isTried: boolean;
+  onChange(version: Version | undefined): void;
+}
+
+function VersionField({ words, statement, version, isTried, onChange }: VersionFieldProps): VNode {
+  const [message, setMessage] = useState<string>();
+  const newest = useRef<File | undefined>(undefined);
+  const take = async ([file, second]: readonly File[]): Promise<void> => {
+    newest.current = file;
+    onChange(undefined);
+    if (file === undefined || second !== undefined) return setMessage(words.noFile);
+    const hash = await hashDropped([file], words, setMessage);
+    if (hash === undefined || newest.current !== file) return;
+    if (hash === encodeHex(statement.digest)) setMessage(words.same);
+    else onChange({ name: file.name, type: file.type, hash });
+  };
+  return (
+    <div class="field">
+      <FileDrop
+        label={words.drop}
+        action={words.choose}
+        hint={version && words.chosen(version.name)}
+        compact
+        onFiles={take}
+      />
+      <p class="field__error" role="alert">
+        {message ?? (isTried && version === undefined && words.noFile)}
+      </p>
+    </div>
+  );
+}

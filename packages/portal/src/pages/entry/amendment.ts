@@ -1,0 +1,67 @@
+/** Replaces or revokes a registration, with this browser's key. */
+import {
+  defaultSubject,
+  encodeHex,
+  equalBytes,
+  leafHash,
+  parseProofFile,
+  type Signer,
+  type Statement,
+  signStatement,
+} from "@attestry/core";
+import { collectEntries, createNotaryClient, type EntrySummary, maxLookedUp } from "@attestry/core/client";
+import { checkKeys, trustFrom } from "../../verify/trust.ts";
+import { trustInput } from "../../verify/trust-store.ts";
+
+export interface Amendment {
+  readonly reason: string;
+  /** Of the new version; undefined revokes. */
+  readonly content?: { readonly digest: Uint8Array; readonly contentType?: string } | undefined;
+}
+
+const notary = createNotaryClient({
+  url: location.origin,
+  checkKeys: (shown) => checkKeys(shown, trustFrom(trustInput())),
+});
+
+/** The issuer's other registrations of the same content, unless they are revoked. */
+export async function findCopies({ digest, issuer, entry }: Statement): Promise<EntrySummary[]> {
+  const { entries } = await collectEntries(notary, { digest, issuer }, maxLookedUp);
+  const left = new Set([encodeHex(leafHash(entry)), ...entries.map(({ relation }) => relation?.target)]);
+  return entries.filter((one) => !left.has(one.leafHash) && one.relation?.kind !== "revokes");
+}
+
+/**
+ * The statements about the registration and its copies under the same record number: one that was left out would keep
+ * the file valid.
+ */
+export async function signAmendment(
+  statement: Statement,
+  { reason, content }: Amendment,
+  key: Signer,
+): Promise<Uint8Array[]> {
+  const { issuer, subject, digest } = statement;
+  const targets = [statement];
+  for (const { index } of (await findCopies(statement)).filter((one) => one.subject === subject)) {
+    const { statement: copy } = parseProofFile(await notary.proofFile(index)); // a summary is not enough for what is permanent
+    if (copy.issuer === issuer && copy.subject === subject && equalBytes(copy.digest, digest)) targets.push(copy);
+  }
+  const after = await notary.newestCheckpoint();
+  const claims = {
+    issuer,
+    subject: content && subject === defaultSubject(digest) ? defaultSubject(content.digest) : subject,
+    issuedAt: Math.floor(Date.now() / 1000),
+    digest,
+    ...content,
+    ...(after && { after }),
+  };
+  const kind = content === undefined ? "revokes" : "supersedes";
+  return Promise.all(
+    targets.map(({ entry }) => signStatement({ ...claims, relation: { kind, reason, target: leafHash(entry) } }, key)),
+  );
+}
+
+/** Safe to repeat with the same statements. @throws the first refusal */
+export async function submitAmendment(statements: readonly Uint8Array[]): Promise<void> {
+  for (const answer of await notary.register(statements)) if ("error" in answer) throw answer.error;
+}

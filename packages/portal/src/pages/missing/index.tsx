@@ -1,0 +1,21 @@
+/** The page of an address that leads nowhere. */
+import type { VNode } from "preact";
+import type { PageProps } from "../../page.ts";
+import type { words as en } from "../../words/en/missing.ts";
+
+export function Page({ words }: PageProps<typeof en>): VNode {
+  return (
+    <div class="narrow">
+      <h1>{words.title}</h1>
+      <p class="intro">{words.text}</p>
+      <p class="buttons">
+        <a class="usa-button" href="/">
+          {words.verify}
+        </a>
+        <a class="usa-button usa-button--outline" href="/search">
+          {words.search}
+        </a>
+      </p>
+    </div>
+  );
+}

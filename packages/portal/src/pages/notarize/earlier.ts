@@ -1,0 +1,20 @@
+/** Looks for an entry that has a signed file's content already. */
+import { encodeHex, leafHash, parseStatement } from "@attestry/core";
+import { collectEntries, type EntrySummary, maxLookedUp, type NotaryClient } from "@attestry/core/client";
+import type { Signed } from "./journal.ts";
+
+/**
+ * The entry that fits best: by the same issuer, then under the same number, then the newest. Undefined when there is
+ * none, or when the statement itself is in the log and only its answer was lost.
+ */
+export async function findEarlier(
+  notary: Pick<NotaryClient, "find">,
+  signed: Signed,
+): Promise<EntrySummary | undefined> {
+  const { digest, issuer, subject, entry } = parseStatement(signed.statement);
+  const { entries } = await collectEntries(notary, { digest }, maxLookedUp);
+  const own = encodeHex(leafHash(entry));
+  if (entries.some((one) => one.leafHash === own)) return undefined;
+  const fit = (one: EntrySummary): number => 2 * Number(one.issuer === issuer) + Number(one.subject === subject);
+  return entries.filter(({ relation }) => relation?.kind !== "revokes").sort((a, b) => fit(b) - fit(a))[0];
+}

@@ -1,0 +1,74 @@
+/** Where the record numbers of dropped files come from. */
+import { tidyText } from "@attestry/core";
+import type { VNode } from "preact";
+import type { NotarizeWords } from "./context.ts";
+
+export interface RecordChoice {
+  readonly kind: "none" | "one" | "name";
+  readonly text: string;
+}
+
+/** Whether one number for all is chosen, and not typed yet. */
+export function lacksNumber({ kind, text }: RecordChoice): boolean {
+  return kind === "one" && tidyText(text) === "";
+}
+
+export function subjectOf({ kind, text }: RecordChoice, { name }: File): string | undefined {
+  const chosen = kind === "one" ? text : kind === "name" ? name.replace(/(?<=.)\.[^.]*$/, "") : "";
+  return tidyText(chosen) || undefined;
+}
+
+interface RecordFieldsProps {
+  readonly words: NotarizeWords["files"];
+  readonly record: RecordChoice;
+  /** How many dropped files wait for their number. */
+  readonly waiting: number;
+  onChange(record: RecordChoice): void;
+  onGoOn(): void;
+}
+
+export function RecordFields({ words, record, waiting, onChange, onGoOn }: RecordFieldsProps): VNode {
+  return (
+    <fieldset class="record" aria-describedby="record-hint">
+      <legend>{words.record}</legend>
+      {(["none", "one", "name"] as const).map((kind) => (
+        <div key={kind} class="record__choice">
+          <label>
+            <input
+              type="radio"
+              name="record"
+              checked={record.kind === kind}
+              onChange={() => onChange({ ...record, kind })}
+            />{" "}
+            {words.recordChoices[kind]}
+          </label>
+          {kind === "one" && (
+            <input
+              id="record-number"
+              class="usa-input"
+              aria-invalid={waiting > 0 && lacksNumber(record)}
+              onKeyDown={({ key }) => key === "Enter" && waiting > 0 && onGoOn()}
+              aria-label={words.record}
+              value={record.text}
+              maxLength={512}
+              onInput={(event) => onChange({ kind: "one", text: event.currentTarget.value })}
+            />
+          )}
+        </div>
+      ))}
+      <p id="record-hint">{words.recordHint}</p>
+      {waiting > 0 && (
+        <div class="usa-alert usa-alert--warning usa-alert--slim" role="alert">
+          <div class="usa-alert__body">
+            <p class="usa-alert__text">{words.noNumber.text}</p>
+            <p class="buttons">
+              <button type="button" class="usa-button" onClick={onGoOn}>
+                {words.noNumber.goOn(waiting)}
+              </button>
+            </p>
+          </div>
+        </div>
+      )}
+    </fieldset>
+  );
+}

@@ -1,0 +1,24 @@
+/** Picks the records among dropped files. */
+import { beginsLikeProof, isLitter, provenName } from "../../parts/kinds-of-files.ts";
+
+export interface SortedOut {
+  readonly files: readonly File[];
+  /** How many proofs were skipped. */
+  readonly proofs: number;
+  /** Names of the skipped files of systems and programs. */
+  readonly litter: readonly string[];
+}
+
+/** A proof has a proof's name, and its file beside it or a proof's first bytes: `brochure.proof` may be a record. */
+export async function sortOut(dropped: readonly File[]): Promise<SortedOut> {
+  const kept = dropped.filter((file) => !isLitter(file));
+  const names = new Set(kept.map(({ name }) => name.normalize("NFC")));
+  const isProof = await Promise.all(
+    kept.map((file) => {
+      const proven = provenName(file);
+      return proven !== undefined && (names.has(proven) || beginsLikeProof(file));
+    }),
+  );
+  const files = kept.filter((_, at) => !isProof[at]);
+  return { files, proofs: kept.length - files.length, litter: dropped.filter(isLitter).map(({ name }) => name) };
+}

@@ -1,0 +1,100 @@
+/** An export for a court: the file, its proof, its certificate, and a custody report with each event and its proof. */
+import { type CheckedEvent, checkCustodyEvent, decodeBase64, readCustody } from "@attestry/core";
+import type { VaultObject } from "@attestry/core/client";
+import { render } from "preact";
+import { agency } from "../../agency.ts";
+import { fetchCertificate, notary } from "../../api.ts";
+import { Rows } from "../../parts/rows.tsx";
+import { formatBytes } from "../../parts/size.ts";
+import { Time } from "../../parts/time.tsx";
+import { type Shell, ShellContext } from "../../shell.ts";
+import { createZip, type ZipFile } from "../../zip.ts";
+import type { VaultContext } from "./context.ts";
+import { fileName } from "./receive.ts";
+import { recordName } from "./state.tsx";
+import { CheckedTimeline } from "./timeline.tsx";
+import { findMeans } from "./use-checks.ts";
+
+interface Packing {
+  readonly context: VaultContext;
+  readonly object: VaultObject;
+  readonly shell: Shell;
+  readonly signal: AbortSignal;
+}
+
+/**
+ * Fetches what can be had before the export is recorded.
+ * @returns what packs the content; it reads the custody then, so that the report has this export too
+ */
+export async function preparePackage(packing: Packing): Promise<(content: Blob) => Promise<Blob>> {
+  const { context, object, shell, signal } = packing;
+  const [proof, certificate, means] = await Promise.all([
+    notary.proofFile(object.entryIndex),
+    fetchCertificate(object.entryIndex, shell.language),
+    findMeans(),
+  ]);
+  return async (content) => {
+    const custody = await context.vault.custody(object.id);
+    const name = fileName(object);
+    const files: ZipFile[] = [
+      { name, content },
+      { name: `${name}.proof`, content: proof },
+      { name: "certificate.pdf", content: certificate },
+    ];
+    const events: CheckedEvent[] = [];
+    for (const read of readCustody(object.id, custody)) {
+      signal.throwIfAborted();
+      events.unshift(await checkCustodyEvent(read, custody, means));
+      const { entryIndex, event } = read.given;
+      const path = `custody/${entryIndex}.cbor`;
+      files.push({ name: path, content: decodeBase64(event) });
+      files.push({ name: `${path}.proof`, content: await notary.proofFile(entryIndex) });
+    }
+    files.push({ name: "custody-report.html", content: writeReport(packing, means.origin, events) });
+    return createZip(files, { signal });
+  };
+}
+
+const style = `
+body { max-width: 46rem; margin: 2rem auto; padding: 0 1rem; font: 11pt/1.5 system-ui, sans-serif; overflow-wrap: anywhere }
+dl div { display: grid; grid-template-columns: 11rem 1fr }
+dd, li * { margin: 0 }
+li { padding: .5rem 0; border-top: 1px solid #999; break-inside: avoid }
+li a { margin-right: 1em }
+svg { vertical-align: middle }
+[data-status=broken] { color: #b50909; font-weight: bold }`;
+
+/** A page that stands alone. The browser serializes it, so that names and purposes stay text. */
+function writeReport(
+  { context: { words }, object, shell }: Packing,
+  origin: string,
+  events: readonly CheckedEvent[],
+): string {
+  const { report, facts } = words;
+  const title = `${report.title}: ${recordName(object, words)}`;
+  const page = document.implementation.createHTMLDocument(title);
+  const rows = [
+    agency && { label: report.agency, value: agency.name },
+    { label: report.file, value: `${fileName(object)} (${formatBytes(object.size)})` },
+    { label: facts.hash, value: object.hash },
+    { label: facts.statement, value: `${facts.entry(object.entryIndex)}, ${origin}` },
+    { label: facts.id, value: object.id },
+    { label: report.made, value: <Time at={new Date().toISOString()} /> },
+  ];
+  render(
+    <ShellContext.Provider value={shell}>
+      <main>
+        <h1>{title}</h1>
+        <Rows rows={rows} />
+        <h2>{words.custody.heading}</h2>
+        <CheckedTimeline words={words.custody} events={events} />
+        <p>{report.check}</p>
+        <code>{`attestry verify ${fileName(object)} custody --server ${location.origin}`}</code>
+      </main>
+    </ShellContext.Provider>,
+    page.body,
+  );
+  for (const link of page.links) link.href = `${location.origin}${link.getAttribute("href")}`;
+  const head = `<meta charset="utf-8">${page.head.innerHTML}<style>${style}</style>`;
+  return `<!doctype html><html lang="${shell.language}"><head>${head}</head>${page.body.outerHTML}</html>`;
+}

@@ -1,0 +1,20 @@
+/** An object's private label, for display. */
+import type { ObjectLabel, VaultObject } from "@attestry/core/client";
+import { useRemote } from "../../remote.ts";
+import type { VaultContext } from "./context.ts";
+
+/** Empty until it has come, and for an object without one. */
+export function useLabel({ vault }: VaultContext, object: VaultObject | undefined): ObjectLabel {
+  const id = object?.state === "whole" ? object.id : undefined;
+  return useRemote(async () => (id === undefined ? {} : vault.label(id)), `${id}`).value ?? {};
+}
+
+/** As players show it: 0:07, 12:05, 1:02:03. */
+export function formatLength(length: number): string {
+  const seconds = Math.round(length);
+  const parts = [Math.floor(seconds / 3600), Math.floor(seconds / 60) % 60, seconds % 60];
+  return parts
+    .map((part) => String(part).padStart(2, "0"))
+    .join(":")
+    .replace(/^(00:)?0?/, "");
+}

@@ -1,0 +1,22 @@
+/** Tells records from what lies beside them in people's folders: proofs, and the files of systems and programs. */
+import { decodeSavedText } from "@attestry/core";
+
+/** What Finder, Explorer and office programs create beside users' files. */
+export function isLitter({ name }: File): boolean {
+  return /^(\.DS_Store|\._.*|Thumbs\.db|ehthumbs\.db|desktop\.ini|~\$.*|\.~lock\..*#)$/i.test(name);
+}
+
+/** The name of the file that a proof of this name is about; undefined for other names. */
+export function provenName({ name }: File): string | undefined {
+  return /^(.*)\.proof(\.\d+)?$/is.exec(name.normalize("NFC"))?.[1];
+}
+
+/** Whether it starts like a COSE_Sign1 (RFC 9052 §4.2: tag 18, an array of four), or like one that was mailed as base64. */
+export async function beginsLikeProof(file: File): Promise<boolean> {
+  try {
+    const start = new Uint8Array(await file.slice(0, 128).arrayBuffer());
+    return (start[0] === 0xd2 && start[1] === 0x84) || /^\s*0o[Q-T][\w+/]{20}/.test(decodeSavedText(start, "replace"));
+  } catch {
+    return false; // it cannot be read; hashing it will report that
+  }
+}

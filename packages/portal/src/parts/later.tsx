@@ -1,0 +1,23 @@
+/** By whom, when and why a record was superseded or revoked. */
+import type { LaterStatement } from "@attestry/core";
+import type { VNode } from "preact";
+import { Time } from "./time.tsx";
+import type { VerdictWords } from "./verdict.tsx";
+
+interface LaterProps {
+  readonly words: VerdictWords;
+  readonly later: LaterStatement;
+  readonly signer: string | undefined;
+}
+
+export function Later({ words, later: { kind, issuer, issuedAt, reason, index }, signer }: LaterProps): VNode {
+  const { facts } = words;
+  return (
+    <p>
+      {facts.later[kind]} {issuer === signer ? facts.later.self : issuer}, <Time at={issuedAt} />. {facts.reason}:{" "}
+      <strong>{reason}</strong>
+      <br />
+      <a href={`/entry/${index}`}>{facts.later.show}</a>
+    </p>
+  );
+}

@@ -1,0 +1,23 @@
+/** A section that is closed until the user opens it. */
+import type { ComponentChildren, VNode } from "preact";
+import { Icon } from "./icons.tsx";
+
+export interface PanelProps {
+  readonly title: string;
+  /** Its own class. */
+  readonly name: string;
+  readonly hidden?: boolean;
+  readonly children: ComponentChildren;
+}
+
+export function Panel({ title, name, hidden = false, children }: PanelProps): VNode {
+  return (
+    <details class={`panel ${name}`} hidden={hidden}>
+      <summary>
+        <h2>{title}</h2>
+        <Icon name="chevron" />
+      </summary>
+      <div class="panel__body">{children}</div>
+    </details>
+  );
+}

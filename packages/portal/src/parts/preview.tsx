@@ -1,0 +1,78 @@
+/** Shows the file that was judged, from the user's own device, where the browser can do that without running it. */
+import { decodeSavedText } from "@attestry/core";
+import type { VNode } from "preact";
+import { useEffect, useState } from "preact/hooks";
+import { Icon } from "./icons.tsx";
+import { formatBytes } from "./size.ts";
+import { useBlobUrl } from "./use-blob-url.ts";
+import type { VerdictWords } from "./verdict.tsx";
+
+/** The first bytes decide, never the name: no HTML or SVG may get an address of the portal's origin. */
+const signatures: readonly (readonly [RegExp, string])[] = [
+  [/^%PDF-/, "application/pdf"],
+  [/^\x89PNG/, "image/png"],
+  [/^\xff\xd8\xff/, "image/jpeg"],
+  [/^GIF8/, "image/gif"],
+  [/^RIFF.{4}WEBP/s, "image/webp"],
+  [/^(II\*|MM.\*)/s, "image/tiff"],
+  [/^.{4}ftyp(hei|avi|mif)/s, "image/heif"],
+  [/^.{4}ftyp/s, "video/mp4"],
+  [/^.E\xdf\xa3/s, "video/webm"],
+  [/^RIFF.{4}WAVE/s, "audio/wav"],
+  [/^OggS/, "audio/ogg"],
+  [/^ID3/, "audio/mpeg"],
+];
+/** Pictures and PDF are read into memory as a whole. */
+const maxWhole = 100 * 1024 * 1024;
+
+interface PreviewProps {
+  readonly words: VerdictWords["summary"];
+  readonly file: File;
+}
+
+export function Preview({ words, file }: PreviewProps): VNode {
+  const [read, setRead] = useState<{ readonly of: File; readonly shown: Blob | string | undefined }>();
+  const giveUp = (): void => setRead({ of: file, shown: undefined });
+  useEffect(() => void readStart(file).then((shown) => setRead({ of: file, shown }), giveUp), [file]);
+  const shown = read?.of === file ? read.shown : "";
+  return (
+    <figure class="preview">
+      {typeof shown === "string" && <pre>{shown}</pre>}
+      {shown instanceof Blob && <Media words={words} blob={shown} onError={giveUp} />}
+      {shown === undefined && (
+        <p>
+          <Icon name="file" size={48} /> {words.noPreview}
+        </p>
+      )}
+      <figcaption>
+        <strong>{file.name}</strong> ({formatBytes(file.size)})
+      </figcaption>
+    </figure>
+  );
+}
+
+function Media({ words, blob, onError }: Pick<PreviewProps, "words"> & { blob: Blob; onError(): void }): VNode {
+  const src = useBlobUrl(blob);
+  const player = { src, onError, controls: true, preload: "metadata", "aria-label": words.preview } as const;
+  if (blob.type.startsWith("image/")) return <img src={src} alt={words.preview} onError={onError} />;
+  if (blob.type.startsWith("video/")) return <video {...player} playsInline />;
+  if (blob.type.startsWith("audio/")) return <audio {...player} />;
+  return (
+    <>
+      {navigator.pdfViewerEnabled && <iframe src={`${src}#toolbar=0&navpanes=0&view=FitH`} title={words.preview} />}
+      <a href={src} target="_blank" rel="noopener">
+        {words.open}
+      </a>
+    </>
+  );
+}
+
+/** The file with a harmless type, or the start of its text. */
+async function readStart(file: File): Promise<Blob | string | undefined> {
+  const start = new Uint8Array(await file.slice(0, 1200).arrayBuffer());
+  const [, type] = signatures.find(([signature]) => signature.test(String.fromCharCode(...start))) ?? [];
+  if (type !== undefined)
+    return file.size <= maxWhole || /^(video|audio)/.test(type) ? file.slice(0, file.size, type) : undefined;
+  const text = decodeSavedText(start, "replace");
+  return /[^\P{Cc}\s]|\p{Co}/u.test(text) ? undefined : text;
+}

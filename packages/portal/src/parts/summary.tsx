@@ -1,0 +1,82 @@
+/** What a citizen needs beside the verdict: signer, record and date, the file that was judged, and what to take away. */
+import type { VNode } from "preact";
+import { useMemo } from "preact/hooks";
+import { useShell } from "../shell.ts";
+import type { Answer, Outcome } from "../verify/question.ts";
+import { isKeyName } from "./facts.tsx";
+import { Preview } from "./preview.tsx";
+import { Time } from "./time.tsx";
+import { useBlobUrl } from "./use-blob-url.ts";
+import type { VerdictWords } from "./verdict.tsx";
+
+export interface SummaryProps {
+  readonly words: VerdictWords;
+  readonly answer: Answer;
+  readonly file: { readonly content: File; readonly hash: string } | undefined;
+  /** The name that the proof is saved under; undefined when the user has it. */
+  readonly proofName: string | undefined;
+}
+
+/** Facts that are not about this file, or not proven, must not look as if they were. */
+const captions: { readonly [outcome in Outcome]?: "ofProof" | "claims" } = {
+  altered: "ofProof",
+  other_file: "ofProof",
+  untrusted: "claims",
+  invalid: "claims",
+};
+
+export function Summary({ words, answer, file, proofName }: SummaryProps): VNode {
+  const { language } = useShell();
+  const { report, record, outcome, contact, warnings, proof } = answer;
+  const { facts, summary } = words;
+  const checkedAt = useMemo(() => new Date().toISOString(), [answer]);
+  const caption = captions[outcome];
+  // Under the same number, another log or a rewritten one has another record.
+  const isHere = caption === undefined && contact === "reached" && warnings.length === 0;
+  return (
+    <>
+      <div class="summary">
+        {report?.statement !== undefined && (
+          <div>
+            {caption !== undefined && <h3>{facts[caption]}</h3>}
+            <dl>
+              <dt>{summary.signer}</dt>
+              <dd>{isKeyName(report.statement.issuer) ? facts.namedByKey : report.statement.issuer}</dd>
+              <dt>{summary.record}</dt>
+              <dd>{record ?? summary.noRecord}</dd>
+              <dt>{facts.proven}</dt>
+              <dd>{report.notAfter === undefined ? facts.noTime : <Time at={report.notAfter.time} />}</dd>
+            </dl>
+            <p class="buttons">
+              {isHere && report.entry !== undefined && (
+                <a
+                  class="usa-button"
+                  href={`/v1/entries/${report.entry.index}/certificate.pdf?lang=${language}`}
+                  target="_blank"
+                  rel="noopener"
+                >
+                  {summary.certificate}
+                </a>
+              )}
+              {proof !== undefined && proofName !== undefined && (
+                <Download label={summary.proof} proof={proof} name={proofName} />
+              )}
+            </p>
+          </div>
+        )}
+        {file !== undefined && <Preview words={summary} file={file.content} />}
+      </div>
+      <p class="on-paper">
+        {summary.checked} <Time at={checkedAt} />, {location.host}.{file && ` ${facts.thumbprint}: ${file.hash}`}
+      </p>
+    </>
+  );
+}
+
+function Download({ label, proof, name }: { label: string; proof: Uint8Array; name: string }): VNode {
+  return (
+    <a class="usa-button usa-button--outline" href={useBlobUrl(proof)} download={name}>
+      {label}
+    </a>
+  );
+}

@@ -1,0 +1,15 @@
+/** An address for content in the browser, valid while the component shows it. */
+import { useEffect, useMemo } from "preact/hooks";
+
+/** @param content bytes are a proof file's */
+export function useBlobUrl(content: Blob | Uint8Array): string {
+  const url = useMemo(
+    () =>
+      URL.createObjectURL(
+        content instanceof Blob ? content : new Blob([content as BlobPart], { type: "application/cose" }),
+      ),
+    [content],
+  );
+  useEffect(() => () => URL.revokeObjectURL(url), [url]);
+  return url;
+}
