@@ -6,8 +6,8 @@ import { join } from "node:path";
 
 const root = join(import.meta.dirname, "..");
 const pictures = {
-  "verify-verified-en-desktop": "verified",
-  "verify-altered-en-desktop": "altered",
+  "office-verified": "verified",
+  "office-altered": "altered",
   "status-desktop": "status",
   "notarize-desktop": "notarize",
   "vault-video-desktop": "vault",
@@ -15,7 +15,7 @@ const pictures = {
   "register-record": "register",
 };
 const tests = [
-  "verify/verify",
+  "../office",
   "status/status",
   "notarize/notarize",
   "vault/vault",

@@ -4,17 +4,19 @@ import type { ObjectLabel } from "@attestry/core/client";
 /** Pixels of a thumbnail's longer side: enough to tell scenes apart. */
 const side = 160;
 /** Milliseconds. A browser may put off decoding for as long as the tab is hidden. */
-const patience = 15_000;
+const patience = 30_000;
 
 export async function labelOf(file: File): Promise<ObjectLabel> {
-  const preview = /^(video|audio)\//.test(file.type) ? await readPreview(file) : undefined;
+  const address = URL.createObjectURL(file);
+  const preview = /^(video|audio)\//.test(file.type) ? await readPreview(address) : undefined;
+  URL.revokeObjectURL(address);
   return { file: { name: file.name, modifiedAt: new Date(file.lastModified).toISOString() }, preview };
 }
 
 /** The length and the current picture of what a player has loaded. */
-export function previewOf(player: HTMLMediaElement): NonNullable<ObjectLabel["preview"]> {
+function previewOf(player: HTMLVideoElement): NonNullable<ObjectLabel["preview"]> {
   const seconds = Number.isFinite(player.duration) ? player.duration : undefined;
-  if (!(player instanceof HTMLVideoElement) || player.videoWidth === 0) return { seconds };
+  if (player.videoWidth === 0) return { seconds };
   const scale = side / Math.max(player.videoWidth, player.videoHeight);
   const canvas = document.createElement("canvas");
   canvas.width = Math.ceil(player.videoWidth * scale);
@@ -23,8 +25,8 @@ export function previewOf(player: HTMLMediaElement): NonNullable<ObjectLabel["pr
   return { seconds, thumbnail: canvas.toDataURL("image/jpeg", 0.7).split(",")[1] };
 }
 
-/** Undefined when this browser cannot play it. */
-async function readPreview(file: File): Promise<ObjectLabel["preview"]> {
+/** Undefined when this browser cannot play the recording. */
+export async function readPreview(address: string): Promise<ObjectLabel["preview"]> {
   const { promise, resolve } = Promise.withResolvers<ObjectLabel["preview"]>();
   const timer = setTimeout(() => resolve(undefined), patience);
   const player = document.createElement("video");
@@ -34,10 +36,9 @@ async function readPreview(file: File): Promise<ObjectLabel["preview"]> {
     player.currentTime = Math.min(1, player.duration / 2); // the first picture is often black
   };
   player.onseeked = () => resolve(previewOf(player));
-  player.src = URL.createObjectURL(file);
+  player.src = address;
   const preview = await promise;
   clearTimeout(timer);
-  URL.revokeObjectURL(player.src);
   player.removeAttribute("src");
   player.load(); // frees the decoder
   return preview;

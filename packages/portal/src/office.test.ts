@@ -17,7 +17,7 @@ import { testFile } from "../test-kit/records.ts";
 import { readZip } from "../test-kit/zip.ts";
 
 const agency = {
-  name: 'Kent County Deeds & "Records"',
+  name: "Kent County Deeds & Records",
   phone: "(616) 555-0100 ext. 4",
   email: "deeds@kent.example.gov",
 };
@@ -86,6 +86,14 @@ async function inSight(locator: Locator): Promise<void> {
   );
 }
 
+/** No script sees into the browser's viewer. A picture of it is a few hundred bytes until a page is drawn. */
+async function showsPdf(page: Page): Promise<void> {
+  await page.getByRole("link", { name: "Open the file" }).waitFor();
+  if (!(await page.evaluate(() => navigator.pdfViewerEnabled))) return;
+  const patience = AbortSignal.timeout(60_000);
+  while ((await page.locator(".preview iframe").screenshot()).length < 5000) patience.throwIfAborted();
+}
+
 async function download(page: Page, button: string): Promise<ReturnType<typeof readZip>> {
   const [saved] = await Promise.all([page.waitForEvent("download"), press(page, button)]);
   return readZip(readFileSync(await saved.path()));
@@ -142,7 +150,7 @@ async function result({ citizen }: Office): Promise<void> {
     await citizen.locator(".summary dl").innerText(),
     /deeds\.kent.*2026-004711.*Existed by\s+\w+ \d+, \d{4}/s,
   );
-  await citizen.locator(".preview").getByRole("link", { name: "Open the file" }).waitFor();
+  await showsPdf(citizen);
   await inSight(citizen.getByRole("link", { name: "Certificate to print" }));
   assert.doesNotMatch(await citizen.locator("main").innerText(), /SHA-256|Every check|rests on/);
   await look(citizen, "office-verified");
@@ -176,6 +184,7 @@ async function qrCode(office: Office): Promise<void> {
   await chooser(citizen).setInputFiles(corrected);
   await verdict(citizen, "altered").waitFor();
   assert.equal(await citizen.getByText("Certificate to print").count(), 0, "it would be taken for this file's");
+  await showsPdf(citizen);
   await look(citizen, "office-altered");
 
   for (const path of ["/entri/5", "/v1/entries/99999/certificate.pdf"]) {
@@ -245,10 +254,7 @@ async function recordings({ clerk, home, url }: Office): Promise<void> {
   await row("Yard.webm")
     .getByText(/May 3, 2026.*10:15/)
     .waitFor();
-  await row("Yard.webm").getByRole("link").click();
-  await clerk.getByLabel("What do you need it for?").fill("review");
-  await Promise.all([clerk.waitForResponse("**/preview"), press(clerk, "Play here")]);
-  await clerk.goBack();
+  await row("Yard.webm").getByRole("button", { name: "Make a preview" }).click();
   await row("Yard.webm").getByText("Length 0:05").waitFor();
   await clerk.setViewportSize(widths.phone);
   await look(clerk, "office-vault-phone");

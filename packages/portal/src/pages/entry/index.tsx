@@ -90,10 +90,16 @@ function Found({ words, index, state, answer, onFiles }: FoundProps): VNode | nu
   }, [isAsked, answer]);
   if (report === undefined && outcome === "not_found") return null;
   const { verdicts } = words;
+  const relation = isProven(answer) ? report?.statement?.relation : undefined;
   return (
     <>
       <Verdict words={verdicts} outcome={outcome} vouchedBy={report?.vouchedBy} heading={heading}>
         {reason !== undefined && reason.name !== "content" && <p>{verdicts.checks[reason.status][reason.name]}</p>}
+        {relation && (
+          <p class="verdict__reason">
+            {words.relation[relation.kind]} {verdicts.facts.reason}: {relation.reason}
+          </p>
+        )}
         {report?.later.map((later) => (
           <Later key={later.index} words={verdicts} later={later} signer={report.statement?.issuer} />
         ))}

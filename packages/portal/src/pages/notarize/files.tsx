@@ -46,6 +46,7 @@ export function Files({ words, ownKey, issuer, journal, session }: FilesProps): 
   }, [view.items]);
   if (issuer === undefined && view.items.length === 0) return null;
   const take = async (dropped: readonly File[]): Promise<void> => {
+    setSkipped({ proofs: 0, litter: [] });
     setWaiting(lacksNumber(record) ? [...waiting, ...dropped] : []);
     if (lacksNumber(record)) return document.querySelector<HTMLElement>("#record-number")?.focus();
     const { files, ...rest } = await sortOut([...waiting, ...dropped]);
@@ -69,6 +70,7 @@ export function Files({ words, ownKey, issuer, journal, session }: FilesProps): 
             waiting={waiting.length}
             onChange={setRecord}
             onGoOn={() => take([])}
+            onCancel={() => setWaiting([])}
           />
           {vault !== undefined && <KeepFields words={words.keep} vault={vault} keep={keep} onChange={setKeep} />}
           <FileDrop

@@ -73,7 +73,13 @@ export function createOutbox({ notary, journal, trust, keeper, onItem, onTrouble
     // Of two files with one content the second waits, and then finds the first in the log.
     const contents = Map.groupBy([...waiting].slice(0, batchLength), ({ digest }) => encodeHex(digest));
     const next = [...contents.values()].flatMap((same) => same.slice(0, 1));
-    const failed = (await Promise.allSettled(next.map(holdBack))).find((one) => one.status === "rejected");
+    // What no retry can mend is that file's problem, and must not stop the others.
+    const looks = next.map((signed) =>
+      holdBack(signed).catch((error: unknown) =>
+        isAttestryError(error) ? settle(signed, { error }) : Promise.reject(error),
+      ),
+    );
+    const failed = (await Promise.allSettled(looks)).find((one) => one.status === "rejected");
     if (failed !== undefined) throw failed.reason;
     const batch = next.filter((signed) => waiting.has(signed));
     if (batch.length === 0) return;

@@ -25,9 +25,10 @@ interface RecordFieldsProps {
   readonly waiting: number;
   onChange(record: RecordChoice): void;
   onGoOn(): void;
+  onCancel(): void;
 }
 
-export function RecordFields({ words, record, waiting, onChange, onGoOn }: RecordFieldsProps): VNode {
+export function RecordFields({ words, record, waiting, onChange, onGoOn, onCancel }: RecordFieldsProps): VNode {
   return (
     <fieldset class="record" aria-describedby="record-hint">
       <legend>{words.record}</legend>
@@ -64,6 +65,9 @@ export function RecordFields({ words, record, waiting, onChange, onGoOn }: Recor
             <p class="buttons">
               <button type="button" class="usa-button" onClick={onGoOn}>
                 {words.noNumber.goOn(waiting)}
+              </button>
+              <button type="button" class="usa-button usa-button--outline" onClick={onCancel}>
+                {words.noNumber.cancel}
               </button>
             </p>
           </div>

@@ -33,7 +33,7 @@ export interface Work {
   add(files: readonly File[], subjectOf: (file: File) => string | undefined, keep: KeepWish | undefined): void;
   /** Answers for files whose content is in the log already. */
   decide(ids: readonly number[], decision: Decision): void;
-  /** Removes finished and refused items. */
+  /** Removes finished and refused items, and those whose content was registered before. */
   clear(): void;
   /** Removes unfinished items: their files are not needed any more. Registered entries remain. */
   giveUp(): void;
@@ -123,7 +123,11 @@ function startWork({ key, issuer, journal, session: own }: WorkPlace): Running {
         decision,
       );
     },
-    clear: () => void journal.forget(list.take("done", "refused").map(({ id }) => id)),
+    clear() {
+      const ids = list.take("done", "refused", "undecided").map(({ id }) => id);
+      for (const id of ids) keeper?.withdraw(id);
+      void journal.forget(ids);
+    },
     giveUp() {
       const items = list.take("unfinished");
       const ids = items.map(({ id }) => id);

@@ -29,7 +29,7 @@ export function Recording({ context, reference }: RecordingProps): VNode {
   const [changed, setChanged] = useState<VaultObject>();
   const [acts, setActs] = useState(0); // called after custody was extended
   const object = changed ?? (value === "unseen" ? undefined : value);
-  const label = useLabel(context, object);
+  const label = useLabel(context, object) ?? {};
   const ref = mayRead ? object?.id : reference;
   const custody = useLasting(
     useRemote(

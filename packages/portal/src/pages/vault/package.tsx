@@ -44,11 +44,13 @@ export async function preparePackage(packing: Packing): Promise<(content: Blob) 
     const events: CheckedEvent[] = [];
     for (const read of readCustody(object.id, custody)) {
       signal.throwIfAborted();
-      events.unshift(await checkCustodyEvent(read, custody, means));
       const { entryIndex, event } = read.given;
+      const eventProof = await notary.proofFile(entryIndex);
+      const proofFile = async (index: number) => (index === entryIndex ? eventProof : notary.proofFile(index));
+      events.unshift(await checkCustodyEvent(read, custody, { ...means, notary: { ...notary, proofFile } })); // what is packed is what is checked
       const path = `custody/${entryIndex}.cbor`;
       files.push({ name: path, content: decodeBase64(event) });
-      files.push({ name: `${path}.proof`, content: await notary.proofFile(entryIndex) });
+      files.push({ name: `${path}.proof`, content: eventProof });
     }
     files.push({ name: "custody-report.html", content: writeReport(packing, means.origin, events) });
     return createZip(files, { signal });
@@ -57,7 +59,7 @@ export async function preparePackage(packing: Packing): Promise<(content: Blob) 
 
 const style = `
 body { max-width: 46rem; margin: 2rem auto; padding: 0 1rem; font: 11pt/1.5 system-ui, sans-serif; overflow-wrap: anywhere }
-dl div { display: grid; grid-template-columns: 11rem 1fr }
+dl div { display: grid; grid-template-columns: 11rem 1fr; gap: 1rem }
 dd, li * { margin: 0 }
 li { padding: .5rem 0; border-top: 1px solid #999; break-inside: avoid }
 li a { margin-right: 1em }

@@ -1,11 +1,13 @@
 /** One page of the vault's objects, newest first. */
-import type { VaultObject } from "@attestry/core/client";
+import type { ObjectLabel, VaultObject } from "@attestry/core/client";
 import type { VNode } from "preact";
+import { useState } from "preact/hooks";
 import { Failure } from "../../parts/failure.tsx";
 import { Icon } from "../../parts/icons.tsx";
 import { formatBytes } from "../../parts/size.ts";
 import { Time } from "../../parts/time.tsx";
 import { useRemote } from "../../remote.ts";
+import { AddPreview } from "./add-preview.tsx";
 import type { VaultContext } from "./context.ts";
 import { findObjects } from "./find.ts";
 import { toQuery, type VaultFields, vaultHref } from "./query.ts";
@@ -59,7 +61,9 @@ export function Results({ context, fields, cursor }: ResultsProps): VNode {
 
 function Result({ context, object }: { readonly context: VaultContext; readonly object: VaultObject }): VNode {
   const { words } = context;
-  const { file, preview } = useLabel(context, object);
+  const label = useLabel(context, object);
+  const [added, setAdded] = useState<ObjectLabel>();
+  const { file, preview } = added ?? label ?? {};
   const { id, contentType = words.unknownKind, size, recordClass, storedAt } = object;
   return (
     <li class="found__one">
@@ -94,6 +98,7 @@ function Result({ context, object }: { readonly context: VaultContext; readonly 
           )}
           {words.results.stored} <Time at={storedAt} />
         </p>
+        {label && !preview && <AddPreview context={context} object={object} onAdded={setAdded} />}
       </div>
       <StateTag words={words.state} object={object} />
     </li>

@@ -3,10 +3,10 @@ import type { ObjectLabel, VaultObject } from "@attestry/core/client";
 import { useRemote } from "../../remote.ts";
 import type { VaultContext } from "./context.ts";
 
-/** Empty until it has come, and for an object without one. */
-export function useLabel({ vault }: VaultContext, object: VaultObject | undefined): ObjectLabel {
+/** Undefined until it has come, and for an erased object. */
+export function useLabel({ vault }: VaultContext, object: VaultObject | undefined): ObjectLabel | undefined {
   const id = object?.state === "whole" ? object.id : undefined;
-  return useRemote(async () => (id === undefined ? {} : vault.label(id)), `${id}`).value ?? {};
+  return useRemote(async () => (id === undefined ? undefined : vault.label(id)), `${id}`).value;
 }
 
 /** As players show it: 0:07, 12:05, 1:02:03. */

@@ -18,12 +18,16 @@ export const words = {
   another: "Compare another file: drop it here, or",
   hashing: (name: string): string => `Computing the digital fingerprint of ${name}`,
   keptBy: (index: number, agency: string): string => `${agency}, registration ${index}`,
+  relation: {
+    supersedes: "This registration replaces an earlier version.",
+    revokes: "This registration revokes an earlier one: do not rely on that file.",
+  },
   paper: {
     heading: "Only have paper?",
     text: "This page shows that a file was registered. It cannot show that your paper says the same, and a scan or photo of the paper never matches.",
     steps: [
       "Check that the address of this page is the agency’s own.",
-      "Compare the signer, the record number and the date above with your certificate. If they differ, do not rely on it.",
+      "Compare the signer and the record number above with your certificate. If they differ, do not rely on it.",
       "Ask the agency, or whoever gave you the paper, for the original file. Drop it here, and compare what it shows with the paper.",
     ] as readonly string[],
   },

@@ -55,6 +55,7 @@ export const words = {
     },
     noNumber: {
       text: "Nothing is registered yet: the record number is missing. Enter it, or choose None.",
+      cancel: "Cancel",
       goOn: (count: number): string => (count === 1 ? "Register the file" : `Register ${count} files`),
     },
     twice: {

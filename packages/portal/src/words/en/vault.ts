@@ -35,6 +35,8 @@ export const words = {
     noneLater: "There are no more.",
     pages: "Pages",
     newest: "Newest",
+    preview: "Make a preview (recorded as a viewing)",
+    previewPurpose: "making a preview",
     older: "Stored earlier",
     stored: "Stored",
   },

@@ -19,12 +19,16 @@ export const words: typeof en = {
   another: "Comparar otro archivo: suéltelo aquí, o",
   hashing: (name) => `Tomando la huella digital de ${name}`,
   keptBy: (index, agency) => `${agency}, asiento ${index}`,
+  relation: {
+    supersedes: "Este asiento reemplaza una versión anterior.",
+    revokes: "Este asiento revoca uno anterior: no confíe en ese archivo.",
+  },
   paper: {
     heading: "¿Solo tiene el papel?",
     text: "Esta página muestra que se registró un archivo. No puede mostrar que su papel diga lo mismo, y un escaneo o una foto del papel nunca coinciden.",
     steps: [
       "Compruebe que la dirección de esta página es la de la agencia.",
-      "Compare el firmante, el número del documento y la fecha de arriba con su certificado. Si difieren, no confíe en él.",
+      "Compare el firmante y el número del documento de arriba con su certificado. Si difieren, no confíe en él.",
       "Pida el archivo original a la agencia o a quien le dio el papel. Suéltelo aquí y compare lo que muestra con el papel.",
     ],
   },

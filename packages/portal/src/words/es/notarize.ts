@@ -62,6 +62,7 @@ export const words: typeof en = {
     },
     noNumber: {
       text: "Aún no se registró nada: falta el número del documento. Escríbalo o elija Ninguno.",
+      cancel: "Cancelar",
       goOn: (count) => (count === 1 ? "Registrar el archivo" : `Registrar ${count} archivos`),
     },
     twice: {

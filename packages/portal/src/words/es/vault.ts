@@ -37,6 +37,8 @@ export const words: typeof en = {
     noneLater: "No hay más.",
     pages: "Páginas",
     newest: "Más recientes",
+    preview: "Crear vista previa (se anota como consulta)",
+    previewPurpose: "crear una vista previa",
     older: "Guardados antes",
     stored: "Guardado",
   },

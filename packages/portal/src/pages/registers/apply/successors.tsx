@@ -1,5 +1,5 @@
 /** Part of the form of a split or merge: which records are joined, and what follows them. */
-import { isAttestryError } from "@attestry/core";
+import { decodeSavedText, isAttestryError } from "@attestry/core";
 import type { RegisterRecord } from "@attestry/core/client";
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
@@ -137,7 +137,14 @@ function Outlines({ words, draft, change }: PeopledPartProps): VNode {
   const { succeed } = words.apply;
   const [problem, setProblem] = useState<string>();
   const take = async ([file]: readonly File[]): Promise<void> => {
-    const features = file && readFeatures(await file.text().catch(() => ""));
+    const features =
+      file &&
+      readFeatures(
+        await file.arrayBuffer().then(
+          (bytes) => decodeSavedText(new Uint8Array(bytes), "replace"),
+          () => "",
+        ),
+      );
     setProblem(features === undefined ? succeed.noOutlines : undefined);
     if (features !== undefined) change({ outlines: features });
   };

@@ -3,7 +3,6 @@ import { type AttestryError, isAttestryError } from "@attestry/core";
 import type { VaultObject } from "@attestry/core/client";
 import type { VNode } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
-import { previewOf } from "../../../label.ts";
 import { RecordingPieces } from "../../../parts/recording/pieces.tsx";
 import type { VaultContext } from "../context.ts";
 import { addressOf } from "../receive.ts";
@@ -66,23 +65,12 @@ function Player({ context, object, purpose, kind, source, list, onUsed, onError 
     });
     return () => stop.abort();
   }, []);
-  // Programs store recordings without a preview. The vault keeps the first that it gets.
-  const isPreviewed = useRef(!context.may("object:classify"));
-  const addPreview = (player: HTMLMediaElement): void => {
-    if (isPreviewed.current || player.readyState < player.HAVE_CURRENT_DATA) return;
-    if (player.currentTime < Math.min(1, player.duration / 2)) return;
-    isPreviewed.current = true;
-    context.vault.addPreview(object.id, previewOf(player)).catch(() => {}); // the next viewing tries again
-  };
   const playing = {
     ...(source === "address" && { src: addressOf(object, purpose) }),
     "aria-label": words.player(recordName(object, context.words)),
     onError: () => onError(),
     onLoadedMetadata: onUsed,
-    onTimeUpdate(event: { readonly currentTarget: HTMLMediaElement }): void {
-      note(event);
-      addPreview(event.currentTarget);
-    },
+    onTimeUpdate: note,
     onSeeking: note,
     onDurationChange: note,
     controls: true,

@@ -1,0 +1,36 @@
+/** Programs store recordings without a preview. A custodian's browser makes one, which is a viewing like any other. */
+import type { ObjectLabel, VaultObject } from "@attestry/core/client";
+import type { VNode } from "preact";
+import { useState } from "preact/hooks";
+import { useDoing } from "../../doing.ts";
+import { readPreview } from "../../label.ts";
+import { Failure } from "../../parts/failure.tsx";
+import type { VaultContext } from "./context.ts";
+import { addressOf } from "./receive.ts";
+import { kindOf } from "./viewer.tsx";
+
+export interface AddPreviewProps {
+  readonly context: VaultContext;
+  readonly object: VaultObject;
+  onAdded(label: ObjectLabel): void;
+}
+
+export function AddPreview({ context: { words, vault, may }, object, onAdded }: AddPreviewProps): VNode | null {
+  const { busy, error, run } = useDoing();
+  const [isUnplayable, setUnplayable] = useState(false);
+  if (!may("object:classify") || !["video", "audio"].includes(kindOf(object))) return null;
+  const add = async (): Promise<void> => {
+    const preview = await readPreview(addressOf(object, words.results.previewPurpose));
+    if (preview === undefined) setUnplayable(true);
+    else onAdded(await vault.addPreview(object.id, preview));
+  };
+  if (isUnplayable) return <p role="alert">{words.use.playFailed}</p>;
+  return (
+    <>
+      <button type="button" class="usa-button usa-button--unstyled" disabled={busy} onClick={() => run(add)}>
+        {words.results.preview}
+      </button>
+      {error && <Failure words={words} error={error} />}
+    </>
+  );
+}
