@@ -40,8 +40,8 @@ export interface Decider {
   decide(step: Step, approvals: readonly Party[]): Promise<Decision>;
 }
 
-/** Titles of one parcel that are looked at: it has one that is open, and those that it had before. */
-const mostTitles = 100;
+/** A parcel has one open title, which may sort after any number of closed ones: all are read. */
+const allTitles = 2 ** 31 - 1;
 
 /** @param inForce the register's rules */
 export function createDecider(
@@ -65,7 +65,7 @@ export function createDecider(
     const wanted = [...new Set(parcels)].filter((parcel) => !titles.has(parcel));
     if (wanted.length === 0) return;
     const keys = wanted.map((parcel) => `parcel:${parcel}`);
-    const found = await store.findRecords(register, keys, mostTitles * keys.length);
+    const found = await store.findRecords(register, keys, allTitles);
     await load(found);
     for (const parcel of wanted) titles.set(parcel, new Set());
     for (const number of found) noteParcels(records.get(number));

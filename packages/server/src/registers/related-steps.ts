@@ -18,14 +18,15 @@ export async function relatedSteps(
   most: number = Number.POSITIVE_INFINITY,
 ): Promise<RelatedStep[]> {
   const found = new Map<number, RelatedStep>(); // by entry
-  const seen = new Set<string>();
+  const seen = new Map<string, number>(); // by record: up to which entry its steps were read
   const open: [record: string, until: number][] = [[number, Number.POSITIVE_INFINITY]];
   for (let next = open.pop(); next !== undefined; next = open.pop()) {
     const [record, until] = next;
-    if (seen.has(record)) continue;
-    seen.add(record);
+    if (until <= (seen.get(record) ?? -1)) continue;
+    seen.set(record, until);
     for (const kept of await store.readSteps(register, record)) {
       if (kept.entry > until) break;
+      if (found.has(kept.entry)) continue;
       const registered = parseRegisteredStep(kept.step);
       const parsed = parseStep(registered.step);
       found.set(kept.entry, { ...kept, registered, parsed });
