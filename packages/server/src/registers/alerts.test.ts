@@ -15,6 +15,7 @@ import { isPublicAddress } from "./public-address.ts";
 interface Heard {
   readonly headers: IncomingHttpHeaders;
   readonly body: string;
+  isOpen(): boolean;
 }
 
 /** Somebody's own web server, which answers the challenge; `next` gives the message after that, or the next one. */
@@ -25,7 +26,7 @@ async function listen(t: TestContext, answers: { status: number; after?: Promise
     const body = await text(request);
     const { challenge } = JSON.parse(body) as { challenge?: string };
     if (challenge === undefined) {
-      heard.push({ headers: request.headers, body });
+      heard.push({ headers: request.headers, body, isOpen: () => !response.closed });
       told.resolve();
       await answers.after;
     }
@@ -105,6 +106,24 @@ test("who follows is told also when somebody before them stops following just th
   await apply({ record: "2", name: "transfer", change }, buyer);
   answer();
   assert.match((await other.next()).body, /"record":"2"/);
+});
+
+test("followers who do not answer hold up nobody else", async (t) => {
+  const { promise: after, resolve: answer } = Promise.withResolvers<void>();
+  t.after(() => answer());
+  const [silent, other] = [await listen(t, { status: 200, after }), await listen(t, { status: 200 })];
+  const { anybody, apply, ownTitle } = await startRegister(t, { alertNetworks: ["127.0.0.1"] });
+  const [owner, buyer] = [person(), person()];
+  await ownTitle("1", owner);
+  await ownTitle("2", owner);
+  for (let count = 0; count < 10; count++) await anybody.follow("land", silent.url, "1");
+  await anybody.follow("land", other.url, "2");
+  const change: Change[] = [{ verb: "move", from: { party: owner.party }, to: { party: buyer.party }, share: [1, 1] }];
+  await apply({ record: "1", name: "transfer", change }, buyer);
+  const first = await silent.next();
+  await apply({ record: "2", name: "transfer", change }, buyer);
+  await other.next();
+  assert.ok(first.isOpen(), "the notary still waits for the first one's answer");
 });
 
 test("nothing is sent to an address that the public cannot reach", async (t) => {

@@ -41,7 +41,8 @@ const pauses = [10, 60, 300, 1800, 3600, 3600 * 4, 3600 * 8, 3600 * 16, 3600 * 2
 const timeout = 10_000;
 /** Seconds in which somebody is told, or not. */
 const longestTry = 30;
-const atOnce = 8;
+/** Messages under way. One that gets no answer takes its slot until the timeout. */
+const atOnce = 256;
 const mostFollows = 100_000;
 
 export function createAlerts({ context, own, base, logger }: AlertsMeans): Alerts {
@@ -49,7 +50,8 @@ export function createAlerts({ context, own, base, logger }: AlertsMeans): Alert
   const stopping = new AbortController();
   let timer: NodeJS.Timeout | undefined;
   let planned = Number.POSITIVE_INFINITY; // when the timer ends
-  let working: Promise<void> | undefined;
+  let working: Promise<void> = Promise.resolve();
+  const underway = new Set<Promise<void>>();
 
   async function secretOf(id: string): Promise<Uint8Array> {
     return (await context.secrets()).keyFor(`webhook ${id}`).subarray(0, 24);
@@ -74,7 +76,6 @@ export function createAlerts({ context, own, base, logger }: AlertsMeans): Alert
 
   async function deliver(delivery: Delivery): Promise<void> {
     const { id, follow, news, attempts } = delivery;
-    if (!(await store.take(delivery, now() + longestTry))) return;
     const [to, item] = await Promise.all([store.readFollow(follow), store.readNews(news)]);
     if (to === undefined || item === undefined) return store.delivered(id);
     let status = 0;
@@ -92,23 +93,34 @@ export function createAlerts({ context, own, base, logger }: AlertsMeans): Alert
     else await store.delay(id, now() + pause);
   }
 
-  async function work(): Promise<void> {
-    for (;;) {
-      const due = await store.listDue(now(), atOnce);
-      if (due.length === 0 || stopping.signal.aborted) return;
-      await Promise.all(due.map(deliver));
+  function logFailure(error: unknown): void {
+    logger.error({ err: error }, "those who follow registers could not be told");
+  }
+
+  /** Fills the free slots, and waits for no answer. */
+  async function sendDue(): Promise<void> {
+    if (stopping.signal.aborted || underway.size >= atOnce) return;
+    for (const delivery of await store.listDue(now(), atOnce - underway.size)) {
+      if (!(await store.take(delivery, now() + longestTry))) continue;
+      const sending: Promise<void> = deliver(delivery)
+        .catch(logFailure)
+        .then(() => {
+          underway.delete(sending);
+          plan(0);
+        });
+      underway.add(sending);
     }
   }
 
-  /** Works off what is due, and comes back when the next is. */
+  /** Sends what is due, and comes back when the next is. */
   function run(): void {
-    planned = Number.POSITIVE_INFINITY;
-    working ??= work()
-      .catch((error: unknown) => logger.error({ err: error }, "those who follow registers could not be told"))
+    working = working
       .then(() => {
-        working = undefined;
-        return planNext();
-      });
+        planned = Number.POSITIVE_INFINITY;
+        return sendDue();
+      })
+      .catch(logFailure)
+      .then(planNext);
   }
 
   async function planNext(): Promise<void> {
@@ -156,12 +168,13 @@ export function createAlerts({ context, own, base, logger }: AlertsMeans): Alert
       await store.durably(() => store.removeFollow(id));
     },
     wake() {
-      if (working === undefined && !stopping.signal.aborted) plan(100);
+      if (!stopping.signal.aborted) plan(100);
     },
     async close() {
       clearTimeout(timer);
       stopping.abort();
       await working;
+      await Promise.all(underway);
     },
   };
 }
