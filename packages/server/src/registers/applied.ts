@@ -20,16 +20,19 @@ export interface AppliedSteps {
 export function createAppliedSteps({
   issuer,
   notary,
+  isShared,
 }: {
   readonly issuer: NotaryIssuer;
   readonly notary: Pick<Notary, "find">;
+  /** Other notaries may apply for the same step again, so only the log knows the last time. */
+  readonly isShared: boolean;
 }): AppliedSteps {
   const known = new Map<Hash, number>();
   const hashOf = (step: Uint8Array): Hash => encodeHex(sha256(step));
   return {
     async find(step) {
       const time =
-        known.get(hashOf(step)) ??
+        (isShared ? undefined : known.get(hashOf(step))) ??
         (await findNewest(notary, { digest: sha256(step), subject: subjectOf(step), issuer: issuer.name }))?.statement
           .issuedAt;
       if (time !== undefined) known.set(hashOf(step), time);

@@ -3,6 +3,7 @@
  * sign it, and it goes to the ledger. What the ledger has for good is entered. Nothing else is kept of where a step stands, so after a
  * crash at any point the same questions lead on from there, and nothing is done twice.
  */
+import { setTimeout as sleep } from "node:timers/promises";
 import { encodeHex, isAttestryError, type Signer, sha256 } from "@attestry/core";
 import {
   type Approval,
@@ -83,6 +84,8 @@ export interface RegisterLedgers {
 export interface RegisterLedgersParts {
   readonly issuer: NotaryIssuer;
   readonly notary: Pick<Notary, "find">;
+  /** Whether other notaries keep the same registers. */
+  readonly isShared: boolean;
   /** The log's own key. */
   readonly signer: Signer;
   readonly logger: Logger;
@@ -206,12 +209,9 @@ export function createRegisterLedgers(parts: RegisterLedgersParts): RegisterLedg
     for (const { application, rules } of steps) sentAt.set(nameOf(rules.register, application), now());
   }
 
-  async function rest(milliseconds: number): Promise<void> {
-    const { promise, resolve } = Promise.withResolvers<void>();
-    const timer = setTimeout(resolve, milliseconds).unref();
-    stopping.signal.addEventListener("abort", () => resolve(), { once: true });
-    await promise;
-    clearTimeout(timer);
+  /** Ends early when the notary stops. */
+  function rest(milliseconds: number): Promise<void> {
+    return sleep(milliseconds, undefined, { signal: stopping.signal, ref: false }).catch(() => {});
   }
 
   function start(): void {

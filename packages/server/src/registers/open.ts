@@ -81,6 +81,7 @@ export async function openRegisters({
   const ledgers = createRegisterLedgers({
     issuer,
     notary,
+    isShared: store.isShared,
     signer: notary.signForLedger,
     logger,
     now,
