@@ -62,8 +62,10 @@ export function Page({ words, place }: PageProps<ApplicationWords>): VNode {
           from={place.query.get("from")}
           renew={async () => {
             const now = await load(register, number);
-            setNewer({ ...now, key });
-            return findForms(now.rules, now.record).find(({ name }) => name === chosen.name);
+            const form = findForms(now.rules, now.record).find(({ name }) => name === chosen.name);
+            // Where the step is no longer possible, the form stays with what was typed, and shows the refusal.
+            if (form !== undefined) setNewer({ ...now, key });
+            return form ?? chosen;
           }}
         />
       )}
