@@ -6,6 +6,7 @@
 import { decodeUtf8 } from "../bytes.ts";
 import { AttestryError, type ErrorCode } from "../errors.ts";
 import { type CborMap, type CborValue, Float, Tagged } from "./cbor-value.ts";
+import { readShortText } from "./short-text.ts";
 
 export * from "./cbor-value.ts";
 export * from "./cbor-writer.ts";
@@ -93,7 +94,7 @@ class Decoder {
       case 2:
         return this.take(argument);
       case 3:
-        return decodeUtf8(this.take(argument), this.code);
+        return this.text(argument);
       case 4:
         return this.array(argument, depth);
       case 5:
@@ -133,6 +134,13 @@ class Decoder {
       this.refuse("a number is not in its shortest form");
     if (value > Number.MAX_SAFE_INTEGER) this.refuse("a number is too large");
     return value;
+  }
+
+  text(length: number): string {
+    const short = readShortText(this.bytes, this.offset, this.offset + length);
+    if (short === undefined) return decodeUtf8(this.take(length), this.code);
+    this.offset += length;
+    return short;
   }
 
   take(length: number): Uint8Array {

@@ -35,32 +35,37 @@ interface RulesInForce {
 export type CheckRange = (range: RecordRange) => Promise<CheckedRange>;
 
 export function createRangeCheck(store: RegisterStore): CheckRange {
-  const known = new Map<string, RulesInForce>();
+  const known = new Map<string, Promise<RulesInForce>>();
 
-  async function rulesOf(register: string): Promise<RulesInForce> {
-    const files = known.get(register) ?? (await readRules(store, register));
+  function rulesOf(register: string): Promise<RulesInForce> {
+    const files = known.get(register) ?? readRules(store, register);
     known.set(register, files);
     return files;
+  }
+
+  async function check(ahead: Kept, register: string, record: string, state: string): Promise<Finding[]> {
+    const of = { register, number: record };
+    let problem = await checkRecord(ahead, of, state, await rulesOf(register));
+    const now = problem && JSON.stringify(await store.readRecord(register, record));
+    if (now !== undefined && now !== state) {
+      known.delete(register); // it has changed while its steps were read, perhaps by newer rules
+      problem = await checkRecord(store, of, now, await rulesOf(register));
+    }
+    return problem === undefined ? [] : [{ record: "record", at: { register, record }, ...problem }];
   }
 
   return async ({ register, after, to }) => {
     const findings: Finding[] = [];
     let records = 0;
     for (let last = after; ; ) {
-      const page = await store.scanRecords(register, last, rangeLength);
+      const scanned = await store.scanRecords(register, last, rangeLength);
+      const at = scanned.findIndex(({ record }) => record === to); // not by comparing: a database sorts in its own way
+      const page = at < 0 ? scanned : scanned.slice(0, at + 1);
       const ahead = await lookAhead(store, register, page.map(({ record }) => record)); // biome-ignore format: one line
-      for (const { record, state } of page) {
-        if (to !== undefined && record > to) return { records, findings };
-        const of = { register, number: record };
-        let problem = await checkRecord(ahead, of, state, await rulesOf(register));
-        const now = problem && JSON.stringify(await store.readRecord(register, record));
-        if (now !== undefined && now !== state) {
-          known.delete(register); // it has changed while its steps were read, perhaps by newer rules
-          problem = await checkRecord(store, of, now, await rulesOf(register));
-        }
-        if (problem !== undefined) findings.push({ record: "record", at: { register, record }, ...problem });
-        records += 1;
-      }
+      // In lockstep, all records parse, then check signatures, then decide: each kind of work stays in the processor's caches.
+      const found = await Promise.all(page.map(({ record, state }) => check(ahead, register, record, state)));
+      findings.push(...found.flat());
+      records += page.length;
       const end = page.at(-1);
       if (end === undefined || end.record === to) return { records, findings };
       last = end.record;
