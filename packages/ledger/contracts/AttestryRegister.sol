@@ -4,7 +4,7 @@ pragma solidity 0.8.37;
 import {P256} from "@openzeppelin/contracts/utils/cryptography/P256.sol";
 import {Approvals} from "./register/Approvals.sol";
 import {Needs} from "./register/Needs.sol";
-import {Approval, Change, Desk, Entry, Holder, Record, Sent, Terms} from "./register/Records.sol";
+import {Approval, Change, StepContext, Entry, Holder, Record, Sent, Terms} from "./register/Records.sol";
 import {Consortium, RegisterRules} from "./register/RegisterRules.sol";
 
 /// @title A register (of land, of births, of court orders) whose records change only with the approvals that its rules ask for.
@@ -46,27 +46,27 @@ contract AttestryRegister is Needs {
         Sent calldata sent,
         Approval[] calldata approvals
     ) external {
-        Desk memory desk;
-        desk.before = new Record[](records.length);
+        StepContext memory context;
+        context.before = new Record[](records.length);
         bytes32[] memory heads = new bytes32[](records.length);
         for (uint256 i = 0; i < records.length; i++) {
             Record memory record = abi.decode(records[i], (Record));
             heads[i] = sha256(records[i]);
             if (_heads().roots[record.name][record.version] != heads[i]) revert Refused("VERSION");
-            desk.before[i] = record;
+            context.before[i] = record;
         }
-        (desk.change, desk.dropped, desk.lifts) = (abi.decode(signedChange, (Change)), sent.dropped, sent.lifts);
-        desk.rule = steps[desk.change.step];
-        desk.hash = _hashOf(sha256(signedChange), sent.rest);
-        _readApprovals(desk, sent, approvals, heads);
-        if (desk.rule == 0) revert Refused("STEP");
-        _checkStates(desk);
-        _settle(desk);
-        _compare(desk);
-        _checkNeeds(desk);
-        _checkNotice(desk);
-        Record[] memory later = desk.change.later;
-        for (uint256 i = 0; i < later.length; i++) _put(later[i].name, later[i].version, _headOf(later[i]), desk.hash);
+        (context.change, context.dropped, context.lifts) = (abi.decode(signedChange, (Change)), sent.dropped, sent.lifts);
+        context.rule = steps[context.change.step];
+        context.hash = _hashOf(sha256(signedChange), sent.rest);
+        _readApprovals(context, sent, approvals, heads);
+        if (context.rule == 0) revert Refused("STEP");
+        _checkStates(context);
+        _settle(context);
+        _compare(context);
+        _checkNeeds(context);
+        _checkNotice(context);
+        Record[] memory later = context.change.later;
+        for (uint256 i = 0; i < later.length; i++) _put(later[i].name, later[i].version, _headOf(later[i]), context.hash);
     }
 
     /// @notice Carries out many calls of this contract. Those that it refuses leave nothing behind, and keep none of the others back.
@@ -126,13 +126,13 @@ contract AttestryRegister is Needs {
 
     /// @dev The log signs anew each time that it lets the step in: for these rules, these versions of the records, and not for long. So what it
     /// says of the step afterwards holds, whoever sends the step once more.
-    function _readApprovals(Desk memory desk, Sent calldata sent, Approval[] calldata approvals, bytes32[] memory heads) private view {
+    function _readApprovals(StepContext memory context, Sent calldata sent, Approval[] calldata approvals, bytes32[] memory heads) private view {
         uint256 count = approvals.length;
         if (sent.log >= count || block.timestamp > sent.until) revert Refused("LOG");
-        (desk.signers, desk.offices, desk.places) = (new bytes32[](count), new uint256[](count), new uint256[](count));
+        (context.signers, context.offices, context.places) = (new bytes32[](count), new uint256[](count), new uint256[](count));
         bytes32 inForce = terms;
-        uint256 court = _courtOf(desk);
-        bytes32 message = Approvals.messageOf(desk.hash);
+        uint256 court = _courtOf(context);
+        bytes32 message = Approvals.messageOf(context.hash);
         bool isAdmitted;
         bool isForged;
         bytes32 last;
@@ -140,35 +140,35 @@ contract AttestryRegister is Needs {
             Approval calldata approval = approvals[i];
             bytes32 party = Approvals.partyOf(approval);
             if (i > 0 && party <= last) revert Refused("SIGNATURE");
-            desk.signers[i] = last = party;
+            context.signers[i] = last = party;
             if (approval.place != 0) {
-                (desk.offices[i], desk.places[i]) = (officials[party], approval.place);
-                if (desk.offices[i] & court != 0) desk.isOrdered = true;
+                (context.offices[i], context.places[i]) = (officials[party], approval.place);
+                if (context.offices[i] & court != 0) context.isOrdered = true;
             }
             if (i == sent.log) {
-                bytes32 admission = sha256(abi.encode(ADMISSION_TAG, desk.hash, inForce, sent.until, desk.dropped, heads));
+                bytes32 admission = sha256(abi.encode(ADMISSION_TAG, context.hash, inForce, sent.until, context.dropped, heads));
                 isAdmitted = Approvals.isGood(approval, admission);
-            } else if (!_hasApproved(desk, sent, approval, i, message)) {
+            } else if (!_hasApproved(context, sent, approval, i, message)) {
                 isForged = true;
             }
         }
-        bytes32 given = _hashOf(Terms(desk.change.rules, desk.signers[sent.log], sent.pageHash));
+        bytes32 given = _hashOf(Terms(context.change.rules, context.signers[sent.log], sent.pageHash));
         if (uint256(given ^ inForce) >> 64 != 0) revert Refused("RULES");
         if (isForged) revert Refused("SIGNATURE");
         if (!isAdmitted) revert Refused("LOG");
     }
 
     /// @dev The bit of its office.
-    function _courtOf(Desk memory desk) private pure returns (uint256) {
-        uint256 office = (desk.rule >> 104) & 0xff;
+    function _courtOf(StepContext memory context) private pure returns (uint256) {
+        uint256 office = (context.rule >> 104) & 0xff;
         return office == 0 ? 0 : 1 << office;
     }
 
     /// @dev A court that lets the step pass an entry which stops it says so in what it signs.
-    function _hasApproved(Desk memory desk, Sent calldata sent, Approval calldata approval, uint256 i, bytes32 message) private view returns (bool) {
-        bytes32 hash = desk.hash;
-        if (desk.lifts.length > 0 && desk.offices[i] & _courtOf(desk) != 0) {
-            hash = sha256(abi.encode(LIFT_TAG, hash, desk.lifts));
+    function _hasApproved(StepContext memory context, Sent calldata sent, Approval calldata approval, uint256 i, bytes32 message) private view returns (bool) {
+        bytes32 hash = context.hash;
+        if (context.lifts.length > 0 && context.offices[i] & _courtOf(context) != 0) {
+            hash = sha256(abi.encode(LIFT_TAG, hash, context.lifts));
             message = Approvals.messageOf(hash);
         }
         if (sent.devices.length > 0 && sent.devices[i].length > 0) {
@@ -178,53 +178,53 @@ contract AttestryRegister is Needs {
         return Approvals.isGood(approval, message);
     }
 
-    function _checkStates(Desk memory desk) private pure {
-        (uint256 rule, Record[] memory later, uint256 existing) = (desk.rule, desk.change.later, desk.before.length);
+    function _checkStates(StepContext memory context) private pure {
+        (uint256 rule, Record[] memory later, uint256 existing) = (context.rule, context.change.later, context.before.length);
         (uint256 to, uint256 opens) = ((rule >> 16) & 0xff, (rule >> 24) & 0xff);
         if (existing == 0 && rule & 1 == 0) revert Refused("RECORD");
         if (later.length < existing || later.length == 0 || (existing > 1 && later.length == existing)) revert Refused("CHANGE");
         for (uint256 i = 0; i < later.length; i++) {
             uint256 state = existing == 0 && i == 0 ? to : opens;
             if (i < existing) {
-                Record memory old = desk.before[i];
+                Record memory old = context.before[i];
                 if (later[i].name != old.name || later[i].made != old.made) revert Refused("VERSION");
                 if ((rule >> old.state) & 1 == 0) revert Refused("STATE");
                 state = to == 0 ? old.state : to;
             }
             if (later[i].state != state || state == 0) revert Refused("CHANGE");
         }
-        bytes32 replaced = desk.change.replaced;
+        bytes32 replaced = context.change.replaced;
         bool isReplaceable = rule & REPLACES != 0 && (rule & BY_NAME == 0 || uint256(replaced) >> 224 == 0);
         if (replaced != 0 && !isReplaceable) revert Refused("PARTY");
-        if (desk.change.keeps != 0 && (to | opens | uint256(replaced)) != 0) revert Refused("CHANGE");
+        if (context.change.keeps != 0 && (to | opens | uint256(replaced)) != 0) revert Refused("CHANGE");
     }
 
     /// @dev Fills in what is the ledger's to say of the records afterwards.
-    function _settle(Desk memory desk) private {
-        Change memory change = desk.change;
+    function _settle(StepContext memory context) private {
+        Change memory change = context.change;
         if (change.keeps != 0) {
-            if (_taken[desk.hash]) revert Refused("VERSION");
-            _taken[desk.hash] = true;
+            if (_taken[context.hash]) revert Refused("VERSION");
+            _taken[context.hash] = true;
         }
         for (uint256 i = 0; i < change.later.length; i++) {
             Record memory next = change.later[i];
-            bool isNew = i >= desk.before.length;
+            bool isNew = i >= context.before.length;
             if (isNew) {
                 (next.version, next.steps) = (0, 0);
             } else {
-                next.version = desk.before[i].version;
-                next.steps = desk.before[i].steps;
-                if (desk.before[i].stops.length > 0) next.stops = _stopsOf(desk, i);
+                next.version = context.before[i].version;
+                next.steps = context.before[i].steps;
+                if (context.before[i].stops.length > 0) next.stops = _stopsOf(context, i);
             }
             next.version++;
-            if (isNew || change.keeps == 0) next.made = desk.hash;
-            next.steps = sha256(abi.encode(next.steps, desk.hash));
-            _checkShares(desk, next);
+            if (isNew || change.keeps == 0) next.made = context.hash;
+            next.steps = sha256(abi.encode(next.steps, context.hash));
+            _checkShares(context, next);
         }
     }
 
-    function _stopsOf(Desk memory desk, uint256 place) private view returns (Entry[] memory stops) {
-        (Change memory change, Entry[] memory old) = (desk.change, desk.before[place].stops);
+    function _stopsOf(StepContext memory context, uint256 place) private view returns (Entry[] memory stops) {
+        (Change memory change, Entry[] memory old) = (context.change, context.before[place].stops);
         Entry[] memory added = change.later[place].stops;
         stops = new Entry[](old.length + added.length);
         uint256 count = 0;
@@ -233,7 +233,7 @@ contract AttestryRegister is Needs {
             if (place == 0 && _includes(change.ended, entry.id)) continue;
             bool isOver = entry.until != 0 && entry.until <= block.timestamp;
             bool canDrop = isOver || kinds[entry.kind] & RESERVES != 0;
-            if (_includes(desk.dropped, entry.id)) {
+            if (_includes(context.dropped, entry.id)) {
                 if (!canDrop) revert Refused("ENTRY");
                 continue;
             }
@@ -248,7 +248,7 @@ contract AttestryRegister is Needs {
         }
     }
 
-    function _checkShares(Desk memory desk, Record memory record) private pure {
+    function _checkShares(StepContext memory context, Record memory record) private pure {
         Holder[] memory holders = record.holders;
         (uint256 sum, bytes32 last) = (0, 0);
         for (uint256 i = 0; i < holders.length; i++) {
@@ -259,15 +259,15 @@ contract AttestryRegister is Needs {
         }
         // Of a whole that is nothing, all shares would be alike.
         if (record.whole == 0 || record.whole >> 128 != 0) revert Refused("SHARES");
-        if (sum != record.whole && (sum != 0 || _isHeld(desk, record.state))) revert Refused("SHARES");
+        if (sum != record.whole && (sum != 0 || _isHeld(context, record.state))) revert Refused("SHARES");
     }
 
     /// @dev By the ledger's own clock: a notary that was taken over cannot shorten the time to object.
-    function _checkNotice(Desk memory desk) private view {
-        if (block.timestamp < desk.change.notice) revert Refused("NOTICE");
-        uint256 notice = ((desk.rule >> 72) & 0xffff) * 1 days;
+    function _checkNotice(StepContext memory context) private view {
+        if (block.timestamp < context.change.notice) revert Refused("NOTICE");
+        uint256 notice = ((context.rule >> 72) & 0xffff) * 1 days;
         if (notice == 0) return;
-        uint256 since = announced[keccak256(abi.encode(desk.change.later[0].name, desk.hash))];
+        uint256 since = announced[keccak256(abi.encode(context.change.later[0].name, context.hash))];
         if (since == 0 || block.timestamp < since + notice) revert Refused("NOTICE");
     }
 

@@ -25,7 +25,7 @@ type Draft = { -readonly [K in keyof RecordState]: RecordState[K] };
 type Of<V extends Verb> = Extract<Change, { verb: V }>;
 
 /** What the verbs work on. */
-interface Desk extends Means {
+interface ChangeContext extends Means {
   readonly own: Draft;
   isOpen: boolean;
   isClosed: boolean;
@@ -35,14 +35,14 @@ interface Desk extends Means {
   readonly ending: Of<"end">[];
 }
 
-const verbs: { readonly [V in Verb]: (desk: Desk, change: Of<V>, at: number) => void } = {
-  open(desk, change) {
-    const { own, step, rules, record } = desk;
+const verbs: { readonly [V in Verb]: (context: ChangeContext, change: Of<V>, at: number) => void } = {
+  open(context, change) {
+    const { own, step, rules, record } = context;
     if (change.record !== undefined && change.record !== step.record) {
-      desk.opening.push(change);
+      context.opening.push(change);
       return;
     }
-    if (record !== undefined || desk.isOpen) refuse("CHANGE", "The record is open already.");
+    if (record !== undefined || context.isOpen) refuse("CHANGE", "The record is open already.");
     if (change.entries !== undefined)
       refuse("ENTRY", "A new record takes over no entries. Add what is on it with the same step.");
     if (change.fields !== undefined)
@@ -52,25 +52,25 @@ const verbs: { readonly [V in Verb]: (desk: Desk, change: Of<V>, at: number) => 
       );
     if (!rules.held.includes(own.state) && change.holders.length > 0)
       refuse("PARTY", "Records of this register have no holders.");
-    desk.isOpen = true;
+    context.isOpen = true;
     own.holders = change.holders;
     own.parcels = change.parcels ?? [];
   },
 
-  close(desk, { record, version }) {
-    if (record === undefined || record === desk.step.record) {
-      desk.isClosed = true;
+  close(context, { record, version }) {
+    if (record === undefined || record === context.step.record) {
+      context.isClosed = true;
       return;
     }
-    if (desk.rule.opens === undefined) refuse("CHANGE", `The step "${desk.step.name}" closes no other record.`);
-    const other = desk.others.find(({ number }) => number === record);
+    if (context.rule.opens === undefined) refuse("CHANGE", `The step "${context.step.name}" closes no other record.`);
+    const other = context.others.find(({ number }) => number === record);
     if (other === undefined) refuse("RECORD", `The step closes ${record} too, and there is no such record.`);
     if (other.version !== version)
       refuse("VERSION", `${record} has changed since: it is at version ${other.version}. Make the application again.`);
-    if (!desk.rule.from.includes(other.state))
+    if (!context.rule.from.includes(other.state))
       refuse("STATE", `${record} is ${other.state}; nothing can be done to it.`);
-    if (desk.closing.some(({ number }) => number === record)) refuse("CHANGE", `${record} would be closed twice.`);
-    desk.closing.push(current(other, desk.now));
+    if (context.closing.some(({ number }) => number === record)) refuse("CHANGE", `${record} would be closed twice.`);
+    context.closing.push(current(other, context.now));
   },
 
   move({ own, rule, step }, { from, to, share }) {
@@ -114,10 +114,10 @@ const verbs: { readonly [V in Verb]: (desk: Desk, change: Of<V>, at: number) => 
     own.entries = [...own.entries, entry];
   },
 
-  end(desk, change) {
-    desk.ending.push(change);
+  end(context, change) {
+    context.ending.push(change);
     // Where the record closes, what lives on is settled with its successors.
-    if (change.record === undefined) desk.own.entries = desk.own.entries.filter(({ id }) => id !== change.entry);
+    if (change.record === undefined) context.own.entries = context.own.entries.filter(({ id }) => id !== change.entry);
   },
 
   set({ own }, { field, digest, ranks }) {
@@ -153,23 +153,34 @@ export function carryOut(means: Means): Outcome {
   const record = means.record === undefined ? undefined : current(means.record, now);
   const own: Draft = record === undefined ? blank(means) : { ...record, version: record.version + 1 };
   own.changed = step.at;
-  const desk: Desk = { ...means, record, own, isOpen: false, isClosed: false, closing: [], opening: [], ending: [] };
+  const context: ChangeContext = {
+    ...means,
+    record,
+    own,
+    isOpen: false,
+    isClosed: false,
+    closing: [],
+    opening: [],
+    ending: [],
+  };
   own.state = rule.to ?? own.state;
   for (const [at, change] of step.change.entries()) {
     checkAllowed(rule, change, step.name);
-    verbs[change.verb](desk, change as never, at);
+    verbs[change.verb](context, change as never, at);
   }
-  if (record === undefined && !desk.isOpen) refuse("CHANGE", `A new record must be opened by the step "${step.name}".`);
-  if (rule.change.includes("close") !== desk.isClosed) refuse("CHANGE", `The step "${step.name}" closes the record.`);
+  if (record === undefined && !context.isOpen)
+    refuse("CHANGE", `A new record must be opened by the step "${step.name}".`);
+  if (rule.change.includes("close") !== context.isClosed)
+    refuse("CHANGE", `The step "${step.name}" closes the record.`);
   if (step.change.length > 0) own.since = own.version;
-  if (!desk.isClosed && rules.held.includes(own.state)) checkHoldings(desk, record);
-  const before = [...(record === undefined ? [] : [record]), ...desk.closing];
-  const ended = findEnded(desk, before);
+  if (!context.isClosed && rules.held.includes(own.state)) checkHoldings(context, record);
+  const before = [...(record === undefined ? [] : [record]), ...context.closing];
+  const ended = findEnded(context, before);
   if (!isOnlyAboutStops(means, ended)) own.base = own.version;
   const asks = rule.needs.flat().some((word) => word === "losers" || word === "order");
   if (!asks && findRenamed({ before, record: own }).length > 0)
     refuse("CHANGE", `The step "${step.name}" does not change the name of somebody who is on the record.`);
-  const { opened, closed } = checkSuccession({ ...means, before, opening: desk.opening, ending: desk.ending });
+  const { opened, closed } = checkSuccession({ ...means, before, opening: context.opening, ending: context.ending });
   return { before, record: own, closed, opened, ended };
 }
 
@@ -204,7 +215,7 @@ function checkAllowed(rule: StepRule, change: Change, name: string): void {
     refuse("CHANGE", `The step "${name}" is not for this: ${verb}${about === undefined ? "" : ` ${about}`}.`);
 }
 
-function checkHoldings({ own, rule, step }: Desk, before: RecordState | undefined): void {
+function checkHoldings({ own, rule, step }: ChangeContext, before: RecordState | undefined): void {
   const moves = step.change.filter((change) => change.verb === "move");
   const has = (check: StepRule["checks"][number]): boolean => rule.checks.includes(check);
   if (has("not joint") && moves.some(({ from }) => from.joint !== undefined))
@@ -230,7 +241,7 @@ function isOnlyAboutStops({ rules, rule, step }: Means, ended: readonly Entry[])
   return rule.to === undefined && !isOther && [...added, ...ended].every(({ kind }) => isStop(rules, kind));
 }
 
-function findEnded({ ending, rule, step }: Desk, before: readonly RecordState[]): Entry[] {
+function findEnded({ ending, rule, step }: ChangeContext, before: readonly RecordState[]): Entry[] {
   const entries = before.flatMap((record) => record.entries);
   return ending.map(({ entry: id }) => {
     const entry = entries.find((one) => one.id === id);

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 pragma solidity 0.8.37;
 
-import {Desk, Entry, Holder, Record} from "./Records.sol";
+import {StepContext, Entry, Holder, Record} from "./Records.sol";
 import {RegisterRules} from "./RegisterRules.sol";
 
 /// @title Who loses by a step and who gains, and whether its rule is for that.
@@ -12,9 +12,9 @@ abstract contract Comparison is RegisterRules {
     uint256 private constant UNKNOWN_AMOUNT = type(uint64).max;
     uint256 private constant MIXED = type(uint256).max;
 
-    function _hasSigned(Desk memory desk, bytes32 party) internal pure returns (bool) {
-        for (uint256 i = 0; i < desk.signers.length; i++) {
-            if (desk.signers[i] == party) return true;
+    function _hasSigned(StepContext memory context, bytes32 party) internal pure returns (bool) {
+        for (uint256 i = 0; i < context.signers.length; i++) {
+            if (context.signers[i] == party) return true;
         }
         return false;
     }
@@ -26,27 +26,27 @@ abstract contract Comparison is RegisterRules {
         return false;
     }
 
-    function _isHeld(Desk memory desk, uint256 state) internal pure returns (bool) {
-        return (desk.rule >> (88 + state)) & 1 == 1;
+    function _isHeld(StepContext memory context, uint256 state) internal pure returns (bool) {
+        return (context.rule >> (88 + state)) & 1 == 1;
     }
 
     /// @dev Compares each record with itself after the step, and with those that are opened out of it.
-    function _compare(Desk memory desk) internal view {
-        Record[] memory later = desk.change.later;
-        uint256 existing = desk.before.length;
+    function _compare(StepContext memory context) internal view {
+        Record[] memory later = context.change.later;
+        uint256 existing = context.before.length;
         for (uint256 i = 0; i < existing; i++) {
-            bool isGone = _isHeld(desk, desk.before[i].state);
+            bool isGone = _isHeld(context, context.before[i].state);
             for (uint256 j = i; j < later.length; j = j < existing ? existing : j + 1) {
-                if (_isHeld(desk, later[j].state)) isGone = false;
-                _compareHolders(desk, i, j);
-                _compareEntries(desk, i, j, true);
-                _compareEntries(desk, i, j, false);
+                if (_isHeld(context, later[j].state)) isGone = false;
+                _compareHolders(context, i, j);
+                _compareEntries(context, i, j, true);
+                _compareEntries(context, i, j, false);
             }
-            if (isGone) _loseAll(desk, i);
+            if (isGone) _loseAll(context, i);
         }
         for (uint256 j = 0; j < later.length; j++) {
-            _checkAdded(desk, j, true);
-            _checkAdded(desk, j, false);
+            _checkAdded(context, j, true);
+            _checkAdded(context, j, false);
         }
     }
 
@@ -55,9 +55,9 @@ abstract contract Comparison is RegisterRules {
     }
 
     /// @dev Whether it still holds; nobody loses what is over.
-    function _counts(Desk memory desk, Entry memory entry, bool isRight) internal view returns (bool) {
+    function _counts(StepContext memory context, Entry memory entry, bool isRight) internal view returns (bool) {
         if (entry.until != 0 && entry.until <= block.timestamp) return false;
-        if (!isRight) for (uint256 i = 0; i < desk.dropped.length; i++) if (desk.dropped[i] == entry.id) return false;
+        if (!isRight) for (uint256 i = 0; i < context.dropped.length; i++) if (context.dropped[i] == entry.id) return false;
         return true;
     }
 
@@ -66,28 +66,28 @@ abstract contract Comparison is RegisterRules {
         while (place < list.length && list[place].id != id) place++;
     }
 
-    function _lose(Desk memory desk, bytes32 party) private pure {
-        if (party != 0 && !desk.hasLosers && !_hasSigned(desk, party)) desk.hasLosers = true;
+    function _lose(StepContext memory context, bytes32 party) private pure {
+        if (party != 0 && !context.hasLosers && !_hasSigned(context, party)) context.hasLosers = true;
     }
 
-    function _loseAll(Desk memory desk, uint256 i) private view {
-        _loseHolders(desk, i);
+    function _loseAll(StepContext memory context, uint256 i) private view {
+        _loseHolders(context, i);
         for (uint256 list = 0; list < 2; list++) {
-            Entry[] memory entries = _entries(desk.before[i], list == 0);
+            Entry[] memory entries = _entries(context.before[i], list == 0);
             for (uint256 k = 0; k < entries.length; k++) {
-                if (_counts(desk, entries[k], list == 0)) _lose(desk, entries[k].party);
+                if (_counts(context, entries[k], list == 0)) _lose(context, entries[k].party);
             }
         }
     }
 
-    function _loseHolders(Desk memory desk, uint256 i) private pure {
-        Holder[] memory holders = desk.before[i].holders;
-        for (uint256 k = 0; k < holders.length; k++) _lose(desk, holders[k].party);
+    function _loseHolders(StepContext memory context, uint256 i) private pure {
+        Holder[] memory holders = context.before[i].holders;
+        for (uint256 k = 0; k < holders.length; k++) _lose(context, holders[k].party);
     }
 
     /// @dev Goes through both lists at once: each is in the order of its parties.
-    function _compareHolders(Desk memory desk, uint256 i, uint256 j) private pure {
-        (Record memory old, Record memory next) = (desk.before[i], desk.change.later[j]);
+    function _compareHolders(StepContext memory context, uint256 i, uint256 j) private pure {
+        (Record memory old, Record memory next) = (context.before[i], context.change.later[j]);
         (Holder[] memory a, Holder[] memory b) = (old.holders, next.holders);
         (uint256 k, uint256 l) = (0, 0);
         while (k < a.length || l < b.length) {
@@ -96,45 +96,45 @@ abstract contract Comparison is RegisterRules {
             uint256 had = isOld ? a[k++].parts * next.whole : 0;
             uint256 has = l < b.length && b[l].party == party ? b[l++].parts * old.whole : 0;
             if (had == has) continue;
-            if (i == j) _checkMove(desk, party, has < had);
-            if (has < had) _lose(desk, party);
-            else if (!_hasSigned(desk, party)) desk.hasTakers = true;
+            if (i == j) _checkMove(context, party, has < had);
+            if (has < had) _lose(context, party);
+            else if (!_hasSigned(context, party)) context.hasTakers = true;
         }
     }
 
-    function _checkMove(Desk memory desk, bytes32 party, bool isLess) private pure {
-        uint256 rule = desk.rule;
-        if (desk.change.keeps != 0 || rule & MOVES == 0) revert Refused("CHANGE");
-        bytes32 mover = isLess ? desk.change.replaced : desk.change.applicant;
+    function _checkMove(StepContext memory context, bytes32 party, bool isLess) private pure {
+        uint256 rule = context.rule;
+        if (context.change.keeps != 0 || rule & MOVES == 0) revert Refused("CHANGE");
+        bytes32 mover = isLess ? context.change.replaced : context.change.applicant;
         if (rule & REPLACES != 0 && party != mover) revert Refused("PARTY");
         if (rule & LEAVES_JOINT != 0) revert Refused("JOINT");
     }
 
-    function _compareEntries(Desk memory desk, uint256 i, uint256 j, bool areRights) private view {
-        Entry[] memory a = _entries(desk.before[i], areRights);
-        Entry[] memory b = _entries(desk.change.later[j], areRights);
-        bool isKept = areRights && desk.change.keeps != 0;
+    function _compareEntries(StepContext memory context, uint256 i, uint256 j, bool areRights) private view {
+        Entry[] memory a = _entries(context.before[i], areRights);
+        Entry[] memory b = _entries(context.change.later[j], areRights);
+        bool isKept = areRights && context.change.keeps != 0;
         for (uint256 k = 0; k < a.length; k++) {
             Entry memory entry = a[k];
             uint256 place = _find(b, entry.id);
             if (place < b.length) {
-                _checkSame(desk, entry, b[place], isKept);
-                bool isSunk = entry.rank != 0 && (desk.before.length > 1 || _hasMoreAhead(a, entry, b, b[place].rank));
-                if (isSunk && _counts(desk, entry, areRights)) _lose(desk, entry.party);
-            } else if (_counts(desk, entry, areRights)) {
-                if (isKept || (desk.rule >> (48 + entry.kind)) & 1 == 0) revert Refused("CHANGE");
-                _lose(desk, entry.party);
+                _checkSame(context, entry, b[place], isKept);
+                bool isSunk = entry.rank != 0 && (context.before.length > 1 || _hasMoreAhead(a, entry, b, b[place].rank));
+                if (isSunk && _counts(context, entry, areRights)) _lose(context, entry.party);
+            } else if (_counts(context, entry, areRights)) {
+                if (isKept || (context.rule >> (48 + entry.kind)) & 1 == 0) revert Refused("CHANGE");
+                _lose(context, entry.party);
             }
         }
         for (uint256 k = 0; k < b.length; k++) {
             bool isNew = _find(a, b[k].id) == a.length;
-            if (isNew && kinds[b[k].kind] & (BURDENS | STOPS_ALL) != 0) _loseHolders(desk, i);
+            if (isNew && kinds[b[k].kind] & (BURDENS | STOPS_ALL) != 0) _loseHolders(context, i);
         }
     }
 
-    function _checkSame(Desk memory desk, Entry memory old, Entry memory next, bool isKept) private pure {
-        bool isReplaced = desk.change.replaced != 0 && old.party == desk.change.replaced && next.party == desk.change.applicant;
-        bool isRanked = old.rank == next.rank || (!isKept && (desk.rule & RANKS != 0 || (desk.rule >> 24) & 0xff != 0));
+    function _checkSame(StepContext memory context, Entry memory old, Entry memory next, bool isKept) private pure {
+        bool isReplaced = context.change.replaced != 0 && old.party == context.change.replaced && next.party == context.change.applicant;
+        bool isRanked = old.rank == next.rank || (!isKept && (context.rule & RANKS != 0 || (context.rule >> 24) & 0xff != 0));
         bool isSame = old.kind == next.kind && old.amount == next.amount && old.until == next.until;
         if (!isSame || !isRanked || (old.party != next.party && !isReplaced)) revert Refused("CHANGE");
     }
@@ -166,19 +166,19 @@ abstract contract Comparison is RegisterRules {
     }
 
     /// @dev Entries that were on none of the records before: the step's own record alone gets any.
-    function _checkAdded(Desk memory desk, uint256 j, bool areRights) private view {
-        Entry[] memory entries = _entries(desk.change.later[j], areRights);
-        uint256 existing = desk.before.length;
+    function _checkAdded(StepContext memory context, uint256 j, bool areRights) private view {
+        Entry[] memory entries = _entries(context.change.later[j], areRights);
+        uint256 existing = context.before.length;
         for (uint256 k = 0; k < entries.length; k++) {
             if (_isRepeated(entries, k)) revert Refused("CHANGE");
             bool isKnown = false;
             for (uint256 i = j < existing ? j : 0; i < (j < existing ? j + 1 : existing); i++) {
-                Entry[] memory old = _entries(desk.before[i], areRights);
+                Entry[] memory old = _entries(context.before[i], areRights);
                 if (_find(old, entries[k].id) < old.length) isKnown = true;
             }
             if (isKnown) continue;
-            bool isKept = areRights && desk.change.keeps != 0;
-            if (j > 0 || isKept || !_canAdd(desk, entries[k], areRights)) revert Refused("CHANGE");
+            bool isKept = areRights && context.change.keeps != 0;
+            if (j > 0 || isKept || !_canAdd(context, entries[k], areRights)) revert Refused("CHANGE");
         }
     }
 
@@ -192,8 +192,8 @@ abstract contract Comparison is RegisterRules {
     }
 
     /// @dev Whether the rule is for entries of that kind, and it stands in the list that it belongs to.
-    function _canAdd(Desk memory desk, Entry memory entry, bool isRight) private view returns (bool) {
-        if (entry.kind >= MOST_KINDS || (desk.rule >> (32 + entry.kind)) & 1 == 0) return false;
+    function _canAdd(StepContext memory context, Entry memory entry, bool isRight) private view returns (bool) {
+        if (entry.kind >= MOST_KINDS || (context.rule >> (32 + entry.kind)) & 1 == 0) return false;
         uint256 kind = kinds[entry.kind];
         bool isStop = kind & BURDENS == 0 && kind & (STOPS_ALL | RESERVES | type(uint128).max) != 0;
         return isStop != isRight && entry.amount >> 88 == 0;

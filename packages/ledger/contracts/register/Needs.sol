@@ -2,7 +2,7 @@
 pragma solidity 0.8.37;
 
 import {Comparison} from "./Comparison.sol";
-import {Desk, Entry, Record} from "./Records.sol";
+import {StepContext, Entry, Record} from "./Records.sol";
 
 /// @title Who has to approve a step, and whether all have.
 abstract contract Needs is Comparison {
@@ -18,85 +18,85 @@ abstract contract Needs is Comparison {
     uint256 private constant APPLICANT = 5;
     uint256 private constant ORDER = 6;
 
-    function _checkNeeds(Desk memory desk) internal view {
-        bool isStopped = _isStopped(desk);
-        bool isMissing = isStopped || !_hasSigned(desk, desk.change.applicant);
+    function _checkNeeds(StepContext memory context) internal view {
+        bool isStopped = _isStopped(context);
+        bool isMissing = isStopped || !_hasSigned(context, context.change.applicant);
         for (uint256 need = 0; need < 8 && !isMissing; need++) {
-            uint256 words = (desk.rule >> (128 + 16 * need)) & 0xffff;
+            uint256 words = (context.rule >> (128 + 16 * need)) & 0xffff;
             if (words == 0) break;
-            isMissing = !_isMet(desk, words & 0xff, need) && !_isMet(desk, words >> 8, need);
+            isMissing = !_isMet(context, words & 0xff, need) && !_isMet(context, words >> 8, need);
         }
-        if (block.timestamp > desk.change.lapse + (isMissing ? 0 : LONGEST_WAIT)) revert Refused("LAPSED");
+        if (block.timestamp > context.change.lapse + (isMissing ? 0 : LONGEST_WAIT)) revert Refused("LAPSED");
         if (isMissing) revert Refused(isStopped ? bytes32("RESTRICTED") : bytes32("APPROVALS"));
     }
 
-    function _isMet(Desk memory desk, uint256 word, uint256 need) private view returns (bool) {
+    function _isMet(StepContext memory context, uint256 word, uint256 need) private view returns (bool) {
         if (word == 0) return false;
-        if (word == LOSERS) return !desk.hasLosers || desk.isOrdered;
-        if (word == OWNER) return _haveOwnersSigned(desk);
-        if (word == TAKER) return !desk.hasTakers;
-        if (word == HOLDER) return _haveEndedSigned(desk);
-        if (word == APPLICANT) return _hasSigned(desk, desk.change.applicant);
-        if (word == ORDER) return desk.isOrdered;
-        if (word >= 128) return _hasHolderSigned(desk, word - 128);
-        for (uint256 i = 0; i < desk.signers.length; i++) {
-            if ((desk.offices[i] >> (word & 63)) & 1 == 0) continue;
-            if (word < 64 || (desk.places[i] == need + 2 && !_isConcerned(desk, desk.signers[i]))) return true;
+        if (word == LOSERS) return !context.hasLosers || context.isOrdered;
+        if (word == OWNER) return _haveOwnersSigned(context);
+        if (word == TAKER) return !context.hasTakers;
+        if (word == HOLDER) return _haveEndedSigned(context);
+        if (word == APPLICANT) return _hasSigned(context, context.change.applicant);
+        if (word == ORDER) return context.isOrdered;
+        if (word >= 128) return _hasHolderSigned(context, word - 128);
+        for (uint256 i = 0; i < context.signers.length; i++) {
+            if ((context.offices[i] >> (word & 63)) & 1 == 0) continue;
+            if (word < 64 || (context.places[i] == need + 2 && !_isConcerned(context, context.signers[i]))) return true;
         }
         return false;
     }
 
-    function _haveOwnersSigned(Desk memory desk) private pure returns (bool) {
-        for (uint256 i = 0; i < desk.before.length; i++) {
-            for (uint256 k = 0; k < desk.before[i].holders.length; k++) {
-                if (!_hasSigned(desk, desk.before[i].holders[k].party)) return false;
+    function _haveOwnersSigned(StepContext memory context) private pure returns (bool) {
+        for (uint256 i = 0; i < context.before.length; i++) {
+            for (uint256 k = 0; k < context.before[i].holders.length; k++) {
+                if (!_hasSigned(context, context.before[i].holders[k].party)) return false;
             }
         }
         return true;
     }
 
     /// @dev Nobody can release what is nobody's.
-    function _haveEndedSigned(Desk memory desk) private view returns (bool hasAny) {
-        for (uint256 i = 0; i < 2 * desk.before.length; i++) {
-            Entry[] memory entries = _entries(desk.before[i / 2], i % 2 == 0);
+    function _haveEndedSigned(StepContext memory context) private view returns (bool hasAny) {
+        for (uint256 i = 0; i < 2 * context.before.length; i++) {
+            Entry[] memory entries = _entries(context.before[i / 2], i % 2 == 0);
             for (uint256 k = 0; k < entries.length; k++) {
-                if (!_isEnded(desk, i / 2, entries[k], i % 2 == 0)) continue;
-                if (entries[k].party == 0 || !_hasSigned(desk, entries[k].party)) return false;
+                if (!_isEnded(context, i / 2, entries[k], i % 2 == 0)) continue;
+                if (entries[k].party == 0 || !_hasSigned(context, entries[k].party)) return false;
                 hasAny = true;
             }
         }
     }
 
     /// @dev Who asks for the step, or has an entry that ends by it, is no officer in it.
-    function _isConcerned(Desk memory desk, bytes32 party) private view returns (bool) {
-        if (party == desk.change.applicant) return true;
-        for (uint256 i = 0; i < 2 * desk.before.length; i++) {
-            Entry[] memory entries = _entries(desk.before[i / 2], i % 2 == 0);
+    function _isConcerned(StepContext memory context, bytes32 party) private view returns (bool) {
+        if (party == context.change.applicant) return true;
+        for (uint256 i = 0; i < 2 * context.before.length; i++) {
+            Entry[] memory entries = _entries(context.before[i / 2], i % 2 == 0);
             for (uint256 k = 0; k < entries.length; k++) {
-                if (entries[k].party == party && _isEnded(desk, i / 2, entries[k], i % 2 == 0)) return true;
+                if (entries[k].party == party && _isEnded(context, i / 2, entries[k], i % 2 == 0)) return true;
             }
         }
         return false;
     }
 
     /// @dev Nobody gives themselves a say by the very step that asks for it; only a new record has none before.
-    function _hasHolderSigned(Desk memory desk, uint256 kind) private view returns (bool) {
-        bool isNew = desk.before.length == 0;
-        for (uint256 i = 0; i < (isNew ? 2 : 2 * desk.before.length); i++) {
-            Record memory record = isNew ? desk.change.later[0] : desk.before[i / 2];
+    function _hasHolderSigned(StepContext memory context, uint256 kind) private view returns (bool) {
+        bool isNew = context.before.length == 0;
+        for (uint256 i = 0; i < (isNew ? 2 : 2 * context.before.length); i++) {
+            Record memory record = isNew ? context.change.later[0] : context.before[i / 2];
             Entry[] memory entries = _entries(record, i % 2 == 0);
             for (uint256 k = 0; k < entries.length; k++) {
-                bool counts = entries[k].kind == kind && _counts(desk, entries[k], i % 2 == 0);
-                if (counts && entries[k].party != 0 && _hasSigned(desk, entries[k].party)) return true;
+                bool counts = entries[k].kind == kind && _counts(context, entries[k], i % 2 == 0);
+                if (counts && entries[k].party != 0 && _hasSigned(context, entries[k].party)) return true;
             }
         }
         return false;
     }
 
-    function _isEnded(Desk memory desk, uint256 i, Entry memory entry, bool isRight) private view returns (bool) {
-        if (!_counts(desk, entry, isRight)) return false;
-        Record[] memory later = desk.change.later;
-        uint256 existing = desk.before.length;
+    function _isEnded(StepContext memory context, uint256 i, Entry memory entry, bool isRight) private view returns (bool) {
+        if (!_counts(context, entry, isRight)) return false;
+        Record[] memory later = context.change.later;
+        uint256 existing = context.before.length;
         for (uint256 j = i; j < later.length; j = j < existing ? existing : j + 1) {
             Entry[] memory entries = _entries(later[j], isRight);
             if (_find(entries, entry.id) == entries.length) return true;
@@ -105,18 +105,18 @@ abstract contract Needs is Comparison {
     }
 
     /// @dev Whether an entry stops the step that neither its holder nor a court lets pass.
-    function _isStopped(Desk memory desk) private view returns (bool) {
-        for (uint256 i = 0; i < 2 * desk.before.length; i++) {
-            Entry[] memory entries = _entries(desk.before[i / 2], i % 2 == 0);
+    function _isStopped(StepContext memory context) private view returns (bool) {
+        for (uint256 i = 0; i < 2 * context.before.length; i++) {
+            Entry[] memory entries = _entries(context.before[i / 2], i % 2 == 0);
             for (uint256 k = 0; k < entries.length; k++) {
                 Entry memory entry = entries[k];
                 uint256 kind = kinds[entry.kind];
-                if ((kind & STOPS_ALL == 0 && (kind >> desk.change.step) & 1 == 0) || !_counts(desk, entry, i % 2 == 0)) continue;
-                if (desk.isOrdered && _includes(desk.lifts, entry.id)) continue;
+                if ((kind & STOPS_ALL == 0 && (kind >> context.change.step) & 1 == 0) || !_counts(context, entry, i % 2 == 0)) continue;
+                if (context.isOrdered && _includes(context.lifts, entry.id)) continue;
                 if (kind & UNLESS_ORDER != 0) {
-                    if (!desk.isOrdered) return true;
-                } else if (!_isEnded(desk, i / 2, entry, i % 2 == 0)) {
-                    if (kind & UNLESS_HOLDER == 0 || entry.party == 0 || !_hasSigned(desk, entry.party)) return true;
+                    if (!context.isOrdered) return true;
+                } else if (!_isEnded(context, i / 2, entry, i % 2 == 0)) {
+                    if (kind & UNLESS_HOLDER == 0 || entry.party == 0 || !_hasSigned(context, entry.party)) return true;
                 }
             }
         }

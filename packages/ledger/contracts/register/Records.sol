@@ -79,7 +79,7 @@ struct Approval {
 }
 
 /// @dev All that is known of a step while it is decided.
-struct Desk {
+struct StepContext {
     Change change;
     Record[] before;
     uint256[] dropped;
