@@ -57,21 +57,21 @@ export async function writeFiles(
     throw new AttestryError("USAGE", `A network of kind ${kind} has no files for ${target}. ${instead}`);
   }
   const { files, keys } = await make(network, options);
-  const all = Object.entries(files).map(([name, text]) => ({ name, text, mode: 0o644 }));
+  const all = Object.entries(files).map(([name, content]) => ({ name, content, mode: 0o644 }));
   const secrets: { node: string; key: string }[] = [];
   for (const { node, from, path: name } of keys) {
     const key = join(path, from);
     if (!existsSync(key)) continue; // another member's, who has it
     if (name === undefined) secrets.push({ node, key });
-    else all.push({ name, text: await readFile(key, "utf8"), mode: 0o600 });
+    else all.push({ name, content: await readFile(key), mode: 0o600 });
   }
-  const before = new Map<string, string>();
+  const before = new Map<string, Buffer>();
   for (const { name } of all) {
-    if (existsSync(join(out, name))) before.set(name, await readFile(join(out, name), "utf8"));
+    if (existsSync(join(out, name))) before.set(name, await readFile(join(out, name)));
   }
-  const wanted = all.filter(({ name, text }) => before.get(name) !== text);
+  const wanted = all.filter(({ name, content }) => before.get(name)?.equals(Buffer.from(content)) !== true);
   const written = wanted.map(({ name }) => name);
-  const unchanged = all.filter((one) => !wanted.includes(one)).map(({ name }) => name);
+  const unchanged = [...new Set(before.keys()).difference(new Set(written))];
   const changes: Changes = {
     added: written.filter((name) => !before.has(name)),
     changed: written.filter((name) => before.has(name)),
@@ -79,7 +79,7 @@ export async function writeFiles(
   };
   options.announce?.(changes);
   if (options.dryRun !== true) {
-    for (const { name, text, mode } of wanted) await writeWhole(join(out, name), text, mode);
+    for (const { name, content, mode } of wanted) await writeWhole(join(out, name), content, mode);
   }
   return { written, unchanged, ...changes, secrets };
 }

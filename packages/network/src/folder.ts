@@ -41,6 +41,11 @@ export async function createFolder(path: string, plan: Plan): Promise<NetworkFol
   return { path, plan };
 }
 
+/** The file stays as people wrote it where the plan is the same. */
+export async function writePlan({ path, plan }: NetworkFolder, next: Plan): Promise<void> {
+  if (formatPlan(next) !== formatPlan(plan)) await writeWhole(pathsOf(path).plan, formatPlan(next));
+}
+
 export async function readJson<T>(file: string): Promise<T> {
   try {
     return JSON.parse(await readFile(file, "utf8")) as T;
@@ -56,8 +61,8 @@ export function writeJson(file: string, value: unknown): Promise<void> {
 }
 
 /** Readers see the old content or the new, never a part. */
-export async function writeWhole(file: string, text: string, mode = 0o644): Promise<void> {
+export async function writeWhole(file: string, content: string | Uint8Array, mode = 0o644): Promise<void> {
   await mkdir(dirname(file), { recursive: true, mode: mode === 0o600 ? 0o700 : 0o755 });
-  await writeFile(`${file}.tmp`, text, { mode });
+  await writeFile(`${file}.tmp`, content, { mode });
   await rename(`${file}.tmp`, file);
 }

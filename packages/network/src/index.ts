@@ -14,6 +14,7 @@ export {
   type JoinOptions,
   joinNetwork,
   removeMember,
+  renewMember,
   replaceNode,
   type Vote,
   writeInvitation,

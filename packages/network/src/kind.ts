@@ -3,9 +3,9 @@ import type { PublicKey } from "@attestry/core";
 import type { Ledger } from "@attestry/ledger";
 import type { EvmAccount } from "@attestry/ledger/evm";
 import type { NetworkFolder } from "./folder.ts";
-import type { Member, PlannedNode } from "./plan.ts";
+import type { Member, MemberNode } from "./plan.ts";
 
-export interface NetworkKind {
+export interface NetworkKind extends Membership {
   /** What its plans say beside their members, by name. */
   readonly settings: Readonly<Record<string, Setting>>;
   readonly survival: Survival;
@@ -23,7 +23,7 @@ export interface NetworkKind {
    */
   start(network: NetworkFolder): Promise<StartedNetwork>;
 
-  observe(network: NetworkFolder, node: PlannedNode & { readonly member: string }): Promise<Observation>;
+  observe(network: NetworkFolder, node: MemberNode): Promise<Observation>;
 
   /**
    * What the notary of a member needs to anchor on the network.
@@ -32,6 +32,17 @@ export interface NetworkKind {
    */
   openMember(network: NetworkFolder, member?: string): Promise<MemberAccess>;
 
+  /** What runs it on real machines: `targetsOf` in deploy/ makes all from one description. */
+  readonly targets: Readonly<
+    Partial<Record<Target, (network: NetworkFolder, options: FileOptions) => Promise<MadeFiles>>>
+  >;
+}
+
+/**
+ * Who joins and leaves. Files, their signatures and the plan are the business of membership.ts. A request has the member's card
+ * as its field `card`, and `accept` keeps it in `members/`.
+ */
+export interface Membership {
   /** What a newcomer needs beside the plan. No secrets. @throws UNAVAILABLE_LEDGER */
   invite(network: NetworkFolder): Promise<Fields>;
 
@@ -43,19 +54,31 @@ export interface NetworkKind {
    */
   join(network: NetworkFolder, member: Member, invitation: Fields): Promise<Fields>;
 
-  /** Votes for a newcomer, and keeps what the others know of it. @param request what `join` gave, unchecked */
-  accept(network: NetworkFolder, member: Member, request: Fields): Promise<Ballot>;
+  /**
+   * Votes for a newcomer or for a member's new card, and keeps the card.
+   * @param request what `join`, `replace` or `renew` gave. A member's has its signature; its form is unchecked.
+   * @param carried `Ballot.carry` of the member who voted before, unchecked
+   */
+  accept(network: NetworkFolder, member: Member, request: Fields, carried?: unknown): Promise<Ballot>;
 
   /** Votes for a member of the plan to leave. */
-  remove(network: NetworkFolder, member: string): Promise<Ballot>;
+  remove(network: NetworkFolder, member: string, carried?: unknown): Promise<Ballot>;
 
   /** Makes a new key for a node whose own is lost or due. @returns a request that the members accept, as one of `join` */
-  replace?(network: NetworkFolder, node: PlannedNode & { readonly member: string }): Promise<Fields>;
+  replace?(network: NetworkFolder, node: MemberNode): Promise<Fields>;
 
-  /** What runs it on real machines. */
-  readonly targets: Readonly<
-    Partial<Record<Target, (network: NetworkFolder, options: FileOptions) => Promise<MadeFiles>>>
-  >;
+  /** Issues a member's certificates anew. @returns a request that the members accept */
+  renew?(network: NetworkFolder, member: string): Promise<Fields>;
+
+  /** Without it, no request changes the card of a member. */
+  readonly requests?: RequestSigner;
+}
+
+/** By the key that speaks for a member, which is none of its nodes'. */
+export interface RequestSigner {
+  sign(network: NetworkFolder, member: string, content: Uint8Array): Promise<string>;
+  /** @param card a member's as it is known here, or a newcomer's own, unchecked. It may throw for "no". */
+  verify(card: Fields, content: Uint8Array, signature: string): Promise<boolean>;
 }
 
 export type Fields = Readonly<Record<string, unknown>>;
@@ -140,6 +163,8 @@ export interface Ballot {
   readonly votes?: readonly VoteCount[] | undefined;
   /** What has to be done before a vote makes sense. */
   readonly next?: string | undefined;
+  /** Where the ledger does not collect votes itself: the signatures so far, as JSON. They go to the next member in a file. */
+  readonly carry?: unknown;
 }
 
 export interface VoteCount {
@@ -157,9 +182,11 @@ export interface FileOptions {
   readonly withNotary?: boolean;
 }
 
+export type Content = string | Uint8Array;
+
 export interface MadeFiles {
   /** Paths and contents. No secrets. */
-  readonly files: Readonly<Record<string, string>>;
+  readonly files: Readonly<Record<string, Content>>;
   /** Private files, which are left out where this machine has none: another member's. */
   readonly keys: readonly {
     readonly node: string;

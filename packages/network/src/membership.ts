@@ -2,21 +2,49 @@
  * Members come and go by the vote of the others. A newcomer makes its keys on its own machine and hands over a request that
  * holds none of them. Both files come from somebody else: each kind reads its part of them strictly.
  */
-import { readFile } from "node:fs/promises";
-import { AttestryError, isAttestryError } from "@attestry/core";
-import { pathsOf, writeJson, writeWhole } from "./folder.ts";
+import { existsSync } from "node:fs";
+import { join } from "node:path";
+import { AttestryError } from "@attestry/core";
+import { type NetworkFolder, pathsOf, writeJson, writePlan } from "./folder.ts";
 import type { Ballot, Fields } from "./kind.ts";
 import { kindOf } from "./kinds.ts";
 import { openFolder } from "./network.ts";
-import { formatPlan, makeMember, nodesOf, shareMember, withMember } from "./plan.ts";
-import { parsePlan, readMember } from "./read-plan.ts";
+import {
+  findMember,
+  findPlanned,
+  formatPlan,
+  type Member,
+  makeMember,
+  type Plan,
+  shareMember,
+  withMember,
+  withNodes,
+  withoutMember,
+} from "./plan.ts";
+import { checkPlan, parsePlan } from "./read-plan.ts";
+import {
+  checkRequest,
+  naming,
+  noteLatest,
+  notThat,
+  readFields,
+  readLatest,
+  readRequest,
+  writeRequest,
+} from "./requests.ts";
 
 /** Writes the file that lets somebody join. @throws UNAVAILABLE_LEDGER where no node runs here */
 export async function writeInvitation(path: string, file: string): Promise<void> {
   const network = await openFolder(path);
   const { plan } = network;
   const shared = { ...plan, members: plan.members.map(shareMember) };
-  await writeJson(file, { version: 1, plan: formatPlan(shared), ...(await kindOf(plan.kind).invite(network)) });
+  const requests = Object.fromEntries(await readLatest(path));
+  await writeJson(file, {
+    version: 1,
+    plan: formatPlan(shared),
+    requests,
+    ...(await kindOf(plan.kind).invite(network)),
+  });
 }
 
 export interface JoinOptions {
@@ -32,88 +60,125 @@ export interface JoinOptions {
   readonly request: string;
 }
 
-/** Makes the newcomer's folder and keys, and the request for the members. @throws USAGE_FILE, CONFLICT_EXISTS, USAGE */
-export async function joinNetwork(options: JoinOptions): Promise<void> {
+/** Makes the newcomer's folder and keys, and the request for the members. @returns its fingerprint @throws USAGE_FILE, CONFLICT_EXISTS, USAGE */
+export async function joinNetwork(options: JoinOptions): Promise<string> {
   const { path, request } = options;
   const invitation = await readFields(options.invitation, "an invitation");
   if (typeof invitation["plan"] !== "string") throw notThat(options.invitation, "an invitation");
   const theirs = parsePlan(invitation["plan"], `the plan in ${options.invitation}`);
   const plan = { ...theirs, members: theirs.members.map(shareMember) }; // nobody else says what this machine asks
   const member = makeMember(options);
-  const network = { path, plan: withMember(plan, member) };
+  const network = { path, plan: checkPlan(withMember(plan, member)) };
   const fields = await naming(options.invitation, "an invitation", () =>
     kindOf(plan.kind).join(network, member, invitation),
   );
-  await writeJson(request, { version: 1, member, ...fields });
+  await noteLatest(path, Object(invitation["requests"]));
+  return writeRequest(network, member, fields, request);
 }
 
-/** Makes a new key for a node whose own is lost or due, and the request for the members. @throws USAGE, NOT_FOUND */
-export async function replaceNode(path: string, name: string, request: string): Promise<void> {
+/** Makes a new key for a node whose own is lost or due, and the request for the members. @returns its fingerprint @throws USAGE, NOT_FOUND */
+export async function replaceNode(path: string, name: string, request: string): Promise<string> {
   const network = await openFolder(path);
   const { plan } = network;
-  const node = nodesOf(plan).find((one) => one.name === name);
-  if (node === undefined) {
-    const names = nodesOf(plan).map((one) => one.name);
-    throw new AttestryError("USAGE", `There is no node "${name}". There are ${names.join(", ")}.`);
-  }
+  const node = findPlanned(plan, name);
   const { replace } = kindOf(plan.kind);
   if (replace === undefined) throw new AttestryError("USAGE", `Nodes of kind ${plan.kind} keep their keys.`);
-  const fields = await replace(network, node);
-  const member = plan.members.find((one) => one.name === node.member);
-  await writeJson(request, { version: 1, member: member && shareMember(member), ...fields });
+  return writeRequest(network, ownMember(network, node.member), await replace(network, node), request);
 }
 
-export interface Vote extends Ballot {
+/** Issues a member's certificates anew, and makes the request for the others. @returns its fingerprint @throws USAGE, NOT_FOUND */
+export async function renewMember(path: string, name: string, request: string): Promise<string> {
+  const network = await openFolder(path);
+  const { kind } = network.plan;
+  const { renew } = kindOf(kind);
+  if (renew === undefined) {
+    const message = `Nodes of kind ${kind} have no certificates to renew. For a new key: attestry network replace`;
+    throw new AttestryError("USAGE", message);
+  }
+  return writeRequest(network, ownMember(network, name), await renew(network, name), request);
+}
+
+function ownMember({ path, plan }: NetworkFolder, name: string): Member {
+  const member = findMember(plan, name);
+  if (existsSync(pathsOf(path).keys(name))) return member;
+  throw new AttestryError("NOT_FOUND", `The keys of ${name} are not here. Run it where they are.`);
+}
+
+export interface Vote extends Omit<Ballot, "carry"> {
   readonly member: string;
+  /** The file with the signatures so far, which the next member votes with. */
+  readonly ballot?: string;
 }
 
-/** Votes for a newcomer. @throws USAGE_FILE, CONFLICT_INCOMPLETE while its nodes are not connected, UNAVAILABLE_LEDGER */
-export async function acceptMember(path: string, file: string): Promise<Vote> {
+/**
+ * Votes for a newcomer, or for what a member asks.
+ * @param fingerprint as the request's maker told it
+ * @throws USAGE, USAGE_FILE, CONFLICT_INCOMPLETE while its nodes are not connected, UNAVAILABLE_LEDGER
+ */
+export async function acceptMember(path: string, file: string, fingerprint?: string): Promise<Vote> {
   const network = await openFolder(path);
-  const { plan } = network;
-  const request = await readFields(file, "a request to join");
-  if (request["member"] === undefined) throw notThat(file, "a request to join");
-  const member = await naming(file, "a request to join", async () => shareMember(readMember(request["member"])));
-  const ballot = await naming(file, "a request to join", () => kindOf(plan.kind).accept(network, member, request));
-  if (!plan.members.some(({ name }) => name === member.name)) {
-    await writeWhole(pathsOf(path).plan, formatPlan(withMember(plan, member)));
+  const request = await readRequest(file);
+  const { member, fields, carried } = request;
+  const digits = (text: string): string => text.toLowerCase().replace(/[\s:-]/g, "");
+  if (fingerprint !== undefined && digits(fingerprint) !== digits(request.fingerprint)) {
+    const message = `${file} has another fingerprint: ${request.fingerprint}. Nothing was voted. Ask ${member.name} for its request again.`;
+    throw new AttestryError("USAGE", message);
   }
-  return { member: member.name, ...ballot };
+  const isSigned = await checkRequest(network, request);
+  const plan = checkPlan(planWith(network.plan, member, isSigned));
+  const ballot = await naming(file, "a request to join", () =>
+    kindOf(plan.kind).accept(network, member, fields, carried),
+  );
+  if (isSigned) await noteLatest(path, { [member.name]: request.made });
+  await writePlan(network, plan);
+  return voteOf(path, member.name, ballot, fields);
 }
 
-/** Votes for a member to go. @throws USAGE where there is none of that name, UNAVAILABLE_LEDGER */
-export async function removeMember(path: string, name: string): Promise<Vote> {
+/** A member may move its nodes. It gets no more of them, since each has a vote. */
+function planWith(plan: Plan, member: Member, isSigned: boolean): Plan {
+  const known = plan.members.find(({ name }) => name === member.name);
+  if (known === undefined) return withMember(plan, member);
+  const namesOf = ({ nodes }: Member): string => nodes.map(({ name }) => name).join(", ");
+  if (namesOf(known) !== namesOf(member)) {
+    throw new AttestryError(
+      "USAGE",
+      `${member.name} has the nodes ${namesOf(known)}, and its request names others. Nothing was voted.`,
+    );
+  }
+  return isSigned
+    ? withNodes(plan, (node) => ({ ...node, ...member.nodes.find(({ name }) => name === node.name) }))
+    : plan;
+}
+
+/**
+ * Votes for a member to go.
+ * @param file the ballot of the member who voted before, where the kind has ballots
+ * @throws USAGE where there is none of that name, UNAVAILABLE_LEDGER
+ */
+export async function removeMember(path: string, name: string, file?: string): Promise<Vote> {
   const network = await openFolder(path);
   const { plan } = network;
-  const names = plan.members.map((member) => member.name);
-  if (!names.includes(name)) {
-    throw new AttestryError("USAGE", `There is no member "${name}". There are ${names.join(", ")}.`);
-  }
-  if (names.length === 1) throw new AttestryError("USAGE", `${name} is the only member. Stop the network instead.`);
-  const ballot = await kindOf(plan.kind).remove(network, name);
+  findMember(plan, name);
+  if (plan.members.length === 1)
+    throw new AttestryError("USAGE", `${name} is the only member. Stop the network instead.`);
+  const vote = (carried?: unknown) => kindOf(plan.kind).remove(network, name, carried);
+  const voteWith = async (ballot: string): Promise<Ballot> => {
+    const what = `a ballot for ${name} to leave`;
+    const { leaving, votes } = await readFields(ballot, what);
+    if (leaving !== name) throw notThat(ballot, what);
+    return naming(ballot, what, () => vote(votes));
+  };
+  const ballot = await (file === undefined ? vote() : voteWith(file));
   if (ballot.decided) {
-    const members = plan.members.filter((member) => member.name !== name);
-    await writeWhole(pathsOf(path).plan, formatPlan({ ...plan, members }));
+    await noteLatest(path, { [name]: ((await readLatest(path)).get(name) ?? 0) + 1 });
+    await writePlan(network, withoutMember(plan, name));
   }
-  return { member: name, ...ballot };
+  return voteOf(path, name, ballot, { version: 1, leaving: name });
 }
 
-async function readFields(file: string, what: string): Promise<Fields> {
-  const value = await naming(file, what, async () => JSON.parse(await readFile(file, "utf8")) as unknown);
-  if (typeof value !== "object" || value === null || Array.isArray(value)) throw notThat(file, what);
-  if ((value as Fields)["version"] === 1) return value as Fields;
-  throw new AttestryError("USAGE_FILE", `${file} was written by another version of attestry. Use the same one.`);
+async function voteOf(path: string, member: string, { carry, ...vote }: Ballot, question: Fields): Promise<Vote> {
+  if (carry === undefined) return { member, ...vote };
+  const ballot = join(path, `ballot-${member}.json`);
+  await writeJson(ballot, { ...question, votes: carry });
+  return { member, ...vote, ballot };
 }
-
-/** What cannot be read in a file is said with the file's name; what else goes wrong, as it is. */
-async function naming<T>(file: string, what: string, read: () => Promise<T>): Promise<T> {
-  try {
-    return await read();
-  } catch (cause) {
-    if (isAttestryError(cause) && cause.code !== "USAGE_FILE") throw cause;
-    throw notThat(file, what, cause);
-  }
-}
-
-const notThat = (file: string, what: string, cause?: unknown): AttestryError =>
-  new AttestryError("USAGE_FILE", `${file} is not ${what}, or cannot be read.`, { cause });

@@ -13,11 +13,17 @@ export interface PlannedNode {
   readonly host?: string | undefined;
   /** Where this machine reaches what the node offers to its own member alone: for Besu, JSON-RPC. Not passed on to others. */
   readonly rpc?: string | undefined;
+  /** Of its program on a machine of its own, where it is not the one that attestry proposes. */
+  readonly version?: string | undefined;
 }
+
+export type MemberNode = PlannedNode & { readonly member: string };
 
 export interface Member {
   readonly name: string;
   readonly nodes: readonly PlannedNode[];
+  /** Its private addresses on Azure are 10.RANGE.0.0/16. Default: its place among the members, from 0. */
+  readonly range?: number;
 }
 
 /** What a kind's plans say beside their members. */
@@ -70,8 +76,45 @@ export function withMember(plan: Plan, member: Member): Plan {
   throw new AttestryError("USAGE", `The network has a member "${member.name}" already. Choose another name.`);
 }
 
-export function nodesOf(plan: Plan): (PlannedNode & { readonly member: string })[] {
+/** The others keep their addresses. */
+export function withoutMember(plan: Plan, name: string): Plan {
+  const gone = plan.members.findIndex((member) => member.name === name);
+  const members = plan.members.map((member, at) => (at > gone ? { ...member, range: member.range ?? at } : member));
+  return { ...plan, members: members.filter((member) => member.name !== name) };
+}
+
+export function withNodes(plan: Plan, change: (node: PlannedNode) => PlannedNode): Plan {
+  return { ...plan, members: plan.members.map((member) => ({ ...member, nodes: member.nodes.map(change) })) };
+}
+
+/** It becomes part of an image's name and of a download's address. @throws USAGE */
+export function checkVersion(text: string): string {
+  if (/^\d+\.\d+[0-9A-Za-z.-]{0,30}$/.test(text)) return text;
+  throw new AttestryError("USAGE", `"${text}" is not a version like 26.8.0.`);
+}
+
+export function nodesOf(plan: Plan): MemberNode[] {
   return plan.members.flatMap(({ name, nodes }) => nodes.map((node) => ({ ...node, member: name })));
+}
+
+/** @throws USAGE with the names that there are */
+export const findMember = (plan: Plan, name: string): Member => findNamed(plan.members, name, "member");
+
+/** @throws USAGE with the names that there are */
+export const findPlanned = (plan: Plan, name: string): MemberNode => findNamed(nodesOf(plan), name, "node");
+
+function findNamed<Named extends { readonly name: string }>(all: readonly Named[], name: string, what: string): Named {
+  const found = all.find((one) => one.name === name);
+  if (found !== undefined) return found;
+  throw new AttestryError(
+    "USAGE",
+    `There is no ${what} "${name}". There are ${all.map((one) => one.name).join(", ")}.`,
+  );
+}
+
+/** Whether the plan says where a node is reached. Otherwise the nodes can be processes of this machine. */
+export function runsElsewhere(plan: Plan): boolean {
+  return nodesOf(plan).some(({ host, rpc }) => host !== undefined || rpc !== undefined);
 }
 
 export function regionsOf(plan: Plan): string[] {

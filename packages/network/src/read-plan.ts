@@ -5,6 +5,7 @@ import { kindOf } from "./kinds.ts";
 import {
   checkHost,
   checkName,
+  checkVersion,
   type Member,
   type NetworkKindName,
   networkKinds,
@@ -74,19 +75,25 @@ function readPlan(value: unknown): Plan {
 /** @throws USAGE */
 export function readMember(value: unknown): Member {
   const member = asObject(value, "a member");
-  refuseUnknown(member, "a member", ["name", "nodes"]);
+  refuseUnknown(member, "a member", ["name", "nodes", "range"]);
   const name = checkName(String(member["name"]), "member");
-  return { name, nodes: asList(member["nodes"], `nodes of ${name}`).map((node) => readNode(node, name)) };
+  const nodes = asList(member["nodes"], `nodes of ${name}`).map((node) => readNode(node, name));
+  const { range } = member;
+  if (range === undefined) return { name, nodes };
+  if (typeof range === "number" && Number.isInteger(range) && range >= 0 && range < 256) return { name, nodes, range };
+  throw usage(`range of ${name} must be a whole number from 0 to 255.`);
 }
 
 function readNode(value: unknown, member: string): PlannedNode {
   const node = asObject(value, `a node of ${member}`);
-  refuseUnknown(node, `a node of ${member}`, ["name", "region", "host", "rpc"]);
+  refuseUnknown(node, `a node of ${member}`, ["name", "region", "host", "rpc", "version"]);
   const name = checkName(String(node["name"]), "node");
   const region = checkName(String(node["region"] ?? thisMachine), "region");
   const host = node["host"] === undefined ? undefined : checkHost(String(node["host"]));
   const rpc = node["rpc"] === undefined ? undefined : checkUrl(String(node["rpc"]), name);
-  return { name, region, ...(host !== undefined && { host }), ...(rpc !== undefined && { rpc }) };
+  if (typeof node["version"] === "number") throw usage(`version of ${name} needs quotes: 4.10 would be read as 4.1.`);
+  const version = node["version"] === undefined ? undefined : checkVersion(String(node["version"]));
+  return { name, region, ...(host && { host }), ...(rpc && { rpc }), ...(version && { version }) };
 }
 
 function checkUrl(text: string, node: string): string {
@@ -94,7 +101,8 @@ function checkUrl(text: string, node: string): string {
   throw usage(`rpc of ${node} is not an address like http://127.0.0.1:8545.`);
 }
 
-function checkPlan(plan: Plan): Plan {
+/** @throws USAGE */
+export function checkPlan(plan: Plan): Plan {
   for (const [name, setting] of Object.entries(kindOf(plan.kind).settings)) {
     if (!setting.accepts(plan.settings[name])) throw usage(`${name} must be ${setting.form}.`);
   }

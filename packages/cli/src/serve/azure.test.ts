@@ -7,9 +7,10 @@ import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { dirname, join } from "node:path";
 import { test } from "node:test";
+import { marks, notarySettings } from "../../../network/src/deploy/azure/notary-machine.ts";
 import { evmPathsOf, openCards } from "../../../network/src/evm/cards.ts";
 import { createNetwork, openFolder } from "../../../network/src/network.ts";
-import { marks, notarySettings } from "../../../network/src/quorum/azure/notary-machine.ts";
+import { describeBesu } from "../../../network/src/quorum/deployment.ts";
 import { makePlan } from "../../../network/src/read-plan.ts";
 import { parseVaultConfig } from "../../../server/src/vault/config.ts";
 import { startNotary, temporaryHome } from "../../test-kit/program.ts";
@@ -41,16 +42,14 @@ test("a notary starts with the template's settings", { timeout: 120_000 }, async
     Object.entries(marks).reduce((all, [name, mark]) => all.replaceAll(mark, values[name as keyof typeof marks]), text);
   const made = join(home, "made");
   await createNetwork(made, makePlan({ kind: "quorum", members: ["county", "court"] }));
-  const { plan, genesis, cards } = await openCards(await openFolder(made));
-  const here = (node: (typeof plan.members)[number]["nodes"][number]) => ({ ...node, rpc: own });
-  const members = plan.members.map((member) => ({ ...member, nodes: member.nodes.map(here) }));
-  const settings = notarySettings({ member: "county", plan: { ...plan, members }, genesis, cards });
+  const near = { name: "county-1", member: "county", region: "usgovvirginia", host: "node.invalid" };
+  const settings = notarySettings(describeBesu(await openCards(await openFolder(made))).notaryOf("county", [near]));
 
   const data = join(home, "notary");
   const { "vault.json": vault = "", ...others } = settings.files;
   for (const [name, text] of Object.entries(others)) {
     mkdirSync(dirname(join(data, name)), { recursive: true, mode: 0o700 });
-    writeFileSync(join(data, name), fill(text), { mode: 0o600 });
+    writeFileSync(join(data, name), fill(text).replace("http://node.invalid:8545", own), { mode: 0o600 });
   }
   const { objects, keys } = parseVaultConfig(fill(vault), "vault.json");
   assert.deepEqual([objects?.kind, keys.kind], ["azure-blob", "key-vault"]);

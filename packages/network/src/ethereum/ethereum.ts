@@ -6,7 +6,7 @@ import { type EvmAccess, openAccess } from "../evm/access.ts";
 import { checkFixed, type EvmNetwork, evmPathsOf, type MemberCard, openCards, ownNodes } from "../evm/cards.ts";
 import { findContract } from "../evm/contract.ts";
 import { createMemberKeys } from "../evm/keys.ts";
-import { accept, join, remove, replace } from "../evm/membership.ts";
+import { accept, join, remove, replace, requests } from "../evm/membership.ts";
 import { awaitBlocks, observeOther, observeProcess } from "../evm/observe.ts";
 import { evmSettings } from "../evm/settings.ts";
 import type { Voter } from "../evm/voter.ts";
@@ -39,6 +39,7 @@ export const ethereum: NetworkKind = {
     return { genesis: network.genesis, contract, cards: network.cards, peers };
   },
   join,
+  requests,
   async accept(folder, member, request) {
     const network = await openCards(folder);
     const howToConnect = `${member.name} starts its nodes first: attestry network up DIR. Then run this again.`;

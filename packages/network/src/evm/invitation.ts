@@ -1,5 +1,5 @@
 /** What a newcomer to a chain and its members tell each other. Neither part holds a secret; both come from somebody else, and are read strictly. */
-import { AttestryError } from "@attestry/core";
+import { asList, asObject, match, wrong } from "../fields.ts";
 import type { Fields } from "../kind.ts";
 import type { Member, Plan } from "../plan.ts";
 import type { MemberCard } from "./cards.ts";
@@ -44,7 +44,6 @@ export function readRequest(fields: Fields, member: Member): JoinRequest {
 
 const address = /^0x[0-9a-fA-F]{40}$/;
 const name = /^[a-z][a-z0-9-]{0,45}$/;
-const wrong = (): AttestryError => new AttestryError("USAGE_FILE", "not of the expected form");
 
 function readCard(value: unknown): MemberCard {
   const card = asObject(value);
@@ -54,19 +53,4 @@ function readCard(value: unknown): MemberCard {
     return { name: match(node["name"], name), validator: match(node["validator"], address), id };
   });
   return { name: match(card["name"], name), account: match(card["account"], address), nodes };
-}
-
-function asObject(value: unknown): Fields {
-  if (typeof value === "object" && value !== null && !Array.isArray(value)) return value as Fields;
-  throw wrong();
-}
-
-function asList(value: unknown): readonly unknown[] {
-  if (Array.isArray(value)) return value;
-  throw wrong();
-}
-
-function match(value: unknown, form: RegExp): string {
-  if (typeof value === "string" && form.test(value)) return value;
-  throw wrong();
 }

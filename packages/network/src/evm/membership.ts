@@ -1,8 +1,11 @@
 /** Who joins and leaves: validators by the vote that the chain has, accounts by that of the anchors' contract. */
 import { setTimeout as sleep } from "node:timers/promises";
 import { AttestryError } from "@attestry/core";
+import { openAccountFile } from "@attestry/ledger/evm";
+import type { Hex } from "viem";
+import { publicKeyToAddress, verifyMessage } from "viem/utils";
 import { createFolder, type NetworkFolder, pathsOf, readJson, writeJson } from "../folder.ts";
-import type { Ballot, Fields, VoteCount } from "../kind.ts";
+import type { Ballot, Fields, RequestSigner, VoteCount } from "../kind.ts";
 import type { Member } from "../plan.ts";
 import type { EvmAccess } from "./access.ts";
 import { type EvmNetwork, evmPathsOf, type MemberCard, settingsOf } from "./cards.ts";
@@ -29,6 +32,27 @@ export async function replace({ path, plan }: NetworkFolder, node: { name: strin
   return { chainId: settingsOf(plan).chainId, card };
 }
 
+/** By the member's account (EIP-191): no such signature is a transaction. */
+export const requests: RequestSigner = {
+  async sign({ path }, member, raw) {
+    return (await openAccountFile(evmPathsOf(path).account(member))).signMessage({ message: { raw } });
+  },
+  verify: (card, raw, signature) =>
+    verifyMessage({ address: card["account"] as Hex, message: { raw }, signature: signature as Hex }),
+};
+
+/** Who could name another's validator as its own could have it voted out as "replaced". @throws USAGE */
+function checkAddresses({ cards }: EvmNetwork, card: MemberCard): void {
+  const addressesOf = ({ account, nodes, replaced = [] }: MemberCard): string[] =>
+    [account, ...nodes.map(({ validator }) => validator), ...replaced].map((address) => address.toLowerCase());
+  const others = new Set(cards.filter(({ name }) => name !== card.name).flatMap(addressesOf));
+  const hasItsKeys = card.nodes.every(
+    ({ id, validator }) => publicKeyToAddress(`0x04${id}`).toLowerCase() === validator.toLowerCase(),
+  );
+  if (hasItsKeys && !addressesOf(card).some((address) => others.has(address))) return;
+  throw new AttestryError("USAGE", `The request of ${card.name} names a key that is not its own. Nothing was voted.`);
+}
+
 export interface Voting {
   /** Where its account votes in the contract. */
   readonly access: EvmAccess;
@@ -53,6 +77,7 @@ export async function accept(
   if (settingsOf(network.plan).chainId !== chainId) {
     throw new AttestryError("USAGE", `${member.name} asks to join another network: chain ${chainId}.`);
   }
+  checkAddresses(network, card);
   const before = network.cards.find(({ name }) => name === member.name);
   if (before !== undefined && before.account !== card.account) {
     const message = `There is a member ${member.name} already, with another account. Ask it whether this request is its own.`;

@@ -1,32 +1,13 @@
 /** The kind `fabric`: Hyperledger Fabric with BFT ordering, on real machines. Each node is an orderer with a peer beside it. */
-import { existsSync } from "node:fs";
-import { readFile } from "node:fs/promises";
-import { join } from "node:path";
-import { AttestryError, decodeBase64 } from "@attestry/core";
+import { AttestryError } from "@attestry/core";
 import { parseConfiguration, parseFabricBlock } from "@attestry/core/fabric";
-import { type NetworkFolder, pathsOf, writeWhole } from "../folder.ts";
-import type { MadeFiles, NetworkKind } from "../kind.ts";
-import { composeFiles } from "./compose.ts";
-import { makeFirstBlock, quorumOf, toBase64Text } from "./first-block.ts";
-import { kubernetesFiles } from "./kubernetes.ts";
-import { createMember, openMembers } from "./members.ts";
-import type { FabricNetwork } from "./nodes.ts";
-import { systemdFiles } from "./systemd.ts";
-
-/** Written once: another first block would be another channel. */
-const firstBlockOf = (folder: string): string => join(folder, "first-block.base64");
-
-const oneLine = (text: string): string => text.replaceAll("\n", "");
-
-const target = (
-  make: (network: FabricNetwork) => Promise<MadeFiles>,
-): NonNullable<NetworkKind["targets"]["compose"]> => {
-  return async (network: NetworkFolder) => {
-    const firstBlock = await readFile(firstBlockOf(network.path), "utf8");
-    const channel = String(network.plan.settings["channel"]);
-    return make({ ...network, members: await openMembers(network), channel, firstBlock });
-  };
-};
+import { targetsOf } from "../deploy/targets.ts";
+import { pathsOf } from "../folder.ts";
+import type { NetworkKind } from "../kind.ts";
+import { describeFabric } from "./deployment.ts";
+import { makeFirstBlock, quorumOf } from "./first-block.ts";
+import { blockFile, openFabric, writeBlock } from "./folder.ts";
+import { createMember } from "./members.ts";
 
 /** Fabric's rule for channels' names. */
 const isChannel = (value: unknown): boolean => typeof value === "string" && /^[a-z][a-z0-9.-]{0,248}$/.test(value);
@@ -48,14 +29,11 @@ export const fabric: NetworkKind = {
     const members = [];
     for (const member of plan.members) members.push(await createMember(path, member));
     const block = makeFirstBlock(String(plan.settings["channel"]), members);
-    await writeWhole(firstBlockOf(path), toBase64Text(block));
+    await writeBlock(blockFile(path, "first"), block);
   },
   async check({ path, plan }) {
-    const file = firstBlockOf(path);
-    if (!existsSync(file)) throw new AttestryError("NOT_FOUND", `${file} is missing: the channel's first block.`);
-    const { channel } = parseConfiguration(
-      parseFabricBlock(decodeBase64(oneLine(await readFile(file, "utf8"))), "USAGE_FILE"),
-    );
+    const { firstBlock } = await openFabric({ path, plan });
+    const { channel } = parseConfiguration(parseFabricBlock(firstBlock, "USAGE_FILE"));
     if (channel === plan.settings["channel"]) return;
     const message = `${pathsOf(path).plan}: the channel keeps the name that it was made with. Write channel: ${channel}`;
     throw new AttestryError("USAGE_FILE", message);
@@ -69,7 +47,7 @@ export const fabric: NetworkKind = {
   join: refuse(byFabric),
   accept: refuse(byFabric),
   remove: refuse(byFabric),
-  targets: { compose: target(composeFiles), kubernetes: target(kubernetesFiles), systemd: target(systemdFiles) },
+  targets: targetsOf(describeFabric),
 };
 
 function refuse(message: string): () => Promise<never> {

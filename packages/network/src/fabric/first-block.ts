@@ -5,10 +5,8 @@
 import { randomBytes } from "node:crypto";
 import { concatBytes, encodeHex, sha256 } from "@attestry/core";
 import { encodeProto, type ProtoField } from "@attestry/core/fabric";
-import { type FabricCard, peerOf } from "./members.ts";
-
-export const ordererPort = 7050;
-export const peerPort = 7051;
+import { addressOf } from "./addresses.ts";
+import type { FabricCard } from "./members.ts";
 
 /** `common.Block` */
 export function makeFirstBlock(channel: string, members: readonly FabricCard[]): Uint8Array {
@@ -63,8 +61,8 @@ function channelGroup(members: readonly FabricCard[]): Uint8Array {
   const consenters = orderers.map(({ member, node }, at) =>
     encodeProto({
       1: at + 1,
-      2: node.name,
-      3: ordererPort,
+      2: addressOf("orderer", node)[0],
+      3: addressOf("orderer", node)[1],
       4: member.organisation,
       5: node.orderer,
       6: node.ordererTls,
@@ -143,9 +141,11 @@ function organisationGroup(member: FabricCard, isOrdering: boolean): Uint8Array 
   const anyOf = (...roles: readonly number[]): Uint8Array =>
     outOf(1, roles.map((one) => principal(0, encodeProto({ 1: organisation, 2: one })))); // biome-ignore format: one line
   const { admin, client, peer, member: anyone } = role;
-  const endpoints = encodeProto({ 1: nodes.map(({ name }) => `${name}:${ordererPort}`) });
+  const endpoints = encodeProto({ 1: nodes.map((node) => addressOf("orderer", node).join(":")) });
   // Through them other organisations' peers find this one's, and have it endorse.
-  const anchors = encodeProto({ 1: nodes.map(({ name }) => encodeProto({ 1: peerOf(name), 2: peerPort })) });
+  const anchors = encodeProto({
+    1: nodes.map((node) => addressOf("peer", node)).map(([host, port]) => encodeProto({ 1: host, 2: port })),
+  });
   return groupOf({
     values: { MSP: encodeProto({ 2: msp }), ...(isOrdering ? { Endpoints: endpoints } : { AnchorPeers: anchors }) },
     policies: isOrdering
@@ -171,12 +171,3 @@ function outOf(count: number, principals: readonly Uint8Array[]): Uint8Array {
   const rule = encodeProto({ 2: encodeProto({ 1: count, 2: signedBy }) });
   return encodeProto({ 1: 1, 2: encodeProto({ 2: rule, 3: principals }) });
 }
-
-/** For files that hold text. */
-export const toBase64Text = (bytes: Uint8Array): string =>
-  `${
-    bytes
-      .toBase64()
-      .match(/.{1,100}/g)
-      ?.join("\n") ?? ""
-  }\n`;

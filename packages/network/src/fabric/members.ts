@@ -4,6 +4,7 @@ import { join } from "node:path";
 import { AttestryError } from "@attestry/core";
 import { type NetworkFolder, pathsOf, readJson, writeJson, writeWhole } from "../folder.ts";
 import type { Member } from "../plan.ts";
+import { nameOf, type Ports } from "./addresses.ts";
 import { type Issued, issueCertificate } from "./certificates.ts";
 
 /** Certificates in PEM, no secrets. */
@@ -26,15 +27,16 @@ export interface FabricNodeCard {
   readonly ordererTls: string;
   readonly peer: string;
   readonly peerTls: string;
+  /** In a trial, where all nodes share one machine. */
+  readonly ports?: Ports;
 }
 
 /** A private key's path below the network's folder. */
 export function keyPath(member: string, what: string): string {
-  return join("keys", member, `${what}.key`);
+  return `keys/${member}/${what}.key`;
 }
 
-/** How a node's peer is called among machines; its orderer has the node's own name. */
-export const peerOf = (node: string): string => `${node}-peer`;
+export const hasKeys = (folder: string, member: string): boolean => existsSync(join(folder, keyPath(member, "admin")));
 
 /** `county-court` is CountyCourtMSP. */
 function mspIdOf(member: string): string {
@@ -60,7 +62,7 @@ export async function createMember(folder: string, { name, nodes }: Member): Pro
       orderer: await member(`${node.name}-orderer`, "orderer"),
       ordererTls: await tls(`${node.name}-orderer-tls`, node.name),
       peer: await member(`${node.name}-peer`, "peer"),
-      peerTls: await tls(`${node.name}-peer-tls`, peerOf(node.name)),
+      peerTls: await tls(`${node.name}-peer-tls`, nameOf("peer", node.name)),
     }),
   );
   const card: FabricCard = {

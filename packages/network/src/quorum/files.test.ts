@@ -57,11 +57,12 @@ test("compose: one project for a trial, whose node keys nobody else can read", a
   const out = join(folder, "out");
   const { written } = await writeFiles(path, "compose", out);
   const { services } = parse(readFileSync(join(out, "compose.yaml"), "utf8")) as {
-    services: Record<string, { ports: string[] }>;
+    services: Record<string, { ports?: string[] }>;
   };
-  assert.equal(Object.keys(services).length, 6);
-  for (const { ports } of Object.values(services)) assert.ok(ports.every((port) => port.startsWith("127.0.0.1:")));
-  assert.equal(statSync(join(out, "keys/court-1.key")).mode & 0o077, 0);
+  const published = Object.values(services).flatMap(({ ports = [] }) => ports);
+  assert.equal(new Set(published).size, 6 * 3);
+  assert.ok(published.every((port) => port.startsWith("127.0.0.1:")));
+  assert.equal(statSync(join(out, "court-1/node.key")).mode & 0o077, 0);
   assert.deepEqual(namesIn(out).sort(), [...written].sort());
   const again = await writeFiles(path, "compose", out);
   assert.deepEqual([again.written, again.unchanged.length], [[], written.length]);
@@ -83,9 +84,9 @@ test("real machines: each member's folder has its own keys alone, and opens the 
     }
   }
   const compose = parse(readFileSync(join(folder, "compose/court/10.1.3.4/compose.yaml"), "utf8")) as {
-    services: Record<string, { ports: string[] }>;
+    services: Record<string, { ports?: string[] }>;
   };
-  const open = Object.values(compose.services).flatMap(({ ports }) =>
+  const open = Object.values(compose.services).flatMap(({ ports = [] }) =>
     ports.filter((port) => !port.startsWith("127.0.0.1:")),
   );
   assert.deepEqual(open, ["30303:30303/tcp", "30303:30303/udp"]);

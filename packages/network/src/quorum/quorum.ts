@@ -1,22 +1,15 @@
 /** The kind `quorum`: nodes of Besu that agree by QBFT, on real machines. */
-import { checkFixed, type EvmNetwork, evmPathsOf, openCards } from "../evm/cards.ts";
+
+import { targetsOf } from "../deploy/targets.ts";
+import { checkFixed, evmPathsOf, openCards } from "../evm/cards.ts";
 import { createMemberKeys } from "../evm/keys.ts";
-import { join, replace } from "../evm/membership.ts";
+import { join, replace, requests } from "../evm/membership.ts";
 import { evmSettings } from "../evm/settings.ts";
 import { writeJson } from "../folder.ts";
-import type { FileOptions, MadeFiles, NetworkKind } from "../kind.ts";
-import { azureFiles } from "./azure/azure.ts";
-import { composeFiles } from "./compose.ts";
+import type { NetworkKind } from "../kind.ts";
+import { describeBesu } from "./deployment.ts";
 import { makeGenesis, type QbftGenesis } from "./genesis.ts";
-import { kubernetesFiles } from "./kubernetes.ts";
 import { acceptMember, invite, observe, openMember, removeMember, start } from "./members.ts";
-import { systemdFiles } from "./systemd.ts";
-
-const target = (
-  make: (network: EvmNetwork, options: FileOptions) => MadeFiles,
-): NonNullable<NetworkKind["targets"]["compose"]> => {
-  return async (network, options) => make(await openCards(network), options);
-};
 
 export const quorum: NetworkKind = {
   settings: evmSettings,
@@ -37,10 +30,6 @@ export const quorum: NetworkKind = {
   accept: acceptMember,
   remove: removeMember,
   replace,
-  targets: {
-    azure: target(azureFiles),
-    compose: target(composeFiles),
-    kubernetes: target(kubernetesFiles),
-    systemd: target(systemdFiles),
-  },
+  requests,
+  targets: targetsOf(async (network) => describeBesu(await openCards(network))),
 };

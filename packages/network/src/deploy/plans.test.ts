@@ -9,10 +9,11 @@ import { parseAllDocuments } from "yaml";
 import { noSchemas, openSchemas, type Resource } from "../../test-kit/arm.ts";
 import type { EvmNetwork } from "../evm/cards.ts";
 import type { Plan } from "../plan.ts";
+import { describeBesu } from "../quorum/deployment.ts";
+import { makeGenesis } from "../quorum/genesis.ts";
 import { makePlan } from "../read-plan.ts";
 import { azureFiles } from "./azure/azure.ts";
 import { composeFiles } from "./compose.ts";
-import { makeGenesis } from "./genesis.ts";
 import { kubernetesFiles } from "./kubernetes.ts";
 import { systemdFiles } from "./systemd.ts";
 
@@ -53,15 +54,15 @@ function networkOf(plan: Plan): Omit<EvmNetwork, "path"> {
 }
 
 function allFiles(plan: Plan): Record<string, string> {
-  const [bare, real] = [networkOf(plan), networkOf(withHosts(plan))];
+  const [bare, real] = [describeBesu(networkOf(plan)), describeBesu(networkOf(withHosts(plan)))];
   const made = {
     trial: composeFiles(bare),
     compose: composeFiles(real),
     kubernetes: kubernetesFiles(real),
     systemd: systemdFiles(real),
-    azure: azureFiles(bare, { withNotary: true }),
+    azure: azureFiles(bare, plan, { withNotary: true }),
   };
-  return Object.fromEntries(Object.entries(made).flatMap(([target, { files }]) => Object.entries(files).map(([name, text]) => [`${target}/${name}`, text]))); // biome-ignore format: one line
+  return Object.fromEntries(Object.entries(made).flatMap(([target, { files }]) => Object.entries(files).map(([name, text]) => [`${target}/${name}`, String(text)]))); // biome-ignore format: one line
 }
 
 /** Of a virtual machine's start, in bytes before they are encoded. */

@@ -1,8 +1,9 @@
 /** The form that the Azure portal shows for a member's template (createUiDefinition.json). */
+import type { Key } from "../deployment.ts";
 
-export function makeForm(nodes: readonly string[], withNotary = false): object {
-  const keys = nodes.map((node, at) => ({ node, element: `key${at + 1}` }));
-  const pairs = keys.map(({ node, element }) => `'"${node}":"', steps('keys').${element}, '"'`);
+/** @param account what the notary anchors with, where there is one */
+export function makeForm(machines: number, keys: readonly Key[], account: Omit<Key, "name"> | undefined): object {
+  const pairs = keys.map(({ name }, at) => `'"${name}":"', steps('keys').key${at + 1}, '"'`);
   return {
     $schema: "https://schema.management.azure.com/schemas/0.1.2-preview/CreateUIDefinition.MultiVm.json#",
     handler: "Microsoft.Azure.CreateUIDef",
@@ -24,10 +25,10 @@ export function makeForm(nodes: readonly string[], withNotary = false): object {
               name: "size",
               type: "Microsoft.Compute.SizeSelector",
               label: "Size of each node",
-              toolTip: "Besu needs 6 GiB of memory and an SSD.",
+              toolTip: "A node needs 8 GiB of memory and an SSD.",
               recommendedSizes: ["Standard_D4s_v5"],
               osPlatform: "Linux",
-              count: nodes.length,
+              count: machines,
             },
             textBox("user", "User name", {
               toolTip: "Who may sign in to the machines.",
@@ -44,9 +45,9 @@ export function makeForm(nodes: readonly string[], withNotary = false): object {
         {
           name: "keys",
           label: "Your nodes' keys",
-          elements: keys.map(({ node, element }) => passwordBox(element, node)),
+          elements: keys.map((key, at) => keyField(`key${at + 1}`, `Private key of ${key.name}`, key)),
         },
-        ...(withNotary ? [notaryStep] : []),
+        ...(account ? [notaryStep(account)] : []),
       ],
       outputs: {
         location: "[location()]",
@@ -55,7 +56,7 @@ export function makeForm(nodes: readonly string[], withNotary = false): object {
         adminUsername: "[steps('machines').user]",
         adminPublicKey: "[steps('machines').publicKey]",
         nodeKeys: `[parse(concat('{', ${pairs.join(", ',', ")}, '}'))]`,
-        ...(withNotary && notaryOutputs),
+        ...(account && notaryOutputs),
       },
     },
   };
@@ -79,7 +80,7 @@ const pem = (name: string, label: string, toolTip: string): object => ({
   options: { multiple: false, uploadMode: "file", openMode: "text", encoding: "UTF-8" },
 });
 
-const notaryStep = {
+const notaryStep = (account: Omit<Key, "name">): object => ({
   name: "notary",
   label: "Notary and portal",
   elements: [
@@ -125,9 +126,9 @@ const notaryStep = {
       message: "A client id: 32 hexadecimal digits with hyphens.",
     }),
     secretBox("applicationSecret", "Its client secret", "From the application's certificates and secrets."),
-    secretBox("account", "Your account on the ledger", "The content of keys/…/account.key in the network's folder."),
+    keyField("account", "The key that the notary anchors with", account),
   ],
-};
+});
 
 const notaryOutputs = {
   notaryName: "[steps('notary').name]",
@@ -153,12 +154,17 @@ function textBox(name: string, label: string, { toolTip, regex, message }: Rule)
   return { name, type: "Microsoft.Common.TextBox", label, toolTip, constraints };
 }
 
-function passwordBox(name: string, node: string): object {
+function keyField(name: string, label: string, { from, isHex }: Omit<Key, "name">): object {
+  const toolTip = `It is in ${from}, in the network's folder on your machine.`;
+  if (isHex !== true) {
+    const options = { multiple: false, uploadMode: "file", openMode: "binary" }; // gives base64
+    return { name, type: "Microsoft.Common.FileUpload", label, toolTip, constraints: { required: true }, options };
+  }
   return {
     name,
     type: "Microsoft.Common.PasswordBox",
-    label: { password: `Private key of ${node}`, confirmPassword: "The same again" },
-    toolTip: `The content of keys/…/${node}.key in the network's folder on your machine.`,
+    label: { password: label, confirmPassword: "The same again" },
+    toolTip,
     constraints: { required: true, regex: "^(0x)?[0-9a-fA-F]{64}$", validationMessage: "64 hexadecimal digits." },
     options: { hideConfirmation: true },
   };

@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { noSchemas, openSchemas, type Resource, type Schema } from "../../../test-kit/arm.ts";
+import { describeBesu } from "../../quorum/deployment.ts";
 import { makePlan } from "../../read-plan.ts";
 import { azureFiles } from "./azure.ts";
 
@@ -14,10 +15,9 @@ function makeFiles(withNotary = false): Record<string, { parameters: Schema; res
     nodes: nodes.map((node) => ({ name: node.name, validator: `0x${"22".repeat(20)}`, id: "33".repeat(64) })),
   }));
   return Object.fromEntries(
-    Object.entries(azureFiles({ plan, cards, genesis: {} }, { withNotary }).files).map(([name, text]) => [
-      name,
-      JSON.parse(text),
-    ]),
+    Object.entries(azureFiles(describeBesu({ plan, cards, genesis: {} }), plan, { withNotary }).files)
+      .filter(([name]) => name.endsWith(".json"))
+      .map(([name, text]) => [name, JSON.parse(String(text))]),
   );
 }
 

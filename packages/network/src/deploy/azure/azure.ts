@@ -1,0 +1,90 @@
+/** Azure, also Azure Government: for each member a template, and the form that the Azure portal shows for it. */
+import { AttestryError } from "@attestry/core";
+import type { FileOptions, MadeFiles } from "../../kind.ts";
+import type { Plan, PlannedNode } from "../../plan.ts";
+import type { Deployment, Key } from "../deployment.ts";
+import { aliasesOf, inFolder, json, type Machine, placeNodes, publicFiles } from "../machines.ts";
+import { monitoringFiles } from "../monitoring.ts";
+import { makeForm } from "./form.ts";
+import { nodeScript } from "./node-machine.ts";
+import { makeTemplate } from "./template.ts";
+
+/** Nodes with a `host` in the plan run elsewhere. A member gives its keys when it deploys, and they go into its key vault. */
+export function azureFiles(deployment: Deployment, plan: Plan, { withNotary = false }: FileOptions): MadeFiles {
+  const { metrics } = deployment;
+  const all = placeNodes(deployment, (node) => nameOnAzure(deployment, node));
+  const onAzure = all.filter((_, at) => deployment.nodes[at]?.host === undefined);
+  if (onAzure.length === 0) {
+    throw new AttestryError("USAGE", 'Every node has a "host" in network.yaml. Delete it for those that run on Azure.');
+  }
+  const dashboard = monitoringFiles(metrics, []).files["monitoring/dashboard.json"] ?? "";
+  const folders = plan.members.map(({ name, range }, place) => {
+    const own = onAzure.filter(({ member }) => member === name);
+    if (own.length === 0) return undefined;
+    const number = range ?? place;
+    const near = own
+      .filter(({ region }) => withNotary && region === own[0]?.region)
+      .map((node, at) => ({ ...node, host: `10.${number}.0.${at + 4}` }));
+    const notary = withNotary ? deployment.notaryOf(name, near) : undefined;
+    const nodes = own.map((node) => {
+      const privateAddress = near.find((one) => one.name === node.name)?.host;
+      const aliases = aliasesOf(
+        deployment,
+        all.filter((one) => one !== node),
+      );
+      const offered = privateAddress === undefined ? undefined : notary?.port;
+      return { ...node, privateAddress, script: nodeScript(node, { metrics, aliases, offered }) };
+    });
+    const named = own.flatMap(({ programs }) => programs.flatMap((program) => program.keys));
+    const keys = [...new Map(named.map((key) => [key.name, key])).values()];
+    const files = {
+      "mainTemplate.json": json(makeTemplate({ number, nodes, keys, notary })),
+      "createUiDefinition.json": json(makeForm(nodes.length, keys, notary?.key)),
+      "keys.sh": keysScript(keys, notary?.key),
+      "backup.sh": backupScript(own, withNotary),
+      "dashboard.json": dashboard,
+    };
+    return inFolder(name, publicFiles(files), deployment.extras?.("azure", own));
+  });
+  return inFolder("", ...folders);
+}
+
+/** A name that Azure gives a public address, known before there is one. @throws USAGE for a region that is none of Azure's */
+export function nameOnAzure({ id }: Pick<Deployment, "id">, { name, region }: PlannedNode): string {
+  if (!/^[a-z]+[0-9]?$/.test(region) || region === "local") {
+    const message = `"${region}" is no region of Azure. Write one like usgovvirginia for ${name} in network.yaml.`;
+    throw new AttestryError("USAGE", message);
+  }
+  const domain = /^us(gov|dod)/.test(region) ? "cloudapp.usgovcloudapi.net" : "cloudapp.azure.com";
+  return `ledger-${id}-${name}.${region}.${domain}`;
+}
+
+function keysScript(keys: readonly Key[], account: Omit<Key, "name"> | undefined): string {
+  const read = ({ from, isHex }: Omit<Key, "name">): string =>
+    `"$(${isHex === true ? "cat" : "base64"} < ${from} | tr -d '\\n')"`;
+  const files = [...keys, ...(account === undefined ? [] : [account])].map(({ from }) => from);
+  return `#!/bin/sh
+# Prints your keys as the template's parameters: sh keys.sh FOLDER-OF-THE-NETWORK
+set -eu
+cd "\${1:?Name the folder of the network.}"
+ls ${files.join(" ")} >/dev/null
+cat <<END
+{ ${account === undefined ? "" : `"accountKey": { "value": ${read(account)} },\n  `}"nodeKeys": { "value": {
+${keys.map((key) => `    "${key.name}": ${read(key)}`).join(",\n")}
+} } }
+END
+`;
+}
+
+function backupScript(machines: readonly Machine[], withNotary: boolean): string {
+  return `#!/bin/sh
+# Takes a snapshot of each machine's data disk while it runs. Needs Azure's command line.
+set -eu
+group=\${1:?Name the resource group.}
+for name in ${machines.map(({ name }) => name).join(" ")}${withNotary ? " notary" : ""}; do
+  show() { az vm show --resource-group "$group" --name "$name" --query "$1" --output tsv; }
+  az snapshot create --resource-group "$group" --name "$name-$(date -u +%Y%m%d-%H%M%S)" --incremental true \\
+    --location "$(show location)" --source "$(show 'storageProfile.dataDisks[0].managedDisk.id')" --output none
+done
+`;
+}

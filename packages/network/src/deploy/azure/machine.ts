@@ -1,0 +1,185 @@
+/**
+ * A virtual machine that runs containers, with a public name and a disk that stays. Azure never changes what a machine does at
+ * its first start, so that is the same for all. The rest is a script, which each deployment runs again.
+ */
+import { dirname } from "node:path/posix";
+import { gzipSync } from "node:zlib";
+import type { Content } from "../../kind.ts";
+import { yaml } from "../machines.ts";
+import { addressId, api, groupId, identityId, idOf, networkId, subnetId } from "./resources.ts";
+
+export interface VirtualMachine {
+  readonly name: string;
+  readonly region: string;
+  readonly subnet: string;
+  /** The first part of its public name. */
+  readonly label: string;
+  readonly privateAddress?: string | undefined;
+  /** Its security group, where its subnet has none. */
+  readonly group?: string;
+  readonly identity: string;
+  /** GiB */
+  readonly disk: number;
+  /** An expression. */
+  readonly script: string;
+  /** Ids of what the script needs. */
+  readonly after: readonly string[];
+}
+
+export const scriptId = (machine: string): string =>
+  idOf("Microsoft.Compute/virtualMachines/runCommands", machine, "configure");
+
+export function machineResources(machine: VirtualMachine): object[] {
+  const { name, region: location, privateAddress, group } = machine;
+  const identity = `[${identityId(machine.identity)}]`;
+  const networkInterface = `[${idOf("Microsoft.Network/networkInterfaces", name)}]`;
+  const addresses = {
+    subnet: { id: `[${subnetId(location, machine.subnet)}]` },
+    publicIPAddress: { id: `[${addressId(name)}]` },
+    ...(privateAddress && { privateIPAllocationMethod: "Static", privateIPAddress: privateAddress }),
+  };
+  return [
+    {
+      type: "Microsoft.Network/publicIPAddresses",
+      apiVersion: api.network,
+      name,
+      location,
+      sku: { name: "Standard" },
+      properties: { publicIPAllocationMethod: "Static", dnsSettings: { domainNameLabel: machine.label } },
+    },
+    {
+      type: "Microsoft.Network/networkInterfaces",
+      apiVersion: api.network,
+      name,
+      location,
+      dependsOn: [addressId(name), networkId(location), ...(group ? [groupId(group)] : [])].map((id) => `[${id}]`),
+      properties: {
+        ...(group && { networkSecurityGroup: { id: `[${groupId(group)}]` } }),
+        ipConfigurations: [{ name: group ?? "node", properties: addresses }],
+      },
+    },
+    {
+      type: "Microsoft.Compute/virtualMachines",
+      apiVersion: api.machine,
+      name,
+      location,
+      dependsOn: [networkInterface, identity],
+      identity: { type: "UserAssigned", userAssignedIdentities: { [identity]: {} } },
+      properties: { ...profilesOf(machine), networkProfile: { networkInterfaces: [{ id: networkInterface }] } },
+    },
+    {
+      type: "Microsoft.Compute/virtualMachines/runCommands",
+      apiVersion: api.machine,
+      name: `${name}/configure`,
+      location,
+      dependsOn: [idOf("Microsoft.Compute/virtualMachines", name), ...machine.after].map((id) => `[${id}]`),
+      properties: {
+        source: { script: `[${machine.script}]` },
+        timeoutInSeconds: 1800,
+        treatFailureAsDeploymentFailure: true,
+      },
+    },
+  ];
+}
+
+function profilesOf({ name, disk }: VirtualMachine): object {
+  const managedDisk = { storageAccountType: "Premium_LRS" };
+  const key = {
+    path: "[format('/home/{0}/.ssh/authorized_keys', parameters('adminUsername'))]",
+    keyData: "[parameters('adminPublicKey')]",
+  };
+  return {
+    hardwareProfile: { vmSize: "[parameters('vmSize')]" },
+    storageProfile: {
+      imageReference: { publisher: "Canonical", offer: "ubuntu-24_04-lts", sku: "server", version: "latest" },
+      osDisk: { createOption: "FromImage", managedDisk },
+      // It stays when the machine is deleted: a validator that comes back without its disk endangers the others.
+      dataDisks: [{ lun: 0, createOption: "Empty", diskSizeGB: disk, managedDisk, deleteOption: "Detach" }],
+    },
+    osProfile: {
+      computerName: name,
+      adminUsername: "[parameters('adminUsername')]",
+      customData: "[base64(variables('firstStart'))]",
+      linuxConfiguration: { disablePasswordAuthentication: true, ssh: { publicKeys: [key] } },
+    },
+  };
+}
+
+const device = "/dev/disk/azure/scsi1/lun0";
+
+export const firstStart: string = `#cloud-config\n${yaml({
+  package_update: true,
+  packages: ["docker.io", "curl", "jq", "chrony", "prometheus"],
+  disk_setup: { [device]: { table_type: "gpt", layout: true, overwrite: false } },
+  fs_setup: [{ device, partition: 1, filesystem: "ext4", overwrite: false }],
+  mounts: [[`${device}-part1`, "/srv", "ext4", "defaults,nofail", "0", "2"]],
+})}`;
+
+/** Written into scripts when the template is deployed: the vault's address, and the client id of the machine's identity. */
+export const vaultMark = "__VAULT__";
+export const identityMark = "__IDENTITY__";
+
+/** Begins a script in which `secret NAME` prints a secret of the machine's vault. */
+export const withSecrets: string = `#!/bin/sh
+set -eu
+umask 077
+vault='${vaultMark}'
+vault="\${vault%/}"
+identity='http://169.254.169.254/metadata/identity/oauth2/token?api-version=2018-02-01&client_id=${identityMark}'
+resource="https://\${vault#https://*.}"
+token=$(curl -fsS --retry 10 --retry-all-errors -H Metadata:true "$identity&resource=$resource" | jq -r .access_token)
+secret() {
+  answer=$(curl -fsS --retry 5 -H "Authorization: Bearer $token" "$vault/secrets/$1?api-version=7.4") || return 1
+  printf '%s' "$answer" | jq -r .value
+}
+`;
+
+/**
+ * The script of a deployment: it writes the files, and restarts the services.
+ * @param files by their absolute paths. Long ones are compressed, so marks in them stay as they are.
+ * @param services by name: a script that runs the container of that name
+ */
+export function configureScript(
+  files: Readonly<Record<string, Content>>,
+  services: Readonly<Record<string, string>>,
+): string {
+  const names = Object.keys(services).join(" ");
+  const units = Object.entries(services).flatMap(([name, script]) => [
+    writeText(`/usr/local/sbin/${name}`, script),
+    writeText(`/etc/systemd/system/${name}.service`, unitOf(name)),
+  ]);
+  return `#!/bin/bash
+set -eu
+cloud-init status --wait >/dev/null || true
+mkdir -p ${[...new Set(Object.keys(files).map(dirname))].join(" ")}
+${[...Object.entries(files).map(([path, content]) => writeFile(path, content)), ...units].join("")}systemctl daemon-reload
+systemctl enable ${names}
+systemctl restart ${names}
+`;
+}
+
+const writeText = (path: string, text: string): string => `cat > ${path} <<'END_OF_FILE'\n${text}END_OF_FILE\n`;
+
+function writeFile(path: string, content: Content): string {
+  const isPlain = typeof content === "string" && content.length < 4096 && content.endsWith("\n");
+  if (isPlain && !content.includes("END_OF_FILE")) return writeText(path, content);
+  return `echo ${gzipSync(content).toString("base64")} | base64 -d | gunzip > ${path}\n`;
+}
+
+const unitOf = (name: string): string => `[Unit]
+Description=The container ${name}
+Wants=network-online.target time-sync.target
+After=network-online.target time-sync.target docker.service
+Requires=docker.service
+RequiresMountsFor=/srv
+
+[Service]
+ExecStartPre=-/usr/bin/docker rm -f ${name}
+ExecStart=/bin/sh /usr/local/sbin/${name}
+ExecStop=/usr/bin/docker stop -t 60 ${name}
+Restart=always
+RestartSec=10
+
+[Install]
+WantedBy=multi-user.target
+`;

@@ -1,0 +1,85 @@
+/** What a node's machine does: gets its keys from the vault, runs its programs, and has Prometheus watch them. */
+import { dirname } from "node:path/posix";
+import type { Key, Metrics, Program } from "../deployment.ts";
+import {
+  type Alias,
+  containerPlace,
+  inFolder,
+  type Machine,
+  portTest,
+  printHosts,
+  programFiles,
+  protocolsOf,
+  shellWord,
+} from "../machines.ts";
+import { monitoringFiles, scrapedOf } from "../monitoring.ts";
+import { configureScript, withSecrets } from "./machine.ts";
+
+export interface NodeSetting {
+  readonly metrics: Metrics;
+  /** Of the other machines' programs. */
+  readonly aliases: readonly Alias[];
+  /** The port that the member's notary reaches. */
+  readonly offered: number | undefined;
+}
+
+/** It ends when the programs answer: only then does the deployment go on to the member's next machine. */
+export function nodeScript(machine: Machine, { metrics, aliases, offered }: NodeSetting): string {
+  const { programs } = machine;
+  const own = programs.map((program) => inFolder(program.name, programFiles(program, containerPlace(program))));
+  const monitoring = monitoringFiles(
+    metrics,
+    scrapedOf(machine, (_, port) => `127.0.0.1:${port}`),
+  );
+  const files = {
+    ...inFolder("/etc/ledger", ...own, monitoring).files,
+    "/etc/default/prometheus":
+      'ARGS="--config.file=/etc/ledger/monitoring/prometheus.yml --web.listen-address=127.0.0.1:9090"\n',
+    "/etc/ledger/hosts.sh": hostsScript(aliases),
+    "/etc/cron.d/ledger": "* * * * * root sh /etc/ledger/hosts.sh\n",
+  };
+  const services = programs.map((program) => [`ledger-${program.product}`, startScript(program, offered)]);
+  const waiting = programs.map(
+    (one) => `until docker exec ledger-${one.product} bash -c '${portTest(one)}' 2>/dev/null; do sleep 5; done\n`,
+  );
+  return `${configureScript(files, Object.fromEntries(services))}systemctl restart prometheus\n${waiting.join("")}`;
+}
+
+/** Other members' machines may come later. The file is written in place, so that running containers see it. */
+function hostsScript(aliases: readonly Alias[]): string {
+  return `umask 022\nhosts=$(echo 127.0.0.1 localhost\n${printHosts(aliases)})\necho "$hosts" > /etc/ledger/hosts\n`;
+}
+
+/** Keys are in memory alone, and asked for again at each start. */
+function startScript(program: Program, offered: number | undefined): string {
+  const { name, product, container } = program;
+  const place = containerPlace(program);
+  const { command, arguments: words, environment = {} } = program.configure(place);
+  const [config, data] = [`/run/ledger/${name}`, `/srv/ledger/${product}`];
+  const published = program.ports.flatMap((port) => {
+    const at = port.reach === "members" || port.number === offered ? "" : "127.0.0.1:";
+    return port.reach === "node"
+      ? []
+      : protocolsOf(port).map((protocol) => `${at}${port.number}:${port.number}/${protocol}`);
+  });
+  const options = [
+    ...["--name", `ledger-${product}`, "--network", "ledger", "--network-alias", name, "--log-driver", "local"],
+    ...(container.user === undefined ? [] : ["--user", String(container.user)]),
+    ...published.flatMap((port) => ["-p", port]),
+    ...["-v", `${config}:${place.config}:ro`, "-v", `${data}:${place.data}`, "-v", "/etc/ledger/hosts:/etc/hosts:ro"],
+    ...Object.entries(environment).flatMap(([variable, value]) => ["-e", `${variable}=${value}`]),
+    ...(command === undefined ? [] : ["--entrypoint", command]),
+  ];
+  return `${withSecrets}mkdir -p ${config} ${data}
+cp -R /etc/ledger/${name}/. ${config}
+${program.keys.map((key) => fetchKey(key, `${config}/${key.path}`)).join("")}chown -R ${container.user ?? 0} ${config} ${data}
+sh /etc/ledger/hosts.sh
+docker network inspect ledger >/dev/null 2>&1 || docker network create ledger
+exec docker run ${[...options, container.image, ...words].map(shellWord).join(" ")}
+`;
+}
+
+/** Lines of a script that begins `withSecrets`. */
+export function fetchKey({ name, isHex }: Key, file: string): string {
+  return `key=$(secret ${name})\nmkdir -p ${dirname(file)}\necho "$key"${isHex === true ? "" : " | base64 -d"} > ${file}\n`;
+}

@@ -1,0 +1,128 @@
+/** Where the notary keeps things: its database (Azure SQL or PostgreSQL), and Blob Storage for records. */
+import { addressId, api, clientOf, identityId, idOf, networkId, roleResource, roles, subnetId } from "./resources.ts";
+
+const name = "parameters('notaryName')";
+const sqlId = idOf("Microsoft.Sql/servers", name);
+export const storageId: string = idOf("Microsoft.Storage/storageAccounts", name);
+export const postgresId: string = idOf("Microsoft.DBforPostgreSQL/flexibleServers", name);
+const isSql = "[equals(parameters('database'), 'azure-sql')]";
+const isPostgres = "[equals(parameters('database'), 'postgresql')]";
+
+export const databaseUrl: string =
+  `[if(equals(parameters('database'), 'azure-sql'), format('sqlserver://{0}{1}/attestry', ${name}, environment().suffixes.sqlServerHostname), ` +
+  `format('postgres://attestry:{0}@{1}/attestry', uriComponent(parameters('databasePassword')), reference(${postgresId}, '${api.postgres}').fullyQualifiedDomainName))]`;
+
+/** Reached from the notary's subnet alone. Blobs are not versioned: what is erased is gone. */
+export function storageResources(region: string): object[] {
+  const child = { apiVersion: api.storage, dependsOn: [`[${storageId}]`] };
+  return [
+    {
+      type: "Microsoft.Storage/storageAccounts",
+      apiVersion: api.storage,
+      name: `[${name}]`,
+      location: region,
+      kind: "StorageV2",
+      sku: { name: "Standard_ZRS" },
+      dependsOn: [`[${networkId(region)}]`],
+      properties: {
+        minimumTlsVersion: "TLS1_2",
+        supportsHttpsTrafficOnly: true,
+        allowBlobPublicAccess: false,
+        allowSharedKeyAccess: false,
+        networkAcls: {
+          defaultAction: "Deny",
+          bypass: "None",
+          virtualNetworkRules: [{ id: `[${subnetId(region, "notary")}]`, action: "Allow" }],
+        },
+      },
+    },
+    {
+      type: "Microsoft.Storage/storageAccounts/blobServices",
+      name: `[format('{0}/default', ${name})]`,
+      ...child,
+      properties: { isVersioningEnabled: false, deleteRetentionPolicy: { enabled: false } },
+    },
+    {
+      type: "Microsoft.Storage/storageAccounts/blobServices/containers",
+      name: `[format('{0}/default/records', ${name})]`,
+      ...child,
+      dependsOn: [`[resourceId('Microsoft.Storage/storageAccounts/blobServices', ${name}, 'default')]`],
+      properties: { publicAccess: "None" },
+    },
+    roleResource("notary", roles.blobs, storageId),
+  ];
+}
+
+/** One of the two. Only the notary's address is let in. */
+export function databaseResources(region: string): object[] {
+  const address = `[reference(${addressId("notary")}, '${api.network}').ipAddress]`;
+  const rule = { startIpAddress: address, endIpAddress: address };
+  const sql = { apiVersion: api.sql, condition: isSql };
+  const postgres = { apiVersion: api.postgres, condition: isPostgres };
+  return [
+    {
+      type: "Microsoft.Sql/servers",
+      ...sql,
+      name: `[${name}]`,
+      location: region,
+      dependsOn: [`[${identityId("notary")}]`],
+      properties: {
+        minimalTlsVersion: "1.2",
+        publicNetworkAccess: "Enabled",
+        administrators: {
+          administratorType: "ActiveDirectory",
+          principalType: "Application",
+          login: "notary",
+          sid: `[${clientOf("notary")}]`,
+          tenantId: "[subscription().tenantId]",
+          azureADOnlyAuthentication: true,
+        },
+      },
+    },
+    {
+      type: "Microsoft.Sql/servers/databases",
+      ...sql,
+      name: `[format('{0}/attestry', ${name})]`,
+      location: region,
+      dependsOn: [`[${sqlId}]`],
+      sku: { name: "GP_Gen5_2" },
+      properties: {},
+    },
+    {
+      type: "Microsoft.Sql/servers/firewallRules",
+      ...sql,
+      name: `[format('{0}/notary', ${name})]`,
+      dependsOn: [`[${sqlId}]`, `[${addressId("notary")}]`],
+      properties: rule,
+    },
+    {
+      type: "Microsoft.DBforPostgreSQL/flexibleServers",
+      ...postgres,
+      name: `[${name}]`,
+      location: region,
+      sku: { name: "Standard_D2ds_v4", tier: "GeneralPurpose" },
+      properties: {
+        version: "16",
+        administratorLogin: "attestry",
+        administratorLoginPassword: "[parameters('databasePassword')]",
+        storage: { storageSizeGB: 128 },
+        // A standby in another zone exists in Virginia alone; both kinds are synchronous.
+        highAvailability: { mode: region === "usgovvirginia" ? "ZoneRedundant" : "SameZone" },
+      },
+    },
+    {
+      type: "Microsoft.DBforPostgreSQL/flexibleServers/databases",
+      ...postgres,
+      name: `[format('{0}/attestry', ${name})]`,
+      dependsOn: [`[${postgresId}]`],
+      properties: { charset: "UTF8" },
+    },
+    {
+      type: "Microsoft.DBforPostgreSQL/flexibleServers/firewallRules",
+      ...postgres,
+      name: `[format('{0}/notary', ${name})]`,
+      dependsOn: [`[${postgresId}]`, `[${addressId("notary")}]`],
+      properties: rule,
+    },
+  ];
+}

@@ -1,0 +1,99 @@
+/**
+ * The whole service beside a member's nodes: a machine with notary and portal, its database (Azure SQL or PostgreSQL), Blob Storage
+ * for records, and a Key Vault of its own with the records' key and the notary's secrets. Nothing in it names a cloud.
+ */
+import { machineResources } from "./machine.ts";
+import { marks } from "./notary-machine.ts";
+import { databaseResources, databaseUrl, postgresId, storageId, storageResources } from "./notary-storage.ts";
+import {
+  api,
+  clientOf,
+  filled,
+  groupResource,
+  identityResource,
+  roleResource,
+  roles,
+  secretResource,
+  vaultId,
+  vaultResource,
+  vaultUri,
+} from "./resources.ts";
+
+const text = (description: string, more: object = {}): object => ({
+  type: "string",
+  ...more,
+  metadata: { description },
+});
+const secret = (description: string, more: object = {}): object => ({
+  type: "secureString",
+  ...more,
+  metadata: { description },
+});
+
+export const notaryParameters: Readonly<Record<string, object>> = {
+  notaryName: text(
+    "Begins the names of the notary's services: small letters and digits. Nobody else on Azure has it.",
+    {
+      minLength: 3,
+      maxLength: 20,
+    },
+  ),
+  notaryImage: text("The notary's container image, with the drivers for Azure and PostgreSQL (docs/install.md)."),
+  publicUrl: text("The portal's address, such as https://notary.county.gov. Point it to the machine's address."),
+  database: text("Where log and records' catalogue are.", {
+    defaultValue: "azure-sql",
+    allowedValues: ["azure-sql", "postgresql"],
+  }),
+  databasePassword: secret("For postgresql: the password of its administrator. Azure SQL needs none.", {
+    defaultValue: "",
+  }),
+  passphrase: secret("Encrypts the notary's keys. Keep a copy: without it they are lost.", { minLength: 12 }),
+  tlsCertificate: secret("Certificate chain and private key for the portal's address, as PEM."),
+  entraApplication: text("Client id of the application that the notary is in Entra ID."),
+  entraSecret: secret("The client secret of that application."),
+  accountKey: secret("The key that the notary anchors with, as keys.sh prints it."),
+};
+
+const name = "parameters('notaryName')";
+
+export function notaryResources(region: string): object[] {
+  const script = filled("notaryScript", {
+    [marks.image]: "parameters('notaryImage')",
+    [marks.vault]: vaultUri(name),
+    [marks.identity]: clientOf("notary"),
+    [marks.blobs]: `reference(${storageId}, '${api.storage}').primaryEndpoints.blob`,
+    [marks.publicUrl]: "parameters('publicUrl')",
+    [marks.login]: "environment().authentication.loginEndpoint",
+    [marks.tenant]: "subscription().tenantId",
+    [marks.application]: "parameters('entraApplication')",
+  });
+  const names = { name: "notary", subnet: "notary", group: "notary", identity: "notary", label: `[${name}]` };
+  return [
+    identityResource("notary", region),
+    ...vaultResources(region),
+    ...storageResources(region),
+    ...databaseResources(region),
+    groupResource("notary", region, [{ name: "portal", from: "Internet", port: 443 }]),
+    ...machineResources({ ...names, region, disk: 64, script, after: [vaultId(name), storageId] }),
+  ];
+}
+
+function vaultResources(region: string): object[] {
+  return [
+    vaultResource(name, region),
+    {
+      type: "Microsoft.KeyVault/vaults/keys",
+      apiVersion: api.vault,
+      name: `[format('{0}/records', ${name})]`,
+      dependsOn: [`[${vaultId(name)}]`],
+      properties: { kty: "RSA", keySize: 3072, keyOps: ["wrapKey", "unwrapKey"] },
+    },
+    secretResource(name, "database", databaseUrl, [postgresId]),
+    secretResource(name, "passphrase", "[parameters('passphrase')]"),
+    secretResource(name, "tls", "[parameters('tlsCertificate')]"),
+    secretResource(name, "entra", "[parameters('entraSecret')]"),
+    secretResource(name, "account", "[parameters('accountKey')]"),
+    roleResource("notary", roles.secrets, vaultId(name)),
+    roleResource("notary", roles.keys, vaultId(name)),
+  ];
+}

@@ -1,0 +1,132 @@
+/** The parts of a template that the nodes and the notary both have. An `id` is an expression without its brackets. */
+
+/** The oldest versions that Microsoft's checks still accept: Azure Government has new ones later. */
+export const api = {
+  network: "2025-01-01",
+  machine: "2025-04-01",
+  identity: "2024-11-30",
+  vault: "2026-02-01",
+  role: "2022-04-01",
+  storage: "2025-01-01",
+  sql: "2025-01-01",
+  postgres: "2025-08-01",
+} as const;
+
+/** Built-in roles: read secrets; wrap and unwrap with keys; read and write blobs. */
+export const roles = {
+  secrets: "4633458b-17de-408a-b874-0445c86b69e6",
+  keys: "12338af0-0e69-4776-bea7-57ae8d297424",
+  blobs: "ba92f5b4-2d11-453d-a403-e96b0029c9fe",
+} as const;
+
+/** @param names as they are, or `parameters('…')` */
+export const idOf = (type: string, ...names: readonly string[]): string =>
+  `resourceId('${type}', ${names.map((name) => (name.startsWith("parameters(") ? name : `'${name}'`)).join(", ")})`;
+
+export const identityId = (name: string): string => idOf("Microsoft.ManagedIdentity/userAssignedIdentities", name);
+export const addressId = (name: string): string => idOf("Microsoft.Network/publicIPAddresses", name);
+export const vaultId = (name: string): string => idOf("Microsoft.KeyVault/vaults", name);
+export const groupId = (name: string): string => idOf("Microsoft.Network/networkSecurityGroups", name);
+export const networkId = (region: string): string => idOf("Microsoft.Network/virtualNetworks", `ledger-${region}`);
+export const subnetId = (region: string, name: string): string =>
+  idOf("Microsoft.Network/virtualNetworks/subnets", `ledger-${region}`, name);
+
+export const clientOf = (identity: string): string => `reference(${identityId(identity)}, '${api.identity}').clientId`;
+export const vaultUri = (name: string): string => `reference(${vaultId(name)}, '${api.vault}').vaultUri`;
+
+/** A variable of the template, with expressions in the place of its marks. */
+export function filled(variable: string, values: Readonly<Record<string, string>>): string {
+  return Object.entries(values).reduce(
+    (text, [mark, value]) => `replace(${text}, '${mark}', ${value})`,
+    `variables('${variable}')`,
+  );
+}
+
+export function identityResource(name: string, location: string): object {
+  return {
+    type: "Microsoft.ManagedIdentity/userAssignedIdentities",
+    apiVersion: api.identity,
+    name,
+    location,
+    properties: {},
+  };
+}
+
+export function vaultResource(name: string, location: string): object {
+  return {
+    type: "Microsoft.KeyVault/vaults",
+    apiVersion: api.vault,
+    name: `[${name}]`,
+    location,
+    properties: {
+      tenantId: "[subscription().tenantId]",
+      sku: { family: "A", name: "standard" },
+      enableRbacAuthorization: true,
+      enableSoftDelete: true,
+      enablePurgeProtection: true,
+    },
+  };
+}
+
+export function secretResource(vault: string, name: string, value: string, after: readonly string[] = []): object {
+  return {
+    type: "Microsoft.KeyVault/vaults/secrets",
+    apiVersion: api.vault,
+    name: `[format('{0}/${name}', ${vault})]`,
+    dependsOn: [vaultId(vault), ...after].map((id) => `[${id}]`),
+    properties: { value },
+  };
+}
+
+/** @param name Azure refuses the same assignment under a second one */
+export function roleResource(
+  identity: string,
+  role: string,
+  scope: string,
+  name = `guid(${scope}, '${identity}', '${role}')`,
+): object {
+  return {
+    type: "Microsoft.Authorization/roleAssignments",
+    apiVersion: api.role,
+    name: `[${name}]`,
+    scope: `[${scope}]`,
+    dependsOn: [`[${scope}]`, `[${identityId(identity)}]`],
+    properties: {
+      principalId: `[reference(${identityId(identity)}, '${api.identity}').principalId]`,
+      principalType: "ServicePrincipal",
+      roleDefinitionId: `[subscriptionResourceId('Microsoft.Authorization/roleDefinitions', '${role}')]`,
+    },
+  };
+}
+
+export interface Rule {
+  readonly name: string;
+  readonly from: string;
+  readonly port: number;
+  readonly udp?: boolean | undefined;
+  readonly access?: "Deny";
+}
+
+/** The first rule that fits decides. */
+export function groupResource(name: string, location: string, rules: readonly Rule[]): object {
+  const securityRules = rules.map((rule, at) => ({
+    name: rule.name,
+    properties: {
+      priority: 100 + 10 * at,
+      direction: "Inbound",
+      access: rule.access ?? "Allow",
+      protocol: rule.udp === true ? "*" : "Tcp",
+      sourceAddressPrefix: rule.from,
+      sourcePortRange: "*",
+      destinationAddressPrefix: "*",
+      destinationPortRange: String(rule.port),
+    },
+  }));
+  return {
+    type: "Microsoft.Network/networkSecurityGroups",
+    apiVersion: api.network,
+    name,
+    location,
+    properties: { securityRules },
+  };
+}

@@ -1,0 +1,132 @@
+/**
+ * An Azure Resource Manager template for one member's nodes, for Azure Government as for the public cloud: a virtual machine each,
+ * with a disk of its own, a fixed name that the other members reach, and its key in the member's Key Vault.
+ */
+import type { Key, NotaryAccess } from "../deployment.ts";
+import { type Machine, openPorts } from "../machines.ts";
+import { firstStart, identityMark, machineResources, scriptId, vaultMark } from "./machine.ts";
+import { notaryParameters, notaryResources } from "./notary.ts";
+import { notaryScript } from "./notary-machine.ts";
+import {
+  api,
+  clientOf,
+  filled,
+  groupId,
+  groupResource,
+  identityResource,
+  idOf,
+  type Rule,
+  roleResource,
+  roles,
+  secretResource,
+  vaultId,
+  vaultResource,
+  vaultUri,
+} from "./resources.ts";
+
+export interface MemberOnAzure {
+  /** Decides its address ranges. */
+  readonly number: number;
+  readonly nodes: readonly (Machine & { readonly script: string; readonly privateAddress: string | undefined })[];
+  readonly keys: readonly Key[];
+  /** Where the whole service is wanted beside the nodes. It runs in the first one's region. */
+  readonly notary: NotaryAccess | undefined;
+}
+
+const parameters = {
+  location: {
+    type: "string",
+    defaultValue: "[resourceGroup().location]",
+    metadata: { description: "Where the key vault is. Each node's region is in the plan." },
+  },
+  vaultName: {
+    type: "string",
+    minLength: 3,
+    maxLength: 24,
+    metadata: { description: "Name of a new key vault, which no other vault of Azure has." },
+  },
+  adminUsername: { type: "string", metadata: { description: "Who may sign in to the machines." } },
+  adminPublicKey: { type: "string", metadata: { description: "That person's public SSH key." } },
+  vmSize: {
+    type: "string",
+    defaultValue: "Standard_D4s_v5",
+    metadata: { description: "Size of each machine. A node needs 8 GiB of memory and an SSD." },
+  },
+  nodeKeys: {
+    type: "secureObject",
+    metadata: { description: "The nodes' private keys, as keys.sh prints them. They go into the key vault." },
+  },
+};
+
+const vault = "parameters('vaultName')";
+const identity = "ledger-nodes";
+
+export function makeTemplate(member: MemberOnAzure): object {
+  const { nodes, keys, notary } = member;
+  const regions = [...new Set(nodes.map(({ region }) => region))];
+  const secrets = keys.map(({ name }) => idOf("Microsoft.KeyVault/vaults/secrets", vault, name));
+  const machines = nodes.flatMap((node, at) => {
+    const before = nodes[at - 1]; // one after the other, so that the network goes on
+    return machineResources({
+      ...node,
+      subnet: "nodes",
+      label: node.host.split(".")[0] ?? "",
+      identity,
+      disk: node.programs.reduce((sum, { needs }) => sum + needs.disk, 0),
+      script: filled(node.name, { [vaultMark]: vaultUri(vault), [identityMark]: clientOf(identity) }),
+      after: before === undefined ? [vaultId(vault), ...secrets] : [scriptId(before.name)],
+    });
+  });
+  return {
+    $schema: "https://schema.management.azure.com/schemas/2019-04-01/deploymentTemplate.json#",
+    contentVersion: "1.0.0.0",
+    parameters: { ...parameters, ...(notary && notaryParameters) },
+    // An expression may have 24,576 characters; the machines' scripts can be longer.
+    variables: {
+      firstStart,
+      ...Object.fromEntries(nodes.map(({ name, script }) => [name, script])),
+      ...(notary && { notaryScript: notaryScript(notary) }),
+    },
+    resources: [
+      identityResource(identity, "[parameters('location')]"),
+      vaultResource(vault, "[parameters('location')]"),
+      ...keys.map(({ name }) => secretResource(vault, name, `[parameters('nodeKeys')['${name}']]`)),
+      roleResource(identity, roles.secrets, vaultId(vault), `guid(${vaultId(vault)}, '${identity}')`),
+      ...regions.flatMap((region, at) => networkIn(region, at, member)),
+      ...machines,
+      ...(notary === undefined ? [] : notaryResources(regions[0] ?? "")),
+    ],
+    outputs: { nodes: { type: "array", value: nodes.map(({ name, host }) => ({ name, host })) } },
+  };
+}
+
+/** Other members' addresses are not known before they deploy, so the rules name no sources: nodes know one another by their keys. */
+function networkIn(region: string, at: number, { number, nodes, notary }: MemberOnAzure): object[] {
+  const name = `ledger-${region}`;
+  const open = new Map(nodes.flatMap(({ programs }) => programs.flatMap(openPorts)).map((one) => [one.number, one]));
+  const rules = [...open].map(([port, { udp }]): Rule => ({ name: `members-${port}`, from: "Internet", port, udp }));
+  const ranges = [`10.${number}.${at}.0/24`];
+  const subnets: object[] = [
+    { name: "nodes", properties: { addressPrefix: ranges[0], networkSecurityGroup: { id: `[${groupId(name)}]` } } },
+  ];
+  if (at === 0 && notary !== undefined) {
+    const [from, { port }] = [`10.${number}.200.0/28`, notary];
+    ranges.push(from);
+    subnets.push({
+      name: "notary",
+      properties: { addressPrefix: from, serviceEndpoints: [{ service: "Microsoft.Storage" }] },
+    });
+    rules.push({ name: "notary", from, port }, { name: "others", from: "VirtualNetwork", port, access: "Deny" });
+  }
+  return [
+    groupResource(name, region, rules),
+    {
+      type: "Microsoft.Network/virtualNetworks",
+      apiVersion: api.network,
+      name,
+      location: region,
+      dependsOn: [`[${groupId(name)}]`],
+      properties: { addressSpace: { addressPrefixes: ranges }, subnets },
+    },
+  ];
+}

@@ -1,0 +1,165 @@
+/** Docker Compose: a project for each machine that the plan names; one for all nodes, a trial, where it names none. */
+import { isIP } from "node:net";
+import type { MadeFiles } from "../kind.ts";
+import type { Deployment, Program } from "./deployment.ts";
+import {
+  type Alias,
+  aliasesOf,
+  containerPlace,
+  inFolder,
+  type Machine,
+  placeNodes,
+  portTest,
+  printHosts,
+  programFiles,
+  protocolsOf,
+  publicFiles,
+  yaml,
+} from "./machines.ts";
+import { monitoringFiles, scrapedOf } from "./monitoring.ts";
+
+/** Of a trial's own bridge. Nodes have fixed addresses in its lower half, and Docker deals out the upper one. */
+const subnet = "172.30.71";
+
+export function composeFiles(deployment: Deployment): MadeFiles {
+  if (deployment.nodes.every(({ host }) => host === undefined)) {
+    return projectOf(
+      deployment,
+      placeNodes(deployment, (_, at) => `${subnet}.${at + 10}`),
+      undefined,
+    );
+  }
+  const machines = placeNodes(deployment);
+  const projects = machines.map((own) => {
+    const others = aliasesOf(
+      deployment,
+      machines.filter((one) => one !== own),
+    );
+    return inFolder(`${own.member}/${own.host}`, projectOf(deployment, [own], others));
+  });
+  return inFolder("", ...projects);
+}
+
+/** @param others on other machines; undefined in a trial */
+function projectOf(deployment: Deployment, own: readonly Machine[], others: readonly Alias[] | undefined): MadeFiles {
+  const { portStep = 10, dialsNames = false } = deployment;
+  const hasBridge = others === undefined && !dialsNames;
+  const programs = own.flatMap((machine) => machine.programs);
+  const services = own.flatMap((machine, at) =>
+    machine.programs.flatMap((program, rank) => {
+      const service = {
+        ...serviceOf(program),
+        ports: publishedPorts(program, others === undefined, at * portStep),
+        ...(hasBridge && { networks: { consortium: rank === 0 ? { ipv4_address: machine.host } : {} } }),
+        ...(others?.length && { extra_hosts: others.map((alias) => `${alias.name}:${addressOf(alias)}`) }),
+      };
+      return [[program.name, service], ...(hasOwnUser(program) ? [[`${program.name}-setup`, setupOf(program)]] : [])];
+    }),
+  );
+  const volumes = programs.flatMap((one) => [`${one.name}-data`, ...(hasOwnUser(one) ? [`${one.name}-config`] : [])]);
+  const bridge = { ipam: { config: [{ subnet: `${subnet}.0/24`, ip_range: `${subnet}.128/25` }] } };
+  const project = {
+    services: Object.fromEntries(services),
+    volumes: Object.fromEntries(volumes.map((name) => [name, {}])),
+    ...(hasBridge && { networks: { consortium: bridge } }),
+  };
+  const scraped = own.flatMap((one, at) => scrapedOf(one, (_, port) => `127.0.0.1:${port + at * portStep}`));
+  const named = others?.filter(({ host }) => isIP(host) === 0) ?? [];
+  return inFolder(
+    "",
+    publicFiles({ "compose.yaml": yaml(project), "backup.sh": backupScript(programs) }),
+    named.length === 0 ? undefined : publicFiles({ "hosts.sh": hostsScript(named) }),
+    ...programs.map((program) => inFolder(program.name, programFiles(program, containerPlace(program)))),
+    monitoringFiles(deployment.metrics, scraped),
+    deployment.extras?.("compose", own),
+  );
+}
+
+const hasOwnUser = ({ container }: Program): boolean => container.user !== undefined;
+
+/** Compose would read `$x` as a variable of its own. */
+const literal = (text: string): string => text.replaceAll("$", () => "$$");
+
+function serviceOf(program: Program): object {
+  const { name, container } = program;
+  const place = containerPlace(program);
+  const { command, arguments: words, environment } = program.configure(place);
+  const variables = Object.entries(environment ?? {}).map(([variable, value]) => [variable, literal(value)]);
+  return {
+    image: container.image,
+    ...(command !== undefined && { entrypoint: [command] }),
+    ...(words.length > 0 && { command: words.map(literal) }),
+    ...(variables.length > 0 && { environment: Object.fromEntries(variables) }),
+    ...(hasOwnUser(program) && {
+      user: String(container.user),
+      depends_on: { [`${name}-setup`]: { condition: "service_completed_successfully" } },
+    }),
+    restart: "unless-stopped",
+    stop_grace_period: "1m",
+    logging: { driver: "local" }, // it rotates; the default one fills the disk
+    volumes: [
+      `${hasOwnUser(program) ? `${name}-config` : `./${name}`}:${place.config}:ro`,
+      `${name}-data:${place.data}`,
+    ],
+    healthcheck: { test: ["CMD", "bash", "-c", portTest(program)], interval: "10s", start_period: "5m" },
+  };
+}
+
+/** The keys belong to the operator, and a new volume to root: the program's user could read neither. */
+function setupOf({ name, container }: Program): object {
+  return {
+    image: container.image,
+    user: "0",
+    network_mode: "none",
+    entrypoint: ["sh", "-c", `cp -R /given/. /config && chown -R ${container.user} /config /data`],
+    volumes: [`./${name}:/given:ro`, `${name}-config:/config`, `${name}-data:/data`],
+  };
+}
+
+function publishedPorts({ ports }: Program, isTrial: boolean, shift: number): string[] {
+  return ports.flatMap((port) => {
+    const { number, reach } = port;
+    if (reach === "node") return [];
+    if (isTrial || reach === "own") return [`127.0.0.1:${number + shift}:${number}`];
+    return protocolsOf(port).map((protocol) => `${number}:${number}/${protocol}`);
+  });
+}
+
+const variableOf = (name: string): string => `HOST_${name.toUpperCase().replaceAll("-", "_")}`;
+
+/** Docker takes IP addresses alone. */
+const addressOf = ({ name, host }: Alias): string =>
+  isIP(host) === 0 ? `\${${variableOf(name)}:?run sh hosts.sh}` : host;
+
+function hostsScript(aliases: readonly Alias[]): string {
+  return `#!/bin/sh
+# Looks up the other nodes' addresses for Compose. Run it before the first start, and when one of them changes.
+set -eu
+cd "$(dirname "$0")"
+{
+${printHosts(aliases.map(({ name, host }) => ({ name: variableOf(name), host })))}
+} | awk '{ for (at = 2; at <= NF; at++) print $at "=" $1 }' > .env
+`;
+}
+
+function backupScript(programs: readonly Program[]): string {
+  return `#!/bin/sh
+# Copies each program's data into a folder. It is stopped meanwhile: never back up two nodes at once.
+set -eu
+umask 077
+to=$(cd "\${1:?Name the folder for the backup.}" && pwd)
+cd "$(dirname "$0")"
+
+back_up() {
+  name=$1
+  file=$to/$name-$(date -u +%Y%m%dT%H%M%SZ).tar
+  trap 'docker compose start "$name"' EXIT
+  docker compose stop "$name"
+  docker compose cp "$name:$2" - > "$file.part"
+  mv "$file.part" "$file"
+  docker compose up --detach --no-recreate --wait "$name"
+}
+
+${programs.map(({ name, container }) => `back_up ${name} ${container.data}`).join("\n")}
+`;
+}

@@ -1,0 +1,129 @@
+/** What a kind says of its nodes, once. The files for Compose, Kubernetes, systemd and Azure all follow from it. */
+import type { Content, MadeFiles, Target } from "../kind.ts";
+import type { MemberNode } from "../plan.ts";
+
+export interface Deployment {
+  /** Tells this network from others in names on Azure: small letters and digits, up to 16. */
+  readonly id: string;
+  /** Each gets a machine: the plan's nodes, and those that the kind adds. */
+  readonly nodes: readonly MemberNode[];
+  programsOf(node: PlacedNode, all: readonly PlacedNode[]): readonly Program[];
+  /** Whether programs dial one another by their names, which each machine then has to resolve. */
+  readonly dialsNames?: boolean;
+  readonly metrics: Metrics;
+  /** More files for the folder that runs these nodes. In a trial the n-th has its ports `n * portStep` further. */
+  extras?(target: Target, nodes: readonly PlacedNode[]): MadeFiles;
+  /** Default 10. */
+  readonly portStep?: number;
+  /** How a member's notary on Azure anchors. @param near its nodes in the notary's region, with private addresses as `host` */
+  notaryOf(member: string, near: readonly PlacedNode[]): NotaryAccess;
+}
+
+/** A node with the address where the others reach it. */
+export type PlacedNode = MemberNode & { readonly host: string };
+
+/** One container, or one unit of systemd. */
+export interface Program {
+  /** No other program of the network has it. Among containers it is the host name too. */
+  readonly name: string;
+  /** The same at every node, such as `fabric-peer`. It names the unit and the data folder. */
+  readonly product: string;
+  /** `data` is where the disk is mounted. Without `user` the program runs as the image says. The image needs bash. */
+  readonly container: { readonly image: string; readonly data: string; readonly user?: number };
+  /** Without containers. `config` is a folder below /etc. */
+  readonly installed: { readonly user: string; readonly config: string; readonly distribution?: Distribution };
+  readonly ports: readonly Port[];
+  /** Without paths for HTTP, a port that takes connections is well. */
+  readonly health: { readonly port: number; readonly live?: string; readonly ready?: string };
+  /** Memory and disk in GiB. */
+  readonly needs: {
+    readonly cpus: number;
+    readonly memory: number;
+    readonly mostMemory: number;
+    readonly disk: number;
+  };
+  readonly keys: readonly Key[];
+  configure(place: Place): Configuration;
+}
+
+/** The makers' own download. A .tar.gz is unpacked into `folder`; any other file is put there as it is. */
+export interface Distribution {
+  readonly url: string;
+  /** Its SHA-256, or the address where the makers publish it. Without it the operator has to give it. */
+  readonly checksum?: string;
+  readonly folder: string;
+  /** Whether the archive has one folder around everything. */
+  readonly isWrapped?: boolean;
+}
+
+export interface Port {
+  /** Up to 11 small letters. Prometheus asks the one named `metrics`. */
+  readonly name: string;
+  readonly number: number;
+  /** Who reaches it: all members, the node's own member, or the programs of the same node. */
+  readonly reach: "members" | "own" | "node";
+  /** As well as TCP. */
+  readonly udp?: boolean;
+}
+
+export interface Key {
+  /** Of its secret in a cluster or key vault: letters, digits and hyphens. Programs with the same key use the same name. */
+  readonly name: string;
+  /** Below the network's folder. */
+  readonly from: string;
+  /** Below the program's `config`. */
+  readonly path: string;
+  /** 64 hexadecimal digits, which Azure's form has typed. It has any other key uploaded, and keeps it in base64. */
+  readonly isHex?: boolean;
+}
+
+export interface Place {
+  /** The folder with the program's files and keys. It is read-only. */
+  readonly config: string;
+  /** The folder that stays. */
+  readonly data: string;
+  /** Where ports listen that are not for other members. */
+  readonly listen: string;
+  /** There the programs of one node reach each other by name; otherwise at 127.0.0.1. */
+  readonly inContainer: boolean;
+}
+
+export interface Configuration {
+  /** Below `config`. No secrets. */
+  readonly files: Readonly<Record<string, Content>>;
+  readonly environment?: Readonly<Record<string, string>>;
+  /** An absolute path. Containers may leave it out, and run their image's entry point. */
+  readonly command?: string | undefined;
+  readonly arguments: readonly string[];
+}
+
+export interface Metrics {
+  /** PromQL for each node's height, where the programs tell it. */
+  readonly height?: string;
+  /** Alerts of this kind's own. */
+  readonly alerts?: readonly Alert[];
+}
+
+export interface Alert {
+  readonly name: string;
+  /** PromQL */
+  readonly when: string;
+  readonly lasting: string;
+  readonly severity: "warning" | "critical";
+  readonly summary: string;
+}
+
+export interface NotaryAccess {
+  /** Below the notary's data folder. No secrets. */
+  readonly files: Readonly<Record<string, string>>;
+  /** The one secret, a text, that it anchors with. `path` is below its data folder. */
+  readonly key: Omit<Key, "name">;
+  /** Of the nodes: it is opened to the notary. */
+  readonly port: number;
+  /** Addresses by the names that the notary dials. */
+  readonly hosts?: Readonly<Record<string, string>>;
+  /** The file for the contract's address, where the notary cannot anchor before it has one. */
+  readonly contract?: string;
+  /** Of `attestry up`. */
+  arguments(data: string): readonly string[];
+}

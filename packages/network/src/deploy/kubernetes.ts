@@ -1,0 +1,195 @@
+/** Kubernetes: a manifest for each member's cluster. Each program has a fixed address, a disk that stays, and keys from secrets. */
+import { isIP } from "node:net";
+import type { MadeFiles } from "../kind.ts";
+import type { Configuration, Deployment, Port, Program } from "./deployment.ts";
+import {
+  type Alias,
+  aliasesOf,
+  containerPlace,
+  inFolder,
+  openPorts,
+  placeNodes,
+  protocolsOf,
+  publicFiles,
+  yaml,
+} from "./machines.ts";
+import { monitoringFiles, scrapedOf } from "./monitoring.ts";
+
+export function kubernetesFiles(deployment: Deployment): MadeFiles {
+  const machines = placeNodes(deployment);
+  const folders = [...Map.groupBy(machines, ({ member }) => member)].map(([member, own]) => {
+    const programs = own.flatMap((machine) => machine.programs);
+    const objects = [
+      ...own.flatMap((machine) => machine.programs.flatMap((program) => objectsOf(program, machine.host))),
+      ...aliasesOf(
+        deployment,
+        machines.filter((one) => one.member !== member),
+      ).flatMap(nameFor),
+    ];
+    const keys = programs.flatMap((one) => one.keys.map(({ name, from }) => ({ node: name, from, path: undefined })));
+    return inFolder(
+      member,
+      { files: { "ledger.yaml": objects.map(yaml).join("---\n") }, keys },
+      publicFiles({ "backup.sh": backupScript(programs) }),
+      monitoringFiles(
+        deployment.metrics,
+        own.flatMap((one) => scrapedOf(one, (name, port) => `${name}:${port}`)),
+      ),
+      deployment.extras?.("kubernetes", own),
+    );
+  });
+  return inFolder("", ...folders);
+}
+
+const service = (name: string, spec: object): object => ({
+  apiVersion: "v1",
+  kind: "Service",
+  metadata: { name },
+  spec,
+});
+
+/** Another member's program in the cluster's own DNS: so no pod restarts when a member joins. */
+function nameFor({ name, host }: Alias): object[] {
+  if (isIP(host) === 0) return [service(name, { type: "ExternalName", externalName: host })];
+  const slice = {
+    apiVersion: "discovery.k8s.io/v1",
+    kind: "EndpointSlice",
+    metadata: { name, labels: { "kubernetes.io/service-name": name } },
+    addressType: `IPv${isIP(host)}`,
+    endpoints: [{ addresses: [host], conditions: { ready: true } }],
+  };
+  return [service(name, { clusterIP: "None" }), slice];
+}
+
+/** In a ConfigMap a file's name has no slashes. */
+const keyOf = (path: string): string => path.replaceAll("/", ".");
+
+function portsOf(ports: readonly Port[]): { name: string; port: number; protocol: string }[] {
+  return ports.flatMap((port) =>
+    protocolsOf(port).map((protocol) => ({
+      name: port.udp === true ? `${port.name}-${protocol}` : port.name,
+      port: port.number,
+      protocol: protocol.toUpperCase(),
+    })),
+  );
+}
+
+function objectsOf(program: Program, host: string): object[] {
+  const { name, product } = program;
+  const labels = { "app.kubernetes.io/name": product, "app.kubernetes.io/instance": name };
+  const configuration = program.configure(containerPlace(program));
+  const files = Object.entries(configuration.files);
+  const texts = files.flatMap(([path, text]) => (typeof text === "string" ? [[keyOf(path), text]] : []));
+  const others = files.flatMap(([path, bytes]) => (typeof bytes === "string" ? [] : [[keyOf(path), bytes.toBase64()]]));
+  const [firstOpen] = openPorts(program);
+  const open = portsOf(openPorts(program));
+  // A node is ready when it has peers, so they have to reach it before that.
+  const selecting = { selector: labels, publishNotReadyAddresses: true };
+  const balancer = {
+    type: "LoadBalancer",
+    ...(isIP(host) !== 0 && { loadBalancerIP: host }),
+    ...selecting,
+    ports: open,
+  };
+  const fromAnywhere = open.length === 0 ? [] : [{ ports: open.map(({ port, protocol }) => ({ port, protocol })) }];
+  return [
+    {
+      apiVersion: "v1",
+      kind: "ConfigMap",
+      metadata: { name },
+      data: Object.fromEntries(texts),
+      ...(others.length > 0 && { binaryData: Object.fromEntries(others) }),
+    },
+    ...(firstOpen === undefined ? [] : [service(`${name}-${firstOpen.name}`, balancer)]),
+    service(name, { ...selecting, ports: portsOf(program.ports) }),
+    {
+      apiVersion: "networking.k8s.io/v1",
+      kind: "NetworkPolicy",
+      metadata: { name },
+      spec: { podSelector: { matchLabels: labels }, ingress: [...fromAnywhere, { from: clients }] },
+    },
+    {
+      apiVersion: "apps/v1",
+      kind: "StatefulSet",
+      metadata: { name },
+      spec: statefulSet(program, configuration, labels),
+    },
+  ];
+}
+
+/** Who reaches the other ports: pods of the same namespace, and of those with this label. */
+const clients = [{ podSelector: {} }, { namespaceSelector: { matchLabels: { "ledger-client": "true" } } }];
+
+function statefulSet(program: Program, configuration: Configuration, labels: object): object {
+  const { name, keys, needs } = program;
+  const { user } = program.container;
+  const sources = [
+    { configMap: { name, items: Object.keys(configuration.files).map((path) => ({ key: keyOf(path), path })) } },
+    ...keys.map((key) => ({ secret: { name: `${key.name}-key`, items: [{ key: "node.key", path: key.path }] } })),
+  ];
+  const disk = { accessModes: ["ReadWriteOnce"], resources: { requests: { storage: `${needs.disk}Gi` } } };
+  return {
+    serviceName: name,
+    replicas: 1, // never two with one key
+    selector: { matchLabels: labels },
+    persistentVolumeClaimRetentionPolicy: { whenDeleted: "Retain", whenScaled: "Retain" },
+    template: {
+      metadata: { labels },
+      spec: {
+        ...(user !== undefined && {
+          securityContext: { runAsUser: user, runAsGroup: user, runAsNonRoot: true, fsGroup: user },
+        }),
+        automountServiceAccountToken: false,
+        terminationGracePeriodSeconds: 60,
+        containers: [containerOf(program, configuration)],
+        volumes: [{ name: "files", projected: { sources, defaultMode: 0o440 } }],
+      },
+    },
+    volumeClaimTemplates: [{ metadata: { name: "data" }, spec: disk }],
+  };
+}
+
+function containerOf(program: Program, { command, arguments: words, environment }: Configuration): object {
+  const { health, needs } = program;
+  const { config, data } = containerPlace(program);
+  const probe = (path: string | undefined) => ({
+    ...(path === undefined ? { tcpSocket: { port: health.port } } : { httpGet: { path, port: health.port } }),
+    periodSeconds: 10,
+    failureThreshold: 6,
+  });
+  return {
+    name: program.product,
+    image: program.container.image,
+    ...(command !== undefined && { command: [command] }),
+    ...(words.length > 0 && { args: words }),
+    ...(environment && { env: Object.entries(environment).map(([name, value]) => ({ name, value })) }),
+    ports: program.ports.map(({ number }) => ({ containerPort: number })),
+    startupProbe: { ...probe(health.live), failureThreshold: 60 },
+    livenessProbe: probe(health.live),
+    readinessProbe: probe(health.ready ?? health.live),
+    resources: {
+      requests: { cpu: String(needs.cpus), memory: `${needs.memory}Gi` },
+      limits: { memory: `${needs.mostMemory}Gi` },
+    },
+    securityContext: { allowPrivilegeEscalation: false, capabilities: { drop: ["ALL"] } },
+    volumeMounts: [
+      { name: "data", mountPath: data },
+      { name: "files", mountPath: config, readOnly: true },
+    ],
+  };
+}
+
+function backupScript(programs: readonly Program[]): string {
+  return `#!/bin/sh
+# Takes a snapshot of each disk while the nodes run. The cluster needs a default VolumeSnapshotClass.
+set -eu
+for name in ${programs.map(({ name }) => name).join(" ")}; do
+  kubectl create --filename - <<END
+apiVersion: snapshot.storage.k8s.io/v1
+kind: VolumeSnapshot
+metadata: { name: $name-$(date -u +%Y%m%d-%H%M%S) }
+spec: { source: { persistentVolumeClaimName: data-$name-0 } }
+END
+done
+`;
+}

@@ -1,0 +1,90 @@
+/** What all targets do alike: give each node its address and programs, and put files into folders. */
+import { isIP } from "node:net";
+import { AttestryError } from "@attestry/core";
+import { stringify } from "yaml";
+import type { Content, MadeFiles } from "../kind.ts";
+import type { MemberNode } from "../plan.ts";
+import type { Deployment, Place, PlacedNode, Port, Program } from "./deployment.ts";
+
+export type Machine = PlacedNode & { readonly programs: readonly Program[] };
+
+/**
+ * @param hostOf gives a node its address where the plan has none
+ * @throws USAGE where a node has no address, or two share one
+ */
+export function placeNodes(deployment: Deployment, hostOf?: (node: MemberNode, at: number) => string): Machine[] {
+  const taken = new Map<string, string>();
+  const nodes = deployment.nodes.map((node, at) => {
+    const host = node.host ?? hostOf?.(node, at);
+    if (host === undefined) {
+      const message = `${node.name} has no "host" in network.yaml. Add the address where the other members reach it.`;
+      throw new AttestryError("USAGE", message);
+    }
+    if (taken.has(host)) {
+      const message = `${taken.get(host)} and ${node.name} are both at ${host}, and need the same port. Give each an address of its own.`;
+      throw new AttestryError("USAGE", message);
+    }
+    taken.set(host, node.name);
+    return { ...node, host };
+  });
+  return nodes.map((node) => ({ ...node, programs: deployment.programsOf(node, nodes) }));
+}
+
+export function containerPlace({ container }: Program): Place {
+  return { config: "/config", data: container.data, listen: "0.0.0.0", inContainer: true };
+}
+
+export const openPorts = ({ ports }: Program): Port[] => ports.filter(({ reach }) => reach === "members");
+
+export const protocolsOf = ({ udp }: Port): string[] => (udp === true ? ["tcp", "udp"] : ["tcp"]);
+
+export interface Alias {
+  readonly name: string;
+  readonly host: string;
+}
+
+/** The names by which the programs of those machines are dialled. */
+export function aliasesOf({ dialsNames }: Deployment, machines: readonly Machine[]): Alias[] {
+  if (dialsNames !== true) return [];
+  return machines.flatMap(({ host, programs }) =>
+    programs.filter((program) => openPorts(program).length > 0).map(({ name }) => ({ name, host })),
+  );
+}
+
+/** Lines of a shell script that print /etc/hosts for those names. A host that is not found yet is left out. */
+export function printHosts(aliases: readonly Alias[]): string {
+  const lines = [...Map.groupBy(aliases, ({ host }) => host)].map(([host, same]) => {
+    const names = same.map(({ name }) => name).join(" ");
+    return isIP(host) === 0 ? `getent hosts ${host} | awk '{ print $1, "${names}" }'` : `echo ${host} ${names}`;
+  });
+  return lines.join("\n");
+}
+
+/** A program's files and keys. */
+export function programFiles(program: Program, place: Place): MadeFiles {
+  const keys = program.keys.map(({ name, from, path }) => ({ node: name, from, path }));
+  return { files: program.configure(place).files, keys };
+}
+
+export const publicFiles = (files: Readonly<Record<string, Content>>): MadeFiles => ({ files, keys: [] });
+
+/** All parts together. @param folder empty for the top */
+export function inFolder(folder: string, ...parts: readonly (MadeFiles | undefined)[]): MadeFiles {
+  const below = (path: string): string => (folder === "" ? path : `${folder}/${path}`);
+  const given = parts.filter((part) => part !== undefined);
+  const files = given.flatMap((part) => Object.entries(part.files).map(([path, content]) => [below(path), content]));
+  const keys = given.flatMap((part) => part.keys.map((key) => ({ ...key, path: key.path && below(key.path) })));
+  const once = new Map(keys.map((key) => [key.path ?? key.node, key]));
+  return { files: Object.fromEntries(files), keys: [...once.values()] };
+}
+
+export const yaml = (value: unknown): string => stringify(value, { lineWidth: 0, aliasDuplicateObjects: false });
+
+export const json = (value: unknown): string => `${JSON.stringify(value, undefined, 2)}\n`;
+
+/** One word for a shell. */
+export const shellWord = (text: string): string =>
+  /^[\w@%+=:,./-]+$/.test(text) ? text : `'${text.replaceAll("'", "'\\''")}'`;
+
+/** For bash: it succeeds where the program's port takes connections. The images have no curl. */
+export const portTest = ({ health }: Program): string => `exec 3<>/dev/tcp/127.0.0.1/${health.port}`;

@@ -1,0 +1,74 @@
+/** Prometheus: what to ask, and what to wake somebody for; a Grafana dashboard. */
+import type { MadeFiles } from "../kind.ts";
+import type { Alert, Metrics } from "./deployment.ts";
+import { json, type Machine, publicFiles, yaml } from "./machines.ts";
+
+export interface Scraped {
+  readonly node: string;
+  /** Host and port of its metrics, as Prometheus reaches them. */
+  readonly address: string;
+}
+
+export function scrapedOf({ programs }: Machine, addressOf: (program: string, port: number) => string): Scraped[] {
+  return programs.flatMap(({ name: node, ports }) =>
+    ports.filter(({ name }) => name === "metrics").map(({ number }) => ({ node, address: addressOf(node, number) })),
+  );
+}
+
+export function monitoringFiles({ height, alerts = [] }: Metrics, nodes: readonly Scraped[]): MadeFiles {
+  const scrape = nodes.map(({ node, address }) => ({ targets: [address], labels: { node } }));
+  const config = {
+    global: { scrape_interval: "15s" },
+    rule_files: ["rules.yml"],
+    scrape_configs: [{ job_name: "ledger", static_configs: scrape }],
+  };
+  const rules = [down, ...alerts, ...(height === undefined ? [] : [behind(height)])].map(ruleOf);
+  return publicFiles({
+    "monitoring/prometheus.yml": yaml(config),
+    "monitoring/rules.yml": yaml({ groups: [{ name: "ledger", rules }] }),
+    "monitoring/dashboard.json": json(dashboardOf(height)),
+  });
+}
+
+const answering = 'up{job="ledger"}';
+
+const down: Alert = {
+  name: "LedgerNodeDown",
+  when: `${answering} == 0`,
+  lasting: "2m",
+  severity: "warning",
+  summary: "{{ $labels.node }} gives no metrics. See whether it runs.",
+};
+
+const behind = (height: string): Alert => ({
+  name: "LedgerNodeBehind",
+  when: `scalar(max(${height})) - ${height} > 20`,
+  lasting: "5m",
+  severity: "warning",
+  summary: "{{ $labels.node }} is {{ $value }} blocks behind. Check its disk, clock and connections.",
+});
+
+function ruleOf({ name, when, lasting, severity, summary }: Alert): object {
+  return { alert: name, expr: when, for: lasting, labels: { severity }, annotations: { summary } };
+}
+
+function dashboardOf(height: string | undefined): object {
+  const graphs = {
+    ...(height !== undefined && { "Block height": height, "Blocks a minute": `rate(${height}[5m]) * 60` }),
+    "Nodes that answer": answering,
+  };
+  const panels = Object.entries(graphs).map(([title, expr], at) => ({
+    id: at + 1,
+    title,
+    type: "timeseries",
+    gridPos: { h: 8, w: 24, x: 0, y: 8 * at },
+    targets: [{ refId: "A", expr, legendFormat: "{{ node }}" }],
+  }));
+  return {
+    title: "Ledger network",
+    uid: "attestry-ledger",
+    schemaVersion: 39,
+    time: { from: "now-6h", to: "now" },
+    panels,
+  };
+}

@@ -1,0 +1,160 @@
+/** systemd: a folder for each machine, with units, settings, the firewall's rules, and a script that installs them. */
+import { isIP } from "node:net";
+import type { MadeFiles } from "../kind.ts";
+import type { Deployment, Place, Program } from "./deployment.ts";
+import { installScript } from "./install.ts";
+import {
+  aliasesOf,
+  inFolder,
+  type Machine,
+  openPorts,
+  placeNodes,
+  programFiles,
+  protocolsOf,
+  publicFiles,
+  shellWord,
+} from "./machines.ts";
+import { monitoringFiles, scrapedOf } from "./monitoring.ts";
+
+export function systemdFiles(deployment: Deployment): MadeFiles {
+  const machines = placeNodes(deployment);
+  const aliases = aliasesOf(deployment, machines);
+  const folders = machines.map((machine) =>
+    inFolder(
+      `${machine.member}/${machine.name}`,
+      ...machine.programs.map((program) => filesOf(program, machine)),
+      publicFiles({
+        "firewall.nft": firewallOf(machine, machines),
+        "ledger-firewall.service": firewallUnit,
+        "install.sh": installScript(machine.programs, aliases),
+        "backup.sh": backupScript(machine),
+      }),
+      monitoringFiles(
+        deployment.metrics,
+        scrapedOf(machine, (_, port) => `127.0.0.1:${port}`),
+      ),
+      deployment.extras?.("systemd", [machine]),
+    ),
+  );
+  return inFolder("", ...folders);
+}
+
+function filesOf(program: Program, machine: Machine): MadeFiles {
+  const { product, installed } = program;
+  const place: Place = {
+    config: installed.config,
+    data: `/var/lib/${product}`,
+    listen: "127.0.0.1",
+    inContainer: false,
+  };
+  const { command, arguments: words, environment = {} } = program.configure(place);
+  if (command === undefined) throw new Error(`${product} has no command outside a container`);
+  const variables = Object.entries(environment).map(([name, value]) => `${name}=${shellWord(value)}\n`);
+  const folder = installed.config.slice(1);
+  return inFolder(
+    "",
+    publicFiles({ [`${product}.service`]: unitOf(program, machine, [command, ...words]) }),
+    variables.length === 0 ? undefined : publicFiles({ [`${folder}.env`]: variables.join("") }),
+    inFolder(folder, programFiles(program, place)),
+  );
+}
+
+/** systemd.service(5), "Command lines" */
+const unitWord = (text: string): string =>
+  /^[\w=:,./-]+$/.test(text) ? text : JSON.stringify(text).replace(/[$%]/g, "$&$&");
+
+function unitOf({ product, installed }: Program, { name, member }: Machine, command: readonly string[]): string {
+  return `[Unit]
+Description=Ledger node ${name} of ${member}: ${product}
+# A clock that is wrong makes blocks that the others refuse.
+Wants=network-online.target time-sync.target
+After=network-online.target time-sync.target ledger-firewall.service
+
+[Service]
+ExecStart=${command.map(unitWord).join(" ")}
+EnvironmentFile=-${installed.config}.env
+User=${installed.user}
+StateDirectory=${product}
+WorkingDirectory=/var/lib/${product}
+Restart=always
+RestartSec=5
+TimeoutStopSec=60
+NoNewPrivileges=yes
+ProtectSystem=strict
+ProtectHome=yes
+PrivateTmp=yes
+PrivateDevices=yes
+ProtectKernelTunables=yes
+ProtectKernelModules=yes
+ProtectKernelLogs=yes
+ProtectControlGroups=yes
+ProtectClock=yes
+ProtectHostname=yes
+RestrictSUIDSGID=yes
+RestrictRealtime=yes
+RestrictNamespaces=yes
+LockPersonality=yes
+CapabilityBoundingSet=
+AmbientCapabilities=
+SystemCallArchitectures=native
+SystemCallFilter=@system-service
+RestrictAddressFamilies=AF_INET AF_INET6 AF_UNIX AF_NETLINK
+UMask=0077
+
+[Install]
+WantedBy=multi-user.target
+`;
+}
+
+const firewallUnit = `[Unit]
+Description=Opens the ledger's ports to its nodes alone
+Wants=network-online.target
+After=network-online.target nftables.service
+
+[Service]
+Type=oneshot
+RemainAfterExit=yes
+ExecStart=/usr/sbin/nft -f /etc/ledger-firewall.nft
+
+[Install]
+WantedBy=multi-user.target
+`;
+
+/** Only the other nodes reach this one. Names are resolved when the rules are loaded. */
+function firewallOf(own: Machine, machines: readonly Machine[]): string {
+  const ports = own.programs
+    .flatMap(openPorts)
+    .flatMap((port) => protocolsOf(port).map((protocol) => `${protocol} dport ${port.number}`));
+  const sources = machines
+    .filter((one) => one !== own)
+    .map(({ host }) => `${isIP(host) === 6 ? "ip6" : "ip"} saddr ${host}`);
+  const rules = [
+    ...sources.flatMap((source) => ports.map((port) => `${source} ${port} accept`)),
+    ...ports.map((port) => `${port} drop`),
+  ];
+  return `# nft -f firewall.nft
+table inet ledger
+flush table inet ledger
+table inet ledger {
+  chain input {
+    type filter hook input priority 0; policy accept;
+    iifname "lo" accept
+    ${rules.join("\n    ")}
+  }
+}
+`;
+}
+
+function backupScript({ name, programs }: Machine): string {
+  const products = programs.map(({ product }) => product).join(" ");
+  return `#!/bin/sh
+# Copies the node's data into a folder. It is stopped meanwhile: never back up two nodes at once.
+set -eu
+umask 077
+file=$(cd "\${1:?Name the folder for the backup.}" && pwd)/${name}-$(date -u +%Y%m%dT%H%M%SZ).tar
+trap 'systemctl start ${products}' EXIT
+systemctl stop ${products}
+tar --create --file "$file.part" --directory /var/lib ${products}
+mv "$file.part" "$file"
+`;
+}

@@ -1,0 +1,25 @@
+/** All targets of a kind, from its one description. */
+import type { NetworkFolder } from "../folder.ts";
+import type { FileOptions, MadeFiles, NetworkKind, Target } from "../kind.ts";
+import type { Plan } from "../plan.ts";
+import { azureFiles } from "./azure/azure.ts";
+import { composeFiles } from "./compose.ts";
+import type { Deployment } from "./deployment.ts";
+import { kubernetesFiles } from "./kubernetes.ts";
+import { systemdFiles } from "./systemd.ts";
+
+const makers: Readonly<Record<Target, (deployment: Deployment, plan: Plan, options: FileOptions) => MadeFiles>> = {
+  azure: azureFiles,
+  compose: composeFiles,
+  kubernetes: kubernetesFiles,
+  systemd: systemdFiles,
+};
+
+export function targetsOf(describe: (network: NetworkFolder) => Promise<Deployment>): NetworkKind["targets"] {
+  return Object.fromEntries(
+    Object.entries(makers).map(([target, make]) => [
+      target,
+      async (network: NetworkFolder, options: FileOptions) => make(await describe(network), network.plan, options),
+    ]),
+  );
+}

@@ -1,0 +1,31 @@
+/** Where a node's programs listen, and how the channel names them. */
+
+export const portNames = ["orderer", "peer", "callback", "admin", "ordererHealth", "peerHealth", "chaincode"] as const;
+
+/** `orderer` and `peer` are for the other members. A peer opens `callback` for chaincode that dials in, which ours does not. */
+export type Ports = Readonly<Record<(typeof portNames)[number], number>>;
+
+export const usualPorts: Ports = {
+  orderer: 7050,
+  peer: 7051,
+  callback: 7052,
+  admin: 7053,
+  ordererHealth: 9443,
+  peerHealth: 9444,
+  chaincode: 9999,
+};
+
+export type Role = "orderer" | "peer";
+
+/** What a node's program is called among machines, and in its TLS certificate. */
+export const nameOf = (role: Role | "chaincode", node: string): string =>
+  role === "orderer" ? node : `${node}-${role}`;
+
+interface Addressed {
+  readonly name: string;
+  readonly ports?: Ports;
+}
+
+export function addressOf(role: Role, { name, ports }: Addressed): readonly [host: string, port: number] {
+  return ports === undefined ? [nameOf(role, name), usualPorts[role]] : ["localhost", ports[role]];
+}

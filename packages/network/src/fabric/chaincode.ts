@@ -1,0 +1,30 @@
+/** The anchors' chaincode as each node runs it: as a service beside the peer. */
+import { mkdtemp, readdir, readFile, rm } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { writeChaincode } from "@attestry/ledger/fabric";
+
+export const chaincodeName = "attestry-anchors";
+
+export interface Chaincode {
+  /** By which peers know the package, and the program has to start. */
+  readonly id: string;
+  readonly package: Uint8Array;
+  /** Of the program, by name. */
+  readonly files: Readonly<Record<string, string>>;
+}
+
+/** An organisation approves one package for all its peers, so each peer fills in the address itself. */
+export async function readChaincode(): Promise<Chaincode> {
+  const folder = await mkdtemp(join(tmpdir(), "attestry-chaincode-"));
+  try {
+    const written = await writeChaincode(folder, "{{.address}}");
+    const names = (await readdir(written.program)).sort();
+    const files = await Promise.all(
+      names.map(async (name) => [name, await readFile(join(written.program, name), "utf8")]),
+    );
+    return { id: written.id, package: await readFile(written.package), files: Object.fromEntries(files) };
+  } finally {
+    await rm(folder, { recursive: true, force: true });
+  }
+}

@@ -1,0 +1,116 @@
+/** Fabric on real machines, and what a member's people need beside the nodes: the administrator's folder, the notary's file. */
+import { encodeHex, sha256 } from "@attestry/core";
+import type { Deployment, NotaryAccess, PlacedNode } from "../deploy/deployment.ts";
+import { inFolder, json, publicFiles } from "../deploy/machines.ts";
+import type { NetworkFolder } from "../folder.ts";
+import type { MadeFiles, Target } from "../kind.ts";
+import { nodesOf } from "../plan.ts";
+import { nameOf, usualPorts as ports } from "./addresses.ts";
+import { chaincodeName, readChaincode } from "./chaincode.ts";
+import { blockText, type FabricNetwork, type FabricNode, findNode, openFabric } from "./folder.ts";
+import { type FabricCard, keyPath } from "./members.ts";
+import { programsOf } from "./programs.ts";
+import { mspFiles } from "./settings.ts";
+
+const portStep = 10;
+
+export async function describeFabric(folder: NetworkFolder): Promise<Deployment> {
+  const network = await openFabric(folder, false);
+  const { channel, members, firstBlock } = network;
+  const setting = { members, chaincode: await readChaincode(), home: "/opt/fabric" };
+  const block = publicFiles({ "first-block.base64": blockText(firstBlock) });
+  return {
+    id: encodeHex(sha256(firstBlock)).slice(0, 10),
+    nodes: nodesOf(network.plan),
+    programsOf: ({ name }) => programsOf(findNode(network, name), setting),
+    dialsNames: true,
+    metrics: { height: `ledger_blockchain_height{channel="${channel}"}` },
+    portStep,
+    extras: (target, nodes) =>
+      inFolder(
+        "",
+        block,
+        extrasOf(
+          channel,
+          target,
+          nodes.map(({ name }) => findNode(network, name)),
+        ),
+      ),
+    notaryOf: (_, near) => notaryOf(network, near[0] as PlacedNode),
+  };
+}
+
+function extrasOf(channel: string, target: Target, nodes: readonly FabricNode[]): MadeFiles | undefined {
+  if (target === "azure") return undefined;
+  if (target === "kubernetes") return peopleFiles(channel, nodes[0] as FabricNode, ports.peer);
+  const people = nodes.map((node, at) =>
+    inFolder(node.member.name, peopleFiles(channel, node, ports.peer + at * portStep)),
+  );
+  return inFolder("", ...people, publicFiles({ "join.sh": joinScript(target, nodes) }));
+}
+
+/** @param port of the node's peer on its own machine */
+function peopleFiles(channel: string, { name, member }: FabricNode, port: number): MadeFiles {
+  const key = (what: string, path: string) => [{ node: name, from: keyPath(member.name, what), path }];
+  return inFolder(
+    "",
+    inFolder("admin", { files: mspFiles(member, member.admin), keys: key("admin", "msp/keystore/key.pem") }),
+    inFolder("notary", { files: notaryFiles(channel, member, `localhost:${port}`), keys: key("notary", "notary.key") }),
+  );
+}
+
+/** What `attestry up --fabric` reads. */
+function notaryFiles(
+  channel: string,
+  { organisation, tlsAuthority, notary }: FabricCard,
+  peer: string,
+): Record<string, string> {
+  const described = {
+    peer: `grpcs://${peer}`,
+    tlsRoots: "tls.pem",
+    channel,
+    chaincode: chaincodeName,
+    organisation,
+    certificate: "notary.pem",
+    key: "notary.key",
+  };
+  return { [`${channel}.json`]: json(described), "tls.pem": tlsAuthority, "notary.pem": notary };
+}
+
+function notaryOf(network: FabricNetwork, { name, host }: PlacedNode): NotaryAccess {
+  const { member } = findNode(network, name);
+  const peer = nameOf("peer", name);
+  const files = Object.entries(notaryFiles(network.channel, member, `${peer}:${ports.peer}`));
+  return {
+    files: Object.fromEntries(files.map(([file, text]) => [`fabric/${file}`, text])),
+    key: { from: keyPath(member.name, "notary"), path: "fabric/notary.key" },
+    port: ports.peer,
+    hosts: { [peer]: host },
+    arguments: (data) => ["--fabric", `${data}/fabric/${network.channel}.json`],
+  };
+}
+
+function joinScript(target: "compose" | "systemd", nodes: readonly FabricNode[]): string {
+  const isCompose = target === "compose";
+  const joinPeer = isCompose
+    ? `docker compose run --rm --no-deps -T -v "$PWD/$3/admin:/admin:ro" -v "$PWD/first.block:/first.block:ro" \\
+    -e CORE_PEER_MSPCONFIGPATH=/admin/msp "$1-peer" peer channel join --blockpath /first.block`
+    : `set -a
+  . /etc/fabric/peer.env
+  CORE_PEER_MSPCONFIGPATH=$PWD/$3/admin/msp /opt/fabric/bin/peer channel join --blockpath first.block`;
+  return `#!/bin/sh
+# Has this machine's nodes join the channel with Fabric's own programs. Run it once, or use attestry network up.
+set -eu
+cd "$(dirname "$0")"
+${isCompose ? "docker compose up --detach --wait\n" : ""}base64 -d first-block.base64 > first.block
+
+join_node() {
+  tls=${isCompose ? "$1" : "/etc/fabric/orderer"}/tls
+  curl --fail-with-body --silent --show-error --cacert "$tls/members.crt" --cert "$tls/server.crt" --key "$tls/server.key" \\
+    --resolve "$1:$2:127.0.0.1" --form config-block=@first.block "https://$1:$2/participation/v1/channels"
+  ${joinPeer}
+}
+
+${nodes.map(({ name, member }, at) => `join_node ${name} ${ports.admin + at * portStep} ${member.name}`).join("\n")}
+`;
+}

@@ -1,0 +1,67 @@
+/** What a Fabric network has in its folder beside the plan: the members' cards, and the blocks that nodes join with. */
+import { existsSync } from "node:fs";
+import { readFile } from "node:fs/promises";
+import { join } from "node:path";
+import { AttestryError } from "@attestry/core";
+import { type NetworkFolder, writeWhole } from "../folder.ts";
+import { nodesOf, type PlannedNode, runsElsewhere } from "../plan.ts";
+import { type FabricCard, type FabricNodeCard, hasKeys, openMembers } from "./members.ts";
+
+export interface FabricNetwork extends NetworkFolder {
+  readonly members: readonly FabricCard[];
+  readonly channel: string;
+  /** Whether the nodes are processes of this machine. Then their cards name their ports. */
+  readonly isTrial: boolean;
+  /** `common.Block`. Peers join with it. */
+  readonly firstBlock: Uint8Array;
+}
+
+export type FabricNode = FabricNodeCard & PlannedNode & { readonly member: FabricCard };
+
+/**
+ * `first` is written once: another would be another channel. A block names its nodes' addresses, so a `trial` has a first one
+ * of its own. `latest` is the last configuration that was seen here.
+ */
+export const blockFile = (folder: string, which: "first" | "trial" | "latest"): string =>
+  join(folder, `${which}-block.base64`);
+
+export const blockText = (block: Uint8Array): string => block.toBase64().replace(/.{1,100}/g, "$&\n");
+
+export const writeBlock = (file: string, block: Uint8Array): Promise<void> => writeWhole(file, blockText(block));
+
+/** @throws NOT_FOUND, USAGE_FILE */
+export async function readBlock(file: string): Promise<Uint8Array> {
+  if (!existsSync(file)) throw new AttestryError("NOT_FOUND", `${file} is missing: the channel's first block.`);
+  try {
+    return Uint8Array.fromBase64(await readFile(file, "utf8"));
+  } catch (cause) {
+    throw new AttestryError("USAGE_FILE", `${file} is damaged. Copy it from another member.`, { cause });
+  }
+}
+
+/** @param mayBeTrial false for the channel of real machines, even where a trial has run */
+export async function openFabric({ path, plan }: NetworkFolder, mayBeTrial = true): Promise<FabricNetwork> {
+  const isTrial = mayBeTrial && !runsElsewhere(plan) && existsSync(blockFile(path, "trial"));
+  const cards = await openMembers({ path, plan });
+  const members = isTrial
+    ? cards
+    : cards.map((card) => ({ ...card, nodes: card.nodes.map(({ ports: _, ...node }) => node) }));
+  const firstBlock = await readBlock(blockFile(path, isTrial ? "trial" : "first"));
+  return { path, plan, members, channel: String(plan.settings["channel"]), isTrial, firstBlock };
+}
+
+/** @throws NOT_FOUND */
+export function findNode({ plan, members }: FabricNetwork, name: string): FabricNode {
+  const planned = nodesOf(plan).find((node) => node.name === name);
+  const member = members.find((card) => card.name === planned?.member);
+  const card = member?.nodes.find((node) => node.name === name);
+  if (planned !== undefined && member !== undefined && card !== undefined) return { ...planned, ...card, member };
+  throw new AttestryError("NOT_FOUND", `${name} is in the plan and has no keys yet.`);
+}
+
+/** Of the members whose keys are here. */
+export function ownNodes(network: FabricNetwork): FabricNode[] {
+  return nodesOf(network.plan)
+    .filter(({ member }) => hasKeys(network.path, member))
+    .map(({ name }) => findNode(network, name));
+}

@@ -1,0 +1,93 @@
+/** The three programs of a node, wherever it runs: orderer, peer, and the chaincode beside the peer. */
+import type { Program } from "../deploy/deployment.ts";
+import { nameOf, type Role, usualPorts } from "./addresses.ts";
+import type { Chaincode } from "./chaincode.ts";
+import type { FabricNode } from "./folder.ts";
+import { type FabricCard, keyPath } from "./members.ts";
+import { mspFiles, ordererSettings, peerSettings } from "./settings.ts";
+
+/** Of the newest Fabric 3.1: those before 3.1.4 have a deadlock in BFT ordering, or a broken image. */
+export const fabricVersion = "3.1.5";
+
+export interface Setting {
+  readonly members: readonly FabricCard[];
+  readonly chaincode: Chaincode;
+  /** Where Fabric's distribution is unpacked. */
+  readonly home: string;
+}
+
+export function programsOf(node: FabricNode, setting: Setting): Program[] {
+  return [
+    fabricProgram("orderer", node, setting),
+    fabricProgram("peer", node, setting),
+    chaincodeProgram(node, setting),
+  ];
+}
+
+function fabricProgram(role: Role, node: FabricNode, { members, home }: Setting): Program {
+  const { member, ports = usualPorts, version = fabricVersion } = node;
+  const url = `https://github.com/hyperledger/fabric/releases/download/v${version}/hyperledger-fabric-linux-amd64-${version}.tar.gz`;
+  const key = (name: string, path: string) => ({ name, from: keyPath(member.name, name), path });
+  const isPeer = role === "peer";
+  return {
+    name: nameOf(role, node.name),
+    product: `fabric-${role}`,
+    container: { image: `hyperledger/fabric-${role}:${version}`, data: "/var/hyperledger/production" },
+    installed: { user: "fabric", config: `/etc/fabric/${role}`, distribution: { url, folder: home } },
+    ports: [
+      { name: "members", number: ports[role], reach: "members" },
+      isPeer
+        ? { name: "callback", number: ports.callback, reach: "node" }
+        : { name: "admin", number: ports.admin, reach: "own" },
+      { name: "metrics", number: ports[`${role}Health`], reach: "own" },
+    ],
+    health: { port: ports[`${role}Health`], live: "/healthz" },
+    needs: { cpus: 0.5, memory: 1, mostMemory: 4, disk: 64 },
+    keys: [key(`${node.name}-${role}`, "msp/keystore/key.pem"), key(`${node.name}-${role}-tls`, "tls/server.key")],
+    configure(place) {
+      const files = {
+        ...mspFiles(member, node[role]),
+        "tls/server.crt": node[`${role}Tls`],
+        ...(!isPeer && { "tls/members.crt": members.map(({ tlsAuthority }) => tlsAuthority).join("") }),
+      };
+      const environment = isPeer ? peerSettings(node, place, home) : ordererSettings(node, place);
+      if (place.inContainer) return { files, environment, arguments: [] };
+      return {
+        files,
+        environment: { FABRIC_CFG_PATH: `${home}/config`, ...environment },
+        command: `${home}/bin/${role}`,
+        arguments: isPeer ? ["node", "start"] : [],
+      };
+    },
+  };
+}
+
+function chaincodeProgram({ name, ports = usualPorts }: FabricNode, { chaincode }: Setting): Program {
+  return {
+    name: nameOf("chaincode", name),
+    product: "fabric-chaincode",
+    container: { image: "node:26.10.0-slim", data: "/data", user: 1000 },
+    installed: { user: "chaincode", config: "/etc/fabric/chaincode" },
+    ports: [{ name: "chaincode", number: ports.chaincode, reach: "node" }],
+    health: { port: ports.chaincode },
+    needs: { cpus: 0.1, memory: 0.25, mostMemory: 1, disk: 1 },
+    keys: [],
+    configure: ({ config, data, listen }) => ({
+      files: { ...chaincode.files, "start.sh": startScript },
+      command: "/bin/sh",
+      arguments: [`${config}/start.sh`, data, `${listen}:${ports.chaincode}`, chaincode.id],
+    }),
+  };
+}
+
+const startScript = `#!/bin/sh
+# sh start.sh DATA ADDRESS ID. Needs Node 24 or later, and npm's registry at the first start.
+set -eu
+cp -f "$(dirname "$0")"/* "$1"
+cd "$1"
+if ! cmp -s package-lock.json installed.json; then
+  npm ci --ignore-scripts --no-audit --no-fund --cache .npm
+  cp -f package-lock.json installed.json
+fi
+exec node node_modules/fabric-shim/cli.js server --chaincode-address "$2" --chaincode-id "$3"
+`;

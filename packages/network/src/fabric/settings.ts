@@ -1,0 +1,92 @@
+/** The settings of orderer and peer, as environment variables, and the folder of certificates that these name. */
+import type { Place } from "../deploy/deployment.ts";
+import { addressOf, nameOf, usualPorts } from "./addresses.ts";
+import type { FabricNode } from "./folder.ts";
+import type { FabricCard } from "./members.ts";
+
+/** Where the ports for other members listen: in a trial those are on the same machine. */
+const openAt = ({ ports }: FabricNode): string => (ports === undefined ? "0.0.0.0" : "127.0.0.1");
+
+export function ordererSettings(node: FabricNode, { config, data, listen }: Place): Record<string, string> {
+  const { ports = usualPorts } = node;
+  const [certificate, key, roots] = [
+    `${config}/tls/server.crt`,
+    `${config}/tls/server.key`,
+    `${config}/tls/members.crt`,
+  ];
+  const tls = (part: string) => ({
+    [`ORDERER_${part}_TLS_ENABLED`]: "true",
+    [`ORDERER_${part}_TLS_CERTIFICATE`]: certificate,
+    [`ORDERER_${part}_TLS_PRIVATEKEY`]: key,
+    [`ORDERER_${part}_TLS_ROOTCAS`]: `[${roots}]`,
+  });
+  return {
+    ORDERER_GENERAL_LISTENADDRESS: openAt(node),
+    ORDERER_GENERAL_LISTENPORT: String(ports.orderer),
+    ORDERER_GENERAL_LOCALMSPID: node.member.organisation,
+    ORDERER_GENERAL_LOCALMSPDIR: `${config}/msp`,
+    ORDERER_GENERAL_BOOTSTRAPMETHOD: "none",
+    ...tls("GENERAL"),
+    ORDERER_GENERAL_CLUSTER_CLIENTCERTIFICATE: certificate,
+    ORDERER_GENERAL_CLUSTER_CLIENTPRIVATEKEY: key,
+    ORDERER_GENERAL_CLUSTER_ROOTCAS: `[${roots}]`,
+    ORDERER_CHANNELPARTICIPATION_ENABLED: "true",
+    ORDERER_ADMIN_LISTENADDRESS: `${listen}:${ports.admin}`,
+    ...tls("ADMIN"),
+    ORDERER_ADMIN_TLS_CLIENTAUTHREQUIRED: "true",
+    ORDERER_ADMIN_TLS_CLIENTROOTCAS: `[${config}/msp/tlscacerts/ca.pem]`, // the member's own alone
+    ORDERER_FILELEDGER_LOCATION: data,
+    ORDERER_CONSENSUS_WALDIR: `${data}/wal`,
+    ORDERER_CONSENSUS_SNAPDIR: `${data}/snapshots`,
+    ORDERER_OPERATIONS_LISTENADDRESS: `${listen}:${ports.ordererHealth}`,
+    ORDERER_METRICS_PROVIDER: "prometheus",
+  };
+}
+
+/** @param home of Fabric's distribution */
+export function peerSettings(
+  node: FabricNode,
+  { config, data, listen, inContainer }: Place,
+  home: string,
+): Record<string, string> {
+  const { ports = usualPorts } = node;
+  const address = addressOf("peer", node).join(":");
+  const other = node.member.nodes.find(({ name }) => name !== node.name) ?? node;
+  const chaincode = `${inContainer ? nameOf("chaincode", node.name) : "127.0.0.1"}:${ports.chaincode}`;
+  const builderSetting = "CHAINCODE_AS_A_SERVICE_BUILDER_CONFIG";
+  const builder = { name: "ccaas_builder", path: `${home}/builders/ccaas`, propagateEnvironment: [builderSetting] };
+  return {
+    CORE_PEER_ID: nameOf("peer", node.name),
+    CORE_PEER_ADDRESS: address,
+    CORE_PEER_LISTENADDRESS: `${openAt(node)}:${ports.peer}`,
+    CORE_PEER_CHAINCODELISTENADDRESS: `127.0.0.1:${ports.callback}`,
+    CORE_PEER_LOCALMSPID: node.member.organisation,
+    CORE_PEER_MSPCONFIGPATH: `${config}/msp`,
+    CORE_PEER_FILESYSTEMPATH: data,
+    CORE_LEDGER_SNAPSHOTS_ROOTDIR: `${data}/snapshots`,
+    CORE_PEER_GOSSIP_BOOTSTRAP: addressOf("peer", other).join(":"),
+    CORE_PEER_GOSSIP_EXTERNALENDPOINT: address, // without it other organisations do not find the peer
+    CORE_PEER_TLS_ENABLED: "true",
+    CORE_PEER_TLS_CERT_FILE: `${config}/tls/server.crt`,
+    CORE_PEER_TLS_KEY_FILE: `${config}/tls/server.key`,
+    CORE_PEER_TLS_ROOTCERT_FILE: `${config}/msp/tlscacerts/ca.pem`,
+    CORE_VM_ENDPOINT: "", // no Docker: chaincode runs as a service
+    [builderSetting]: JSON.stringify({ address: chaincode }),
+    ...(!inContainer && { CORE_CHAINCODE_EXTERNALBUILDERS: JSON.stringify([builder]) }),
+    CORE_OPERATIONS_LISTENADDRESS: `${listen}:${ports.peerHealth}`,
+    CORE_METRICS_PROVIDER: "prometheus",
+  };
+}
+
+/** An MSP folder without its key. @param certificate of whom it is for */
+export function mspFiles({ authority, tlsAuthority }: FabricCard, certificate: string): Record<string, string> {
+  const unit = (name: string) =>
+    `  ${name}OUIdentifier:\n    Certificate: cacerts/ca.pem\n    OrganizationalUnitIdentifier: ${name.toLowerCase()}\n`;
+  const units = ["Client", "Peer", "Admin", "Orderer"].map(unit).join("");
+  return {
+    "msp/config.yaml": `NodeOUs:\n  Enable: true\n${units}`,
+    "msp/cacerts/ca.pem": authority,
+    "msp/tlscacerts/ca.pem": tlsAuthority,
+    "msp/signcerts/cert.pem": certificate,
+  };
+}

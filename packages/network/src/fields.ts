@@ -1,0 +1,20 @@
+/** Reads the parts of a file that came from somebody else. All throw USAGE_FILE, and the caller names the file. */
+import { AttestryError } from "@attestry/core";
+import type { Fields } from "./kind.ts";
+
+export const wrong = (): AttestryError => new AttestryError("USAGE_FILE", "not of the expected form");
+
+export function asObject(value: unknown): Fields {
+  if (typeof value === "object" && value !== null && !Array.isArray(value)) return value as Fields;
+  throw wrong();
+}
+
+export function asList(value: unknown): readonly unknown[] {
+  if (Array.isArray(value)) return value;
+  throw wrong();
+}
+
+export function match(value: unknown, form: RegExp): string {
+  if (typeof value === "string" && form.test(value)) return value;
+  throw wrong();
+}

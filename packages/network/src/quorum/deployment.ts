@@ -1,0 +1,87 @@
+/** Besu on real machines. */
+import { AttestryError } from "@attestry/core";
+import type { Alert, Deployment, NotaryAccess, PlacedNode, Program } from "../deploy/deployment.ts";
+import { json } from "../deploy/machines.ts";
+import { type EvmNetwork, settingsOf } from "../evm/cards.ts";
+import { formatPlan, nodesOf, withNodes } from "../plan.ts";
+import { besuFiles, besuVersion, enode, usualPorts as ports } from "./besu.ts";
+
+type Chain = Omit<EvmNetwork, "path">;
+
+const height = "ethereum_blockchain_height";
+
+export function describeBesu(chain: Chain): Deployment {
+  const { plan, cards, genesis } = chain;
+  const ids = new Map(cards.flatMap(({ nodes }) => nodes.map(({ name, id }) => [name, id])));
+  const peerOf = ({ name, host }: PlacedNode): string => {
+    const id = ids.get(name);
+    if (id === undefined) throw new AttestryError("USAGE", `${name} is in the plan and has no keys yet.`);
+    return enode(id, host, ports.peers);
+  };
+  return {
+    id: String(settingsOf(plan).chainId),
+    nodes: nodesOf(plan),
+    programsOf: (node, all) => [programOf(node, genesis, all.map(peerOf))],
+    metrics: { height, alerts: [stopped] },
+    portStep: 1,
+    notaryOf: (member, near) => notaryOf(chain, member, near),
+  };
+}
+
+const stopped: Alert = {
+  name: "LedgerStopped",
+  when: `max(increase(${height}[5m])) == 0`,
+  lasting: "1m",
+  severity: "critical",
+  summary:
+    "No new block for five minutes: more than a third of the validators are away. Start them, then restart all validators.",
+};
+
+function programOf(node: PlacedNode, genesis: object, peers: readonly string[]): Program {
+  const { name, member, host, version = besuVersion } = node;
+  const url = `https://github.com/besu-eth/besu/releases/download/${version}/besu-${version}.tar.gz`;
+  const distribution = { url, checksum: `${url}.sha256`, folder: "/opt/besu", isWrapped: true };
+  return {
+    name,
+    product: "besu",
+    container: { image: `hyperledger/besu:${version}`, data: "/var/lib/besu", user: 1000 },
+    installed: { user: "besu", config: "/etc/besu", distribution },
+    ports: [
+      { name: "peers", number: ports.peers, reach: "members", udp: true },
+      { name: "rpc", number: ports.rpc, reach: "own" },
+      { name: "metrics", number: ports.metrics, reach: "own" },
+    ],
+    health: { port: ports.rpc, live: "/liveness", ready: "/readiness?minPeers=1&maxBlocksBehind=10" },
+    needs: { cpus: 1, memory: 6, mostMemory: 8, disk: 128 },
+    keys: [{ name, from: `keys/${member}/${name}.key`, path: "node.key", isHex: true }],
+    configure: (place) => ({
+      files: besuFiles({ host, ports, key: `${place.config}/node.key`, genesis, peers }, place),
+      command: place.inContainer ? undefined : "/opt/besu/bin/besu",
+      arguments: [`--config-file=${place.config}/besu.toml`],
+    }),
+  };
+}
+
+/** What is public in a network's folder. */
+export function folderFiles({ plan, cards, genesis }: Chain, folder: string): Record<string, string> {
+  return {
+    [`${folder}/network.yaml`]: formatPlan(plan),
+    [`${folder}/genesis.json`]: json(genesis),
+    ...Object.fromEntries(cards.map((card) => [`${folder}/members/${card.name}.json`, json(card)])),
+  };
+}
+
+function notaryOf(chain: Chain, member: string, near: readonly PlacedNode[]): NotaryAccess {
+  const plan = withNodes(chain.plan, ({ rpc: _, ...node }) => {
+    const host = near.find(({ name }) => name === node.name)?.host;
+    return host === undefined ? node : { ...node, rpc: `http://${host}:${ports.rpc}` };
+  });
+  const from = `keys/${member}/account.key`;
+  return {
+    files: folderFiles({ ...chain, plan }, "network"),
+    key: { from, path: `network/${from}`, isHex: true },
+    port: ports.rpc,
+    contract: "network/contract.json",
+    arguments: (data) => ["--network", `${data}/network`, "--member", member],
+  };
+}

@@ -1,0 +1,139 @@
+/**
+ * The files that go from one organisation to another: invitations, requests, and ballots with the signatures so far. A request
+ * is signed by its member and says when it was made, so that nobody else changes a member's nodes, and no old request comes back.
+ */
+import { existsSync } from "node:fs";
+import { readFile, stat } from "node:fs/promises";
+import { join } from "node:path";
+import { AttestryError, encodeHex, encodeUtf8, isAttestryError, sha256 } from "@attestry/core";
+import { asObject } from "./fields.ts";
+import { type NetworkFolder, pathsOf, readJson, writeJson } from "./folder.ts";
+import type { Fields } from "./kind.ts";
+import { kindOf } from "./kinds.ts";
+import { type Member, shareMember } from "./plan.ts";
+import { readMember } from "./read-plan.ts";
+
+export interface Request {
+  readonly member: Member;
+  /** All that its member wrote. */
+  readonly fields: Fields;
+  /** What those who voted before have added. */
+  readonly carried: unknown;
+  /** Milliseconds since 1970; 0 where it does not say. */
+  readonly made: number;
+  /** For people to compare over another line than the file came by. */
+  readonly fingerprint: string;
+}
+
+/** The same text for the same value, however a program on the way has ordered its names. */
+const canonical = (value: unknown): string =>
+  JSON.stringify(value, (_, part: unknown) =>
+    typeof part !== "object" || part === null || Array.isArray(part)
+      ? part
+      : Object.fromEntries(Object.entries(part).sort(([a], [b]) => (a < b ? -1 : 1))),
+  );
+
+const signedPart = ({ signature: _, ...fields }: Fields): Uint8Array =>
+  encodeUtf8(`attestry network request\n${canonical(fields)}`);
+
+const fingerprintOf = (fields: Fields): string =>
+  encodeHex(sha256(signedPart(fields)))
+    .slice(0, 32)
+    .replace(/.{4}(?!$)/g, "$&-");
+
+/** @param content what the kind has to say @returns the request's fingerprint */
+export async function writeRequest(
+  network: NetworkFolder,
+  member: Member,
+  content: Fields,
+  file: string,
+): Promise<string> {
+  const made = Math.max(Date.now(), ((await readLatest(network.path)).get(member.name) ?? 0) + 1);
+  const fields = { version: 1, member: shareMember(member), made, ...content };
+  const signature = await kindOf(network.plan.kind).requests?.sign(network, member.name, signedPart(fields));
+  await writeJson(file, { ...fields, signature });
+  await noteLatest(network.path, { [member.name]: made });
+  return fingerprintOf(fields);
+}
+
+/** @throws USAGE_FILE */
+export async function readRequest(file: string): Promise<Request> {
+  const what = "a request to join";
+  const { votes: carried, ...given } = await readFields(file, what);
+  const { made = 0 } = given;
+  if (given["member"] === undefined || !Number.isSafeInteger(made)) throw notThat(file, what);
+  const member = shareMember(readMember(given["member"]));
+  const fields = { ...given, member };
+  return { member, fields, carried, made: Number(made), fingerprint: fingerprintOf(fields) };
+}
+
+/**
+ * A member's request is checked with the card that is known here. One without a signature can bring in a newcomer, whom only its
+ * fingerprint tells from an impostor anyway; it changes nothing of a member.
+ * @returns whether it is signed @throws USAGE
+ */
+export async function checkRequest({ path, plan }: NetworkFolder, { member, fields, made }: Request): Promise<boolean> {
+  const { name } = member;
+  const { signature, card } = fields;
+  const isMember = plan.members.some((one) => one.name === name);
+  const known = isMember ? await readJson<Fields>(pathsOf(path).card(name)) : card;
+  const isSigned = signature !== undefined;
+  const isOwn = isSigned
+    ? await Promise.try(() =>
+        kindOf(plan.kind).requests?.verify(asObject(known), signedPart(fields), String(signature)),
+      ).catch(() => false)
+    : canonical(known) === canonical(card);
+  if (isOwn !== true) {
+    const message = `This request is not signed by ${isMember ? "the member " : ""}${name}, or was changed on its way. Nothing was voted. Ask ${name} for its own.`;
+    throw new AttestryError("USAGE", message);
+  }
+  if (made >= ((await readLatest(path)).get(name) ?? 0)) return isSigned;
+  throw new AttestryError(
+    "USAGE",
+    `This request is out of date: ${name} has made a later one, or has left since. Ask it for a new one.`,
+  );
+}
+
+const latestFile = (folder: string): string => join(folder, "requests.json");
+
+/** By member: requests made before this time are refused. */
+export async function readLatest(folder: string): Promise<Map<string, number>> {
+  const file = latestFile(folder);
+  return new Map(existsSync(file) ? Object.entries(await readJson<Record<string, number>>(file)) : []);
+}
+
+export async function noteLatest(folder: string, times: Fields): Promise<void> {
+  const given = Object.entries(times).filter(([, time]) => Number.isSafeInteger(time));
+  await writeJson(latestFile(folder), Object.fromEntries([...(await readLatest(folder)), ...given]));
+}
+
+/** MiB. The invitation to a Fabric network of 50 members has some 3. */
+const longest = 32;
+
+/** @throws USAGE_FILE */
+export async function readFields(file: string, what: string): Promise<Fields> {
+  const fields = await naming(file, what, async () => {
+    if ((await stat(file)).size > longest * 2 ** 20) throw notThat(file, what);
+    const bytes = await readFile(file);
+    // Windows adds a byte order mark, and PowerShell saves UTF-16.
+    return asObject(JSON.parse(new TextDecoder(bytes[0] === 0xff ? "utf-16le" : "utf-8").decode(bytes)));
+  });
+  if (fields["version"] === 1) return fields;
+  if (typeof fields["version"] !== "number") throw notThat(file, what);
+  throw new AttestryError("USAGE_FILE", `${file} was written by another version of attestry. Use the same one.`);
+}
+
+/** What cannot be read in a file is said with the file's name; what else goes wrong, as it is. */
+export async function naming<T>(file: string, what: string, read: () => Promise<T>): Promise<T> {
+  try {
+    return await read();
+  } catch (cause) {
+    if (isAttestryError(cause) && cause.code !== "USAGE_FILE") throw cause;
+    const { syscall, path } = cause as NodeJS.ErrnoException;
+    if (syscall !== undefined && syscall !== "read" && path !== file) throw cause; // a full disk, say
+    throw notThat(file, what, cause);
+  }
+}
+
+export const notThat = (file: string, what: string, cause?: unknown): AttestryError =>
+  new AttestryError("USAGE_FILE", `${file} is not ${what}, or cannot be read.`, { cause });
