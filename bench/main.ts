@@ -19,11 +19,13 @@ import { benchRegisters } from "./registers.ts";
 import { benchRegistration } from "./registration.ts";
 import { benchVault } from "./vault.ts";
 import { benchVerify } from "./verify.ts";
+import { benchVerifyMany } from "./verify-many.ts";
 
 const parts: Readonly<Record<string, Bench>> = {
   registration: benchRegistration,
   hashing: benchHashing,
   verify: benchVerify,
+  "verify-many": benchVerifyMany,
   anchoring: benchAnchoring,
   network: benchNetwork,
   vault: benchVault,

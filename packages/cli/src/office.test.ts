@@ -1,0 +1,174 @@
+/** A clerk's day: folders and lists as offices have them, and output that goes into a case file. */
+import assert from "node:assert/strict";
+import { hash } from "node:crypto";
+import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { dirname, join } from "node:path";
+import { test } from "node:test";
+import { createNotaryClient } from "@attestry/core/client";
+import { serve } from "../test-kit/http.ts";
+import { enrol } from "../test-kit/issuers.ts";
+import { type Json, run, runJson, startSuite } from "../test-kit/program.ts";
+import { readList } from "./notarize/list.ts";
+import { bearerToken } from "./settings/administrator.ts";
+import { parseTime } from "./settings/time.ts";
+import { readProof } from "./verify/proof.ts";
+
+const { home, notary, place } = await startSuite(["--no-ledger"]);
+const treeSize = async (): Promise<number> => (await createNotaryClient(notary).status()).treeSize;
+
+/** Each file holds its own path. */
+function folder(name: string, files: readonly string[]): { home: string } {
+  for (const path of files.map((file) => join(home, name, file))) {
+    mkdirSync(dirname(path), { recursive: true });
+    writeFileSync(path, path);
+  }
+  return { home: join(home, name) };
+}
+
+test("nothing is registered whose proof cannot be written, or whose time every verdict would contradict", async () => {
+  const long = "x".repeat(252);
+  const here = folder("first", ["deed", "taken", long]);
+  const before = await treeSize();
+  for (const args of [
+    ["deed", "--out", "taken/proofs"],
+    ["deed", "--store", "--out", "taken"],
+    ["-", "--out", "taken"],
+    [long],
+  ]) {
+    const { code, stderr } = await run(["notarize", ...args, ...place], here);
+    assert.match(stderr, /\.proof cannot be written/);
+    assert.equal(code, 2);
+  }
+  const env = { NODE_OPTIONS: `--import=${import.meta.resolve("../test-kit/clock.ts")}`, CLOCK_AHEAD: "-86400" };
+  const slow = await run(["notarize", "deed", ...place], { ...here, env });
+  assert.match(slow.stderr, /This computer's clock says .* Nothing was registered\. Set the date/);
+  assert.deepEqual([slow.code, await treeSize()], [2, before]);
+});
+
+test("a folder: .git and exclusions are skipped and named, and the output is fit for a case file", async () => {
+  const here = folder("case", ["s/a", "s/in/b", "s/.git/HEAD", "s/in/.c.TMP", "s/drafts/d"]);
+  const exclude = ["--exclude", "*.tmp", "--exclude", "s/drafts/"];
+  const made = await runJson(["notarize", "s", ...exclude, ...place], here);
+  assert.deepEqual(
+    made.values.map(({ file }) => file),
+    ["s/a", "s/in/b"],
+  );
+  const { code, stdout, stderr } = await run(["verify", "s", "--offline", ...exclude], here);
+  assert.equal(code, 0, stdout);
+  assert.equal(stderr.match(/ is skipped: /g)?.length, 3);
+  const sum = hash("sha256", join(here.home, "s/a"));
+  assert.ok(stdout.includes(sum));
+  assert.match(
+    stdout,
+    /\nChecked at 2.* UTC\.\nFor 2 .* keys came from the proofs themselves.*\nFor 2 .* revoked since\.\n2 files: 2 verified\.\n$/,
+  );
+  const lost = await run(["verify", "s/a", "--offline", "--proof", "s/drafts"], here);
+  assert.match(lost.stdout, new RegExp(`no proof at s/drafts/a\\.proof.*\n  SHA-256 +${sum}\n  checked at +2.* UTC\n`));
+  const refreshed = await runJson(["proof", "refresh", "s", ...place], here);
+  assert.deepEqual([refreshed.code, refreshed.values.map(({ proof }) => proof)], [0, ["s/a.proof", "s/in/b.proof"]]);
+  const watched = await runJson(["watch", "s", "--once", "--settle", "1", ...exclude, ...place], here);
+  assert.deepEqual([watched.code, watched.values.filter(({ status }) => status === "notarized")], [0, []]);
+});
+
+test("--list gives each file its record number, from a table as a spreadsheet saves it", async () => {
+  const names = Array.from({ length: 20 }, (_, at) => `M\u00fcller ${at}`); // enough for the hashing threads
+  const here = folder("list", [...names.map((name) => `s/in/${name.normalize("NFD")}`), "stored"]);
+  const rows = names.map((name, at) => `00${at}\u00a0;in\\${name};\r\n`).join("");
+  writeFileSync(join(here.home, "s/index.csv"), `Monday's scans;;\r\nRecord no.;File name;\r\n${rows};;\r\n`, "latin1");
+  const made = await runJson(["notarize", "--list", "s/index.csv", "--encoding", "windows-1252", ...place], here);
+  const subjectOf = (path: string): string => readProof(join(here.home, path)).statement.subject;
+  assert.equal(made.code, 0, made.stdout);
+  for (const [at, name] of names.entries()) assert.equal(subjectOf(`s/in/${name.normalize("NFD")}`), `00${at}`);
+  writeFileSync(join(here.home, "own.csv"), "Scan,Case\nstored,26-1\n");
+  await run(["notarize", "--list", "own.csv", "--columns", "Scan,Case", "--store", "--out", "p", ...place], here);
+  assert.equal(subjectOf("p/stored.proof"), "26-1");
+});
+
+test("a list with a doubtful row is refused as a whole", () => {
+  const list = join(folder("rows", ["a", "b"]).home, "index.csv");
+  for (const [text, expected] of [
+    ["file,record\na,1\nc,2\nb,", /Row 3: There is no file .*c\. Row 4: It has no record number/],
+    ["file,record\na,1\n./a,2", /Row 3: An earlier row gives/],
+    ["file;record\na;2,026E+11", /Row 2: A spreadsheet replaced/],
+    ["file,record\na,1,5", /Row 2: It has more cells/],
+    ["a,1\nb,2", /needs one column "file"/],
+    ["file,record,subject\na,1,Smith's will", /needs one column/],
+    ["file,record\n", /lists no file/],
+  ] as const) {
+    writeFileSync(list, text);
+    assert.throws(() => readList(list, {}), expected);
+  }
+});
+
+test("the program's own output is good input: a saved token, and a time as it is shown", async () => {
+  const tokenFile = join(home, "token");
+  for (const json of [[], ["--json"]]) {
+    const { stdout } = await run(["token", "add", `saved${json.length}`, "--role", "reader", ...json, ...place], {
+      home,
+    });
+    writeFileSync(tokenFile, `\ufeff${stdout.replaceAll("\n", "\r\n")}`, "utf16le"); // PowerShell's >
+    const headers = { authorization: `Bearer ${bearerToken({ tokenFile }, "")}` };
+    assert.equal((await fetch(`${notary.url}/v1/objects`, { headers })).status, 200);
+  }
+  assert.equal((await run(["find", "--from", "2020-11-22 10:41:03 UTC", "--server", notary.url], { home })).code, 0);
+  assert.equal(parseTime("2026-11-22 10:41:03 UTC", "").toISOString(), "2026-11-22T10:41:03.000Z");
+  for (const text of ["2026-02-30", "2026-11-22 10:41", "01/02/2026"])
+    assert.throws(() => parseTime(text, "--to"), /--to takes/);
+});
+
+test("a passphrase file in a Windows code page opens the key of the same word", async () => {
+  const here = folder("code-page", ["word"]);
+  writeFileSync(join(here.home, "word"), "Gr\u00fc\u00dfe\r\n", "latin1");
+  await run(["key", "new", "--out", "k"], { ...here, env: { ATTESTRY_PASSPHRASE: "Gru\u0308\u00dfe" } });
+  const opened = await run(
+    ["key", "import", "k", "--open-with-file", "word", "--no-passphrase", "--out", "open"],
+    here,
+  );
+  assert.equal(opened.code, 0, opened.stderr);
+});
+
+test("many files are asked about at once, with the reports that asking one by one gives", async (t) => {
+  const here = folder(
+    "many",
+    Array.from({ length: 150 }, (_, at) => `s/${at}`),
+  );
+  await run(["notarize", "s", ...place], here);
+  const clerk = await enrol(notary, "https://clerk.example.gov");
+  const { proof, leaf, index } = await clerk.enter(readFileSync(join(here.home, "s/7"), "utf8"));
+  writeFileSync(join(here.home, "s/7.proof"), proof);
+  await clerk.enter("", { relation: { kind: "revokes", target: leaf, reason: "in error" } });
+  let asked: string[] = [];
+  let states = async (answer: Response): Promise<Response> => answer;
+  let refusals = 0;
+  const url = await serve(t, async (path) => {
+    asked.push(path);
+    if (path.endsWith(`/${index}/proof`) && refusals-- > 0) return new Response("", { status: 429 });
+    const answer = await fetch(notary.url + path);
+    return path.startsWith("/v1/entry-states") ? states(answer) : answer;
+  });
+  const verify = async (...paths: string[]): Promise<Json[]> => {
+    asked = [];
+    return (await runJson(["verify", ...paths, "--server", url, "--data", notary.data], here)).values;
+  };
+  const proofsAsked = (): number => asked.filter((path) => path.endsWith("/proof")).length;
+
+  const batched = await verify("s");
+  assert.deepEqual(
+    batched.flatMap(({ file, verdict }) => (verdict === "verified" ? [] : [file, verdict])),
+    ["s/7", "revoked"],
+  );
+  assert.equal(proofsAsked(), 1);
+  assert.ok(asked.length < 75, `${asked.length} requests`);
+  const two = batched.filter(({ file }) => file === "s/6" || file === "s/7");
+
+  states = async () => new Response("", { status: 404 }); // an older notary, with a rate limit
+  refusals = 1;
+  assert.deepEqual(await verify("s/6", "s/7"), two);
+
+  states = async () => Response.json({ entries: [{ index, leafHash: "00", hasLater: false }] }); // about another entry
+  assert.deepEqual(await verify("s/6", "s/7"), two);
+
+  const ask = (indexes: string): Promise<Response> => fetch(`${notary.url}/v1/entry-states?indexes=${indexes}`);
+  assert.deepEqual(await (await ask("999999")).json(), { entries: [] });
+  for (const wrong of ["", "-1", `${"1,".repeat(128)}1`]) assert.equal((await ask(wrong)).status, 400);
+});

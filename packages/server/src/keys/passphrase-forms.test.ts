@@ -1,0 +1,32 @@
+import assert from "node:assert/strict";
+import { createPrivateKey, generateKeyPairSync } from "node:crypto";
+import { writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { test } from "node:test";
+import { temporaryFolder } from "../../test-kit/notary.ts";
+import { newLock, sealKeyring, unlock } from "../vault/keys/keyring-file.ts";
+import { openKeyring } from "../vault/keys/local-keyring.ts";
+import { encodeKeyPem, parseKeyPem } from "./pkcs8.ts";
+
+const [typed, normal] = ["Mu\u0308ller\u00a0\uff11", "M\u00fcller 1"];
+
+test("a new key opens however its passphrase is encoded, and an earlier one as it was typed", async () => {
+  const { privateKey } = generateKeyPairSync("ed25519");
+  const key = await encodeKeyPem(privateKey, typed);
+  assert.ok(createPrivateKey({ key, passphrase: normal }).equals(privateKey));
+  assert.ok(parseKeyPem(key, typed).equals(privateKey));
+  const earlier = privateKey
+    .export({ format: "pem", type: "pkcs8", cipher: "aes-256-cbc", passphrase: typed })
+    .toString();
+  for (const form of [typed, typed.normalize("NFC")]) assert.ok(parseKeyPem(earlier, form).equals(privateKey));
+  assert.throws(() => parseKeyPem(earlier, "Muller 1"), { code: "USAGE_PASSPHRASE" });
+});
+
+test("an earlier keyring opens with its passphrase as it was typed", async (t) => {
+  const path = join(temporaryFolder(t), "keyring");
+  const lock = newLock();
+  const names = [{ id: "local:0123456789abcdef", created: "2026-01-01T00:00:00Z" }];
+  writeFileSync(path, sealKeyring(names, new Uint8Array(32), lock, await unlock(lock, typed)), { mode: 0o600 });
+  await (await openKeyring(path, typed)).changePassphrase(typed);
+  await assert.doesNotReject(openKeyring(path, normal));
+});
