@@ -40,6 +40,19 @@ export function asString(value: unknown, place: string): string {
   return typeof value === "string" && value.length > 0 ? value : refuse(place, "it is not text");
 }
 
+export function asCount(value: unknown, place: string): number {
+  const isCount = typeof value === "number" && Number.isSafeInteger(value) && value >= 0;
+  return isCount ? value : refuse(place, "it is not a whole number from 0 on");
+}
+
+/** A day, or a time in UTC: it means the same on every machine. Seconds since 1970. */
+export function asTime(value: unknown, place: string): number {
+  const text = asString(value, place);
+  const time = /^\d{4}-\d\d-\d\d(T[\d:.]+Z)?$/.test(text) ? Date.parse(text) : Number.NaN;
+  const isReal = !Number.isNaN(time) && new Date(time).toISOString().startsWith(text.slice(0, 10));
+  return isReal ? time / 1000 : refuse(place, "it is a day or a time in UTC, such as 2031-05-01 or 2031-05-01T16:00Z");
+}
+
 /** 0x and that many bytes in hexadecimal. An address may be in the mixed case of EIP-55, which is not checked. */
 export function asHex(value: unknown, place: string, length: number): Uint8Array {
   const hex = asString(value, place);

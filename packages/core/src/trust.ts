@@ -10,8 +10,8 @@ import { parseThumbprintUri } from "./cose/key.ts";
 import { parseTrustedCode, type TrustedCode } from "./evidence/trusted-code.ts";
 import type { WitnessRule } from "./note/quorum.ts";
 import { parseVerifierKey, signatureType, type VerifierKey } from "./note/vkey.ts";
-import { asList, asObject, asString, asTexts, attempt, parseJson, refuse } from "./trust-members.ts";
 import { parseQuorum } from "./trust-quorum.ts";
+import { asCount, asList, asObject, asString, asTexts, asTime, attempt, parseJson, refuse } from "./trust-members.ts";
 import { parsePemCertificates } from "./x509/pem.ts";
 
 /** A log that may vouch for entries. Every key of `verifierKeys` must have signed a checkpoint. */
@@ -25,6 +25,10 @@ export interface TrustedLog {
   readonly basis: string;
   /** True when nobody but a proof from that log has named its keys: anyone can make both. */
   readonly isNamedByProof?: boolean | undefined;
+  /** Of keys that were replaced: the size of the last tree that they may sign. */
+  readonly lastSize?: number | undefined;
+  /** Seconds since 1970. The keys count only for trees that a witness, a ledger or an authority saw before then. */
+  readonly stolenSince?: number | undefined;
 }
 
 export interface TrustedIssuer {
@@ -135,12 +139,19 @@ function parseRoots(value: unknown, place: string): Uint8Array[] {
 
 function parseLog(value: unknown, at: number): TrustedLog {
   const place = `logs[${at}]`;
-  const log = asObject(value, place, ["origin", "verifierKeys", "receiptKeys"]);
+  const log = asObject(value, place, ["origin", "verifierKeys", "receiptKeys", "lastSize", "stolenSince"]);
   const verifierKeys = asTexts(log["verifierKeys"], `${place}.verifierKeys`).map((vkey) => parseKey(vkey, place));
   const receiptKeys = asTexts(log["receiptKeys"], `${place}.receiptKeys`).map((uri) => parseThumbprint(uri, place));
   if (verifierKeys.length === 0) refuse(`${place}.verifierKeys`, "a log has at least one");
   if (receiptKeys.length === 0) refuse(`${place}.receiptKeys`, "a log has at least one");
-  return { origin: asString(log["origin"], `${place}.origin`), verifierKeys, receiptKeys, basis: "the trust file" };
+  return {
+    origin: asString(log["origin"], `${place}.origin`),
+    verifierKeys,
+    receiptKeys,
+    basis: "the trust file",
+    ...(log["lastSize"] !== undefined && { lastSize: asCount(log["lastSize"], `${place}.lastSize`) }),
+    ...(log["stolenSince"] !== undefined && { stolenSince: asTime(log["stolenSince"], `${place}.stolenSince`) }),
+  };
 }
 
 function parseIssuer(value: unknown, at: number): TrustedIssuer {

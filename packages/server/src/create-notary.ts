@@ -76,7 +76,13 @@ async function compose(
     logger,
   });
   opening.defer(() => anchoring.close());
-  const witnesses = createWitnesses(options, { store, logger, continuity, consistencyPath: reader.consistencyPath });
+  const witnesses = createWitnesses(options, {
+    store,
+    signer,
+    logger,
+    continuity,
+    consistencyPath: reader.consistencyPath,
+  });
   if (witnesses !== undefined) opening.defer(() => witnesses.client.close());
   const prover = createProver({
     store,
@@ -154,6 +160,7 @@ async function compose(
     signForLedger: signer.receiptSigner,
     verifierKeys: signer.verifierKeys.map(({ text }) => text),
     receiptKey: signer.receiptKey,
+    keyChanges: signer.keyChanges,
     receiptKeyUri: thumbprintUri(signer.receiptKeyThumbprint),
     issuers,
     metrics,
@@ -249,6 +256,7 @@ function gaugesOf({ head, queued, witnesses, anchoring }: NotaryStatus): Omit<Ga
 }
 
 interface WitnessParts {
+  readonly signer: HeadSigner;
   readonly store: LogStore;
   readonly logger: Logger;
   readonly continuity: Continuity;
@@ -279,6 +287,7 @@ function createWitnesses(options: NotaryOptions, parts: WitnessParts): Witnesses
     group: options.witnessGroup,
     logger,
     consistencyPath,
+    keyChanges: parts.signer.keyChanges.map(({ bytes }) => bytes),
     keep: store.putCosigned.bind(store),
     onRefusal: seen.onRefusal,
   });

@@ -1,5 +1,5 @@
 /** The notary without HTTP, as the rest of the server uses it. */
-import type { AttestryError, PublicKey, Signer, TileAddress } from "@attestry/core";
+import type { AttestryError, KeyChange, PublicKey, Signer, TileAddress } from "@attestry/core";
 import type { HistorySpan } from "@attestry/core/client";
 import type { WitnessGroup } from "@attestry/core/tlog";
 import type { Logger } from "pino";
@@ -79,6 +79,8 @@ export interface Notary extends Pick<Prover, "receipts" | "receipt" | "receiptOf
   readonly receiptKey: PublicKey;
   /** RFC 9679 thumbprint URI of `receiptKey`. */
   readonly receiptKeyUri: string;
+  /** The changes that led to these keys, oldest first. */
+  readonly keyChanges: readonly KeyChange[];
   readonly issuers: Issuers;
   readonly metrics: Metrics;
   readonly status: NotaryStatus;

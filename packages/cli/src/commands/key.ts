@@ -1,4 +1,5 @@
 /** `attestry key`: creates, imports and lists the private keys that sign statements. */
+
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import {
@@ -13,6 +14,8 @@ import {
 import type { Command } from "commander";
 import { action, type ExitCode } from "../command.ts";
 import { examples } from "../help.ts";
+import { configureAccept } from "../keys/accept.ts";
+import { configureReplace } from "../keys/replace.ts";
 import { issuerKeyPath } from "../settings/identity.ts";
 import { loadKeys } from "../settings/load-keys.ts";
 import { newPassphraseFrom, openWithPassphrase } from "../settings/passphrase.ts";
@@ -31,7 +34,7 @@ interface Options {
 
 export function configure(command: Command): void {
   command.description(
-    "Creates, imports and lists signing keys. They are PKCS#8 files that only you can read (mode 0600), encrypted with a " +
+    "Creates, imports, lists and replaces signing keys. They are PKCS#8 files that only you can read (mode 0600), encrypted with a " +
       "passphrase unless --no-passphrase is given.",
   );
   command.addHelpText(
@@ -41,6 +44,7 @@ export function configure(command: Command): void {
       ["attestry key new --no-passphrase --out device.pem", "a key for a machine that starts without a user"],
       ["attestry key import old-key.pem", "imports a key, e.g. from openssl"],
       ["attestry key list", "the keys in the data folder, each with the command to enrol it"],
+      ["attestry key replace log --data /srv/notary", "gives a stopped notary's log new keys"],
     ),
   );
   const make = newKeyOptions(command.command("new").description("Creates a key."));
@@ -54,6 +58,8 @@ export function configure(command: Command): void {
   list.option("--data <dir>", "data folder (default: $ATTESTRY_DATA or ~/.attestry)");
   list.option("--json", "print one JSON object");
   action<Options>(list, ({ output }, options) => listKeys(options, output));
+  configureReplace(command.command("replace"));
+  configureAccept(command.command("accept"));
 }
 
 function newKeyOptions(command: Command): Command {

@@ -14,8 +14,8 @@ import {
   createNotaryClient,
   findProof,
   type NotaryClient,
+  pinnedLog,
   placesOf,
-  trustedLog,
   withinRate,
 } from "@attestry/core/client";
 import type { Command } from "commander";
@@ -24,7 +24,7 @@ import { asAttestryError } from "../errors.ts";
 import { walkFiles } from "../files/walk.ts";
 import { writeFileWhole } from "../files/write-file.ts";
 import { examples } from "../help.ts";
-import { hasMore, mergeProofs } from "../notarize/merge-proofs.ts";
+import { hasMore, hasNewerKeys, mergeProofs } from "../notarize/merge-proofs.ts";
 import { dataFolder, serverUrl } from "../settings/settings.ts";
 import { plain, printError } from "../terminal/output.ts";
 import { openPins } from "../verify/pins.ts";
@@ -143,7 +143,8 @@ async function refreshOne(path: string, notary: NotaryClient, options: Options):
   const faultOf = (proof: Uint8Array): Promise<string | undefined> => findFault(proof, [before, fresh], options);
   const fault = await faultOf(fetched);
   if (fault !== undefined) throw new AttestryError("VERIFY_UNTRUSTED", `The notary's proof is refused: ${fault}`);
-  const held = (await faultOf(bytes)) === undefined; // a damaged proof is replaced as a whole
+  // A damaged proof is replaced as a whole. One by keys that were stolen since keeps its witnesses, anchors and segments.
+  const held = (await faultOf(bytes)) === undefined || (report.verdict !== "invalid" && hasNewerKeys(fresh, before));
   const changed = !held || hasMore(fresh, before);
   const after = !changed ? bytes : held ? mergeProofs(before, fresh) : fetched;
   if (changed) writeFileWhole(path, path.endsWith(".tlog-proof") ? asTlogProof(after) : after, { durable: true });
@@ -172,9 +173,7 @@ async function askFor(
 function trustIn(proofs: readonly ProofFile[], options: Options): { readonly trust: Trust; readonly isNoted: boolean } {
   const pins = openPins(dataFolder(options.data));
   const origins = new Set(proofs.flatMap(({ receipts }) => receipts.map(({ claims }) => claims.iss ?? "")));
-  const logs = [...origins]
-    .flatMap((origin) => pins.find(origin) ?? [])
-    .map((pin) => trustedLog(pin, "the pinned keys"));
+  const logs = [...origins].flatMap((origin) => pins.find(origin) ?? []).flatMap(pinnedLog);
   return { trust: { ...emptyTrust, logs }, isNoted: logs.length > 0 };
 }
 

@@ -35,8 +35,16 @@ export function mergeProofs(old: ProofFile, fresh: ProofFile): Uint8Array {
 export function hasMore(fresh: ProofFile, old: ProofFile): boolean {
   const known = new Set([...old.receipts.flatMap(evidenceOf), ...old.later.map(entryOf)]);
   if (fresh.evidence.checkpointAfter !== undefined && old.evidence.checkpointAfter === undefined) return true;
+  if (hasNewerKeys(fresh, old)) return true;
   if (fresh.receipts.some((receipt) => isEarlier(receipt, old.receipts))) return true;
   return [...fresh.receipts.flatMap(evidenceOf), ...fresh.later.map(entryOf)].some((piece) => !known.has(piece));
+}
+
+/** Whether the log's keys were replaced between the two. */
+export function hasNewerKeys(fresh: ProofFile, old: ProofFile): boolean {
+  const changes = ({ receipts }: ProofFile): number =>
+    Math.max(0, ...receipts.map(({ evidence }) => evidence.keyChanges?.length ?? 0));
+  return changes(fresh) > changes(old);
 }
 
 /** The evidence for a receipt's tree besides the log's own, one text for each: anchors, time stamps, cosignatures. */

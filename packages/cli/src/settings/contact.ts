@@ -11,18 +11,18 @@ export interface Contact {
 
 /**
  * Connects to the notary and compares its keys with the pinned ones; pins them at first contact. The returned client
- * does the same with later keys, so a running command stops when the log's keys change, as a new one would.
+ * does the same with later keys, so a running command follows the log's key changes, or stops, as a new one would.
  * @throws UNAVAILABLE_SERVER, UNAVAILABLE_TIMEOUT, VERIFY_UNTRUSTED when the keys are not the pinned ones
  */
 export async function contactNotary(url: string, dataFolder: string): Promise<Contact> {
   const meet = (status: NotaryStatus): NotedLogs => {
     const pins = openPins(dataFolder);
+    pins.add(status, `the notary at ${url}`);
     const pin = pins.find(status.origin);
     if (pin !== undefined && pins.matches(status) === false) {
       const message = changedKeysWarning(pin, pins.path, " and start again");
       throw new AttestryError("VERIFY_UNTRUSTED", message, { data: { origin: status.origin } });
     }
-    pins.add(status, `the notary at ${url}`);
     return pins;
   };
   const notary = createNotaryClient({ url, checkKeys: meet });

@@ -7,9 +7,9 @@ export const sinceOption = [
 ] as const;
 
 /** @throws USAGE for what is no time, or in the future */
-export function pastTime(text: string | undefined): Date | undefined {
+export function pastTime(text: string | undefined, option = "--since"): Date | undefined {
   if (text === undefined) return undefined;
   const time = new Date(/^\d{4}-\d{2}-\d{2}/.test(text) ? text : Number.NaN);
   if (time.getTime() >= 0 && time.getTime() <= Date.now()) return time;
-  throw new AttestryError("USAGE", `--since takes a past time such as 2026-12-18T16:00Z, not "${text}".`);
+  throw new AttestryError("USAGE", `${option} takes a past time such as 2026-12-18T16:00Z, not "${text}".`);
 }

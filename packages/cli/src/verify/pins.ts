@@ -1,10 +1,19 @@
 /**
- * Keys that were pinned at first contact, in `known-logs.json` in the data folder. A pinned key is never replaced: a
- * log that appears with other keys is refused until a user removes the pin.
+ * Keys that were pinned at first contact, in `known-logs.json` in the data folder. A pin follows the key changes that
+ * its keys signed. A log that appears with any other keys is refused until a user accepts them.
  */
 import { join } from "node:path";
 import { AttestryError, encodeUtf8, isAttestryError } from "@attestry/core";
-import { type LogKeys, type Pin, type Pins, proofItself, sameKeys, trustedLog } from "@attestry/core/client/judge";
+import {
+  followPin,
+  keysToPin,
+  type LogKeys,
+  type Pin,
+  type Pins,
+  proofItself,
+  showsPin,
+  trustedLog,
+} from "@attestry/core/client/judge";
 import { writeFileWhole } from "../files/write-file.ts";
 import { readText } from "../settings/settings.ts";
 
@@ -15,10 +24,12 @@ export interface NotedLogs extends Pins {
   /** Whether these are the keys pinned for their origin; undefined when there are none. */
   matches(keys: LogKeys): boolean | undefined;
   /**
-   * Pins the keys, durably. An existing pin does not change, except that a better source replaces a proof as its
+   * Pins the keys, durably. An existing pin only follows key changes, and a better source replaces a proof as its
    * source. @throws UNAVAILABLE_STORAGE, USAGE_FILE, MALFORMED_KEY
    */
   add(keys: LogKeys, source: string): void;
+  /** Pins keys that the user has confirmed, in place of any others. @throws as `add` */
+  replace(keys: LogKeys, source: string): void;
 }
 
 /** @throws USAGE_FILE when the file exists but cannot be used: without it, any keys would be trusted again */
@@ -26,29 +37,43 @@ export function openPins(dataFolder: string): NotedLogs {
   const path = join(dataFolder, "known-logs.json");
   let pins = readPins(path);
   const find = (origin: string): Pin | undefined => pins.find((pin) => pin.origin === origin);
+  function save(pin: Pin): void {
+    trustedLog(pin, ""); // refuses keys that cannot be parsed
+    pins = [...pins.filter(({ origin }) => origin !== pin.origin), pin];
+    writeFileWhole(path, encodeUtf8(`${JSON.stringify({ logs: pins }, null, 2)}\n`), { durable: true, mode: 0o600 });
+  }
+  const pinAnew = (keys: LogKeys, source: string): void =>
+    save({ ...keysToPin(keys), firstSeen: new Date().toISOString(), source });
   return {
     path,
     list: () => pins,
     find,
     matches(keys) {
       const pin = find(keys.origin);
-      return pin && sameKeys(pin, keys);
+      return pin && showsPin(followPin(pin, keys), keys);
     },
-    add({ origin, verifierKeys, receiptKey }, source) {
+    add(keys, source) {
       pins = readPins(path); // another process may have pinned meanwhile
-      const known = find(origin);
-      const keys = { origin, verifierKeys, receiptKey };
-      if (known !== undefined && (known.source !== proofItself || !sameKeys(known, keys))) return;
-      trustedLog(keys, ""); // refuses keys that cannot be parsed
-      const { firstSeen = new Date().toISOString() } = known ?? {};
-      pins = [...pins.filter((pin) => pin !== known), { ...keys, firstSeen, source }];
-      writeFileWhole(path, encodeUtf8(`${JSON.stringify({ logs: pins }, null, 2)}\n`), { durable: true, mode: 0o600 });
+      const known = find(keys.origin);
+      if (known === undefined) return pinAnew(keys, source);
+      const followed = followPin(known, keys);
+      if (known.source === proofItself && showsPin(followed, keys)) save({ ...followed, source });
+      else if (followed !== known) save(followed);
+    },
+    replace(keys, source) {
+      pins = readPins(path);
+      pinAnew(keys, source);
     },
   };
 }
 
 /** The warning when a log's keys are not the pinned ones. @param end what follows "remove that log from …" */
 export function changedKeysWarning(pin: Pin, path: string, end = ", or verify with a trust file (--trust)"): string {
+  if (pin.stolenSince !== undefined)
+    return (
+      `WARNING: the pinned keys of the log ${pin.origin} count as stolen since ${pin.stolenSince}, so they cannot vouch for new ones. ` +
+      "Ask the log's operator for the fingerprint of its new keys, and confirm them: attestry key accept FINGERPRINT"
+    );
   return (
     `WARNING: the keys of the log ${pin.origin} are not the ones pinned on ${pin.firstSeen.slice(0, 10)} (from ${pin.source}). ` +
     "Somebody may be impersonating it. If its operator confirms that the keys changed, " +

@@ -47,6 +47,7 @@ export type Registration =
 export interface LogKeys {
   readonly receiptKey: PublicKey;
   readonly verifierKeys: readonly string[];
+  readonly keyChanges?: readonly Uint8Array[] | undefined;
 }
 
 /** A checkpoint with the note that it was read from. */

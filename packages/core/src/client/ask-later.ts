@@ -1,10 +1,13 @@
 /** Asks a notary for later statements about an entry, once its proof is verified. */
+
 import { equalBytes } from "../bytes.ts";
-import { thumbprintUri } from "../cose/key.ts";
 import { type AttestryError, isAttestryError } from "../errors.ts";
+import { followKeys, namesKeys } from "../log-keys/follow.ts";
+import type { KeyHistory } from "../log-keys/history.ts";
+import { isInUse } from "../log-keys/pins.ts";
 import { type ProofFile, parseProofFile } from "../statement/proof-file.ts";
 import { entryHashes } from "../statement/twin.ts";
-import type { Trust, TrustedLog } from "../trust.ts";
+import type { Trust } from "../trust.ts";
 import type { Check, Report } from "../verify/report.ts";
 import { collectEntries } from "./find.ts";
 import type { NotaryClient } from "./notary-client.ts";
@@ -52,16 +55,11 @@ export function isInLog({ verdict, checks }: Report): boolean {
   return verdict !== "invalid" && needed.every(passed);
 }
 
-/** Whether a notary shows one generation of the keys trusted for its log; true when no keys are known for the log. */
-export function showsTrustedKeys(
-  { origin, verifierKeys, receiptKey }: Pick<NotaryStatus, "origin" | "verifierKeys" | "receiptKey">,
-  { logs }: Trust,
-): boolean {
-  const known = logs.filter((log) => log.origin === origin);
-  const isIt = (log: TrustedLog): boolean =>
-    log.receiptKeys.some((thumbprint) => thumbprintUri(thumbprint) === receiptKey) &&
-    log.verifierKeys.every(({ text }) => verifierKeys.includes(text));
-  return known.length === 0 || known.some(isIt);
+/** Whether a notary shows keys that are trusted for its log, and not replaced; true when no keys are known for the log. */
+export function showsTrustedKeys(shown: KeyHistory, trust: Trust): boolean {
+  const known = followKeys(trust, shown).logs.filter((log) => log.origin === shown.origin);
+  const named = known.filter((log) => namesKeys(log, shown));
+  return known.length === 0 || (named.length > 0 && named.every(isInUse));
 }
 
 /** The entry's proven indexes; when none is proven, those that the proof claims. In one log, or in any. */

@@ -2,12 +2,16 @@
  * First contact with a notary: is it reachable, are its log's keys the known ones, and which keys are trusted from then
  * on?
  */
+
 import { type AttestryError, isAttestryError } from "../errors.ts";
+import { followKeys, namesKeys } from "../log-keys/follow.ts";
 import type { ProofFile } from "../statement/proof-file.ts";
 import { emptyTrust, type Trust } from "../trust.ts";
 import { showsTrustedKeys } from "./ask-later.ts";
 import {
+  followPin,
   keysBeside,
+  keysToPin,
   type LogKeys,
   newLog,
   type Pin,
@@ -15,6 +19,7 @@ import {
   pinnedLog,
   proofItself,
   sameKeys,
+  showsPin,
 } from "./known-logs.ts";
 import { createNotaryClient, type NotaryClient, type NotaryClientOptions } from "./notary-client.ts";
 import type { EnrolledIssuer, NotaryStatus } from "./resources.ts";
@@ -77,17 +82,18 @@ export function checkNotary(reached: Reached | undefined, pins: Pins, trust: Tru
   const shown = reached !== undefined && "status" in reached ? reached.status : undefined;
   if (trust !== undefined) {
     const isTrusted = shown !== undefined && showsTrustedKeys(shown, trust);
-    return { reached, isTrusted, trust, warnings: [] };
+    return { reached, isTrusted, trust: shown ? followKeys(trust, shown) : trust, warnings: [] };
   }
-  const known = pins.list();
+  const saved = pins.list();
+  const known = saved.map((one) => (shown ? followPin(one, shown) : one));
   const pin = known.find(({ origin }) => origin === shown?.origin);
-  const isSame = pin !== undefined && shown !== undefined && sameKeys(pin, shown);
+  const isSame = pin !== undefined && shown !== undefined && showsPin(pin, shown);
   // Keys that only a proof had named get the notary that shows them now as their source.
   const logs = known.flatMap((one) => pinnedLog(one === pin && isSame ? { ...one, source: undefined } : one));
   const warnings: Warning[] = [];
   const source = `the notary at ${reached?.url}`;
   if (shown !== undefined && pin === undefined) logs.push(...newLog(shown, source));
-  if (shown !== undefined && (pin === undefined || (isSame && pin.source === proofItself)))
+  if (shown !== undefined && (pin === undefined || !saved.includes(pin) || (isSame && pin.source === proofItself)))
     warnings.push(...pinKeys(pins, shown, source));
   if (pin !== undefined && !isSame) warnings.push({ kind: "keys_changed", pin, shownBy: "notary" });
   const isTrusted = shown !== undefined && (pin === undefined || isSame);
@@ -95,9 +101,9 @@ export function checkNotary(reached: Reached | undefined, pins: Pins, trust: Tru
 }
 
 /** Pins keys, where they can be stored. */
-export function pinKeys(pins: Pins, { origin, verifierKeys, receiptKey }: LogKeys, source: string): Warning[] {
+export function pinKeys(pins: Pins, keys: LogKeys, source: string): Warning[] {
   try {
-    pins.add({ origin, verifierKeys, receiptKey }, source);
+    pins.add(keysToPin(keys), source);
     return [];
   } catch (error) {
     if (isAttestryError(error)) return [{ kind: "not_noted", detail: error.message }];
@@ -108,14 +114,16 @@ export function pinKeys(pins: Pins, { origin, verifierKeys, receiptKey }: LogKey
 /**
  * Warns when a proof shows other keys for a log than the pinned ones, unless the notary's own keys caused that warning
  * already.
+ * @param trust the pins after the key changes that the notary and the proof show
  */
-export function findChangedKeys(proof: ProofFile, pins: Pins, told: readonly Warning[]): Warning[] {
+export function findChangedKeys(proof: ProofFile, pins: Pins, told: readonly Warning[], trust: Trust): Warning[] {
   const isTold = ({ origin }: Pin): boolean =>
     told.some((warning) => warning.kind === "keys_changed" && warning.pin.origin === origin);
   const changed = proof.receipts.flatMap((receipt) => {
     const beside = keysBeside(receipt);
     const pin = pins.list().find(({ origin }) => origin === beside?.origin);
-    return pin === undefined || beside === undefined || sameKeys(pin, beside) || isTold(pin) ? [] : [pin];
+    if (pin === undefined || beside === undefined || isTold(pin)) return [];
+    return trust.logs.some((log) => log.origin === beside.origin && namesKeys(log, beside)) ? [] : [pin];
   });
   return [...new Set(changed)].map((pin) => ({ kind: "keys_changed", pin, shownBy: "proof" }));
 }
@@ -127,9 +135,12 @@ export function findChangedKeys(proof: ProofFile, pins: Pins, told: readonly War
 export function trustProofKeys(
   proof: ProofFile,
   trust: Trust,
+  histories: readonly LogKeys[],
 ): { readonly trust: Trust; readonly keys: readonly LogKeys[] } {
   if (proof.receipts.some(({ claims }) => trust.logs.some(({ origin }) => origin === claims.iss)))
     return { trust, keys: [] };
-  const keys = proof.receipts.flatMap((receipt) => keysBeside(receipt) ?? []);
+  const keys = proof.receipts
+    .flatMap((receipt) => keysBeside(receipt) ?? [])
+    .map((beside) => histories.find((one) => sameKeys(one, beside)) ?? beside);
   return { trust: { ...trust, logs: [...trust.logs, ...keys.flatMap((one) => newLog(one, proofItself))] }, keys };
 }

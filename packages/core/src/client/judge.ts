@@ -3,7 +3,9 @@
  * proof or the notary's, later statements, the trust) and adds the outcomes that need a notary. An unreachable notary
  * never weakens a given proof; it only leaves checks open.
  */
+
 import { isAttestryError } from "../errors.ts";
+import { followKeys, readProofKeys } from "../log-keys/follow.ts";
 import type { SegmentsReport } from "../recording/differences.ts";
 import { isWhole } from "../recording/recording.ts";
 import { type ProofFile, parseProofFile } from "../statement/proof-file.ts";
@@ -21,7 +23,7 @@ import {
   trustProofKeys,
   type Warning,
 } from "./check-notary.ts";
-import { type LogKeys, type Pins, proofItself } from "./known-logs.ts";
+import { keysBeside, type LogKeys, type Pins, proofItself } from "./known-logs.ts";
 import { askLedgers, type LedgerNode } from "./ledger-nodes.ts";
 import { type Judgement, lookUp } from "./look-up.ts";
 import { askRecordStatus, type NotaryContact, type Withdrawal } from "./record-status.ts";
@@ -170,8 +172,9 @@ async function judgeProof(
   let best = bytes;
   // The notary knows only the statement, and not which parts of a file are of a recording.
   const isWholeFile = proof?.source === undefined && (proof?.recording === undefined || isWhole(proof.recording));
-  if (report.verdict === "incomplete" && news.proof !== undefined && isWholeFile) {
-    // The notary may have added what was missing, such as cosignatures.
+  const isOutdated = report.verdict === "untrusted" && isByEarlierKeys(proof, notary);
+  if ((report.verdict === "incomplete" || isOutdated) && news.proof !== undefined && isWholeFile) {
+    // The notary may have added what was missing, such as cosignatures, or the signatures of its new keys.
     const again = await verify({ proof: news.proof, ...about });
     if (isSettled(again)) [report, best] = [again, news.proof];
   }
@@ -182,6 +185,12 @@ async function judgeProof(
   const outcome = outcomeOf(report, { ownEntry, ended, hasFile: digest !== undefined });
   const reason = reasonOf(report);
   return { ...nothingBeside, outcome, contact, why, report, reason, proofFrom, proof: best, ownEntry, ended, warnings };
+}
+
+function isByEarlierKeys(proof: ProofFile | undefined, { reached }: CheckedNotary): boolean {
+  const earlier = reached !== undefined && "status" in reached ? (reached.status.earlierKeys ?? []) : [];
+  const keys = proof?.receipts.map((receipt) => keysBeside(receipt)?.receiptKey) ?? [];
+  return earlier.some(({ receiptKey }) => keys.includes(receiptKey));
 }
 
 /** Later statements about the recording that a redacted file was made from. */
@@ -217,8 +226,10 @@ async function gatherTrust(
   { trust, warnings: told }: CheckedNotary,
 ): Promise<GatheredTrust> {
   if (proof === undefined) return { trust, newKeys: [], warnings: [] };
-  const warnings = file === undefined ? findChangedKeys(proof, pins, told) : [];
-  const extended = file === undefined && takesKeysOfProofs ? trustProofKeys(proof, trust) : { trust, keys: [] };
+  const histories = await readProofKeys(proof).catch(() => []); // `verify` says what is wrong with them
+  const warnings = file === undefined ? findChangedKeys(proof, pins, told, histories.reduce(followKeys, trust)) : [];
+  const extended =
+    file === undefined && takesKeysOfProofs ? trustProofKeys(proof, trust, histories) : { trust, keys: [] };
   if (nodes === undefined) return { trust: extended.trust, newKeys: extended.keys, warnings };
   const asked = await askLedgers(nodes, proof);
   warnings.push(...asked.warnings.map((detail) => ({ kind: "ledger", detail }) as const));

@@ -10,7 +10,18 @@ export {
 } from "./ask-later.ts";
 export { type Reached, type ReachedNotary, reachNotary, type Warning } from "./check-notary.ts";
 export { type Answer, type JudgeMeans, judge, type Obstacle, type Outcome, type Question } from "./judge.ts";
-export { type LogKeys, type Pin, type Pins, pinnedLog, proofItself, sameKeys, trustedLog } from "./known-logs.ts";
+export {
+  followPin,
+  keysToPin,
+  type LogKeys,
+  type Pin,
+  type Pins,
+  pinnedLog,
+  proofItself,
+  sameKeys,
+  showsPin,
+  trustedLog,
+} from "./known-logs.ts";
 export type { LedgerNode } from "./ledger-nodes.ts";
 export { type Judgement, type LookUp, lookUp, maxLookedUp } from "./look-up.ts";
 export { type EntryState, maxEntryStates, reachNotaryForMany, withinRate } from "./many.ts";

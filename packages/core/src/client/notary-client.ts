@@ -2,7 +2,8 @@
  * A notary's HTTP API, typed. Answers are parsed strictly and not trusted: a registration's receipt is checked
  * (`answer.ts`), and can be verified like any other.
  */
-import { decodeUtf8, encodeBase64Url, encodeHex, encodeUtf8 } from "../bytes.ts";
+
+import { decodeBase64, decodeUtf8, encodeBase64Url, encodeHex, encodeUtf8 } from "../bytes.ts";
 import { encodeCbor } from "../cose/cbor.ts";
 import { encodeCoseKey, keyThumbprint, parseKeySet, thumbprintUri } from "../cose/key.ts";
 import type { PublicKey } from "../crypto/index.ts";
@@ -22,6 +23,7 @@ import type {
   NotaryStatus,
   StatusHistory,
 } from "./resources.ts";
+import { withEarlierKeys } from "./shown-keys.ts";
 
 export interface EntryQuery {
   /** SHA-256 of the file. */
@@ -190,7 +192,8 @@ async function fetchLogKeys(send: Send): Promise<ShownKeys> {
   const receiptKey = parseKeySet(keySet).find((key) => thumbprintUri(keyThumbprint(key)) === status.receiptKey);
   if (receiptKey === undefined)
     throw new AttestryError("MALFORMED_KEY", "The notary does not publish its receipt key.");
-  return { status, keys: { receiptKey, verifierKeys: status.verifierKeys } };
+  const keyChanges = status.keyChanges?.map((change) => decodeBase64(change));
+  return { status, keys: { receiptKey, verifierKeys: status.verifierKeys, keyChanges } };
 }
 
 async function fetchStatus(send: Send): Promise<NotaryStatus> {
@@ -201,7 +204,7 @@ async function fetchStatus(send: Send): Promise<NotaryStatus> {
   const isWellFormed =
     isText(origin) && isText(receiptKey) && Array.isArray(verifierKeys) && verifierKeys.every(isText);
   if (!isWellFormed || !Number.isSafeInteger(treeSize)) throw new AttestryError("UNAVAILABLE_SERVER", notOfANotary);
-  return status;
+  return withEarlierKeys(status);
 }
 
 function encodeQuery(query: EntryQuery): string {

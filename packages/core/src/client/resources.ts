@@ -1,4 +1,5 @@
 /** What a notary's HTTP API answers in JSON (docs/http.md): the server writes it, clients read it. Times are ISO 8601. */
+import type { Generation } from "../log-keys/history.ts";
 import type { Relation } from "../statement/statement.ts";
 
 /** `GET /v1/status` */
@@ -8,6 +9,10 @@ export interface NotaryStatus {
   readonly verifierKeys: readonly string[];
   /** Thumbprint URI (RFC 9679) of the key that signs receipts. */
   readonly receiptKey: string;
+  /** The changes that led to these keys, oldest first, in base64; absent for a log with its first keys. */
+  readonly keyChanges?: readonly string[] | undefined;
+  /** Not sent: the client derives it from `keyChanges`, whose signatures it checks. */
+  readonly earlierKeys?: readonly Generation[] | undefined;
   readonly treeSize: number;
   readonly rootHash: string;
   /** ISO 8601, or absent for an empty log. */

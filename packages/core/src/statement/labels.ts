@@ -45,6 +45,10 @@ export const label = {
    * know it rightly verify the whole content as its signer's.
    */
   source: -65_603,
+  /** Beside a receipt: the log's key changes. An integer, since versions that do not know it verify rightly with the new keys. */
+  keyChanges: -65_620,
+  /** Beside the statement: renewals of its evidence. An integer, since the proof holds without them while its algorithms do. */
+  renewals: -65_621,
   /** Beside the statement: the signed note of the checkpoint that it quotes. */
   checkpointAfter: "c2sp.org/checkpoint-after",
   /** Beside a receipt: the C2SP checkpoint (signed note) of the same tree, with its cosignatures. */

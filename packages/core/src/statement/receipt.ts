@@ -57,6 +57,8 @@ export interface TreeEvidence {
   readonly receiptKey?: PublicKey;
   /** The log's C2SP verifier keys, for a first contact. */
   readonly verifierKeys?: readonly string[];
+  /** All changes of the log's keys, oldest first. */
+  readonly keyChanges?: readonly Uint8Array[] | undefined;
   /** Anchor proofs of the checkpoint, each its own CBOR. */
   readonly anchors?: readonly Uint8Array[];
   /** RFC 3161 tokens of the checkpoint, DER. */
@@ -170,10 +172,11 @@ export function withTreeEvidence(receipt: Receipt, evidence: TreeEvidence): Uint
 }
 
 function addTreeEvidence(unprotected: CborMap, evidence: TreeEvidence): void {
-  const { checkpoint, receiptKey, verifierKeys, anchors, timeStamps } = evidence;
+  const { checkpoint, receiptKey, verifierKeys, keyChanges, anchors, timeStamps } = evidence;
   if (receiptKey) unprotected.set(label.kccs, encodeKccs(receiptKey));
   if (checkpoint) unprotected.set(label.checkpoint, checkpoint);
   if (verifierKeys && verifierKeys.length > 0) unprotected.set(label.verifierKeys, [...verifierKeys]);
+  if (keyChanges && keyChanges.length > 0) unprotected.set(label.keyChanges, [...keyChanges]);
   if (anchors && anchors.length > 0) unprotected.set(label.anchors, [...anchors]);
   if (timeStamps && timeStamps.length > 0) unprotected.set(label.timeStamps, [...timeStamps]);
 }
@@ -224,7 +227,7 @@ function parseReceiptClaims(header: CborMap): Receipt["claims"] {
 }
 
 function parseTreeEvidence(unprotected: CborMap): TreeEvidence {
-  const list = (key: string, what: string): CborValue[] | undefined =>
+  const list = (key: number | string, what: string): CborValue[] | undefined =>
     unprotected.has(key) ? asArray(unprotected.get(key), what, code) : undefined;
   const proofsOfTime = (key: string, what: string): Uint8Array[] | undefined => {
     const items = list(key, what);
@@ -239,12 +242,14 @@ function parseTreeEvidence(unprotected: CborMap): TreeEvidence {
   const verifierKeys = list(label.verifierKeys, "The verifier keys")?.map(
     (item) => parseVerifierKey(asText(item, "A verifier key", code)).text,
   );
+  const keyChanges = list(label.keyChanges, "The key changes")?.map((item) => asBytes(item, "A key change", code));
   const anchors = proofsOfTime(label.anchors, "The anchors");
   const timeStamps = proofsOfTime(label.timeStamps, "The time stamps");
   return {
     ...(checkpoint === undefined ? {} : { checkpoint: asBytes(checkpoint, "The checkpoint", code) }),
     ...(kccs === undefined ? {} : { receiptKey: parseKccs(kccs, code) }),
     ...(verifierKeys === undefined ? {} : { verifierKeys }),
+    ...(keyChanges === undefined ? {} : { keyChanges }),
     ...(anchors === undefined ? {} : { anchors }),
     ...(timeStamps === undefined ? {} : { timeStamps }),
   };

@@ -88,8 +88,10 @@ function readNote(bytes: Uint8Array, after: QuotedCheckpoint): Note {
 }
 
 /** The generation of the log's keys that all signed the note; none when no trusted key did. @throws VERIFY_AFTER when one is missing */
-function signingLog(note: Note, { origin }: QuotedCheckpoint, trust: Trust): TrustedLog | undefined {
-  const generations = trust.logs.filter((log) => log.origin === origin);
+function signingLog(note: Note, { origin, size }: QuotedCheckpoint, trust: Trust): TrustedLog | undefined {
+  const generations = trust.logs.filter(
+    (log) => log.origin === origin && log.stolenSince === undefined && size <= (log.lastSize ?? size),
+  );
   const signers = ({ verifierKeys }: TrustedLog): number => knownSigners(note, verifierKeys).length;
   const log = generations.find((one) => signers(one) === one.verifierKeys.length);
   if (log === undefined && generations.some((one) => signers(one) > 0))

@@ -3,10 +3,12 @@
  * signed that root (receipt), the log's checkpoint names the same root and size, the log is a trusted one, and enough
  * trusted witnesses have cosigned.
  */
+
 import { encodeHex, equalBytes } from "../bytes.ts";
 import { keyThumbprint } from "../cose/key.ts";
 import { verifySignature } from "../crypto/index.ts";
 import { AttestryError, type ErrorCode, isAttestryError } from "../errors.ts";
+import { isInUse } from "../log-keys/pins.ts";
 import { parseCheckpoint } from "../note/checkpoint.ts";
 import { type Cosignature, checkNote, type Note, parseNote } from "../note/note.ts";
 import { describeGroup, groupOf, satisfies } from "../note/quorum.ts";
@@ -14,6 +16,7 @@ import { parseVerifierKey, type VerifierKey } from "../note/vkey.ts";
 import { type Receipt, receiptRoot, receiptToBeSigned } from "../statement/receipt.ts";
 import type { Trust, TrustedLog } from "../trust.ts";
 import { type AnchorsFinding, examineAnchors } from "./anchors.ts";
+import { checkEndedKeys, unconfirmedKeys } from "./ended-keys.ts";
 import type { Check, TimeBound } from "./report.ts";
 import { type Finding, mathematics, step } from "./step.ts";
 
@@ -42,14 +45,15 @@ export async function examineTree(receipt: Receipt, leafHash: Uint8Array, trust:
   const note = readNote(receipt);
   const log = trustedLog(receipt, note, trust);
   // Signature checks run side by side: they are what takes the time.
-  const checks = await Promise.all([
-    inclusion,
+  const [signed, checkpoint, witnesses] = await Promise.all([
     step("receipt", mathematics, () => checkReceiptSignature(receipt, root)),
     step("checkpoint", mathematics, () => checkCheckpoint(receipt, note, root, log)),
-    step("log", "nothing", () => checkLog(receipt, log)),
     step("witnesses", "the trust file", () => checkWitnesses(note, trust, witnessed)),
   ]);
   const anchors = root === undefined ? nothingAnchored : await examineAnchors(receipt, root, trust);
+  const times = [...witnessed, ...anchors.times];
+  const known = await step("log", "nothing", () => checkLog(receipt, log, times));
+  const checks = [inclusion, signed, checkpoint, known, witnesses];
   const passed = (check: Check): boolean => check.status === "pass";
   const included = checks.every((check) => passed(check) || check.name === "witnesses");
   return {
@@ -59,8 +63,9 @@ export async function examineTree(receipt: Receipt, leafHash: Uint8Array, trust:
     included,
     sound: checks.every(passed),
     anchorChecks: anchors.checks,
-    times: included ? [...witnessed, ...anchors.times] : [],
-    ownClock: included ? ownClock(receipt, origin) : undefined,
+    times: included ? times : [],
+    // A thief can sign a true tree again, with another time.
+    ownClock: included && log?.stolenSince === undefined ? ownClock(receipt, origin) : undefined,
   };
 }
 
@@ -131,6 +136,7 @@ async function checkCheckpoint(
     };
     throw new AttestryError("VERIFY_CHECKPOINT", undefined, { data });
   }
+  if (log?.stolenSince !== undefined && !namesReceiptKey(log, receipt)) throw unconfirmedKeys(log);
   const keys = log?.verifierKeys ?? (receipt.evidence.verifierKeys ?? []).map(parseVerifierKey);
   if (keys.length === 0) return missing("The log's checkpoint keys are not known.");
   const { verified } = await checkNote(note, keys).catch(signatureAs("VERIFY_CHECKPOINT"));
@@ -147,10 +153,13 @@ async function checkCheckpoint(
 /** The generation of the log's keys that the receipt and its checkpoint are signed with; if none, one to say so against. */
 function trustedLog(receipt: Receipt, note: Note | AttestryError | undefined, trust: Trust): TrustedLog | undefined {
   const generations = trust.logs.filter((log) => log.origin === receipt.claims.iss);
-  const named = generations.filter((log) => namesReceiptKey(log, receipt));
+  // Where keys are named twice, the entry that limits them counts.
+  const named = generations
+    .filter((log) => namesReceiptKey(log, receipt))
+    .sort((a, b) => Number(isInUse(a)) - Number(isInUse(b)));
   const signed = ({ verifierKeys }: TrustedLog): boolean =>
     knownSigners(note, verifierKeys).length === verifierKeys.length;
-  return named.find(signed) ?? named[0] ?? generations[0];
+  return named.find(signed) ?? named[0] ?? generations.find(isInUse) ?? generations[0];
 }
 
 function namesReceiptKey(log: TrustedLog, { evidence }: Receipt): boolean {
@@ -158,7 +167,7 @@ function namesReceiptKey(log: TrustedLog, { evidence }: Receipt): boolean {
   return thumbprint !== undefined && log.receiptKeys.some((key) => equalBytes(key, thumbprint));
 }
 
-function checkLog(receipt: Receipt, log: TrustedLog | undefined): Finding {
+function checkLog(receipt: Receipt, log: TrustedLog | undefined, times: readonly TimeBound[]): Finding {
   const data = { origin: receipt.claims.iss, verifierKeys: receipt.evidence.verifierKeys };
   if (log === undefined) {
     throw new AttestryError("VERIFY_UNTRUSTED", `Nothing vouches for the log ${receipt.claims.iss ?? "(no name)"}.`, {
@@ -170,7 +179,7 @@ function checkLog(receipt: Receipt, log: TrustedLog | undefined): Finding {
     throw new AttestryError("VERIFY_UNTRUSTED", message, { data });
   }
   const facts = log.isNamedByProof ? { facts: { by: "proof" } } : {};
-  return { detail: `The log is ${log.origin}.`, trust: log.basis, ...facts };
+  return { detail: `The log is ${log.origin}.${checkEndedKeys(receipt, log, times)}`, trust: log.basis, ...facts };
 }
 
 async function checkWitnesses(

@@ -2,7 +2,9 @@
  * `verify()`: the only place that turns steps into a verdict. It reads top to bottom as the policy; unknown never
  * becomes a pass, and an unreachable server never looks like a forgery.
  */
+
 import { type AttestryError, isAttestryError } from "../errors.ts";
+import { followKeys, readProofKeys } from "../log-keys/follow.ts";
 import { leafHash } from "../merkle/hash.ts";
 import type { SegmentsReport } from "../recording/differences.ts";
 import { type ProofFile, parseProofFile } from "../statement/proof-file.ts";
@@ -77,12 +79,18 @@ const optional: readonly CheckName[] = ["not_before", "anchors", "time_stamps", 
  */
 export async function verify(options: VerifyOptions): Promise<Report> {
   let proof: ProofFile;
+  let trust: Trust;
   try {
     proof = parseProofFile(options.proof);
+    trust = (await readProofKeys(proof)).reduce(followKeys, options.trust);
   } catch (error) {
     if (isAttestryError(error)) return unreadable(error);
     throw error;
   }
+  return verifyParsed(proof, { ...options, trust });
+}
+
+async function verifyParsed(proof: ProofFile, options: VerifyOptions): Promise<Report> {
   const content = await step("content", mathematics, () => checkContent(proof, options));
   if (proof.source === undefined) return conclude(proof, content, options);
   // What is the recording's is told from the file, so only of the one that was signed.

@@ -105,6 +105,12 @@ export async function approveProposal(at: ContractAt, account: EvmAccount, id: H
   return readDecision(at, id);
 }
 
+/** Whether the contract knows the log, and by another key. @throws UNAVAILABLE_LEDGER */
+export async function hasOtherLogKey(at: ContractAt, origin: string, { x, y }: LogKey): Promise<boolean> {
+  const { keyNumber, keyX, keyY } = await readContract(at, "logOf", [originHash(origin)]);
+  return keyNumber !== 0n && (keyX !== x || keyY !== y);
+}
+
 /**
  * Replaces a log's key, with a signature of the current one; a writer sends it. @throws POLICY_LEDGER,
  * UNAVAILABLE_LEDGER

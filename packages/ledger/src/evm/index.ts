@@ -6,6 +6,7 @@ export {
   type Consortium,
   type ConsortiumAction,
   type Decision,
+  hasOtherLogKey,
   type LogKey,
   type Proposal,
   proposeAction,

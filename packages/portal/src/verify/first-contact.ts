@@ -5,7 +5,8 @@ import { notePin } from "./trust-store.ts";
 export async function meetNotary(): Promise<void> {
   try {
     const response = await fetch("/v1/status");
-    if (response.ok) notePin(await response.json()); // it refuses anything that does not look like keys
+    // The pin refuses anything that does not look like keys. Key changes are followed where their signatures are checked.
+    if (response.ok) notePin({ ...(await response.json()), earlierKeys: undefined });
   } catch {
     // unreachable: this says nothing about any file
   }

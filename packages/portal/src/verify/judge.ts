@@ -1,6 +1,12 @@
 /** Runs core's `judge()` for the page, and returns its answer with further data for display. */
 import { decodeHex, defaultSubject, parseTrustFile, type Report } from "@attestry/core";
-import { judge as judgeWithNotary, type LogKeys, reachNotary, type Warning as Told } from "@attestry/core/client";
+import {
+  followPin,
+  judge as judgeWithNotary,
+  type LogKeys,
+  reachNotary,
+  type Warning as Told,
+} from "@attestry/core/client";
 import { findCredential, isByRegistrant } from "./credential.ts";
 import type { Answer, Link, Pin, Question, Warning } from "./question.ts";
 import { findRecording } from "./recording.ts";
@@ -20,7 +26,10 @@ export async function judge(
   let firstContact: LogKeys | undefined;
   const add = (keys: LogKeys): void => {
     firstContact = keys; // the page pins them: a worker has no storage
-    pins = [...pins, { ...keys, firstSeen: new Date().toISOString() }];
+    const isKnown = pins.some(({ origin }) => origin === keys.origin);
+    pins = isKnown
+      ? pins.map((pin) => followPin(pin, keys))
+      : [...pins, { ...keys, firstSeen: new Date().toISOString() }];
   };
   const segments = hash && proof ? await findRecording(proof, hash, content, onRead) : undefined;
   const credential = await findCredential(content);

@@ -1,7 +1,8 @@
 /**
  * The trust stored in this browser: the keys of notaries at first contact, and a trust file if the user installed one.
- * A pinned key is never replaced; only the user removes it.
+ * A pin follows the key changes that its keys signed; otherwise only the user removes it.
  */
+import { followPin } from "@attestry/core/pins";
 import type { LogKeys, Pin, TrustInput } from "./question.ts";
 
 const pinsKey = "attestry.known-logs";
@@ -18,11 +19,13 @@ export function loadPins(): readonly Pin[] {
   return load<Pin[]>(pinsKey, (value) => Array.isArray(value) && value.every(isPin)) ?? [];
 }
 
-/** Pins the keys unless their origin has some. */
-export function notePin({ origin, verifierKeys, receiptKey }: LogKeys): void {
+/** Pins the keys unless their origin has some; those follow the key changes. `earlierKeys` must have been checked. */
+export function notePin({ origin, verifierKeys, receiptKey, earlierKeys }: LogKeys): void {
   const pins = loadPins();
-  const pin = { origin, verifierKeys, receiptKey, firstSeen: new Date().toISOString() };
-  if (isPin(pin) && !pins.some((known) => known.origin === origin)) save(pinsKey, [...pins, pin]);
+  const pin = { origin, verifierKeys, receiptKey, earlierKeys, firstSeen: new Date().toISOString() };
+  if (!isPin(pin)) return;
+  const isKnown = pins.some((known) => known.origin === origin);
+  save(pinsKey, isKnown ? pins.map((known) => followPin(known, pin)) : [...pins, pin]);
 }
 
 export function forgetPin(origin: string): void {

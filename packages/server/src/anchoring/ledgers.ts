@@ -160,6 +160,7 @@ async function openLocal(folder: string, log: AnchoredLog, host: (host: Register
     const account = evm.createAccount(anvilAccountKey);
     const { url } = anvil;
     const at = { url, chainId: anvilChainId, contract };
+    await followLogKey(evm, await evm.connect(at), account, log);
     // Each from an account of its own: on a chain that was lost and made anew, a register never finds another's address.
     const deployer = async (): Promise<EvmAccount> => {
       const fresh = evm.createAccount(randomBytes(32));
@@ -173,6 +174,18 @@ async function openLocal(folder: string, log: AnchoredLog, host: (host: Register
     await anvil.close();
     throw error;
   }
+}
+
+/** After the log's keys were replaced. The account is the contract's only member, so it decides alone. */
+async function followLogKey(
+  evm: Evm,
+  at: Awaited<ReturnType<Evm["connect"]>>,
+  account: EvmAccount,
+  { origin, receiptKey }: AnchoredLog,
+): Promise<void> {
+  const key = evm.keyCoordinates({ publicKey: receiptKey });
+  if (await evm.hasOtherLogKey(at, origin, key))
+    await evm.proposeAction(at, account, { kind: "set-log-key", origin, key });
 }
 
 /** The contract that was deployed before; a new one when there is none, or the chain was lost. */

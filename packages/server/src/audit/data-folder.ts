@@ -2,6 +2,7 @@
  * Audits a data folder: the log against itself and its keys; then administrators' settings, anchors, marks and the
  * vault against the log. It may run beside the notary, and needs the passphrase only to open the vault's content.
  */
+
 import { parseStatement, parseVerifierKey } from "@attestry/core";
 import { type DataFolder, dataFolder } from "../data-folder.ts";
 import { namesOf, readOwnKeys } from "../keys/own-keys.ts";
@@ -17,6 +18,7 @@ import { checkFiles } from "./files.ts";
 import type { Finding } from "./finding.ts";
 import { checkKept, readMark } from "./kept.ts";
 import { type AuditSummary, auditLog } from "./log/audit.ts";
+import { auditKeyChanges } from "./log/key-changes.ts";
 import { createNoteChecker } from "./log/notes.ts";
 import { auditPart } from "./parts.ts";
 import { auditedLog } from "./read-log.ts";
@@ -84,6 +86,7 @@ async function* auditAll(
   { database, witnessKeys = [], passphrase, onProgress, onObjects }: AuditDataOptions,
 ): AsyncGenerator<Finding, Omit<DataAuditSummary, "findings">> {
   const verifier = createHeadVerifier(store.origin, await readLogPublicKeys(folder.keys));
+  yield* auditKeyChanges(store, verifier.keyChanges);
   const notes = createNoteChecker(verifier, witnessKeys.map(parseVerifierKey));
   const summary = yield* auditLog({
     store,
@@ -93,7 +96,7 @@ async function* auditAll(
     },
     checkHead: verifier.check,
     checkNote: notes.check,
-    isCorrection: (entry, before, head) => isCorrection(verifier, entry, before, head),
+    isCorrection: (entry, before, head) => isCorrection(verifier.keysAt(head.size), entry, before, head),
     ...(onProgress === undefined ? {} : { onProgress }),
   });
   const damage = checkFiles(folder.folder, storage.isShared);

@@ -85,21 +85,26 @@ export async function scrapiRoutes(app: FastifyInstance, { notary }: RouteContex
     },
   });
 
+  // Others' verifiers trust every key of the set, so stolen ones are not in it.
+  const { keyChanges } = notary;
+  const planned = keyChanges.slice(keyChanges.findLastIndex(({ stolenSince }) => stolenSince !== undefined) + 1);
+  const receiptKeys = [notary.receiptKey, ...planned.map(({ from }) => from.es256)];
+
   app.get("/.well-known/scitt-keys", {
     schema: { tags: ["SCRAPI"], summary: "The log's receipt keys, as a COSE Key Set" },
     async handler(_request, reply) {
-      reply.type("application/cbor").header("cache-control", "max-age=3600");
-      return encodeKeySet([notary.receiptKey]);
+      reply.type("application/cbor").header("cache-control", "no-cache"); // a browser must see a new key at once
+      return encodeKeySet(receiptKeys);
     },
   });
 
   app.get<{ Params: { kid: string } }>("/.well-known/scitt-keys/:kid", {
     schema: { tags: ["SCRAPI"], summary: "One of the log's receipt keys, by its kid (base64url)" },
     async handler({ params }, reply) {
-      if (params.kid !== encodeBase64Url(keyThumbprint(notary.receiptKey)))
-        throw new AttestryError("NOT_FOUND", "The log has no such key.");
+      const key = receiptKeys.find((one) => params.kid === encodeBase64Url(keyThumbprint(one)));
+      if (key === undefined) throw new AttestryError("NOT_FOUND", "The log has no such key.");
       reply.type("application/cbor").header("cache-control", "max-age=3600");
-      return encodeNamedCoseKey(notary.receiptKey);
+      return encodeNamedCoseKey(key);
     },
   });
 }

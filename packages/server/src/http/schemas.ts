@@ -209,6 +209,7 @@ export const statusSchema: TSchema = Type.Object({
   version: Type.String(),
   verifierKeys: Type.Array(Type.String({ description: "C2SP verifier key" })),
   receiptKey: Type.String({ description: "RFC 9679 thumbprint URI" }),
+  keyChanges: Type.Optional(Type.Array(Type.String({ description: "A signed change of the log's keys, base64" }))),
   treeSize: uint,
   rootHash: hash,
   checkpointTime: time,

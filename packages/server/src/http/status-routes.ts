@@ -1,5 +1,5 @@
 /** The notary's status: for people and programs, for load balancers, for Prometheus. */
-import { AttestryError, encodeHex, isAttestryError } from "@attestry/core";
+import { AttestryError, encodeBase64, encodeHex, isAttestryError } from "@attestry/core";
 import type { NotaryStatus } from "@attestry/core/client";
 import type { FastifyInstance } from "fastify";
 import { isoTime } from "../iso-time.ts";
@@ -18,6 +18,7 @@ export async function statusRoutes(app: FastifyInstance, { notary, isStopping }:
         version,
         verifierKeys: [...notary.verifierKeys],
         receiptKey: notary.receiptKeyUri,
+        ...(notary.keyChanges.length > 0 && { keyChanges: notary.keyChanges.map(({ bytes }) => encodeBase64(bytes)) }),
         treeSize: head.size,
         rootHash: encodeHex(head.rootHash),
         checkpointTime: isoTime(head.time),

@@ -37,7 +37,7 @@ export interface Continuity {
 
 export interface ContinuityOptions {
   readonly store: Pick<LogStore, "readHead" | "readTile" | "readEntries" | "shared">;
-  readonly signer: Pick<HeadVerifier, "readKept">;
+  readonly signer: Pick<HeadVerifier, "readKept" | "keyChanges">;
   /** File of the checkpoint that the log lacks. */
   readonly path: string;
   readonly logger: Pick<Logger, "error">;
@@ -83,7 +83,20 @@ export async function createContinuity({ store, signer, path, logger }: Continui
   }
 
   async function checkNote(note: Uint8Array, who: string): Promise<boolean> {
-    const isHeld = await check(await signer.readKept(note), who);
+    const seen = await signer.readKept(note);
+    const change = signer.keyChanges.at(-1);
+    // The change settled the tree up to there, and whoever has replaced keys must not be able to stop the log.
+    if (change !== undefined && seen.size > 0 && seen.size <= change.size && !(await holds(seen, change))) {
+      logger.error(
+        { size: seen.size },
+        "a checkpoint from before the key change is not of this log: old keys may be stolen",
+      );
+      throw new AttestryError(
+        "VERIFY_UNTRUSTED",
+        "The checkpoint is not of the tree that the log's new keys took over.",
+      );
+    }
+    const isHeld = await check(seen, who);
     if (!isHeld) await replacePrivateFile(path, note);
     return isHeld;
   }

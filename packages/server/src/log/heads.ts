@@ -2,6 +2,7 @@
  * The log's three keys, and what they sign of each tree head: a C2SP checkpoint, with Ed25519 and with ML-DSA-44 (which
  * resists quantum computers), and the root for COSE receipts, with ES256.
  */
+
 import { join } from "node:path";
 import {
   AttestryError,
@@ -15,6 +16,7 @@ import {
   encodeUtf8,
   equalBytes,
   isKeyName,
+  type KeyChange,
   keyThumbprint,
   type NoteSigner,
   type PublicKey,
@@ -31,11 +33,14 @@ import {
 } from "@attestry/core";
 import { createFileSigner, openOrCreateSigner, type Passphrase, readPublicKey } from "../keys/file-signer.ts";
 import type { CurrentHead, Head, SignedHead } from "../storage/log-store.ts";
+import { readKeyChanges } from "./key-changes.ts";
 
 export interface LogKeys {
   readonly ed25519: Signer;
   readonly mlDsa44: Signer;
   readonly es256: Signer;
+  /** The changes that led to these keys, oldest first. */
+  readonly changes?: readonly KeyChange[] | undefined;
 }
 
 /**
@@ -48,11 +53,16 @@ export async function openLogKeys(folder: string, options: Passphrase & { create
     const path = join(folder, `${name}.pem`);
     return options.create ? openOrCreateSigner(path, { ...options, algorithm }) : createFileSigner(path, options);
   };
-  return {
+  const keys = {
     ed25519: await open("log-ed25519", "EdDSA"),
     mlDsa44: await open("log-mldsa44", "ML-DSA-44"),
     es256: await open("log-es256", "ES256"),
   };
+  return { ...keys, changes: await readKeyChanges(folder, publicHalves(keys)) };
+}
+
+function publicHalves({ ed25519, mlDsa44, es256, changes }: LogKeys): LogPublicKeys {
+  return { ed25519: ed25519.publicKey, mlDsa44: mlDsa44.publicKey, es256: es256.publicKey, changes };
 }
 
 /**
@@ -60,7 +70,12 @@ export async function openLogKeys(folder: string, options: Passphrase & { create
  */
 export async function readLogPublicKeys(folder: string): Promise<LogPublicKeys> {
   const read = (name: string): Promise<PublicKey> => readPublicKey(join(folder, `${name}.pem`));
-  return { ed25519: await read("log-ed25519"), mlDsa44: await read("log-mldsa44"), es256: await read("log-es256") };
+  const keys = {
+    ed25519: await read("log-ed25519"),
+    mlDsa44: await read("log-mldsa44"),
+    es256: await read("log-es256"),
+  };
+  return { ...keys, changes: await readKeyChanges(folder, keys) };
 }
 
 /** The default origin of a log: unique by its key, and clearly not a public host name. */
@@ -73,15 +88,21 @@ export interface LogPublicKeys {
   readonly ed25519: PublicKey;
   readonly mlDsa44: PublicKey;
   readonly es256: PublicKey;
+  readonly changes?: readonly KeyChange[] | undefined;
 }
 
-/** Encodes a log's heads and checks their signatures: all that the audit needs. */
+/** Encodes a log's heads and checks their signatures: all that the audit needs. Stored heads are checked with the keys of their time. */
 export interface HeadVerifier {
   readonly origin: string;
   /** Ed25519, then ML-DSA-44; both under the origin's name. */
   readonly verifierKeys: readonly [ed25519: VerifierKey, mlDsa44: VerifierKey];
   readonly receiptKey: PublicKey;
   readonly receiptKeyThumbprint: Uint8Array;
+  /** Oldest first. */
+  readonly keyChanges: readonly KeyChange[];
+
+  /** The keys that signed the stored head of that size. */
+  keysAt(size: number): OneGeneration;
 
   /** The protected header that all receipts of a head share. */
   receiptHeader(head: Head): Uint8Array;
@@ -108,9 +129,35 @@ export interface HeadVerifier {
   checkCurrent(head: CurrentHead): Promise<void>;
 }
 
+type OneGeneration = Omit<HeadVerifier, "keyChanges" | "keysAt">;
+
 /** @throws USAGE when the origin is not allowed in a checkpoint */
 export function createHeadVerifier(origin: string, keys: LogPublicKeys): HeadVerifier {
   checkOrigin(origin);
+  const { changes: keyChanges = [] } = keys;
+  const current = createGeneration(origin, keys);
+  const earlier = keyChanges.map(({ from, size }) => ({ ...createGeneration(origin, from), lastSize: size }));
+  const since = (size: number): OneGeneration[] => [...earlier.filter(({ lastSize }) => size <= lastSize), current];
+  const keysAt = (size: number): OneGeneration => since(size)[0] ?? current;
+  const sizeOf = (note: Uint8Array): number => (earlier.length === 0 ? 0 : parseCheckpoint(parseNote(note).text).size);
+  return {
+    ...current,
+    keyChanges,
+    keysAt,
+    check: (head) => keysAt(head.size).check(head),
+    checkCurrent: (head) => keysAt(head.size).checkCurrent(head),
+    checkNote: async (note) => keysAt(sizeOf(note)).checkNote(note),
+    async readKept(note) {
+      // Later keys sign earlier heads again for proofs.
+      const { signatures } = parseNote(note);
+      const hasSigned = ({ verifierKeys }: OneGeneration): boolean =>
+        verifierKeys.some((key) => signatures.some(({ keyId }) => equalBytes(keyId, key.keyId)));
+      return (since(sizeOf(note)).find(hasSigned) ?? current).readKept(note);
+    },
+  };
+}
+
+function createGeneration(origin: string, keys: LogPublicKeys): OneGeneration {
   const ed25519 = createVerifierKey(origin, keys.ed25519, signatureType.ed25519);
   const mlDsa44 = createVerifierKey(origin, keys.mlDsa44, signatureType.mlDsaCosignature);
   const receiptKeyThumbprint = keyThumbprint(keys.es256);
@@ -176,11 +223,7 @@ export interface HeadSigner extends HeadVerifier {
 
 /** @throws USAGE when the origin is not allowed in a checkpoint */
 export function createHeadSigner(origin: string, keys: LogKeys): HeadSigner {
-  const verifier = createHeadVerifier(origin, {
-    ed25519: keys.ed25519.publicKey,
-    mlDsa44: keys.mlDsa44.publicKey,
-    es256: keys.es256.publicKey,
-  });
+  const verifier = createHeadVerifier(origin, publicHalves(keys));
   const { text, receiptHeader, verifierKeys } = verifier;
   const [ed25519, mlDsa44] = verifierKeys;
 

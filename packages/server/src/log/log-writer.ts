@@ -176,7 +176,7 @@ function placeEntries(entries: readonly AdmittedEntry[], seen: readonly (number 
 }
 
 /** Whole seconds, never before the last head. @throws FATAL_CLOCK when the clock is too far behind */
-function timeAfter(last: Head | undefined, milliseconds: number): number {
+export function timeAfter(last: Head | undefined, milliseconds: number): number {
   const now = Math.floor(milliseconds / 1000);
   if (last === undefined || now >= last.time) return now;
   if (last.time - now <= clockTolerance) return last.time;

@@ -1,4 +1,5 @@
 /** Opens a notary's log with its keys and issuers, and checks that they belong together. */
+
 import { AttestryError, isAttestryError } from "@attestry/core";
 import type { IssuerStore } from "../access/issuer-store.ts";
 import type { DataFolder } from "../data-folder.ts";
@@ -14,6 +15,7 @@ import {
   openLogKeys,
   readLogPublicKeys,
 } from "./heads.ts";
+import { checkLastChange, finishKeyChange } from "./key-changes.ts";
 
 export interface OpenLogOptions {
   readonly origin?: string;
@@ -22,6 +24,8 @@ export interface OpenLogOptions {
   readonly database?: string;
   /** Opens an existing log for reading only, even if it has lost entries. */
   readonly serveOnly?: boolean | undefined;
+  /** Creates no log where there is none. */
+  readonly mustExist?: boolean | undefined;
 }
 
 export interface OpenedLog {
@@ -36,6 +40,7 @@ export async function openLog(folder: DataFolder, options: OpenLogOptions): Prom
   await using opening = new AsyncDisposableStack();
   opening.defer(lockFolder(folder.folder)); // with a database too: the folder's marks and anchors have one writer
   const storage = opening.adopt(await openStorage(folder, options.database), (one) => one.close());
+  if (options.mustExist === true && !(await storage.hasLog())) throw noLog(folder);
   const { store, signer } = await openStore(storage, folder, options, opening);
   const size = (await store.readHead())?.size ?? 0;
   if (size > 0 && !(await storage.hasIssuers())) throw missingIssuers(folder);
@@ -57,12 +62,17 @@ async function openStore(
   // Without a given origin the keys come first: the default is derived from one.
   const there = origin !== undefined || serveOnly || (await storage.hasLog()) ? await open(origin) : undefined;
   const head = await there?.readHead();
+  if (there !== undefined) await finishKeyChange(folder.keys, there);
   const keys = await openLogKeys(folder.keys, { passphrase, create: head === undefined }).catch((error) => {
     throw storage.isShared && isAttestryError(error) && error.code === "NOT_FOUND" ? missingKeys(error) : error;
   });
   const store = there ?? (await open(defaultOrigin(keys)));
   const signer = createHeadSigner(store.origin, keys);
-  if (head !== undefined) await signer.checkCurrent(head);
+  if (head !== undefined)
+    await signer.checkCurrent(head).catch((error) => {
+      throw isAttestryError(error) && error.code === "VERIFY_SIGNATURE" ? otherKeys(error) : error;
+    });
+  await checkLastChange(store, signer);
   return { store, signer };
 }
 
@@ -75,6 +85,16 @@ function isSignedBy({ keys }: DataFolder): (origin: string, head: SignedHead) =>
       return false; // also when there are no keys
     }
   };
+}
+
+function noLog({ folder }: DataFolder): AttestryError {
+  const message = `There is no log in ${folder}. Name the notary's folder with --data, and its database with --database.`;
+  return new AttestryError("USAGE", message);
+}
+
+function otherKeys(cause: AttestryError): AttestryError {
+  const message = `${cause.message} If they were replaced, copy the newest folder keys/ here (docs/keys.md).`;
+  return new AttestryError(cause.code, message, { cause });
 }
 
 function missingKeys(cause: AttestryError): AttestryError {

@@ -1,4 +1,5 @@
 /** Builds an entry's proof: its receipt with the most useful checkpoint, and its proof file. */
+
 import {
   AttestryError,
   type CborWriter,
@@ -8,10 +9,12 @@ import {
   encodeReceipt,
   entryHashes,
   equalBytes,
+  keyThumbprint,
   type ReceiptEncoder,
   type ReceiptParts,
   receiptEncoder,
   type Statement,
+  type TreeEvidence,
   type VerifierKey,
 } from "@attestry/core";
 import type { EntryState } from "@attestry/core/client";
@@ -21,6 +24,7 @@ import type { AnchoredHead } from "../anchoring/stored-anchors.ts";
 import type { CurrentHead, LogStore } from "../storage/log-store.ts";
 import { createKeptNotes } from "../witness/kept.ts";
 import { readEntryStates } from "./entry-states.ts";
+import { createEarlierHeads } from "./earlier-heads.ts";
 import type { HeadSigner } from "./heads.ts";
 import { targetByKey, targetKey } from "./look-up-keys.ts";
 import type { LogReader } from "./reader.ts";
@@ -70,6 +74,9 @@ const maxLater = 16;
 export function createProver(options: ProverOptions): Prover {
   const { store, reader, signer, issuers, size, cosigned, anchored, logger } = options;
   const verifierKeys = signer.verifierKeys.map(({ text }) => text);
+  const keyChanges = signer.keyChanges.map(({ bytes }) => bytes);
+  const receiptKeys = [signer.receiptKey, ...signer.keyChanges.map(({ from }) => from.es256)];
+  const earlier = createEarlierHeads(signer, reader);
 
   const inclusionPath = gatherPaths(reader);
   const keptNote = createKeptNotes(options);
@@ -95,7 +102,7 @@ export function createProver(options: ProverOptions): Prover {
 
   async function receiptOf(index: number, head: CurrentHead): Promise<Uint8Array> {
     const path = await inclusionPath(index, head.size);
-    const encoder = encoders.get(head) ?? receiptEncoder(wholeOf(head));
+    const encoder = encoders.get(head) ?? receiptEncoder({ ...wholeOf(head), keyChanges });
     encoders.set(head, encoder);
     return encoder.encode(index, path);
   }
@@ -103,13 +110,19 @@ export function createProver(options: ProverOptions): Prover {
   /**
    * As `receiptOf`, for stored data: if that is damaged, the error names the notary's storage, so that nobody blames
    * the file.
+   * @param beside a proof file needs the key changes beside its first receipt only
    */
-  async function checkedReceipt(entry: FoundEntry, head: CurrentHead, vouched?: AnchoredHead): Promise<Uint8Array> {
+  async function checkedReceipt(
+    entry: FoundEntry,
+    head: CurrentHead,
+    vouched?: AnchoredHead,
+    beside?: TreeEvidence,
+  ): Promise<Uint8Array> {
     const { index } = entry;
     const path = await inclusionPath(index, head.size);
     try {
       checkInclusion({ index, size: head.size, leafHash: entry.leafHash, path, root: head.rootHash });
-      await signer.check(head);
+      if (!earlier.has(head)) await signer.check(head); // else it was checked before it was signed again
     } catch (cause) {
       const message = `The stored data of entry ${index} and of the head of size ${head.size} is damaged. Run attestry audit.`;
       throw new AttestryError("FATAL_CORRUPT", message, { cause });
@@ -117,6 +130,7 @@ export function createProver(options: ProverOptions): Prover {
     const { anchors, timeStamps } = vouched ?? {};
     return encodeReceipt({
       ...wholeOf(head),
+      ...beside,
       index,
       path,
       ...(anchors && { anchors }),
@@ -139,6 +153,11 @@ export function createProver(options: ProverOptions): Prover {
   async function headOf(index: number): Promise<CurrentHead> {
     const [head, kept] = await Promise.all([store.readHeadOf(index), store.readCosigned(index)]);
     if (head === undefined) throw new AttestryError("NOT_FOUND", `The log has no entry ${index}.`);
+    if (earlier.has(head)) {
+      const again = await earlier.signAgain(head);
+      if (kept?.size !== head.size) return again;
+      return { ...again, note: await keptNote(again, earlier.withCosignatures(again, kept.note)) };
+    }
     const note = kept?.size === head.size ? await keptNote(head, kept.note) : await signer.noteOf(head);
     return { ...head, note };
   }
@@ -155,7 +174,7 @@ export function createProver(options: ProverOptions): Prover {
     // replace it.
     const isEarlier = own.time < first.time && !others.some(({ head }) => head.size === own.size);
     return Promise.all([
-      checkedReceipt(entry, first, same?.vouched),
+      checkedReceipt(entry, first, same?.vouched, { keyChanges }),
       ...(isEarlier ? [checkedReceipt(entry, own)] : []),
       ...others.map(({ head, vouched }) => checkedReceipt(entry, head, vouched)),
     ]);
@@ -187,14 +206,15 @@ export function createProver(options: ProverOptions): Prover {
     if (after === undefined || after.origin !== signer.origin || after.size > size()) return undefined;
     const head = await store.readHeadOf(after.size - 1);
     if (head?.size !== after.size || !equalBytes(head.rootHash, after.rootHash)) return undefined;
-    return signer.noteOf(head);
+    return earlier.has(head) ? (await earlier.signAgain(head)).note : signer.noteOf(head);
   }
 
   async function keyOf(statement: Statement): Promise<Evidence> {
     const { kind, thumbprint } = statement.key;
     if (kind === "kid") {
-      const enrolled = issuers.findKey(thumbprint);
-      return enrolled === undefined ? {} : { coseKey: enrolled.key };
+      const coseKey =
+        issuers.findKey(thumbprint)?.key ?? receiptKeys.find((key) => equalBytes(keyThumbprint(key), thumbprint));
+      return coseKey === undefined ? {} : { coseKey };
     }
     const chain = await issuers.readChain(thumbprint);
     return chain === undefined ? {} : { chain };
@@ -236,7 +256,7 @@ export function createProver(options: ProverOptions): Prover {
     receipts,
     receiptOf,
     entryStates: (indexes) => readEntryStates(store, indexes, size()),
-    receipt: async (index) => checkedReceipt(await entryAt(index), await headFor(index)),
+    receipt: async (index) => checkedReceipt(await entryAt(index), await headFor(index), undefined, { keyChanges }),
 
     async proofFile(index: number): Promise<Uint8Array> {
       const entry = await entryAt(index);

@@ -36,6 +36,7 @@ export interface Cosigned {
 
 interface AskOptions {
   readonly consistencyPath: (size1: number, size2: number) => Promise<Uint8Array[]>;
+  readonly keyChanges?: readonly Uint8Array[] | undefined;
   readonly signal: AbortSignal;
 }
 
@@ -53,7 +54,10 @@ export async function askWitness(
   lastSize: number,
   options: AskOptions,
 ): Promise<Cosigned> {
-  const first = await send(target, head, Math.min(lastSize, head.size), options);
+  const oldSize = Math.min(lastSize, head.size);
+  let first = await send(target, head, oldSize, options);
+  if (first.status === 403 && (await showKeyChanges(target, options)))
+    first = await send(target, head, oldSize, options);
   if (first.status !== 409) return readAnswer(target, head, first);
   // A 409 without a size is v1.0.0's answer to another root at the same size.
   const size = first.text === "" ? undefined : parseTreeSize(first.text.replace(/\n$/, ""), "MALFORMED_REQUEST");
@@ -91,6 +95,13 @@ async function send(target: WitnessTarget, head: CurrentHead, oldSize: number, o
   });
 }
 
+/** @returns whether the witness took them; only Attestry's witnesses have this route */
+async function showKeyChanges({ url }: WitnessTarget, { keyChanges = [], signal }: AskOptions): Promise<boolean> {
+  if (keyChanges.length === 0) return false;
+  const body = keyChanges.map((change) => `${encodeBase64(change)}\n`).join("");
+  return (await request(`${url.replace(/\/$/, "")}/key-changes`, { method: "POST", body, signal })).status === 200;
+}
+
 async function request(url: string, options: RequestInit): Promise<Answer> {
   try {
     const response = await fetch(url, { ...options, redirect: "error" });
@@ -115,7 +126,8 @@ async function readText(response: Response): Promise<string> {
 async function readAnswer(target: WitnessTarget, head: CurrentHead, answer: Answer): Promise<Cosigned> {
   if (answer.status === 422) throw ahead(target, head, undefined);
   if (answer.status !== 200) {
-    throw new AttestryError("UNAVAILABLE_SERVER", `The witness answered with status ${answer.status}.`);
+    const cure = answer.status === 403 ? " Give its operator the log's current verifier key." : "";
+    throw new AttestryError("UNAVAILABLE_SERVER", `The witness answered with status ${answer.status}.${cure}`);
   }
   const { text } = parseNote(head.note);
   const signatures = parseSignatureLines(answer.text).filter((line) => target.keys.some((key) => isBy(line, key)));

@@ -34,6 +34,8 @@ export interface WitnessClientOptions {
   /** Which witnesses do, in place of that number. */
   readonly group?: WitnessGroup | undefined;
   readonly consistencyPath: (size1: number, size2: number) => Promise<Uint8Array[]>;
+  /** The log's key changes, for witnesses that do not know its keys. */
+  readonly keyChanges?: readonly Uint8Array[] | undefined;
   /** Stores a cosigned checkpoint durably. */
   readonly keep: (size: number, note: Uint8Array) => Promise<void>;
   /** Called when a witness has seen another history of the log; `size`: its size there, if known. Must not throw. */
@@ -130,6 +132,7 @@ export function createWitnessClient(options: WitnessClientOptions): WitnessClien
     try {
       const { signatures, time } = await askWitness(witness.target, current.head, witness.status.lastSize, {
         consistencyPath: options.consistencyPath,
+        keyChanges: options.keyChanges,
         signal: AbortSignal.any([stopping.signal, AbortSignal.timeout(timeout)]),
       });
       witness.failures = 0;

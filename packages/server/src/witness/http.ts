@@ -1,7 +1,16 @@
 /**
  * A witness's HTTP interface: C2SP tlog-witness v1.0.0 (https://c2sp.org/tlog-witness@v1.0.0), and a page for people.
  */
-import { AttestryError, encodeHex, encodeSignatureLines, encodeUtf8, sha256 } from "@attestry/core";
+import {
+  AttestryError,
+  decodeBase64,
+  decodeUtf8,
+  encodeHex,
+  encodeSignatureLines,
+  encodeUtf8,
+  maxKeyChanges,
+  sha256,
+} from "@attestry/core";
 import type { FastifyInstance, FastifyReply } from "fastify";
 import { createIntake, takeBytes } from "../http/body.ts";
 import { createHttp, type HttpOptions } from "../http/fastify.ts";
@@ -24,6 +33,12 @@ export async function createWitnessApp(options: WitnessAppOptions): Promise<Fast
     scope.post("/add-checkpoint", { bodyLimit }, async ({ body }, reply) => {
       const bytes = body instanceof Uint8Array ? body : new Uint8Array();
       return sendAnswer(reply, await witness.addCheckpoint(bytes));
+    });
+    // Attestry's own (docs/format/key-changes.md).
+    scope.post("/key-changes", { bodyLimit: maxKeyChanges * 12 * 1024 }, async ({ body }, reply) => {
+      const lines = body instanceof Uint8Array ? decodeUtf8(body).split("\n").filter(Boolean) : [];
+      if (await witness.addKeyChanges(lines.map((line) => decodeBase64(line)))) return sendText(reply, "ok\n");
+      return sendText(reply.code(403), "No key that the witness knows the log by has signed these changes.\n");
     });
   });
 

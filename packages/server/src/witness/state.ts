@@ -1,7 +1,7 @@
 /** The witness's state: the latest checkpoint that it cosigned of each log. One SQLite file, every write synced. */
 import { dirname } from "node:path";
 import { DatabaseSync } from "node:sqlite";
-import { AttestryError } from "@attestry/core";
+import { AttestryError, type KeyHistory } from "@attestry/core";
 import { cannotBeUsed, folderInUse } from "../storage/sqlite/database.ts";
 
 export interface WitnessedHead {
@@ -18,6 +18,10 @@ export interface WitnessState {
    * False: the stored size differs, and nothing was changed.
    */
   advance(origin: string, oldSize: number, head: WitnessedHead): boolean;
+  /** The log's keys according to the last key changes that the witness took. */
+  readKeys(origin: string): KeyHistory | undefined;
+  /** Durable when it returns. */
+  putKeys(history: KeyHistory): void;
   close(): void;
 }
 
@@ -29,6 +33,8 @@ export function openWitnessState(path: string): WitnessState {
   const database = guarded(() => open(path), path);
   const statements = guarded(() => ({
     read: database.prepare("SELECT size, root_hash, note FROM heads WHERE origin = ?"),
+    readKeys: database.prepare("SELECT history FROM log_keys WHERE origin = ?"),
+    putKeys: database.prepare("INSERT OR REPLACE INTO log_keys (origin, history) VALUES (?, ?)"),
     // One statement is one transaction, so comparison and write are atomic.
     advance: database.prepare(`
       INSERT INTO heads (origin, size, root_hash, note) SELECT :origin, :size, :root, :note
@@ -52,6 +58,13 @@ export function openWitnessState(path: string): WitnessState {
       return guarded(() => statements.advance.run(values)).changes === 1;
     },
 
+    readKeys(origin: string): KeyHistory | undefined {
+      const row = guarded(() => statements.readKeys.get(origin));
+      return row && (JSON.parse(row["history"] as string) as KeyHistory);
+    },
+
+    putKeys: (history) => void guarded(() => statements.putKeys.run(history.origin, JSON.stringify(history))),
+
     close: () => database.close(),
   };
 }
@@ -64,6 +77,7 @@ function open(path: string): DatabaseSync {
     CREATE TABLE IF NOT EXISTS heads (
       origin TEXT PRIMARY KEY, size INTEGER NOT NULL, root_hash BLOB NOT NULL, note TEXT NOT NULL
     ) STRICT;
+    CREATE TABLE IF NOT EXISTS log_keys (origin TEXT PRIMARY KEY, history TEXT NOT NULL) STRICT;
     COMMIT;`);
   return database;
 }

@@ -3,6 +3,7 @@
  * another history. C2SP tlog-witness v1.0.0 (https://c2sp.org/tlog-witness@v1.0.0), cosignatures as in C2SP
  * tlog-cosignature.
  */
+
 import {
   AttestryError,
   type Checkpoint,
@@ -19,11 +20,13 @@ import {
   parseAddCheckpoint,
   parseCheckpoint,
   parseVerifierKey,
+  readKeyHistory,
   type Signer,
   signatureType,
   signNote,
   type VerifierKey,
 } from "@attestry/core";
+import { currentLogKeys, isSignedByOneOf } from "./log-keys.ts";
 import type { WitnessedHead, WitnessState } from "./state.ts";
 
 /** The answers to `POST …/add-checkpoint`. `size`: the witness's own, for 409. */
@@ -39,6 +42,11 @@ export interface Witness {
   readonly origins: readonly string[];
   /** @throws UNAVAILABLE_STORAGE when the new state could not be stored: then nothing was cosigned */
   addCheckpoint(body: Uint8Array): Promise<AddCheckpointAnswer>;
+  /**
+   * Takes a log's key changes. @returns false when no key that it knows the log by has signed them
+   * @throws as `checkKeyChanges`; UNAVAILABLE_STORAGE
+   */
+  addKeyChanges(changes: readonly Uint8Array[]): Promise<boolean>;
   /** The latest cosigned checkpoint of a log. */
   latest(origin: string): WitnessedHead | undefined;
 }
@@ -66,18 +74,29 @@ export function createWitness(options: WitnessOptions): Witness {
   const logs = Map.groupBy(options.logs.map(parseVerifierKey), (key) => key.name);
   for (const { origin, vkey } of options.listed ?? [])
     if (!logs.has(origin)) logs.set(origin, [parseVerifierKey(vkey)]);
+  const keysOf = (origin: string): readonly VerifierKey[] | undefined => {
+    const named = logs.get(origin);
+    return named && currentLogKeys(named, state.readKeys(origin));
+  };
 
   return {
     verifierKeys: signers.map(({ verifierKey }) => verifierKey),
     origins: [...logs.keys()],
     latest: (origin) => state.read(origin),
 
+    async addKeyChanges(changes: readonly Uint8Array[]): Promise<boolean> {
+      const history = await readKeyHistory(changes);
+      if (history === undefined || !isSignedByOneOf(history, keysOf(history.origin) ?? [])) return false;
+      state.putKeys(history);
+      return true;
+    },
+
     async addCheckpoint(body: Uint8Array): Promise<AddCheckpointAnswer> {
       const request = readRequest(body);
       if ("status" in request) return request;
       const { oldSize, path, note, checkpoint } = request;
       const { origin, size, rootHash } = checkpoint;
-      const logKeys = logs.get(origin);
+      const logKeys = keysOf(origin);
       if (logKeys === undefined) return { status: 404, reason: "The witness does not know this log's origin." };
       const refusal = await checkLogSignature(note, logKeys);
       if (refusal !== undefined) return refusal;

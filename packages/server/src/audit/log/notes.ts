@@ -12,10 +12,10 @@ export interface NoteChecker {
 
 export function createNoteChecker(verifier: HeadVerifier, witnessKeys: readonly VerifierKey[]): NoteChecker {
   const unchecked = new Set<string>();
-  const keys = [...verifier.verifierKeys, ...witnessKeys];
   return {
     async check(bytes) {
       const checkpoint = await verifier.checkNote(bytes);
+      const keys = [...verifier.keysAt(checkpoint.size).verifierKeys, ...witnessKeys];
       const note = parseNote(bytes);
       for (const { name, keyId } of note.signatures)
         if (!keys.some((key) => key.name === name && equalBytes(key.keyId, keyId))) unchecked.add(name);

@@ -1,0 +1,88 @@
+/** `attestry key accept`: trusts a log's new keys on the word of its operator, where the old keys cannot vouch for them. */
+import {
+  AttestryError,
+  encodeUtf8,
+  generationsOf,
+  type KeyHistory,
+  keysFingerprint,
+  namesKeys,
+  parseTrustFile,
+  trustFileLogs,
+  withEnd,
+} from "@attestry/core";
+import type { Command } from "commander";
+import { action, type Context, type ExitCode } from "../command.ts";
+import { writeFileWhole } from "../files/write-file.ts";
+import { examples } from "../help.ts";
+import { dataFolder, readText, serverUrl } from "../settings/settings.ts";
+import { plain } from "../terminal/output.ts";
+import { openPins } from "../verify/pins.ts";
+
+interface Options {
+  readonly server?: string;
+  readonly data?: string;
+  readonly trust?: string;
+}
+
+export function configureAccept(command: Command): void {
+  command
+    .summary("Trusts a log's new keys, by their fingerprint.")
+    .description(
+      "Trusts the keys that a notary shows, if they have this fingerprint, and notes which earlier keys were replaced or " +
+        "stolen. Get the fingerprint from the log's operator, and not from the notary: a thief can run one too.",
+    )
+    .argument("<fingerprint>", "64 hexadecimal digits, as attestry key replace log printed them")
+    .option("--server <url>", "the notary (default: $ATTESTRY_SERVER or http://127.0.0.1:8080)")
+    .option("--trust <file>", "update this trust file instead of the pinned keys")
+    .option("--data <dir>", "folder with the pinned keys of known logs (default: $ATTESTRY_DATA or ~/.attestry)")
+    .option("--json", "print one JSON object")
+    .addHelpText("after", examples(["attestry key accept 3f9a… --trust trust.json", "updates a trust file"]));
+  action<Options>(command, (context, options, fingerprint) => accept(context, options, fingerprint as string));
+}
+
+async function accept({ output }: Context, options: Options, typed: string): Promise<ExitCode> {
+  const fingerprint = typed.replace(/[\s:-]/g, "").toLowerCase();
+  if (!/^[0-9a-f]{64}$/.test(fingerprint))
+    throw new AttestryError("USAGE", "A fingerprint has 64 hexadecimal digits. Ask the log's operator for it.");
+  const url = serverUrl(options.server);
+  const { createNotaryClient } = await import("@attestry/core/client");
+  const status = await createNotaryClient({ url }).status();
+  if (keysFingerprint(status) !== fingerprint) {
+    const message = `The keys of the notary at ${url} do not have this fingerprint, so nothing was changed. Check both with the log's operator.`;
+    throw new AttestryError("VERIFY_UNTRUSTED", message);
+  }
+  const path = options.trust === undefined ? pin(status, dataFolder(options.data)) : addTo(options.trust, status);
+  output.value({ origin: status.origin, path });
+  output.line(plain(`${path} now has the current keys of the log ${status.origin}.`));
+  return 0;
+}
+
+function pin(keys: KeyHistory, data: string): string {
+  const pins = openPins(data);
+  pins.replace(keys, "the log's operator, by their fingerprint");
+  return pins.path;
+}
+
+/** The file's own entries stay, with stricter limits at most. Keys older than all of them are not added. */
+function addTo(path: string, keys: KeyHistory): string {
+  const text = readText(path);
+  const { logs } = parseTrustFile(text);
+  const file = JSON.parse(text) as { logs?: object[] };
+  const generations = generationsOf(keys);
+  const places = logs.map((log) =>
+    log.origin === keys.origin ? generations.findIndex((one) => namesKeys(log, one)) : -1,
+  );
+  const limited = logs.map((log, at) => {
+    const { lastSize, stolenSince } = withEnd(log, generations[places[at] ?? -1]);
+    return {
+      ...file.logs?.[at],
+      lastSize,
+      stolenSince: stolenSince === undefined ? undefined : new Date(stolenSince * 1000),
+    };
+  });
+  const added = trustFileLogs(keys).slice(Math.max(-1, ...places) + 1);
+  const updated = `${JSON.stringify({ ...file, logs: [...limited, ...added] }, null, 2)}\n`;
+  parseTrustFile(updated);
+  writeFileWhole(path, encodeUtf8(updated), { durable: true });
+  return path;
+}

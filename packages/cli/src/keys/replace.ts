@@ -1,0 +1,140 @@
+/** `attestry key replace`: new keys, a new token or a new passphrase for a stopped notary. */
+import { AttestryError, keysFingerprint, keyThumbprint, thumbprintUri } from "@attestry/core";
+import type { Command } from "commander";
+import { action, type Context, type ExitCode } from "../command.ts";
+import { examples } from "../help.ts";
+import { newPassphraseFrom, openWithPassphrase } from "../settings/passphrase.ts";
+import { databaseUrl, dataFolder } from "../settings/settings.ts";
+import { pastTime } from "../settings/since.ts";
+import { plain } from "../terminal/output.ts";
+import { askNewPassphrase } from "../terminal/prompt.ts";
+import { openPins } from "../verify/pins.ts";
+
+interface Options {
+  readonly data?: string;
+  readonly database?: string;
+  readonly passphraseFile?: string;
+  readonly newPassphraseFile?: string;
+  readonly stolenSince?: string;
+}
+
+const load = (): Promise<typeof import("@attestry/server/replace-keys")> => import("@attestry/server/replace-keys");
+
+export function configureReplace(command: Command): void {
+  command
+    .summary("Replaces a key of a stopped notary.")
+    .description("Replaces a key of a notary. Stop the notary first, and back up its keys afterwards (docs/keys.md).")
+    .addHelpText(
+      "after",
+      examples(
+        ["attestry key replace log", "planned: pins, trust files and witnesses follow"],
+        ["attestry key replace log --stolen-since 2026-12-18", "after a theft: each of them confirms the new keys"],
+        ["attestry key replace passphrase --passphrase-file old", "asks for the new one"],
+      ),
+    );
+  const add = (name: string, description: string): Command =>
+    command
+      .command(name)
+      .description(description)
+      .option("--data <dir>", "the notary's data folder (default: $ATTESTRY_DATA or ~/.attestry)")
+      .option("--json", "print one JSON object");
+  const passphraseOption = [
+    "--passphrase-file <file>",
+    "file with the keys' passphrase (or set ATTESTRY_PASSPHRASE)",
+  ] as const;
+  const log = add("log", "Gives the log new keys. The old ones sign them in; all entries stay.")
+    .option("--stolen-since <time>", "the earliest time at which somebody else may have had the old keys")
+    .option("--database <url>", "the database with the log (or set ATTESTRY_DATABASE)")
+    .option(...passphraseOption);
+  action<Options>(log, replaceLog);
+  action<Options>(add("custody", "Replaces the key that signs custody events, actions and registers."), replaceCustody);
+  action<Options>(add("time-stamp", "Replaces the keys of the built-in time stamp authority."), replaceTimeStamp);
+  action<Options>(add("admin-token", "Replaces admin.token, and ends all sessions at the portal."), replaceToken);
+  const passphrase = add("passphrase", "Encrypts the keys and keyrings with a new passphrase, or their first.")
+    .option(...passphraseOption)
+    .option("--new-passphrase-file <file>", "file with the new passphrase (default: asks for it)");
+  action<Options>(passphrase, replacePassphrase);
+}
+
+async function replaceLog({ output }: Context, options: Options): Promise<ExitCode> {
+  const [data, database] = [dataFolder(options.data), databaseUrl(options.database)];
+  const stolenSince = pastTime(options.stolenSince, "--stolen-since");
+  const pins = openPins(data);
+  const { replaceLogKeys } = await load();
+  const keys = await openWithPassphrase(options.passphraseFile, (passphrase) =>
+    replaceLogKeys({ data, stolenSince, ...(database && { database }), ...(passphrase && { passphrase }) }),
+  );
+  const fingerprint = keysFingerprint(keys);
+  output.value({ ...keys, fingerprint });
+  const steps = [
+    "Back up the notary, with its keys.",
+    ...(database === undefined ? [] : ["Copy the folder keys/ to the other notaries of this database."]),
+    "Start the notary.",
+    ...(stolenSince === undefined ? afterPlan : afterTheft),
+  ];
+  const lines = [
+    `The log ${keys.origin} has new keys from entry ${keys.index} on.`,
+    `  fingerprint   ${fingerprint}`,
+    `  verifier key  ${keys.verifierKeys[0]}`,
+    "Next (docs/keys.md):",
+    ...steps.map((step, at) => `  ${at + 1}. ${step}`),
+  ];
+  for (const line of lines) output.line(plain(line));
+  if (pins.find(keys.origin) !== undefined) pins.replace(keys, "attestry key replace log");
+  return 0;
+}
+
+const afterPlan = [
+  "Pins, trust files and Attestry's witnesses follow by themselves. Give other witnesses the verifier key.",
+  "If it anchors in a consortium's contract: attestry ledger rotate-log-key, with keys/previous-log-es256.pem.",
+  "Delete keys/previous-log-es256.pem.",
+];
+
+const afterTheft = [
+  "Publish the fingerprint where the thief cannot change it. Verifiers confirm it: attestry key accept.",
+  "Give all witnesses the verifier key.",
+  "If it anchors in a consortium's contract, the members vote: attestry ledger propose set-log-key.",
+  "Replace the other keys of this folder too.",
+];
+
+async function replaceCustody({ output }: Context, options: Options): Promise<ExitCode> {
+  const replaced = thumbprintUri(keyThumbprint(await (await load()).retireCustodyKey(dataFolder(options.data))));
+  output.value({ replaced });
+  output.line(`Deleted the key ${replaced}`);
+  output.line("Start the notary: it creates the next one, and registers the replacement. Then back up its keys.");
+  output.line("If the key was stolen, end its enrolment too: attestry issuer list, attestry issuer revoke.");
+  return 0;
+}
+
+async function replaceTimeStamp({ output }: Context, options: Options): Promise<ExitCode> {
+  const certificates = await (await load()).retireTimeStampKeys(dataFolder(options.data));
+  output.value({ certificates });
+  output.line(plain(`Deleted the authority's keys. Earlier stamps need the root in ${certificates}`));
+  output.line("Start the notary, and give its new root to those who rely on its stamps (docs/time-stamps.md).");
+  return 0;
+}
+
+async function replaceToken({ output }: Context, options: Options): Promise<ExitCode> {
+  const path = await (await load()).replaceAdminToken(dataFolder(options.data));
+  output.value({ path });
+  output.line(plain(`Wrote a new token to ${path}, and ended all sessions.`));
+  output.line("If the old one was stolen, look for what it added: attestry token list, attestry issuer list.");
+  return 0;
+}
+
+async function replacePassphrase({ output }: Context, options: Options): Promise<ExitCode> {
+  const data = dataFolder(options.data);
+  const file = options.newPassphraseFile;
+  if (file === undefined && !process.stdin.isTTY)
+    throw new AttestryError("USAGE_PASSPHRASE", "Name the file with the new passphrase: --new-passphrase-file.");
+  const next = (file === undefined ? undefined : newPassphraseFrom(file)) ?? (await askNewPassphrase(data));
+  const { changePassphrase } = await load();
+  const { changed, left } = await openWithPassphrase(options.passphraseFile, (current) =>
+    changePassphrase(data, { current, next }),
+  );
+  output.value({ changed, left });
+  for (const path of changed) output.line(plain(`✓ ${path}`));
+  for (const path of left) output.line(plain(`= ${path}: left as it is, since it has another passphrase or none`));
+  output.line("Start with the new passphrase. Copies and backups of these files still open with the old one.");
+  return 0;
+}

@@ -1,0 +1,26 @@
+/** The key changes in a notary's status, checked before anything relies on them. */
+import { decodeBase64 } from "../bytes.ts";
+import { AttestryError, isAttestryError } from "../errors.ts";
+import { type KeyHistory, readKeyHistory } from "../log-keys/history.ts";
+import { sameKeys } from "./known-logs.ts";
+import type { NotaryStatus } from "./resources.ts";
+
+/** The status with `earlierKeys`. @throws VERIFY_UNTRUSTED when its key changes do not lead to its keys */
+export async function withEarlierKeys(answer: NotaryStatus & KeyHistory): Promise<NotaryStatus> {
+  const { earlierKeys, lastSize, stolenSince, ...status } = answer; // not the server's to state
+  const { keyChanges } = status;
+  if (keyChanges === undefined) return status;
+  let cause: unknown;
+  try {
+    if (!Array.isArray(keyChanges) || keyChanges.some((one) => typeof one !== "string"))
+      throw new AttestryError("MALFORMED_KEY");
+    const history = await readKeyHistory(keyChanges.map((one) => decodeBase64(one)));
+    if (history === undefined) return status;
+    if (sameKeys(history, status)) return { ...status, earlierKeys: history.earlierKeys };
+  } catch (error) {
+    if (!isAttestryError(error)) throw error;
+    cause = error;
+  }
+  const message = "The notary's key changes do not lead to the keys that it shows. Somebody may be impersonating it.";
+  throw new AttestryError("VERIFY_UNTRUSTED", message, { cause });
+}

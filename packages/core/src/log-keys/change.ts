@@ -1,0 +1,138 @@
+/**
+ * A key change: the log's old keys name its new ones, and the tree at which those take over. All keys of both sets sign
+ * it, and it names the change before it by its hash (docs/format/key-changes.md).
+ */
+import { equalBytes } from "../bytes.ts";
+import { asArray, asBytes, asInteger, asText, type CborValue, decodeCbor, encodeCbor } from "../cose/cbor.ts";
+import { type PublicKey, publicKey, type Signer, sha256, verifySignature } from "../crypto/index.ts";
+import { AttestryError } from "../errors.ts";
+
+/** The three keys that a log has at a time. */
+export interface KeySet<Key = PublicKey> {
+  readonly ed25519: Key;
+  readonly mlDsa44: Key;
+  readonly es256: Key;
+}
+
+export interface KeyChangeClaims {
+  readonly origin: string;
+  /** The last tree that the old keys signed. */
+  readonly size: number;
+  readonly rootHash: Uint8Array;
+  /** Whole seconds since 1970, by the log's clock. */
+  readonly time: number;
+  /** From when on somebody else may have had the old keys, or any before them. Undefined for a planned change. */
+  readonly stolenSince?: number | undefined;
+}
+
+export interface KeyChange extends KeyChangeClaims {
+  readonly from: KeySet;
+  readonly to: KeySet;
+  /** As it was signed. The log's entry `size` has its SHA-256. */
+  readonly bytes: Uint8Array;
+}
+
+/** Of the log's statement about a key change. */
+export const keyChangeKind = { subject: "log-keys", contentType: "application/vnd.attestry.key-change+cbor" } as const;
+
+/** Each takes 8 kB in a proof, and six signature checks. */
+export const maxKeyChanges = 64;
+
+const context = "attestry/key-change/v1";
+const code = "MALFORMED_KEY";
+/** The end of the year 9999. */
+const lastSecond = 253_402_300_799;
+
+/** @param before the log's last change, if it has one */
+export async function signKeyChange(
+  { origin, size, rootHash, time, stolenSince }: KeyChangeClaims,
+  { from, to, before }: { from: KeySet<Signer>; to: KeySet<Signer>; before: KeyChange | undefined },
+): Promise<Uint8Array> {
+  const keys = [from, to].map((set) => inOrder(set).map((signer) => signer.publicKey.bytes));
+  const body = encodeCbor([context, origin, linkTo(before), size, rootHash, time, stolenSince ?? null, ...keys]);
+  const signatures = await Promise.all([from, to].flatMap(inOrder).map((signer) => signer.sign(body)));
+  return encodeCbor([body, signatures]);
+}
+
+/**
+ * Reads all key changes of a log, oldest first. That they hold says nothing about whose keys these are.
+ * @throws MALFORMED_KEY; VERIFY_SIGNATURE when a signature is wrong, or a change is missing before another
+ */
+export async function checkKeyChanges(list: readonly Uint8Array[]): Promise<KeyChange[]> {
+  if (list.length > maxKeyChanges) throw new AttestryError(code, `A log has at most ${maxKeyChanges} key changes.`);
+  const changes: KeyChange[] = [];
+  for (const bytes of list) {
+    const { change, link, body, signatures } = parseKeyChange(bytes);
+    const refuse = (what: string): AttestryError =>
+      new AttestryError("VERIFY_SIGNATURE", `Change ${changes.length + 1} of the log's keys ${what}.`);
+    const before = changes.at(-1);
+    if (!equalBytes(link, linkTo(before)) || (before !== undefined && !follows(change, before)))
+      throw refuse("does not follow the one before it");
+    const keys = [change.from, change.to].flatMap(inOrder);
+    const good = await Promise.all(keys.map((key, at) => verifySignature(key, body, signatures[at] as Uint8Array)));
+    if (good.includes(false)) throw refuse("is not signed by all the old and the new keys");
+    changes.push(change);
+  }
+  return changes;
+}
+
+export function isSameKeySet(a: KeySet, b: KeySet): boolean {
+  return (["ed25519", "mlDsa44", "es256"] as const).every((name) => equalBytes(a[name].bytes, b[name].bytes));
+}
+
+function follows(change: KeyChange, before: KeyChange): boolean {
+  return change.origin === before.origin && change.size > before.size && isSameKeySet(change.from, before.to);
+}
+
+function linkTo(before: KeyChange | undefined): Uint8Array {
+  return before === undefined ? new Uint8Array() : sha256(before.bytes);
+}
+
+function inOrder<Key>({ ed25519, mlDsa44, es256 }: KeySet<Key>): Key[] {
+  return [ed25519, mlDsa44, es256];
+}
+
+function parseKeyChange(bytes: Uint8Array) {
+  const [signed, signatures] = asItems(decodeCbor(bytes, { code }), 2);
+  const body = asBytes(signed, "A key change", code);
+  const [name, origin, link, size, rootHash, time, stolenSince, from, to] = asItems(decodeCbor(body, { code }), 9);
+  if (name !== context) throw new AttestryError(code, "A key change is of a kind that this version does not know.");
+  const change: KeyChange = {
+    origin: asText(origin, "A key change's origin", code),
+    size: asInteger(size, "A key change's tree size", code),
+    rootHash: asBytes(rootHash, "A key change's root hash", code, 32),
+    time: asTime(time),
+    stolenSince: stolenSince === null ? undefined : asTime(stolenSince),
+    from: asKeySet(from),
+    to: asKeySet(to),
+    bytes,
+  };
+  return {
+    change,
+    body,
+    link: asBytes(link, "The hash of the key change before", code),
+    signatures: asItems(signatures, 6).map((one) => asBytes(one, "A key change's signature", code)),
+  };
+}
+
+function asKeySet(value: CborValue | undefined): KeySet {
+  const keys = asItems(value, 3);
+  const key = (at: number): Uint8Array => asBytes(keys[at], "A key of the log", code);
+  return {
+    ed25519: publicKey("EdDSA", key(0)),
+    mlDsa44: publicKey("ML-DSA-44", key(1)),
+    es256: publicKey("ES256", key(2)),
+  };
+}
+
+function asTime(value: CborValue | undefined): number {
+  const time = asInteger(value, "A key change's time", code);
+  if (time > lastSecond) throw new AttestryError(code, "A key change's time is after the year 9999.");
+  return time;
+}
+
+function asItems(value: CborValue | undefined, count: number): CborValue[] {
+  const items = asArray(value, "A part of a key change", code);
+  if (items.length !== count) throw new AttestryError(code, `A part of a key change does not have ${count} items.`);
+  return items;
+}

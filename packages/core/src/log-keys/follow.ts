@@ -1,0 +1,68 @@
+/**
+ * How trust follows a log's key changes: only forwards, only from keys that are not known to be replaced, and never
+ * out of stolen ones, whose signature says nothing about who made the next.
+ */
+
+import { parseThumbprintUri, thumbprintUri } from "../cose/key.ts";
+import { AttestryError } from "../errors.ts";
+import { parseVerifierKey } from "../note/vkey.ts";
+import type { ProofFile } from "../statement/proof-file.ts";
+import type { Trust, TrustedLog } from "../trust.ts";
+import { type Generation, generationsOf, type KeyHistory, readKeyHistory } from "./history.ts";
+import { isInUse } from "./pins.ts";
+
+/** The trust after these changes; the same where they start from no trusted keys. */
+export function followKeys(trust: Trust, history: KeyHistory): Trust {
+  if (history.earlierKeys === undefined) return trust;
+  const { origin } = history;
+  const generations = generationsOf(history);
+  const placeOf = (log: TrustedLog): number =>
+    log.origin === origin ? generations.findIndex((one) => namesKeys(log, one)) : -1;
+  const [start] = trust.logs.filter(isInUse).sort((a, b) => placeOf(b) - placeOf(a));
+  if (start === undefined || placeOf(start) < 0) return trust;
+  const [known, ...later] = generations.slice(placeOf(start));
+  const marked = trust.logs.map((log) => withEnd(log, generations[placeOf(log)]));
+  // What the trust says of a later generation stands, and nothing is followed out of one that it has ended.
+  const isOpen = known?.stolenSince === undefined && !trust.logs.some((log) => placeOf(log) > placeOf(start));
+  const basis = `${start.basis}, by way of the log's signed key changes`;
+  const { isNamedByProof } = start;
+  const added = isOpen ? later.map((one) => ({ ...trustedLog({ ...one, origin }, basis), isNamedByProof })) : [];
+  return { ...trust, logs: [...marked, ...added] };
+}
+
+/** The key changes that a proof carries. @throws as `checkKeyChanges` */
+export async function readProofKeys({ receipts }: ProofFile): Promise<KeyHistory[]> {
+  const histories: KeyHistory[] = [];
+  for (const { evidence } of receipts) {
+    const history = evidence.keyChanges && (await readKeyHistory(evidence.keyChanges));
+    if (history !== undefined) histories.push(history);
+  }
+  return histories;
+}
+
+/** The trust in a log whose keys were not named by a trust file; `basis` says what it rests on. @throws MALFORMED_KEY */
+export function trustedLog(keys: KeyHistory, basis: string): TrustedLog {
+  const { origin, verifierKeys, receiptKey } = keys;
+  const thumbprint = parseThumbprintUri(receiptKey);
+  if (thumbprint === undefined || verifierKeys.length === 0)
+    throw new AttestryError("MALFORMED_KEY", `The log ${origin} does not show its keys.`);
+  return withEnd({ origin, verifierKeys: verifierKeys.map(parseVerifierKey), receiptKeys: [thumbprint], basis }, keys);
+}
+
+/** Whether the trusted keys are of that generation. */
+export function namesKeys(log: TrustedLog, { verifierKeys, receiptKey }: Generation): boolean {
+  return (
+    log.receiptKeys.some((thumbprint) => thumbprintUri(thumbprint) === receiptKey) &&
+    log.verifierKeys.every(({ text }) => verifierKeys.includes(text))
+  );
+}
+
+/** The trusted keys with that generation's limits, where those are stricter. */
+export function withEnd(log: TrustedLog, { lastSize, stolenSince }: Partial<Generation> = {}): TrustedLog {
+  const since = stolenSince === undefined ? undefined : Date.parse(stolenSince) / 1000;
+  return {
+    ...log,
+    ...(lastSize !== undefined && { lastSize: Math.min(lastSize, log.lastSize ?? lastSize) }),
+    ...(since !== undefined && { stolenSince: Math.min(since, log.stolenSince ?? since) }),
+  };
+}

@@ -1,0 +1,91 @@
+/** The generations of a log's keys, as pins and trust files name them, derived from its key changes. */
+
+import { encodeHex, equalBytes } from "../bytes.ts";
+import { encodeCbor } from "../cose/cbor.ts";
+import { keyThumbprint, thumbprintUri } from "../cose/key.ts";
+import { sha256 } from "../crypto/index.ts";
+import { encodeVerifierKey, signatureType } from "../note/vkey.ts";
+import { checkKeyChanges, type KeyChange, type KeySet } from "./change.ts";
+
+/** One generation of a log's keys. */
+export interface Generation {
+  /** C2SP verifier keys of its checkpoints. */
+  readonly verifierKeys: readonly string[];
+  /** Thumbprint URI (RFC 9679) of its receipt key. */
+  readonly receiptKey: string;
+  /** Of keys that were replaced: the size of the last tree that they signed. */
+  readonly lastSize?: number | undefined;
+  /** ISO 8601: from when on somebody else may have had them. */
+  readonly stolenSince?: string | undefined;
+}
+
+/** A log's newest keys, and those before them. */
+export interface KeyHistory extends Generation {
+  readonly origin: string;
+  /** Oldest first. Only ever from key changes that were checked, never as a server or a proof states it. */
+  readonly earlierKeys?: readonly Generation[] | undefined;
+}
+
+// Proofs of one log bring the same changes over and over.
+let recent: { readonly list: readonly Uint8Array[]; readonly history: Promise<KeyHistory | undefined> } | undefined;
+
+/** Undefined for no changes. @throws as `checkKeyChanges` */
+export function readKeyHistory(list: readonly Uint8Array[]): Promise<KeyHistory | undefined> {
+  if (recent?.list.length !== list.length || !recent.list.every((one, at) => equalBytes(one, list[at] as Uint8Array))) {
+    const own = list.map((one) => Uint8Array.from(one));
+    recent = { list: own, history: checkKeyChanges(own).then(keyHistoryOf) };
+  }
+  return recent.history;
+}
+
+/** Undefined for no changes. */
+export function keyHistoryOf(changes: readonly KeyChange[]): KeyHistory | undefined {
+  const last = changes.at(-1);
+  if (last === undefined) return undefined;
+  const earlierKeys = changes.map(({ origin, from, size }, at): Generation => {
+    // Whoever got at a notary's keys may have got at its backups too.
+    const thefts = changes.slice(at).flatMap(({ stolenSince }) => stolenSince ?? []);
+    const stolen = thefts.length > 0 && { stolenSince: new Date(Math.min(...thefts) * 1000).toISOString() };
+    return { ...namesOf(origin, from), lastSize: size, ...stolen };
+  });
+  return { origin: last.origin, ...namesOf(last.origin, last.to), earlierKeys };
+}
+
+/** Oldest first, the newest included. */
+export function generationsOf({ earlierKeys = [], ...newest }: KeyHistory): Generation[] {
+  return [...earlierKeys, newest];
+}
+
+/** What people compare to confirm a log's keys: 64 hexadecimal digits. It covers the earlier keys, so that no theft can be kept back. */
+export function keysFingerprint(history: KeyHistory): string {
+  const generations = generationsOf(history).map(
+    ({ verifierKeys, receiptKey, lastSize = null, stolenSince = null }) => [
+      verifierKeys.toSorted(),
+      receiptKey,
+      lastSize,
+      stolenSince,
+    ],
+  );
+  return encodeHex(sha256(encodeCbor([history.origin, generations])));
+}
+
+/** The log's entries under `logs` in a trust file. */
+export function trustFileLogs(history: KeyHistory): object[] {
+  return generationsOf(history).map(({ verifierKeys, receiptKey, lastSize, stolenSince }) => ({
+    origin: history.origin,
+    verifierKeys,
+    receiptKeys: [receiptKey],
+    ...(lastSize !== undefined && { lastSize }),
+    ...(stolenSince !== undefined && { stolenSince }),
+  }));
+}
+
+function namesOf(origin: string, { ed25519, mlDsa44, es256 }: KeySet): Generation {
+  return {
+    verifierKeys: [
+      encodeVerifierKey(origin, ed25519, signatureType.ed25519),
+      encodeVerifierKey(origin, mlDsa44, signatureType.mlDsaCosignature),
+    ],
+    receiptKey: thumbprintUri(keyThumbprint(es256)),
+  };
+}

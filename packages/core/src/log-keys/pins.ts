@@ -1,0 +1,38 @@
+/** `@attestry/core/pins`: how pinned keys follow a log's key changes. It loads no cryptography, so a page can. */
+import type { TrustedLog } from "../trust.ts";
+import type { Generation, KeyHistory } from "./history.ts";
+
+/**
+ * The pin after the key changes that a notary shows; the same object when they change nothing. It moves on to the
+ * notary's keys, unless its own were stolen: then it says so, and stays.
+ */
+export function followPin<Saved extends KeyHistory>(pin: Saved, shown: KeyHistory): Saved {
+  if (shown.earlierKeys === undefined || !isInUse(pin)) return pin;
+  const { origin, verifierKeys, receiptKey, earlierKeys } = shown;
+  if (sameKeys(pin, shown)) return pin.earlierKeys === undefined ? { ...pin, earlierKeys } : pin;
+  const at = earlierKeys.findIndex((one) => sameKeys(pin, { ...one, origin }));
+  const own = earlierKeys[at];
+  if (own === undefined) return pin;
+  if (own.stolenSince !== undefined) return { ...pin, ...own, earlierKeys: earlierKeys.slice(0, at) };
+  return { ...pin, verifierKeys, receiptKey, earlierKeys };
+}
+
+/** Whether the shown keys are the pinned ones, and those are not stolen. */
+export function showsPin(pin: KeyHistory, shown: KeyHistory): boolean {
+  return isInUse(pin) && sameKeys(pin, shown);
+}
+
+/** What a pin keeps of a notary's status. */
+export function keysToPin({ origin, verifierKeys, receiptKey, earlierKeys }: KeyHistory): KeyHistory {
+  return { origin, verifierKeys, receiptKey, ...(earlierKeys && { earlierKeys }) };
+}
+
+/** Whether nothing says that the keys were replaced or stolen. */
+export function isInUse({ lastSize, stolenSince }: TrustedLog | Generation): boolean {
+  return lastSize === undefined && stolenSince === undefined;
+}
+
+export function sameKeys(a: KeyHistory, b: KeyHistory): boolean {
+  const sorted = ({ verifierKeys }: KeyHistory): string => [...verifierKeys].sort().join("\n");
+  return a.origin === b.origin && a.receiptKey === b.receiptKey && sorted(a) === sorted(b);
+}

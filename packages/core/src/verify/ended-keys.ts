@@ -1,0 +1,33 @@
+/** What keys of a log still prove once they were replaced or stolen. */
+import { AttestryError } from "../errors.ts";
+import type { Receipt } from "../statement/receipt.ts";
+import type { TrustedLog } from "../trust.ts";
+import type { TimeBound } from "./report.ts";
+import { isoTime } from "./step.ts";
+
+/**
+ * A thief can sign any tree with any time. So stolen keys count only for a tree that somebody else saw before the theft.
+ * @param times by which trusted witnesses, ledgers and authorities saw the receipt's tree
+ * @returns what the report adds about the keys
+ * @throws VERIFY_UNTRUSTED
+ */
+export function checkEndedKeys({ size }: Receipt, log: TrustedLog, times: readonly TimeBound[]): string {
+  const { origin, lastSize, stolenSince } = log;
+  const data = { origin, size, lastSize, stolenSince };
+  if (lastSize !== undefined && size > lastSize) {
+    const message = `These keys of the log ${origin} were replaced at tree size ${lastSize}, and the proof is of size ${size}. Somebody else may have them.`;
+    throw new AttestryError("VERIFY_UNTRUSTED", message, { data });
+  }
+  if (stolenSince === undefined) return "";
+  const stolen = `count as stolen since ${isoTime(stolenSince)}`;
+  const before = times.find(({ time }) => time < stolenSince);
+  if (before !== undefined) return ` These keys ${stolen}; the tree existed before, by ${before.basis}.`;
+  const message = `These keys of the log ${origin} ${stolen}, and no trusted witness, ledger or time stamp shows that the proof is older. Get it again under the log's new keys: attestry proof refresh.`;
+  throw new AttestryError("VERIFY_UNTRUSTED", message, { data });
+}
+
+/** For a receipt by other keys than the trusted ones, when all of those were stolen. */
+export function unconfirmedKeys({ origin }: TrustedLog): AttestryError {
+  const message = `The trusted keys of the log ${origin} were stolen, so they cannot vouch for the keys of this proof. Ask the log's operator for the fingerprint of its new keys: attestry key accept.`;
+  return new AttestryError("VERIFY_UNTRUSTED", message, { data: { origin } });
+}

@@ -1,0 +1,55 @@
+/**
+ * Heads from before a key change, signed again by the current keys. So every proof that the notary serves holds without
+ * the old keys, and those need not be kept. Cosignatures, anchors and time stamps are of the tree, and stay as they are.
+ */
+import {
+  AttestryError,
+  checkConsistency,
+  encodeNote,
+  encodeUtf8,
+  isAttestryError,
+  type KeyChange,
+  parseNote,
+} from "@attestry/core";
+import type { CurrentHead, SignedHead } from "../storage/log-store.ts";
+import type { HeadSigner } from "./heads.ts";
+import type { LogReader } from "./reader.ts";
+
+export interface EarlierHeads {
+  /** Whether earlier keys signed the stored head of that size. */
+  has(head: { readonly size: number }): boolean;
+  /** @throws FATAL_CORRUPT unless the earlier keys signed it, and it is of the tree that they handed over */
+  signAgain(head: SignedHead): Promise<CurrentHead>;
+  /** The head's note with the witnesses' lines of the stored one; the stored one if it cannot be read. */
+  withCosignatures(head: CurrentHead, kept: Uint8Array): Uint8Array;
+}
+
+export function createEarlierHeads(signer: HeadSigner, reader: LogReader): EarlierHeads {
+  const last = signer.keyChanges.at(-1);
+  return {
+    has: ({ size }) => last !== undefined && size <= last.size,
+    async signAgain(head) {
+      const { size, rootHash } = last as KeyChange;
+      const path = await reader.consistencyPath(head.size, size);
+      try {
+        await signer.check(head);
+        // The old signatures alone would let their thief, with access to the storage, have any tree signed.
+        checkConsistency({ size1: head.size, root1: head.rootHash, size2: size, root2: rootHash, path });
+      } catch (cause) {
+        const message = `The stored head of size ${head.size} is damaged. Run attestry audit.`;
+        throw new AttestryError("FATAL_CORRUPT", message, { cause });
+      }
+      return { ...head, ...(await signer.sign(head)) };
+    },
+    withCosignatures(head, kept) {
+      try {
+        const { text, signatures } = parseNote(kept);
+        const others = signatures.filter(({ name }) => name !== signer.origin);
+        return encodeUtf8(encodeNote({ text, signatures: [...parseNote(head.note).signatures, ...others] }));
+      } catch (error) {
+        if (isAttestryError(error)) return kept;
+        throw error;
+      }
+    },
+  };
+}

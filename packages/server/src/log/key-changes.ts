@@ -1,0 +1,109 @@
+/**
+ * The files of the log's key changes. `keys/log.changes` has all of them, one a line in base64. A change is prepared in
+ * files that end in `.next`; it counts once the log has its entry, and the files are then moved into place.
+ */
+import { existsSync } from "node:fs";
+import { readFile, rm } from "node:fs/promises";
+import { join } from "node:path";
+import {
+  AttestryError,
+  checkKeyChanges,
+  decodeBase64,
+  equalBytes,
+  isAttestryError,
+  isSameKeySet,
+  type KeyChange,
+  type KeySet,
+  keyChangeKind,
+  parseStatement,
+  sha256,
+  thumbprintUri,
+} from "@attestry/core";
+import { readPrivateFile, replacePrivateFile } from "../keys/private-file.ts";
+import type { LogStore } from "../storage/log-store.ts";
+import { issuerKey } from "./look-up-keys.ts";
+
+export const changesFile = "log.changes";
+export const keyFiles: KeySet<string> = {
+  ed25519: "log-ed25519.pem",
+  mlDsa44: "log-mldsa44.pem",
+  es256: "log-es256.pem",
+};
+
+/** In the order in which they are moved: the last one shows that a change is not finished. */
+const changedFiles: readonly string[] = [...Object.values(keyFiles), changesFile];
+
+export function preparedPath(folder: string, name: string): string {
+  return join(folder, `${name}.next`);
+}
+
+/** The changes that led to these keys. @throws FATAL_CORRUPT, USAGE_FILE */
+export async function readKeyChanges(folder: string, keys: KeySet): Promise<KeyChange[]> {
+  const path = join(folder, changesFile);
+  const changes = await readChanges(path);
+  const last = changes.at(-1);
+  if (last === undefined || isSameKeySet(last.to, keys)) return changes;
+  const message = `The log's keys in ${folder} are not those that ${changesFile} ends with. Restore the whole folder from one backup.`;
+  throw new AttestryError("FATAL_CORRUPT", message, { data: { path } });
+}
+
+async function readChanges(path: string): Promise<KeyChange[]> {
+  if (!existsSync(path)) return [];
+  const lines = (await readFile(path, "utf8")).split(/\s+/).filter(Boolean);
+  try {
+    return await checkKeyChanges(lines.map((line) => decodeBase64(line)));
+  } catch (cause) {
+    if (!isAttestryError(cause)) throw cause;
+    const message = `${path} is damaged: ${cause.message} Restore it from a backup.`;
+    throw new AttestryError("FATAL_CORRUPT", message, { cause, data: { path } });
+  }
+}
+
+/** Moves prepared files into place if the log has their change. Can be interrupted, and repeated. @returns whether it had */
+export async function finishKeyChange(folder: string, store: LogStore): Promise<boolean> {
+  const change = (await readChanges(preparedPath(folder, changesFile))).at(-1);
+  if (change === undefined || !(await hasChange(store, change))) return false;
+  for (const name of changedFiles) {
+    const prepared = preparedPath(folder, name);
+    if (!existsSync(prepared)) continue;
+    await replacePrivateFile(join(folder, name), await readPrivateFile(prepared));
+    await rm(prepared);
+  }
+  return true;
+}
+
+/** Only after `finishKeyChange`: then the log does not have what is prepared. */
+export async function discardPrepared(folder: string): Promise<void> {
+  for (const name of changedFiles.toReversed()) await rm(preparedPath(folder, name), { force: true });
+}
+
+/** @throws FATAL_CORRUPT when the log and the keys' folder do not have the same last change */
+export async function checkLastChange(
+  store: LogStore,
+  { keyChanges, receiptKeyThumbprint }: { keyChanges: readonly KeyChange[]; receiptKeyThumbprint: Uint8Array },
+): Promise<void> {
+  const last = keyChanges.at(-1);
+  if (last !== undefined) {
+    if (await hasChange(store, last)) return;
+    const message = `The log's keys were replaced in entry ${last.size}, which this copy of the log lacks. Restore the newest copy (docs/restore.md).`;
+    throw new AttestryError("FATAL_CORRUPT", message);
+  }
+  const range = { from: 0, to: (await store.readHead())?.size ?? 0, limit: 1, order: "ascending" } as const;
+  const [index] = await store.lookUp(issuerKey(thumbprintUri(receiptKeyThumbprint)), range);
+  const first = index === undefined ? undefined : await statementAt(store, index);
+  if (first?.contentType !== keyChangeKind.contentType || !equalBytes(first.key.thumbprint, receiptKeyThumbprint))
+    return;
+  const message = `The log's keys were replaced in entry ${index}, but keys/${changesFile} is missing. Restore it from a backup, or copy it from another notary of this log.`;
+  throw new AttestryError("FATAL_CORRUPT", message);
+}
+
+/** Whether the log has the change's entry. @throws FATAL_CORRUPT, MALFORMED_STATEMENT when that entry is damaged */
+export async function hasChange(store: LogStore, { size, bytes }: KeyChange): Promise<boolean> {
+  if (((await store.readHead())?.size ?? 0) <= size) return false;
+  return equalBytes((await statementAt(store, size)).digest, sha256(bytes));
+}
+
+async function statementAt(store: LogStore, index: number) {
+  const [entry = new Uint8Array()] = await store.readEntries(index, index + 1);
+  return parseStatement(entry);
+}

@@ -1,0 +1,19 @@
+/**
+ * The keys by which a witness knows a log: those that its operator named, after the key changes that it was shown.
+ * Replaced keys get no cosignature any more. Only the operator can name the successors of stolen ones.
+ */
+import { generationsOf, type KeyHistory, parseVerifierKey, type VerifierKey } from "@attestry/core";
+
+export function currentLogKeys(named: readonly VerifierKey[], history: KeyHistory | undefined): readonly VerifierKey[] {
+  if (history === undefined) return named;
+  const generationOf = ({ text }: VerifierKey) => history.earlierKeys?.find((one) => one.verifierKeys.includes(text));
+  const left = named.filter((key) => generationOf(key) === undefined);
+  if (left.length > 0) return left;
+  const isFollowed = named.some((key) => generationOf(key)?.stolenSince === undefined);
+  return isFollowed ? history.verifierKeys.map(parseVerifierKey) : [];
+}
+
+/** Whether one of these keys signed the changes. */
+export function isSignedByOneOf(history: KeyHistory, keys: readonly VerifierKey[]): boolean {
+  return generationsOf(history).some(({ verifierKeys }) => keys.some(({ text }) => verifierKeys.includes(text)));
+}
