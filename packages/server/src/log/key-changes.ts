@@ -20,7 +20,7 @@ import {
   thumbprintUri,
 } from "@attestry/core";
 import { readPrivateFile, replacePrivateFile } from "../keys/private-file.ts";
-import type { LogStore } from "../storage/log-store.ts";
+import type { LogStore, SignedHead } from "../storage/log-store.ts";
 import { issuerKey } from "./look-up-keys.ts";
 
 export const changesFile = "log.changes";
@@ -77,10 +77,16 @@ export async function discardPrepared(folder: string): Promise<void> {
   for (const name of changedFiles.toReversed()) await rm(preparedPath(folder, name), { force: true });
 }
 
+interface CurrentKeys {
+  readonly keyChanges: readonly KeyChange[];
+  readonly receiptKeyThumbprint: Uint8Array;
+  check(head: SignedHead): Promise<void>;
+}
+
 /** @throws FATAL_CORRUPT when the log and the keys' folder do not have the same last change */
 export async function checkLastChange(
   store: LogStore,
-  { keyChanges, receiptKeyThumbprint }: { keyChanges: readonly KeyChange[]; receiptKeyThumbprint: Uint8Array },
+  { keyChanges, receiptKeyThumbprint, check }: CurrentKeys,
 ): Promise<void> {
   const last = keyChanges.at(-1);
   if (last !== undefined) {
@@ -93,6 +99,9 @@ export async function checkLastChange(
   const first = index === undefined ? undefined : await statementAt(store, index);
   if (first?.contentType !== keyChangeKind.contentType || !equalBytes(first.key.thumbprint, receiptKeyThumbprint))
     return;
+  // A successor log has its predecessor's entries, under heads of its own.
+  const oldest = await store.readHeadOf(0);
+  if (oldest !== undefined && (await check(oldest).then(() => true, () => false))) return;
   const message = `The log's keys were replaced in entry ${index}, but keys/${changesFile} is missing. Restore it from a backup, or copy it from another notary of this log.`;
   throw new AttestryError("FATAL_CORRUPT", message);
 }

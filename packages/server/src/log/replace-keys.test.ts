@@ -1,4 +1,5 @@
 /** The log's keys are replaced. A thief is played by a copy of the notary's folder from before. */
+import { setTimeout as sleep } from "node:timers/promises";
 import assert from "node:assert/strict";
 import { cpSync, existsSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
@@ -195,14 +196,16 @@ test("a witness follows a planned change, waits for its operator after a theft, 
   const { data, pin, trust: logOnly } = await begin(t);
   const folder = temporaryFolder(t);
   /** Starts the witness anew, told of that key, and registers one statement. */
-  async function witnessed(at: string, { verifierKeys }: Pick<Pin, "verifierKeys">) {
+  async function witnessed(at: string, { verifierKeys }: Pick<Pin, "verifierKeys">, witnessWait = 20_000) {
     const { url, witness, close } = await startWitness({ data: folder, port: 0, logs: verifierKeys.slice(0, 1) });
     t.after(close);
     const witnesses = [{ url, verifierKeys: witness.verifierKeys.map(({ text }) => text) }];
-    const server = await startTestServer(t, { data: at, witnesses, witnessWait: 60_000 });
+    const server = await startTestServer(t, { data: at, witnesses, witnessWait });
     const proven = await notarize(server);
+    const state = () => server.notary.status.witnesses[0];
+    while (state()?.code === undefined && state()?.lastSize !== proven.index + 1) await sleep(10);
+    const isCosigned = state()?.lastSize === proven.index + 1;
     await server.close();
-    const isCosigned = witness.latest(pin.origin)?.note.includes(server.notary.status.head.rootHash.toBase64());
     await close();
     return { ...proven, isCosigned, trust: { ...logOnly, witnesses: witness.verifierKeys, quorum: 1 } };
   }
@@ -213,9 +216,9 @@ test("a witness follows a planned change, waits for its operator after a theft, 
 
   const copy = copyOf(t, data);
   const keys = await replaceLogKeys({ data, stolenSince: new Date((now() + 1) * 1000) });
-  assert.equal((await witnessed(data, pin)).isCosigned, false);
+  assert.equal((await witnessed(data, pin, 0)).isCosigned, false);
   assert.equal(
-    (await witnessed(copy, pin)).isCosigned,
+    (await witnessed(copy, pin, 0)).isCosigned,
     false,
     "the thief's tree extends the witness's, and is refused",
   );
