@@ -1,5 +1,6 @@
 /**
- * Private keys as PEM: PKCS#8 (RFC 5958 §2), encrypted by PBES2 (RFC 8018 §6.2) with scrypt (RFC 7914 §7) and AES-256-CBC.
+ * Private keys as PEM: PKCS#8 (RFC 5958 §2), encrypted by PBES2 (RFC 8018 §6.2) with AES-256-CBC and scrypt
+ * (RFC 7914 §7), or PBKDF2 (RFC 8018 §A.2) for FIPS mode.
  * The encoder is our own because `KeyObject.export` derives its key with 2,048 rounds of PBKDF2, which a graphics card
  * tries millions of times a second. `openssl pkey` opens the result.
  */
@@ -10,18 +11,17 @@ import {
   generateKeyPair,
   type KeyObject,
   randomBytes,
-  scrypt,
 } from "node:crypto";
 import { promisify } from "node:util";
 import { type Algorithm, AttestryError, concatBytes, decodeBase64Url, type PublicKey, publicKey } from "@attestry/core";
+import { checkScryptAllowed, deriveKey, newCost } from "./derivation.ts";
 import { normalPassphrase, passphraseForms } from "./passphrase-forms.ts";
-
-// OpenSSL refuses more than 32 MiB, so N is 2^14 (16 MiB), and p makes a guess as expensive as N = 2^17, p = 1.
-const cost = { N: 16384, r: 8, p: 5 } as const;
 
 const oid = {
   pbes2: Uint8Array.fromHex("06092a864886f70d01050d"),
   scrypt: Uint8Array.fromHex("06092b06010401da47040b"),
+  pbkdf2: Uint8Array.fromHex("06092a864886f70d01050c"),
+  hmacSha256: Uint8Array.fromHex("06082a864886f70d0209"),
   aes256Cbc: Uint8Array.fromHex("060960864801650304012a"),
 } as const;
 
@@ -60,6 +60,7 @@ export async function encodeKeyPem(key: KeyObject, passphrase?: string): Promise
  */
 export function parseKeyPem(text: string, passphrase?: string): KeyObject {
   const encrypted = /^-----BEGIN ENCRYPTED PRIVATE KEY-----|^Proc-Type: 4,ENCRYPTED/m.test(text);
+  if (usesScrypt(text)) checkScryptAllowed(); // otherwise it would look like a wrong passphrase
   if (encrypted && passphrase === undefined) {
     throw new AttestryError("USAGE_PASSPHRASE", "The key is encrypted and no passphrase was given.");
   }
@@ -90,6 +91,11 @@ export function publicKeyOf(key: KeyObject): PublicKey {
   return publicKey(algorithm, concatBytes(Uint8Array.of(4), part("x"), part("y")));
 }
 
+function usesScrypt(text: string): boolean {
+  const [, base64 = ""] = /BEGIN ENCRYPTED PRIVATE KEY-----([^-]+)/.exec(text) ?? [];
+  return Buffer.from(base64, "base64").includes(Buffer.from(oid.scrypt));
+}
+
 function algorithmOf(key: KeyObject): Algorithm {
   const curve = key.asymmetricKeyDetails?.namedCurve;
   if (key.asymmetricKeyType === "ed25519") return "EdDSA";
@@ -103,12 +109,17 @@ function algorithmOf(key: KeyObject): Algorithm {
 async function encryptPkcs8(der: Uint8Array, passphrase: string): Promise<Uint8Array> {
   const salt = randomBytes(16);
   const iv = randomBytes(16);
-  const key = await new Promise<Buffer>((resolve, reject) =>
-    scrypt(passphrase, salt, 32, cost, (error, derived) => (error ? reject(error) : resolve(derived))),
-  );
+  const cost = newCost();
+  const key = await deriveKey(passphrase, salt, cost);
   const cipher = createCipheriv("aes-256-cbc", key, iv);
   const encrypted = concatBytes(cipher.update(der), cipher.final());
-  const kdf = sequence(oid.scrypt, sequence(octets(salt), ...[cost.N, cost.r, cost.p, 32].map(integer)));
+  const kdf =
+    "iterations" in cost
+      ? sequence(
+          oid.pbkdf2,
+          sequence(octets(salt), integer(cost.iterations), sequence(oid.hmacSha256, tlv(0x05, new Uint8Array()))),
+        )
+      : sequence(oid.scrypt, sequence(octets(salt), ...[cost.N, cost.r, cost.p, 32].map(integer)));
   return sequence(sequence(oid.pbes2, sequence(kdf, sequence(oid.aes256Cbc, octets(iv)))), octets(encrypted));
 }
 
@@ -127,7 +138,9 @@ function octets(bytes: Uint8Array): Uint8Array {
 }
 
 function integer(value: number): Uint8Array {
-  return tlv(0x02, value < 128 ? Uint8Array.of(value) : Uint8Array.of(value >> 8, value & 0xff)); // all lengths here are below 2^15
+  const bytes = [value & 0xff];
+  for (let rest = value; rest > 127; rest >>= 8) bytes.unshift((rest >> 8) & 0xff);
+  return tlv(0x02, Uint8Array.from(bytes));
 }
 
 function pem(label: string, der: Uint8Array): string {

@@ -1,5 +1,5 @@
 /**
- * The keyring's file: key-encryption keys, encrypted together with a passphrase by scrypt (RFC 7914) and AES-256-GCM
+ * The keyring's file: key-encryption keys, encrypted together with a passphrase by scrypt or PBKDF2, and AES-256-GCM
  * (NIST SP 800-38D). Lines of text, so that people can see which keys it has. Layout: docs/format/vault.md.
  */
 import {
@@ -9,9 +9,9 @@ import {
   createSecretKey,
   type KeyObject,
   randomBytes,
-  scrypt,
 } from "node:crypto";
 import { AttestryError, concatBytes, decodeBase64, encodeBase64, encodeUtf8 } from "@attestry/core";
+import { type Cost, deriveKey, newCost, pbkdf2Iterations, scryptCost } from "../../keys/derivation.ts";
 
 /** Length of a key-encryption key. */
 export const keyLength = 32;
@@ -26,7 +26,7 @@ export interface KeyName {
 
 /** How the encryption key is derived from the passphrase. */
 export interface Lock {
-  readonly cost: { readonly N: number; readonly r: number; readonly p: number };
+  readonly cost: Cost;
   readonly salt: Uint8Array;
 }
 
@@ -44,14 +44,12 @@ export interface SealedKeyring {
 const version = "attestry vault keyring 1";
 const nonceLength = 12;
 const tagLength = 16;
-// As in keys/pkcs8.ts: 16 MiB of memory, and a guess is as expensive as with N = 2^17 and p = 1.
-const cost = { N: 16_384, r: 8, p: 5 } as const;
 // A file may have a higher cost, so that raising it needs no new format, but at most 256 MiB of memory.
 const most = { N: 2 ** 18, p: 16 } as const;
 
 /** New parameters with a random salt. */
 export function newLock(): Lock {
-  return { cost, salt: new Uint8Array(randomBytes(16)) };
+  return { cost: newCost(), salt: new Uint8Array(randomBytes(16)) };
 }
 
 /**
@@ -60,19 +58,17 @@ export function newLock(): Lock {
  */
 export async function unlock({ cost, salt }: Lock, passphrase: string): Promise<KeyObject> {
   if (passphrase === "") throw new AttestryError("USAGE_PASSPHRASE", "The passphrase is empty.");
-  const options = { ...cost, maxmem: 128 * cost.r * (cost.N + cost.p + 2) + 1 };
-  return new Promise((resolve, reject) =>
-    scrypt(passphrase, salt, 32, options, (error, key) => (error ? reject(error) : resolve(createSecretKey(key)))),
-  );
+  return createSecretKey(await deriveKey(passphrase, salt, cost));
 }
 
 /** The file's text. @param keys of `names`, concatenated */
 export function sealKeyring(names: readonly KeyName[], keys: Uint8Array, lock: Lock, key: KeyObject): string {
   const { cost, salt } = lock;
+  const derivation = "iterations" in cost ? `pbkdf2 ${cost.iterations}` : `scrypt ${cost.N} ${cost.r} ${cost.p}`;
   const head = [
     version,
     ...names.map(({ id, created }) => `key ${id} ${created}`),
-    `scrypt ${cost.N} ${cost.r} ${cost.p} ${encodeBase64(salt)}\n`,
+    `${derivation} ${encodeBase64(salt)}\n`,
   ].join("\n");
   const nonce = randomBytes(nonceLength);
   const cipher = createCipheriv("aes-256-gcm", key, nonce).setAAD(encodeUtf8(head));
@@ -89,13 +85,15 @@ export function sealKeyring(names: readonly KeyName[], keys: Uint8Array, lock: L
 export function parseKeyring(text: string, path: string): SealedKeyring {
   const newer = /^attestry vault keyring ([2-9]|[1-9][0-9]+)\n/.exec(text);
   if (newer) throw new AttestryError("FATAL_VERSION", `${path} was written by a newer version. Use that version.`);
-  const parts = /^(([^\n]+\n((?:key [^\n]+\n)+)scrypt ([^\n]+)\n)sealed ([^\n]+)\n)sha256 ([^\n]+)\n$/.exec(text);
+  const parts = /^(([^\n]+\n((?:key [^\n]+\n)+)((?:scrypt|pbkdf2) [^\n]+)\n)sealed ([^\n]+)\n)sha256 ([^\n]+)\n$/.exec(
+    text,
+  );
   const [, hashed = "", head = "", keyLines = "", lockLine = "", sealedText = "", digest] = parts ?? [];
   // The digest distinguishes damage from a wrong passphrase. It does not protect against attackers; the encryption
   // does.
   if (digest !== hexDigest(hashed) || !head.startsWith(`${version}\n`)) throw damagedKeyring(path);
   const names = keyLines.trimEnd().split("\n").map(parseName);
-  const lock = parseLock(lockLine);
+  const lock = parseScrypt(lockLine) ?? parsePbkdf2(lockLine);
   const sealed = base64OrNone(sealedText);
   const isWhole = sealed?.length === nonceLength + names.length * keyLength + tagLength;
   if (lock === undefined || !names.every((name) => name !== undefined) || !isWhole) throw damagedKeyring(path);
@@ -122,12 +120,18 @@ function parseName(line: string): KeyName | undefined {
   return id === undefined || created === undefined ? undefined : { id, created };
 }
 
-function parseLock(line: string): Lock | undefined {
-  const parts = /^([1-9]\d{0,5}) 8 ([1-9]\d?) (\S{24})$/.exec(line);
+function parseScrypt(line: string): Lock | undefined {
+  const parts = /^scrypt ([1-9]\d{0,5}) 8 ([1-9]\d?) (\S{24})$/.exec(line);
   const [N, p] = [Number(parts?.[1]), Number(parts?.[2])];
   const salt = base64OrNone(parts?.[3] ?? "");
-  const isAllowed = N >= cost.N && N <= most.N && (N & (N - 1)) === 0 && p <= most.p;
+  const isAllowed = N >= scryptCost.N && N <= most.N && (N & (N - 1)) === 0 && p <= most.p;
   return salt !== undefined && isAllowed ? { cost: { N, r: 8, p }, salt } : undefined;
+}
+
+function parsePbkdf2(line: string): Lock | undefined {
+  const parts = /^pbkdf2 ([1-9]\d{0,6}) (\S{24})$/.exec(line);
+  const [iterations, salt] = [Number(parts?.[1]), base64OrNone(parts?.[2] ?? "")];
+  return salt !== undefined && iterations >= pbkdf2Iterations ? { cost: { iterations }, salt } : undefined;
 }
 
 function base64OrNone(text: string): Uint8Array | undefined {

@@ -1,0 +1,42 @@
+/**
+ * Derives a key from a passphrase: by scrypt (RFC 7914), which is costly for graphics cards; or by PBKDF2 with
+ * HMAC-SHA-256 (NIST SP 800-132), the only way that a FIPS provider has.
+ */
+import { getFips, pbkdf2, scrypt } from "node:crypto";
+import { promisify } from "node:util";
+import { AttestryError } from "@attestry/core";
+
+export type ScryptCost = { readonly N: number; readonly r: number; readonly p: number };
+export type Cost = ScryptCost | { readonly iterations: number };
+
+/** OpenSSL refuses more than 32 MiB, so N is 2^14 (16 MiB), and p makes a guess as expensive as N = 2^17, p = 1. */
+export const scryptCost: ScryptCost = { N: 16_384, r: 8, p: 5 };
+/** As OWASP recommends. */
+export const pbkdf2Iterations = 600_000;
+
+/** For what is encrypted now: PBKDF2 in FIPS mode, or when $ATTESTRY_KDF asks for it. @throws USAGE */
+export function newCost(): Cost {
+  const wanted = process.env["ATTESTRY_KDF"] || (getFips() ? "pbkdf2" : "scrypt");
+  if (wanted === "pbkdf2") return { iterations: pbkdf2Iterations };
+  if (wanted === "scrypt") return scryptCost;
+  throw new AttestryError("USAGE", `ATTESTRY_KDF takes scrypt or pbkdf2, not "${wanted}".`);
+}
+
+/** 32 bytes, computed on the thread pool. @throws as `checkScryptAllowed` */
+export async function deriveKey(passphrase: string, salt: Uint8Array, cost: Cost): Promise<Uint8Array> {
+  if ("iterations" in cost) return promisify(pbkdf2)(passphrase, salt, cost.iterations, 32, "sha256");
+  checkScryptAllowed();
+  const options = { ...cost, maxmem: 128 * cost.r * (cost.N + cost.p + 2) + 1 };
+  return new Promise((resolve, reject) =>
+    scrypt(passphrase, salt, 32, options, (error, key) => (error ? reject(error) : resolve(key))),
+  );
+}
+
+/** @throws USAGE in FIPS mode */
+export function checkScryptAllowed(): void {
+  if (!getFips()) return;
+  const message =
+    "The keys are encrypted with scrypt, which FIPS mode does not allow. " +
+    "Change their passphrase once outside FIPS mode, with ATTESTRY_KDF=pbkdf2 (docs/fips.md).";
+  throw new AttestryError("USAGE", message);
+}
