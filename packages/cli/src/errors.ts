@@ -41,6 +41,11 @@ export function fileError(error: unknown, path: string, doing: string): Attestry
 /** Any thrown value as an AttestryError; FATAL_INTERNAL for unexpected ones. */
 export function asAttestryError(error: unknown): AttestryError {
   if (isAttestryError(error)) return error;
+  if (errnoOf(error) === "ERR_OSSL_EVP_UNSUPPORTED" && process.getBuiltinModule("node:crypto").getFips()) {
+    const message =
+      "FIPS mode is on, and OpenSSL refuses an algorithm. Check that its FIPS provider is active (docs/fips.md).";
+    return new AttestryError("USAGE", message, { cause: error });
+  }
   const { path } = error as NodeJS.ErrnoException;
   if (errnoOf(error) in reasons && path) return fileError(error, path, "used");
   const what = error instanceof Error ? error.message : String(error);

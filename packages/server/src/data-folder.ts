@@ -23,6 +23,8 @@ export interface DataFolder {
   /** The name, seal and contact in the portal; written by the operator. */
   readonly agency: string;
   readonly adminToken: string;
+  /** Sign-ins and refusals. */
+  readonly securityLog: string;
   readonly witness: string;
   /** A checkpoint of the log that others have seen and that the log lacks. */
   readonly missingCheckpoint: string;
@@ -54,6 +56,7 @@ export function dataFolder(folder: string): DataFolder {
     issuerKey: join(folder, "keys", "issuer.pem"),
     custodyKey: join(folder, "keys", "custody.pem"),
     issuers: join(folder, "issuers.db"),
+    securityLog: join(folder, "security.log"),
     access: join(folder, "access.db"),
     portal: join(folder, "portal.json"),
     agency: join(folder, "agency.json"),

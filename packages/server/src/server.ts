@@ -6,6 +6,7 @@ import { isAttestryError, keyThumbprint } from "@attestry/core";
 import { type Logger, pino } from "pino";
 import { openAccess } from "./access/access.ts";
 import { localUserName } from "./access/issuers.ts";
+import { openSecurityLog } from "./access/security-log.ts";
 import { readAgency } from "./agency.ts";
 import { openAuditing } from "./audit/schedule.ts";
 import { createNotary } from "./create-notary.ts";
@@ -13,8 +14,11 @@ import { checkNoWitness, createDataFolder, openAdminToken } from "./data-folder.
 import { checkRestored } from "./folder-state.ts";
 import { type AppOptions, createApp } from "./http/app.ts";
 import { isLoopback, listen, passphraseWanted, stop } from "./http/listen.ts";
+import { replaceTls, type Tls } from "./http/tls.ts";
 import { openOrCreatePublicKey } from "./keys/file-signer.ts";
+import { checkFipsProvider } from "./keys/fips.ts";
 import { addAuditMetrics } from "./metrics/metrics.ts";
+import { addOperationMetrics } from "./metrics/operation.ts";
 import type { Notary, NotaryOptions } from "./notary.ts";
 import { openRegisters } from "./registers/open.ts";
 import { releaseReserve } from "./storage/reserve.ts";
@@ -25,7 +29,15 @@ export interface ServerOptions
   extends NotaryOptions,
     Omit<
       AppOptions,
-      "notary" | "adminToken" | "access" | "authority" | "vault" | "registers" | "noRegisters" | "auditing"
+      | "notary"
+      | "adminToken"
+      | "access"
+      | "authority"
+      | "vault"
+      | "registers"
+      | "noRegisters"
+      | "auditing"
+      | "securityLog"
     > {
   /** Default 127.0.0.1. */
   readonly host?: string;
@@ -33,6 +45,8 @@ export interface ServerOptions
   readonly port?: number;
   /** Allows keys without a passphrase on an address that others can reach. */
   readonly noPassphrase?: boolean;
+  /** The file of sign-ins and refusals; "-" is standard error. Default: `security.log` in the data folder. */
+  readonly securityLog?: string | undefined;
   /** Seconds between automatic audits; without it, audits run only on request. */
   readonly auditEvery?: number;
   /** Private networks whose addresses may get alerts of registers, besides the internet: IP addresses or CIDR ranges. */
@@ -51,6 +65,8 @@ export interface RunningServer {
   readonly noRegisters: string | undefined;
   /** Creates a link that opens the portal as the local administrator; valid once, for ten minutes. */
   makePortalLink(): string;
+  /** Uses another certificate for new connections. @throws USAGE, MALFORMED_CERTIFICATE; nothing changes then */
+  replaceTls(tls: Tls): void;
   /** Accepts no new requests, answers running ones, closes the log. */
   close(): Promise<void>;
 }
@@ -71,6 +87,7 @@ export async function startServer(options: ServerOptions): Promise<RunningServer
   const { host = "127.0.0.1", port = 8080, logger = pino({ level: "silent" }), stopTimeout = 10_000 } = options;
   const loopback = isLoopback(host);
   checkPassphrase(options, host);
+  checkFipsProvider();
   const folder = createDataFolder(options.data);
   checkNoWitness(folder);
   const agency = options.agency ?? readAgency(folder.agency);
@@ -123,8 +140,13 @@ export async function startServer(options: ServerOptions): Promise<RunningServer
   });
   opening.defer(auditing.close);
   addAuditMetrics(notary.metrics.registry, () => auditing.state().last);
+  const securityLog = openSecurityLog(options.securityLog ?? folder.securityLog, logger);
+  opening.defer(securityLog.close);
+  let { tls } = options;
+  addOperationMetrics({ notary, folder, securityLog, tls: () => tls });
   const app = await createApp({
     ...options,
+    securityLog,
     notary,
     agency,
     authority,
@@ -154,6 +176,11 @@ export async function startServer(options: ServerOptions): Promise<RunningServer
     notary,
     noRegisters,
     makePortalLink: () => `${publicUrl ?? url}/auth/local?code=${access.signIn.makeLocalCode()}`,
+    replaceTls(next: Tls): void {
+      replaceTls(app, next);
+      tls = next;
+      securityLog.write({ event: "tls-replaced" });
+    },
     close(): Promise<void> {
       closing ??= close();
       return closing;

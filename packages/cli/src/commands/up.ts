@@ -3,18 +3,19 @@ import { existsSync } from "node:fs";
 import { isIP } from "node:net";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
-import { AttestryError, encodePemCertificates, isAttestryError, parseVerifierKey } from "@attestry/core";
+import { AttestryError, parseVerifierKey } from "@attestry/core";
 import type { LedgerConfig, RunningServer, ServerOptions, WitnessOption } from "@attestry/server";
 import type { Command } from "commander";
 import { action, type Context, type ExitCode } from "../command.ts";
 import { examples } from "../help.ts";
 import { type AnchoringOptions, addAnchoringOptions, configureLedgers, describeLedger } from "../serve/anchoring.ts";
 import { planNetworks } from "../serve/planning.ts";
+import { reloadOnHangUp } from "../serve/reload.ts";
 import {
   addServingOptions,
   ownFilesOnly,
+  readTls,
   type ServingOptions,
-  type ServingSettings,
   servingSettings,
   withPassphrase,
 } from "../serve/serving.ts";
@@ -24,7 +25,6 @@ import {
   dataFolder,
   isLoopback,
   optionValue,
-  readCertificates,
   serverUrl,
   usualDataFolder,
   wholeNumber,
@@ -38,7 +38,7 @@ interface Options extends ServingOptions, AnchoringOptions {
   readonly witness?: readonly string[];
   readonly quorum?: string;
   readonly witnessPolicy?: string;
-  readonly clientCa?: string;
+  readonly securityLog?: string;
   readonly publicUrl?: string;
   readonly trustProxy?: string;
   readonly alertsWithin?: string;
@@ -65,6 +65,7 @@ export function configure(command: Command): void {
     .option("--quorum <n>", "how many witnesses must cosign a checkpoint (default: more than half)")
     .option("--witness-policy <file>", "C2SP policy file with the witnesses, their addresses and groups")
     .option("--client-ca <file>", "PEM authorities of accepted client certificates (enrol each: attestry token add)")
+    .option("--security-log <file>", "sign-ins and refusals; - is standard error (default: DIR/security.log)")
     .option("--audit-every <hours>", "audit everything that is stored at this interval; off: only on request", "24")
     .option(
       "--clock-is-right",
@@ -114,7 +115,7 @@ async function up(context: Context, options: Options): Promise<ExitCode> {
   const url = databaseUrl(options.database);
   const database = url === undefined ? {} : { database: url };
   const serving = {
-    ...withClientCa(await servingSettings(options), options.clientCa),
+    ...(await servingSettings(options)),
     data,
     anchoring: await configureLedgers(options, data),
     ledgerRegisters: options.ledgerRegisters,
@@ -140,10 +141,11 @@ async function up(context: Context, options: Options): Promise<ExitCode> {
     ...auditSchedule(options.auditEvery),
     ...(options.clockIsRight === true && { clockIsRight: true }),
     serveOnly: options.serveOnly,
+    securityLog: options.securityLog,
   };
   const interrupted = context.untilInterrupted();
-  const { startServer } = await import("@attestry/server");
-  const server = await withPassphrase(settings, startServer);
+  const starting = import("@attestry/server").then(({ startServer }) => withPassphrase(settings, startServer));
+  const server = await reloadOnHangUp(starting, () => readTls(options), serving.logger);
   welcome(server, settings.anchoring ?? [], { data, database: url, ...publicUrl }, output);
   await interrupted;
   output.note("Stopping: completing running requests.");
@@ -168,21 +170,6 @@ function networks(text: string, option: string): string[] {
 
 function auditSchedule(hours: string): Pick<ServerOptions, "auditEvery"> {
   return hours === "off" ? {} : { auditEvery: wholeNumber(hours, "--audit-every", 1, 8760, "off") * 3600 };
-}
-
-function withClientCa(settings: ServingSettings, file: string | undefined): ServingSettings {
-  if (file === undefined) return settings;
-  if (settings.tls === undefined) throw new AttestryError("USAGE", "--client-ca requires --tls-cert and --tls-key.");
-  return { ...settings, tls: { ...settings.tls, clientCa: readClientCa(file) } };
-}
-
-function readClientCa(file: string): string {
-  try {
-    return encodePemCertificates(readCertificates(file));
-  } catch (cause) {
-    if (!isAttestryError(cause) || cause.code !== "MALFORMED_CERTIFICATE") throw cause;
-    throw new AttestryError(cause.code, `--client-ca ${file}: ${cause.message}`, { cause });
-  }
 }
 
 /** `vkey=url`; several keys of one witness share its URL. @throws USAGE */

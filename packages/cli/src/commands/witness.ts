@@ -4,9 +4,11 @@ import type { RunningWitness, WitnessServerOptions } from "@attestry/server";
 import type { Command } from "commander";
 import { action, type Context, type ExitCode } from "../command.ts";
 import { examples } from "../help.ts";
+import { reloadOnHangUp } from "../serve/reload.ts";
 import {
   addServingOptions,
   ownFilesOnly,
+  readTls,
   type ServingOptions,
   servingSettings,
   withPassphrase,
@@ -56,7 +58,7 @@ async function witness(context: Context, options: Options): Promise<ExitCode> {
     throw passphraseWanted(options.host);
   }
   const interrupted = context.untilInterrupted();
-  const running = await withPassphrase(settings, startWitness);
+  const running = await reloadOnHangUp(withPassphrase(settings, startWitness), () => readTls(options), rest.logger);
   welcome(running, settings.data, output);
   await interrupted;
   await running.close();

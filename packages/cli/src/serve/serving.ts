@@ -1,11 +1,11 @@
 /** Options that `up` and `witness` share: address, passphrase, TLS and logs. */
 import { join } from "node:path";
-import { AttestryError, isAttestryError } from "@attestry/core";
+import { AttestryError, encodePemCertificates, isAttestryError } from "@attestry/core";
 import type { Command } from "commander";
 import { type Logger, pino, stdSerializers } from "pino";
 import { loadKeys } from "../settings/load-keys.ts";
 import { passphraseOf } from "../settings/passphrase.ts";
-import { dataFolder, readPem, wholeNumber } from "../settings/settings.ts";
+import { dataFolder, readCertificates, readPem, wholeNumber } from "../settings/settings.ts";
 import { askPassphrase } from "../terminal/prompt.ts";
 import { createLogFile } from "./log-file.ts";
 
@@ -15,6 +15,7 @@ export interface ServingOptions {
   readonly port: string;
   readonly tlsCert?: string;
   readonly tlsKey?: string;
+  readonly clientCa?: string;
   readonly passphraseFile?: string;
   readonly passphrase: boolean;
   readonly logLevel: string;
@@ -30,7 +31,7 @@ export function addServingOptions(command: Command, port: string): Command {
     .option("--data <dir>", "data folder (default: $ATTESTRY_DATA or ~/.attestry)")
     .option("--port <n>", "port; 0 picks a free one", port)
     .option("--host <address>", "address to listen on; 0.0.0.0 makes the server accessible to others", "127.0.0.1")
-    .option("--tls-cert <file>", "PEM certificate chain: serve HTTPS")
+    .option("--tls-cert <file>", "PEM certificate chain: serve HTTPS; SIGHUP reads it again")
     .option("--tls-key <file>", "PEM key of that certificate")
     .option("--passphrase-file <file>", "file with the passphrase of the keys (or set ATTESTRY_PASSPHRASE)")
     .option("--no-passphrase", "leave the keys unencrypted although others can reach the address")
@@ -52,10 +53,7 @@ export async function servingSettings(options: ServingOptions): Promise<ServingS
   const level = levels.find((name) => name === options.logLevel);
   if (level === undefined)
     throw new AttestryError("USAGE", `--log-level takes ${levels.join(", ")}, not "${options.logLevel}".`);
-  const { tlsCert, tlsKey } = options;
-  if ((tlsCert === undefined) !== (tlsKey === undefined)) {
-    throw new AttestryError("USAGE", "--tls-cert and --tls-key require each other.");
-  }
+  const tls = readTls(options);
   const passphrase = options.passphrase ? await passphraseOfFolder(options) : undefined;
   return {
     host: options.host,
@@ -63,8 +61,31 @@ export async function servingSettings(options: ServingOptions): Promise<ServingS
     logger: pino({ level, serializers: { err: loggedError } }, createLogFile()),
     noPassphrase: !options.passphrase,
     ...(passphrase === undefined ? {} : { passphrase }),
-    ...(tlsCert === undefined || tlsKey === undefined ? {} : { tls: { cert: readPem(tlsCert), key: readPem(tlsKey) } }),
+    ...(tls === undefined ? {} : { tls }),
   };
+}
+
+/** The TLS files as they are now. @throws USAGE, USAGE_FILE, MALFORMED_CERTIFICATE */
+export function readTls({ tlsCert, tlsKey, clientCa }: ServingOptions): ServingSettings["tls"] {
+  if (tlsCert !== undefined && tlsKey !== undefined)
+    return {
+      cert: readPem(tlsCert),
+      key: readPem(tlsKey),
+      ...(clientCa !== undefined && { clientCa: readClientCa(clientCa) }),
+    };
+  if ((tlsCert ?? tlsKey) !== undefined)
+    throw new AttestryError("USAGE", "--tls-cert and --tls-key require each other.");
+  if (clientCa !== undefined) throw new AttestryError("USAGE", "--client-ca requires --tls-cert and --tls-key.");
+  return undefined;
+}
+
+function readClientCa(file: string): string {
+  try {
+    return encodePemCertificates(readCertificates(file));
+  } catch (cause) {
+    if (!isAttestryError(cause) || cause.code !== "MALFORMED_CERTIFICATE") throw cause;
+    throw new AttestryError(cause.code, `--client-ca ${file}: ${cause.message}`, { cause });
+  }
 }
 
 /** The passphrase of all keys of the data folder. @throws USAGE_PASSPHRASE, USAGE_FILE */

@@ -1,23 +1,11 @@
 import assert from "node:assert/strict";
-import { execFileSync } from "node:child_process";
 import { once } from "node:events";
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { createInterface } from "node:readline";
 import { describe, test } from "node:test";
+import { makeCertificate, tls } from "../../test-kit/certificate.ts";
 import { run, runJson, start, startNotary, temporaryHome } from "../../test-kit/program.ts";
-
-function makeCertificate(home: string, days: string): void {
-  const openssl = (...args: readonly string[]): void =>
-    void execFileSync("openssl", args, { cwd: home, stdio: "ignore" });
-  const key = ["-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:P-256", "-nodes", "-keyout", "key.pem"];
-  openssl("req", ...key, "-new", "-out", "request.pem", "-subj", "/CN=localhost");
-  writeFileSync(join(home, "names"), "subjectAltName=IP:127.0.0.1");
-  const signed = ["-signkey", "key.pem", "-extfile", "names", "-days", days];
-  openssl("x509", "-req", "-in", "request.pem", "-out", "cert.pem", ...signed);
-}
-
-const tls = ["--tls-cert", "cert.pem", "--tls-key", "key.pem"];
 
 describe("HTTPS", { concurrency: 2 }, () => {
   test("HTTPS with a given certificate", async (t) => {

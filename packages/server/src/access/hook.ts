@@ -7,6 +7,7 @@ import { AttestryError, type ErrorCode, isAttestryError } from "@attestry/core";
 import type { FastifyInstance, FastifyRequest } from "fastify";
 import type { Identify } from "./identify.ts";
 import { can, type Permission, type Principal } from "./roles.ts";
+import { logRefusals } from "./security-hook.ts";
 
 declare module "fastify" {
   interface FastifyContextConfig {
@@ -34,7 +35,7 @@ export function addAccessHook(app: FastifyInstance, identify: Identify): void {
         if (permission !== undefined) checkPermission(request, permission);
       })
       .catch((error: unknown) => {
-        if (permission === undefined) return; // on an open route, invalid credentials count as none
+        if (permission === undefined) return logRefusals(request, [error]); // on an open route, invalid credentials count as none
         logRefusal(request, permission, error);
         throw error;
       })

@@ -3,6 +3,8 @@ import type { FastifyInstance } from "fastify";
 import type { Access } from "../access/access.ts";
 import { addAccessHook } from "../access/hook.ts";
 import { createIdentify } from "../access/identify.ts";
+import { addSecurityHook } from "../access/security-hook.ts";
+import type { SecurityLog } from "../access/security-log.ts";
 import type { Agency } from "../agency.ts";
 import type { Auditing } from "../audit/schedule.ts";
 import type { Networks } from "../networks.ts";
@@ -44,6 +46,8 @@ export interface AppOptions extends HttpOptions {
   readonly authority?: OpenedAuthority;
   /** Tokens, certificates and sessions. */
   readonly access?: Access;
+  /** Receives sign-ins and refusals. */
+  readonly securityLog?: SecurityLog;
   /** Content off-chain; without it its routes do not exist. */
   readonly vault?: Vault;
   /** Registers; without them their routes do not exist. */
@@ -125,6 +129,7 @@ export async function createApp(options: AppOptions): Promise<FastifyInstance> {
     networks: options.networks,
   };
   addAccessHook(app, options.access?.identify ?? createIdentify({ adminToken: options.adminToken }));
+  if (options.securityLog !== undefined) addSecurityHook(app, options.securityLog);
   await openApi(app);
   for (const routes of groups) await app.register(routes, context);
   if (hasPortal(options.portal)) addPortal(app, options.portal, options.agency);

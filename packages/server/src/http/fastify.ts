@@ -5,8 +5,7 @@
 import { X509Certificate } from "node:crypto";
 import { type IncomingMessage, STATUS_CODES } from "node:http";
 import type { Socket } from "node:net";
-import { createSecureContext, type TlsOptions } from "node:tls";
-import { AttestryError, type ErrorCode, errorCatalogue, parsePemCertificates } from "@attestry/core";
+import { AttestryError, type ErrorCode, errorCatalogue } from "@attestry/core";
 import fastify, {
   type FastifyBaseLogger,
   type FastifyError,
@@ -21,13 +20,11 @@ import { lazySchemas } from "./lazy-schemas.ts";
 import { overrideMethod } from "./method-override.ts";
 import { sendProblem, toProblem } from "./problem.ts";
 import { createRateLimiter, type RateLimit } from "./rate-limit.ts";
+import { type Tls, tlsOptions } from "./tls.ts";
 
 export interface HttpOptions {
-  /**
-   * PEM. With it the server accepts HTTPS only. `clientCa`: the authorities of client certificates; clients are asked
-   * for one, and served without one too.
-   */
-  readonly tls?: { readonly cert: string; readonly key: string; readonly clientCa?: string };
+  /** With it the server accepts HTTPS only. */
+  readonly tls?: Tls;
   /** The proxies whose X-Forwarded-For header is trusted, by IP address or CIDR range; true: any. Default false. */
   readonly trustProxy?: boolean | string[];
   readonly logger?: Logger;
@@ -107,8 +104,8 @@ function createFastify({ logger, trustProxy, tls, headersTimeout, requestTimeout
     schemaErrorFormatter: invalidRequest,
     schemaController: lazySchemas(),
   };
+  const secure = tls && tlsOptions(tls);
   if (tls !== undefined) {
-    checkCertificate(tls);
     const { validTo } = new X509Certificate(tls.cert);
     if (Date.parse(validTo) < Date.now())
       logger?.warn({ validTo }, "the TLS certificate has expired: clients will refuse it");
@@ -116,28 +113,7 @@ function createFastify({ logger, trustProxy, tls, headersTimeout, requestTimeout
   // The two kinds of server have different types, which does not matter here.
   return tls === undefined
     ? (fastify({ ...common, http: timeouts }) as unknown as FastifyInstance)
-    : (fastify({ ...common, https: { ...timeouts, ...secure(tls) } }) as unknown as FastifyInstance);
-}
-
-function secure({ cert, key, clientCa }: NonNullable<HttpOptions["tls"]>): TlsOptions {
-  const clients = clientCa === undefined ? {} : { ca: clientCa, requestCert: true, rejectUnauthorized: false };
-  return { cert, key, minVersion: "TLSv1.2", ...clients };
-}
-
-function checkCertificate(tls: NonNullable<HttpOptions["tls"]>): void {
-  try {
-    createSecureContext({ cert: tls.cert, key: tls.key });
-  } catch (cause) {
-    throw new AttestryError(
-      "USAGE",
-      "The TLS certificate and key cannot be used: both must be PEM, and belong together.",
-      {
-        cause,
-      },
-    );
-  }
-  // OpenSSL ignores what is not a certificate: no client would be accepted, without any message
-  if (tls.clientCa !== undefined) parsePemCertificates(tls.clientCa);
+    : (fastify({ ...common, https: { ...timeouts, ...secure } }) as unknown as FastifyInstance);
 }
 
 interface TimeLimit {

@@ -4,6 +4,7 @@
  */
 import { AttestryError, CborWriter, decodeCbor, encodeCbor } from "@attestry/core";
 import type { FastifyInstance, FastifyReply, FastifyRequest } from "fastify";
+import { logRefusals } from "../access/security-hook.ts";
 import type { Registered } from "../log/registration.ts";
 import { statementTypes, takeBytes } from "./body.ts";
 import type { RouteContext } from "./context.ts";
@@ -31,6 +32,8 @@ export async function batchRoutes(app: FastifyInstance, context: RouteContext): 
       const statements = readBatch(request.body, context.limits.batchStatements);
       context.registering?.take(request.ip, statements.length);
       const registered = await context.notary.register(statements);
+      const errors = registered.outcomes.filter((outcome) => "error" in outcome).map(({ error }) => error);
+      logRefusals(request, errors);
       reply.type("application/cbor").header("cache-control", "no-store");
       return encodeAnswer(registered, context);
     },

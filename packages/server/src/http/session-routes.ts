@@ -6,6 +6,7 @@ import { originOf } from "../access/browser.ts";
 import { sendProblemPage } from "../access/problem-page.ts";
 import { permissionsOf } from "../access/roles.ts";
 import { newSecret } from "../access/secrets.ts";
+import { logSecurity } from "../access/security-hook.ts";
 import type { WayBack } from "../access/sign-in.ts";
 import { isoTime } from "../iso-time.ts";
 import { type SessionJson, sessionSchema } from "./access-schemas.ts";
@@ -96,6 +97,7 @@ async function enter(
   sessionCookie.set(request, reply, await sessions.start(way.who));
   const { name, roles, provider } = way.who;
   request.log.info({ who: name, roles, provider, ip: request.ip }, "signed in");
+  logSecurity(request, { event: "signed-in", who: name, roles, provider });
   return reply.redirect(way.returnTo, 303);
 }
 
@@ -109,6 +111,7 @@ async function signOut(request: FastifyRequest, reply: FastifyReply, access: Acc
   sessionCookie.clear(request, reply);
   if (live === undefined) return "/";
   request.log.info({ who: live.principal.name, ip: request.ip }, "signed out");
+  logSecurity(request, { event: "signed-out", who: live.principal.name });
   const provider = live.provider;
   const next = provider === undefined ? undefined : await signIn.endUrl(provider, `${originOf(request, address)}/`);
   return next ?? "/";

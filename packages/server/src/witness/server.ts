@@ -6,7 +6,9 @@ import { pino } from "pino";
 import { checkNoNotary, createDataFolder, type DataFolder } from "../data-folder.ts";
 import type { HttpOptions } from "../http/fastify.ts";
 import { isLoopback, listen, stop } from "../http/listen.ts";
+import { replaceTls, type Tls } from "../http/tls.ts";
 import { openOrCreateSigner } from "../keys/file-signer.ts";
+import { checkFipsProvider } from "../keys/fips.ts";
 import { warnOfNetworkShare } from "../storage/network-share.ts";
 import { createWitnessApp } from "./http.ts";
 import { openWitnessState, type WitnessState } from "./state.ts";
@@ -31,11 +33,14 @@ export interface WitnessServerOptions extends HttpOptions, Pick<WitnessOptions, 
 export interface RunningWitness {
   readonly url: string;
   readonly witness: Witness;
+  /** As `RunningServer.replaceTls`. */
+  replaceTls(tls: Tls): void;
   close(): Promise<void>;
 }
 
 /** @throws CONFLICT_LOCKED, MALFORMED_KEY, USAGE, USAGE_FILE, USAGE_PASSPHRASE, FATAL_CORRUPT, UNAVAILABLE_STORAGE */
 export async function startWitness(options: WitnessServerOptions): Promise<RunningWitness> {
+  checkFipsProvider();
   const folder = createDataFolder(options.data);
   warnOfNetworkShare(folder.folder, options.logger);
   checkNoNotary(folder);
@@ -82,6 +87,7 @@ async function startWith(
   return {
     url,
     witness,
+    replaceTls: (tls) => replaceTls(app, tls),
     close(): Promise<void> {
       closing ??= stop(app, 5000).then(() => state.close());
       return closing;

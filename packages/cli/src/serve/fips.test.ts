@@ -1,0 +1,49 @@
+import assert from "node:assert/strict";
+import { existsSync, readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { test } from "node:test";
+import { createKeyFile } from "@attestry/server/keys";
+import { run, startNotary, temporaryHome } from "../../test-kit/program.ts";
+
+const config = join(import.meta.dirname, "../../../../.nodes/fips/openssl.cnf");
+const skip = !existsSync(config) && "needs OpenSSL's FIPS provider: scripts/get-fips.sh";
+const env = { OPENSSL_CONF: config, ATTESTRY_PASSPHRASE: "a long passphrase" };
+const up = ["up", "--data", "notary", "--port", "0", "--no-ledger"];
+
+test("in FIPS mode a notary with encrypted keys registers and stores; its data opens in any mode", {
+  skip,
+}, async (t) => {
+  const home = temporaryHome(t);
+  const { url, data } = await startNotary(t, home, ["--no-ledger"], env);
+  writeFileSync(join(home, "deed.txt"), "a deed");
+  for (const args of [["notarize", "--store"], ["verify"]]) {
+    const { code, stderr } = await run([...args, "deed.txt", "--server", url, "--data", data], { home, env });
+    assert.equal(code, 0, stderr);
+  }
+  assert.match(readFileSync(join(data, "keys/vault.keyring"), "utf8"), /^pbkdf2 600000 /m);
+  assert.match(await (await fetch(`${url}/metrics`)).text(), /^attestry_fips_mode 1$/m);
+  const audit = await run(["audit", "--data", data], { home, env: { ...env, OPENSSL_CONF: "" } });
+  assert.match(audit.stdout, /^✓ No inconsistencies.* 1 stored object/);
+});
+
+test("in FIPS mode keys under scrypt are refused with the cure", { skip }, async (t) => {
+  const home = temporaryHome(t);
+  await createKeyFile(join(home, "notary/keys/log-es256.pem"), { passphrase: env.ATTESTRY_PASSPHRASE });
+  assert.match((await run(up, { home, env })).stderr, /encrypted with scrypt.*ATTESTRY_KDF=pbkdf2/);
+});
+
+test("in FIPS mode without a provider the start says so, and creates nothing", async (t) => {
+  const home = temporaryHome(t);
+  const lines = ["nodejs_conf = init", "[init]", "alg_section = algorithms", "random = random"];
+  lines.push(
+    "[algorithms]",
+    "default_properties = fips=yes",
+    "[random]",
+    "properties = -fips",
+    "seed_properties = -fips",
+  );
+  writeFileSync(join(home, "openssl.cnf"), `${lines.join("\n")}\n`);
+  const { code, stderr } = await run(up, { home, env: { OPENSSL_CONF: join(home, "openssl.cnf") } });
+  assert.match(stderr, /Check that its FIPS provider is active/);
+  assert.deepEqual([code, existsSync(join(home, "notary"))], [2, false]);
+});

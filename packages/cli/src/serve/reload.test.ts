@@ -1,0 +1,91 @@
+import assert from "node:assert/strict";
+import type { ChildProcess } from "node:child_process";
+import { X509Certificate } from "node:crypto";
+import { lookup } from "node:dns/promises";
+import { on, once } from "node:events";
+import { readFileSync, rmSync, writeFileSync } from "node:fs";
+import { get } from "node:https";
+import { join } from "node:path";
+import type { Readable } from "node:stream";
+import { text } from "node:stream/consumers";
+import { test } from "node:test";
+import { connect } from "node:tls";
+import { makeCertificate, tls } from "../../test-kit/certificate.ts";
+import { firstLine, start, startNotary, temporaryHome } from "../../test-kit/program.ts";
+
+/** Sends SIGHUP, and returns the log line that answers it. */
+async function hangUp(child: ChildProcess): Promise<string> {
+  child.kill("SIGHUP");
+  for await (const [lines] of on(child.stderr as Readable, "data", { close: ["end"] }))
+    if (String(lines).includes("reload")) return String(lines);
+  assert.fail("SIGHUP ended it");
+}
+
+/** Over a new connection that accepts only this certificate. */
+async function read(url: string, ca: string): Promise<string> {
+  const [response] = await once(get(url, { ca, agent: false }), "response");
+  return text(response);
+}
+
+test("SIGHUP replaces the TLS certificate of a running server", async (t) => {
+  const home = temporaryHome(t);
+  const renew = (days: string): string => {
+    makeCertificate(home, days);
+    return readFileSync(join(home, "cert.pem"), "utf8");
+  };
+  const first = renew("2");
+  const notary = await startNotary(t, home, [
+    ...tls,
+    "--no-ledger",
+    "--host",
+    "localhost",
+    "--security-log",
+    "security",
+  ]);
+  const port = Number(new URL(notary.url).port);
+  const url = `https://localhost:${port}`;
+
+  await t.test("files that cannot be used change nothing", async () => {
+    for (const [spoil, says] of [
+      [() => renew("-1"), /is valid only from/],
+      [() => writeFileSync(join(home, "cert.pem"), first), /belong together/],
+      [() => writeFileSync(join(home, "key.pem"), ""), /belong together/],
+      [() => rmSync(join(home, "cert.pem")), /cert\.pem/],
+    ] as const) {
+      spoil();
+      assert.match(await hangUp(notary.process), says);
+      assert.equal(await read(`${url}/readyz`, first), "ready\n");
+    }
+  });
+
+  await t.test("new connections get it at every address, and open ones continue", async () => {
+    const ca = renew("90");
+    const open = connect({ host: "localhost", port, ca: first });
+    await once(open, "secureConnect");
+    assert.match(await hangUp(notary.process), /was reloaded/);
+    open.write("GET /healthz HTTP/1.0\r\n\r\n");
+    assert.match(await text(open), /200 OK/);
+    for (const { address: host } of await lookup("localhost", { all: true })) {
+      const socket = connect({ host, port, ca, servername: "localhost" });
+      await once(socket, "secureConnect").catch((error) => assert.equal(error.syscall, "connect")); // without IPv6
+      socket.destroy();
+    }
+    const expiry = new X509Certificate(ca).validToDate.getTime() / 1000;
+    assert.ok(
+      (await read(`${url}/metrics`, ca)).includes(`attestry_certificate_expiry_seconds{use="tls"} ${expiry}\n`),
+    );
+    assert.match(readFileSync(join(home, "security"), "utf8"), /"tls-replaced"/);
+  });
+
+  await t.test("a witness does the same", async (t) => {
+    const witness = start(
+      ["witness", "--data", "w", "--port", "0", "--json", ...tls, "--log", ...notary.verifierKeys],
+      { home },
+    );
+    t.after(() => witness.kill("SIGKILL"));
+    const { url } = JSON.parse(await firstLine(witness));
+    const ca = renew("30");
+    assert.match(await hangUp(witness), /was reloaded/);
+    assert.equal(await read(`${url}/healthz`, ca), "ok\n");
+  });
+});

@@ -1,0 +1,51 @@
+/** What requests write to the security log. */
+import { isAttestryError } from "@attestry/core";
+import type { FastifyInstance, FastifyRequest } from "fastify";
+import type { SecurityEvent, SecurityLog } from "./security-log.ts";
+
+declare module "fastify" {
+  interface FastifyInstance {
+    securityLog?: SecurityLog;
+  }
+}
+
+/** Tokens and certificates have no sign-in: their first use from an address is written, and again after this long. */
+const hour = 3_600_000;
+const maxRemembered = 10_000;
+
+/** Register it after the access hook and before the routes. */
+export function addSecurityHook(app: FastifyInstance, log: SecurityLog): void {
+  const lastWritten = new Map<string, number>();
+  app.decorate("securityLog", log);
+  app.addHook("onRequest", (request, _reply, done) => {
+    const { principal } = request;
+    if (principal === undefined || principal.kind === "session") return done();
+    const use = `${request.ip} ${principal.name}`;
+    if (performance.now() - (lastWritten.get(use) ?? -hour) >= hour) {
+      if (lastWritten.size >= maxRemembered) lastWritten.clear();
+      lastWritten.set(use, performance.now());
+      logSecurity(request, { event: "authenticated", kind: principal.kind, roles: [...principal.roles] });
+    }
+    done();
+  });
+  app.addHook("onError", (request, _reply, error, done) => {
+    logRefusals(request, [error]);
+    done();
+  });
+}
+
+export function logSecurity(request: FastifyRequest, { event, ...details }: SecurityEvent): void {
+  request.server.securityLog?.write({ event, who: request.principal?.name, ip: request.ip, ...details });
+}
+
+/** Writes the errors that are about identity, permission, rate or a signature: one line for each code. */
+export function logRefusals(request: FastifyRequest, errors: readonly unknown[]): void {
+  const refusals = errors
+    .filter((error) => isAttestryError(error))
+    .filter(({ code, facts }) => [401, 403, 429].includes(facts.status) || code.startsWith("VERIFY_"));
+  for (const [code, same] of Map.groupBy(refusals, ({ code }) => code)) {
+    const { method, routeOptions } = request;
+    const why = same[0]?.data["why"]?.toString().slice(0, 300);
+    logSecurity(request, { event: "refused", method, route: routeOptions.url, code, why, count: same.length });
+  }
+}

@@ -1,0 +1,51 @@
+/** The TLS settings of the notary and the witness: checked before use, and replaceable while the server runs. */
+import { createPrivateKey, X509Certificate } from "node:crypto";
+import { createSecureContext, Server, type TlsOptions } from "node:tls";
+import { AttestryError, parsePemCertificates } from "@attestry/core";
+import type { FastifyInstance } from "fastify";
+
+/** PEM. */
+export interface Tls {
+  readonly cert: string;
+  readonly key: string;
+  /** The authorities of client certificates; clients are asked for one, and served without one too. */
+  readonly clientCa?: string;
+}
+
+/** @throws USAGE when the certificate and key cannot be used, MALFORMED_CERTIFICATE for the clients' authorities */
+export function tlsOptions({ cert, key, clientCa }: Tls): TlsOptions {
+  try {
+    createSecureContext({ cert, key });
+    // OpenSSL accepts an empty file, and a key of another algorithm than the certificate's.
+    if (!new X509Certificate(cert).checkPrivateKey(createPrivateKey(key))) throw new Error("another key");
+  } catch (cause) {
+    const message = "The TLS certificate and key cannot be used: both must be PEM, and belong together.";
+    throw new AttestryError("USAGE", message, { cause });
+  }
+  if (clientCa === undefined) return { cert, key, minVersion: "TLSv1.2" };
+  // OpenSSL ignores what is not a certificate: no client would be accepted, without any message
+  parsePemCertificates(clientCa);
+  return { cert, key, minVersion: "TLSv1.2", ca: clientCa, requestCert: true, rejectUnauthorized: false };
+}
+
+/**
+ * Uses these settings for new connections; open ones continue.
+ * @throws as `tlsOptions`; USAGE when the certificate is not valid now, or the server has no TLS. Nothing changes then.
+ */
+export function replaceTls(app: FastifyInstance, tls: Tls): void {
+  if (!(app.server instanceof Server)) throw new AttestryError("USAGE", "The server was started without TLS.");
+  const options = tlsOptions(tls);
+  const { validFromDate: from, validToDate: to } = new X509Certificate(tls.cert);
+  if (Date.now() < from.getTime() || Date.now() > to.getTime())
+    throw new AttestryError(
+      "USAGE",
+      `The TLS certificate is valid only from ${from.toISOString()} to ${to.toISOString()}.`,
+    );
+  for (const server of [app.server, ...otherServers(app)]) server.setSecureContext(options);
+}
+
+/** For "localhost" Fastify runs a server on each address, and has no public way to the others. */
+function otherServers(app: FastifyInstance): Server[] {
+  const name = Object.getOwnPropertySymbols(app).find(({ description }) => description === "fastify.serverBindings");
+  return name === undefined ? [] : Reflect.get(app, name);
+}

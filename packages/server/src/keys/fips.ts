@@ -1,0 +1,31 @@
+/** In FIPS mode, checks that OpenSSL's provider has the algorithms of the log, before anything is created with it. */
+import { generateKeyPairSync, getFips, sign } from "node:crypto";
+import { AttestryError } from "@attestry/core";
+
+const data = new Uint8Array(32);
+
+const trials: Readonly<Record<string, () => unknown>> = {
+  "ECDSA P-256 (FIPS 186-5)": () => sign("sha256", data, generateKeyPairSync("ec", { namedCurve: "P-256" }).privateKey),
+  "Ed25519 (FIPS 186-5)": () => sign(null, data, generateKeyPairSync("ed25519").privateKey),
+  "ML-DSA-44 (FIPS 204)": () => sign(null, data, generateKeyPairSync("ml-dsa-44").privateKey),
+};
+
+/** Does nothing outside FIPS mode. @throws USAGE, naming what the provider lacks */
+export function checkFipsProvider(): void {
+  if (!getFips()) return;
+  const lacking = Object.entries(trials).flatMap(([name, trial]) => (works(trial) ? [] : [name]));
+  if (lacking.length === 0) return;
+  const message =
+    `FIPS mode is on, and OpenSSL's provider lacks what the log is signed with: ${lacking.join(", ")}. ` +
+    "Activate the FIPS provider of OpenSSL 3.5 or later (docs/fips.md).";
+  throw new AttestryError("USAGE", message, { data: { lacking } });
+}
+
+function works(trial: () => unknown): boolean {
+  try {
+    trial();
+    return true;
+  } catch {
+    return false;
+  }
+}
