@@ -61,7 +61,11 @@ function openingOf(facts: CertificateFacts, { words, time }: Text, link: string,
     ({ kind, issuer, issuedAt, index, reason }: LaterStatement) => {
       const said = kind === "revokes" ? words.revoked : words.superseded;
       const tone = kind === "revokes" ? "bad" : "warn";
-      return { tone, heading: said.heading, text: printable(said.text(issuer, time(issuedAt), index, reason)) };
+      return {
+        tone,
+        heading: said.heading,
+        text: printable(said.text(shortened(issuer), time(issuedAt), index, reason)),
+      };
     },
   );
   if (boxes.length === 0 && relation?.kind !== "revokes")
@@ -115,7 +119,7 @@ function signerRows({ statement, certificate }: CertificateFacts, { words: { sig
   const { key, issuer, algorithm } = statement;
   const shown = key.kind === "kid" ? thumbprintUri(key.thumbprint) : `x5t sha-256 ${encodeHex(key.thumbprint)}`;
   const rows: Row[] = [
-    { label: signer.issuer, value: printable(issuer), mono: shown === issuer },
+    { label: signer.issuer, value: printable(shortened(issuer)), mono: shown === issuer },
     ...(shown === issuer ? [] : [{ label: signer.key, value: shown, mono: true }]),
     { label: signer.algorithm, value: algorithms[algorithm] },
   ];
@@ -178,6 +182,11 @@ const known = /[\n\u0020-\u007e\u00a0-\u0131\u0134-\u0148\u014a-\u017e–—‘�
 /** Replaces every other character by its code point, since an archived page must not show empty boxes. */
 export function printable(text: string): string {
   return [...text.normalize("NFC")].map((one) => (known.test(one) ? one : codePoint(one))).join("");
+}
+
+/** An issuer's name may be longer than a page. */
+function shortened(name: string): string {
+  return name.length <= 512 ? name : `${name.slice(0, 384)}…${name.slice(-127)}`;
 }
 
 function codePoint(character: string): string {
