@@ -71,14 +71,18 @@ export async function forEach<T>(
   act: (item: T) => Promise<unknown>,
 ): Promise<void> {
   const underWay = new Set<Promise<unknown>>();
+  const errors: unknown[] = []; // caught at once: an action may fail while the next page of items is awaited
   try {
     for await (const item of items) {
-      const acting: Promise<unknown> = act(item).finally(() => underWay.delete(acting));
+      if (errors.length > 0) break;
+      const acting: Promise<unknown> = act(item)
+        .catch((error) => errors.push(error))
+        .finally(() => underWay.delete(acting));
       underWay.add(acting);
       if (underWay.size >= 16) await Promise.race(underWay);
     }
-    await Promise.all(underWay);
   } finally {
-    await Promise.allSettled(underWay);
+    await Promise.all(underWay);
   }
+  if (errors.length > 0) throw errors[0];
 }

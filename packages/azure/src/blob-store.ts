@@ -16,6 +16,7 @@ import {
 } from "@attestry/server/vault";
 import type * as Blobs from "@azure/storage-blob";
 import { type AccountOptions, answerOf, checkAddress, entraCredential, forEach } from "./account.ts";
+import { createRequests, isImmutable, type Requests } from "./blob-container.ts";
 import { createGuard } from "./guard.ts";
 import { loadSdk } from "./sdk.ts";
 
@@ -37,64 +38,79 @@ const service = "Azure Blob Storage";
 export async function openBlobStore(options: BlobStoreOptions): Promise<ObjectStore> {
   const guard = createGuard(service, options.patience);
   const container = connect(options);
-  await guard((signal) => openContainer(container, signal))();
+  const requests = createRequests(container, guard);
+  const { ask } = requests;
+  await ask(({ abortSignal }) => openContainer(container, abortSignal));
 
   const segmentBlob = (id: string, index: number) =>
     container.getBlockBlobClient(`${id}/${index.toString(16).padStart(8, "0")}`);
   const wholeBlob = (id: string) => container.getBlockBlobClient(`${id}/${wholeName}`);
 
-  async function sealedAs(signal: AbortSignal, id: string): Promise<number | undefined> {
-    const found = await whereThereIs(wholeBlob(id).getProperties({ abortSignal: signal }));
+  async function sealedAs(id: string): Promise<number | undefined> {
+    const found = await ask((options) => whereThereIs(wholeBlob(id).getProperties(options)));
     return found && segmentsOf(found.metadata);
   }
 
-  async function seal(signal: AbortSignal, id: string, segments: number): Promise<void> {
+  async function seal(id: string, segments: number): Promise<void> {
     checkObjectId(id);
-    const sealed = await sealedAs(signal, id);
+    const sealed = await sealedAs(id);
     if (sealed === segments) return;
     if (sealed !== undefined) throw wholeObject(id);
-    const { indices } = await readBlobs(container, id, signal);
+    const { indices } = await readBlobs(requests, id);
     const wanted = indices.filter((index) => index < segments).length;
     if (segments < 1 || indices.length !== segments || wanted !== segments)
       throw incompleteObject(id, segments, wanted);
     const metadata = { segments: String(segments) };
-    try {
-      await wholeBlob(id).upload("", 0, { metadata, conditions: { ifNoneMatch: "*" }, abortSignal: signal });
-    } catch (error) {
-      if (![409, 412].includes(answerOf(error).status ?? 0)) throw error;
-      if ((await sealedAs(signal, id)) !== segments) throw wholeObject(id); // another call was first, or this one was repeated
-    }
+    await ask(async (options) => {
+      try {
+        await wholeBlob(id).upload("", 0, { ...options, metadata, conditions: { ifNoneMatch: "*" } });
+      } catch (error) {
+        if (![409, 412].includes(answerOf(error).status ?? 0)) throw error;
+        if ((await sealedAs(id)) !== segments) throw wholeObject(id); // another call was first, or this one was repeated
+      }
+    });
   }
 
   return {
     writesAtOnce: 8,
-    writeSegment: guard(async (signal, id: string, index: number, segment: Uint8Array) => {
+    async writeSegment(id, index, segment) {
       checkSegment(id, index, segment);
-      if ((await sealedAs(signal, id)) !== undefined) throw wholeObject(id);
-      await segmentBlob(id, index).upload(segment, segment.length, { abortSignal: signal });
-    }),
-    seal: guard(seal),
-    readSegment: guard(async (signal, id: string, index: number) => {
+      if ((await sealedAs(id)) !== undefined) throw wholeObject(id);
+      const blob = segmentBlob(id, index);
+      await ask((options) =>
+        blob.upload(segment, segment.length, options).catch(async (error: unknown) => {
+          // A retention policy refuses even the repetition of a write whose answer was lost.
+          if (!isImmutable(error) || !(await blob.downloadToBuffer(0, undefined, options)).equals(segment)) throw error;
+        }),
+      );
+    },
+    seal,
+    async readSegment(id, index) {
       checkObjectId(id);
       checkIndex(index);
-      const blob = segmentBlob(id, index);
-      const bytes = await whereThereIs(blob.downloadToBuffer(0, undefined, { abortSignal: signal }));
+      const bytes = await ask((options) =>
+        whereThereIs(segmentBlob(id, index).downloadToBuffer(0, undefined, options)),
+      );
       return bytes && new Uint8Array(bytes.buffer, bytes.byteOffset, bytes.length);
-    }),
-    stat: guard(async (signal, id: string): Promise<ObjectState | undefined> => {
+    },
+    async stat(id): Promise<ObjectState | undefined> {
       checkObjectId(id);
-      const { sealed, indices } = await readBlobs(container, id, signal);
+      const { sealed, indices } = await readBlobs(requests, id);
       return sealed === undefined && indices.length === 0 ? undefined : { sealed, written: indices.length };
-    }),
-    remove: guard(async (signal, id: string) => {
+    },
+    async remove(id) {
       checkObjectId(id);
       // The mark first: an interrupted removal then leaves an unfinished object.
-      await wholeBlob(id).deleteIfExists({ abortSignal: signal });
-      const blobs = container.listBlobsFlat({ prefix: `${id}/`, abortSignal: signal });
-      await forEach(blobs, ({ name }) => container.getBlobClient(name).deleteIfExists({ abortSignal: signal }));
-    }),
-    list: guard((signal, after: string | undefined, limit: number) => listIds(container, after, limit, signal)),
-    check: guard((signal) => checkBlobs(container, signal)),
+      await requests.remove(`${id}/${wholeName}`);
+      await forEach(requests.blobs(`${id}/`), ({ name }) => requests.remove(name));
+      await requests.remove(id); // its folder, in a hierarchical namespace
+    },
+    async hasRetention() {
+      const { hasImmutabilityPolicy, hasLegalHold } = await ask((options) => container.getProperties(options));
+      return hasImmutabilityPolicy === true || hasLegalHold === true;
+    },
+    list: (after, limit) => listIds(requests, after, limit),
+    check: () => checkBlobs(requests),
     close: async () => guard.close(),
   };
 }
@@ -131,18 +147,10 @@ interface BlobsOfObject {
   readonly indices: readonly number[];
 }
 
-async function readBlobs(
-  container: Blobs.ContainerClient,
-  id: string,
-  abortSignal: AbortSignal,
-): Promise<BlobsOfObject> {
+async function readBlobs(requests: Requests, id: string): Promise<BlobsOfObject> {
   const indices: number[] = [];
   let sealed: number | undefined;
-  for await (const { name, metadata } of container.listBlobsFlat({
-    prefix: `${id}/`,
-    includeMetadata: true,
-    abortSignal,
-  })) {
+  for await (const { name, metadata } of requests.blobs(`${id}/`)) {
     const last = name.slice(id.length + 1);
     if (last === wholeName) sealed = segmentsOf(metadata);
     else if (segmentName.test(last)) indices.push(Number.parseInt(last, 16));
@@ -170,29 +178,23 @@ function prefixesAfter(after: string | undefined): string[] {
   return [after.slice(0, 2), ...following(1), ...following(0)];
 }
 
-async function listIds(
-  container: Blobs.ContainerClient,
-  after: string | undefined,
-  limit: number,
-  abortSignal: AbortSignal,
-): Promise<string[]> {
+async function listIds(requests: Requests, after: string | undefined, limit: number): Promise<string[]> {
   const ids: string[] = [];
   for (const prefix of prefixesAfter(after)) {
     if (ids.length >= limit) break;
-    for await (const item of container.listBlobsByHierarchy("/", { prefix, abortSignal })) {
+    for await (const id of requests.folders(prefix)) {
       if (ids.length >= limit) break;
-      const id = item.kind === "prefix" ? item.name.slice(0, -1) : "";
       if (isObjectId(id) && (after === undefined || id > after)) ids.push(id);
     }
   }
   return ids;
 }
 
-async function checkBlobs(container: Blobs.ContainerClient, abortSignal: AbortSignal): Promise<string[]> {
+async function checkBlobs(requests: Requests): Promise<string[]> {
   const findings: string[] = [];
   let [current, written] = ["", 0];
   // The mark's name sorts after those of all segments of its object.
-  for await (const { name, metadata } of container.listBlobsFlat({ includeMetadata: true, abortSignal })) {
+  for await (const { name, metadata } of requests.blobs("")) {
     const [id = "", last = "", ...more] = name.split("/");
     if (id !== current) [current, written] = [id, 0];
     if (!isObjectId(id) || more.length > 0) findings.push(`${name} is not an object's blob`);

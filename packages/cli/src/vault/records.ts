@@ -92,6 +92,10 @@ export async function changeRecord(
     throw new AttestryError(error.code, message, { data: { ids }, cause: error });
   });
   show(object, output);
+  if (object.keptByStorage)
+    output.note(
+      "Its key is destroyed. The encrypted content is kept until the storage's retention policy ends, and then removed.",
+    );
   return 0;
 }
 

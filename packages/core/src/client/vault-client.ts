@@ -25,6 +25,8 @@ export interface VaultObject {
   /** The orders that hold it. */
   readonly holds: readonly string[];
   readonly erasedAt?: string;
+  /** In the answer to an erasure: the key is destroyed, but the storage keeps the ciphertext until its own policy ends. */
+  readonly keptByStorage?: true;
 }
 
 /** What tells objects apart in a list. It is private, and its uploader's word: nothing of it is signed. */

@@ -98,6 +98,9 @@ export const objectSchema: TSchema = Type.Object({
   retainUntil: Type.Optional(time),
   holds: Type.Array(text),
   erasedAt: Type.Optional(time),
+  keptByStorage: Type.Optional(
+    Type.Boolean({ description: "After an erasure: the storage keeps the ciphertext until its own policy ends" }),
+  ),
 });
 export const objectPage: TSchema = Type.Object({
   objects: Type.Array(objectSchema),
@@ -169,6 +172,7 @@ export function toObjectJson(object: VaultObject): ObjectJson {
     ...(retainUntil <= storedAt ? {} : { retainUntil: isoTime(retainUntil) }),
     holds,
     ...(erasedAt === undefined ? {} : { erasedAt: isoTime(erasedAt) }),
+    ...(object.keptByStorage && { keptByStorage: true }),
   };
 }
 

@@ -5,7 +5,7 @@
 import { AttestryError, type CustodyAct, checkCustodyText } from "@attestry/core";
 import type { Catalogue, ObjectFacts } from "./catalogue/catalogue.ts";
 import { type LookUp, toVaultObject } from "./lookup.ts";
-import type { ObjectStore } from "./objects/object-store.ts";
+import { discard, type ObjectStore } from "./objects/object-store.ts";
 import { checkActor, type Recorder } from "./recording.ts";
 import { keptUntil, type RecordClasses, retainUntil } from "./retention.ts";
 import type { Actor, Vault, VaultObject } from "./vault.ts";
@@ -73,9 +73,9 @@ export function createActs(parts: ActParts): Pick<Vault, "hold" | "release" | "e
         checkErasable(before, now());
         return { action: "erased", order };
       });
-      await objects.remove((await lookUp.latest(object.id)).place); // ciphertext whose key is destroyed
+      const isGone = await discard(objects, (await lookUp.latest(object.id)).place); // ciphertext whose key is destroyed
       await parts.catalogue.removeLabel(object.id);
-      return object;
+      return isGone ? object : { ...object, keptByStorage: true };
     },
   };
 }

@@ -3,6 +3,7 @@ import { AttestryError, isAttestryError } from "@attestry/core";
 import type { Logger } from "pino";
 import type { WrappedKey } from "./catalogue/catalogue.ts";
 import { wrapperIdOf } from "./keys/key-wrapper.ts";
+import { discard } from "./objects/object-store.ts";
 import type { Recorder } from "./recording.ts";
 import type { Uploads } from "./uploads.ts";
 import type { SweepSummary, Vault, VaultOptions } from "./vault.ts";
@@ -27,7 +28,7 @@ export function createHousekeeping(
   async function recover(): Promise<void> {
     for (const { id, state } of await recorder.recover()) {
       const object = state === "erased" ? await catalogue.readObject(id) : undefined;
-      if (object !== undefined) await objects.remove(object.place);
+      if (object !== undefined) await discard(objects, object.place);
     }
   }
 
@@ -44,8 +45,7 @@ export function createHousekeeping(
     const ids = pages(async (after) => (await objects.list(after, pageSize)).map((id) => ({ id })));
     for await (const { id } of ids) {
       if (await catalogue.usesPlace(id)) continue;
-      await objects.remove(id);
-      count += 1;
+      if (await discard(objects, id)) count += 1;
     }
     return count;
   }

@@ -8,6 +8,7 @@ import { createContentHash } from "./content-hash.ts";
 import { segmentStart } from "./format/geometry.ts";
 import { createStream, type SegmentStream } from "./format/stream.ts";
 import { openTail } from "./format/tail.ts";
+import { discard } from "./objects/object-store.ts";
 import { createSession, encryptTail, lockLost, type Session, type SessionParts, type SessionState } from "./session.ts";
 import { createWindow } from "./window.ts";
 
@@ -38,7 +39,7 @@ export async function openSession(row: LockedUpload, parts: SessionParts, openin
     stored.hash.drop();
   }
   // The remains of a copy after a crash.
-  if (row.leftBy !== undefined && row.leftBy !== row.place) await objects.remove(row.leftBy);
+  if (row.leftBy !== undefined && row.leftBy !== row.place) await discard(objects, row.leftBy);
   return copySession(begin, opening);
 }
 

@@ -9,7 +9,7 @@ import { createStream, newDataKey } from "./format/stream.ts";
 import { wrapperIdOf } from "./keys/key-wrapper.ts";
 import { createLocks, type Locks, type Writing } from "./locks.ts";
 import { toVaultObject } from "./lookup.ts";
-import { checkObjectId, newObjectId } from "./objects/object-store.ts";
+import { checkObjectId, discard, newObjectId } from "./objects/object-store.ts";
 import { checkActor, type Recorder } from "./recording.ts";
 import { defaultRecordClass, type RecordClasses, retainUntil } from "./retention.ts";
 import { endedAt } from "./session.ts";
@@ -181,7 +181,7 @@ async function remove({ catalogue, objects }: UploadParts, id: string): Promise<
   if ((await catalogue.readEvents(id)).length > 0) return false; // it is about to become an object
   const place = (await catalogue.readUpload(id))?.place ?? id;
   await catalogue.removeUpload(id);
-  await objects.remove(place);
+  await discard(objects, place);
   await catalogue.removeLabel(id);
   return true;
 }

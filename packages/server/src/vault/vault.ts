@@ -22,7 +22,10 @@ export interface Actor {
 }
 
 /** The description of an object. `state` "erased": content and key are deleted, the rest remains. */
-export type VaultObject = ObjectFacts;
+export interface VaultObject extends ObjectFacts {
+  /** In the answer to an erasure: the key is destroyed, but the storage keeps the ciphertext until its own policy ends. */
+  readonly keptByStorage?: true;
+}
 
 export interface BeginOptions {
   readonly who: string;

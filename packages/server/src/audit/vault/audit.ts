@@ -26,13 +26,24 @@ const noKeys =
 
 /** Yields each finding at once, and returns the summary. The vault may be in use meanwhile. */
 export async function* auditVault(options: VaultAuditOptions): AsyncGenerator<Finding, VaultAuditSummary> {
-  const audit: VaultAudit = { ...options, found: [], done: { objects: 0, events: 0, bytes: 0 }, missing: new Map() };
+  const audit: VaultAudit = {
+    ...options,
+    found: [],
+    done: { objects: 0, events: 0, bytes: 0 },
+    retained: 0,
+    missing: new Map(),
+  };
   let findings = 0;
   for await (const _step of steps(audit)) {
     findings += audit.found.length;
     yield* audit.found.splice(0);
   }
-  return { ...audit.done, findings, limits: options.keys === undefined ? [...general, noKeys] : general };
+  const limits = options.keys === undefined ? [...general, noKeys] : [...general];
+  if (audit.retained > 0)
+    limits.push(
+      `Erased records whose encrypted content is kept until the storage's retention policy ends: ${audit.retained}.`,
+    );
+  return { ...audit.done, findings, limits };
 }
 
 /** Yields after each step, so that findings do not accumulate in memory. */

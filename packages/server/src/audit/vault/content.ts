@@ -33,6 +33,10 @@ export async function checkContent(audit: VaultAudit, object: DerivedObject, dam
     void audit.found.push({ ...finding, at: { ...nameOf(facts), ...at } });
   if (facts.state === "erased") {
     if (state === undefined) return;
+    if (await audit.objects.hasRetention?.()) {
+      audit.retained += 1;
+      return;
+    }
     return report({ record: "object", problem: "older", message: `${name} was erased, but is stored again.` });
   }
   if (state === undefined && !(await wasErased(audit, facts.id))) {

@@ -3,7 +3,7 @@
  * it is whole, and then never changes. The store needs no trust: the data is encrypted, and every segment is
  * authenticated when it is decrypted. Every driver passes `object-store.contract.ts`.
  */
-import { AttestryError } from "@attestry/core";
+import { AttestryError, isAttestryError } from "@attestry/core";
 import { segmentLength } from "../format/geometry.ts";
 import { parseObjectId } from "./object-id.ts";
 
@@ -48,8 +48,13 @@ export interface ObjectStore {
   readSegment(id: string, index: number): Promise<Uint8Array | undefined>;
   /** Undefined when nothing of the object is stored. */
   stat(id: string): Promise<ObjectState | undefined>;
-  /** Removes everything of the object, whole or not. Durable when it resolves; safe to repeat. */
+  /**
+   * Removes everything of the object, whole or not. Durable when it resolves; safe to repeat.
+   * @throws POLICY_RETAINED while a policy of the storage itself forbids it
+   */
   remove(id: string): Promise<void>;
+  /** Whether the storage has such a policy. Absent where it cannot have one. */
+  hasRetention?(): Promise<boolean>;
   /** Every id with stored data, whole or not, in ascending order: those after the given one, up to `limit`. */
   list(after: string | undefined, limit: number): Promise<string[]>;
   /** The storage's own check: one line for each problem. Incomplete objects are no problem. */
@@ -59,6 +64,17 @@ export interface ObjectStore {
 }
 
 export { newObjectId } from "./object-id.ts";
+
+/** Removes ciphertext that nothing uses. False while the storage retains it: a later sweep removes it. */
+export async function discard(objects: Pick<ObjectStore, "remove">, id: string): Promise<boolean> {
+  try {
+    await objects.remove(id);
+    return true;
+  } catch (error) {
+    if (isAttestryError(error) && error.code === "POLICY_RETAINED") return false;
+    throw error;
+  }
+}
 
 export function isObjectId(text: string): boolean {
   try {

@@ -1,0 +1,119 @@
+// What real accounts do and the emulator does not: a proxy before it answers as Azure's documentation says.
+import assert from "node:assert/strict";
+import { once } from "node:events";
+import { writeFileSync } from "node:fs";
+import { createServer, type IncomingMessage, request as send } from "node:http";
+import type { AddressInfo } from "node:net";
+import { join } from "node:path";
+import { test } from "node:test";
+import type * as Blobs from "@azure/storage-blob";
+import { auditData } from "../../server/src/audit/data-folder.ts";
+import { newObjectId } from "../../server/src/vault/objects/object-store.ts";
+import { randomContent, startVaultServer } from "../../server/test-kit/http/vault.ts";
+import { randomSegment, storeObject } from "../../server/test-kit/vault/segments.ts";
+import { blobPlace, missing, startBlobEmulator, temporaryFolder } from "../test-kit/emulators.ts";
+import { openBlobStore } from "./blob-store.ts";
+import { loadSdk } from "./sdk.ts";
+
+type Instead = { readonly status: number; readonly xml: string } | undefined;
+const refusal = (status: number, code: string): Instead => ({ status, xml: `<Error><Code>${code}</Code></Error>` });
+
+test("Azure Blob: accounts as agencies have them", { skip: missing ?? false }, async (t) => {
+  const emulator = await startBlobEmulator("--inMemoryPersistence");
+  t.after(() => emulator.stop());
+  let intercept: ((request: IncomingMessage) => Instead) | undefined;
+  let hasPolicy = false;
+  t.afterEach(() => {
+    intercept = undefined;
+  });
+  const proxy = createServer((request, response) => {
+    const { method, url: path, headers } = request;
+    const instead = hasPolicy && method === "DELETE" ? refusal(409, "BlobImmutableDueToPolicy") : intercept?.(request);
+    if (instead !== undefined)
+      return void response.writeHead(instead.status, { "content-type": "application/xml" }).end(instead.xml);
+    const onward = send({ host: "127.0.0.1", port: emulator.port, method, path, headers, agent: false }, (answer) => {
+      answer.pipe(
+        response.writeHead(answer.statusCode ?? 502, {
+          ...answer.headers,
+          "x-ms-has-immutability-policy": String(hasPolicy),
+        }),
+      );
+    });
+    request.pipe(onward.on("error", () => response.destroy()));
+  });
+  await once(proxy.listen(0, "127.0.0.1"), "listening");
+  t.after(() => proxy.close().closeAllConnections());
+  const place = () => blobPlace((proxy.address() as AddressInfo).port);
+
+  await t.test("a listing takes as long as it needs, and goes on after an empty page", async (t) => {
+    const store = await openBlobStore(place());
+    const timeouts: AbortController[] = [];
+    t.mock.method(AbortSignal, "timeout", () => timeouts[timeouts.push(new AbortController()) - 1]?.signal);
+    intercept = ({ url = "" }) => {
+      const page = Number(/marker=(\d+)/.exec(url)?.[1] ?? 0);
+      timeouts[page - 1]?.abort(); // the time of the previous page is up
+      const blobs = page === 1 ? "" : `<Blob><Name>page-${page}</Name><Properties/></Blob>`;
+      const next = `<NextMarker>${page < 3 ? page + 1 : ""}</NextMarker>`;
+      return { status: 200, xml: `<EnumerationResults><Blobs>${blobs}</Blobs>${next}</EnumerationResults>` };
+    };
+    assert.deepEqual(
+      await store.check(),
+      [0, 2, 3].map((page) => `page-${page} is not an object's blob`),
+    );
+  });
+
+  await t.test("folders of a hierarchical namespace are no findings, and go with their objects", async () => {
+    const [options, id] = [place(), newObjectId()];
+    const store = await openBlobStore(options);
+    await storeObject(store, id, [randomSegment(10)]);
+    const { BlockBlobClient } = loadSdk<typeof Blobs>("@azure/storage-blob");
+    const folder = new BlockBlobClient(options.connectionString, options.container, id);
+    await folder.upload("", 0, { metadata: { hdi_isfolder: "true" } });
+    assert.deepEqual(await store.check(), []);
+    await store.remove(id);
+    assert.equal(await folder.exists(), false);
+  });
+
+  await t.test("a busy account is asked until it answers, or the time is up", async (t) => {
+    const [store, id] = [await openBlobStore(place()), newObjectId()];
+    let asked = 0;
+    intercept = () => (++asked <= 4 ? refusal(503, "ServerBusy") : undefined);
+    await storeObject(store, id, [randomSegment(10)]);
+    const timeout = new AbortController();
+    t.mock.method(AbortSignal, "timeout", () => timeout.signal);
+    asked = 0;
+    intercept = () => {
+      if (++asked === 4) timeout.abort();
+      return refusal(503, "ServerBusy");
+    };
+    await assert.rejects(store.stat(id), { code: "UNAVAILABLE_STORAGE", message: /503 ServerBusy/ });
+  });
+
+  await t.test("under retention a write may be repeated, but not changed", async () => {
+    const [store, id, segment] = [await openBlobStore(place()), newObjectId(), randomSegment(10)];
+    await store.writeSegment(id, 0, segment);
+    intercept = ({ method }) => (method === "PUT" ? refusal(409, "BlobImmutableDueToPolicy") : undefined);
+    await store.writeSegment(id, 0, segment);
+    await assert.rejects(store.writeSegment(id, 0, randomSegment(10)), { code: "UNAVAILABLE_STORAGE" });
+  });
+
+  await t.test("under retention an erasure succeeds, and the content is kept until the policy ends", async (t) => {
+    const [data, { connectionString, container }] = [temporaryFolder(t), place()];
+    const objects = { kind: "azure-blob", connectionStringFile: "secret", container };
+    writeFileSync(join(data, "vault.json"), JSON.stringify({ objects }));
+    writeFileSync(join(data, "secret"), connectionString, { mode: 0o600 });
+    const server = await startVaultServer(t, { data });
+    const { id } = await server.store(randomContent(100));
+    const sweep = async () => (await server.ask("POST", "/v1/vault/sweep")).json();
+    hasPolicy = true;
+    const erased = await server.ask("POST", `/v1/objects/${id}/erase`, { body: { order: "7/26", purpose: "sealed" } });
+    assert.partialDeepStrictEqual(await erased.json(), { state: "erased", keptByStorage: true });
+    assert.equal((await server.ask("GET", `/v1/objects/${id}/content`)).status, 410);
+    assert.partialDeepStrictEqual(await sweep(), { orphans: 0 });
+    const audit = await auditData({ data }).next();
+    assert.ok(audit.done, JSON.stringify(audit.value));
+    assert.match(audit.value.limits.join(" "), /kept until the storage's retention policy ends: 1\./);
+    hasPolicy = false;
+    assert.partialDeepStrictEqual(await sweep(), { orphans: 1 });
+  });
+});

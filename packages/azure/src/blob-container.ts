@@ -1,0 +1,90 @@
+/**
+ * Requests to a container of Blob Storage. Each request has the whole time-out to itself, so a listing or a removal may
+ * be of any length.
+ */
+import { setTimeout as sleep } from "node:timers/promises";
+import { AttestryError } from "@attestry/core";
+import type * as Blobs from "@azure/storage-blob";
+import { answerOf } from "./account.ts";
+import type { Guard } from "./guard.ts";
+
+type Request<T> = (options: { readonly abortSignal: AbortSignal }) => Promise<T>;
+
+/** Every call throws UNAVAILABLE_STORAGE. */
+export interface Requests {
+  /** Sends a request that is safe to repeat, and repeats it while the service is busy and there is time. */
+  ask<T>(request: Request<T>): Promise<T>;
+  /** The blobs whose names begin so, in order, with their metadata. */
+  blobs(prefix: string): AsyncIterable<Blobs.BlobItem>;
+  /** The top-level folders whose names begin so, in order. */
+  folders(prefix: string): AsyncIterable<string>;
+  /** Deletes a blob if it exists. @throws POLICY_RETAINED */
+  remove(name: string): Promise<void>;
+}
+
+export function createRequests(container: Blobs.ContainerClient, guard: Guard): Requests {
+  const ask = <T>(request: Request<T>): Promise<T> => guard((signal) => whileBusy(request, signal))();
+
+  /** A page may be empty and still have a continuation. */
+  async function* pages<P extends { continuationToken?: string }>(
+    list: (options: Parameters<Request<P>>[0]) => { byPage(from: { continuationToken?: string }): AsyncIterator<P> },
+  ): AsyncGenerator<P> {
+    for (let from = {}; ; ) {
+      const page: P = (await ask((options) => list(options).byPage(from).next())).value;
+      yield page;
+      if (!page.continuationToken) return;
+      from = { continuationToken: page.continuationToken };
+    }
+  }
+
+  return {
+    ask,
+    async *blobs(prefix) {
+      for await (const { segment } of pages((options) =>
+        container.listBlobsFlat({ ...options, prefix, includeMetadata: true }),
+      ))
+        yield* segment.blobItems.filter((blob) => !isFolder(blob));
+    },
+    async *folders(prefix) {
+      for await (const { segment } of pages((options) => container.listBlobsByHierarchy("/", { ...options, prefix })))
+        yield* (segment.blobPrefixes ?? []).map(({ name }) => name.slice(0, -1));
+    },
+    remove: (name) =>
+      ask(async (options) => {
+        try {
+          await container.getBlobClient(name).deleteIfExists(options);
+        } catch (error) {
+          if (!isImmutable(error)) throw error;
+          throw new AttestryError(
+            "POLICY_RETAINED",
+            "Azure Blob Storage keeps the content until the container's policy ends.",
+          );
+        }
+      }),
+  };
+}
+
+/** An account with a hierarchical namespace lists each folder as an empty blob. */
+function isFolder({ metadata, properties }: Blobs.BlobItem): boolean {
+  return metadata?.["hdi_isfolder"] === "true" && !properties.contentLength;
+}
+
+/** Whether a time-based retention policy or a legal hold forbade the request. */
+export function isImmutable(error: unknown): boolean {
+  return answerOf(error).reason.startsWith("BlobImmutableDueTo");
+}
+
+/** An account over its limits answers 503 ServerBusy or 500 OperationTimedOut ("Scalability and performance targets"). */
+async function whileBusy<T>(request: Request<T>, abortSignal: AbortSignal): Promise<T> {
+  let busy: unknown;
+  for (let pause = 200; ; pause = Math.min(2 * pause, 5000)) {
+    try {
+      if (busy !== undefined) await sleep(pause * Math.random(), undefined, { signal: abortSignal });
+      return await request({ abortSignal });
+    } catch (error) {
+      if (abortSignal.aborted) throw busy ?? error;
+      if (![429, 500, 503].includes(answerOf(error).status ?? 0)) throw error;
+      busy = error;
+    }
+  }
+}
