@@ -143,3 +143,9 @@ export async function checkSignatures(
     return verdict(commandOf, publicKey, toBeSigned, signature);
   });
 }
+
+export async function checkTimeStamp(report: Report, go: Toolset, { notary }: Scene): Promise<void> {
+  await report.check(pinned("github.com/digitorus/timestamp"), "a time stamp of our authority", go, async (commandOf) =>
+    printed(await run([...commandOf("interop"), "stamp", `${notary.url}/tsa`])),
+  );
+}

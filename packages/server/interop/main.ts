@@ -4,13 +4,14 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { checkCertificates } from "./certificates.ts";
-import { checkLog, checkSignatures, checkStatements } from "./checks.ts";
+import { checkLog, checkSignatures, checkStatements, checkTimeStamp } from "./checks.ts";
+import { checkClients } from "./clients.ts";
 import { checkCredentials } from "./credentials.ts";
 import { checkEvidence } from "./evidence.ts";
 import { makeScene } from "./make-scene.ts";
 import { killAll } from "./processes.ts";
 import { createReport } from "./report.ts";
-import { goTools, javaTools, opensslTool, pythonTools } from "./tools.ts";
+import { goTools, javaTools, opensslTool, pythonTools, typescriptTools } from "./tools.ts";
 import { checkVault } from "./vault.ts";
 import { checkOurWitness, checkTheirWitness } from "./witnesses.ts";
 
@@ -37,6 +38,7 @@ try {
   const report = createReport();
   await checkTheirWitness(report, go, scene);
   await checkLog(report, go, scene);
+  await checkTimeStamp(report, go, scene);
   await checkStatements(report, python, scene);
   await checkSignatures(report, openssl, scene);
   await checkCertificates(report, java, scene);
@@ -44,6 +46,7 @@ try {
   await checkEvidence(report, python, work);
   await checkCredentials(report, python, work);
   await checkOurWitness(report, go, work);
+  await checkClients(report, await typescriptTools(work), python, scene);
   await scene.notary.stop();
   process.exitCode = report.finish() ? 0 : 1;
 } finally {

@@ -54,6 +54,16 @@ export async function javaTools(folder: string): Promise<Toolset> {
   return { commandOf: (tool) => ["java", "-cp", `${join(project, "target/classes")}:${join(project, "lib")}/*`, tool] };
 }
 
+/** The programs that typescript/package-lock.json pins, in a copy of that folder. */
+export async function typescriptTools(folder: string): Promise<Toolset> {
+  const project = join(folder, "typescript");
+  cpSync(join(here, "typescript"), project, { recursive: true });
+  const install = ["npm", "ci", "--prefix", project, "--ignore-scripts", "--no-audit", "--no-fund"];
+  const missing = await firstProblem([["the npm packages", install]], { cwd: project, seconds: 600 });
+  if (missing !== undefined) return { missing };
+  return { commandOf: (tool) => [process.execPath, join(project, "node_modules/.bin", tool)] };
+}
+
 export async function opensslTool(): Promise<Toolset> {
   const found = await run(["openssl", "version"]).then(printed, () => "none");
   if (!/^OpenSSL [3-9]/.test(found)) return { missing: `OpenSSL 3 is not installed (found: ${found})` };
@@ -74,6 +84,12 @@ async function firstProblem(steps: readonly Step[], options: RunOptions): Promis
     }
   }
   return undefined;
+}
+
+/** Name and version of what typescript/package.json pins. */
+export function pinnedByNpm(name: string): string {
+  const { dependencies } = JSON.parse(readFileSync(join(here, "typescript/package.json"), "utf8"));
+  return `${name} ${dependencies[name]}`;
 }
 
 /** The version that pom.xml pins. */

@@ -4,6 +4,7 @@
 //	interop checkpoint LOG_URL ED25519_VKEY [VKEY...]     every key has signed the checkpoint
 //	interop proofs LOG_URL ED25519_VKEY [OLD_CHECKPOINT]  inclusion and consistency, built from the log's tiles
 //	interop witness ED25519_VKEY                          serves C2SP tlog-witness until standard input ends
+//	interop stamp TSA_URL                                 a time stamp is read, and its signature holds
 package main
 
 import (
@@ -32,6 +33,8 @@ func run(ctx context.Context, args []string) (string, error) {
 		return proofs(ctx, args[1], args[2], args[3:])
 	case len(args) == 2 && args[0] == "witness":
 		return serveWitness(args[1])
+	case len(args) == 2 && args[0] == "stamp":
+		return stamp(args[1])
 	}
-	return "", fmt.Errorf("usage: interop checkpoint|proofs|witness …")
+	return "", fmt.Errorf("usage: interop checkpoint|proofs|witness|stamp …")
 }

@@ -13,6 +13,7 @@ export async function certificateRoutes(app: FastifyInstance, { notary, publicUr
   app.get<{ Params: IndexParams; Querystring: CertificateQuery }>("/v1/entries/:index/certificate.pdf", {
     schema: {
       tags: ["entries"],
+      produces: ["application/pdf"],
       summary: "An entry's certificate, for printing",
       description: "Describes what the proof file shows, as a tagged PDF with a QR code to the entry's page.",
       params: indexParams,

@@ -3,26 +3,8 @@
  * assets.
  */
 import { createHash } from "node:crypto";
-import swagger from "@fastify/swagger";
 import type { FastifyInstance, FastifyReply } from "fastify";
-import { version } from "../version.ts";
 import type { RouteContext } from "./context.ts";
-
-/** Builds the document from the routes that are registered after it. */
-export async function openApi(app: FastifyInstance): Promise<void> {
-  await app.register(swagger, {
-    openapi: {
-      openapi: "3.1.0",
-      info: {
-        title: "Attestry notary",
-        version,
-        description: "Registers signed hashes of files in an append-only log, and proves them to anyone.",
-        license: { name: "Apache-2.0", identifier: "Apache-2.0" },
-      },
-      components: { securitySchemes: { administrator: { type: "http", scheme: "bearer" } } },
-    },
-  });
-}
 
 export async function docsRoutes(app: FastifyInstance): Promise<void> {
   const hide = { hide: true };

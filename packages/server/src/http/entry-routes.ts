@@ -30,6 +30,7 @@ export async function entryRoutes(app: FastifyInstance, { notary }: RouteContext
   app.get<{ Querystring: EntryQueryParams }>("/v1/entries", {
     schema: {
       tags: ["entries"],
+      operationId: "findEntries",
       summary: "Find entries, newest first",
       description:
         "By the file's hash, issuer, subject, related entry, or time of registration. A page may be empty and still have a `next`.",
@@ -54,6 +55,7 @@ export async function entryRoutes(app: FastifyInstance, { notary }: RouteContext
   app.get<{ Params: IndexParams }>("/v1/entries/:index", {
     schema: {
       tags: ["entries"],
+      operationId: "getEntry",
       summary: "One entry",
       params: indexParams,
       response: { 200: entrySchema, ...failures },
@@ -64,6 +66,8 @@ export async function entryRoutes(app: FastifyInstance, { notary }: RouteContext
   app.get<{ Params: IndexParams }>("/v1/entries/:index/proof", {
     schema: {
       tags: ["entries"],
+      operationId: "getProof",
+      produces: ["application/cose"],
       summary: "An entry's proof file",
       description: "A SCITT transparent statement, with the cosignatures and later statements so far.",
       params: indexParams,
@@ -78,7 +82,13 @@ export async function entryRoutes(app: FastifyInstance, { notary }: RouteContext
 
 export async function scrapiRoutes(app: FastifyInstance, { notary }: RouteContext): Promise<void> {
   app.get<{ Params: IndexParams }>("/entries/:index", {
-    schema: { tags: ["SCRAPI"], summary: "An entry's receipt", params: indexParams },
+    schema: {
+      tags: ["SCRAPI"],
+      operationId: "getReceipt",
+      produces: ["application/cose"],
+      summary: "An entry's receipt",
+      params: indexParams,
+    },
     async handler({ params }, reply) {
       reply.type("application/cose").header("cache-control", "no-cache");
       return notary.receipt(params.index);
@@ -91,7 +101,7 @@ export async function scrapiRoutes(app: FastifyInstance, { notary }: RouteContex
   const receiptKeys = [notary.receiptKey, ...planned.map(({ from }) => from.es256)];
 
   app.get("/.well-known/scitt-keys", {
-    schema: { tags: ["SCRAPI"], summary: "The log's receipt keys, as a COSE Key Set" },
+    schema: { tags: ["SCRAPI"], produces: ["application/cbor"], summary: "The log's receipt keys, as a COSE Key Set" },
     async handler(_request, reply) {
       reply.type("application/cbor").header("cache-control", "no-cache"); // a browser must see a new key at once
       return encodeKeySet(receiptKeys);
@@ -99,7 +109,11 @@ export async function scrapiRoutes(app: FastifyInstance, { notary }: RouteContex
   });
 
   app.get<{ Params: { kid: string } }>("/.well-known/scitt-keys/:kid", {
-    schema: { tags: ["SCRAPI"], summary: "One of the log's receipt keys, by its kid (base64url)" },
+    schema: {
+      tags: ["SCRAPI"],
+      produces: ["application/cbor"],
+      summary: "One of the log's receipt keys, by its kid (base64url)",
+    },
     async handler({ params }, reply) {
       const key = receiptKeys.find((one) => params.kid === encodeBase64Url(keyThumbprint(one)));
       if (key === undefined) throw new AttestryError("NOT_FOUND", "The log has no such key.");

@@ -1,6 +1,6 @@
 /** The log for monitors: C2SP tlog-tiles v0.1.0 (https://c2sp.org/tlog-tiles@v0.1.0) under `/log/`. */
 import { AttestryError, fullWidth, parseTilePath, type TileAddress } from "@attestry/core";
-import type { FastifyInstance } from "fastify";
+import type { FastifyInstance, FastifyReply } from "fastify";
 import { takeBytes } from "./body.ts";
 import type { RouteContext } from "./context.ts";
 
@@ -14,10 +14,11 @@ export async function logRoutes(app: FastifyInstance, { notary, intake }: RouteC
       bodyLimit: noteLimit,
       schema: {
         tags: ["log"],
+        manual: { statuses: [204] },
         summary: "Compare an earlier checkpoint with the log",
         description:
           "Body: a checkpoint that this log has signed. Answer: 204 when the log is consistent with it; otherwise 503, and the notary stops registering, since its copy of the log is old, or a fork.",
-        consumes: ["text/plain"],
+        consumes: ["application/octet-stream"],
       },
       async handler({ body }, reply) {
         if (!(body instanceof Uint8Array)) throw new AttestryError("MALFORMED_REQUEST", "The body has no checkpoint.");
@@ -29,24 +30,38 @@ export async function logRoutes(app: FastifyInstance, { notary, intake }: RouteC
   });
 
   app.get("/log/checkpoint", {
-    schema: { tags: ["log"], summary: "The newest checkpoint: a C2SP signed note" },
+    schema: { tags: ["log"], produces: ["text/plain"], summary: "The newest checkpoint: a C2SP signed note" },
     async handler(_request, reply) {
       reply.type("text/plain; charset=utf-8").header("cache-control", "no-cache");
       return notary.checkpoint;
     },
   });
 
+  async function sendTile(path: string, reply: FastifyReply): Promise<Uint8Array> {
+    const address = parseAddress(`tile/${path}`);
+    const bytes = await notary.readTile(address);
+    if (bytes === undefined) throw new AttestryError("NOT_FOUND", "The log has no such tile.");
+    // A full tile never changes; a partial one is replaced by the full one, and may be deleted.
+    const caching = address.width === fullWidth ? "public, max-age=31536000, immutable" : "public, max-age=60";
+    reply.type("application/octet-stream").header("cache-control", caching);
+    return bytes;
+  }
+
+  const tile = { tags: ["log"], produces: ["application/octet-stream"] };
   app.get<{ Params: { "*": string } }>("/log/tile/*", {
-    schema: { tags: ["log"], summary: "A tile (`<L>/<N>[.p/<W>]`) or an entry bundle (`entries/<N>[.p/<W>]`)" },
-    async handler({ params }, reply) {
-      const address = parseAddress(`tile/${params["*"]}`);
-      const bytes = await notary.readTile(address);
-      if (bytes === undefined) throw new AttestryError("NOT_FOUND", "The log has no such tile.");
-      // A full tile never changes; a partial one is replaced by the full one, and may be deleted.
-      const caching = address.width === fullWidth ? "public, max-age=31536000, immutable" : "public, max-age=60";
-      reply.type("application/octet-stream").header("cache-control", caching);
-      return bytes;
+    schema: { ...tile, summary: "A tile (`<L>/<N>[.p/<W>]`) or an entry bundle (`entries/<N>[.p/<W>]`)" },
+    handler: ({ params }, reply) => sendTile(params["*"], reply),
+  });
+
+  // OpenAPI has no wildcards, and generated clients escape the slashes in a parameter.
+  app.get<{ Params: { level: string; index: string } }>("/log/tile/:level/:index", {
+    schema: {
+      ...tile,
+      operationId: "getTile",
+      summary: "A tile or an entry bundle, for generated clients",
+      description: "`level` is a number or `entries`. `index` is the rest of the address, such as `x001/234.p/7`.",
     },
+    handler: ({ params }, reply) => sendTile(`${params.level}/${params.index}`, reply),
   });
 }
 

@@ -97,6 +97,9 @@ export async function objectRoutes(app: FastifyInstance, { vault, notary }: Rout
     config: { permission: "object:read", unlimited: true },
     schema: {
       tags,
+      operationId: "getContent",
+      produces: ["application/octet-stream"],
+      manual: { statuses: [200, 206], headers: { type: "object", properties: { Range: { type: "string" } } } },
       summary: "An object's content, or a range of it",
       description:
         "With a Range header only the segments in that range are decrypted. The custody record contains the access.",
@@ -123,6 +126,7 @@ export async function objectRoutes(app: FastifyInstance, { vault, notary }: Rout
     config: { permission: "object:export" },
     schema: {
       tags,
+      produces: ["application/octet-stream"],
       summary: "Export an object's content from the agency",
       security,
       params: refParams,
@@ -210,6 +214,8 @@ async function storingRoute(app: FastifyInstance, { vault, notary }: StoringPart
     bodyLimit: Number.MAX_SAFE_INTEGER,
     schema: {
       tags,
+      operationId: "storeObject",
+      consumes: ["application/octet-stream"],
       summary: "Store content whose statement is in the log",
       description:
         "Body: the content, whose SHA-256 is in the address. For large content or unreliable connections, use an upload (`/v1/uploads`).",

@@ -22,6 +22,8 @@ export async function batchRoutes(app: FastifyInstance, context: RouteContext): 
     config: { unlimited: true },
     schema: {
       tags: ["registration"],
+      operationId: "registerBatch",
+      produces: ["application/cbor"],
       summary: "Register a batch of signed statements",
       description:
         "Body: CBOR array of byte strings. Answer: `{checkpoints: [bstr], entries: [{index, leafHash, receipt, checkpoint, isNew} or {error: {code, detail}}]}` in the order of the statements.",
@@ -49,6 +51,9 @@ export async function statementRoutes(app: FastifyInstance, context: RouteContex
     config: { unlimited: true },
     schema: {
       tags: ["SCRAPI"],
+      operationId: "registerStatement",
+      produces: ["application/cose"],
+      manual: { statuses: [201], answerHeaders: { Location: { type: "string" } } },
       summary: "Register a signed statement",
       description: "Body: COSE_Sign1. Answer: 201 with the COSE receipt; Location is the receipt's address.",
       consumes: ["application/cose"],

@@ -43,7 +43,7 @@ export async function statusRoutes(app: FastifyInstance, { notary, isStopping }:
   const config = { unlimited: true };
   app.get(
     "/healthz",
-    { config, schema: { tags: ["status"], summary: "Whether the process answers" } },
+    { config, schema: { tags: ["status"], produces: ["text/plain"], summary: "Whether the process answers" } },
     async (_request, reply) => {
       reply.type("text/plain; charset=utf-8").header("cache-control", "no-store");
       return "ok\n";
@@ -52,7 +52,7 @@ export async function statusRoutes(app: FastifyInstance, { notary, isStopping }:
 
   app.get(
     "/readyz",
-    { config, schema: { tags: ["status"], summary: "Whether it accepts registrations" } },
+    { config, schema: { tags: ["status"], produces: ["text/plain"], summary: "Whether it accepts registrations" } },
     async (_request, reply) => {
       if (isStopping()) throw new AttestryError("UNAVAILABLE_STOPPING");
       await notary.awaitAsked();
@@ -66,7 +66,7 @@ export async function statusRoutes(app: FastifyInstance, { notary, isStopping }:
 
   app.get(
     "/metrics",
-    { config, schema: { tags: ["status"], summary: "Prometheus metrics" } },
+    { config, schema: { tags: ["status"], produces: ["text/plain"], summary: "Prometheus metrics" } },
     async (_request, reply) => {
       reply.type(notary.metrics.registry.contentType).header("cache-control", "no-store");
       return notary.metrics.registry.metrics();

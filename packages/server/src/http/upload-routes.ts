@@ -21,6 +21,7 @@ import {
   uploadSchema,
 } from "./object-schemas.ts";
 import { failures } from "./schemas.ts";
+import { tusHeaders } from "./tus-headers.ts";
 
 const tags = ["vault"];
 const security = [{ administrator: [] }];
@@ -39,6 +40,7 @@ export async function uploadRoutes(app: FastifyInstance, context: RouteContext):
     exposeHeadRoute: false, // tus defines its own HEAD
     schema: {
       tags,
+      operationId: "getUpload",
       summary: "An upload's offset and state",
       security,
       params: uploadParams,
@@ -73,6 +75,8 @@ async function tusRoutes(app: FastifyInstance, { vault }: { vault: Vault }): Pro
     config,
     schema: {
       tags,
+      operationId: "createUpload",
+      manual: tusHeaders.create,
       summary: "Start an upload (tus)",
       description:
         "`Upload-Metadata` may contain `contentType` (or `filetype`) and `recordClass`; all of it is returned with the upload.",
@@ -93,8 +97,8 @@ async function tusRoutes(app: FastifyInstance, { vault }: { vault: Vault }): Pro
   });
 
   app.head<{ Params: UploadParams }>("/v1/uploads/:id", {
-    config,
-    schema: { tags, summary: "An upload's offset (tus)", security, params: uploadParams },
+    config: { ...config, swagger: { exposeHeadRoute: true } },
+    schema: { tags, manual: tusHeaders.offset, summary: "An upload's offset (tus)", security, params: uploadParams },
     handler: async (request, reply) =>
       state(reply, await ownUpload(vault, request))
         .code(200)
@@ -106,6 +110,8 @@ async function tusRoutes(app: FastifyInstance, { vault }: { vault: Vault }): Pro
     bodyLimit: Number.MAX_SAFE_INTEGER,
     schema: {
       tags,
+      operationId: "appendToUpload",
+      manual: tusHeaders.append,
       summary: "Add content at an offset (tus)",
       description:
         "After a lost connection, resume at the offset that was stored. The answer to the last part has the content's SHA-256 in `Attestry-Content-Hash`.",
@@ -131,7 +137,14 @@ async function tusRoutes(app: FastifyInstance, { vault }: { vault: Vault }): Pro
 
   app.delete<{ Params: UploadParams }>("/v1/uploads/:id", {
     config,
-    schema: { tags, summary: "Cancel an upload (tus)", security, params: uploadParams },
+    schema: {
+      tags,
+      operationId: "cancelUpload",
+      manual: tusHeaders.cancel,
+      summary: "Cancel an upload (tus)",
+      security,
+      params: uploadParams,
+    },
     async handler(request, reply) {
       const { id } = request.params;
       checkOwn(await vault.uploader(id), request);
@@ -149,6 +162,7 @@ async function commitRoute(app: FastifyInstance, context: RouteContext & { vault
     config,
     schema: {
       tags,
+      operationId: "commitUpload",
       summary: "Turn a complete upload into an object, with a signed statement about its content",
       description:
         "Body: COSE_Sign1. The statement is registered unless it already is. Repeating the request returns the same object.",

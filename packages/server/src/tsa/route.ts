@@ -14,6 +14,7 @@ export async function timeStampRoutes(
     bodyLimit: 16 * 1024, // requests have about a hundred bytes
     schema: {
       tags: ["time stamps"],
+      produces: ["application/timestamp-reply"],
       summary: "Create a time stamp (RFC 3161)",
       description: "Body: TimeStampReq, DER. Answer: TimeStampResp, application/timestamp-reply.",
       consumes: ["application/timestamp-query"],
@@ -24,7 +25,11 @@ export async function timeStampRoutes(
     },
   });
 
-  const schema = { tags: ["time stamps"], summary: "The authority's certificates, PEM, its root last" };
+  const schema = {
+    tags: ["time stamps"],
+    produces: ["application/pem-certificate-chain"],
+    summary: "The authority's certificates, PEM, its root last",
+  };
   app.get("/tsa/certificates", { schema }, async (_request, reply): Promise<string> => {
     reply.type("application/pem-certificate-chain");
     return authority.certificates();

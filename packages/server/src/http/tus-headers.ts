@@ -1,0 +1,37 @@
+/** The headers of tus 1.0.0, for the OpenAPI document. The routes check them by tus's own rules. */
+import type { FastifySchema } from "fastify";
+import { type TProperties, Type } from "typebox";
+
+type Manual = NonNullable<FastifySchema["manual"]>;
+
+const bytes = Type.Integer({ minimum: 0, description: "Bytes" });
+const length = Type.Optional(bytes);
+const state = {
+  "Upload-Offset": bytes,
+  "Upload-Length": bytes,
+  "Upload-Expires": Type.String(),
+  "Attestry-Content-Hash": Type.String({ description: "SHA-256 of the complete content, hexadecimal" }),
+};
+
+function exchange(status: number, headers: TProperties, answerHeaders: Record<string, object>): Manual {
+  return {
+    statuses: [status],
+    headers: Type.Object({ "Tus-Resumable": Type.String({ default: "1.0.0" }), ...headers }),
+    answerHeaders,
+  };
+}
+
+export const tusHeaders: Readonly<Record<"create" | "offset" | "append" | "cancel", Manual>> = {
+  create: exchange(
+    201,
+    {
+      "Upload-Length": length,
+      "Upload-Defer-Length": Type.Optional(Type.Integer({ description: "1, instead of Upload-Length" })),
+      "Upload-Metadata": Type.Optional(Type.String({ description: "Pairs of a key and base64, separated by commas" })),
+    },
+    { Location: Type.String({ description: "/v1/uploads/{id}" }), ...state },
+  ),
+  offset: exchange(200, {}, state),
+  append: exchange(204, { "Upload-Offset": bytes, "Upload-Length": length }, state),
+  cancel: exchange(204, {}, {}),
+};
