@@ -6,11 +6,11 @@ import { decodeErrorResult, encodeDeployData, encodeEventTopics, encodeFunctionD
 import artifact from "../../../contracts/AttestryRegister.json" with { type: "json" };
 import { admissionSeconds, type RegisterLedger, type SentStep } from "../../register-ledger.ts";
 import type { EvmAccount } from "../account.ts";
-import { collectProof } from "../collect.ts";
 import { connectTo, parseAddress } from "../connect.ts";
 import type { Hex } from "../contract.ts";
 import { type Connection, type Finality, findFinality, readFinalBlock } from "../finality.ts";
 import { readPlace } from "../position.ts";
+import { createProver } from "../prover.ts";
 import { refuse } from "../refusal.ts";
 import { openRpc, parseQuantity, toQuantity } from "../rpc.ts";
 import { transact } from "../transact.ts";
@@ -177,7 +177,7 @@ export async function openRegisterLedger(
       const final = await readFinalBlock(rpc, finality);
       const place = await readPlace(rpc, final === undefined ? "latest" : toQuantity(final));
       const target = { origin: subject, size: version, rootHash: Uint8Array.fromHex(head) };
-      return collectProof(connection, `chain ${chainId}`, target, place);
+      return createProver(`chain ${chainId}`).collect(connection, target, place);
     },
   };
 }
