@@ -40,6 +40,7 @@ export const commands: readonly Entry[] = [
   { name: "proof", summary: "refresh proof files: add new evidence", load: () => import("./commands/proof.ts") },
   { name: "trust", summary: "make the trust file that an agency publishes", load: () => import("./commands/trust.ts") },
   { name: "status", summary: "show a notary's status", load: () => import("./commands/status.ts") },
+  { name: "doctor", summary: "examine a notary, and say what to mend", load: () => import("./commands/doctor.ts") },
   { name: "anchors", summary: "show where the log was anchored", load: () => import("./commands/anchors.ts") },
   { name: "ledger", summary: "deploy and manage the ledger contract", load: () => import("./commands/ledger.ts") },
   { name: "network", summary: "run a ledger network of several members", load: () => import("./commands/network.ts") },

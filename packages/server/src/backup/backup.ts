@@ -6,6 +6,7 @@ import { AttestryError, decodeHex, encodeHex } from "@attestry/core";
 import { dataFolder } from "../data-folder.ts";
 import { checkRestored, retire, whyRetired } from "../folder-state.ts";
 import { createFileSigner, listKeyFiles } from "../keys/file-signer.ts";
+import { noteBackup } from "../last-backup.ts";
 import { openKeysToRead } from "../vault/open-keys.ts";
 import { version } from "../version.ts";
 import { copyFolder } from "./copy-folder.ts";
@@ -94,6 +95,7 @@ export async function backUp(options: BackupOptions): Promise<BackupResult> {
   await writeSnapshot(repository, snapshot);
   await writer.removeRecords(new Set(erasedRecords(copy).map(placeOf)));
   if (options.keep !== undefined && problems.length === 0) await writer.prune(options.keep);
+  if (problems.length === 0) await noteBackup(data, time);
   const { bytes: bytesWritten, repaired } = writer.done;
   return { snapshot, bytesWritten, repaired, isProtected: repository.isProtected };
 }

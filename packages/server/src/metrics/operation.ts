@@ -1,4 +1,4 @@
-/** Metrics of what stops a notary sooner or later: its disk, its certificates, its witnesses, its security log. */
+/** Metrics of what stops a notary sooner or later: its disk, its certificates, witnesses, backups and security log. */
 import { getFips, X509Certificate } from "node:crypto";
 import { readFile, statfs } from "node:fs/promises";
 import { join } from "node:path";
@@ -6,6 +6,7 @@ import { parsePemCertificates } from "@attestry/core";
 import { Counter, Gauge } from "prom-client";
 import type { SecurityLog } from "../access/security-log.ts";
 import type { DataFolder } from "../data-folder.ts";
+import { readLastBackup } from "../last-backup.ts";
 import type { Notary } from "../notary.ts";
 
 export interface OperationParts {
@@ -73,6 +74,9 @@ export function addOperationMetrics({ notary, folder, securityLog, tls }: Operat
     },
   });
   new Gauge({ name: "attestry_fips_mode", help: "Whether OpenSSL is in FIPS mode.", registers }).set(getFips());
+  gauge("attestry_backup_seconds", "When the folder was last backed up (Unix time).", "folder", async () => ({
+    data: readLastBackup(folder.folder),
+  }));
   new Counter({
     name: "attestry_security_log_failures_total",
     help: "Lines that could not be written to the security log.",

@@ -1,0 +1,44 @@
+/** The results of `attestry doctor`. Its limits are those of the alerts in `deploy/prometheus/rules.yml`. */
+
+export interface Result {
+  /** `warn`: it works today. `unknown`: it could not be checked. */
+  readonly result: "pass" | "warn" | "fail" | "unknown";
+  readonly message: string;
+  /** What to do. */
+  readonly cure?: string;
+}
+
+export interface Diagnosis extends Result {
+  /** Its stable name, for scripts. */
+  readonly check: string;
+}
+
+export const pass = (message: string): Result => ({ result: "pass", message });
+export const warn = (message: string, cure: string): Result => ({ result: "warn", message, cure });
+export const fail = (message: string, cure: string): Result => ({ result: "fail", message, cure });
+
+type Results = Result | readonly Result[];
+export type Checks<Subject> = Readonly<Record<string, (subject: Subject) => Results | Promise<Results>>>;
+
+/** Runs them in order. One that throws is `unknown`, and does not stop the others. */
+export async function runChecks<Subject>(checks: Checks<Subject>, subject: Subject): Promise<Diagnosis[]> {
+  const diagnoses: Diagnosis[] = [];
+  for (const [check, run] of Object.entries(checks)) {
+    try {
+      for (const result of [await run(subject)].flat()) diagnoses.push({ check, ...result });
+    } catch (error) {
+      diagnoses.push({ check, result: "unknown", message: `Not checked: ${(error as Error).message}` });
+    }
+  }
+  return diagnoses;
+}
+
+/** Negative for the past. @param time seconds of Unix time */
+export const daysUntil = (time: number): number => (time - Date.now() / 1000) / 86_400;
+
+/** @param what starts a sentence @param time seconds of Unix time */
+export function checkExpiry(what: string, time: number, cure: string): Result {
+  const [days, date] = [daysUntil(time), new Date(time * 1000).toISOString().slice(0, 10)];
+  if (days <= 0) return fail(`${what} expired on ${date}.`, cure);
+  return days < 14 ? warn(`${what} expires on ${date}.`, cure) : pass(`${what} is valid until ${date}.`);
+}
