@@ -11,6 +11,7 @@ import { checkEvidence } from "./evidence.ts";
 import { makeScene } from "./make-scene.ts";
 import { killAll } from "./processes.ts";
 import { createReport } from "./report.ts";
+import { checkTlogProof } from "./tlog-proof.ts";
 import { goTools, javaTools, opensslTool, pythonTools, typescriptTools } from "./tools.ts";
 import { checkVault } from "./vault.ts";
 import { checkOurWitness, checkTheirWitness } from "./witnesses.ts";
@@ -39,6 +40,7 @@ try {
   await checkTheirWitness(report, go, scene);
   await checkLog(report, go, scene);
   await checkTimeStamp(report, go, scene);
+  await checkTlogProof(report, go, scene);
   await checkStatements(report, python, scene);
   await checkSignatures(report, openssl, scene);
   await checkCertificates(report, java, scene);

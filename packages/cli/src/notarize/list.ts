@@ -1,7 +1,7 @@
 /** `notarize --list`: a table of files with their record numbers. All of it is checked before anything is registered. */
 import { existsSync, statSync } from "node:fs";
 import { basename, dirname, isAbsolute, join, relative, resolve } from "node:path";
-import { AttestryError, decodeSavedText, isAttestryError, tidyText } from "@attestry/core";
+import { AttestryError, decodeSavedText, isAttestryError, spellingsOf, tidyText } from "@attestry/core";
 import { proofPlaces } from "../files/proof-place.ts";
 import type { FoundFile } from "../files/walk.ts";
 import { isSameName, readTable, type Table } from "../register/table.ts";
@@ -90,7 +90,7 @@ function findFile(folder: string, cell: string): FoundFile {
   const name = cell.trim().replace(/^"(.*)"$/, "$1"); // Explorer's "Copy as path" adds quotes
   if (name === "") refuse("It names no file.");
   const slashed = name.replaceAll("\\", "/");
-  const spellings = [name, cell, slashed, slashed.normalize("NFC"), slashed.normalize("NFD")];
+  const spellings = [name, cell, slashed, slashed.normalize("NFD"), ...spellingsOf(slashed)];
   const paths = spellings.map((one) => (isAbsolute(one) ? one : join(folder, one)));
   const path = paths.find((one) => existsSync(one)) ?? refuse(`There is no file ${resolve(folder, name)}.`);
   if (!statSync(path).isFile()) refuse(`${path} is not a file.`);

@@ -38,7 +38,11 @@ const maxKeys = 1024;
 export function parsePolicy(text: string): Policy {
   const draft: Draft = { logs: [], witnesses: [], urls: new Map(), names: new Map(), grouped: new Set() };
   readLines(text, (line) => {
-    const [keyword, ...items] = line.split(/[ \t]+/);
+    // The specification has comments on lines of their own; Tessera's policies have them at a line's end too.
+    const [keyword, ...items] = line
+      .replace(/[ \t]#.*/s, "")
+      .trimEnd()
+      .split(/[ \t]+/);
     if (keyword === "log") addLog(draft, items);
     else if (keyword === "witness") addWitness(draft, items);
     else if (keyword === "group") addGroup(draft, items);

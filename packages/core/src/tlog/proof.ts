@@ -31,7 +31,9 @@ export function encodeTlogProof({ extra, index, path, checkpoint }: TlogProof): 
  * @throws MALFORMED_PROOF_FILE, MALFORMED_NOTE
  */
 export function parseTlogProof(saved: string): TlogProof {
-  const text = `${saved.replace(/\r\n?/g, "\n").trim()}\n`;
+  const all = saved.trim().split(/\r\n?|\n/);
+  // A checkpoint's line may end with a space, but the first line may not: then a program has padded them all.
+  const text = `${(all[0] === tlogProofHeader ? all : all.map((line) => line.trimEnd())).join("\n")}\n`;
   const blank = text.indexOf("\n\n");
   const [header, ...lines] = text.slice(0, blank).split("\n");
   if (header !== tlogProofHeader) throw new AttestryError(code, `Its first line is not ${tlogProofHeader}.`);

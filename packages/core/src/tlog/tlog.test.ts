@@ -42,7 +42,7 @@ const [x1, x2, x3, y] = [
 ];
 const all = [x1, x2, x3, y];
 const defined = all.map(({ verifierKey: { name, text } }) => `witness ${name} ${text}\n`).join("");
-const policyText = `# two of X, and Y\nlog ${logKey}\n${defined} group\tX 2 x1 x2 x3 \ngroup both all X y\nquorum both\n`;
+const policyText = `# two of X, and Y\nlog ${logKey}\n${defined} group\tX 2 x1 x2 x3 \ngroup both all X y  # both\nquorum both\n`;
 const policy = parsePolicy(policyText);
 
 test("groups decide which witnesses are enough, as read, exported, and in a trust file", () => {
@@ -108,7 +108,7 @@ test("an exported proof is the same proof, and is judged by the lines that other
   const proof = await log.proof(1, { witnesses: all });
   const text = encodeTlogProof(toTlogProof(proof));
   assert.match(text, /^c2sp\.org\/tlog-proof@v1\nextra \S+\nindex 1\n(\S{44}\n){2}\nlog\.example\.gov\n3\n/);
-  assert.deepEqual(decodeSavedProof(Buffer.from(`\ufeff${text}\n`.replaceAll("\n", "\r\n"), "utf16le")), proof);
+  assert.deepEqual(decodeSavedProof(Buffer.from(`\ufeff${text}\n`.replaceAll("\n", " \r\n"), "utf16le")), proof);
   const leaf = leafHash(parseProofFile(proof).statement.entry);
   assert.deepEqual((await checkTlogProof(parseTlogProof(text), leaf, policy)).witnesses, ["x1", "x2", "x3", "y"]);
   for (const [changed, verdict, code] of [
