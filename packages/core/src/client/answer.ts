@@ -59,7 +59,10 @@ export interface ShownCheckpoint {
 const code = "MALFORMED_RECEIPT";
 
 /** @throws MALFORMED_NOTE, MALFORMED_CHECKPOINT; VERIFY_SIGNATURE, VERIFY_UNTRUSTED, VERIFY_CHECKPOINT unless all the log's keys signed it */
-export async function readCheckpoint(bytes: Uint8Array, { verifierKeys }: LogKeys): Promise<ShownCheckpoint> {
+export async function readCheckpoint(
+  bytes: Uint8Array,
+  { verifierKeys }: Pick<LogKeys, "verifierKeys">,
+): Promise<ShownCheckpoint> {
   const note = parseNote(bytes);
   const { origin, size, rootHash } = parseCheckpoint(note.text);
   const { verified } = await checkNote(note, verifierKeys.map(parseVerifierKey));

@@ -101,6 +101,6 @@ export async function withinRate<T>(request: () => Promise<T>): Promise<T> {
   }
 }
 
-function pause(seconds: number): Promise<void> {
+export function pause(seconds: number): Promise<void> {
   return new Promise((resolve) => setTimeout(resolve, seconds * 1000));
 }

@@ -1,0 +1,142 @@
+/** `attestry monitor`: follows a log from outside, and writes signed reports. */
+import { join } from "node:path";
+import { AttestryError, encodeNote, parseVerifierKey } from "@attestry/core";
+import { toTlogProof } from "@attestry/core/tlog";
+import { type Command, Option } from "commander";
+import { action, type Context, type ExitCode } from "../command.ts";
+import { checkWritable } from "../files/writable.ts";
+import { examples } from "../help.ts";
+import { webhookUrl } from "../monitor/notify.ts";
+import { openReportSigner, readNote, readSignedReport, reportIn, type SignerOptions } from "../monitor/report.ts";
+import { printReport } from "../monitor/report-text.ts";
+import { exitOf, runMonitor } from "../monitor/run.ts";
+import { lockState, readState } from "../monitor/state.ts";
+import { nodeUrl, optionValue, serverUrl, wholeNumber } from "../settings/settings.ts";
+import { readPolicy, readTrust } from "../trust/read.ts";
+import { readProofBytes } from "../verify/proof.ts";
+
+interface Options extends SignerOptions {
+  readonly state?: string;
+  readonly from?: string;
+  readonly trust?: string;
+  readonly policy?: string;
+  readonly ledger?: readonly string[];
+  readonly issuer?: readonly string[];
+  readonly notify?: string;
+  readonly every?: string;
+  readonly reports?: string;
+  readonly check?: string;
+  readonly signer?: string;
+}
+
+const repeated = (value: string, before: readonly string[] = []): string[] => [...before, value];
+
+export function configure(command: Command): void {
+  command
+    .description(
+      "Follows a notary's log from the checkpoint that the last run saved. It checks that the log only grew, its cosignatures " +
+        "and anchors, and the signature of each new entry. A signed report says what was found, and what was not covered. " +
+        "Anybody can run it: it needs no account.",
+    )
+    .usage("<url> --state <file> [options]")
+    .argument("[url]", "the notary's address")
+    .option("--state <file>", "where the monitor keeps its checkpoint; the first run creates it")
+    .option("--from <file>", "first run only: start at this checkpoint, proof or report (default: the first entry)")
+    .option("--trust <file>", "trust file: the log's keys, witnesses, issuers and ledgers")
+    .option("--policy <file>", "C2SP policy file with the witnesses; those with an address are asked directly")
+    .option("--ledger <url>", "check anchors with this ledger node; may be repeated", repeated)
+    .option("--issuer <name>", "list each entry under this name; may be repeated, and is remembered", repeated)
+    .option("--notify <url>", "post reports with findings or listed entries to this webhook (or set ATTESTRY_NOTIFY)")
+    .option("--every <seconds>", "run as a service, with this pause between passes")
+    .option("--reports <dir>", "folder for the reports (default: STATE.reports)")
+    .option("--name <name>", "your name in the reports' signatures", "monitor")
+    .option("--key <file>", "Ed25519 key that signs the reports (default: STATE.key, created at the first run)")
+    .option("--passphrase-file <file>", "file with the key's passphrase (or set ATTESTRY_PASSPHRASE)")
+    .addOption(new Option("--check <report>", "check the signature of a report, and show it").conflicts("state"))
+    .addOption(new Option("--signer <vkey>", "for --check: the key of the monitor that wrote it").conflicts("state"))
+    .option("--json", "print each report as one JSON object on its own line")
+    .addHelpText(
+      "after",
+      `${examples(
+        ["attestry monitor https://notary.example.gov --state county.json", "one pass; run it again for what is new"],
+        [
+          "attestry monitor https://notary.example.gov --state mine.json --issuer https://clerk.example.gov --every 300",
+          "shows each entry under your name, so that a stolen key is noticed",
+        ],
+        ["attestry monitor --check report.txt --signer 'monitor+1a2b…'", "for those who receive a report"],
+      )}\nExit codes: 0 consistent · 1 alarm · 2 wrong usage · 3 something could not be checked\n`,
+    );
+  action<Options>(command, (context, options, url) =>
+    options.check === undefined
+      ? monitor(context, options, url as string | undefined)
+      : check(context, options.check, options.signer),
+  );
+}
+
+async function monitor(
+  { output, untilInterrupted }: Context,
+  options: Options,
+  address: string | undefined,
+): Promise<ExitCode> {
+  const { state: stateFile, reports = `${stateFile}.reports` } = options;
+  if (!address || !stateFile)
+    throw new AttestryError(
+      "USAGE",
+      "Name the notary, and a file for the monitor's state: attestry monitor URL --state FILE",
+    );
+  const url = serverUrl(address);
+  const every = options.every === undefined ? undefined : wholeNumber(options.every, "--every", 1, 604_800);
+  const webhook = webhookUrl(options.notify);
+  const trust = options.trust === undefined ? undefined : readTrust(options.trust);
+  const policy = options.policy === undefined ? undefined : await readPolicy(options.policy);
+  const ledgers =
+    options.ledger && (await import("../verify/ledger-node.ts")).openLedgerNodes(options.ledger.map(nodeUrl));
+  const from = options.from === undefined ? undefined : readStart(options.from);
+  readState(stateFile); // nothing is created beside a file that is something else
+  checkWritable(stateFile);
+  const lock = lockState(stateFile);
+  try {
+    const saved = readState(stateFile);
+    if (from !== undefined && saved.log !== undefined)
+      throw new AttestryError(
+        "USAGE",
+        `${stateFile} has a checkpoint already. Leave out --from, or name a new file with --state.`,
+      );
+    const signer = await openReportSigner(options, `${stateFile}.key`);
+    checkWritable(join(reports, "report.txt"));
+    const issuers = options.issuer ?? saved.log?.watched.map(({ issuer }) => issuer);
+    const stop = new AbortController();
+    void untilInterrupted().then(() => stop.abort());
+    const pass = { url, from, trust, policy, ledgers, issuers, signal: stop.signal };
+    return await runMonitor({ monitor: pass, stateFile, reports, signer, webhook, every }, saved, output);
+  } finally {
+    lock.close();
+  }
+}
+
+/** The signed checkpoint in a file. */
+function readStart(path: string): string {
+  return optionValue(`--from ${path} is no checkpoint, proof or report`, () => {
+    if (/proof(\.\d+)?$/.test(path)) return encodeNote(toTlogProof(readProofBytes(path)).checkpoint);
+    const note = readNote(path);
+    const report = reportIn(note);
+    if (report === undefined) return encodeNote(note);
+    if (report.verdict === "consistent" && report.checkpoint !== undefined) return report.checkpoint;
+    throw new AttestryError("USAGE", `--from ${path}: start from a report whose verdict is "consistent".`);
+  });
+}
+
+async function check({ output }: Context, path: string, signer: string | undefined): Promise<ExitCode> {
+  if (signer === undefined)
+    throw new AttestryError(
+      "USAGE",
+      "--check requires --signer. Get that key from the monitor's operator, not from the report.",
+    );
+  const report = await readSignedReport(
+    path,
+    optionValue("--signer", () => parseVerifierKey(signer.trim())),
+  );
+  output.line("The report's signature is good. It says:\n");
+  printReport(report, path, output);
+  return exitOf[report.verdict];
+}

@@ -1,0 +1,42 @@
+/** `monitor --notify`: posts a report to a webhook. */
+import { AttestryError, encodeNote } from "@attestry/core";
+import { readNote, reportIn } from "./report.ts";
+
+/** A webhook's address is often its secret, so no message repeats it. @throws USAGE */
+export function webhookUrl(option: string | undefined): URL | undefined {
+  const text = option || process.env["ATTESTRY_NOTIFY"];
+  if (!text) return undefined;
+  const url = URL.parse(text);
+  if (url !== null && /^https?:$/.test(url.protocol) && url.username + url.password === "") return url;
+  throw new AttestryError(
+    "USAGE",
+    "--notify takes an address like https://chat.example.gov/hooks/…, without a user name or password.",
+  );
+}
+
+/** Resolves when the receiver has accepted it. @throws UNAVAILABLE_SERVER; USAGE_FILE, MALFORMED_NOTE for the file */
+export async function postReport(webhook: URL, path: string): Promise<void> {
+  const note = readNote(path);
+  const report = reportIn(note);
+  if (report === undefined) throw new AttestryError("USAGE_FILE", `${path} is not a report.`);
+  const { url, verdict, findings, entries } = report;
+  // Chat programs show `text` with markup, so it has nothing that the notary or an issuer wrote.
+  const kinds = [...new Set(findings.map(({ kind }) => kind))].join(", ") || "none";
+  const text = `Monitor of ${url}: ${verdict}. Findings: ${kinds}. Entries under watched names: ${entries.length}. Report: ${path}`;
+  const body = JSON.stringify({ text, report, signed: encodeNote(note) });
+  const headers = { "content-type": "application/json" };
+  const response = await fetch(webhook, {
+    method: "POST",
+    headers,
+    body,
+    redirect: "manual",
+    signal: AbortSignal.timeout(30_000),
+  }).catch(() => undefined);
+  await response?.body?.cancel().catch(() => {});
+  if (response?.ok) return;
+  const why = response === undefined ? "cannot be reached" : `answered with status ${response.status}`;
+  throw new AttestryError(
+    "UNAVAILABLE_SERVER",
+    `The webhook at ${webhook.host} ${why}. The next pass sends ${path} again.`,
+  );
+}

@@ -1,0 +1,61 @@
+/** A monitor's report for a terminal. */
+import type { WatchedEntry } from "@attestry/core/monitor";
+import { type Output, plain } from "../terminal/output.ts";
+import { count } from "../terminal/progress.ts";
+import { when } from "../verify/report-text.ts";
+import type { MonitorReport } from "./report.ts";
+
+const verdicts = {
+  consistent: ["green", "✓", "consistent"],
+  alarm: ["red", "✗", "ALARM"],
+  incomplete: ["yellow", "?", "cannot tell yet"],
+} as const;
+
+const marks = { alarm: "✗", unknown: "?", notice: "!" } as const;
+
+export function printReport(report: MonitorReport, path: string, output: Output): void {
+  output.value({ ...report, report: path });
+  const [colour, mark, words] = verdicts[report.verdict];
+  output.line(output.style([colour, "bold"], plain(`${mark} ${report.origin ?? report.url}: ${words}`)));
+  for (const { level, message } of report.findings) output.line(plain(`  ${marks[level]} ${message}`));
+  for (const [label, lines] of Object.entries(factsOf(report, path)))
+    for (const [at, line] of lines.entries()) output.line(`  ${(at === 0 ? label : "").padEnd(15)}${plain(line)}`);
+  for (const [issuer, entries] of Map.groupBy(report.entries, (entry) => entry.issuer)) {
+    output.line(`\nEntries of ${plain(issuer)}. If one is not yours, have its key revoked at once.`);
+    for (const line of entries.flatMap(entryLines)) output.line(plain(line));
+  }
+}
+
+function factsOf(report: MonitorReport, path: string): Record<string, readonly string[]> {
+  const { size, read, lastAlarm } = report;
+  const grown =
+    report.extends === undefined ? "" : `; it extends the saved checkpoint of size ${count(report.extends)}`;
+  return {
+    "checked at": [`${shownTime(report.time)}, by attestry ${report.version}`],
+    log: size === undefined ? [] : [`size ${count(size)}${grown}`],
+    "new entries":
+      read === undefined ? [] : [`${count(read.to - read.from)} read, ${count(read.signatures)} with a good signature`],
+    cosigned: report.cosigned.map((one) => `by ${one.witness}, up to size ${count(one.size)}`),
+    anchored: report.anchors.map(
+      (one) => `on ${one.place}, up to size ${count(one.size)}${one.isTrusted ? "" : " (not confirmed)"}`,
+    ),
+    "not covered": report.notCovered,
+    "earlier alarm": lastAlarm === undefined ? [] : [lastAlarm],
+    report: [path],
+    "signed by": [report.signer],
+  };
+}
+
+function entryLines({ index, issuedAt, subject, hash, key, isNewKey, relation }: WatchedEntry): string[] {
+  const record = subject.startsWith("ni:///") ? "" : `, record ${subject}`;
+  const time = issuedAt === undefined ? "" : `, signed ${shownTime(issuedAt)}`;
+  return [
+    `  entry ${index}${time}${record}${relation === undefined ? "" : `; ${relation} an earlier one`}`,
+    `    SHA-256 ${hash}`,
+    ...(isNewKey ? [`    NEW KEY ${key}`] : []),
+  ];
+}
+
+function shownTime(iso: string): string {
+  return when(Math.floor(Date.parse(iso) / 1000));
+}

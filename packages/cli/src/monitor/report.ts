@@ -1,0 +1,107 @@
+/** A monitor's report: JSON as the text of a C2SP signed note (docs/format/monitor.md). */
+import { existsSync } from "node:fs";
+import {
+  AttestryError,
+  checkNote,
+  createNoteSigner,
+  encodeNote,
+  encodeUtf8,
+  isKeyName,
+  type Note,
+  type NoteSigner,
+  parseNote,
+  signatureType,
+  signNote,
+  type VerifierKey,
+} from "@attestry/core";
+import type { MonitorPass, Observed } from "@attestry/core/monitor";
+import { createFileSigner, createKeyFile } from "@attestry/server/keys";
+import packageJson from "../../package.json" with { type: "json" };
+import { newPassphraseFrom, openWithPassphrase } from "../settings/passphrase.ts";
+import { readText, wrongValue } from "../settings/settings.ts";
+import type { Saved } from "./state.ts";
+
+const format = "attestry-monitor-report/1";
+
+export interface MonitorReport extends Readonly<Observed> {
+  readonly format: typeof format;
+  readonly verdict: MonitorPass["verdict"];
+  readonly url: string;
+  /** ISO 8601, by the monitor's clock. */
+  readonly time: string;
+  /** Of this program. */
+  readonly version: string;
+  /** Verifier key of the monitor. */
+  readonly signer: string;
+  /** SHA-256 of the report before it, so that none can be left out. */
+  readonly previous?: string | undefined;
+  readonly lastAlarm?: string | undefined;
+}
+
+export function reportOf(
+  url: string,
+  { verdict, observed }: MonitorPass,
+  saved: Saved,
+  signer: NoteSigner,
+): MonitorReport {
+  const about = { url, time: new Date().toISOString(), version: packageJson.version, signer: signer.verifierKey.text };
+  return { format, verdict, ...about, previous: saved.lastReport, lastAlarm: saved.lastAlarm, ...observed };
+}
+
+export async function signReport(report: MonitorReport, signer: NoteSigner): Promise<Uint8Array> {
+  return encodeUtf8(encodeNote(await signNote(`${JSON.stringify(report, null, 2)}\n`, [signer])));
+}
+
+/** A signed note in a file, with the line ends that it was signed with. @throws MALFORMED_NOTE, USAGE_FILE */
+export function readNote(path: string): Note {
+  return parseNote(`${readText(path).replace(/\r\n?/g, "\n").trim()}\n`);
+}
+
+/** Checks no signature. Undefined for a note that is no report. */
+export function reportIn({ text }: Note): MonitorReport | undefined {
+  try {
+    const report = JSON.parse(text);
+    return report.format === format ? report : undefined;
+  } catch {
+    return undefined;
+  }
+}
+
+/** @throws VERIFY_SIGNATURE, VERIFY_UNTRUSTED, MALFORMED_NOTE, USAGE_FILE */
+export async function readSignedReport(path: string, signer: VerifierKey): Promise<MonitorReport> {
+  const refuse = ({ code, message }: AttestryError): AttestryError =>
+    new AttestryError(code, `${path} is not a report as this monitor signed it. ${message}`);
+  try {
+    const note = readNote(path);
+    await checkNote(note, [signer]);
+    const report = reportIn(note);
+    if (report !== undefined) return report;
+  } catch (error) {
+    throw error instanceof AttestryError && error.code !== "USAGE_FILE" ? refuse(error) : error;
+  }
+  throw new AttestryError("USAGE_FILE", `${path} is signed, but no report that this version reads.`);
+}
+
+export interface SignerOptions {
+  readonly name: string;
+  readonly key?: string;
+  readonly passphraseFile?: string;
+}
+
+/** @param ownKey used without `--key`, and created if it does not exist @throws USAGE, USAGE_FILE, USAGE_PASSPHRASE */
+export async function openReportSigner(
+  { name, key, passphraseFile }: SignerOptions,
+  ownKey: string,
+): Promise<NoteSigner> {
+  if (!isKeyName(name))
+    throw new AttestryError("USAGE", `--name takes a name like auditor.example.org, without spaces and plus signs.`);
+  if (key === undefined && !existsSync(ownKey))
+    await createKeyFile(ownKey, { algorithm: "EdDSA", passphrase: newPassphraseFrom(passphraseFile) });
+  const path = key ?? ownKey;
+  const signer = await openWithPassphrase(passphraseFile, (passphrase) => createFileSigner(path, { passphrase })).catch(
+    wrongValue(path),
+  );
+  if (signer.publicKey.algorithm !== "EdDSA")
+    throw new AttestryError("USAGE", `${path} is not an Ed25519 key. Without --key the monitor creates one.`);
+  return createNoteSigner(name, signer, signatureType.ed25519);
+}

@@ -1,0 +1,109 @@
+/**
+ * Runs a monitor's passes. A report is on the disk before the state moves past its entries, so after a crash an entry
+ * may be told twice, and is never left out.
+ */
+import { existsSync } from "node:fs";
+import { join } from "node:path";
+import { setTimeout as sleep } from "node:timers/promises";
+import { encodeHex, type NoteSigner, sha256 } from "@attestry/core";
+import { type MonitorOptions, type MonitorPass, monitorLog } from "@attestry/core/monitor";
+import type { ExitCode } from "../command.ts";
+import { asAttestryError } from "../errors.ts";
+import { writeFileWhole } from "../files/write-file.ts";
+import { type Output, printError } from "../terminal/output.ts";
+import { count } from "../terminal/progress.ts";
+import { postReport } from "./notify.ts";
+import { reportOf, signReport } from "./report.ts";
+import { printReport } from "./report-text.ts";
+import { type Saved, writeState } from "./state.ts";
+
+export interface RunOptions {
+  readonly monitor: MonitorOptions & { readonly signal: AbortSignal };
+  readonly stateFile: string;
+  readonly reports: string;
+  readonly signer: NoteSigner;
+  readonly webhook: URL | undefined;
+  /** Seconds between passes; undefined: until the log's end, once. */
+  readonly every: number | undefined;
+}
+
+export const exitOf: Readonly<Record<MonitorPass["verdict"], ExitCode>> = { consistent: 0, alarm: 1, incomplete: 3 };
+
+/** Milliseconds. A service reports this often although nothing changed, which shows that it runs. */
+const longestSilence = 86_400_000;
+const progressEvery = 10_000;
+
+/** @throws UNAVAILABLE_STORAGE, USAGE_FILE when a report or the state cannot be written; USAGE */
+export async function runMonitor(options: RunOptions, start: Saved, output: Output): Promise<ExitCode> {
+  const { monitor, every } = options;
+  const exits = new Set<ExitCode>();
+  let saved = start;
+  let last = { summary: "", at: 0 };
+  do {
+    const pass = await monitorLog({ ...monitor, state: saved.log, onProgress: progressNotes(output) });
+    const { size, findings, anchors, cosigned } = pass.observed;
+    const summary = JSON.stringify([size, pass.state?.next, findings.map(({ message }) => message), anchors, cosigned]);
+    if (summary !== last.summary || performance.now() - last.at > longestSilence) {
+      saved = await record(pass, saved, options, output);
+      last = { summary, at: performance.now() };
+    }
+    saved = await deliver(saved, options, output);
+    exits.add(exitOf[pass.verdict]);
+    if (pass.hasMore) continue;
+    if (every === undefined) break;
+    await sleep(every * 1000, undefined, { signal: monitor.signal }).catch(() => {});
+  } while (!monitor.signal.aborted);
+  if (every !== undefined) return 0;
+  const isUndone = monitor.signal.aborted || (options.webhook !== undefined && saved.unsent.length > 0);
+  return exits.has(1) ? 1 : exits.has(3) || isUndone ? 3 : 0;
+}
+
+async function record(pass: MonitorPass, before: Saved, options: RunOptions, output: Output): Promise<Saved> {
+  const { monitor, signer, reports, webhook } = options;
+  const report = reportOf(monitor.url, pass, before, signer);
+  const signed = await signReport(report, signer);
+  const hash = encodeHex(sha256(signed));
+  const name = `${report.time.replace(/[-:]/g, "")}-${report.verdict}.txt`;
+  try {
+    writeFileWhole(join(reports, name), signed, { durable: true });
+  } finally {
+    // A full disk must not hide an alarm.
+    printReport(report, existsSync(join(reports, name)) ? join(reports, name) : "not written", output);
+  }
+  const isNews = webhook !== undefined && report.findings.length + report.entries.length > 0;
+  const saved = {
+    log: pass.state,
+    lastReport: hash,
+    lastAlarm: report.verdict === "alarm" ? name : before.lastAlarm,
+    unsent: isNews ? [...before.unsent, name] : before.unsent,
+  };
+  writeState(options.stateFile, saved);
+  return saved;
+}
+
+/** A report that the receiver refuses does not hold up later ones, but a few failures end the attempt. */
+async function deliver(saved: Saved, { webhook, reports, stateFile }: RunOptions, output: Output): Promise<Saved> {
+  if (webhook === undefined || saved.unsent.length === 0) return saved;
+  const waiting = [...saved.unsent];
+  const failed: string[] = [];
+  while (waiting.length > 0 && failed.length < 3) {
+    const name = waiting.shift() as string;
+    await postReport(webhook, join(reports, name)).catch((thrown: unknown) => {
+      const error = asAttestryError(thrown);
+      printError(error, output);
+      if (error.facts.retry) failed.push(name);
+    });
+  }
+  const after = { ...saved, unsent: [...waiting, ...failed] };
+  writeState(stateFile, after);
+  return after;
+}
+
+function progressNotes(output: Output): (next: number, size: number) => void {
+  let last = performance.now();
+  return (next, size) => {
+    if (performance.now() - last < progressEvery) return;
+    last = performance.now();
+    output.note(`Read ${count(next)} of ${count(size)} entries.`);
+  };
+}

@@ -1,0 +1,60 @@
+/** The monitor's state file, and the lock that keeps two monitors from writing it. */
+import { existsSync } from "node:fs";
+import { DatabaseSync } from "node:sqlite";
+import { AttestryError, encodeHex, encodeUtf8, sha256 } from "@attestry/core";
+import type { MonitorState } from "@attestry/core/monitor";
+import { fileError } from "../errors.ts";
+import { writeFileWhole } from "../files/write-file.ts";
+import { readText } from "../settings/settings.ts";
+
+export interface Saved {
+  readonly log?: MonitorState | undefined;
+  /** SHA-256 of the last report's file, in hexadecimal. */
+  readonly lastReport?: string | undefined;
+  /** The name of the last report with an alarm. */
+  readonly lastAlarm?: string | undefined;
+  /** Names of the reports that `--notify` has yet to deliver. */
+  readonly unsent: readonly string[];
+}
+
+const format = "attestry-monitor-state/1";
+
+/** @throws USAGE_FILE for a file that cannot be used: starting again silently would accept any history */
+export function readState(path: string): Saved {
+  if (!existsSync(path)) return { unsent: [] };
+  const text = readText(path);
+  try {
+    const { format: found, checksum, ...saved } = JSON.parse(text);
+    if (found === format && checksum === checksumOf(saved)) return saved;
+  } catch {
+    // not JSON: the same cure
+  }
+  const message = `${path} is damaged, or not the state of this monitor. Restore it, or name a new file and continue from the last report: --from REPORT`;
+  throw new AttestryError("USAGE_FILE", message, { data: { path } });
+}
+
+export function writeState(path: string, saved: Saved): void {
+  const text = JSON.stringify({ format, ...saved, checksum: checksumOf(saved) }, null, 2);
+  writeFileWhole(path, encodeUtf8(`${text}\n`), { durable: true });
+}
+
+/** A damaged checkpoint would look like a fork of the log. */
+function checksumOf(saved: Saved): string {
+  return encodeHex(sha256(encodeUtf8(JSON.stringify(saved))));
+}
+
+/** An SQLite lock, which ends with the process however that ends. Keep the result until it is closed. @throws CONFLICT_LOCKED */
+export function lockState(path: string): { close(): void } {
+  try {
+    const lock = new DatabaseSync(`${path}.lock`);
+    lock.exec("PRAGMA journal_mode = MEMORY; BEGIN EXCLUSIVE");
+    return lock;
+  } catch (cause) {
+    if ((cause as { errcode?: number }).errcode !== 5) throw fileError(cause, `${path}.lock`, "written");
+    throw new AttestryError(
+      "CONFLICT_LOCKED",
+      `Another monitor is using ${path}. Stop it, or name another file with --state.`,
+      { cause },
+    );
+  }
+}

@@ -1,0 +1,119 @@
+/** Are the anchors and time stamps that the notary lists real, and of the history that the monitor is shown? */
+import { decodeHex } from "../../bytes.ts";
+import { AttestryError } from "../../errors.ts";
+import type { Trust } from "../../trust.ts";
+import { examineAnchors } from "../../verify/anchors.ts";
+import type { Check } from "../../verify/report.ts";
+import { askLedgers, type LedgerNode } from "../ledger-nodes.ts";
+import { withinRate } from "../many.ts";
+import type { AnchorSummary } from "../resources.ts";
+import type { ServedLog, Source } from "./log.ts";
+import {
+  type CheckedAnchor,
+  entryRange,
+  type MonitorFinding,
+  type MonitorState,
+  type Observed,
+  reasonOf,
+} from "./result.ts";
+
+const mostListed = 100;
+
+interface Means {
+  readonly trust: Trust;
+  readonly ledgers: readonly LedgerNode[] | undefined;
+}
+
+/** The final anchors since the last pass, and the last one before them, the smallest first. */
+export async function listAnchors(
+  { notary }: Source,
+  before: MonitorState["anchored"],
+  observed: Observed,
+): Promise<AnchorSummary[]> {
+  try {
+    const listed = await withinRate(() => notary.anchors(mostListed));
+    const checked = (place: string): number => before.find((one) => one.place === place)?.size ?? 0;
+    const oldest = listed[mostListed - 1];
+    if (oldest !== undefined && oldest.size > checked(oldest.place))
+      observed.notCovered.push(`Anchors before the newest ${mostListed}.`);
+    const fresh = listed.filter(({ state, place, size }) => state === "final" && size >= Math.max(checked(place), 1));
+    return fresh.sort((a, b) => a.size - b.size);
+  } catch (error) {
+    observed.findings.push({
+      level: "unknown",
+      kind: "anchor",
+      message: `The anchors cannot be listed: ${reasonOf(error)}`,
+    });
+    return [];
+  }
+}
+
+export async function checkAnchors(
+  log: ServedLog,
+  listed: readonly AnchorSummary[],
+  means: Means,
+  observed: Observed,
+): Promise<void> {
+  for (const [place, anchors] of Map.groupBy(listed, ({ place }) => place)) {
+    let newest: CheckedAnchor | undefined;
+    for (const anchor of anchors) newest = (await checkOne(log, anchor, means, observed)) ?? newest;
+    if (newest === undefined) continue;
+    observed.anchors.push(newest);
+    if (!newest.isTrusted)
+      observed.notCovered.push(
+        `Whether the anchors on ${place} are real: they fit the log, and nothing trusted vouches for them.`,
+      );
+  }
+  const covered = Math.max(0, ...observed.anchors.map(({ size }) => size));
+  if (covered < log.head.size)
+    observed.notCovered.push(`${entryRange(covered, log.head.size)}: no anchor or time stamp was found.`);
+}
+
+async function checkOne(
+  log: ServedLog,
+  anchor: AnchorSummary,
+  means: Means,
+  { findings }: Observed,
+): Promise<CheckedAnchor | undefined> {
+  const { place, size } = anchor;
+  const report = (level: MonitorFinding["level"], what: string): undefined =>
+    void findings.push({ level, kind: "anchor", message: `The anchor of size ${size} on ${place} ${what}` });
+  try {
+    const rootHash = decodeHex(anchor.rootHash);
+    if (!(await log.tree.startsWith({ size, rootHash })))
+      return report("alarm", "is of another history than the notary serves.");
+    const checks = await examine(log, anchor, rootHash, means);
+    const failed = checks.find(({ status }) => status === "fail");
+    if (failed !== undefined) return report("alarm", `is not valid: ${failed.detail}`);
+    // Several places may have anchored one tree; their times tell the proofs apart. In doubt the weakest counts.
+    const own = checks.filter(({ facts }) => facts?.["time"] === Date.parse(anchor.time ?? "") / 1000);
+    const candidates = own.length > 0 ? own : checks;
+    const check = candidates.find(({ status }) => status !== "pass") ?? candidates[0];
+    if (check === undefined) return report("unknown", "is listed, and the notary shows no proof of it.");
+    return { place, size, isTrusted: check.status === "pass", detail: check.detail };
+  } catch (error) {
+    return report("unknown", `cannot be checked: ${reasonOf(error)}`);
+  }
+}
+
+/** A proof has the first anchors that cover its entry, so that of a tree's last entry has the tree's own. */
+async function examine(
+  log: ServedLog,
+  { size, kind }: AnchorSummary,
+  root: Uint8Array,
+  { trust, ledgers }: Means,
+): Promise<Check[]> {
+  const proof = await log.proofOf(size - 1);
+  const receipts = proof.receipts.filter((one) => one.size === size && one.claims.iss === log.head.origin);
+  const asked = ledgers && kind === "ledger" ? await askLedgers(ledgers, { ...proof, receipts }) : undefined;
+  const all = { ...trust, ledgers: [...trust.ledgers, ...(asked?.ledgers ?? [])] };
+  const found = await Promise.all(receipts.map((receipt) => examineAnchors(receipt, root, all)));
+  const checks = found
+    .flatMap((one) => one.checks)
+    .filter(({ name }) => name === (kind === "ledger" ? "anchors" : "time_stamps"));
+  const [warning] = asked?.warnings ?? [];
+  // Whoever names a node expects its word.
+  if (warning !== undefined && checks.length > 0 && checks.every(({ status }) => status === "unknown"))
+    throw new AttestryError("UNAVAILABLE_LEDGER", warning);
+  return checks;
+}

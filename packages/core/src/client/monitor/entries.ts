@@ -1,0 +1,152 @@
+/** Reads new entries: checks each statement's own signature, and lists those under watched names. */
+import { encodeHex, equalBytes } from "../../bytes.ts";
+import { keyThumbprint, thumbprintUri } from "../../cose/key.ts";
+import { type PublicKey, verifySignature } from "../../crypto/index.ts";
+import { isAttestryError } from "../../errors.ts";
+import { parseStatement, type Statement } from "../../statement/statement.ts";
+import type { Trust } from "../../trust.ts";
+import { tidyText } from "../../typed-text.ts";
+import { examineSignature } from "../../verify/issuer.ts";
+import { isoTime } from "../../verify/step.ts";
+import type { ServedLog } from "./log.ts";
+import { type MonitorFinding, type MonitorState, type Observed, reasonOf, type WatchedIssuer } from "./result.ts";
+import { isSuccession } from "./succession.ts";
+
+interface Examined {
+  readonly index: number;
+  readonly statement?: Statement;
+  /** Thumbprint URI. */
+  readonly key?: string;
+  readonly isSigned?: boolean;
+  readonly problem?: MonitorFinding | undefined;
+}
+
+interface IssuerKey {
+  readonly publicKey: PublicKey;
+  readonly uri: string;
+}
+
+/** Reads the entries from `state.next` to the end of a bundle. When it throws, it has recorded nothing. */
+export type ReadBundle = (state: MonitorState) => Promise<MonitorState>;
+
+export function createEntryReader(log: ServedLog, trust: Trust, observed: Observed): ReadBundle {
+  const keyOf = createKeyFinder(log);
+
+  async function examine(entry: Uint8Array, index: number): Promise<Examined> {
+    const finding = (level: MonitorFinding["level"], kind: MonitorFinding["kind"], what: string): MonitorFinding => ({
+      level,
+      kind,
+      message: `Entry ${index} ${what}`,
+      index,
+    });
+    let statement: Statement;
+    try {
+      statement = parseStatement(entry);
+    } catch (error) {
+      return {
+        index,
+        problem: finding("unknown", "entry", `is no statement that this version reads: ${reasonOf(error)}`),
+      };
+    }
+    const { issuer, algorithm, toBeSigned, signature } = statement;
+    const found = await keyOf(statement, index);
+    if (found === undefined)
+      return {
+        index,
+        statement,
+        problem: finding("unknown", "entry", "cannot be checked: the notary does not show its key."),
+      };
+    const { publicKey, uri: key } = found;
+    const isSigned = publicKey.algorithm === algorithm && (await verifySignature(publicKey, toBeSigned, signature));
+    const examined = { index, statement, key, isSigned };
+    if (!isSigned)
+      return { ...examined, problem: finding("alarm", "entry", `names ${issuer}, and its signature is not valid.`) };
+    if (mayHaveKey(issuer, key, trust)) return examined;
+    return {
+      ...examined,
+      problem: finding("alarm", "issuer", `names ${issuer}, and is signed with a key that is not theirs: ${key}`),
+    };
+  }
+
+  return async (state) => {
+    const entries = await log.tree.entriesFrom(state.next);
+    const examined = await Promise.all(entries.map((entry, at) => examine(entry, state.next + at)));
+    observed.findings.push(...examined.flatMap((one) => one.problem ?? successionNotice(one)));
+    const watched = state.watched.map((issuer) => watch(issuer, examined, observed));
+    observed.read ??= { from: state.next, to: state.next, signatures: 0 };
+    observed.read.to += entries.length;
+    observed.read.signatures += examined.filter(({ isSigned }) => isSigned).length;
+    const unchecked = state.unchecked + examined.filter(({ isSigned }) => isSigned === undefined).length;
+    return { ...state, next: observed.read.to, unchecked, watched };
+  };
+}
+
+/** False where the name is another key's thumbprint, or the trust file names other keys for it. */
+function mayHaveKey(issuer: string, key: string, { issuers }: Trust): boolean {
+  if (issuer.startsWith(thumbprintUri(new Uint8Array()))) return issuer === key;
+  const named = issuers.filter((one) => one.issuer === issuer);
+  return named.length === 0 || named.some(({ keys }) => keys.some((one) => thumbprintUri(one) === key));
+}
+
+/** An entry names its key by a hash. The key comes with the proof, so one proof is fetched for each key, in turn. */
+function createKeyFinder(log: ServedLog): (statement: Statement, index: number) => Promise<IssuerKey | undefined> {
+  const keys = new Map<string, Promise<IssuerKey | undefined>>();
+  let last: Promise<IssuerKey | undefined> = Promise.resolve(undefined);
+
+  async function fetchKey(statement: Statement, index: number): Promise<IssuerKey | undefined> {
+    const proof = await log.proofOf(index).catch((error: unknown) => {
+      // A proof that the notary can never build must not hide all entries after it. Anything else may pass.
+      if (!isAttestryError(error) || error.code !== "FATAL_CORRUPT") throw error;
+    });
+    if (!proof) return undefined;
+    const logKeys = proof.receipts.flatMap(({ evidence }) => evidence.receiptKey ?? []); // the log signs some entries itself
+    const publicKey =
+      (await examineSignature({ ...proof, statement })).key ??
+      logKeys.find((key) => equalBytes(keyThumbprint(key), statement.key.thumbprint));
+    return publicKey && { publicKey, uri: thumbprintUri(keyThumbprint(publicKey)) };
+  }
+
+  return (statement, index) => {
+    const name = `${statement.key.kind} ${encodeHex(statement.key.thumbprint)}`;
+    const known = keys.get(name);
+    if (known !== undefined) return known;
+    last = last.then(() => fetchKey(statement, index));
+    keys.set(name, last);
+    return last;
+  };
+}
+
+function watch(watched: WatchedIssuer, examined: readonly Examined[], observed: Observed): WatchedIssuer {
+  const keys = new Set(watched.keys);
+  const name = spelling(watched.issuer);
+  for (const { index, statement, key } of examined) {
+    if (statement === undefined || (spelling(statement.issuer) !== name && key !== watched.issuer)) continue;
+    const { issuer, subject, digest, issuedAt, relation } = statement;
+    const isNewKey = key !== undefined && !keys.has(key);
+    if (key !== undefined) keys.add(key);
+    const time = issuedAt === undefined ? undefined : isoTime(issuedAt);
+    observed.entries.push({
+      index,
+      issuer,
+      subject,
+      hash: encodeHex(digest),
+      issuedAt: time,
+      key,
+      isNewKey,
+      relation: relation?.kind,
+    });
+  }
+  return { ...watched, keys: [...keys] };
+}
+
+/** A reader takes these for the same name, so an impostor could use any. */
+function spelling(name: string): string {
+  return tidyText(name.normalize("NFKC")).toLowerCase().replace(/\/$/, "");
+}
+
+function successionNotice({ index, statement }: Examined): MonitorFinding[] {
+  if (statement?.after === undefined || !isSuccession(statement)) return [];
+  const { origin, size } = statement.after;
+  const message = `Entry ${index}, by ${statement.issuer}, says that this log succeeds ${origin}, last known at size ${size}.`;
+  return [{ level: "notice", kind: "succession", message, index }];
+}

@@ -1,0 +1,78 @@
+/** Are the notary's keys those of the monitored log? */
+import { followKeys, isInUse, namesKeys } from "../../log-keys/follow.ts";
+import { generationsOf, keysFingerprint } from "../../log-keys/history.ts";
+import { acceptsLog, type Policy } from "../../tlog/policy.ts";
+import type { Trust } from "../../trust.ts";
+import { followPin, keysToPin, type LogKeys, sameKeys, showsPin } from "../known-logs.ts";
+import { headOf } from "./log.ts";
+import { Alarm, type MonitorState, type Observed } from "./result.ts";
+
+interface Known {
+  readonly state?: MonitorState | undefined;
+  readonly trust?: Trust | undefined;
+  readonly policy?: Policy | undefined;
+}
+
+/** The keys to remember. @throws Alarm */
+export function checkKeys(shown: LogKeys, { state, trust, policy }: Known, observed: Observed): LogKeys {
+  const { origin } = shown;
+  if (state !== undefined) checkChange(state, shown, trust);
+  if (trust !== undefined && !names(followKeys(trust, shown), shown))
+    throw new Alarm("keys", `The trust file does not name the keys that the notary shows for the log ${origin}.`);
+  const unstolen = generationsOf(shown).filter(({ stolenSince }) => stolenSince === undefined);
+  if (
+    policy !== undefined &&
+    !acceptsLog(
+      policy,
+      unstolen.flatMap(({ verifierKeys }) => verifierKeys),
+    )
+  )
+    throw new Alarm("keys", `The policy does not name the keys that the notary shows for the log ${origin}.`);
+  if (trust === undefined && (policy?.logs.length ?? 0) === 0)
+    observed.notCovered.push(
+      "Whose log this is: its keys are those seen at first contact, and no trust file confirms them.",
+    );
+  if (state !== undefined && !sameKeys(state.keys, shown)) {
+    const by = showsPin(followPin(state.keys, shown), shown)
+      ? "The old keys signed the new ones"
+      : "The trust file names the new ones";
+    const message = `The log's keys were replaced. ${by}; their fingerprint is ${keysFingerprint(shown)}.`;
+    observed.findings.push({
+      level: "notice",
+      kind: "key_change",
+      message,
+      index: shown.earlierKeys?.at(-1)?.lastSize,
+    });
+  }
+  return keysToPin(shown);
+}
+
+function checkChange({ keys, checkpoint }: MonitorState, shown: LogKeys, trust: Trust | undefined): void {
+  const { origin } = keys;
+  const lastSize = shown.earlierKeys?.find((one) => sameKeys(keys, { ...one, origin }))?.lastSize;
+  const { size } = headOf(checkpoint);
+  if (lastSize !== undefined && size > lastSize)
+    throw new Alarm(
+      "fork",
+      `The log's old keys ended at size ${lastSize}, yet they signed a checkpoint of size ${size}.`,
+      [checkpoint],
+    );
+  const followed = followPin(keys, shown);
+  if (showsPin(followed, shown)) return;
+  if (generationsOf(keys).some((one) => sameKeys(shown, { ...one, origin })))
+    throw new Alarm(
+      "keys",
+      "The notary shows keys that were replaced. It runs on an old copy, or somebody else has those keys.",
+    );
+  if (trust !== undefined && names(trust, shown)) return;
+  const what =
+    followed.stolenSince === undefined
+      ? "The notary shows other keys than before, and the old ones did not sign them."
+      : `The log's keys may have been stolen since ${followed.stolenSince}, so their signature does not confirm the new ones.`;
+  const cure = "Get a new trust file from the agency by another way, and monitor with that.";
+  throw new Alarm("keys", `${what} Their fingerprint is ${keysFingerprint(shown)}. ${cure}`);
+}
+
+function names({ logs }: Trust, shown: LogKeys): boolean {
+  return logs.some((log) => log.origin === shown.origin && isInUse(log) && namesKeys(log, shown));
+}

@@ -1,0 +1,110 @@
+/** The log that a notary serves now: its keys, its newest checkpoint, and the tree behind that. */
+import { decodeUtf8, equalBytes } from "../../bytes.ts";
+import { AttestryError } from "../../errors.ts";
+import { generationsOf } from "../../log-keys/history.ts";
+import { parseCheckpoint } from "../../note/checkpoint.ts";
+import { checkNote, parseNote } from "../../note/note.ts";
+import type { QuotedCheckpoint } from "../../note/quoted.ts";
+import { parseVerifierKey } from "../../note/vkey.ts";
+import { maxNoteLength } from "../../statement/evidence.ts";
+import { type ProofFile, parseProofFile } from "../../statement/proof-file.ts";
+import { readCheckpoint } from "../answer.ts";
+import { createSend, type HttpOptions, type Send } from "../http.ts";
+import { type LogKeys, sameKeys } from "../known-logs.ts";
+import { pause, withinRate } from "../many.ts";
+import { createNotaryClient, type NotaryClient } from "../notary-client.ts";
+import type { NotaryStatus } from "../resources.ts";
+import { Alarm, reasonOf } from "./result.ts";
+import { openTree, type Tree } from "./tree.ts";
+
+export interface Source {
+  readonly notary: NotaryClient;
+  readonly status: NotaryStatus;
+  readonly send: Send;
+  proofOf(index: number): Promise<ProofFile>;
+}
+
+export interface SignedHead extends QuotedCheckpoint {
+  readonly note: string;
+}
+
+export interface ServedLog extends Source {
+  readonly head: SignedHead;
+  readonly tree: Tree;
+}
+
+/** Seconds for a notary to catch up with the others that share its log. */
+const catchUp = 1;
+
+export async function openSource(options: HttpOptions): Promise<Source> {
+  const notary = createNotaryClient(options);
+  const send = createSend(options);
+  const status = await withinRate(() => notary.status()).catch((error: AttestryError) => {
+    throw error.code === "VERIFY_UNTRUSTED" ? new Alarm("keys", error.message) : error;
+  });
+  return {
+    notary,
+    status,
+    send: (exchange) => withinRate(() => send(exchange)),
+    proofOf: async (index) => parseProofFile(await withinRate(() => notary.proofFile(index))),
+  };
+}
+
+/** @param expected the largest size that the log is known to have had; a smaller checkpoint is asked for again */
+export async function fetchHead(source: Source, expected = 0): Promise<SignedHead> {
+  const { send, notary, status } = source;
+  const bytes = await send({ path: "/log/checkpoint", limit: maxNoteLength, headers: { "cache-control": "no-cache" } });
+  const head = headOf(decodeUtf8(bytes, "MALFORMED_NOTE"));
+  const problem = await readCheckpoint(bytes, status).then(() => undefined, reasonOf);
+  if (problem !== undefined || head.origin !== status.origin) {
+    if (!sameKeys(status, await notary.status()))
+      throw new AttestryError("UNAVAILABLE_SERVER", "The log's keys changed while it was being read.");
+    throw new Alarm("checkpoint", `The notary's checkpoint is not valid. ${problem ?? "It is of another log."}`, [
+      head.note,
+    ]);
+  }
+  return head.size >= expected ? head : pause(catchUp).then(() => fetchHead(source));
+}
+
+export async function openLog(source: Source, head: SignedHead): Promise<ServedLog> {
+  return { ...source, head, tree: await openTree(source.send, head) };
+}
+
+/** Checks no signature. @throws MALFORMED_NOTE, MALFORMED_CHECKPOINT */
+export function headOf(note: string): SignedHead {
+  return { ...parseCheckpoint(parseNote(note).text), note };
+}
+
+/** A checkpoint from elsewhere, which a key of the log must have signed. @throws MALFORMED_*, VERIFY_* */
+export async function readSignedHead(note: string, keys: LogKeys): Promise<SignedHead> {
+  const head = headOf(note);
+  if (head.origin !== keys.origin) throw new AttestryError("VERIFY_UNTRUSTED", `It is of the log ${head.origin}.`);
+  await checkNote(
+    parseNote(note),
+    generationsOf(keys).flatMap(({ verifierKeys }) => verifierKeys.map(parseVerifierKey)),
+  );
+  return head;
+}
+
+/**
+ * What two checkpoints show by themselves, so that a notary cannot hide it by withholding tiles.
+ * @param whose begins a sentence about the other checkpoint @throws Alarm
+ */
+export function compareHeads(head: SignedHead, other: SignedHead, whose: string): void {
+  if (other.size > head.size) {
+    const message = `${whose} has size ${other.size}, and the notary's has only ${head.size}. The log lost entries, or an old copy of it is served.`;
+    throw new Alarm("rollback", message, [other.note, head.note]);
+  }
+  if (other.size === head.size && !equalBytes(other.rootHash, head.rootHash)) throw fork(head, other, whose);
+}
+
+/** As `compareHeads`, with the tree. @throws Alarm when the log does not extend the other checkpoint */
+export async function checkExtends({ head, tree }: ServedLog, other: SignedHead, whose: string): Promise<void> {
+  compareHeads(head, other, whose);
+  if (!(await tree.startsWith(other))) throw fork(head, other, whose);
+}
+
+function fork(head: SignedHead, other: SignedHead, whose: string): Alarm {
+  const message = `${whose} has size ${other.size}, and the notary's of size ${head.size} does not extend it. The log has signed two histories.`;
+  return new Alarm("fork", message, [other.note, head.note]);
+}

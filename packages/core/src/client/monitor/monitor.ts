@@ -1,0 +1,168 @@
+/** One pass of a monitor over a log. It needs no account, changes nothing, and believes only what it can check. */
+import { AttestryError } from "../../errors.ts";
+import type { Policy } from "../../tlog/policy.ts";
+import { emptyTrust, type Trust } from "../../trust.ts";
+import type { HttpOptions } from "../http.ts";
+import { followPin } from "../known-logs.ts";
+import type { LedgerNode } from "../ledger-nodes.ts";
+import { checkAnchors, listAnchors } from "./anchors.ts";
+import { createEntryReader } from "./entries.ts";
+import { checkKeys } from "./keys.ts";
+import {
+  checkExtends,
+  compareHeads,
+  fetchHead,
+  headOf,
+  openLog,
+  openSource,
+  readSignedHead,
+  type SignedHead,
+  type Source,
+} from "./log.ts";
+import { Alarm, entryRange, type MonitorFinding, type MonitorState, type Observed, reasonOf } from "./result.ts";
+import { explainOtherLog } from "./succession.ts";
+import { checkWitnesses, gatherCosigned } from "./witnesses.ts";
+
+export interface MonitorOptions extends Omit<HttpOptions, "token"> {
+  /** From the last pass; undefined for the first. */
+  readonly state?: MonitorState | undefined;
+  /** For the first pass: a signed checkpoint that the log must extend. Entries before it are not read. */
+  readonly from?: string | undefined;
+  readonly trust?: Trust | undefined;
+  /** Its witnesses and quorum replace the trust's. Those with an address are asked what they have seen. */
+  readonly policy?: Policy | undefined;
+  readonly ledgers?: readonly LedgerNode[] | undefined;
+  /** Names, or thumbprint URIs of keys, whose entries are listed. */
+  readonly issuers?: readonly string[] | undefined;
+  /** The pass ends with the bundle in which it has listed so many entries and findings. Default 10,000. */
+  readonly mostListed?: number | undefined;
+  /** Ends the pass after the current bundle. */
+  readonly signal?: AbortSignal | undefined;
+  readonly onProgress?: ((next: number, size: number) => void) | undefined;
+}
+
+export interface MonitorPass {
+  readonly verdict: "consistent" | "alarm" | "incomplete";
+  readonly observed: Readonly<Observed>;
+  /** For the next pass. Its checkpoint always extends the last one. Undefined while the log was never read. */
+  readonly state: MonitorState | undefined;
+  /** Whether the pass ended at its limit, so that the next should follow at once. */
+  readonly hasMore: boolean;
+}
+
+/** Entries in a pass: a run that is killed loses a few minutes at most. */
+const mostRead = 1_000_000;
+
+/** Whatever a notary answers is a finding, never an exception. @throws USAGE for a wrong address or `from` */
+export async function monitorLog(options: MonitorOptions): Promise<MonitorPass> {
+  let { state } = options;
+  const observed: Observed = {
+    origin: state?.keys.origin,
+    cosigned: [],
+    anchors: [],
+    entries: [],
+    findings: [],
+    notCovered: [],
+  };
+  let hasMore = false;
+  try {
+    for await (const reached of examineLog(options, observed)) state = reached;
+    const isBehind = (state?.next ?? 0) < (observed.size ?? 0);
+    hasMore = isBehind && !options.signal?.aborted;
+    if (isBehind && !hasMore)
+      observed.findings.push({
+        level: "unknown",
+        kind: "interrupted",
+        message: "The monitor was stopped. The next run continues.",
+      });
+  } catch (error) {
+    observed.findings.push(findingOf(error));
+    observed.notCovered.unshift("Everything that this report does not list as checked: the pass ended early.");
+  }
+  if (state !== undefined) observed.notCovered.push(...gapsOf(state, observed.size ?? 0));
+  observed.notCovered.push(
+    "The files themselves, whether signers are who their names say, and anchors that the notary does not list.",
+  );
+  const has = (level: MonitorFinding["level"]): boolean => observed.findings.some((one) => one.level === level);
+  return { verdict: has("alarm") ? "alarm" : has("unknown") ? "incomplete" : "consistent", observed, state, hasMore };
+}
+
+/** Yields the state each time that more is known. */
+async function* examineLog(options: MonitorOptions, observed: Observed): AsyncGenerator<MonitorState> {
+  const { state: before, trust = emptyTrust, policy, ledgers, mostListed = 10_000 } = options;
+  const source = await openSource(options);
+  const { status } = source;
+  observed.origin ??= status.origin;
+  observed.notaryVersion = String(status.version).slice(0, 64);
+  if (before !== undefined) {
+    if (before.keys.origin !== status.origin) throw await explainOtherLog(source, before);
+    const followed = followPin(before.keys, status);
+    if (followed.stolenSince !== undefined) yield { ...before, keys: followed }; // the thief must not be believed later
+  }
+  const keys = checkKeys(status, options, observed);
+  const saved = before === undefined ? await readStart(options.from, source) : headOf(before.checkpoint);
+
+  // What others have seen is gathered before the checkpoint, so a log that is growing has all of it.
+  const cosigned = await gatherCosigned(source, policy, observed);
+  const anchors = await listAnchors(source, before?.anchored ?? [], observed);
+  const head = await fetchHead(source, Math.max(...[saved, ...cosigned, ...anchors].map((one) => one?.size ?? 0)));
+  Object.assign(observed, { checkpoint: head.note, size: head.size });
+  const whose = "The saved checkpoint";
+  if (saved !== undefined) compareHeads(head, saved, whose);
+  const log = await openLog(source, head);
+  if (saved === undefined)
+    observed.notCovered.push("Changes to the log before this pass: there is no earlier checkpoint.");
+  else await checkExtends(log, saved, whose);
+  observed.extends = saved?.size;
+
+  const { first = saved?.size ?? 0, next = first, unchecked = 0, anchored = [] } = before ?? {};
+  const watched = [...new Set(options.issuers)].map(
+    (issuer) => before?.watched.find((one) => one.issuer === issuer) ?? { issuer, since: next, keys: [] },
+  );
+  let state: MonitorState = { keys, checkpoint: head.note, first, next, unchecked, anchored, watched };
+  yield state;
+
+  await checkWitnesses(log, cosigned, { rule: policy ?? trust, due: Math.max(saved?.size ?? 0, 1) }, observed);
+  await checkAnchors(log, anchors, { trust, ledgers }, observed);
+  const newest = new Map([...anchored, ...observed.anchors].map(({ place, size }) => [place, { place, size }]));
+  state = { ...state, anchored: [...newest.values()] };
+  yield state;
+
+  const readBundle = createEntryReader(log, trust, observed);
+  while (state.next < Math.min(head.size, next + mostRead) && !options.signal?.aborted) {
+    state = await readBundle(state);
+    yield state;
+    options.onProgress?.(state.next, head.size);
+    if (observed.entries.length + observed.findings.length >= mostListed) return;
+  }
+}
+
+async function readStart(note: string | undefined, { status }: Source): Promise<SignedHead | undefined> {
+  try {
+    return note === undefined ? undefined : await readSignedHead(note, status);
+  } catch (cause) {
+    throw new AttestryError(
+      "USAGE",
+      `The checkpoint to start from is not one of the log ${status.origin}. ${reasonOf(cause)}`,
+      { cause },
+    );
+  }
+}
+
+function findingOf(error: unknown): MonitorFinding {
+  if (error instanceof Alarm) return error.finding;
+  if (error instanceof AttestryError && error.code === "USAGE" && error.data["status"] === undefined) throw error;
+  // Also for an answer of the wrong shape: a notary must not be able to end its monitor.
+  const message = error instanceof AttestryError ? error.message : `The notary's answer cannot be read (${error}).`;
+  return { level: "unknown", kind: "unreachable", message };
+}
+
+function* gapsOf({ first, next, unchecked, watched }: MonitorState, size: number): Generator<string> {
+  if (first > 0) yield `${entryRange(0, first)}: monitoring began after that.`;
+  if (next < size) yield `${entryRange(next, size)}: not read yet.`;
+  if (unchecked > 0) yield `Signatures that could not be checked, in this pass or earlier ones: ${unchecked}.`;
+  for (const { issuer, since, keys } of watched) {
+    if (since > first) yield `${entryRange(first, since)}: not searched for ${issuer}.`;
+    if (keys.length === 0) yield `No entry of ${issuer} was seen so far. If there should be one, check the spelling.`;
+  }
+}

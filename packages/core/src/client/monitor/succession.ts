@@ -1,0 +1,73 @@
+/** A successor log takes over the entries of an older copy, and names its predecessor in the next one. */
+import { encodeHex } from "../../bytes.ts";
+import { generationsOf } from "../../log-keys/history.ts";
+import { parseVerifierKey } from "../../note/vkey.ts";
+import { parseStatement, type Statement } from "../../statement/statement.ts";
+import { collectEntries } from "../find.ts";
+import type { LogKeys } from "../known-logs.ts";
+import { fetchHead, headOf, openLog, type ServedLog, type Source } from "./log.ts";
+import { Alarm, entryRange, type MonitorState, reasonOf } from "./result.ts";
+
+const subject = "predecessor";
+const contentType = "application/vnd.attestry.succession+json";
+
+export function isSuccession(statement: Pick<Statement, "subject" | "contentType">): boolean {
+  return statement.subject === subject && statement.contentType === contentType;
+}
+
+/** What to report when the notary serves another log than the monitored one. */
+export async function explainOtherLog(source: Source, state: MonitorState): Promise<Alarm> {
+  const fact = `The notary serves the log ${source.status.origin} in place of ${state.keys.origin}.`;
+  const next = "Keep this state file as evidence, and monitor the new log with another.";
+  let why = "Nothing shows that it is a successor.";
+  try {
+    const log = await openLog(source, await fetchHead(source));
+    const told = await describeSuccession(log, state);
+    if (told !== undefined)
+      return new Alarm("succession", `${fact} ${told} ${next}`, [state.checkpoint, log.head.note]);
+  } catch (error) {
+    why = `Whether it is a successor is not known: ${error instanceof Alarm ? error.message : reasonOf(error)}`;
+  }
+  return new Alarm("another_log", `${fact} ${why} Check the address. ${next}`, [state.checkpoint]);
+}
+
+async function describeSuccession(log: ServedLog, state: MonitorState): Promise<string | undefined> {
+  const saved = headOf(state.checkpoint);
+  const found = await findSuccession(log, saved.origin);
+  if (found === undefined) return undefined;
+  const { index, lastKnown } = found;
+  const known = publicKeysOf(state.keys);
+  const keys = publicKeysOf(log.status).some((one) => known.includes(one))
+    ? "It has the old log's keys."
+    : "It does not have the old log's keys, so anybody could have made it.";
+  const entries = (await log.tree.startsWith(saved))
+    ? "It has all entries that this monitor has seen."
+    : index < saved.size
+      ? `${entryRange(index, saved.size)} of the old log, which this monitor has seen, did not come along.`
+      : "Its entries are not the ones that this monitor has seen.";
+  return `Its entry ${index} names that log as its predecessor, last known at size ${lastKnown}. ${keys} ${entries}`;
+}
+
+/** The search only says where to look; the entry itself is read from the tree. */
+async function findSuccession(
+  { notary, tree }: ServedLog,
+  origin: string,
+): Promise<{ index: number; lastKnown: number } | undefined> {
+  const own = (await notary.listIssuers()).flatMap(({ isNotary, issuer }) => (isNotary && issuer) || []);
+  const { entries } = await collectEntries(notary, { subject }, 100);
+  // Any issuer can register such a statement, so the notary's own comes first.
+  const inOrder = entries.toSorted((a, b) => Number(own.includes(b.issuer)) - Number(own.includes(a.issuer)));
+  for (const { index } of inOrder.filter((one) => isSuccession(one) && one.index < tree.size)) {
+    const [entry = new Uint8Array()] = await tree.entriesFrom(index);
+    const statement = parseStatement(entry);
+    if (isSuccession(statement) && statement.after?.origin === origin)
+      return { index, lastKnown: statement.after.size };
+  }
+  return undefined;
+}
+
+/** Each generation's checkpoint keys, without the log's name. */
+function publicKeysOf(keys: LogKeys): string[] {
+  const bytesOf = (vkey: string): string => encodeHex(parseVerifierKey(vkey).publicKey.bytes);
+  return generationsOf(keys).map(({ verifierKeys }) => verifierKeys.map(bytesOf).sort().join());
+}

@@ -1,0 +1,104 @@
+/**
+ * The tree behind a checkpoint, read from its tiles (C2SP tlog-tiles). Nothing is returned before it is checked: the
+ * right edge against the root hash, each full tile against the one above it, and each entry against its tile.
+ */
+import { equalBytes } from "../../bytes.ts";
+import { AttestryError } from "../../errors.ts";
+import { hashLength, leafHash } from "../../merkle/hash.ts";
+import {
+  type ExpandedTile,
+  entriesPath,
+  expandTile,
+  fullWidth,
+  nodeFromTile,
+  parseEntryBundle,
+  tilePath,
+  tileWidth,
+} from "../../merkle/tile.ts";
+import { treeRoot } from "../../merkle/tree.ts";
+import type { QuotedCheckpoint } from "../../note/quoted.ts";
+import type { Send } from "../http.ts";
+import { Alarm } from "./result.ts";
+
+type Head = Pick<QuotedCheckpoint, "size" | "rootHash">;
+
+/** Methods throw an `Alarm` for data that the checkpoint does not cover, and the errors of `Send`. */
+export interface Tree {
+  readonly size: number;
+  /** Whether that tree is the beginning of this one. */
+  startsWith(head: Head): Promise<boolean>;
+  /** The entries from `index` to the end of its bundle. */
+  entriesFrom(index: number): Promise<Uint8Array[]>;
+}
+
+const tileHeight = 8;
+const tilesKept = 64;
+
+export async function openTree(send: Send, { size, rootHash }: Head): Promise<Tree> {
+  async function fetchTile(level: number, index: number): Promise<ExpandedTile> {
+    const width = tileWidth(level, index, size);
+    const path = `/log/${tilePath(level, index, width)}`;
+    const bytes = await send({ path, limit: fullWidth * hashLength });
+    if (bytes.length !== width * hashLength)
+      throw new AttestryError("MALFORMED_TILE", `The answer to ${path} is not a tile.`);
+    return expandTile(bytes);
+  }
+
+  const edge = await readEdge(size, fetchTile);
+  if (!equalBytes(rootOf(size, edge), rootHash))
+    throw new Alarm("tile", `The tiles that the notary serves do not lead to its checkpoint of size ${size}.`);
+  const kept = new Map<string, ExpandedTile>();
+
+  async function tileAt(level: number, index: number): Promise<ExpandedTile> {
+    const name = tilePath(level, index, fullWidth);
+    const known = tileWidth(level, index, size) < fullWidth ? edge[level] : kept.get(name);
+    if (known !== undefined) return known;
+    const [tile, above] = await Promise.all([
+      fetchTile(level, index),
+      tileAt(level + 1, Math.floor(index / fullWidth)),
+    ]);
+    if (!equalBytes(tile.rows[tileHeight] as Uint8Array, nodeFromTile(above, 0, index)))
+      throw new Alarm("tile", `The notary serves a ${name} that its checkpoint of size ${size} does not cover.`);
+    if (kept.size >= tilesKept) kept.clear();
+    kept.set(name, tile);
+    return tile;
+  }
+
+  return {
+    size,
+    startsWith: async (head) =>
+      head.size <= size && equalBytes(rootOf(head.size, await readEdge(head.size, tileAt)), head.rootHash),
+    async entriesFrom(index) {
+      const bundle = Math.floor(index / fullWidth);
+      const width = tileWidth(0, bundle, size);
+      const [tile, bytes] = await Promise.all([
+        tileAt(0, bundle),
+        send({ path: `/log/${entriesPath(bundle, width)}` }),
+      ]);
+      const entries = parseEntryBundle(bytes, width);
+      const wrong = entries.findIndex((entry, at) => !equalBytes(leafHash(entry), nodeFromTile(tile, 0, at)));
+      if (wrong < 0) return entries.slice(index % fullWidth);
+      throw new Alarm(
+        "tile",
+        `The notary serves another entry ${bundle * fullWidth + wrong} than the one that its checkpoint covers.`,
+      );
+    },
+  };
+}
+
+/** For each level of tiles, the one in which the tree of that size ends; none where it ends with a full one. */
+function readEdge(
+  size: number,
+  read: (level: number, index: number) => Promise<ExpandedTile>,
+): Promise<(ExpandedTile | undefined)[]> {
+  const tiles: (Promise<ExpandedTile> | undefined)[] = [];
+  for (let hashes = size; hashes > 0; hashes = Math.floor(hashes / fullWidth))
+    tiles.push(hashes % fullWidth === 0 ? undefined : read(tiles.length, Math.floor(hashes / fullWidth)));
+  return Promise.all(tiles);
+}
+
+function rootOf(size: number, edge: readonly (ExpandedTile | undefined)[]): Uint8Array {
+  return treeRoot(size, (level, index) =>
+    nodeFromTile(edge[Math.floor(level / tileHeight)] as ExpandedTile, level, index),
+  );
+}

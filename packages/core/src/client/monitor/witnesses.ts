@@ -1,0 +1,122 @@
+/** Did witnesses cosign the same history that the monitor is shown? */
+import { decodeUtf8, encodeHex, encodeUtf8 } from "../../bytes.ts";
+import { sha256 } from "../../crypto/index.ts";
+import { isAttestryError } from "../../errors.ts";
+import { checkNote, parseNote } from "../../note/note.ts";
+import { describeGroup, groupOf, satisfies, type WitnessRule } from "../../note/quorum.ts";
+import { parseVerifierKey, type VerifierKey } from "../../note/vkey.ts";
+import { maxNoteLength } from "../../statement/evidence.ts";
+import type { Policy } from "../../tlog/policy.ts";
+import { knownSigners } from "../../verify/tree.ts";
+import { createSend } from "../http.ts";
+import { checkExtends, readSignedHead, type ServedLog, type SignedHead, type Source } from "./log.ts";
+import { entryRange, type Observed, reasonOf } from "./result.ts";
+
+export interface SeenHead extends SignedHead {
+  /** Begins a sentence about it. */
+  readonly whose: string;
+}
+
+/**
+ * Checkpoints that witnesses cosigned: from themselves where the policy has their addresses, and from the notary's
+ * proofs, since its newest checkpoint may not be cosigned yet. Addresses that the notary names are never contacted.
+ */
+export async function gatherCosigned(
+  source: Source,
+  policy: Policy | undefined,
+  observed: Observed,
+): Promise<SeenHead[]> {
+  const { status } = source;
+  const seen: SeenHead[] = [];
+  const path = `/${encodeHex(sha256(encodeUtf8(status.origin)))}/checkpoint`; // C2SP tlog-witness, for monitors
+  const urls = new Map(policy?.witnesses.map(({ text, name }) => [policy.urls.get(text), name]));
+  for (const [url, name] of urls) {
+    if (url === undefined) continue;
+    try {
+      const note = decodeUtf8(await createSend({ url, timeout: 10_000 })({ path, limit: maxNoteLength }));
+      seen.push({ ...(await readSignedHead(note, status)), whose: `The checkpoint at the witness ${name}` });
+    } catch (error) {
+      if (!isAttestryError(error)) throw error;
+      observed.notCovered.push(
+        `What the witness ${name} has seen: it showed no checkpoint of this log (${error.code}).`,
+      );
+    }
+  }
+  if (seen.length === 0)
+    observed.notCovered.push("Whether others are shown a different log: no witness answered directly.");
+  for (const size of new Set(status.witnesses?.map(({ lastSize }) => lastSize).filter((size) => size > 0))) {
+    try {
+      for (const note of (await source.proofOf(size - 1)).receipts.flatMap(({ evidence }) => evidence.checkpoint ?? []))
+        seen.push({
+          ...(await readSignedHead(decodeUtf8(note), status)),
+          whose: `The checkpoint in the proof of entry ${size - 1}`,
+        });
+    } catch (error) {
+      observed.notCovered.push(`The cosignatures in the proof of entry ${size - 1}: ${reasonOf(error)}`);
+    }
+  }
+  return seen;
+}
+
+interface Expected {
+  readonly rule: WitnessRule;
+  /** The quorum has had time to cosign a tree of this size. */
+  readonly due: number;
+}
+
+/** @throws Alarm when a witness has seen another history */
+export async function checkWitnesses(
+  log: ServedLog,
+  seen: readonly SeenHead[],
+  { rule, due }: Expected,
+  observed: Observed,
+): Promise<void> {
+  for (const head of seen) await checkExtends(log, head, head.whose);
+  const { witnesses: shown = [] } = log.status;
+  for (const { name } of shown.filter(({ code }) => code === "VERIFY_CONSISTENCY")) {
+    const message = `The notary says that the witness ${name} refuses to cosign, since it has seen another history of the log.`;
+    observed.findings.push({ level: "alarm", kind: "cosignature", message });
+  }
+  const keys =
+    rule.witnesses.length > 0
+      ? rule.witnesses
+      : shown.flatMap(({ verifierKeys }) => verifierKeys.map(parseVerifierKey));
+  if (keys.length === 0) return void observed.notCovered.push("Cosignatures: the log has no witness.");
+  if (rule.witnesses.length === 0) observed.notCovered.push("Who the witnesses are: only the notary names them.");
+
+  // Largest first: whoever cosigned a tree has cosigned its beginning.
+  const signers: VerifierKey[] = [];
+  let covered = 0;
+  for (const head of [log.head, ...seen].sort((a, b) => b.size - a.size)) {
+    for (const key of await cosignersOf(head, keys, observed)) {
+      if (!signers.some(({ name }) => name === key.name))
+        observed.cosigned.push({ witness: key.name, size: head.size });
+      signers.push(key);
+    }
+    if (signers.length > 0 && satisfies(signers, groupOf(rule))) covered = Math.max(covered, head.size);
+  }
+  if (covered === log.head.size) return;
+  const lacking = `${entryRange(covered, log.head.size)}: too few witnesses have cosigned so far`;
+  if (rule.quorum === 0 || covered >= due) observed.notCovered.push(`${lacking}.`);
+  else
+    observed.findings.push({
+      level: "unknown",
+      kind: "cosignature",
+      message: `${lacking}; ${describeGroup(groupOf(rule))} required.`,
+    });
+}
+
+async function cosignersOf(
+  head: SignedHead,
+  keys: readonly VerifierKey[],
+  { findings }: Observed,
+): Promise<readonly VerifierKey[]> {
+  const note = parseNote(head.note);
+  try {
+    return knownSigners(note, keys).length === 0 ? [] : (await checkNote(note, keys)).verified;
+  } catch (error) {
+    const message = `A cosignature on the checkpoint of size ${head.size} is not valid. ${reasonOf(error)}`;
+    findings.push({ level: "alarm", kind: "cosignature", message, evidence: [head.note] });
+    return [];
+  }
+}
