@@ -1,6 +1,7 @@
 /** Are the notary's keys those of the monitored log? */
-import { followKeys, isInUse, namesKeys } from "../../log-keys/follow.ts";
+import { followKeys, namesKeys } from "../../log-keys/follow.ts";
 import { generationsOf, keysFingerprint } from "../../log-keys/history.ts";
+import { isInUse } from "../../log-keys/pins.ts";
 import { acceptsLog, type Policy } from "../../tlog/policy.ts";
 import type { Trust } from "../../trust.ts";
 import { followPin, keysToPin, type LogKeys, sameKeys, showsPin } from "../known-logs.ts";
