@@ -70,6 +70,7 @@ export type ErrorCode =
   | "VERIFY_ANCHOR_MEMBERS"
   | "VERIFY_TIME_STAMP"
   | "VERIFY_AFTER"
+  | "VERIFY_RENEWAL"
   | "VERIFY_REGISTER"
   | "VERIFY_EVIDENCE_NONE"
   | "VERIFY_EVIDENCE_SIGNATURE"
@@ -182,6 +183,7 @@ export const errorCatalogue: Readonly<Record<ErrorCode, CodeFacts>> = {
   VERIFY_AFTER: failed(
     "The checkpoint beside the statement is not the one that it quotes, or its signature is not valid.",
   ),
+  VERIFY_RENEWAL: failed("A renewal does not cover its proof, or what was to be renewed is damaged or changed."),
   VERIFY_REGISTER: failed("A step of a register was not allowed by its rules, or the steps do not lead to the record."),
   VERIFY_EVIDENCE_NONE: failed("The recording has no hardware evidence, and the trust file requires it."),
   VERIFY_EVIDENCE_SIGNATURE: failed("A signature on the hardware evidence or its collateral is not valid."),

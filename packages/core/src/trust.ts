@@ -2,6 +2,7 @@
  * What a verifier relies on, as a trust file states it (JSON; docs/format/README.md). A verdict names the part of it that
  * each check rested on; what the file does not name is not trusted.
  */
+
 import { parseEvmLedger } from "./anchor/evm/trusted.ts";
 import type { TrustedLedger } from "./anchor/finding.ts";
 import { parseTrustedLedger } from "./anchor/trusted.ts";
@@ -10,8 +11,9 @@ import { parseThumbprintUri } from "./cose/key.ts";
 import { parseTrustedCode, type TrustedCode } from "./evidence/trusted-code.ts";
 import type { WitnessRule } from "./note/quorum.ts";
 import { parseVerifierKey, signatureType, type VerifierKey } from "./note/vkey.ts";
-import { parseQuorum } from "./trust-quorum.ts";
+import { parseRenewalRule, type RenewalRule } from "./renewal/rule.ts";
 import { asCount, asList, asObject, asString, asTexts, asTime, attempt, parseJson, refuse } from "./trust-members.ts";
+import { parseQuorum } from "./trust-quorum.ts";
 import { parsePemCertificates } from "./x509/pem.ts";
 
 /** A log that may vouch for entries. Every key of `verifierKeys` must have signed a checkpoint. */
@@ -61,6 +63,8 @@ export interface Trust extends WitnessRule {
   readonly cameraRoots?: readonly Uint8Array[] | undefined;
   /** Code that may sign recordings, as hardware measured it. With any, a recording needs evidence of one of them. */
   readonly evidence?: readonly TrustedCode[] | undefined;
+  /** What has become weak, and whose renewals make up for it. */
+  readonly renewals?: readonly RenewalRule[] | undefined;
 }
 
 /** Trust in nothing: the starting point of a verifier without a trust file, which then adds the logs that it has pinned. */
@@ -90,6 +94,7 @@ export function parseTrustFile(text: string): Trust {
     "timeStampRoots",
     "cameraRoots",
     "evidence",
+    "renewals",
   ]);
   const logs = asList(file["logs"], "logs").map(parseLog);
   const witnesses = asTexts(file["witnesses"], "witnesses").map((vkey, at) => parseKey(vkey, `witnesses[${at}]`));
@@ -115,6 +120,7 @@ export function parseTrustFile(text: string): Trust {
         }),
     timeStampRoots: parseRoots(file["timeStampRoots"], "timeStampRoots"),
     ...(file["cameraRoots"] !== undefined && { cameraRoots: parseRoots(file["cameraRoots"], "cameraRoots") }),
+    ...(file["renewals"] !== undefined && { renewals: asList(file["renewals"], "renewals").map(parseRenewalRule) }),
     ...(file["evidence"] !== undefined && { evidence: asList(file["evidence"], "evidence").map(parseTrustedCode) }),
   };
 }

@@ -1,4 +1,5 @@
 /** Builds the notary over one data folder: admission, sequencer, store, proofs and witnesses. */
+
 import {
   AttestryError,
   emptyTrust,
@@ -30,6 +31,7 @@ import { createHistory } from "./metrics/history.ts";
 import { openLatency } from "./metrics/latency.ts";
 import { createMetrics, type Gauges } from "./metrics/metrics.ts";
 import type { Notary, NotaryOptions, NotaryStatus } from "./notary.ts";
+import { createRenewer } from "./renewal/folder.ts";
 import type { CurrentHead, LogStore } from "./storage/log-store.ts";
 import { warnOfNetworkShare } from "./storage/network-share.ts";
 import { writeAheadFiles } from "./storage/sqlite/write-ahead.ts";
@@ -181,6 +183,7 @@ async function compose(
     },
     awaitAsked: anchoring.awaitAsked,
     compareCheckpoint: (note) => continuity.checkNote(note, "A client"),
+    withRenewal: createRenewer(folder.folder, logger),
     find: (query) => findEntries(store, sequencer.head.size, query),
     entry,
     certificate: async (index, wanted) => {

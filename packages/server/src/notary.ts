@@ -106,6 +106,8 @@ export interface Notary extends Pick<Prover, "receipts" | "receipt" | "receiptOf
    * @throws MALFORMED_*, VERIFY_* when this log's keys did not sign it
    */
   compareCheckpoint(note: Uint8Array): Promise<boolean>;
+  /** The proof of that entry with its renewal, if it has one. */
+  withRenewal(proof: Uint8Array, index: number): Promise<Uint8Array>;
   find(query: EntryQuery): Promise<FoundPage>;
   /** @throws NOT_FOUND */
   entry(index: number): Promise<FoundEntry>;

@@ -1,4 +1,5 @@
 /** `attestry verify`: checks files against their proofs, and says what each verdict rests on. */
+
 import { existsSync, statSync } from "node:fs";
 import { resolve } from "node:path";
 import { AttestryError, isAttestryError, isProofFileName } from "@attestry/core";
@@ -16,6 +17,7 @@ import { cameraSignature } from "../recording/camera.ts";
 import { openRecordingNote } from "../recording/open.ts";
 import { createRows } from "../recording/rows.ts";
 import { findSegments } from "../recording/segments.ts";
+import { rehasher } from "../renew/rehash.ts";
 import { dataFolder, nodeUrl, serverUrl } from "../settings/settings.ts";
 import { type Output, plain, printError, quoted } from "../terminal/output.ts";
 import { createProgress, followTotals } from "../terminal/progress.ts";
@@ -219,8 +221,9 @@ async function judge(
   path: string | undefined,
   whole: Uint8Array,
   place: ProofPlace | undefined,
-  means: VerifyMeans,
+  given: VerifyMeans,
 ): Promise<FileReport> {
+  const means = { ...given, rehash: path === undefined ? undefined : rehasher(path, whole) };
   const credential = await readCredentialFile(path);
   const digest = credential?.digest ?? whole;
   if (place === undefined || !(place.required || existsSync(place.path))) {

@@ -1,7 +1,9 @@
 /** Merges an old proof file into a fresh one of the same entry, so that no evidence is lost. */
 import {
+  decodeCbor,
   encodeHex,
   encodeProofFile,
+  equalBytes,
   isAttestryError,
   type ProofFile,
   parseNote,
@@ -23,7 +25,7 @@ export function mergeProofs(old: ProofFile, fresh: ProofFile): Uint8Array {
   const later = old.later.filter((proof) => !said.has(entryOf(proof)));
   return encodeProofFile({
     statement: fresh.statement,
-    evidence: { ...old.evidence, ...fresh.evidence },
+    evidence: { ...old.evidence, ...fresh.evidence, renewals: mergeRenewals(old, fresh) },
     receipts: [...fresh.receipts, ...kept].slice(0, room).map((receipt) => withTreeEvidence(receipt, {})),
     later: [...fresh.later, ...later].slice(0, room),
     recording: old.recording, // the notary has only the statement
@@ -35,9 +37,26 @@ export function mergeProofs(old: ProofFile, fresh: ProofFile): Uint8Array {
 export function hasMore(fresh: ProofFile, old: ProofFile): boolean {
   const known = new Set([...old.receipts.flatMap(evidenceOf), ...old.later.map(entryOf)]);
   if (fresh.evidence.checkpointAfter !== undefined && old.evidence.checkpointAfter === undefined) return true;
-  if (hasNewerKeys(fresh, old)) return true;
+  if (hasNewerKeys(fresh, old) || renewalsBeyond(fresh.evidence.renewals, old.evidence.renewals).length > 0)
+    return true;
   if (fresh.receipts.some((receipt) => isEarlier(receipt, old.receipts))) return true;
   return [...fresh.receipts.flatMap(evidenceOf), ...fresh.later.map(entryOf)].some((piece) => !known.has(piece));
+}
+
+function mergeRenewals(old: ProofFile, fresh: ProofFile): Uint8Array[] {
+  const added = renewalsBeyond(fresh.evidence.renewals, old.evidence.renewals);
+  return [...added, ...renewalsBeyond(old.evidence.renewals, added)];
+}
+
+/** Those that are not among the known ones, nor inside one of them. */
+function renewalsBeyond(renewals: readonly Uint8Array[] = [], known: readonly Uint8Array[] = []): Uint8Array[] {
+  const all = known.flatMap(withInner);
+  return renewals.filter((one) => !all.some((other) => equalBytes(one, other)));
+}
+
+function withInner(renewal: Uint8Array): Uint8Array[] {
+  const [covered] = decodeCbor(renewal) as [Uint8Array];
+  return [renewal, ...(parseProofFile(covered).evidence.renewals ?? []).flatMap(withInner)];
 }
 
 /** Whether the log's keys were replaced between the two. */

@@ -104,7 +104,8 @@ export async function readBridge(text: string): Promise<{ readonly url: string; 
   return { url: nodeUrl(text.slice(0, at)), token: token.trim() };
 }
 
-function readAuthority(text: string): { readonly url: string; readonly roots: readonly Uint8Array[] } {
+/** Reads `--tsa URL=ROOTS.pem`. @throws USAGE, USAGE_FILE */
+export function readAuthority(text: string): { readonly url: string; readonly roots: readonly Uint8Array[] } {
   const at = text.lastIndexOf("=");
   if (at < 1 || at === text.length - 1) throw new AttestryError("USAGE", `--tsa takes URL=ROOTS.pem, not "${text}".`);
   const file = text.slice(at + 1);

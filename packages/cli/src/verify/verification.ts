@@ -6,6 +6,7 @@ import type { Check, Report, SegmentsReport, Trust, Verdict } from "@attestry/co
 import type { CameraSignature } from "@attestry/core/camera";
 import {
   type Answer,
+  type JudgeMeans,
   judge,
   type LedgerNode,
   maxLookedUp,
@@ -25,6 +26,8 @@ export interface VerifyMeans {
   readonly pins: NotedLogs;
   /** Undefined when no notary is to be asked. */
   readonly reach?: (() => Promise<Reached>) | undefined;
+  /** Hashes the file again, for a renewal. */
+  readonly rehash?: JudgeMeans["rehash"];
   /** Nodes to check anchors with. */
   readonly ledgers?: readonly LedgerNode[] | undefined;
 }

@@ -45,6 +45,8 @@ export interface JudgeMeans {
   readonly pins: Pins;
   /** Left out when no notary is to be asked. */
   readonly reach?: (() => Promise<Reached>) | undefined;
+  /** As for `verify`. */
+  readonly rehash?: VerifyOptions["rehash"];
   /** Asked about the blocks of anchors. */
   readonly ledgers?: readonly LedgerNode[] | undefined;
   /** Whether a proof may name the keys of a log that nothing else is known of. Its verdict says that nobody vouches for them. */
@@ -158,7 +160,7 @@ async function judgeProof(
 ): Promise<Answer> {
   const proof = tryParse(bytes);
   const { trust, newKeys, warnings } = await gatherTrust(proof, means, notary);
-  const given = { trust, segments, ...(digest && { digest }) };
+  const given = { trust, segments, rehash: means.rehash, ...(digest && { digest }) };
   const alone = await verify({ proof: bytes, ...given });
   const { contact, why, ended, lost, ...news } = await askRecordStatus(
     proof && { proof, report: alone, trust },

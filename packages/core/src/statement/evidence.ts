@@ -20,6 +20,8 @@ export interface Evidence {
   readonly history?: Uint8Array;
   /** Of a recording: what hardware says of the code that had the key (`encodeEvidenceBundle`). */
   readonly hardware?: Uint8Array;
+  /** Each has the proof as it was, under newer algorithms (docs/format/renewal.md). */
+  readonly renewals?: readonly Uint8Array[];
 }
 
 /** Room for some ten cosignatures with ML-DSA-44. */
@@ -34,6 +36,7 @@ export function encodeEvidence(evidence: Evidence): CborMap {
   if (evidence.checkpointAfter !== undefined) unprotected.set(label.checkpointAfter, evidence.checkpointAfter);
   if (evidence.history !== undefined) unprotected.set(label.history, evidence.history);
   if (evidence.hardware !== undefined) unprotected.set(label.hardware, evidence.hardware);
+  if (evidence.renewals?.length) unprotected.set(label.renewals, [...evidence.renewals]);
   return unprotected;
 }
 
@@ -58,5 +61,8 @@ export function parseEvidence(unprotected: CborMap): Evidence {
     if (evidence.checkpointAfter.length > maxNoteLength)
       throw new AttestryError(code, `The quoted checkpoint's note has at most ${maxNoteLength} bytes.`);
   }
+  const renewals = unprotected.get(label.renewals);
+  if (renewals !== undefined)
+    evidence.renewals = asArray(renewals, "The renewals", code).map((one) => asBytes(one, "A renewal", code));
   return evidence;
 }

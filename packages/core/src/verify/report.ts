@@ -35,6 +35,7 @@ export type CheckName =
   | "not_before"
   | "anchors"
   | "time_stamps"
+  | "renewal"
   | "register"
   | "evidence"
   | "source"

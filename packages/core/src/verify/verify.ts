@@ -16,6 +16,7 @@ import { examineIssuer, examineSignature } from "./issuer.ts";
 import { examineLater, type Standing } from "./later.ts";
 import { clocksDiffer, examineNotBefore } from "./not-before.ts";
 import { examineRegister } from "./register.ts";
+import type { ProofState, RenewalMeans } from "./renewal.ts";
 import type { Check, CheckName, LaterStatement, Report, TimeBound, Verdict } from "./report.ts";
 import { type Source, sourceCheck } from "./source.ts";
 import { isoTime, mathematics, step } from "./step.ts";
@@ -33,6 +34,8 @@ export interface VerifyOptions {
    * `compareRedacted` found.
    */
   readonly segments?: SegmentsReport | undefined;
+  /** Hashes the file again, where the trust asks for a renewal of its content. */
+  readonly rehash?: RenewalMeans["rehash"];
   readonly trust: Trust;
   /** Proof files of later statements about the entry, in addition to those in the proof. */
   readonly later?: readonly Uint8Array[] | undefined;
@@ -78,19 +81,39 @@ const optional: readonly CheckName[] = ["not_before", "anchors", "time_stamps", 
  * if (report.verdict === "verified") console.log(report.statement?.issuer);
  */
 export async function verify(options: VerifyOptions): Promise<Report> {
-  let proof: ProofFile;
-  let trust: Trust;
+  let states: ProofState[];
   try {
-    proof = parseProofFile(options.proof);
-    trust = (await readProofKeys(proof)).reduce(followKeys, options.trust);
+    states = await statesOf(parseProofFile(options.proof), options);
   } catch (error) {
-    if (isAttestryError(error)) return unreadable(error);
+    // An error of `rehash` is not the proof's.
+    if (isAttestryError(error) && !/^(USAGE|CONFLICT|UNAVAILABLE|NOT_FOUND)/.test(error.code)) return unreadable(error);
     throw error;
   }
-  return verifyParsed(proof, { ...options, trust });
+  const [present, ...renewed] = (await Promise.all(states.map((state) => verifyState(state, options)))) as [
+    Report,
+    ...Report[],
+  ];
+  if (present.verdict === "invalid") return present;
+  const isDecided = ({ verdict }: Report): boolean => verdict !== "incomplete" && verdict !== "untrusted";
+  return [...renewed, present].find(isDecided) ?? renewed[0] ?? present;
 }
 
-async function verifyParsed(proof: ProofFile, options: VerifyOptions): Promise<Report> {
+/** The proof as it is, then as renewals cover it; each with the trust after the key changes that it carries. */
+async function statesOf(proof: ProofFile, options: VerifyOptions): Promise<ProofState[]> {
+  const isPlain = proof.evidence.renewals === undefined && !options.trust.renewals?.length;
+  const states = isPlain
+    ? [{ proof, trust: options.trust, checks: [] }]
+    : await (await import("./renewal.ts")).examineRenewals(proof, options);
+  return Promise.all(
+    states.map(async (state) => ({
+      ...state,
+      trust: (await readProofKeys(state.proof)).reduce(followKeys, state.trust),
+    })),
+  );
+}
+
+async function verifyState({ proof, trust, checks: renewals }: ProofState, given: VerifyOptions): Promise<Report> {
+  const options = { ...given, trust, renewals };
   const content = await step("content", mathematics, () => checkContent(proof, options));
   if (proof.source === undefined) return conclude(proof, content, options);
   // What is the recording's is told from the file, so only of the one that was signed.
@@ -104,7 +127,7 @@ async function verifyParsed(proof: ProofFile, options: VerifyOptions): Promise<R
 async function conclude(
   proof: ProofFile,
   content: Check,
-  options: Pick<VerifyOptions, "trust" | "later" | "askedForLater">,
+  options: Pick<VerifyOptions, "trust" | "later" | "askedForLater"> & { readonly renewals?: readonly Check[] },
   source?: Source,
 ): Promise<Report> {
   const { trust } = options;
@@ -118,6 +141,7 @@ async function conclude(
   const checks = [
     content,
     ...core.checks,
+    ...(options.renewals ?? []),
     ...register,
     ...(source ? sourceCheck(source, problemOf(source.report)) : []),
     ...since,
@@ -149,7 +173,9 @@ interface Examined {
 }
 
 /** All checks but those of the content and of later statements. */
-async function examineProof(proof: ProofFile, trust: Trust): Promise<Examined> {
+async function examineProof(proof: ProofFile, given: Trust): Promise<Examined> {
+  // A later statement, or a source, may be under newer keys than the proof that it comes with.
+  const trust = (await readProofKeys(proof).catch(() => [])).reduce(followKeys, given);
   const target = leafHash(proof.statement.entry);
   // Signature checks take the time, so the issuer's runs beside the log's.
   const [{ issuerKey, signature, key }, ...trees] = await Promise.all([
@@ -256,8 +282,8 @@ function isUnvouched(check: Check): boolean {
 
 /** Whether the verdict needs this check, and its result is unknown. */
 export function isOpen({ name, status, facts }: Check): boolean {
-  // Hardware has to vouch for a recording only where the trust file asks for it.
-  const isUnasked = name === "evidence" && facts?.["wanted"] === 0;
+  // Hardware has to vouch for a recording, and a proof to be renewed, only where the trust file asks for it.
+  const isUnasked = (name === "evidence" || name === "renewal") && facts?.["wanted"] === 0;
   return status === "unknown" && !optional.includes(name) && !isUnasked;
 }
 

@@ -121,6 +121,7 @@ function restsOn({ name, status, facts }: Check, basis: TrustBasis): keyof Verdi
       return status !== "pass" ? "none" : facts?.["source"] === "log" ? "log" : "trust_file";
     case "not_before":
       return status === "pass" ? "log" : "none";
+    case "renewal":
     case "evidence":
       return status === "pass" ? "trust_file" : "none";
     case "anchors":

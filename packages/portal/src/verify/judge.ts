@@ -1,4 +1,5 @@
 /** Runs core's `judge()` for the page, and returns its answer with further data for display. */
+
 import { decodeHex, defaultSubject, parseTrustFile, type Report } from "@attestry/core";
 import {
   followPin,
@@ -10,6 +11,7 @@ import {
 import { findCredential, isByRegistrant } from "./credential.ts";
 import type { Answer, Link, Pin, Question, Warning } from "./question.ts";
 import { findRecording } from "./recording.ts";
+import { rehashBlob } from "./rehash.ts";
 
 /** Time-out of each answer of the notary in milliseconds: the user waits for it. */
 const patience = 10_000;
@@ -36,7 +38,8 @@ export async function judge(
   const compared = credential?.hash ?? hash;
   const digest = compared === undefined ? undefined : decodeHex(compared);
   const question = { digest, segments, proof, record: recordOf(link) };
-  const means = { trust: file, pins: { list: () => pins, add }, reach: () => reaching };
+  const rehash = content instanceof Blob ? rehashBlob(content) : undefined;
+  const means = { trust: file, rehash, pins: { list: () => pins, add }, reach: () => reaching };
   const { warnings, ...judged } = await judgeWithNotary(question, means);
   const isForeign = credential !== undefined && judged.report !== undefined && !isByRegistrant(credential, judged);
   const answer = isForeign ? { ...judged, outcome: "invalid" as const } : judged;

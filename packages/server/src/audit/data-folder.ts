@@ -23,6 +23,7 @@ import { createNoteChecker } from "./log/notes.ts";
 import { auditPart } from "./parts.ts";
 import { auditedLog } from "./read-log.ts";
 import type { RegistersAuditSummary } from "./registers/audit.ts";
+import { auditRenewals } from "./renewals.ts";
 import { auditSettings } from "./settings/settings.ts";
 import type { VaultAuditSummary } from "./vault/audit.ts";
 
@@ -99,6 +100,7 @@ async function* auditAll(
     isCorrection: (entry, before, head) => isCorrection(verifier.keysAt(head.size), entry, before, head),
     ...(onProgress === undefined ? {} : { onProgress }),
   });
+  yield* auditRenewals(folder.folder, store);
   const damage = checkFiles(folder.folder, storage.isShared);
   yield* damage;
   const beside = (yield* auditPart(parts.beside, damage, auditBeside(folder, storage, store))) ?? {

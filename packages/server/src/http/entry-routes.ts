@@ -75,7 +75,7 @@ export async function entryRoutes(app: FastifyInstance, { notary }: RouteContext
     },
     async handler({ params }, reply) {
       reply.type("application/cose").header("cache-control", "no-cache");
-      return notary.proofFile(params.index);
+      return notary.withRenewal(await notary.proofFile(params.index), params.index);
     },
   });
 }

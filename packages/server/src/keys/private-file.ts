@@ -78,7 +78,7 @@ async function writeDurably(path: string, content: string | Uint8Array): Promise
   }
 }
 
-async function syncFolder(path: string): Promise<void> {
+export async function syncFolder(path: string): Promise<void> {
   if (process.platform === "win32") return; // folders cannot be opened on this system
   const folder = await open(path, "r");
   try {

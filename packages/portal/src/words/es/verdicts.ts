@@ -106,6 +106,7 @@ export const verdicts: typeof en = {
       time: "Cuándo existía ya",
       not_before: "Firmado después de un estado anterior de la bitácora",
       anchors: "Anclado en un libro mayor",
+      renewal: "Renovada antes de que sus algoritmos se debilitaran",
       time_stamps: "Sello de tiempo de una autoridad",
       register: "Se cumplieron las reglas de su registro",
       evidence: "Evidencia de hardware de la grabadora",
@@ -126,6 +127,7 @@ export const verdicts: typeof en = {
       time: "Alguien de confianza dice cuándo existía ya el asiento.",
       not_before: "El firmante citó un estado de la bitácora, así que se firmó después.",
       anchors: "El estado de la bitácora consta en un libro mayor en el que usted confía, desde una hora conocida.",
+      renewal: "La prueba fue renovada a tiempo por alguien que su archivo de confianza nombra.",
       time_stamps: "Una autoridad de sellado en la que usted confía confirmó el estado de la bitácora.",
       register:
         "Cada paso de la inscripción desde la primera está en la bitácora pública y cumplió las reglas. Decidió únicamente el motor de reglas de este servicio; no intervino ninguna cadena de bloques.",
@@ -148,6 +150,7 @@ export const verdicts: typeof en = {
       time: "La hora no se sostiene.",
       not_before: "Lo que el firmante citó de una bitácora no se sostiene.",
       anchors: "El ancla en el libro mayor no se sostiene.",
+      renewal: "La renovación no se sostiene.",
       time_stamps: "El sello de tiempo no se sostiene.",
       register: "Un paso de la inscripción incumplió las reglas del registro, o su historial no lleva a este extracto.",
       evidence: "La evidencia de hardware de la grabadora no es válida, o su archivo de confianza no la acepta.",
@@ -168,6 +171,8 @@ export const verdicts: typeof en = {
       time: "Ninguna hora de confianza cubre todavía el asiento.",
       not_before: "El firmante citó un estado de una bitácora; nada en lo que usted confía dice de cuándo es.",
       anchors: "Hay un ancla en un libro mayor; su archivo de confianza tendría que nombrarlo.",
+      renewal:
+        "Aquí no cuenta ninguna renovación: su archivo de confianza no pide ninguna, o pide una que esta prueba no tiene.",
       time_stamps:
         "Hay un sello de tiempo; su archivo de confianza no nombra a su autoridad, o no puede comprobarse aquí.",
       register: "Falta el historial de la inscripción, o aún no está probado.",

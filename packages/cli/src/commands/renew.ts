@@ -1,0 +1,153 @@
+/** `attestry renew`: covers old proofs under newer algorithms, before the old ones become weak. */
+import { AttestryError } from "@attestry/core";
+import { createNotaryClient, createVaultClient, withinRate } from "@attestry/core/client";
+import { asRenewalHash, maxSealers, renewalHashes } from "@attestry/core/renewal";
+import type { Sealer } from "@attestry/server/renewal";
+import type { Command } from "commander";
+import { action, type Context, type ExitCode } from "../command.ts";
+import { walkFiles } from "../files/walk.ts";
+import { examples } from "../help.ts";
+import { vaultHasher } from "../renew/vault.ts";
+import { type AdministratorOptions, bearerToken } from "../settings/administrator.ts";
+import { newPassphraseFrom, openWithPassphrase } from "../settings/passphrase.ts";
+import { dataFolder, readPem, serverUrl } from "../settings/settings.ts";
+import { type Output, plain } from "../terminal/output.ts";
+import { createProgress } from "../terminal/progress.ts";
+import { askNewPassphrase, askPassphrase } from "../terminal/prompt.ts";
+
+interface Options extends AdministratorOptions {
+  readonly key?: string;
+  readonly tsa?: readonly string[];
+  readonly hash: string;
+  readonly passphrase?: boolean;
+  readonly passphraseFile?: string;
+  readonly proof?: string;
+  readonly server?: string;
+  readonly vault?: boolean;
+}
+
+const load = (): Promise<typeof import("@attestry/server/renewal")> => import("@attestry/server/renewal");
+
+export function configure(command: Command): void {
+  command
+    .description(
+      "Covers proofs with a newer hash and a few new signatures, so that they still count when SHA-256, P-256 or an " +
+        "authority's key has become weak. It must be done before that (docs/renew.md).",
+    )
+    .addHelpText(
+      "after",
+      examples(
+        ["attestry renew key renewal.pem", "creates a key for renewals"],
+        ["attestry renew log --key renewal.pem --vault", "all entries of your notary, and its stored records"],
+        ["attestry renew files archive --key renewal.pem", "your files and their proofs; needs no notary"],
+      ),
+    );
+  const add = (name: string, description: string): Command =>
+    command
+      .command(name)
+      .description(description)
+      .option("--passphrase-file <file>", "file with the key's passphrase (or set ATTESTRY_PASSPHRASE)")
+      .option("--json", "print one JSON object");
+  const sealing = (name: string, description: string): Command =>
+    add(name, description)
+      .option("--key <file>", "sign the renewal with this key")
+      .option("--tsa <url=roots...>", "have it stamped by this RFC 3161 authority; roots: a PEM file")
+      .option("--hash <name>", renewalHashes.join(" or "), renewalHashes[0]);
+  const key = add("key", "Creates an ML-DSA-87 key that signs renewals.")
+    .argument("<file>", "where to write it; keep it apart from the notary")
+    .option("--no-passphrase", "do not encrypt the key");
+  action<Options>(key, (context, options, path) => newKey(context, options, path as string));
+  const log = sealing("log", "Renews all proofs of a running notary, which serves the renewal from then on.")
+    .option("--server <url>", "the notary (default: $ATTESTRY_SERVER or http://127.0.0.1:8080)")
+    .option("--data <dir>", "its data folder (default: $ATTESTRY_DATA or ~/.attestry)")
+    .option("--vault", "also read each stored record, and hash it again")
+    .option("--token-file <file>", "file with a token that may read them (default: admin.token in the data folder)");
+  action<Options>(log, renewWholeLog);
+  const files = sealing("files", "Renews files with their proofs, and adds the renewal to each proof.")
+    .argument("<path...>", "files or folders")
+    .option("--proof <dir>", "the folder of their proofs, if those are not beside them");
+  action<Options>(files, (context, options, paths) => renewPaths(context, options, paths as readonly string[]));
+}
+
+async function newKey({ output }: Context, options: Options, path: string): Promise<ExitCode> {
+  const passphrase = options.passphrase
+    ? (newPassphraseFrom(options.passphraseFile) ?? (await askNewPassphrase(path)))
+    : undefined;
+  const key = await (await load()).createRenewalKey(path, passphrase);
+  output.value({ path, key });
+  output.line(plain(`Wrote ${path}. Publish its name, for trust files:`));
+  output.line(`  ${key}`);
+  return 0;
+}
+
+async function openSealer({ key, tsa = [], passphraseFile, ...options }: Options): Promise<Sealer> {
+  const hash = asRenewalHash(options.hash.toUpperCase());
+  if (hash === undefined) throw new AttestryError("USAGE", `--hash takes ${renewalHashes.join(" or ")}.`);
+  if (key === undefined && tsa.length === 0)
+    throw new AttestryError(
+      "USAGE",
+      "Somebody must date the renewal. Give --key (attestry renew key), --tsa, or both.",
+    );
+  if (tsa.length > maxSealers) throw new AttestryError("USAGE", `--tsa takes at most ${maxSealers} authorities.`);
+  const authorities = tsa.map((await import("../serve/anchoring.ts")).readAuthority);
+  const { createSealer, openRenewalKey } = await load();
+  const open = (path: string) =>
+    openWithPassphrase(passphraseFile, async (given) => {
+      const isAsked = given === undefined && readPem(path).includes("ENCRYPTED");
+      return openRenewalKey(path, isAsked ? await askPassphrase(`Passphrase of ${path}: `) : given);
+    });
+  const keys = key === undefined ? [] : [await open(key)];
+  await createSealer({ hash, keys: [], authorities }).seal(new Uint8Array(64)); // a refusal comes now, not after hours
+  return createSealer({ hash, keys, authorities });
+}
+
+async function renewWholeLog({ output }: Context, options: Options): Promise<ExitCode> {
+  const [url, data] = [serverUrl(options.server), dataFolder(options.data)];
+  const sealer = await openSealer(options);
+  const notary = createNotaryClient({ url });
+  const status = await notary.status();
+  const token = options.vault ? bearerToken(options, "a token with the role custodian") : undefined;
+  const hashContent =
+    token === undefined
+      ? undefined
+      : await vaultHasher(createVaultClient({ url, token, timeout: 120_000 }), sealer.hash);
+  const readProof = (index: number): Promise<Uint8Array> => withinRate(() => notary.proofFile(index));
+  const progress = createProgress("Renewing", !output.json, "entries");
+  progress.setTotal(status.treeSize, 0);
+  const { renewLog } = await load();
+  const path = await renewLog({ data, status, sealer, readProof, hashContent, onProgress: progress.addFiles }).finally(
+    progress.end,
+  );
+  report(output, sealer, status.treeSize, { path });
+  output.line(plain(`The notary serves it from ${path}. Back that up: a renewal cannot be made up for later.`));
+  return 0;
+}
+
+async function renewPaths({ output }: Context, options: Options, paths: readonly string[]): Promise<ExitCode> {
+  const sealer = await openSealer(options);
+  const { renewFiles } = await import("../renew/files.ts");
+  const progress = createProgress("Renewing", !output.json);
+  const problems: object[] = [];
+  let exit: ExitCode = 0;
+  function onProblem(file: string, { code, message, facts }: AttestryError): void {
+    progress.clear();
+    problems.push({ file, code, message });
+    output.line(plain(`✗ ${file}: not renewed. ${message}`));
+    if (facts.exit > exit) exit = facts.exit;
+  }
+  const onLoneProof = (proof: string): void => onProblem(proof, new AttestryError("NOT_FOUND", "Its file is missing."));
+  const onSkipped = (path: string, why: string): void => output.note(plain(`Skipped ${path}: ${why}`));
+  const files = walkFiles(paths, { onProblem, onLoneProof, onSkipped }, options.proof);
+  const renewed = await renewFiles(files, sealer, { onProblem, onRead: () => progress.addFiles(1) }).finally(
+    progress.end,
+  );
+  if (renewed + problems.length === 0) throw new AttestryError("USAGE", "There are no files to renew there.");
+  report(output, sealer, renewed, { problems });
+  return exit;
+}
+
+function report(output: Output, { hash, keys }: Sealer, renewed: number, more: object): void {
+  output.value({ renewed, hash, keys, ...more });
+  output.line(`Renewed ${renewed} proof${renewed === 1 ? "" : "s"} with ${hash}.`);
+  for (const key of renewed === 0 ? [] : keys) output.line(`  signed by  ${key}`);
+}

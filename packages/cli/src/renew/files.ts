@@ -1,0 +1,77 @@
+/** Renews files with their proofs. No proof is written before the seal is there. */
+import { statSync } from "node:fs";
+import { AttestryError, emptyTrust, equalBytes, parseProofFile, verify } from "@attestry/core";
+import { checkRenewals, encodeRenewal, renewalLeaf, renewalTree, withRenewal } from "@attestry/core/renewal";
+import { nativeHash, type Sealer } from "@attestry/server/renewal";
+import { asAttestryError } from "../errors.ts";
+import { besideFile } from "../files/proof-place.ts";
+import type { FoundFile } from "../files/walk.ts";
+import { writeFileWhole } from "../files/write-file.ts";
+import { findSegments } from "../recording/segments.ts";
+import { readProofBytes } from "../verify/proof.ts";
+import { rehashFile } from "./rehash.ts";
+
+export interface RenewEvents {
+  onRead(): void;
+  /** The file is left out; the others go on. */
+  onProblem(path: string, error: AttestryError): void;
+}
+
+interface Collected {
+  /** Of the proof. */
+  readonly path: string;
+  readonly content: Uint8Array;
+  readonly leaf: Uint8Array;
+}
+
+/** @returns how many were renewed @throws as `Sealer.seal` */
+export async function renewFiles(
+  files: AsyncIterable<FoundFile>,
+  sealer: Sealer,
+  events: RenewEvents,
+): Promise<number> {
+  const collected: Collected[] = [];
+  for await (const file of files) {
+    try {
+      collected.push(await collect(file, sealer));
+    } catch (error) {
+      events.onProblem(file.path, asAttestryError(error));
+    }
+    events.onRead();
+  }
+  if (collected.length === 0) return 0;
+  const tree = renewalTree(
+    nativeHash(sealer.hash),
+    collected.map(({ leaf }) => leaf),
+  );
+  const seal = await sealer.seal(tree.root);
+  let renewed = 0;
+  for (const [at, { path, content, leaf }] of collected.entries()) {
+    try {
+      const proof = readProofBytes(path);
+      if (!equalBytes(renewalLeaf(nativeHash(sealer.hash), { proof, content }), leaf))
+        throw new AttestryError("CONFLICT_FILE_CHANGED", "The proof changed meanwhile. Renew it again.");
+      const next = withRenewal(proof, encodeRenewal({ proof, content, path: tree.path(at), seal }));
+      checkRenewals(parseProofFile(next)); // a proof that would pass a limit stays as it is
+      writeFileWhole(path, next, { durable: true, mode: statSync(path).mode & 0o777 });
+      renewed++;
+    } catch (error) {
+      events.onProblem(path, asAttestryError(error));
+    }
+  }
+  return renewed;
+}
+
+/** Whom to trust is the later verifier's question. What is damaged or changed is refused now, while it can be mended. */
+async function collect(file: FoundFile, { hash }: Sealer): Promise<Collected> {
+  const path = file.proof ?? besideFile(file);
+  const proof = readProofBytes(path);
+  const { digest, content } = await rehashFile(file.path, hash);
+  const segments = await findSegments(proof, file.path, digest);
+  const { verdict, summary, checks } = await verify({ proof, digest, segments, trust: emptyTrust });
+  const isFault = ({ name, status }: (typeof checks)[number]): boolean =>
+    status !== "pass" && ["format", "content", "signature", "inclusion", "receipt", "checkpoint"].includes(name);
+  const fault = checks.find(isFault);
+  if (fault !== undefined) throw new AttestryError("VERIFY_RENEWAL", verdict === "invalid" ? summary : fault.detail);
+  return { path, content, leaf: renewalLeaf(nativeHash(hash), { proof, content }) };
+}

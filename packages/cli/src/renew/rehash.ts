@@ -1,0 +1,39 @@
+/** Hashes content with a renewal's algorithm, and with SHA-256 in the same pass: so both are of the same bytes. */
+import { createHash } from "node:crypto";
+import { createReadStream } from "node:fs";
+import { AttestryError, equalBytes } from "@attestry/core";
+import type { RenewalHash } from "@attestry/core/renewal";
+import { fileError } from "../errors.ts";
+
+export interface Rehashed {
+  /** SHA-256. */
+  readonly digest: Uint8Array;
+  readonly content: Uint8Array;
+}
+
+export async function rehash(pieces: AsyncIterable<Uint8Array>, hash: RenewalHash): Promise<Rehashed> {
+  const [old, next] = [createHash("sha256"), createHash(hash)];
+  for await (const piece of pieces) {
+    old.update(piece);
+    next.update(piece);
+  }
+  return { digest: old.digest(), content: next.digest() };
+}
+
+/** @throws USAGE_FILE */
+export function rehashFile(path: string, hash: RenewalHash): Promise<Rehashed> {
+  return rehash(createReadStream(path, { highWaterMark: 1 << 20 }), hash).catch((error: unknown) => {
+    throw fileError(error, path, "read");
+  });
+}
+
+/** For `verify`, of a file with that SHA-256: reads it again once for each algorithm that is asked for. */
+export function rehasher(path: string, digest: Uint8Array): (hash: RenewalHash) => Promise<Uint8Array> {
+  const known: Partial<Record<RenewalHash, Promise<Rehashed>>> = {};
+  return async (hash) => {
+    known[hash] ??= rehashFile(path, hash);
+    const found = await known[hash];
+    if (equalBytes(found.digest, digest)) return found.content;
+    throw new AttestryError("CONFLICT_FILE_CHANGED", `${path} changed while it was read. Verify it again.`);
+  };
+}

@@ -1,0 +1,27 @@
+/** The new hashes of the records in a notary's vault. Each reading is a custody event. */
+import { AttestryError, encodeHex, parseStatement } from "@attestry/core";
+import { type VaultClient, withinRate } from "@attestry/core/client";
+import type { RenewalHash } from "@attestry/core/renewal";
+import { rehash } from "./rehash.ts";
+
+/** For `RenewLogOptions.hashContent`. @throws as the client; FATAL_CORRUPT */
+export async function vaultHasher(
+  vault: VaultClient,
+  hash: RenewalHash,
+): Promise<(proof: Uint8Array) => Promise<Uint8Array | undefined>> {
+  const ids = new Map<string, string>(); // by SHA-256
+  let cursor: string | undefined;
+  do {
+    const page = await withinRate(() => vault.find({ limit: 100, ...(cursor && { cursor }) }));
+    for (const object of page.objects) if (object.erasedAt === undefined) ids.set(object.hash, object.id);
+    cursor = page.next;
+  } while (cursor !== undefined);
+  return async (proof) => {
+    const signed = encodeHex(parseStatement(proof).digest);
+    const id = ids.get(signed);
+    if (id === undefined) return undefined;
+    const { digest, content } = await rehash(await withinRate(() => vault.read(id, "renewal of evidence")), hash);
+    if (encodeHex(digest) === signed) return content;
+    throw new AttestryError("FATAL_CORRUPT", `The stored record ${id} is not as it was signed. Run attestry audit.`);
+  };
+}

@@ -1,0 +1,83 @@
+/** Checks what a proof's renewals show by themselves: that each covers a proof of the same entry, and who signed it. */
+import { ml_dsa87 } from "@noble/post-quantum/ml-dsa.js";
+import { equalBytes } from "../bytes.ts";
+import { AttestryError } from "../errors.ts";
+import { type ProofFile, parseProofFile } from "../statement/proof-file.ts";
+import {
+  parseRenewal,
+  parseSeal,
+  type RenewalSignature,
+  renewalKeyName,
+  renewalToBeSigned,
+  type Seal,
+} from "./renewal.ts";
+import { asRenewalHash, type RenewalHash } from "./rule.ts";
+import { hashFunctions, renewalLeaf, renewalRoot } from "./tree.ts";
+
+export interface CheckedRenewal {
+  /** The proof as it was then. */
+  readonly covered: ProofFile;
+  readonly content: Uint8Array | undefined;
+  readonly hash: RenewalHash;
+  /** Its time stamps are not checked yet: that takes roots. */
+  readonly seal: Seal;
+  /** Names of the keys that signed it. */
+  readonly keys: readonly string[];
+}
+
+/** In one proof file, those inside others included. */
+const maxRenewals = 32;
+
+/**
+ * Every line of renewals of which each covers the next, so the newest first. Algorithms that this version does not know
+ * prove nothing here, and spoil nothing.
+ * @throws VERIFY_RENEWAL, and as `parseProofFile`
+ */
+export function checkRenewals(proof: ProofFile): CheckedRenewal[][] {
+  let count = 0;
+  function linesOf({ evidence: { renewals = [] } }: ProofFile): CheckedRenewal[][] {
+    return renewals.flatMap((bytes) => {
+      if (++count > maxRenewals) throw refuse(`A proof has at most ${maxRenewals} renewals.`);
+      const renewal = parseRenewal(bytes);
+      const [covered, seal] = [parseProofFile(renewal.proof), parseSeal(renewal.seal)];
+      if (!equalBytes(covered.statement.entry, proof.statement.entry)) throw refuse("A renewal is of another entry.");
+      const earlier = linesOf(covered);
+      const hash = asRenewalHash(seal.hash);
+      if (hash === undefined) return earlier;
+      const digest = hashFunctions[hash];
+      if (!equalBytes(renewalRoot(digest, renewalLeaf(digest, renewal), renewal.path), seal.root))
+        throw refuse("A renewal does not cover the proof inside it: one of them was changed.");
+      const checked = { covered, content: renewal.content, hash, seal, keys: checkSeal(renewal.seal) };
+      return earlier.length === 0 ? [[checked]] : earlier.map((line) => [checked, ...line]);
+    });
+  }
+  return linesOf(proof);
+}
+
+// The proofs of a folder bring the same few seals over and over.
+let recent: readonly { readonly bytes: Uint8Array; readonly keys: readonly string[] }[] = [];
+
+/** The names of the keys that signed it. @throws VERIFY_RENEWAL, MALFORMED_PROOF_FILE */
+export function checkSeal(bytes: Uint8Array): readonly string[] {
+  const known = recent.find((one) => equalBytes(one.bytes, bytes));
+  if (known !== undefined) return known.keys;
+  const seal = parseSeal(bytes);
+  const signatures = seal.signatures.filter(({ algorithm }) => algorithm === "ML-DSA-87");
+  if (!signatures.every((one) => holds(one, renewalToBeSigned(seal))))
+    throw refuse("A renewal's signature is not valid.");
+  const keys = signatures.map(renewalKeyName);
+  recent = [{ bytes: Uint8Array.from(bytes), keys }, ...recent.slice(0, 7)];
+  return keys;
+}
+
+function holds({ key, signature }: RenewalSignature, message: Uint8Array): boolean {
+  try {
+    return ml_dsa87.verify(signature, message, key);
+  } catch {
+    return false; // of the wrong length
+  }
+}
+
+function refuse(message: string): AttestryError {
+  return new AttestryError("VERIFY_RENEWAL", message);
+}

@@ -1,0 +1,5 @@
+/** `@attestry/core/renewal`: what it takes to renew proofs. `verify()` follows renewals by itself. */
+export { type CheckedRenewal, checkRenewals, checkSeal } from "./check.ts";
+export * from "./renewal.ts";
+export { asRenewalHash, type RenewalHash, renewalHashes } from "./rule.ts";
+export * from "./tree.ts";

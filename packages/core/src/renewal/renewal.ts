@@ -1,0 +1,113 @@
+/**
+ * A renewal: a proof file as it was, in a tree under a newer hash, whose root a newer key or an authority has dated. It
+ * is RFC 4998's hash-tree renewal (§5.2) in CBOR (docs/format/renewal.md).
+ */
+import { encodeBase64Url } from "../bytes.ts";
+import { asArray, asBytes, asInteger, asText, type CborValue, decodeCbor, encodeCbor } from "../cose/cbor.ts";
+import { AttestryError } from "../errors.ts";
+import { label } from "../statement/labels.ts";
+import { parseStatement, withUnprotected } from "../statement/statement.ts";
+import type { Imprint } from "../timestamp/digest.ts";
+import { type Covered, hashFunctions } from "./tree.ts";
+
+/** What is signed and stamped. */
+export interface RenewalHead {
+  /** A later version may know more names than `RenewalHash`. */
+  readonly hash: string;
+  readonly root: Uint8Array;
+  /** Whole seconds since 1970, by the signers' clock. */
+  readonly time: number;
+}
+
+export interface RenewalSignature {
+  readonly algorithm: string;
+  readonly key: Uint8Array;
+  readonly signature: Uint8Array;
+}
+
+/** What all proofs of one renewal share. */
+export interface Seal extends RenewalHead {
+  readonly signatures: readonly RenewalSignature[];
+  /** RFC 3161 tokens, DER. */
+  readonly timeStamps: readonly Uint8Array[];
+}
+
+export interface Renewal extends Covered {
+  readonly path: readonly Uint8Array[];
+  /** As `encodeSeal` gives it. */
+  readonly seal: Uint8Array;
+}
+
+/** The most signatures of a seal, and the most time stamps. */
+export const maxSealers = 4;
+
+const code = "MALFORMED_PROOF_FILE";
+
+export function renewalToBeSigned({ hash, root, time }: RenewalHead): Uint8Array {
+  return encodeCbor(["attestry/renewal/v1", hash, root, time]);
+}
+
+/** What authorities stamp. Few of them take SHA-3. */
+export function renewalImprint(head: RenewalHead): Imprint {
+  return { algorithm: "SHA-512", digest: hashFunctions["SHA-512"](renewalToBeSigned(head)) };
+}
+
+/** A key's name in trust files. */
+export function renewalKeyName({ algorithm, key }: Omit<RenewalSignature, "signature">): string {
+  return `${algorithm}:${encodeBase64Url(hashFunctions["SHA3-512"](key))}`;
+}
+
+export function encodeSeal({ hash, root, time, signatures, timeStamps }: Seal): Uint8Array {
+  const signed = signatures.map(({ algorithm, key, signature }) => [algorithm, key, signature]);
+  return encodeCbor([hash, root, time, signed, [...timeStamps]]);
+}
+
+export function encodeRenewal({ proof, content, path, seal }: Renewal): Uint8Array {
+  return encodeCbor([proof, content ?? null, [...path], seal]);
+}
+
+/** The proof file with this renewal in place of its others. Those are inside it, if it covers this very file. */
+export function withRenewal(proof: Uint8Array, renewal: Uint8Array): Uint8Array {
+  const statement = parseStatement(proof);
+  return withUnprotected(statement, new Map(statement.unprotected).set(label.renewals, [renewal]));
+}
+
+/** Checks nothing but the form. @throws MALFORMED_PROOF_FILE */
+export function parseRenewal(bytes: Uint8Array): Renewal {
+  const [proof, content, path, seal] = asList(decodeCbor(bytes, { code }), 4);
+  return {
+    proof: asPart(proof),
+    content: content === null ? undefined : asPart(content),
+    path: asList(path, 64).map((hash) => asBytes(hash, "A hash of a renewal", code, 64)),
+    seal: asPart(seal),
+  };
+}
+
+/** Checks nothing but the form. @throws MALFORMED_PROOF_FILE */
+export function parseSeal(bytes: Uint8Array): Seal {
+  const [hash, root, time, signatures, timeStamps] = asList(decodeCbor(bytes, { code }), 5);
+  return {
+    hash: asText(hash, "A renewal's hash algorithm", code),
+    root: asPart(root),
+    time: asInteger(time, "A renewal's time", code),
+    signatures: asList(signatures, maxSealers).map((one) => {
+      const [algorithm, key, signature] = asList(one, 3);
+      return {
+        algorithm: asText(algorithm, "A renewal's algorithm", code),
+        key: asPart(key),
+        signature: asPart(signature),
+      };
+    }),
+    timeStamps: asList(timeStamps, maxSealers).map(asPart),
+  };
+}
+
+function asPart(value: CborValue | undefined): Uint8Array {
+  return asBytes(value, "A part of a renewal", code);
+}
+
+function asList(value: CborValue | undefined, most: number): CborValue[] {
+  const items = asArray(value, "A part of a renewal", code);
+  if (items.length > most) throw new AttestryError(code, `A part of a renewal has more than ${most} items.`);
+  return items;
+}

@@ -1,0 +1,51 @@
+/** `renewals` in a trust file: what has become weak, since when, and whose renewal makes up for it. */
+import { asObject, asTexts, asTime, attempt, refuse } from "../trust-members.ts";
+import { parsePemCertificates } from "../x509/pem.ts";
+
+export const renewalHashes = ["SHA3-512", "SHA-512"] as const;
+export type RenewalHash = (typeof renewalHashes)[number];
+
+export interface RenewalRule {
+  /** Seconds since 1970: a renewal counts if it was made before then. */
+  readonly before: number;
+  /** Names of keys whose word on a renewal's time counts. */
+  readonly keys: readonly string[];
+  /** DER certificates of authorities whose word on it counts. */
+  readonly timeStampRoots: readonly Uint8Array[];
+  /** Undefined: any. */
+  readonly hash: RenewalHash | undefined;
+  /** Whether the file itself must have been hashed again. */
+  readonly content: boolean;
+  /** With any, only stamps under these roots need the renewal. With none, every proof does. */
+  readonly weakRoots: readonly Uint8Array[];
+}
+
+export function asRenewalHash(name: unknown): RenewalHash | undefined {
+  return renewalHashes.find((one) => one === name);
+}
+
+/** @throws MALFORMED_TRUST_FILE */
+export function parseRenewalRule(value: unknown, at: number): RenewalRule {
+  const place = `renewals[${at}]`;
+  const rule = asObject(value, place, ["before", "keys", "timeStampRoots", "hash", "content", "weakRoots"]);
+  const roots = (name: string): Uint8Array[] =>
+    asTexts(rule[name], `${place}.${name}`).flatMap((pem) =>
+      attempt(`${place}.${name}`, () => parsePemCertificates(pem)),
+    );
+  const [keys, timeStampRoots] = [asTexts(rule["keys"], `${place}.keys`), roots("timeStampRoots")];
+  if (keys.some((key) => !/^ML-DSA-87:[\w-]{86}$/.test(key)))
+    refuse(`${place}.keys`, "a key is named as attestry renew prints it: ML-DSA-87:…");
+  if (keys.length + timeStampRoots.length === 0) refuse(place, "it names neither keys nor timeStampRoots");
+  const hash = asRenewalHash(rule["hash"]);
+  if (hash !== rule["hash"]) refuse(`${place}.hash`, `it is ${renewalHashes.join(" or ")}`);
+  const { content = false } = rule;
+  if (typeof content !== "boolean") refuse(`${place}.content`, "it is true or false");
+  return {
+    before: asTime(rule["before"], `${place}.before`),
+    keys,
+    timeStampRoots,
+    hash,
+    content,
+    weakRoots: roots("weakRoots"),
+  };
+}

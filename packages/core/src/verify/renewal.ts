@@ -1,0 +1,192 @@
+/**
+ * Which state of a proof may still be believed? Where the trust file says that something has become weak, only the one
+ * that a renewal covered in time. Each renewal must in turn be covered before its own means became weak (RFC 4998 §5.3).
+ */
+import { equalBytes } from "../bytes.ts";
+import { encodeCbor } from "../cose/cbor.ts";
+import { isAttestryError } from "../errors.ts";
+import { type CheckedRenewal, checkRenewals } from "../renewal/check.ts";
+import { renewalImprint } from "../renewal/renewal.ts";
+import type { RenewalHash, RenewalRule } from "../renewal/rule.ts";
+import { label } from "../statement/labels.ts";
+import type { ProofFile } from "../statement/proof-file.ts";
+import { checkTimeStamp } from "../timestamp/check.ts";
+import type { Trust } from "../trust.ts";
+import type { Check } from "./report.ts";
+import { isoTime, mathematics } from "./step.ts";
+
+export interface RenewalMeans {
+  readonly trust: Trust;
+  readonly digest?: Uint8Array | undefined;
+  readonly rehash?: ((hash: RenewalHash) => Promise<Uint8Array>) | undefined;
+}
+
+/** A state of the proof, the trust to verify it with, and the checks that say why. */
+export interface ProofState {
+  readonly proof: ProofFile;
+  readonly trust: Trust;
+  readonly checks: readonly Check[];
+}
+
+/** Somebody's word that a renewal existed by a time. */
+interface Dated {
+  readonly renewal: CheckedRenewal;
+  /** A key's name, or a token. */
+  readonly by: string | Uint8Array;
+  readonly who: string;
+  readonly time: number;
+  readonly rule: RenewalRule;
+}
+
+/**
+ * The proof as it is now, then its states that renewals cover as the trust file asks.
+ * @throws as `checkRenewals`
+ */
+export async function examineRenewals(proof: ProofFile, means: RenewalMeans): Promise<ProofState[]> {
+  const { trust } = means;
+  const rules = (trust.renewals ?? []).toSorted((a, b) => b.before - a.before);
+  const lines = checkRenewals(proof);
+  const fits = ({ covered, hash, content }: CheckedRenewal, rule: RenewalRule): boolean =>
+    (rule.hash ?? hash) === hash &&
+    hasSame(proof, covered, [label.history, label.source]) &&
+    (!rule.content || (content !== undefined && isSamePart(proof, covered, means.digest)));
+  const followed = await Promise.all(lines.map((line) => follow(line, rules, fits)));
+  const best = followed.sort((a, b) => b.length - a.length);
+  const enough = best.filter((met) => met.length > 0 && !unmet(rules, met).some(isForAll));
+  const checks = [describePresent(unmet(rules, enough.length > 0 ? [] : (best[0] ?? [])), lines)];
+  const renewed = await Promise.all(enough.map((met) => coveredState(proof, met, means)));
+  return [{ proof, trust: withoutWeakRoots(trust, rules), checks }, ...renewed];
+}
+
+/** From the latest rule back, the newest renewal that meets it: that leaves the most for earlier rules. */
+async function follow(
+  line: readonly CheckedRenewal[],
+  rules: readonly RenewalRule[],
+  fits: (renewal: CheckedRenewal, rule: RenewalRule) => boolean,
+): Promise<Dated[]> {
+  const met: Dated[] = [];
+  let last: readonly Dated[] = [];
+  for (const [at, rule] of rules.entries()) {
+    const { timeStampRoots } = withoutWeakRoots(rule, unmet(rules.slice(0, at + 1), met));
+    const outer = last[0]?.renewal;
+    for (const renewal of line.slice(outer === undefined ? 0 : line.indexOf(outer))) {
+      const dated = fits(renewal, rule) ? await datesOf(renewal, rule, timeStampRoots) : [];
+      // A renewal does not cover its own seal: of that, only what met the later rule is still good.
+      const good = dated.filter(({ by }) => renewal !== outer || last.some((one) => one.by === by));
+      if (good[0] === undefined) continue;
+      last = good;
+      met.push(good[0]);
+      break;
+    }
+  }
+  return met;
+}
+
+/** The words on a renewal's time that meet the rule; authorities first. */
+async function datesOf(renewal: CheckedRenewal, rule: RenewalRule, roots: readonly Uint8Array[]): Promise<Dated[]> {
+  const { seal, keys } = renewal;
+  const dates: Dated[] = [];
+  for (const token of roots.length === 0 ? [] : seal.timeStamps) {
+    try {
+      const { time, accuracy = 0, authority } = await checkTimeStamp({ token, imprint: renewalImprint(seal), roots });
+      dates.push({
+        renewal,
+        rule,
+        by: token,
+        who: `the time stamp authority ${authority}`,
+        time: time + Math.ceil(accuracy),
+      });
+    } catch (error) {
+      if (!isAttestryError(error)) throw error; // any other token dates nothing
+    }
+  }
+  for (const key of keys.filter((one) => rule.keys.includes(one)))
+    dates.push({ renewal, rule, by: key, who: `the holder of the key ${key.slice(0, 22)}…`, time: seal.time });
+  return dates.filter(({ time }) => time < rule.before);
+}
+
+async function coveredState(proof: ProofFile, met: readonly Dated[], means: RenewalMeans): Promise<ProofState> {
+  const { renewal, time } = met.at(-1) as Dated;
+  const { covered } = renewal;
+  const trust = withoutWeakRoots(means.trust, unmet(means.trust.renewals ?? [], met));
+  // What was renewed before a log's keys were stolen is not the thief's.
+  const logs = trust.logs.map((log) => (time < (log.stolenSince ?? 0) ? { ...log, stolenSince: undefined } : log));
+  // A later statement counts whenever it was made. Segments and hardware evidence are bound to the statement by hashes.
+  const { hardware } = proof.evidence;
+  const evidence = { ...covered.evidence, ...(hardware && { hardware }) };
+  return {
+    proof: {
+      ...covered,
+      evidence,
+      recording: proof.recording,
+      later: proof.later.length > 0 ? proof.later : covered.later,
+    },
+    trust: { ...trust, logs },
+    checks: await Promise.all(met.toReversed().map((one) => describeMet(one, means))),
+  };
+}
+
+async function describeMet({ renewal, rule, who, time }: Dated, { rehash }: RenewalMeans): Promise<Check> {
+  const { hash, content = new Uint8Array() } = renewal;
+  if (rule.content && rehash === undefined) {
+    const detail = `The file's ${hash} hash cannot be compared with the renewal's: that takes the file itself.`;
+    return { name: "renewal", status: "unknown", detail, trust: "nothing" };
+  }
+  if (rule.content && rehash !== undefined && !equalBytes(await rehash(hash), content))
+    return {
+      name: "content",
+      status: "fail",
+      detail: `The file's ${hash} hash is not the renewed one.`,
+      trust: mathematics,
+    };
+  const what = rule.content ? "The proof and the file were" : "The proof was";
+  const rest = rule.content ? "" : " The file is bound to it by SHA-256.";
+  const detail = `${what} renewed with ${hash} by ${isoTime(time)}, so before ${isoTime(rule.before)}.${rest}`;
+  return { name: "renewal", status: "pass", detail, trust: `${who}, named by the trust file`, facts: { hash, time } };
+}
+
+function describePresent(open: readonly RenewalRule[], lines: readonly (readonly CheckedRenewal[])[]): Check {
+  const unknown = { name: "renewal", status: "unknown", trust: "nothing" } as const;
+  const rule = open.find(isForAll);
+  if (rule !== undefined) {
+    const what = `a renewal${rule.content ? " of proof and file" : ""} from before ${isoTime(rule.before)}`;
+    const has = lines.length === 0 ? "the proof has none" : "none of the proof's renewals meets that rule";
+    return {
+      ...unknown,
+      detail: `The trust file asks for ${what}, and ${has}. The notary may have one: attestry proof refresh.`,
+    };
+  }
+  const detail =
+    open.length > 0
+      ? "Time stamps under the trust file's weak roots do not count: no renewal covered them in time."
+      : "The proof was renewed. The verdict does not rest on that, since no trust file asks for a renewal.";
+  return { ...unknown, detail, facts: { wanted: 0 } };
+}
+
+function isForAll({ weakRoots }: RenewalRule): boolean {
+  return weakRoots.length === 0;
+}
+
+function unmet(rules: readonly RenewalRule[], met: readonly Dated[]): RenewalRule[] {
+  return rules.filter((rule) => !met.some((one) => one.rule === rule));
+}
+
+function withoutWeakRoots<T extends Pick<Trust, "timeStampRoots">>(named: T, rules: readonly RenewalRule[]): T {
+  const weak = rules.flatMap(({ weakRoots }) => weakRoots);
+  return {
+    ...named,
+    timeStampRoots: named.timeStampRoots.filter((root) => !weak.some((one) => equalBytes(one, root))),
+  };
+}
+
+/** A part of a recording is proven by the segments in its proof, so those must be the covered ones. */
+function isSamePart(proof: ProofFile, covered: ProofFile, digest: Uint8Array | undefined): boolean {
+  const isWhole = digest !== undefined && equalBytes(digest, proof.statement.digest);
+  return isWhole || hasSame(proof, covered, [label.recordingMarks, label.recordingPart]);
+}
+
+function hasSame(a: ProofFile, b: ProofFile, labels: readonly (number | string)[]): boolean {
+  const partsOf = ({ statement }: ProofFile): Uint8Array =>
+    encodeCbor(labels.map((one) => statement.unprotected.get(one) ?? null));
+  return equalBytes(partsOf(a), partsOf(b));
+}

@@ -1,0 +1,21 @@
+/** Hashes a file again, where a trust file asks for a renewal of its content. */
+import { AttestryError } from "@attestry/core";
+import type { RenewalHash } from "@attestry/core/renewal";
+
+const pieceLength = 8 * 1024 * 1024;
+
+/** For `verify`. @throws USAGE_FILE when the file cannot be read any more */
+export function rehashBlob(file: Blob): (hash: RenewalHash) => Promise<Uint8Array> {
+  const known: Partial<Record<RenewalHash, Promise<Uint8Array>>> = {};
+  async function read(hash: RenewalHash): Promise<Uint8Array> {
+    const hasher = (await import("@attestry/core/renewal")).hashFunctions[hash].create();
+    try {
+      for (let at = 0; at < file.size; at += pieceLength)
+        hasher.update(new Uint8Array(await file.slice(at, at + pieceLength).arrayBuffer()));
+    } catch (cause) {
+      throw new AttestryError("USAGE_FILE", "The file cannot be read any more.", { cause });
+    }
+    return hasher.digest();
+  }
+  return (hash) => (known[hash] ??= read(hash));
+}

@@ -1,0 +1,25 @@
+/** The notary's side of renewals. Most have none, so what reads them is loaded once there is one. */
+import { existsSync } from "node:fs";
+import { join } from "node:path";
+import type { Logger } from "pino";
+import type { StoredRenewals } from "./stored.ts";
+
+export function renewalsFolder(data: string): string {
+  return join(data, "renewals");
+}
+
+/** Adds an entry's renewal to its proof. A damaged one is left out: the proof is then as good as before. */
+export function createRenewer(data: string, logger: Logger): (proof: Uint8Array, index: number) => Promise<Uint8Array> {
+  const folder = renewalsFolder(data);
+  let stored: StoredRenewals | undefined;
+  return async (proof, index) => {
+    if (!existsSync(folder)) return proof;
+    stored ??= (await import("./stored.ts")).openRenewals(folder);
+    try {
+      return stored.addTo(proof, index);
+    } catch (err) {
+      logger.error({ err, index }, "a renewal cannot be read, and is left out of the proof");
+      return proof;
+    }
+  };
+}

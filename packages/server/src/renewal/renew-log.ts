@@ -1,0 +1,110 @@
+/** Renews all proofs of a log, beside the running notary. What was collected is kept, so an interrupted run continues. */
+import { closeSync, linkSync, openSync, rmSync } from "node:fs";
+import { join } from "node:path";
+import { DatabaseSync } from "node:sqlite";
+import { AttestryError, encodeCbor, isAttestryError, keyThumbprint, thumbprintUri } from "@attestry/core";
+import { type Covered, renewalTree } from "@attestry/core/renewal";
+import { dataFolder } from "../data-folder.ts";
+import { syncFolder } from "../keys/private-file.ts";
+import { readLogPublicKeys } from "../log/heads.ts";
+import { makeFolder } from "../make-folder.ts";
+import { lockFolder } from "../storage/sqlite/database.ts";
+import { systemReason } from "../system-reason.ts";
+import { renewalsFolder } from "./folder.ts";
+import { nativeHash, type Sealer } from "./seal.ts";
+import { blockLength, blockTree, newestRenewal, openRenewals, packBlock, schema } from "./stored.ts";
+
+export interface RenewLogOptions {
+  /** The notary's data folder. */
+  readonly data: string;
+  /** As the notary shows them. */
+  readonly status: { readonly receiptKey: string; readonly treeSize: number };
+  readonly sealer: Sealer;
+  /** An entry's proof, from the notary. */
+  readProof(index: number): Promise<Uint8Array>;
+  /** The new hash of a proof's file, where it is at hand. */
+  readonly hashContent?: ((proof: Uint8Array) => Promise<Uint8Array | undefined>) | undefined;
+  /** Called with the number of further entries that are done. */
+  onProgress?(count: number): void;
+}
+
+/** @returns the renewal's file @throws USAGE, CONFLICT_LOCKED, UNAVAILABLE_STORAGE, FATAL_CORRUPT, and as the options' functions */
+export async function renewLog(options: RenewLogOptions): Promise<string> {
+  const { data, sealer, hashContent } = options;
+  await checkFolder(options);
+  const folder = renewalsFolder(data);
+  const work = join(folder, "next.tmp");
+  try {
+    makeFolder(work, 0o700);
+    using _ = { [Symbol.dispose]: lockFolder(work) };
+    const number = newestRenewal(folder) + 1;
+    // Only a run of the same kind continues another.
+    const draft = join(work, `${number}-${sealer.hash}${hashContent ? "-content" : ""}.tmp`);
+    closeSync(openSync(draft, "a", 0o600));
+    await fill(draft, options);
+    const path = join(folder, `${number}.db`);
+    linkSync(draft, path);
+    await syncFolder(folder);
+    rmSync(work, { recursive: true });
+    return path;
+  } catch (cause) {
+    if (isAttestryError(cause)) throw cause;
+    const message = `The renewal cannot be written in ${folder}: ${systemReason(cause)}. Run it again to continue.`;
+    throw new AttestryError("UNAVAILABLE_STORAGE", message, { cause });
+  }
+}
+
+async function checkFolder({ data, status }: RenewLogOptions): Promise<void> {
+  const keys = await readLogPublicKeys(dataFolder(data).keys).catch((error: unknown) => {
+    if (!isAttestryError(error) || error.code !== "NOT_FOUND") throw error;
+  });
+  if (keys === undefined || thumbprintUri(keyThumbprint(keys.es256)) !== status.receiptKey)
+    throw new AttestryError("USAGE", `${data} is not the data folder of that notary. Check --data and --server.`);
+  if (status.treeSize === 0) throw new AttestryError("USAGE", "The log has no entries, so there is nothing to renew.");
+}
+
+async function fill(draft: string, options: RenewLogOptions): Promise<void> {
+  const { sealer, status, onProgress } = options;
+  using database = new DatabaseSync(draft);
+  // The last block of an earlier run may not be full.
+  database.exec(
+    `${schema} DELETE FROM paths; DELETE FROM renewal; DELETE FROM blocks WHERE number = (SELECT max(number) FROM blocks);`,
+  );
+  const roots = database
+    .prepare("SELECT root FROM blocks ORDER BY number")
+    .all()
+    .map((row) => row["root"] as Uint8Array);
+  onProgress?.(roots.length * blockLength);
+  const collect = createCollector(options);
+  const addBlock = database.prepare("INSERT INTO blocks VALUES (?, ?, ?)");
+  for (let from = roots.length * blockLength; from < status.treeSize; from += blockLength) {
+    const block = await collect(from, Math.min(blockLength, status.treeSize - from));
+    const { root } = blockTree(sealer.hash, block);
+    addBlock.run(roots.length, root, packBlock(block));
+    roots.push(root);
+    onProgress?.(block.length);
+  }
+  const tree = renewalTree(nativeHash(sealer.hash), roots);
+  const seal = await sealer.seal(tree.root);
+  database.exec("BEGIN");
+  const addPath = database.prepare("INSERT INTO paths VALUES (?, ?)");
+  for (const number of roots.keys()) addPath.run(number, encodeCbor(tree.path(number)));
+  database.prepare("INSERT INTO renewal VALUES (?, ?)").run(status.treeSize, seal);
+  database.exec("COMMIT");
+}
+
+function createCollector({
+  data,
+  readProof,
+  hashContent,
+}: RenewLogOptions): (from: number, length: number) => Promise<Covered[]> {
+  // From the folder itself: the notary leaves out a renewal that it cannot read, and the next would then hide it.
+  const earlier = openRenewals(renewalsFolder(data));
+  return async (from, length) => {
+    const proofs = await Promise.all(Array.from({ length }, (_, at) => readProof(from + at)));
+    const block: Covered[] = [];
+    for (const [at, proof] of proofs.entries())
+      block.push({ proof: earlier.addTo(proof, from + at), content: await hashContent?.(proof) });
+    return block;
+  };
+}
