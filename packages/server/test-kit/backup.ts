@@ -30,6 +30,7 @@ export async function startFullNotary(t: TestContext, options: Partial<ServerOpt
   async function store(length = 100): Promise<Stored> {
     const content = randomContent(length);
     const id = await vault.beginUpload({ size: length });
+    await vault.labelUpload(id, { file: { name: "deed.pdf" } });
     await vault.append(id, 0, content);
     await vault.commit(id, await issuer.statement({ digest: sha256(content) }), "filing");
     return { id, content };

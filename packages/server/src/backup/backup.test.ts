@@ -3,14 +3,15 @@ import { cpSync, existsSync, globSync, mkdirSync, readdirSync, readFileSync, rmS
 import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
 import { test } from "node:test";
-import { createDeviceClient, createRegisterDataClient } from "@attestry/core/client";
+import { createDeviceClient, createRegisterClient, createRegisterDataClient, createVaultClient } from "@attestry/core/client";
 import { findingsOf, startCopy, startFullNotary } from "../../test-kit/backup.ts";
 import { temporaryFolder } from "../../test-kit/notary.ts";
 import { startServer } from "../server.ts";
 import { backUp } from "./backup.ts";
 import { restore } from "./restore.ts";
 
-/** Twice, it undoes itself. */
+const holders = [{ name: "B. Okafor", share: [1, 1] as const }];
+
 function flipBit(path: string): void {
   const bytes = readFileSync(path);
   bytes[60] = (bytes[60] ?? 0) ^ 1;
@@ -31,7 +32,6 @@ test("the backups of one notary", async (t) => {
     const repeat = async (act: (at: number) => Promise<unknown>): Promise<void> => {
       for (let at = 0; isBusy; at++) await act(at);
     };
-    const holders = [{ name: "B. Okafor", share: [1, 1] as const }];
     const load = [
       repeat(() => store()),
       repeat((at) => registrar.importRecords("land", { records: [{ number: `L-${at}`, holders }] })),
@@ -56,7 +56,7 @@ test("the backups of one notary", async (t) => {
     assert.match(await copy.title("T-1"), /Moreau/);
     assert.equal((await createDeviceClient(copy).list())[0]?.name, "camera-1");
     assert.equal(readFileSync(at("whole/notes/für später.txt"), "utf8"), "kept");
-    assert.ok(!readFileSync(at("whole/vault.db")).includes(upload));
+    await assert.rejects(createVaultClient(copy).upload(upload), { code: "NOT_FOUND" });
   });
 
   await t.test("the next one writes only what changed; the one that is kept is whole", async () => {
@@ -105,7 +105,21 @@ test("the backups of one notary", async (t) => {
     ]);
     assert.equal(registers, false);
     assert.deepEqual(globSync(at(`earlier/objects/*/${deed.id}*`)), []);
-    assert.doesNotMatch(await (await startCopy(t, { data: at("earlier") })).title("T-1"), /Moreau/);
+    const copy = await startCopy(t, { data: at("earlier") });
+    assert.doesNotMatch(await copy.title("T-1"), /Moreau/);
+    await assert.rejects(createVaultClient(copy).label(deed.id));
+  });
+
+  await t.test("a successor of that snapshot records the erasure again, and keeps its registers", async (t) => {
+    const options = { place, data: at("successor"), snapshot: 4 };
+    await assert.rejects(restore({ ...options, successor: server.notary.origin }), /never used/);
+    await restore({ ...options, successor: "log.example/2" });
+    const copy = await startCopy(t, { data: options.data });
+    await createVaultClient(copy).erase(deed.id, "order 7", "expungement");
+    await createRegisterClient(copy).importRecords("land", { records: [{ number: "T-2", holders }] });
+    assert.equal((await copy.notary.entry(3)).registeredAt, (await server.notary.entry(3)).registeredAt);
+    assert.deepEqual(await findingsOf(options), []);
+    await assert.rejects(backUp(options), /a place of its own/);
   });
 
   await t.test("damage at the notary is named, and removes no earlier snapshot", async () => {

@@ -5,9 +5,10 @@
  */
 import { chmodSync, copyFileSync, existsSync, rmSync, statfsSync, statSync } from "node:fs";
 import { dirname, join } from "node:path";
-import { backup, DatabaseSync } from "node:sqlite";
+import { backup, type DatabaseSync } from "node:sqlite";
 import { setTimeout as sleep } from "node:timers/promises";
 import { AttestryError } from "@attestry/core";
+import { openReadOnly } from "../storage/sqlite/read-only.ts";
 import { exportTables } from "./database/copy.ts";
 import { openSession, type Session } from "./database/session.ts";
 import { movedFiles } from "./database/tables.ts";
@@ -83,7 +84,7 @@ function openReader(path: string, target: string, opened: DisposableStack): Read
     throw new AttestryError(isDamaged ? "FATAL_CORRUPT" : "UNAVAILABLE_STORAGE", message, { cause });
   }
   try {
-    const connect = (): DatabaseSync => opened.use(new DatabaseSync(path, { readOnly: true, timeout: 5000 }));
+    const connect = (): DatabaseSync => opened.use(openReadOnly(path));
     const reading = connect();
     const first = reading.prepare("SELECT count(*) FROM sqlite_schema");
     const version = connect().prepare("PRAGMA data_version");

@@ -21,6 +21,17 @@ export function listErasures(copy: string): Erasures {
   };
 }
 
+/** Destroys the keys of stored records, and with them their labels. */
+export function eraseKeysAgain(folder: string, ids: readonly string[]): void {
+  if (ids.length === 0) return;
+  using db = new DatabaseSync(join(folder, "vault.db"));
+  db.exec("PRAGMA secure_delete = ON");
+  for (const table of ["vault_object", "vault_upload"]) {
+    const destroy = db.prepare(`UPDATE ${table} SET wrapped_key = x'' WHERE id = ?`);
+    for (const id of ids) destroy.run(id);
+  }
+}
+
 /** Removes the names and values of registers that were erased after the log had that size. */
 export function eraseValuesAgain(folder: string, { values }: Erasures, treeSize: number): LaterErasure[] {
   const later = values.filter(({ entry }) => entry >= treeSize).map(({ body }) => parseErasure(decodeBase64(body)));

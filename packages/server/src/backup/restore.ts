@@ -10,7 +10,7 @@ import { openHighWaterMark } from "../storage/high-water.ts";
 import { syncFolder } from "../storage/sqlite/database.ts";
 import { readVaultConfig } from "../vault/config.ts";
 import { importTables, prepareDatabase } from "./database/copy.ts";
-import { eraseValuesAgain, type LaterErasure } from "./erasures.ts";
+import { eraseKeysAgain, eraseValuesAgain, type LaterErasure } from "./erasures.ts";
 import { restoreFiles } from "./files.ts";
 import { openKeptLog } from "./kept-log.ts";
 import { lock } from "./lock.ts";
@@ -172,6 +172,7 @@ async function restoreRecords(
     onRecord?.();
   });
   if (!keepObjectStore) await together(gone.map(placeOf), objects.remove); // an earlier attempt may have copied them
+  eraseKeysAgain(data, erased.flatMap((one) => ("object" in one ? one.object : [])));
   return { erased, problems };
 }
 

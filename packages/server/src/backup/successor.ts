@@ -41,7 +41,7 @@ export interface Successor {
 
 const announcementName = "succession.json";
 /** They hold for one origin only. */
-const ofOrigin = ["missing.checkpoint", "ledger/contract", "keys/log.changes", "keys/previous-log-es256.pem"];
+const ofOrigin = ["missing.checkpoint", "ledger/contract", "keys/log.changes"];
 
 /**
  * @param lacked the predecessor's last known head, where the copy lacks it

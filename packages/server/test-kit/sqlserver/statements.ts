@@ -13,6 +13,7 @@ import { parts } from "../../src/vault/catalogue/sql-catalogue.ts";
 import { nextBatch } from "../log/log-store.contract.ts";
 import { sampleEntries } from "../log/sample-log.ts";
 import { sampleFacts, sampleUpload } from "../vault/catalogue.contract.ts";
+import { backupStatements } from "./backup-statements.ts";
 import type { NamedStatement } from "./named-statement.ts";
 import { registerStatements } from "./register-statements.ts";
 
@@ -40,6 +41,7 @@ export async function allStatements(): Promise<NamedStatement[]> {
     ...batches,
     ...named,
     ...tables,
+    ...backupStatements,
     ...(await logStatements()),
     ...(await catalogueStatements()),
     ...(await registerStatements()),

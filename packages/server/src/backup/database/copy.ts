@@ -7,8 +7,9 @@ import { dataFolder } from "../../data-folder.ts";
 import { openStorage } from "../../storage/open.ts";
 import type { Row } from "../../storage/shared/database.ts";
 import { openDatabase } from "../../storage/sqlite/database.ts";
+import { newObjectId } from "../../vault/objects/object-id.ts";
 import { openSession, type Session } from "./session.ts";
-import { insertRows, listTables, mostRows, quoted, selectPage } from "./statements.ts";
+import { insertRows, mostRows, quoted, selectPage } from "./statements.ts";
 import { movedFiles, ownTables, type Table, tablesOf, unknownTable } from "./tables.ts";
 
 /** Creates the tables beside the log, or brings them to this version. */
@@ -17,7 +18,12 @@ async function openTables(folder: string, database?: string): Promise<void> {
   const storage = opened.adopt(await openStorage(dataFolder(folder), database), (one) => one.close());
   if (storage.isShared && (await storage.hasLog()))
     throw new AttestryError("CONFLICT_EXISTS", "The database has a log already. Restore into an empty one.");
-  for (const open of [storage.openIssuers, storage.openCatalogue, storage.openRegisters]) await (await open()).close();
+  for (const open of [storage.openIssuers, storage.openRegisters]) await (await open()).close();
+  const catalogue = opened.adopt(await storage.openCatalogue(), (one) => one.close());
+  // The table of labels comes with the first one.
+  const id = newObjectId();
+  await catalogue.addLabel(id, "file", new Uint8Array(1));
+  await catalogue.removeLabel(id);
 }
 
 /** Creates the tables in an empty database. @throws CONFLICT_EXISTS when it has a log; as `openStorage` */
@@ -29,7 +35,8 @@ export function prepareDatabase(folder: string, database: string): Promise<void>
 export async function exportTables(session: Session, folder: string): Promise<void> {
   openDatabase(folder, { origin: "", readOnly: false }).close();
   await openTables(folder);
-  const left = new Set((await session.run(listTables)).map(([name]) => String(name)));
+  const listed = await session.run({ text: session.dialect.listTables, values: [] });
+  const left = new Set(listed.map(([name]) => String(name)));
   for (const file of movedFiles) {
     using db = new DatabaseSync(join(folder, file));
     db.exec("PRAGMA journal_mode = MEMORY; PRAGMA synchronous = OFF; BEGIN");

@@ -5,6 +5,7 @@ export interface Dialect {
   /** Its first read fixes the snapshot. */
   readonly beginSnapshot: string;
   readonly beginWriting: string;
+  readonly listTables: string;
   /** What the number of a parameter follows. */
   readonly mark: "$" | "@";
   /** Values that one statement takes. */
@@ -18,6 +19,7 @@ const patient = "SET LOCAL idle_in_transaction_session_timeout = 0";
 export const postgres: Dialect = {
   beginSnapshot: `BEGIN ISOLATION LEVEL REPEATABLE READ READ ONLY; ${patient}; SELECT id FROM attestry.log`,
   beginWriting: `BEGIN; ${patient}`,
+  listTables: "SELECT tablename FROM pg_tables WHERE schemaname = 'attestry'",
   mark: "$",
   mostValues: 30_000,
   after: (key) => `(${key}) > (${key.map((_, at) => `$${at + 1}`)})`,
@@ -26,6 +28,7 @@ export const postgres: Dialect = {
 export const sqlServer: Dialect = {
   beginSnapshot: "SET TRANSACTION ISOLATION LEVEL SNAPSHOT; BEGIN TRANSACTION; SELECT id FROM attestry.log",
   beginWriting: "BEGIN TRANSACTION",
+  listTables: "SELECT name FROM sys.tables WHERE schema_id = SCHEMA_ID(N'attestry')",
   mark: "@",
   mostValues: 2000,
   after(key) {
@@ -40,10 +43,6 @@ export const mostRows = 1000;
 
 export const quoted = (names: readonly string[]): string[] => names.map((name) => `"${name}"`);
 
-export const listTables: Statement = {
-  text: "SELECT TABLE_NAME FROM INFORMATION_SCHEMA.TABLES WHERE TABLE_SCHEMA = 'attestry'",
-  values: [],
-};
 
 export interface Shape {
   readonly name: string;

@@ -1,0 +1,37 @@
+import assert from "node:assert/strict";
+import { existsSync, readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { test } from "node:test";
+import { backUp, restore } from "@attestry/server/backup";
+import { runJson } from "../../cli/test-kit/program.ts";
+import { findingsOf } from "../../server/test-kit/backup.ts";
+import { randomContent, startVaultServer } from "../../server/test-kit/http/vault.ts";
+import { blobPlace, missing, startBlobEmulator, temporaryFolder } from "../test-kit/emulators.ts";
+
+test("a notary with its records in Blob Storage is backed up to another container", { skip: missing ?? false }, async (t) => {
+  const emulator = await startBlobEmulator("--inMemoryPersistence");
+  t.after(() => emulator.stop());
+  const { connectionString, container } = blobPlace(emulator.port);
+  const [home, data] = [temporaryFolder(t), temporaryFolder(t)];
+  writeFileSync(join(data, "blob.secret"), connectionString, { mode: 0o600 });
+  const objects = { kind: "azure-blob", connectionStringFile: "blob.secret", container };
+  writeFileSync(join(data, "vault.json"), JSON.stringify({ objects }));
+  await (await startVaultServer(t, { data })).store(randomContent(100));
+
+  const place = `http://127.0.0.1:${emulator.port}/devstoreaccount1/backups/notary`;
+  const where = { place, connectionString, passphrase: "a long passphrase" };
+  await assert.rejects(backUp({ ...where, data, passphrase: undefined }), { code: "USAGE_PASSPHRASE" });
+  await assert.rejects(backUp({ ...where, data, place: place.replace("account1", "account2") }), { code: "USAGE" });
+  await backUp({ ...where, data });
+  assert.ok((await backUp({ ...where, data, keep: 1 })).bytesWritten < 10_000);
+
+  const own = join(home, "own");
+  assert.equal((await restore({ ...where, data: own })).hasLeftObjectStore, true);
+  assert.doesNotMatch(readFileSync(join(own, "vault.json"), "utf8"), /azure/);
+  assert.deepEqual(await findingsOf({ data: own }), []);
+
+  const env = { AZURE_STORAGE_CONNECTION_STRING: connectionString, ATTESTRY_PASSPHRASE: where.passphrase };
+  const kept = await runJson(["restore", "--from", place, "--data", "kept", "--keep-object-store"], { home, env });
+  assert.deepEqual([kept.code, kept.values[0].records], [0, 1], kept.stdout);
+  assert.ok(!existsSync(join(home, "kept", "objects")));
+});

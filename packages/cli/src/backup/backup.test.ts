@@ -1,0 +1,104 @@
+import assert from "node:assert/strict";
+import { existsSync, globSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { test } from "node:test";
+import { sha256 } from "@attestry/core";
+import { createNotaryClient } from "@attestry/core/client";
+import { createNotary, localLedger, startWitness } from "@attestry/server";
+import { startCopy } from "../../../server/test-kit/backup.ts";
+import { createIssuer, postJson, startTestServer } from "../../../server/test-kit/notary.ts";
+import { until } from "../../../server/test-kit/postgres/until.ts";
+import { run, runJson, temporaryHome } from "../../test-kit/program.ts";
+import { readProof, relationTo } from "../verify/proof.ts";
+
+test("a move: the keys travel apart, and only the new folder registers", async (t) => {
+  const home = temporaryHome(t);
+  const old = await startTestServer(t);
+  await old.notary.register([await old.issuer.statement()]);
+  writeFileSync(join(home, "pass"), "a long passphrase\r\n");
+  const backup = ["backup", "--data", old.data, "--to", "backup", "--keys", "safe", "--scratch", "scratch"];
+  const restore = ["restore", "--from", "backup", "--keys", "safe", "--data", "new"];
+  const passphrase = ["--passphrase-file", "pass"];
+  assert.match((await run(backup, { home })).stderr, /whoever can read safe has the notary's keys/);
+  assert.match((await run([...restore, "--prepare"], { home })).stdout, /^Prepared snapshot 1 /);
+  await old.close();
+  const final = await runJson([...backup, ...passphrase, "--final", "--reread", "--keep", "1"], { home });
+  assert.equal(final.values[0].protected, true);
+  assert.ok(!existsSync(join(home, "backup", "keys")) && !existsSync(join(old.data, "backup.tmp")));
+  for (const path of globSync(`${home}/safe/keys/chunks/*`)) assert.ok(!readFileSync(path).includes("PRIVATE KEY"));
+
+  assert.match((await run(restore, { home })).stderr, /needs its passphrase/);
+  assert.match((await run([...restore, ...passphrase, "--list"], { home })).stdout, /^final snapshot 2 .*1 entry.*\n$/);
+  assert.equal((await run([...restore, ...passphrase, "--snapshot", "2"], { home })).code, 0);
+  const statements = [await old.issuer.statement()];
+  await assert.rejects((await startCopy(t, { data: old.data })).notary.register(statements), /was moved/);
+  const { notary } = await startCopy(t, { data: join(home, "new") });
+  await notary.register(statements);
+  assert.deepEqual([notary.verifierKeys, notary.status.head.size], [old.notary.verifierKeys, 2]);
+});
+
+test("the newest copy is lost", async (t) => {
+  const home = temporaryHome(t);
+  const data = join(home, "old");
+  const first = await createNotary({ data });
+  const { signer, statement } = createIssuer();
+  await first.close();
+  const witness = await startWitness({ data: join(home, "witness"), logs: first.verifierKeys, port: 0 });
+  await using witnessing = new AsyncDisposableStack();
+  witnessing.defer(witness.close);
+  const witnesses = [{ url: witness.url, verifierKeys: witness.witness.verifierKeys.map(({ text }) => text) }];
+  const chainOf = (folder: string) => [localLedger({ folder: join(folder, "ledger"), everyMs: 100 })];
+  let old = await startCopy(t, { data, witnesses, anchoring: chainOf(data) });
+  await old.notary.issuers.addKey(signer.publicKey, "the clerk");
+  mkdirSync(join(home, "scans"));
+  async function notarize(name: string): Promise<void> {
+    const { notary } = old;
+    await notary.register([await statement({ issuer: "the clerk", digest: sha256(Buffer.from(name)) })]);
+    const { size } = notary.status.head;
+    await until(async () => (await notary.newestCosigned()) === size);
+    await until(() => notary.status.anchoring.places[0]?.newestFinal?.size === size);
+    writeFileSync(join(home, "scans", name), name);
+    writeFileSync(join(home, "scans", `${name}.proof`), await notary.proofFile(size - 1));
+  }
+  await notarize("kept");
+  await old.close(); // its mark now counts an anchor and a cosignature, and so does the next action
+  old = await startCopy(t, { data, witnesses, anchoring: chainOf(data) });
+  await fetch(`${old.url}/v1/tokens`, postJson({ name: "reader", roles: ["reader"] }, old.token));
+  assert.equal((await run(["backup", "--data", data, "--to", "backup"], { home })).code, 0);
+  await notarize("lost");
+  const restore = (...more: string[]) => runJson(["restore", "--from", "backup", ...more], { home });
+
+  await t.test("a ledger shows it, and the copy registers nothing", async (t) => {
+    const { url, contract } = old.notary.status.anchoring.places[0]?.about ?? {};
+    const { values } = await restore("--data", "stale", "--ledger", String(url), "--contract", String(contract));
+    assert.deepEqual([values[0].missing, values[0].registers], [{ from: 2, to: 2 }, false]);
+    await assert.rejects((await startCopy(t, { data: join(home, "stale") })).notary.checkReady(), /lacks the log's/);
+  });
+
+  await t.test("a witness without an answer is not taken for one that has seen no more", async () => {
+    const { code, values } = await restore("--data", "open", "--witness", `${witness.url}/nowhere`);
+    assert.deepEqual([code, values[0].registers], [3, false]);
+  });
+
+  await t.test("a successor names its predecessor, takes lost entries in, and answers for old proofs", async (t) => {
+    const sources = ["--witness", `${witnesses[0]?.verifierKeys[0]}=${witness.url}`, "--proofs", "scans"];
+    const { code, values, stdout } = await restore("--data", "new", "--successor", "log.example/2", ...sources);
+    assert.equal(code, 0, stdout);
+    assert.deepEqual(values[0].seenBy[1], { who: `the witness at ${witness.url}`, treeSize: 3, isHeld: false });
+    assert.deepEqual(values[0].lostProofs, [{ path: "scans/lost.proof", index: 2, subject: "record 17" }]);
+    const { url, notary } = await startCopy(t, { data: join(home, "new"), anchoring: chainOf(join(home, "new")) });
+    const { after } = (await notary.entry(2)).statement;
+    assert.deepEqual([after?.origin, after?.size], [first.origin, 3]);
+
+    const again = await run(["resubmit", "scans", "--server", url], { home });
+    assert.match(again.stdout, /lost.proof: entry 3\n.*1 registered again, 1 there already, 0 refused/);
+    const proof = readProof(join(home, "scans/lost"));
+    const relation = relationTo(proof, "revokes", "a mistake");
+    await createNotaryClient({ url }).register([await statement({ issuer: "the clerk", relation })]);
+    const files = ["scans/kept", "scans/lost", values[0].successor.announcement];
+    const verified = await runJson(["verify", ...files, "--server", url], { home });
+    assert.deepEqual(verified.values.map(({ verdict }) => verdict), ["verified", "revoked", "verified"]);
+    await until(() => notary.status.anchoring.places[0]?.newestFinal !== undefined);
+  });
+  await old.close();
+});

@@ -1,0 +1,117 @@
+/**
+ * The drill of a lost machine (docs/restore.md): load, a backup, more load, the notary and its folder gone, a successor
+ * elsewhere. It uses the program as an operator and a clerk would, and prints whether each guarantee held.
+ */
+import { mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { join, resolve } from "node:path";
+import { setTimeout as sleep } from "node:timers/promises";
+import { parseArgs } from "node:util";
+import {
+  firstLine,
+  type Json,
+  runJson,
+  type Scope,
+  start,
+  startNotary,
+  temporaryHome,
+} from "../packages/cli/test-kit/program.ts";
+
+const text = { type: "string" } as const;
+const { values: given } = parseArgs({ options: { from: text, keys: text, age: { ...text, default: "5" } } });
+if (!/^\d+$/.test(given.age)) throw new Error("--age takes a number of seconds.");
+
+await using cleanups = new AsyncDisposableStack();
+const scope: Scope = { after: (done) => cleanups.defer(done) };
+for (const signal of ["SIGINT", "SIGTERM"])
+  process.once(signal, () => cleanups.disposeAsync().then(() => process.exit(130)));
+const home = temporaryHome(scope);
+const env = { ATTESTRY_PASSPHRASE: process.env["ATTESTRY_PASSPHRASE"] ?? "" };
+const attempt = (...args: string[]) => runJson(args, { home, env });
+const up = (data: string, ...more: string[]) => startNotary(scope, home, ["--data", data, "--no-ledger", ...more], env);
+
+async function attestry(...args: string[]): Promise<Json[]> {
+  const { code, values, stdout, stderr } = await attempt(...args);
+  if (code !== 0) throw new Error(`attestry ${args.join(" ")} ended with ${code}: ${stdout}${stderr}`);
+  return values;
+}
+
+function check(guarantee: string, holds: boolean): void {
+  console.log(`${holds ? "✓" : "✗"} ${guarantee}`);
+  if (!holds) process.exitCode = 1;
+}
+
+let folders = 0;
+function newScans(count: number): string {
+  const folder = join("scans", String(++folders));
+  mkdirSync(join(home, folder), { recursive: true });
+  for (let at = 0; at < count; at++) writeFileSync(join(home, folder, `${at}.txt`), crypto.randomUUID());
+  return folder;
+}
+
+// An origin of its own: with real keys, the real origin would be a fork.
+const origin = `drill.invalid/${crypto.randomUUID()}`;
+if (given.from !== undefined) {
+  const place = (name: string): string => (name.includes("://") ? name : resolve(name));
+  const keys = given.keys === undefined ? [] : ["--keys", place(given.keys)];
+  await attestry("restore", "--from", place(given.from), ...keys, "--data", "old", "--successor", origin);
+}
+const first = await up("old", "--origin", origin);
+await first.stop();
+const witnessing = start(["witness", "--data", "witness", "--port", "0", "--json", "--log", ...first.verifierKeys], {
+  home,
+});
+scope.after(() => void witnessing.kill("SIGKILL"));
+const witness: Json = JSON.parse(await firstLine(witnessing));
+const old = await up("old", "--witness", `${witness.verifierKeys[0]}=${witness.url}`);
+
+console.log("A clerk stores records, and the notary is backed up meanwhile.");
+const acknowledged: { file: string; index: number }[] = [];
+async function work(): Promise<void> {
+  const { values } = await attempt("notarize", "--store", newScans(20), "--server", old.url, "--data", "old");
+  acknowledged.push(...values.filter(({ index }) => index !== undefined));
+}
+await work();
+const early = [...acknowledged];
+const load = (async () => {
+  while (!old.process.killed) await work();
+})();
+const [backup] = await attestry("backup", "--data", "old", "--to", "backup");
+await Promise.all([work(), sleep(Number(given.age) * 1000)]);
+await old.kill();
+await load;
+rmSync(join(home, "old"), { recursive: true });
+
+console.log("The machine is gone. A successor is restored.");
+const began = performance.now();
+const restoring = ["restore", "--from", "backup", "--witness", witness.url, "--proofs", "scans"];
+const [restored] = await attestry(...restoring, "--data", "new", "--successor", `${origin}/2`);
+const next = ["--server", (await up("new")).url, "--data", "new"];
+await attestry("notarize", newScans(1), ...next);
+console.log(`It registers again after ${Math.ceil((performance.now() - began) / 1000)} s, an audit included.`);
+
+const lost = acknowledged.filter(({ index }) => index >= backup.treeSize);
+const named = new Set(restored.lostProofs.map(({ index }: Json) => index));
+check(
+  `The backup has the ${early.length} records from before it began.`,
+  early.length > 0 && !early.some((one) => lost.includes(one)),
+);
+check(
+  `Of ${acknowledged.length} acknowledged records, the ${lost.length} lost ones are named.`,
+  lost.length > 0 && lost.every(({ index }) => named.has(index) && index <= restored.missing.to),
+);
+const again = await attestry("resubmit", "scans", ...next.slice(0, 2));
+check("Their proofs register them again.", again.filter(({ isNew }) => isNew).length === lost.length);
+let verified = 0;
+for (let at = 0; at < acknowledged.length; at += 1000) {
+  const { values } = await attempt("verify", ...acknowledged.slice(at, at + 1000).map(({ file }) => file), ...next);
+  verified += values.filter(({ verdict }) => verdict === "verified").length;
+}
+check("Every old proof verifies.", verified === acknowledged.length);
+const sample = early[0]?.file ?? "";
+await attestry("vault", "get", sample, "--out", "read", "--purpose", "drill", ...next);
+check("A stored record can be read.", readFileSync(join(home, "read")).equals(readFileSync(join(home, sample))));
+check("The successor audits clean.", (await attempt("audit", "--data", "new")).code === 0);
+
+await attestry(...restoring, "--data", "stale");
+const refused = await attempt("notarize", newScans(1), "--server", (await up("stale")).url, "--data", "stale");
+check("No fork: a copy under the old origin registers nothing.", refused.stdout.includes("UNAVAILABLE_LOG"));
