@@ -8,7 +8,9 @@ import { findingsOf } from "../../server/test-kit/backup.ts";
 import { randomContent, startVaultServer } from "../../server/test-kit/http/vault.ts";
 import { blobPlace, missing, startBlobEmulator, temporaryFolder } from "../test-kit/emulators.ts";
 
-test("a notary with its records in Blob Storage is backed up to another container", { skip: missing ?? false }, async (t) => {
+test("a notary with its records in Blob Storage is backed up to another container", {
+  skip: missing ?? false,
+}, async (t) => {
   const emulator = await startBlobEmulator("--inMemoryPersistence");
   t.after(() => emulator.stop());
   const { connectionString, container } = blobPlace(emulator.port);
@@ -16,14 +18,16 @@ test("a notary with its records in Blob Storage is backed up to another containe
   writeFileSync(join(data, "blob.secret"), connectionString, { mode: 0o600 });
   const objects = { kind: "azure-blob", connectionStringFile: "blob.secret", container };
   writeFileSync(join(data, "vault.json"), JSON.stringify({ objects }));
-  await (await startVaultServer(t, { data })).store(randomContent(100));
+  const server = await startVaultServer(t, { data });
+  await server.store(randomContent(100));
+  await server.close();
 
   const place = `http://127.0.0.1:${emulator.port}/devstoreaccount1/backups/notary`;
   const where = { place, connectionString, passphrase: "a long passphrase" };
   await assert.rejects(backUp({ ...where, data, passphrase: undefined }), { code: "USAGE_PASSPHRASE" });
   await assert.rejects(backUp({ ...where, data, place: place.replace("account1", "account2") }), { code: "USAGE" });
   await backUp({ ...where, data });
-  assert.ok((await backUp({ ...where, data, keep: 1 })).bytesWritten < 10_000);
+  assert.equal((await backUp({ ...where, data, keep: 1 })).bytesWritten, 0);
 
   const own = join(home, "own");
   assert.equal((await restore({ ...where, data: own })).hasLeftObjectStore, true);

@@ -2,6 +2,7 @@
 import { AttestryError } from "@attestry/core";
 import type { BackupStore, BlobPlace } from "@attestry/server/backup";
 import { checkAddress } from "./account.ts";
+import { createRequests } from "./blob-container.ts";
 import { connect, openContainer, whereThereIs } from "./blob-store.ts";
 import { createGuard } from "./guard.ts";
 
@@ -9,34 +10,21 @@ import { createGuard } from "./guard.ts";
 export function openBlobBackup({ url, connectionString }: BlobPlace): BackupStore {
   const { endpoint, name, prefix } = parsePlace(url);
   const container = open(endpoint, name, connectionString);
-  const guard = createGuard("Azure Blob Storage");
+  const { ask, blobs, remove } = createRequests(container, createGuard("Azure Blob Storage"));
   const blob = (file: string) => container.getBlockBlobClient(prefix + file);
   let opening: Promise<void> | undefined;
-
-  const readPage = guard(async (abortSignal, folder: string, continuationToken: string) => {
-    const pages = container.listBlobsFlat({ prefix: `${prefix}${folder}/`, abortSignal }).byPage({ continuationToken });
-    const page = await whereThereIs(pages.next());
-    return page?.done === false ? page.value : undefined;
-  });
-
   return {
-    put: guard(async (abortSignal, file: string, bytes: Uint8Array) => {
-      opening ??= openContainer(container, abortSignal);
+    async put(file, bytes) {
+      opening ??= ask(({ abortSignal }) => openContainer(container, abortSignal));
       await opening;
-      await blob(file).upload(bytes, bytes.length, { abortSignal });
-    }),
-    get: guard((abortSignal, file: string) => whereThereIs(blob(file).downloadToBuffer(0, undefined, { abortSignal }))),
-    async list(folder) {
-      const names: string[] = [];
-      let next = "";
-      do {
-        const page = await readPage(folder, next);
-        for (const item of page?.segment.blobItems ?? []) names.push(item.name.slice(prefix.length));
-        next = page?.continuationToken ?? "";
-      } while (next !== "");
-      return names;
+      await ask((options) => blob(file).upload(bytes, bytes.length, options));
     },
-    remove: guard(async (abortSignal, file: string) => void (await blob(file).deleteIfExists({ abortSignal }))),
+    get: (file) => ask((options) => whereThereIs(blob(file).downloadToBuffer(0, undefined, options))),
+    async list(folder) {
+      if (!(await ask((options) => container.exists(options)))) return [];
+      return Array.fromAsync(blobs(`${prefix}${folder}/`), (item) => item.name.slice(prefix.length));
+    },
+    remove: (file) => remove(prefix + file),
   };
 }
 

@@ -55,7 +55,7 @@ test("the newest copy is lost", async (t) => {
     const { notary } = old;
     await notary.register([await statement({ issuer: "the clerk", digest: sha256(Buffer.from(name)) })]);
     const { size } = notary.status.head;
-    await until(async () => (await notary.newestCosigned()) === size);
+    await until(() => notary.status.witnesses[0]?.lastSize === size);
     await until(() => notary.status.anchoring.places[0]?.newestFinal?.size === size);
     writeFileSync(join(home, "scans", name), name);
     writeFileSync(join(home, "scans", `${name}.proof`), await notary.proofFile(size - 1));
@@ -97,7 +97,10 @@ test("the newest copy is lost", async (t) => {
     await createNotaryClient({ url }).register([await statement({ issuer: "the clerk", relation })]);
     const files = ["scans/kept", "scans/lost", values[0].successor.announcement];
     const verified = await runJson(["verify", ...files, "--server", url], { home });
-    assert.deepEqual(verified.values.map(({ verdict }) => verdict), ["verified", "revoked", "verified"]);
+    assert.deepEqual(
+      verified.values.map(({ verdict }) => verdict),
+      ["verified", "revoked", "verified"],
+    );
     await until(() => notary.status.anchoring.places[0]?.newestFinal !== undefined);
   });
   await old.close();

@@ -54,7 +54,7 @@ function* recordLines({ erased, erasuresUntil, snapshot, hasLeftObjectStore }: R
 }
 
 function* nextLines(result: RestoreResult, { data, database }: RestoreOptions): Generator<string> {
-  const { successor, registers, snapshot, missing } = result;
+  const { successor, registers, missing } = result;
   const start = `attestry up --data ${quoted(data)}${database === undefined ? "" : " --database URL"}`;
   if (successor !== undefined) {
     yield `The successor ${successor.origin} names its predecessor in entry ${successor.index}.`;
@@ -64,8 +64,7 @@ function* nextLines(result: RestoreResult, { data, database }: RestoreOptions): 
     yield "  4. Ask clients to run: attestry resubmit FOLDER";
   } else if (registers) {
     yield `Start it: ${start}`;
-    if (!snapshot.isFinal)
-      yield "Do so only if the old notary is gone, and registered nothing more. Otherwise restore with --successor ORIGIN.";
+    yield "Do so only if no other copy runs, or has registered since. Otherwise restore with --successor ORIGIN.";
   } else {
     const first = missing?.lacked === undefined ? "Restore again when all can be asked" : "Restore a newer backup";
     yield "This copy serves proofs, and registers nothing: that could fork the log.";

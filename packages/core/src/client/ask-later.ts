@@ -5,10 +5,12 @@ import { type AttestryError, isAttestryError } from "../errors.ts";
 import { followKeys, namesKeys } from "../log-keys/follow.ts";
 import type { KeyHistory } from "../log-keys/history.ts";
 import { isInUse } from "../log-keys/pins.ts";
+import { shareKeys } from "../log-keys/successor.ts";
 import { type ProofFile, parseProofFile } from "../statement/proof-file.ts";
 import { entryHashes } from "../statement/twin.ts";
 import type { Trust } from "../trust.ts";
 import type { Check, Report } from "../verify/report.ts";
+import { verify } from "../verify/verify.ts";
 import { collectEntries } from "./find.ts";
 import type { NotaryClient } from "./notary-client.ts";
 import type { NotaryStatus } from "./resources.ts";
@@ -32,10 +34,12 @@ export type News =
 export async function askLater(notary: NotaryClient, status: NotaryStatus, verified: Verified): Promise<News> {
   const { proof, report, trust } = verified;
   const indexes = placesOf(proof, report, status.origin);
-  if (indexes.length === 0) return { kind: "another_log" };
+  const isSuccessor = indexes.length === 0 && shareKeys(followKeys(trust, status), status.origin, report.entry?.origin);
+  if (indexes.length === 0 && !isSuccessor) return { kind: "another_log" };
   if (!showsTrustedKeys(status, trust)) return { kind: "other_keys" };
   try {
-    const current = await findProof(notary, proof, indexes);
+    const current = await (isSuccessor ? findInSuccessor(notary, status, verified) : findProof(notary, proof, indexes));
+    if (current === undefined && isSuccessor) return { kind: "absent" };
     if (current === undefined)
       return { kind: "absent", ...(isInLog(report) && report.entry && { proven: report.entry.index }) };
     const { later } = parseProofFile(current);
@@ -45,6 +49,22 @@ export async function askLater(notary: NotaryClient, status: NotaryStatus, verif
     if (isAttestryError(error)) return { kind: "failed", error };
     throw error;
   }
+}
+
+/** The successor's proof of the same statement. Only a valid one shows that it has the keys that it claims. */
+async function findInSuccessor(
+  notary: NotaryClient,
+  { origin }: NotaryStatus,
+  { proof: { statement }, trust }: Verified,
+): Promise<Uint8Array | undefined> {
+  const { digest, issuer, subject } = statement;
+  for (const { index } of (await collectEntries(notary, { digest, issuer, subject }, maxLater)).entries) {
+    const proof = await notary.proofFile(index);
+    if (!equalBytes(parseProofFile(proof).statement.entry, statement.entry)) continue;
+    const report = await verify({ proof, trust });
+    if (isInLog(report) && report.entry?.origin === origin) return proof;
+  }
+  return undefined;
 }
 
 /** Whether the proof holds and shows that the log has the entry, under keys that are trusted. */

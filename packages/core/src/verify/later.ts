@@ -5,6 +5,7 @@
 import { encodeHex, equalBytes } from "../bytes.ts";
 import { thumbprintUri } from "../cose/key.ts";
 import { isAttestryError } from "../errors.ts";
+import { shareKeys } from "../log-keys/successor.ts";
 import { leafHash } from "../merkle/hash.ts";
 import { type ProofFile, parseProofFile } from "../statement/proof-file.ts";
 import type { Statement } from "../statement/statement.ts";
@@ -139,7 +140,7 @@ function weigh(
 
 /** When only the log identifies an issuer, another log may have enrolled somebody else under that name. */
 function isSameIssuer({ issuer, key }: Statement, { origin, status }: Standing, earlier: Earlier): boolean {
-  if (origin === earlier.origin) return true;
+  if (origin === earlier.origin || shareKeys(earlier.trust, origin, earlier.origin)) return true;
   const isNamedByKey = thumbprintUri(key.thumbprint) === issuer;
   return status !== "unvouched" && (isNamedByKey || !earlier.trust.acceptEnrolled);
 }

@@ -3,7 +3,12 @@ import { cpSync, existsSync, globSync, mkdirSync, readdirSync, readFileSync, rmS
 import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
 import { test } from "node:test";
-import { createDeviceClient, createRegisterClient, createRegisterDataClient, createVaultClient } from "@attestry/core/client";
+import {
+  createDeviceClient,
+  createRegisterClient,
+  createRegisterDataClient,
+  createVaultClient,
+} from "@attestry/core/client";
 import { findingsOf, startCopy, startFullNotary } from "../../test-kit/backup.ts";
 import { temporaryFolder } from "../../test-kit/notary.ts";
 import { startServer } from "../server.ts";

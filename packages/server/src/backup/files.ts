@@ -13,7 +13,7 @@ import { chunkName, type Writer } from "./repository/writer.ts";
 import { together } from "./together.ts";
 
 /** Stored records are copied by the catalogue. The others are about this machine, or this run. */
-const leftOut = new Set(["objects", "lock", "clock.json", "lost+found", retiredName, lastBackupName]);
+const leftOut = new Set(["objects", "lock", "reserve", "clock.json", "lost+found", retiredName, lastBackupName]);
 const temporary = /(\.(tmp|keeper)|^lock-journal|\.(db|sqlite)-(wal|shm|journal))$/;
 
 /** Everything else, known or not: paths with "/", in order. Symbolic links are followed. */

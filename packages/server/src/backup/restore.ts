@@ -172,7 +172,10 @@ async function restoreRecords(
     onRecord?.();
   });
   if (!keepObjectStore) await together(gone.map(placeOf), objects.remove); // an earlier attempt may have copied them
-  eraseKeysAgain(data, erased.flatMap((one) => ("object" in one ? one.object : [])));
+  eraseKeysAgain(
+    data,
+    erased.flatMap((one) => ("object" in one ? one.object : [])),
+  );
   return { erased, problems };
 }
 

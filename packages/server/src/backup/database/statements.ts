@@ -43,7 +43,6 @@ export const mostRows = 1000;
 
 export const quoted = (names: readonly string[]): string[] => names.map((name) => `"${name}"`);
 
-
 export interface Shape {
   readonly name: string;
   readonly columns: readonly string[];

@@ -22,7 +22,7 @@ export async function readKey(store: BackupStore, given: string | undefined): Pr
   const beside = await readText(store, passphraseName);
   for (const passphrase of [beside?.trim(), given]) {
     if (!passphrase) continue;
-    const key = await unlock(keyring.lock, passphrase);
+    const key = await unlock(keyring.lock, passphrase.normalize("NFKC"));
     try {
       return { secret: openSeal(keyring, key), isProtected: beside === undefined };
     } catch {
@@ -42,7 +42,7 @@ export async function writeKey(
   given: string | undefined,
   secret: Uint8Array = randomBytes(keyLength),
 ): Promise<BackupKey> {
-  const passphrase = given ?? randomBytes(32).toString("base64url");
+  const passphrase = given?.normalize("NFKC") ?? randomBytes(32).toString("base64url");
   if (given === undefined) await store.put(passphraseName, encodeUtf8(`${passphrase}\n`));
   const lock = newLock();
   const name = { id: `local:${randomBytes(8).toString("hex")}`, created: `${new Date().toISOString().slice(0, 19)}Z` };
