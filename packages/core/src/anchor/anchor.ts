@@ -12,7 +12,8 @@ import type { AnchoredCheckpoint, LedgerKind } from "./kind.ts";
 
 type Kind = LedgerKind<AnchoredCheckpoint, TrustedLedger>;
 
-const kinds: Readonly<Record<TrustedLedger["kind"], Kind>> = { corda, evm, fabric };
+/** By the `kind` of trust files and proofs. "corda-2" is a later form of Corda's proofs. */
+const kinds: Readonly<Record<TrustedLedger["kind"] | "corda-2", Kind>> = { corda, "corda-2": corda, evm, fabric };
 
 /**
  * The kind of an anchor that this version does not know and a later one may check; it does not make a proof invalid.

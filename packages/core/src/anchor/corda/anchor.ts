@@ -6,7 +6,7 @@ import { asArray, asBytes, asMap, type CborValue, decodeCbor, encodeCbor } from 
 import { AttestryError } from "../../errors.ts";
 import { malformed } from "./amqp.ts";
 import type { CordaParty } from "./ledger.ts";
-import { knownSchemas } from "./schemas.ts";
+import { kindFor, knownSchemas } from "./schemas.ts";
 import { type CordaObject, type CordaValue, joinSerialized, readSerialized, splitSerialized } from "./serialized.ts";
 import {
   type BatchStep,
@@ -56,8 +56,7 @@ export function encodeCordaAnchor({ groups, signatures }: TornTransaction): Uint
     if (!schemas.includes(name)) schemas.push(name);
     return [schemas.indexOf(name), object];
   };
-  const values: CborValue[] = [
-    "corda",
+  const packed: CborValue[] = [
     groups.map((group) => (group instanceof Uint8Array ? group : [group.nonce, ...pack(group.bytes)])),
     signatures.map(({ key, signature, signed, path }) => [
       key,
@@ -65,11 +64,12 @@ export function encodeCordaAnchor({ groups, signatures }: TornTransaction): Uint
       ...pack(signed),
       path === undefined ? null : path.map(({ sibling, isLeft }) => [isLeft, sibling]),
     ]),
-    schemas.map((name) => {
-      const known = knownSchemas.findIndex((schema) => schema.toHex() === name);
-      return known === -1 ? Uint8Array.fromHex(name) : known;
-    }),
   ];
+  const named = schemas.map((name) => {
+    const known = knownSchemas.findIndex((schema) => schema.toHex() === name);
+    return known === -1 ? Uint8Array.fromHex(name) : known;
+  });
+  const values = [kindFor(named), ...packed, named];
   const bytes = encodeCbor(new Map(members.map((member, at) => [member, values[at] ?? null])));
   parseCordaAnchor(bytes);
   return bytes;
@@ -78,11 +78,12 @@ export function encodeCordaAnchor({ groups, signatures }: TornTransaction): Uint
 /** Reads an anchor proof strictly; checks nothing of what it proves. @throws MALFORMED_ANCHOR */
 export function parseCordaAnchor(bytes: Uint8Array): CordaAnchor {
   const map = asMap(decodeCbor(bytes, { code }), "The anchor", code);
-  if (map.get("kind") !== "corda") throw new AttestryError(code, "The anchor is not of a Corda network.");
   if (map.size !== members.length || !members.every((member) => map.has(member))) {
     throw new AttestryError(code, `The members of an anchor are ${members.join(", ")}.`);
   }
-  const unpack = schemaReader(asItems(map.get("schemas"), "The schemas", maxGroups));
+  const schemas = asItems(map.get("schemas"), "The schemas", maxGroups);
+  if (map.get("kind") !== kindFor(schemas)) throw new AttestryError(code, "The anchor is not of a Corda network.");
+  const unpack = schemaReader(schemas);
   const groups = asItems(map.get("groups"), "The groups", maxGroups).map((group) => parseGroup(group, unpack));
   const signatures = asItems(map.get("signatures"), "The signatures", maxSignatures).map((one) =>
     parseSignature(one, unpack),
