@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
-import { createFabricSetting, lacksFabric } from "../../../ledger/test-kit/fabric/setting.ts";
+import { createFabricSetting, lacksFabric, writeChannelFile } from "../../../ledger/test-kit/fabric/setting.ts";
 import { covered, notarize, readStatus } from "../../test-kit/anchors.ts";
 import { run, runJson, startNotary, temporaryHome } from "../../test-kit/program.ts";
 import { configureLedgers } from "./anchoring.ts";
@@ -17,11 +17,8 @@ test("a notary anchors on a Fabric channel, and a court sees offline which organ
   t.after(close);
   const ordering = setInterval(() => void network.order(), 200); // orderers make a block of what there is
   t.after(() => clearInterval(ordering));
-  const { peer, channel, chaincode, organisation, certificate, key } = options;
-  writeFileSync(join(home, "client.pem"), certificate);
-  writeFileSync(join(home, "client.key"), key);
-  const described = { peer, channel, chaincode, organisation, certificate: "client.pem", key: "client.key" };
-  writeFileSync(join(home, "records.json"), JSON.stringify(described));
+  const { channel, chaincode } = options;
+  writeChannelFile(home, options);
 
   const notary = await startNotary(t, home, ["--fabric", "records.json", "--anchor-every", "1"]);
   writeFileSync(join(home, "deed.pdf"), "a deed");

@@ -4,15 +4,14 @@ import { dirname, resolve } from "node:path";
 import { after, before, describe, test } from "node:test";
 import { checkFabricAnchor, encodeHex, type FabricLedger } from "@attestry/core";
 import { fabricBlockHash, parseFabricAnchor } from "@attestry/core/fabric";
-import { testSigner } from "../../../core/test-kit/log.ts";
-import { awaitFinality } from "../../test-kit/await-finality.ts";
 import { rootOf } from "../../test-kit/chain.ts";
+import { openDeadEnd } from "../../test-kit/dead-end.ts";
 import { findLibraries } from "../../test-kit/fabric/grpc.ts";
+import { openRealChannel } from "../../test-kit/fabric/real.ts";
 import { createFabricSetting, type FabricSetting, lacksFabric } from "../../test-kit/fabric/setting.ts";
 import { testLedger } from "../../test-kit/ledger.contract.ts";
 import type { AnchorTarget, Submission } from "../ledger.ts";
 import { openChannel } from "./channel.ts";
-import { createFabricLedger } from "./fabric-ledger.ts";
 import { proposeCall } from "./proposal.ts";
 
 const origin = "log.example.gov/1";
@@ -30,7 +29,7 @@ else {
       ledger: setting.ledger(),
       origin,
       signForLedger: signer,
-      unreachable: setting.ledger({ peer: "grpc://127.0.0.1:1" }),
+      unreachable: setting.ledger({ peer: `grpc://${await openDeadEnd()}` }),
       isFinalAtOnce: true,
       include: () => network.order(),
       finalise: () => network.order(),
@@ -48,28 +47,21 @@ else {
 /** A file as `attestry up --fabric` takes it, of a channel that has the chaincode. */
 const real = process.env["ATTESTRY_FABRIC"];
 
-test("a real channel takes an anchor, and its blocks prove it", {
-  skip: real === undefined && "ATTESTRY_FABRIC names no file that describes a real channel",
-}, async () => {
-  const described = JSON.parse(readFileSync(real ?? "", "utf8")) as Record<string, string>;
-  const beside = (name = ""): string => readFileSync(resolve(dirname(real ?? ""), name), "utf8");
-  const { peer = "", channel = "", chaincode = "", organisation = "" } = described;
-  const [certificate, key] = [beside(described["certificate"]), beside(described["key"])];
-  const tlsRoots = described["tlsRoots"] === undefined ? undefined : beside(described["tlsRoots"]);
-  const signer = testSigner();
-  const libraries = findLibraries();
-  assert.ok(libraries, String(lacksFabric));
-  const names = { name: "real", peer, channel, chaincode, organisation };
-  const ledger = createFabricLedger({ ...names, libraries, certificate, key, tlsRoots, logKey: signer.publicKey });
-  try {
-    const target = { origin, size: 1, rootHash: rootOf(Date.now()) };
-    await ledger.submitAnchor(target, { signForLedger: signer, save: async () => {} });
-    const place = await awaitFinality(ledger, target, { pollMs: 500, signal: AbortSignal.timeout(60_000) });
-    assert.deepEqual((await ledger.collectProof(target, place)).place, place);
-  } finally {
-    ledger.close();
-  }
-});
+if (real === undefined)
+  test("the Fabric driver on a real channel", {
+    skip: "ATTESTRY_FABRIC names no file that describes a real channel",
+  }, () => {});
+else
+  testLedger("real channel's Fabric", async () => {
+    const described = JSON.parse(readFileSync(real, "utf8")) as Record<string, string>;
+    const beside = (name = ""): string => readFileSync(resolve(dirname(real), name), "utf8");
+    const { peer = "", channel = "", chaincode = "", organisation = "" } = described;
+    const [certificate, key] = [beside(described["certificate"]), beside(described["key"])];
+    const tlsRoots = described["tlsRoots"] === undefined ? undefined : beside(described["tlsRoots"]);
+    const libraries = findLibraries();
+    assert.ok(libraries, String(lacksFabric));
+    return openRealChannel({ peer, channel, chaincode, organisation, libraries, certificate, key, tlsRoots });
+  });
 
 function trusted({ network, options }: FabricSetting): FabricLedger {
   const { channel, chaincode } = options;

@@ -1,4 +1,6 @@
 /** For tests: a log, and a channel of four organisations that it anchors on. */
+import { writeFileSync } from "node:fs";
+import { join } from "node:path";
 import type { PublicKey, Signer } from "@attestry/core";
 import { pem } from "../../../core/src/x509/test-certificates.ts";
 import { createTestMember, type TestMember } from "../../../core/test-kit/fabric.ts";
@@ -65,6 +67,16 @@ export async function createFabricSetting(): Promise<FabricSetting> {
       await network.close();
     },
   };
+}
+
+/** Writes `records.json`, as `attestry up --fabric` takes it. @returns its path */
+export function writeChannelFile(folder: string, options: FabricLedgerOptions): string {
+  const { peer, channel, chaincode, organisation, certificate, key } = options;
+  writeFileSync(join(folder, "client.pem"), certificate);
+  writeFileSync(join(folder, "client.key"), key);
+  const described = { peer, channel, chaincode, organisation, certificate: "client.pem", key: "client.key" };
+  writeFileSync(join(folder, "records.json"), JSON.stringify(described));
+  return join(folder, "records.json");
 }
 
 /** PKCS #8 */
