@@ -13,7 +13,7 @@
     <maven.compiler.release>8</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
-    <not.compiled>gov/attestry/corda/trial/**</not.compiled>
+    <not.compiled>gov/attestry/corda/network/**</not.compiled>
   </properties>
 
   <!-- Only to compile against: what runs is inside of the node. -->
@@ -61,6 +61,12 @@
       <scope>provided</scope>
     </dependency>
     <dependency>
+      <groupId>org.bouncycastle</groupId>
+      <artifactId>bcprov-jdk15on</artifactId>
+      <version>1.70</version>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
       <groupId>io.reactivex</groupId>
       <artifactId>rxjava</artifactId>
       <version>1.3.8</version>
@@ -103,7 +109,9 @@
                   <Target-Platform-Version>${platform.version}</Target-Platform-Version>
                   <Min-Platform-Version>4</Min-Platform-Version>
                   <Cordapp-Contract-Name>Attestry anchors</Cordapp-Contract-Name>
-                  <Cordapp-Contract-Version>1</Cordapp-Contract-Version>
+                  <Cordapp-Contract-Version>2</Cordapp-Contract-Version>
+                  <Cordapp-Contract-Vendor>Attestry</Cordapp-Contract-Vendor>
+                  <Cordapp-Contract-Licence>Apache-2.0</Cordapp-Contract-Licence>
                 </manifestEntries>
               </archive>
             </configuration>
@@ -124,7 +132,9 @@
                   <Target-Platform-Version>${platform.version}</Target-Platform-Version>
                   <Min-Platform-Version>4</Min-Platform-Version>
                   <Cordapp-Workflow-Name>Attestry anchors</Cordapp-Workflow-Name>
-                  <Cordapp-Workflow-Version>1</Cordapp-Workflow-Version>
+                  <Cordapp-Workflow-Version>2</Cordapp-Workflow-Version>
+                  <Cordapp-Workflow-Vendor>Attestry</Cordapp-Workflow-Vendor>
+                  <Cordapp-Workflow-Licence>Apache-2.0</Cordapp-Workflow-Licence>
                 </manifestEntries>
               </archive>
             </configuration>
@@ -139,7 +149,7 @@
               <classifier>bridge</classifier>
               <includes>
                 <include>gov/attestry/corda/bridge/**</include>
-                <include>gov/attestry/corda/trial/**</include>
+                <include>gov/attestry/corda/network/**</include>
               </includes>
             </configuration>
           </execution>

@@ -15,6 +15,7 @@ import {
   parseProposalId,
   readLog,
 } from "../ledger/changes.ts";
+import { addCordapp } from "../ledger/cordapp.ts";
 import { accountFile, openAccount, readBridge } from "../serve/anchoring.ts";
 import { openWithPassphrase } from "../settings/passphrase.ts";
 import { dataFolder, nodeUrl, serverUrl } from "../settings/settings.ts";
@@ -124,6 +125,7 @@ export function configure(command: Command): void {
   action<Options>(rotate, rotateLogKey);
 
   addChaincode(command);
+  addCordapp(command);
   const trust = command
     .command("trust")
     .summary("Prints what a trust file has to say of a Corda network.")

@@ -2,6 +2,7 @@
 import { mkdir, readFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { AttestryError, isAttestryError } from "@attestry/core";
+import type { BridgeOptions } from "@attestry/ledger/corda";
 import type { EvmAccount } from "@attestry/ledger/evm";
 import type { LedgerConfig } from "@attestry/server";
 import type { Command } from "commander";
@@ -92,16 +93,17 @@ export async function configureLedgers(options: AnchoringOptions, data: string):
   ];
 }
 
-/** @param text an address, "=", and the file with the token. @throws USAGE, NOT_FOUND */
-export async function readBridge(text: string): Promise<{ readonly url: string; readonly token: string }> {
+/** @param text an address, "=", and the file with the token, which certificates in PEM may follow. @throws USAGE, NOT_FOUND */
+export async function readBridge(text: string): Promise<BridgeOptions> {
   const at = text.lastIndexOf("=");
   if (at < 1 || at === text.length - 1)
     throw new AttestryError("USAGE", `--corda takes URL=TOKEN_FILE, not "${text}".`);
   const file = text.slice(at + 1);
-  const token = await readFile(file, "utf8").catch((cause: unknown) => {
+  const content = await readFile(file, "utf8").catch((cause: unknown) => {
     throw new AttestryError("NOT_FOUND", `${file} cannot be read. It holds the token of the Corda bridge.`, { cause });
   });
-  return { url: nodeUrl(text.slice(0, at)), token: token.trim() };
+  const [token = "", tlsRoots] = content.split(/(-----BEGIN .*)/s);
+  return { url: nodeUrl(text.slice(0, at)), token: token.trim(), tlsRoots };
 }
 
 /** Reads `--tsa URL=ROOTS.pem`. @throws USAGE, USAGE_FILE */

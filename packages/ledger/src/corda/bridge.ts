@@ -1,4 +1,7 @@
 /** Requests to the bridge of a Corda node (cordapp/), with errors mapped to ours. */
+import { type IncomingMessage, request as plainRequest } from "node:http";
+import { request as secureRequest } from "node:https";
+import { json } from "node:stream/consumers";
 import { AttestryError, decodeBase64, encodeBase64 } from "@attestry/core";
 import type { WholeTransaction } from "@attestry/core/corda";
 import type { AnchorTarget } from "../ledger.ts";
@@ -8,6 +11,8 @@ export interface BridgeOptions {
   readonly url: string;
   /** As its settings have it. */
   readonly token: string;
+  /** PEM: who issued its TLS certificate. Default: the system's authorities. */
+  readonly tlsRoots?: string | undefined;
 }
 
 export interface Party {
@@ -35,36 +40,51 @@ export interface FoundAnchors {
   readonly problem?: string | undefined;
 }
 
+/** What the contract asks of an anchor's log. */
+export interface LogSignature {
+  /** SubjectPublicKeyInfo in base64. */
+  readonly key: string;
+  /** DER in base64. */
+  readonly signature: string;
+}
+
 /** Errors of every method: UNAVAILABLE_LEDGER; POLICY_LEDGER with the reason `token` when the bridge refuses it. */
 export interface Bridge {
   readNetwork(): Promise<CordaNetwork>;
-  findAnchors(origin: string, size?: number): Promise<FoundAnchors>;
-  /** Resolves when the bridge has begun. */
-  beginAnchor(target: AnchorTarget): Promise<void>;
+  /** @param key the log's, as in `LogSignature`. Without it, the anchors of the CorDapp's version 1 are found. */
+  findAnchors(origin: string, size?: number, key?: string): Promise<FoundAnchors>;
+  /** Resolves when the bridge has begun. Only version 1 takes an anchor without a signature. */
+  beginAnchor(target: AnchorTarget, signed?: LogSignature): Promise<void>;
 }
 
 const timeoutMs = 60_000; // a node's first flow takes seconds, and many on a busy machine
 
 /** @throws USAGE for another address than http or https */
-export function openBridge({ url, token }: BridgeOptions): Bridge {
+export function openBridge({ url, token, tlsRoots }: BridgeOptions): Bridge {
   const base = URL.parse(url);
   if (base === null || !/^https?:$/.test(base.protocol)) {
     throw new AttestryError("USAGE", "A bridge's address begins with http:// or https://.");
   }
   const ask = async (path: string, body?: object): Promise<Json> => {
-    const response = await fetch(new URL(path, base), {
-      method: body === undefined ? "GET" : "POST",
-      headers: { authorization: `Bearer ${token}`, "content-type": "application/json" },
-      body: body === undefined ? null : JSON.stringify(body),
-      signal: AbortSignal.timeout(timeoutMs),
-      redirect: "error",
-    }).catch((cause: unknown) => {
-      throw new AttestryError("UNAVAILABLE_LEDGER", `The Corda bridge at ${base.host} cannot be reached.`, { cause });
+    const response = await new Promise<IncomingMessage>((resolve, reject) => {
+      const options = {
+        method: body === undefined ? "GET" : "POST",
+        headers: { authorization: `Bearer ${token}`, "content-type": "application/json" },
+        signal: AbortSignal.timeout(timeoutMs),
+        ca: tlsRoots,
+      };
+      const request = base.protocol === "https:" ? secureRequest : plainRequest;
+      request(new URL(path, base), options, resolve).on("error", reject).end(JSON.stringify(body));
+    }).catch((cause: NodeJS.ErrnoException) => {
+      const what = /CERT|SIGNATURE/.test(String(cause.code))
+        ? `has a certificate that is not trusted (${cause.code}). Put its authority's below the token, and use a name that it has.`
+        : "cannot be reached.";
+      throw new AttestryError("UNAVAILABLE_LEDGER", `The Corda bridge at ${base.host} ${what}`, { cause });
     });
-    const answer = asJson(await response.json().catch(() => undefined), base.host);
-    if (response.ok) return answer;
-    const said = String(answer["problem"] ?? `status ${response.status}`).slice(0, 300);
-    if (response.status === 401) {
+    const answer = asJson(await json(response).catch(() => undefined), base.host);
+    if (response.statusCode === 200) return answer;
+    const said = String(answer["problem"] ?? `status ${response.statusCode}`).slice(0, 300);
+    if (response.statusCode === 401) {
       const message = `The Corda bridge at ${base.host} refuses the token. Use the one of its settings.`;
       throw new AttestryError("POLICY_LEDGER", message, { data: { reason: "token" } });
     }
@@ -72,12 +92,16 @@ export function openBridge({ url, token }: BridgeOptions): Bridge {
   };
   return {
     readNetwork: async () => readNetwork(await ask("/network"), base.host),
-    async findAnchors(origin, size) {
-      const query = new URLSearchParams({ origin, ...(size !== undefined && { size: String(size) }) });
+    async findAnchors(origin, size, key) {
+      const query = new URLSearchParams({
+        origin,
+        ...(size !== undefined && { size: String(size) }),
+        ...(key && { key }),
+      });
       return readAnchors(await ask(`/anchors?${query}`), base.host);
     },
-    async beginAnchor({ origin, size, rootHash }) {
-      await ask("/anchors", { origin, size, root: encodeBase64(rootHash) });
+    async beginAnchor({ origin, size, rootHash }, signed) {
+      await ask("/anchors", { origin, size, root: encodeBase64(rootHash), ...signed });
     },
   };
 }

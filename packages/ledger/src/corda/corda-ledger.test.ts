@@ -1,5 +1,6 @@
 /** The driver over a bridge's answers, with an anchor that a real network notarised. Real nodes: `network/src/corda/corda.test.ts`. */
 import assert from "node:assert/strict";
+import { verify } from "node:crypto";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { json } from "node:stream/consumers";
@@ -23,6 +24,10 @@ describe("the Corda driver over a bridge", { skip: lacksEvidence }, () => {
     if (request.method === "POST") {
       begun.push(await json(request));
       return answer(200, {});
+    }
+    if (request.url === "/network") {
+      const [notary, ...members] = ["notary", "county", "court"].map((name) => ({ name, key: `${name}'s key` }));
+      return answer(200, { notary, members, quorum: 2, time: 1 });
     }
     const size = new URL(request.url ?? "", "http://bridge").searchParams.get("size");
     const newest = { size: target.size, root: encodeBase64(target.rootHash) };
@@ -66,7 +71,14 @@ describe("the Corda driver over a bridge", { skip: lacksEvidence }, () => {
     problem = "1 of 3 members answer; 2 must sign an anchor.";
     await assert.rejects(open().submitAnchor(next, submission), { code: "UNAVAILABLE_LEDGER", message: /1 of 3/ });
     const asked = { origin: next.origin, size: next.size, root: encodeBase64(next.rootHash) };
-    assert.deepEqual(begun, [asked, asked]);
+    assert.equal(begun.length, 2);
+    for (const { key = "", signature = "", ...rest } of begun as Record<string, string>[]) {
+      assert.deepEqual(rest, asked);
+      const message = `attestry/corda-anchor/v1\nnotary's key\ncounty's key\n${Object.values(asked).join("\n")}\n`;
+      const spki = { key: Buffer.from(key, "base64"), format: "der", type: "spki" } as const;
+      assert.equal(spki.key.subarray(-65).toHex(), submission.signForLedger.publicKey.bytes.toHex());
+      assert.ok(verify("sha256", Buffer.from(message), spki, Buffer.from(signature, "base64")));
+    }
   });
 
   test("a refused token, and an address that is no bridge, are told apart", async () => {

@@ -1,8 +1,9 @@
 /** The Corda driver: each anchor of a log is a state that consumes the one before it, signed by a quorum of members and the notary. */
-import { AttestryError, checkAnchor, encodeHex, equalBytes } from "@attestry/core";
+import { AttestryError, checkAnchor, encodeHex, equalBytes, type PublicKey } from "@attestry/core";
 import { encodeCordaAnchor, parseCordaAnchor, tearOff } from "@attestry/core/corda";
 import type { AnchorPosition, AnchorTarget, Ledger, LedgerHealth, ProvenAnchor, Submission } from "../ledger.ts";
 import { type Bridge, type BridgeOptions, type CordaNetwork, type FoundAnchors, openBridge } from "./bridge.ts";
+import { formatLogKey, signAnchor } from "./log-signature.ts";
 
 /** A network that answered, and what identifies it for people. */
 export interface ConnectedCorda {
@@ -11,7 +12,7 @@ export interface ConnectedCorda {
 }
 
 /** The ledger under its network's name, the same through every bridge. @throws UNAVAILABLE_LEDGER, POLICY_LEDGER, USAGE */
-export async function connectCorda(options: BridgeOptions): Promise<ConnectedCorda> {
+export async function connectCorda(options: Omit<CordaLedgerOptions, "name">): Promise<ConnectedCorda> {
   const { notary, members } = await openBridge(options).readNetwork();
   return {
     ledger: createCordaLedger({ ...options, name: `Corda, notary ${notary.name}` }),
@@ -22,21 +23,29 @@ export async function connectCorda(options: BridgeOptions): Promise<ConnectedCor
 export interface CordaLedgerOptions extends BridgeOptions {
   /** The ledger's name in the configuration. */
   readonly name: string;
+  /** The log's ES256 key, which its anchors are found by. Default: that of the last submission. */
+  readonly logKey?: PublicKey | undefined;
 }
 
 /** Does not contact the bridge. @throws USAGE for an address that is none */
 export function createCordaLedger(options: CordaLedgerOptions): Ledger {
   const bridge = openBridge(options);
+  let key = options.logKey && formatLogKey(options.logKey);
+  const findProof = async (target: AnchorTarget): Promise<ProvenAnchor | undefined> =>
+    proveTarget(target, await bridge.findAnchors(target.origin, target.size, key));
   return {
     name: options.name,
-    submitAnchor: (target, submission) => submitAnchor(bridge, target, submission),
-    readAnchor: async (target) => positionOf(await findProof(bridge, target)),
+    async submitAnchor(target, submission) {
+      key = formatLogKey(submission.signForLedger.publicKey);
+      await submitAnchor(bridge, key, target, submission);
+    },
+    readAnchor: async (target) => positionOf(await findProof(target)),
     async collectProof(target) {
-      const proven = await findProof(bridge, target);
+      const proven = await findProof(target);
       if (proven !== undefined) return proven;
       throw new AttestryError("UNAVAILABLE_LEDGER", `The network has no anchor of size ${target.size} yet.`);
     },
-    readNewest: async (origin) => (await bridge.findAnchors(origin)).newest,
+    readNewest: async (origin) => (await bridge.findAnchors(origin, undefined, key)).newest,
     health: async () => healthOf(await bridge.readNetwork()),
   };
 }
@@ -45,17 +54,18 @@ export function createCordaLedger(options: CordaLedgerOptions): Ledger {
  * The bridge makes one anchor of a log at a time, and none that is there, so that asking again is harmless. Why the last attempt failed
  * is told after the next has begun.
  */
-async function submitAnchor(bridge: Bridge, target: AnchorTarget, { save }: Submission): Promise<void> {
-  const found = await bridge.findAnchors(target.origin, target.size);
+async function submitAnchor(
+  bridge: Bridge,
+  key: string,
+  target: AnchorTarget,
+  { save, signForLedger }: Submission,
+): Promise<void> {
+  const found = await bridge.findAnchors(target.origin, target.size, key);
   if ((await proveTarget(target, found)) !== undefined) return;
   await save(JSON.stringify({ size: target.size }));
-  await bridge.beginAnchor(target);
+  await bridge.beginAnchor(target, await signAnchor(signForLedger, await bridge.readNetwork(), target));
   if (found.problem === undefined) return;
   throw new AttestryError("UNAVAILABLE_LEDGER", `The last anchor failed, and is tried again. ${found.problem}`);
-}
-
-async function findProof(bridge: Bridge, target: AnchorTarget): Promise<ProvenAnchor | undefined> {
-  return proveTarget(target, await bridge.findAnchors(target.origin, target.size));
 }
 
 /** Undefined when the target is not there yet. @throws CONFLICT_ANCHOR when it can never be */

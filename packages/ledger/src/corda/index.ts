@@ -1,4 +1,5 @@
 /** `@attestry/ledger/corda`: the driver for Corda, through the bridge of `cordapp/`. */
 export { type Bridge, type BridgeOptions, type CordaNetwork, openBridge, type Party } from "./bridge.ts";
 export { type ConnectedCorda, type CordaLedgerOptions, connectCorda, createCordaLedger } from "./corda-ledger.ts";
+export { readCordapp } from "./source.ts";
 export { describeTrust } from "./trust.ts";

@@ -102,11 +102,14 @@ export interface CordaLedgerSettings extends Partial<Schedule> {
   readonly url: string;
   /** The bridge's. */
   readonly token: string;
+  /** PEM: who issued the bridge's TLS certificate. Default: the system's authorities. */
+  readonly tlsRoots?: string | undefined;
 }
 
 /** @throws USAGE for an invalid address */
-export function cordaLedger({ url, token, ...schedule }: CordaLedgerSettings): LedgerConfig {
-  const open = async (): Promise<OpenLedger> => (await import("@attestry/ledger/corda")).connectCorda({ url, token });
+export function cordaLedger({ url, token, tlsRoots, ...schedule }: CordaLedgerSettings): LedgerConfig {
+  const open: LedgerConfig["open"] = async ({ receiptKey }) =>
+    (await import("@attestry/ledger/corda")).connectCorda({ url, token, tlsRoots, logKey: receiptKey });
   return { name: `Corda through ${hostOf(url)}`, kind: "ledger", ...scheduleOf(schedule), open };
 }
 

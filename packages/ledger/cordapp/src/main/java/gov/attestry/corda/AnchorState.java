@@ -11,7 +11,7 @@ import net.corda.core.contracts.UniqueIdentifier;
 import net.corda.core.crypto.SecureHash;
 import net.corda.core.identity.AbstractParty;
 
-/** A checkpoint of a log: the root hash of its tree at a size. Each anchor of a log consumes the one before it. */
+/** An anchor without its log's signature, as version 1 made them. Vaults still hold them; no new one is made, and none is consumed. */
 @BelongsToContract(AnchorContract.class)
 public final class AnchorState implements LinearState {
   private final String origin;

@@ -11,6 +11,7 @@ import com.sun.net.httpserver.HttpServer;
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
 import gov.attestry.corda.AnchorState;
+import gov.attestry.corda.SignedAnchorState;
 import gov.attestry.corda.flows.FindAnchors;
 import gov.attestry.corda.flows.FindNewestAnchor;
 import java.io.IOException;
@@ -23,7 +24,10 @@ import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.MessageDigest;
 import java.time.Duration;
+import java.util.Arrays;
+import java.util.Base64;
 import java.util.List;
+import java.util.UUID;
 import java.util.concurrent.Executors;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
@@ -35,10 +39,12 @@ import net.corda.core.transactions.SignedTransaction;
  * The bridge's HTTP interface.
  *
  * <pre>
- * GET  /network                    who notarises, and who the members are
- * POST /anchors                    {origin, size, root}: begins an anchor
- * GET  /anchors?origin=…&amp;size=…    its transaction, the log's newest anchor, and what went wrong last
+ * GET  /network                          who notarises, and who the members are
+ * POST /anchors                          {origin, size, root, key, signature}: begins an anchor
+ * GET  /anchors?origin=…&amp;key=…&amp;size=…    its transaction, the log's newest anchor, and what went wrong last
  * </pre>
+ *
+ * Bytes are in base64. Without a key, the anchors of the CorDapp's version 1 are found.
  */
 final class AnchorServer {
   private static final Duration PATIENCE = Duration.ofSeconds(30);
@@ -155,7 +161,12 @@ final class AnchorServer {
     if (origin.isEmpty() || size < 1 || root == null || root.length != 32) {
       throw new IllegalArgumentException("An anchor has an origin, a size, and a root hash of 32 bytes in base64.");
     }
-    anchoring.begin(new Checkpoint(origin, size, new SecureHash.SHA256(root)));
+    byte[] key = body.path("key").binaryValue();
+    byte[] signature = body.path("signature").binaryValue();
+    if (key == null || signature == null) {
+      throw new IllegalArgumentException("An anchor needs its log's key and signature. Upgrade Attestry.");
+    }
+    anchoring.begin(new SignedAnchorState(origin, key, size, new SecureHash.SHA256(root)), signature);
     return json.createObjectNode();
   }
 
@@ -164,23 +175,27 @@ final class AnchorServer {
     int length = 0;
     for (int read; (read = stream.read(buffer, length, MAX_BODY - length)) > 0; ) length += read;
     if (length == MAX_BODY) throw new IllegalArgumentException("The request is too long.");
-    return java.util.Arrays.copyOf(buffer, length);
+    return Arrays.copyOf(buffer, length);
   }
 
   private JsonNode find(Query query) throws NodeException {
     String origin = query.text("origin");
+    UUID log =
+        query.has("key")
+            ? SignedAnchorState.idOf(origin, Base64.getDecoder().decode(query.text("key")))
+            : AnchorState.idOf(origin);
     ObjectNode found = json.createObjectNode();
-    AnchorState newest = node.run(PATIENCE, FindNewestAnchor.class, origin);
+    SignedAnchorState newest = node.run(PATIENCE, FindNewestAnchor.class, log);
     if (newest != null) {
       found.putObject("newest").put("size", newest.getSize()).put("root", newest.getRoot().getBytes());
     }
     ArrayNode transactions = found.putArray("transactions");
     if (query.has("size")) {
       long size = Long.parseLong(query.text("size"));
-      List<SignedTransaction> anchors = node.run(PATIENCE, FindAnchors.class, origin, size);
+      List<SignedTransaction> anchors = node.run(PATIENCE, FindAnchors.class, log, size);
       for (SignedTransaction anchor : anchors) transactions.add(new TransactionWriter(json).write(anchor));
     }
-    anchoring.problem(origin).ifPresent(problem -> found.put("problem", problem));
+    anchoring.problem(log).ifPresent(problem -> found.put("problem", problem));
     return found;
   }
 }

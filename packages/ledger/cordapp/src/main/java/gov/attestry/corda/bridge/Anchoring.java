@@ -1,6 +1,7 @@
 package gov.attestry.corda.bridge;
 
-import gov.attestry.corda.AnchorState;
+import gov.attestry.corda.SignedAnchorState;
+import gov.attestry.corda.flows.AskSignature;
 import gov.attestry.corda.flows.FindNewestAnchor;
 import gov.attestry.corda.flows.ProposeAnchor;
 import gov.attestry.corda.flows.ReachMember;
@@ -12,16 +13,20 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.BlockingQueue;
+import java.util.UUID;
+import java.util.concurrent.CompletionService;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorCompletionService;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import net.corda.core.crypto.TransactionSignature;
 import net.corda.core.identity.Party;
 import net.corda.core.transactions.SignedTransaction;
 
-/** Makes anchors, one at a time for each log. A quorum of the members is enough: whoever does not answer is left out. */
+/** Makes anchors, one at a time for each log. A quorum of the members is enough: whoever does not answer or sign is left out. */
 final class Anchoring {
   /** A node that has just started takes seconds for its first flow. */
   private static final Duration PATIENCE_FOR_ANSWER = Duration.ofSeconds(60);
@@ -35,8 +40,8 @@ final class Anchoring {
   private final Node node;
   private final Optional<Integer> fixedQuorum;
   private final ExecutorService workers = Executors.newCachedThreadPool();
-  private final Set<String> busyLogs = ConcurrentHashMap.newKeySet();
-  private final Map<String, String> problems = new ConcurrentHashMap<>();
+  private final Set<UUID> busyLogs = ConcurrentHashMap.newKeySet();
+  private final Map<UUID, String> problems = new ConcurrentHashMap<>();
 
   Anchoring(Node node, Optional<Integer> fixedQuorum) {
     this.node = node;
@@ -48,77 +53,80 @@ final class Anchoring {
   }
 
   /** Why the last anchor of the log failed; empty when it did not. */
-  Optional<String> problem(String origin) {
-    return Optional.ofNullable(problems.get(origin));
+  Optional<String> problem(UUID log) {
+    return Optional.ofNullable(problems.get(log));
+  }
+
+  int failingLogs() {
+    return problems.size();
   }
 
   /** Begins, unless an anchor of the log is being made already. The outcome is in the vault, or in {@link #problem}. */
-  void begin(Checkpoint checkpoint) {
-    if (!busyLogs.add(checkpoint.origin)) return;
+  void begin(SignedAnchorState anchor, byte[] logSignature) {
+    UUID log = anchor.getLinearId().getId();
+    if (!busyLogs.add(log)) return;
     workers.execute(
         () -> {
           try {
-            anchor(checkpoint);
-            problems.remove(checkpoint.origin);
-          } catch (NodeException | RuntimeException failure) {
-            problems.put(checkpoint.origin, String.valueOf(failure.getMessage()));
+            make(log, anchor, logSignature);
+            problems.remove(log);
+          } catch (NodeException | InterruptedException | RuntimeException failure) {
+            problems.put(log, String.valueOf(failure.getMessage()));
           } finally {
-            busyLogs.remove(checkpoint.origin);
+            busyLogs.remove(log);
           }
         });
   }
 
-  private void anchor(Checkpoint checkpoint) throws NodeException {
-    List<Party> others = answering(checkpoint.origin);
-    AnchorState newest = node.run(PATIENCE_FOR_ANSWER, FindNewestAnchor.class, checkpoint.origin);
-    if (newest != null && newest.getSize() >= checkpoint.size) return;
+  private void make(UUID log, SignedAnchorState anchor, byte[] logSignature) throws NodeException, InterruptedException {
+    List<Party> members = node.members();
+    askQuorum(members, "answer", member -> node.run(PATIENCE_FOR_ANSWER, ReachMember.class, member, log));
+    SignedAnchorState newest = node.run(PATIENCE_FOR_ANSWER, FindNewestAnchor.class, log);
+    if (newest != null && newest.getSize() >= anchor.getSize()) return;
     // The notary refuses to have an anchor followed twice; a log's first follows none.
     if (newest == null && node.isRunning(RecordAnchor.class)) {
       throw new NodeException("An anchor that was begun earlier is still at the notary.");
     }
-    SignedTransaction proposed =
-        node.run(
-            PATIENCE_FOR_SIGNATURES,
-            ProposeAnchor.class,
-            checkpoint.origin,
-            checkpoint.size,
-            checkpoint.root,
-            others);
-    SignedTransaction anchor = node.await(node.start(RecordAnchor.class, proposed), PATIENCE_FOR_NOTARY);
-    for (Party member : others) node.start(ShareAnchor.class, anchor, member);
+    SignedTransaction proposed = node.run(PATIENCE_FOR_ANSWER, ProposeAnchor.class, anchor, logSignature);
+    List<TransactionSignature> signatures =
+        askQuorum(members, "sign", member -> node.run(PATIENCE_FOR_SIGNATURES, AskSignature.class, proposed, member));
+    SignedTransaction notarised =
+        node.await(node.start(RecordAnchor.class, proposed.plus(signatures)), PATIENCE_FOR_NOTARY);
+    for (Party member : members.subList(1, members.size())) {
+      workers.submit(() -> node.run(PATIENCE_FOR_ANSWER, ShareAnchor.class, notarised, member));
+    }
   }
 
-  /** The other members that are up. */
-  private List<Party> answering(String origin) throws NodeException {
-    List<Party> members = node.members();
-    List<Party> others = members.subList(1, members.size());
-    int needed = quorum(members.size()) - 1;
-    BlockingQueue<Optional<Party>> answers = new LinkedBlockingQueue<>();
-    for (Party member : others) {
-      workers.execute(() -> answers.add(answers(member, origin) ? Optional.of(member) : Optional.empty()));
-    }
-    List<Party> present = new ArrayList<>();
-    try {
-      for (int heard = 0; heard < others.size(); heard++) {
-        boolean isEnough = present.size() >= needed;
-        Optional<Party> answer = isEnough ? answers.poll(GRACE.toMillis(), TimeUnit.MILLISECONDS) : answers.take();
-        if (answer == null) break;
-        answer.ifPresent(present::add);
+  private interface Question<T> {
+    T ask(Party member) throws NodeException;
+  }
+
+  /**
+   * Asks the other members at once, and waits for a quorum.
+   *
+   * @param members this node's own first
+   * @param verb what they are asked to do, for the message
+   */
+  private <T> List<T> askQuorum(List<Party> members, String verb, Question<T> question)
+      throws NodeException, InterruptedException {
+    int quorum = quorum(members.size());
+    CompletionService<T> asked = new ExecutorCompletionService<>(workers);
+    for (Party member : members.subList(1, members.size())) asked.submit(() -> question.ask(member));
+    List<T> answers = new ArrayList<>();
+    String refusal = "";
+    for (int heard = 1; heard < members.size(); heard++) {
+      boolean isEnough = answers.size() + 1 >= quorum;
+      Future<T> answer = isEnough ? asked.poll(GRACE.toMillis(), TimeUnit.MILLISECONDS) : asked.take();
+      if (answer == null) break;
+      try {
+        answers.add(answer.get());
+      } catch (ExecutionException failure) {
+        refusal = " " + failure.getCause().getMessage();
       }
-    } catch (InterruptedException interruption) {
-      Thread.currentThread().interrupt();
     }
-    if (present.size() >= needed) return present;
+    if (answers.size() + 1 >= quorum) return answers;
     throw new NodeException(
-        (present.size() + 1) + " of " + members.size() + " members answer; " + (needed + 1) + " must sign an anchor.");
-  }
-
-  private boolean answers(Party member, String origin) {
-    try {
-      node.run(PATIENCE_FOR_ANSWER, ReachMember.class, member, origin);
-      return true;
-    } catch (NodeException silence) {
-      return false;
-    }
+        String.format(
+            "%d of %d members %s; %d must sign an anchor.%s", answers.size() + 1, members.size(), verb, quorum, refusal));
   }
 }

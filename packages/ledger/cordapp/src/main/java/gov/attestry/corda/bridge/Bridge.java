@@ -15,7 +15,9 @@ public final class Bridge {
     }
     Settings settings = Settings.read(Paths.get(arguments[0]));
     Node node = new Node(settings);
-    AnchorServer server = new AnchorServer(settings, node, new Anchoring(node, settings.quorum()));
-    System.out.println("Listening on " + server.start());
+    Anchoring anchoring = new Anchoring(node, settings.quorum());
+    String address = new AnchorServer(settings, node, anchoring).start();
+    if (settings.metrics().isPresent()) Metrics.serve(settings.metrics().get(), node, anchoring);
+    System.out.println("Listening on " + address);
   }
 }

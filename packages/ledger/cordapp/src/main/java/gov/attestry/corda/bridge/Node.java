@@ -8,7 +8,6 @@ import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
 import net.corda.client.rpc.CordaRPCClient;
 import net.corda.client.rpc.CordaRPCConnection;
-import net.corda.client.rpc.RPCException;
 import net.corda.core.flows.FlowLogic;
 import net.corda.core.identity.Party;
 import net.corda.core.messaging.CordaRPCOps;
@@ -26,12 +25,26 @@ final class Node {
   /** @throws NodeException when the node cannot be reached */
   synchronized CordaRPCOps calls() throws NodeException {
     try {
+      if (connection != null && !isConnected()) {
+        connection.forceClose();
+        connection = null;
+      }
       if (connection == null) {
         connection = new CordaRPCClient(settings.node()).start(settings.user(), settings.password());
       }
       return connection.getProxy();
     } catch (RuntimeException cause) {
       throw new NodeException("The Corda node at " + settings.node() + " cannot be reached.", cause);
+    }
+  }
+
+  /** A client whose node was restarted would wait minutes before it connects again. */
+  private boolean isConnected() {
+    try {
+      connection.getProxy().currentNodeTime();
+      return true;
+    } catch (RuntimeException lost) {
+      return false;
     }
   }
 
@@ -89,16 +102,13 @@ final class Node {
         calls().networkMapSnapshot().stream()
             .map(info -> info.getLegalIdentities().get(0))
             .filter(party -> !party.equals(self) && !notaries.contains(party))
+            .distinct()
             .collect(Collectors.toList());
     members.add(0, self);
     return members;
   }
 
-  private synchronized NodeException failure(Throwable cause) {
-    if (cause instanceof RPCException && connection != null) {
-      connection.forceClose();
-      connection = null;
-    }
+  private static NodeException failure(Throwable cause) {
     return new NodeException(String.valueOf(cause.getMessage()), cause);
   }
 }

@@ -41,7 +41,16 @@ final class Settings {
   }
 
   InetSocketAddress listen() {
-    NetworkHostAndPort address = NetworkHostAndPort.parse(required("listen"));
+    return parseAddress(required("listen"));
+  }
+
+  /** Where Prometheus asks. */
+  Optional<InetSocketAddress> metrics() {
+    return optional("metrics").map(Settings::parseAddress);
+  }
+
+  private static InetSocketAddress parseAddress(String text) {
+    NetworkHostAndPort address = NetworkHostAndPort.parse(text);
     return new InetSocketAddress(address.getHost(), address.getPort());
   }
 

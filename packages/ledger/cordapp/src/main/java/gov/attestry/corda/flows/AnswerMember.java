@@ -1,7 +1,7 @@
 package gov.attestry.corda.flows;
 
 import co.paralleluniverse.fibers.Suspendable;
-import gov.attestry.corda.AnchorState;
+import gov.attestry.corda.SignedAnchorState;
 import net.corda.core.contracts.StateAndRef;
 import net.corda.core.flows.FlowException;
 import net.corda.core.flows.FlowLogic;
@@ -23,7 +23,7 @@ public final class AnswerMember extends FlowLogic<Void> {
   @Override
   public Void call() throws FlowException {
     LogPosition theirs = session.receive(LogPosition.class).unwrap(position -> position);
-    StateAndRef<AnchorState> newest = AnchorVault.newest(getServiceHub(), theirs.getOrigin());
+    StateAndRef<SignedAnchorState> newest = AnchorVault.newest(getServiceHub(), theirs.getLog());
     boolean isBehind = newest != null && newest.getState().getData().getSize() > theirs.getSize();
     session.send(isBehind);
     if (isBehind) {

@@ -1,9 +1,10 @@
 package gov.attestry.corda.flows;
 
 import co.paralleluniverse.fibers.Suspendable;
-import gov.attestry.corda.AnchorState;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.UUID;
+import net.corda.core.contracts.LinearState;
 import net.corda.core.contracts.StateAndRef;
 import net.corda.core.flows.FlowLogic;
 import net.corda.core.flows.StartableByRPC;
@@ -12,11 +13,11 @@ import net.corda.core.transactions.SignedTransaction;
 /** The transactions of a log's anchors of one size: at most one, unless its very first was made twice. */
 @StartableByRPC
 public final class FindAnchors extends FlowLogic<List<SignedTransaction>> {
-  private final String origin;
+  private final UUID log;
   private final long size;
 
-  public FindAnchors(String origin, long size) {
-    this.origin = origin;
+  public FindAnchors(UUID log, long size) {
+    this.log = log;
     this.size = size;
   }
 
@@ -24,7 +25,7 @@ public final class FindAnchors extends FlowLogic<List<SignedTransaction>> {
   @Override
   public List<SignedTransaction> call() {
     List<SignedTransaction> transactions = new ArrayList<>();
-    for (StateAndRef<AnchorState> anchor : AnchorVault.ofSize(getServiceHub(), origin, size)) {
+    for (StateAndRef<LinearState> anchor : AnchorVault.ofSize(getServiceHub(), log, size)) {
       transactions.add(getServiceHub().getValidatedTransactions().getTransaction(anchor.getRef().getTxhash()));
     }
     return transactions;

@@ -1,7 +1,8 @@
 package gov.attestry.corda.flows;
 
 import co.paralleluniverse.fibers.Suspendable;
-import gov.attestry.corda.AnchorState;
+import gov.attestry.corda.SignedAnchorState;
+import java.util.UUID;
 import net.corda.core.contracts.StateAndRef;
 import net.corda.core.flows.FlowException;
 import net.corda.core.flows.FlowLogic;
@@ -20,20 +21,20 @@ import net.corda.core.node.StatesToRecord;
 @StartableByRPC
 public final class ReachMember extends FlowLogic<Void> {
   private final Party member;
-  private final String origin;
+  private final UUID log;
 
-  public ReachMember(Party member, String origin) {
+  public ReachMember(Party member, UUID log) {
     this.member = member;
-    this.origin = origin;
+    this.log = log;
   }
 
   @Suspendable
   @Override
   public Void call() throws FlowException {
-    StateAndRef<AnchorState> newest = AnchorVault.newest(getServiceHub(), origin);
+    StateAndRef<SignedAnchorState> newest = AnchorVault.newest(getServiceHub(), log);
     long size = newest == null ? 0 : newest.getState().getData().getSize();
     FlowSession session = initiateFlow(member);
-    boolean isBehind = session.sendAndReceive(Boolean.class, new LogPosition(origin, size)).unwrap(answer -> answer);
+    boolean isBehind = session.sendAndReceive(Boolean.class, new LogPosition(log, size)).unwrap(answer -> answer);
     if (isBehind) subFlow(new ReceiveTransactionFlow(session, true, StatesToRecord.ALL_VISIBLE));
     return null;
   }

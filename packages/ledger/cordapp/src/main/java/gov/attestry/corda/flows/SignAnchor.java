@@ -1,17 +1,19 @@
 package gov.attestry.corda.flows;
 
 import co.paralleluniverse.fibers.Suspendable;
-import gov.attestry.corda.AnchorState;
-import net.corda.core.contracts.ContractState;
+import gov.attestry.corda.SignedAnchorState;
+import java.util.List;
 import net.corda.core.flows.FlowException;
 import net.corda.core.flows.FlowLogic;
 import net.corda.core.flows.FlowSession;
 import net.corda.core.flows.InitiatedBy;
-import net.corda.core.flows.SignTransactionFlow;
+import net.corda.core.flows.ReceiveTransactionFlow;
+import net.corda.core.node.StatesToRecord;
 import net.corda.core.transactions.SignedTransaction;
+import net.corda.core.transactions.WireTransaction;
 
-/** The other side of {@link ProposeAnchor}: signs what obeys the rules, and no second history of a log. */
-@InitiatedBy(ProposeAnchor.class)
+/** The other side of {@link AskSignature}: signs what obeys the rules, and no second history of a log. */
+@InitiatedBy(AskSignature.class)
 public final class SignAnchor extends FlowLogic<Void> {
   private final FlowSession session;
 
@@ -22,25 +24,25 @@ public final class SignAnchor extends FlowLogic<Void> {
   @Suspendable
   @Override
   public Void call() throws FlowException {
-    subFlow(new CheckedSigning(session));
+    // This runs the contract.
+    SignedTransaction proposed = subFlow(new ReceiveTransactionFlow(session, false, StatesToRecord.NONE));
+    check(proposed.getTx());
+    session.send(getServiceHub().createSignature(proposed));
     return null;
   }
 
-  private static final class CheckedSigning extends SignTransactionFlow {
-    CheckedSigning(FlowSession session) {
-      super(session);
+  private void check(WireTransaction transaction) throws FlowException {
+    List<SignedAnchorState> anchors = transaction.outputsOfType(SignedAnchorState.class);
+    if (anchors.size() != 1 || transaction.getCommands().size() != 1) {
+      throw new FlowException("Only anchors are signed here.");
     }
-
-    @Suspendable
-    @Override
-    protected void checkTransaction(SignedTransaction transaction) throws FlowException {
-      ContractState output = transaction.getTx().getOutputStates().get(0);
-      if (!(output instanceof AnchorState)) throw new FlowException("Only anchors are signed here.");
-      String origin = ((AnchorState) output).getOrigin();
-      boolean isFirst = transaction.getInputs().isEmpty();
-      if (isFirst && AnchorVault.newest(getServiceHub(), origin) != null) {
-        throw new FlowException("The log " + origin + " has anchors already, and this one does not follow them.");
-      }
+    if (!transaction.getCommands().get(0).getSigners().contains(session.getCounterparty().getOwningKey())) {
+      throw new FlowException("The log has asked another member to send this anchor.");
+    }
+    SignedAnchorState anchor = anchors.get(0);
+    boolean isFirst = transaction.getInputs().isEmpty();
+    if (isFirst && AnchorVault.newest(getServiceHub(), anchor.getLinearId().getId()) != null) {
+      throw new FlowException("The log " + anchor.getOrigin() + " has anchors already, and this one does not follow them.");
     }
   }
 }

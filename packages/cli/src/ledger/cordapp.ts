@@ -1,0 +1,32 @@
+/** `attestry ledger cordapp`: what a consortium builds for its Corda nodes. */
+import { mkdir, readdir, writeFile } from "node:fs/promises";
+import { dirname, join } from "node:path";
+import { AttestryError } from "@attestry/core";
+import type { Command } from "commander";
+import { action, type Context, type ExitCode } from "../command.ts";
+import { examples } from "../help.ts";
+import { plain, quoted } from "../terminal/output.ts";
+
+export function addCordapp(ledger: Command): void {
+  const command = ledger
+    .command("cordapp")
+    .summary("Writes the CorDapp that stores anchors on a Corda network.")
+    .description("Writes the source of the CorDapp and of its bridge, as a Maven project. More in docs/corda.md.")
+    .argument("<dir>", "a new folder")
+    .option("--json", "print one JSON object")
+    .addHelpText("after", examples(["attestry ledger cordapp anchors", "then follow what it prints"]));
+  action(command, (context, _options, dir) => write(context, dir as string));
+}
+
+async function write({ output }: Context, dir: string): Promise<ExitCode> {
+  if ((await readdir(dir).catch(() => [])).length > 0)
+    throw new AttestryError("CONFLICT_EXISTS", `${dir} is not empty. Name a new folder.`);
+  const { readCordapp } = await import("@attestry/ledger/corda");
+  for (const [path, text] of Object.entries(await readCordapp())) {
+    await mkdir(dirname(join(dir, path)), { recursive: true });
+    await writeFile(join(dir, path), text);
+  }
+  output.value({ folder: dir });
+  output.line(`Build it for your nodes' version: mvn --file ${quoted(plain(dir))} package -Dcorda.version=4.10`);
+  return 0;
+}

@@ -1,0 +1,17 @@
+/** The CorDapp and the bridge as source: each consortium builds them against its own version of Corda. */
+import { readdir, readFile } from "node:fs/promises";
+import { join, relative, sep } from "node:path";
+import { fileURLToPath } from "node:url";
+
+/** The Maven project: texts by their paths, in a fixed order. */
+export async function readCordapp(): Promise<Record<string, string>> {
+  const folder = fileURLToPath(new URL("../../cordapp/src/", import.meta.url));
+  const found = await readdir(folder, { recursive: true, withFileTypes: true });
+  const paths = found.filter((one) => one.isFile()).map((one) => join(one.parentPath, one.name));
+  const files: Record<string, string> = {
+    "pom.xml": await readFile(new URL("../../cordapp/pom.xml", import.meta.url), "utf8"),
+  };
+  for (const path of paths.sort())
+    files[`src/${relative(folder, path).replaceAll(sep, "/")}`] = await readFile(path, "utf8");
+  return files;
+}
