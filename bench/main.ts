@@ -8,6 +8,7 @@ import { benchAnchoring } from "./anchoring.ts";
 import type { Bench, Figure } from "./figure.ts";
 import { benchGrowth } from "./growth.ts";
 import { benchHashing } from "./hashing.ts";
+import { benchCorda, benchFabric } from "./ledgers.ts";
 import { benchNetwork } from "./network.ts";
 import { benchPortal } from "./portal.ts";
 import { benchPostgres } from "./postgres.ts";
@@ -27,6 +28,8 @@ const parts: Readonly<Record<string, Bench>> = {
   verify: benchVerify,
   "verify-many": benchVerifyMany,
   anchoring: benchAnchoring,
+  fabric: benchFabric,
+  corda: benchCorda,
   network: benchNetwork,
   vault: benchVault,
   registers: benchRegisters,

@@ -6,6 +6,7 @@ cd "$(dirname "$0")/.."
 to=$PWD/.nodes/corda
 source=packages/ledger/cordapp
 
+rm -rf "$source/target/classes" # of an earlier version
 mvn --quiet --batch-mode --file "$source/pom.xml" package -Ptrial
 rm -rf "$to"
 mkdir -p "$to"

@@ -2,39 +2,40 @@
 import { join } from "node:path";
 import { type NetworkFolder, pathsOf, writeWhole } from "../folder.ts";
 import { type ProcessRecord, runningProcess, startProcess } from "../process.ts";
-import { type PlannedCordaNode, readSecrets } from "./nodes.ts";
-import { bridgeArguments, type Programs } from "./programs.ts";
+import { readSecrets } from "./keys.ts";
+import { formatProperties, portOffsets } from "./nodes.ts";
+import type { LocalNode } from "./prepare.ts";
+import { bridgeArguments, loggingFile, type Programs } from "./programs.ts";
+
+export const bridgeFolder = ({ folder }: LocalNode): string => `${folder}-bridge`;
 
 /** Starts it where it does not run. */
 export async function startBridge(
   programs: Programs,
   network: NetworkFolder,
-  { name, member }: PlannedCordaNode,
+  node: LocalNode,
+  port: number = node.card === undefined ? 0 : node.card.port + portOffsets.bridge,
 ): Promise<ProcessRecord> {
-  const paths = pathsOf(network.path);
-  const folder = paths.node(`${name}-bridge`);
+  const folder = bridgeFolder(node);
   const running = await runningProcess(folder);
   if (running !== undefined) return running;
-  const node = await runningProcess(paths.node(name));
-  const { password, token } = await readSecrets(network.path, member);
-  const settings = join(paths.keys(member), "bridge.properties");
-  const lines = {
-    node: new URL(node?.url ?? "").host,
-    user: "bridge",
-    password,
-    token,
-    listen: "127.0.0.1:0",
-  };
-  const text = Object.entries(lines).map(([key, value]) => `${key}=${value}\n`).join(""); // biome-ignore format: one line
-  await writeWhole(settings, text, 0o600);
-  const logging = join(network.path, "nodes", "log4j.xml");
+  const settings = await writeBridgeSettings(network, node, port);
   return startProcess({
     folder,
     program: programs.bridgeJava,
-    arguments: [...bridgeArguments(programs, logging, "gov.attestry.corda.bridge.Bridge"), settings],
+    arguments: [...bridgeArguments(programs, loggingFile(network)), "gov.attestry.corda.bridge.Bridge", settings],
     listening: /^Listening on (\S+)$/m,
     timeoutMs: 300_000,
   });
+}
+
+/** @param node runs @returns the file */
+export async function writeBridgeSettings({ path }: NetworkFolder, node: LocalNode, port = 0): Promise<string> {
+  const { host } = new URL((await runningProcess(node.folder))?.url ?? "");
+  const values = { node: host, user: "bridge", ...(await readSecrets(path, node.member)), listen: `127.0.0.1:${port}` };
+  const file = join(pathsOf(path).keys(node.member), "bridge.properties");
+  await writeWhole(file, formatProperties(values), 0o600);
+  return file;
 }
 
 export async function readToken(network: NetworkFolder, member: string): Promise<string> {

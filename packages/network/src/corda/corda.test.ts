@@ -9,9 +9,12 @@ import { text } from "node:stream/consumers";
 import { after, before, describe, test } from "node:test";
 import { setTimeout as sleep } from "node:timers/promises";
 import { checkAnchor, cordaContract, decodeBase64, type TrustedLedger } from "@attestry/core";
+import type { AnchorTarget } from "@attestry/ledger";
 import { type Bridge, createCordaLedger, openBridge } from "@attestry/ledger/corda";
+import { formatLogKey, signAnchor } from "../../../ledger/src/corda/log-signature.ts";
 import { awaitFinality } from "../../../ledger/test-kit/await-finality.ts";
 import { createLogSigner, eventually, rootOf } from "../../../ledger/test-kit/chain.ts";
+import { openDeadEnd } from "../../../ledger/test-kit/dead-end.ts";
 import { type LedgerFixture, testLedger } from "../../../ledger/test-kit/ledger.contract.ts";
 import { pathsOf } from "../folder.ts";
 import { createNetwork, startNetwork, stopNetwork } from "../network.ts";
@@ -26,6 +29,8 @@ const skip = await findPrograms().then(() => false as const, (error: Error) => e
 describe("a Corda network of three members", { skip, timeout: 1_800_000 }, () => {
   const path = join(mkdtempSync(join(tmpdir(), "attestry-corda-")), "network");
   const origin = "log.example.gov";
+  const signer = createLogSigner();
+  const key = formatLogKey(signer.publicKey);
   let access: { readonly url: string; readonly token: string };
   let bridge: Bridge;
   before(async () => {
@@ -46,20 +51,22 @@ describe("a Corda network of three members", { skip, timeout: 1_800_000 }, () =>
     const release = async (): Promise<void> => {
       for (const body of gate.held.splice(0)) {
         const { size } = JSON.parse(body) as { size: number };
-        await fetch(new URL("/anchors", access.url), { method: "POST", headers: gate.headers, body });
-        while (((await bridge.findAnchors(origin)).newest?.size ?? 0) < size) await sleep(200); // the test's own limit ends it
+        while (((await bridge.findAnchors(origin, undefined, key)).newest?.size ?? 0) < size) {
+          await fetch(new URL("/anchors", access.url), { method: "POST", headers: gate.headers, body });
+          await sleep(200); // the test's own limit ends it
+        }
       }
     };
     return {
       ledger: createCordaLedger({ name: "Corda", url: gate.url, token: access.token }),
       origin,
-      signForLedger: createLogSigner(),
-      unreachable: createCordaLedger({ name: "Corda", url: "http://127.0.0.1:1", token: access.token }),
+      signForLedger: signer,
+      unreachable: createCordaLedger({ name: "Corda", url: `http://${await openDeadEnd()}`, token: access.token }),
       isFinalAtOnce: true,
       hasBlocks: false,
       include: release,
       finalise: release,
-      countAnchors: async ({ size }) => (await bridge.findAnchors(origin, size)).transactions.length,
+      countAnchors: async ({ size }) => (await bridge.findAnchors(origin, size, key)).transactions.length,
       async check(proof, target) {
         const { finality, signers } = await checkAnchor(proof, target, [await trustOf(bridge)]);
         assert.equal(finality, "sealed");
@@ -73,6 +80,41 @@ describe("a Corda network of three members", { skip, timeout: 1_800_000 }, () =>
   test("a token of somebody else is refused, and what to do is said", async () => {
     const stranger = createCordaLedger({ name: "Corda", url: access.url, token: "guessed" });
     await assert.rejects(stranger.health(), { code: "POLICY_LEDGER", data: { reason: "token" } });
+  });
+
+  test("no anchor is made without the log's signature for this size, this sender and this network", async () => {
+    const network = await bridge.readNetwork();
+    const [, other = network.notary] = network.members;
+    const signers: Record<string, (target: AnchorTarget) => ReturnType<typeof signAnchor>> = {
+      key: (target) => signAnchor(createLogSigner("another"), network, target),
+      size: (target) => signAnchor(signer, network, { ...target, size: 1 }),
+      sender: (target) => signAnchor(signer, { ...network, members: [other] }, target),
+      network: (target) => signAnchor(signer, { ...network, notary: other }, target),
+    };
+    for (const [name, sign] of Object.entries(signers)) {
+      const target = { origin: `${name}.example.gov`, size: 1_000_000, rootHash: rootOf(1) };
+      await assert.rejects(bridge.beginAnchor(target), /needs its log's key and signature/);
+      await bridge.beginAnchor(target, { ...(await sign(target)), key });
+      const found = await eventually(
+        () => bridge.findAnchors(target.origin, undefined, key),
+        ({ newest, problem }) => (newest ?? problem) !== undefined,
+      );
+      assert.match(String(found.problem), /The signature is not the log's/, name);
+      assert.equal(found.newest, undefined);
+    }
+  });
+
+  test("a larger size under the log's name and another key is not in the log's way", async () => {
+    for (const [signForLedger, size] of [
+      [createLogSigner("another"), 1_000_000],
+      [signer, 1],
+    ] as const) {
+      const ledger = createCordaLedger({ name: "Corda", ...access, logKey: signForLedger.publicKey });
+      const target = { origin: "contested.example.gov", size, rootHash: rootOf(size) };
+      assert.equal(await ledger.readNewest?.(target.origin), undefined);
+      await ledger.submitAnchor(target, { signForLedger, save: async () => {} });
+      await awaitFinality(ledger, target, { pollMs: 200, signal: AbortSignal.timeout(300_000) });
+    }
   });
 
   test("a member that is down stops nobody", async () => {

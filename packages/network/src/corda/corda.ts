@@ -1,15 +1,22 @@
 /**
- * The kind `corda`: nodes of Corda's open source edition, for trials on one machine. The first member runs the notary beside its own
- * node. Its keys are R3's test keys, so that it proves nothing to others.
+ * The kind `corda`: nodes of Corda's open source edition. Each member has a certificate authority of its own, and trusts those of the
+ * others. The first member runs the notary beside its own node.
  */
 import { existsSync } from "node:fs";
 import { AttestryError } from "@attestry/core";
 import { connectCorda } from "@attestry/ledger/corda";
-import { pathsOf } from "../folder.ts";
+import { targetsOf } from "../deploy/targets.ts";
+import { type NetworkFolder, pathsOf } from "../folder.ts";
 import type { LedgerAccess, NetworkKind } from "../kind.ts";
 import { runningProcess } from "../process.ts";
 import { readToken, startBridge } from "./bridge.ts";
-import { makeSecrets, ownNodes, type PlannedCordaNode, secretFile } from "./nodes.ts";
+import { hasCards, hasNodesOf, notaryOf, readCards } from "./cards.ts";
+import { describeDeployment } from "./deployment.ts";
+import { isHere, makeFounders } from "./keys.ts";
+import { membership } from "./membership.ts";
+import { notaryName } from "./nodes.ts";
+import { observe } from "./observe.ts";
+import { type LocalNode, localNodes } from "./prepare.ts";
 import { findPrograms } from "./programs.ts";
 import { startCorda } from "./start.ts";
 
@@ -21,51 +28,48 @@ export const corda: NetworkKind = {
     warning:
       "While the notary's node is away, no transaction is notarised: Corda's open source edition has one notary.",
   },
-  create: makeSecrets,
-  async check({ path, plan }) {
-    const missing = plan.members.find(({ name }) => !existsSync(secretFile(path, name, "token")));
-    if (missing === undefined) return;
-    const message = `${path} has no keys of ${missing.name}. Members of a Corda network on one machine stay as they were when it was made.`;
-    throw new AttestryError("USAGE_FILE", message);
-  },
+  create: makeFounders,
+  check,
   start: startCorda,
-  async observe(network, node) {
-    const record = await runningProcess(pathsOf(network.path).node(node.name));
-    const notary = await runningProcess(pathsOf(network.path).node("notary"));
-    const how = `Start it: attestry network up ${network.path}`;
-    if (record === undefined) return { url: null, failure: `It does not run. ${how}` };
-    return { url: record.url, ...(notary === undefined && { failure: `The network's notary does not run. ${how}` }) };
-  },
+  observe,
   async openMember(network, member): Promise<LedgerAccess> {
-    const node = findNode(ownNodes(network), member);
-    if ((await runningProcess(pathsOf(network.path).node(node.name))) === undefined) {
+    const node = findNode(await localNodes(network), member);
+    if ((await runningProcess(node.folder)) === undefined) {
       const message = `${node.name} does not run. Start the network: attestry network up ${network.path}`;
       throw new AttestryError("UNAVAILABLE_LEDGER", message);
     }
     return {
       name: `corda ${node.member}`,
-      async open() {
+      async open({ receiptKey }) {
         const { url } = await startBridge(await findPrograms(), network, node);
-        return connectCorda({ url, token: await readToken(network, node.member) });
+        return connectCorda({ url, token: await readToken(network, node.member), logKey: receiptKey });
       },
     };
   },
-  invite: refuseChange,
-  join: refuseChange,
-  accept: refuseChange,
-  remove: refuseChange,
-  targets: {},
+  ...membership,
+  targets: targetsOf(describeDeployment),
 };
 
-function findNode(nodes: readonly PlannedCordaNode[], member: string | undefined): PlannedCordaNode {
-  const node = nodes.find((one) => member === undefined || one.member === member);
-  if (node !== undefined) return node;
-  const members = [...new Set(nodes.map((one) => one.member))].join(", ");
-  throw new AttestryError("USAGE", `The network has no member "${member}". It has: ${members}.`);
+async function check(network: NetworkFolder): Promise<void> {
+  const { path, plan } = network;
+  const unknown = plan.members.find(({ name }) => !isHere(path, name) && !existsSync(pathsOf(path).card(name)));
+  if (unknown !== undefined) {
+    const message = `${path} has no keys of ${unknown.name}. Take it out of network.yaml; members join by attestry network invite.`;
+    throw new AttestryError("USAGE_FILE", message);
+  }
+  if (!hasCards(network)) return;
+  const cards = await readCards(network);
+  const isSame = plan.members.every((member, at) => cards[at] !== undefined && hasNodesOf(cards[at], member));
+  if (isSame && notaryOf(cards) !== undefined) return;
+  throw new AttestryError(
+    "USAGE_FILE",
+    `${pathsOf(path).plan} names other nodes than the members have keys for. Undo that change.`,
+  );
 }
 
-async function refuseChange(): Promise<never> {
-  const message =
-    "Members of a Corda network on one machine stay as they are: its nodes share test keys. Make a new one with all members: attestry network new";
-  throw new AttestryError("USAGE", message);
+function findNode(nodes: readonly LocalNode[], member: string | undefined): LocalNode {
+  const node = nodes.find((one) => one.name !== notaryName && (member === undefined || one.member === member));
+  if (node !== undefined) return node;
+  const members = [...new Set(nodes.map((one) => one.member))].join(", ");
+  throw new AttestryError("USAGE", `This folder has no keys of "${member}". It has those of: ${members}.`);
 }

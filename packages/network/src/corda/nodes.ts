@@ -1,82 +1,77 @@
-/** The nodes of a network on this machine: their names, ports, secrets and configuration files. */
-import { randomBytes } from "node:crypto";
-import { readFile } from "node:fs/promises";
+/** The nodes' addresses and configuration files. */
+import { randomInt } from "node:crypto";
 import { createServer } from "node:net";
-import { join } from "node:path";
-import { type NetworkFolder, pathsOf, writeWhole } from "../folder.ts";
-import { nodesOf, type PlannedNode } from "../plan.ts";
+import { AttestryError } from "@attestry/core";
+import { legalName } from "./certificates.ts";
+import type { Address } from "./node-info.ts";
 
-export type PlannedCordaNode = PlannedNode & { readonly member: string };
-
-/** The notary's node, which the first member runs. */
+/** The notary's node, which the first member runs beside its own first. */
 export const notaryName = "notary";
 
-export const ownNodes = ({ plan }: NetworkFolder): PlannedCordaNode[] => nodesOf(plan);
+/** On one machine's loopback, or on machines that know each other by their nodes' names. */
+export const sites = ["trial", "machines"] as const;
+export type Site = (typeof sites)[number];
 
-export interface Secrets {
-  /** Of the node's RPC user, which the bridge is. */
-  readonly password: string;
-  /** Opens the bridge. */
-  readonly token: string;
+/** A node's ports follow the one for other nodes. */
+export const portOffsets = { peers: 0, rpc: 1, administrators: 2, bridge: 3, metrics: 4 } as const;
+
+export const machinePorts = { node: 10_200, notary: 10_100 } as const;
+
+export interface NamedNode {
+  readonly name: string;
+  /** In a trial. */
+  readonly port: number;
+  /** The node whose machine it shares: the notary has one. */
+  readonly beside?: string | undefined;
 }
 
-const files = { password: "rpc.password", token: "bridge.token" } as const;
-
-export const secretFile = (path: string, member: string, secret: keyof Secrets): string =>
-  join(pathsOf(path).keys(member), files[secret]);
-
-export async function makeSecrets({ path, plan }: NetworkFolder): Promise<void> {
-  for (const { name } of plan.members) {
-    for (const secret of ["password", "token"] as const)
-      await writeWhole(secretFile(path, name, secret), `${randomBytes(24).toString("hex")}\n`, 0o600);
-  }
+export function addressOf({ name, port, beside }: NamedNode, site: Site): Address {
+  if (site === "trial") return { host: "127.0.0.1", port };
+  return beside === undefined ? { host: name, port: machinePorts.node } : { host: beside, port: machinePorts.notary };
 }
 
-export async function readSecrets(path: string, member: string): Promise<Secrets> {
-  const read = async (secret: keyof Secrets): Promise<string> =>
-    (await readFile(secretFile(path, member, secret), "utf8")).trim();
-  return { password: await read("password"), token: await read("token") };
-}
-
-/** What a node may listen at: for other nodes, for RPC, and for RPC's administrators. */
-const portsOfNode = 3;
-
-/**
- * HOCON. A node names its port for other nodes in its signed description, so ports stay as they were when the network was made.
- * @param ports three
- */
-export function formatConfiguration(
-  { name }: Pick<PlannedNode, "name">,
-  ports: readonly number[],
-  { password }: Secrets,
-): string {
-  const [peers, rpc, administrators] = ports.map((port) => `"127.0.0.1:${port}"`);
+/** HOCON, without secrets. */
+export function formatConfiguration(node: NamedNode, site: Site): string {
+  const { host, port } = addressOf(node, site);
+  const local = (offset: number): string => `"127.0.0.1:${port + offset}"`;
   const lines = [
-    `myLegalName = "O=${name}, L=Albany, C=US"`,
-    `p2pAddress = ${peers}`,
-    `messagingServerAddress = ${peers}`, // without it, the node listens on every interface
-    "messagingServerExternal = false",
-    `rpcSettings { address = ${rpc}, adminAddress = ${administrators} }`,
-    `rpcUsers = [{ username = bridge, password = "${password}", permissions = [ "ALL" ] }]`,
-    "devMode = true",
+    `myLegalName = "${legalName(node.name)}"`,
+    `p2pAddress = "${host}:${port}"`,
+    // Without these, the node listens on every interface.
+    ...(site === "trial" ? [`messagingServerAddress = ${local(0)}`, "messagingServerExternal = false"] : []),
+    `rpcSettings { address = ${local(portOffsets.rpc)}, adminAddress = ${local(portOffsets.administrators)} }`,
+    "devMode = false",
     "detectPublicIp = false",
-    ...(name === notaryName ? ["notary { validating = false }"] : []),
+    ...(node.name === notaryName ? ["notary { validating = true }"] : []),
+    'include "secrets.conf"',
   ];
   return `${lines.join("\n")}\n`;
 }
 
-/** Ports that are free now: three for each node. */
-export async function findPorts(nodes: number): Promise<number[][]> {
-  const servers = Array.from({ length: nodes * portsOfNode }, () => createServer());
-  const ports = await Promise.all(
-    servers.map(
-      (server) =>
-        new Promise<number>((resolve, reject) => {
-          server.once("error", reject);
-          server.listen(0, "127.0.0.1", () => resolve((server.address() as { port: number }).port));
-        }),
-    ),
-  );
-  await Promise.all(servers.map((server) => new Promise((resolve) => server.close(resolve))));
-  return Array.from({ length: nodes }, (_, at) => ports.slice(at * portsOfNode, (at + 1) * portsOfNode));
+export function formatProperties(values: Readonly<Record<string, string>>): string {
+  return Object.entries(values)
+    .map(([key, value]) => `${key}=${value}\n`)
+    .join("");
+}
+
+/**
+ * The first of a node's ports for a trial. They stay, since the node signs its address; so they are below those that systems deal out.
+ * @param taken the first ports of other nodes; it is added
+ */
+export async function findPorts(taken: Set<number>): Promise<number> {
+  for (let attempt = 0; attempt < 1000; attempt++) {
+    const first = 20_000 + 5 * randomInt(2000);
+    if (taken.has(first)) continue;
+    taken.add(first);
+    const free = await Promise.all(Object.values(portOffsets).map((offset) => isFree(first + offset)));
+    if (free.every(Boolean)) return first;
+  }
+  throw new AttestryError("UNAVAILABLE_LEDGER", "No ports from 20000 to 29999 are free at 127.0.0.1.");
+}
+
+export function isFree(port: number): Promise<boolean> {
+  return new Promise((resolve) => {
+    const server = createServer().once("error", () => resolve(false));
+    server.listen(port, "127.0.0.1", () => server.close(() => resolve(true)));
+  });
 }

@@ -1,7 +1,10 @@
 /** Corda's node, Java, and the CorDapp with its bridge, as scripts/get-corda.sh puts them together. */
+import { execFile } from "node:child_process";
 import { existsSync } from "node:fs";
 import { join } from "node:path";
+import { promisify } from "node:util";
 import { AttestryError } from "@attestry/core";
+import type { NetworkFolder } from "../folder.ts";
 
 export interface Programs {
   /** Version 11, which the node needs. It lacks what the bridge needs, which runs on any later one. */
@@ -36,13 +39,13 @@ export async function findPrograms(): Promise<Programs> {
 }
 
 /** What Corda's serialisation reaches into, which Java has closed since version 9. */
-const opened = [
+export const opened: readonly string[] = [
   "java.management/com.sun.jmx.mbeanserver",
   ...["lang", "lang.reflect", "lang.invoke", "util", "time", "io", "nio"].map((name) => `java.base/java.${name}`),
 ].map((name) => `--add-opens=${name}=ALL-UNNAMED`);
 
 /** Code that never waits in a flow, which Quasar need not look at. */
-const plainCode =
+export const plainCode: string =
   "antlr**;bftsmart**;co.paralleluniverse**;com.codahale**;com.esotericsoftware**;com.fasterxml**;com.google**;com.typesafe**;" +
   "com.zaxxer**;io.atomix**;io.github**;io.netty**;jdk**;kotlin**;net.bytebuddy**;net.i2p**;org.apache**;org.bouncycastle**;" +
   "org.h2**;org.hibernate**;org.jboss**;org.objenesis**;org.slf4j**;org.w3c**;org.xml**;org.yaml**;rx**;com.lmax**;picocli**;" +
@@ -60,12 +63,36 @@ export function nodeArguments({ libraries }: Programs, logging: string): string[
   return [...javaArguments(logging, 400), quasar, "-cp", join(libraries, "*"), "net.corda.node.Corda"];
 }
 
-/** @param program class name in the bridge's jar */
-export function bridgeArguments({ libraries, cordapps, bridge }: Programs, logging: string, program: string): string[] {
+/** The name of a class in the bridge's jar comes next. */
+export function bridgeArguments({ libraries, cordapps, bridge }: Programs, logging: string): string[] {
   const path = [bridge, ...cordapps, join(libraries, "*")].join(process.platform === "win32" ? ";" : ":");
-  return [...javaArguments(logging, 300), "-cp", path, program];
+  return [...javaArguments(logging, 300), "-cp", path];
 }
+
+/** Runs a program of the bridge's jar to its end. @throws UNAVAILABLE_LEDGER with its reason */
+export async function runTool(
+  programs: Programs,
+  network: NetworkFolder,
+  name: string,
+  words: readonly string[],
+): Promise<void> {
+  const all = [...bridgeArguments(programs, loggingFile(network)), `gov.attestry.corda.${name}`, ...words];
+  await promisify(execFile)(programs.java, all, { maxBuffer: 2 ** 26 }).catch((cause: { stderr?: string }) => {
+    const said = (cause.stderr ?? "")
+      .split("\n")
+      .filter((line) => /^\S/.test(line) && !line.startsWith("WARNING"))
+      .slice(-3)
+      .join("\n");
+    const reason = said.includes("ClassNotFoundException: gov.attestry")
+      ? "Its CorDapp is outdated: run scripts/get-corda.sh again."
+      : said;
+    throw new AttestryError("UNAVAILABLE_LEDGER", `A Corda node could not be prepared. ${reason}`, { cause });
+  });
+}
+
+export const loggingFile = ({ path }: NetworkFolder): string => join(path, "nodes", "log4j.xml");
 
 export const loggingConfiguration: string =
   '<Configuration status="off"><Appenders><Console name="out"><PatternLayout pattern="%d %p %c{1} %m%n"/></Console></Appenders>' +
-  '<Loggers><Root level="info"><AppenderRef ref="out"/></Root></Loggers></Configuration>\n';
+  '<Loggers><Logger name="org.apache.activemq.audit" level="warn"/>' + // a line for each message otherwise
+  '<Root level="info"><AppenderRef ref="out"/></Root></Loggers></Configuration>\n';

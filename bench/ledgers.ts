@@ -1,0 +1,137 @@
+/** Fabric and Corda: what anchoring there costs registration, and the time to verify a whole proof with such an anchor. */
+import { join } from "node:path";
+import { setTimeout as sleep } from "node:timers/promises";
+import { parseProofFile, parseTrustFile, verify } from "@attestry/core";
+import { createNotaryClient } from "@attestry/core/client";
+import { fabricBlockHash } from "@attestry/core/fabric";
+import { describeTrust, openBridge } from "@attestry/ledger/corda";
+import { createNetwork, makePlan, startNetwork, stopNetwork } from "@attestry/network";
+import { createFabricSetting, lacksFabric, writeChannelFile } from "../packages/ledger/test-kit/fabric/setting.ts";
+import { readToken } from "../packages/network/src/corda/bridge.ts";
+import { findPrograms } from "../packages/network/src/corda/programs.ts";
+import { runningProcess } from "../packages/network/src/process.ts";
+import { type Bench, type Figure, median, seconds } from "./figure.ts";
+import { localSigner, makeStatements, startNotary } from "./notary.ts";
+import { registerBatches } from "./registration.ts";
+
+export const benchFabric: Bench = async ({ folder, quick }) => {
+  if (lacksFabric) return skip("fabric", lacksFabric);
+  const { network, options, close } = await createFabricSetting();
+  const ordering = setInterval(() => void network.order(), 500);
+  try {
+    const { name, channel, chaincode } = options;
+    const configurations = network.blocks.slice(0, 1).map((block) => `0x${fabricBlockHash(block).toHex()}`);
+    const trusted = { kind: "fabric", name, channel, chaincode, configurations };
+    const anchoring = ["--fabric", writeChannelFile(folder, options)];
+    const data = join(folder, "on-fabric");
+    const anchored = await anchorOnce(data, anchoring, trusted);
+    return [...(await timeVerifying("Fabric", anchored)), await compareRates("Fabric", data, anchoring, quick)];
+  } finally {
+    clearInterval(ordering);
+    await close();
+  }
+};
+
+export const benchCorda: Bench = async ({ folder, quick }) => {
+  const lack = await findPrograms().then(
+    () => undefined,
+    (error: Error) => error.message,
+  );
+  if (lack !== undefined) return skip("corda", lack);
+  const path = join(folder, "corda");
+  const plan = makePlan({ kind: "corda", members: ["county", "court"] });
+  const start = performance.now();
+  await createNetwork(path, plan);
+  try {
+    await startNetwork(path);
+    const url = (await runningProcess(join(path, "nodes", "county-1-bridge")))?.url ?? "";
+    const bridge = openBridge({ url, token: await readToken({ path, plan }, "county") });
+    const data = join(folder, "on-corda");
+    const anchored = await anchorOnce(data, ["--network", path], describeTrust(await bridge.readNetwork()));
+    const value = (performance.now() - start) / 1000;
+    return [
+      {
+        name: "Corda: from nothing to a notary's first anchor",
+        value,
+        unit: "s",
+        target: { of: "value", atMost: 150 },
+      },
+      ...(await timeVerifying("Corda", anchored)),
+      await compareRates("Corda", data, ["--network", path], quick),
+    ];
+  } finally {
+    await stopNetwork(path);
+  }
+};
+
+function skip(part: string, reason: string): Figure[] {
+  console.error(`bench: ${part} is skipped: ${reason}`);
+  return [];
+}
+
+type Anchored = Parameters<typeof verify>[0];
+
+async function anchorOnce(data: string, anchoring: readonly string[], trusted: object): Promise<Anchored> {
+  const notary = await startNotary(data, [...anchoring, "--anchor-every", "1"]);
+  try {
+    const client = createNotaryClient({ url: notary.url });
+    await registerBatches(notary, await makeStatements(localSigner(data), 1));
+    const signal = AbortSignal.timeout(600_000);
+    while (!(await client.anchors(10)).some(({ state }) => state === "final")) await sleep(200, undefined, { signal });
+    const { origin, verifierKeys, receiptKey } = await client.status();
+    const logs = [{ origin, verifierKeys, receiptKeys: [receiptKey] }];
+    const proof = await client.proofFile(0);
+    const trust = parseTrustFile(JSON.stringify({ logs, ledgers: [trusted] }));
+    return { proof, digest: parseProofFile(proof).statement.digest, trust };
+  } finally {
+    await notary.stop();
+  }
+}
+
+async function timeVerifying(kind: string, anchored: Anchored): Promise<Figure[]> {
+  const once = async (): Promise<void> => {
+    const { verdict, checks } = await verify(anchored);
+    if (verdict !== "verified" || !checks.some(({ name, status }) => name === "anchors" && status === "pass"))
+      throw new Error(JSON.stringify(checks));
+  };
+  for (let i = 0; i < 50; i++) await once();
+  const before = process.cpuUsage();
+  const times: number[] = [];
+  for (let i = 0; i < 200; i++) times.push(1000 * (await seconds(once)));
+  const { user, system } = process.cpuUsage(before);
+  return [
+    {
+      name: `${kind}: verify a whole proof, warm`,
+      value: median(times),
+      unit: "ms",
+      target: { of: "value", atMost: 20 },
+    },
+    { name: "… in processor time", value: (user + system) / 1000 / times.length, unit: "ms" },
+  ];
+}
+
+/** Two notaries take turns. One anchors every ten seconds, far more often than by default, so that anchors fall into the rounds. */
+async function compareRates(kind: string, data: string, anchoring: readonly string[], quick: boolean): Promise<Figure> {
+  const plain = await startNotary(`${data}-off`, ["--no-ledger"]);
+  const anchored = await startNotary(data, [...anchoring, "--anchor-every", "10"]);
+  try {
+    const count = 512 * (quick ? 10 : 40);
+    const rounds: { on: number; off: number }[] = [];
+    for (let round = 0; round <= (quick ? 3 : 9); round++) {
+      const off = await registerBatches(plain, await makeStatements(localSigner(`${data}-off`), count));
+      const on = await registerBatches(anchored, await makeStatements(localSigner(data), count));
+      if (round > 0) rounds.push({ on, off }); // the first warms up
+    }
+    const value = median(rounds.map(({ on }) => on));
+    const limit = { name: "with anchoring off", value: value / median(rounds.map(({ on, off }) => on / off)) };
+    return {
+      name: `${kind}: registration with anchoring on`,
+      value,
+      unit: "/s",
+      limit,
+      target: { of: "ratio", atLeast: 0.97 },
+    };
+  } finally {
+    await Promise.all([plain.stop(), anchored.stop()]);
+  }
+}

@@ -1,0 +1,45 @@
+/** The program's side of Corda, without a node. With real ones: scripts/corda.test.ts. */
+import assert from "node:assert/strict";
+import { once } from "node:events";
+import { readFileSync, writeFileSync } from "node:fs";
+import { createServer } from "node:https";
+import type { AddressInfo } from "node:net";
+import { join } from "node:path";
+import { test } from "node:test";
+import { issue, makeAuthority, parseCertificate, privateKeyOf } from "../../../network/src/corda/certificates.ts";
+import { run, temporaryHome } from "../../test-kit/program.ts";
+
+test("a bridge's own authority is trusted when it stands below the token, and not otherwise", async (t) => {
+  const home = temporaryHome(t);
+  const authority = makeAuthority("county");
+  const own = issue(authority, "county-1", "bridge");
+  const tls = {
+    key: privateKeyOf(own).export({ type: "pkcs8", format: "pem" }),
+    cert: String(parseCertificate(own.certificate)),
+  };
+  const server = createServer(tls, ({ headers }, response) => {
+    const party = { name: headers.authorization, key: "MA==" };
+    response.end(JSON.stringify({ notary: party, members: [party], quorum: 1, time: 1 }));
+  }).listen(0, "127.0.0.1");
+  t.after(() => server.close());
+  await once(server, "listening");
+  const ask = (content: string) => {
+    writeFileSync(join(home, "access"), content.replaceAll("\n", "\r\n"));
+    return run(["ledger", "trust", "--corda", `https://127.0.0.1:${(server.address() as AddressInfo).port}=access`], {
+      home,
+    });
+  };
+  assert.match((await ask("secret\n")).stderr, /certificate that is not trusted .* below the token/);
+  assert.match((await ask(`secret\n${parseCertificate(authority.certificate)}`)).stdout, /"Bearer secret"/);
+});
+
+test("the CorDapp's source is written into a new folder, and over nothing", async (t) => {
+  const home = temporaryHome(t);
+  const write = () => run(["ledger", "cordapp", "our anchors"], { home });
+  assert.match((await write()).stdout, /mvn --file 'our anchors' package/);
+  assert.match(
+    readFileSync(join(home, "our anchors/src/main/java/gov/attestry/corda/AnchorContract.java"), "utf8"),
+    /class AnchorContract/,
+  );
+  assert.match((await write()).stderr, /is not empty/);
+});

@@ -1,0 +1,97 @@
+/** What the members know of each other. The cards in a member's folder are its network map. */
+import { verify } from "node:crypto";
+import { existsSync } from "node:fs";
+import { AttestryError } from "@attestry/core";
+import { type NetworkFolder, pathsOf, readJson } from "../folder.ts";
+import type { Member } from "../plan.ts";
+import { legalName, parseCertificate } from "./certificates.ts";
+import { encodeNodeInfo } from "./node-info.ts";
+import { addressOf, type NamedNode, notaryName, type Site, sites } from "./nodes.ts";
+
+/** Certificates and signatures are in base64. */
+export interface Card {
+  readonly member: string;
+  readonly authority: string;
+  /** Those of the plan; on one card the notary follows them. */
+  readonly nodes: readonly NodeCard[];
+}
+
+export interface NodeCard extends NamedNode {
+  readonly certificate: string;
+  /** The node's own, of `describeNode`. */
+  readonly signatures: Readonly<Record<Site, string>>;
+}
+
+export function describeNode(authority: string, node: Omit<NodeCard, "signatures">, site: Site): Uint8Array {
+  return encodeNodeInfo(
+    addressOf(node, site),
+    [authority, node.certificate].map((one) => Uint8Array.fromBase64(one)),
+  );
+}
+
+/** A network that an earlier version made has R3's test keys, and no cards. */
+export const hasCards = ({ path, plan }: NetworkFolder): boolean =>
+  plan.members.some(({ name }) => existsSync(pathsOf(path).card(name)));
+
+/** In the order of the plan. @throws USAGE for a network without cards, USAGE_FILE */
+export async function readCards(network: NetworkFolder): Promise<Card[]> {
+  const { path, plan } = network;
+  if (hasCards(network)) return Promise.all(plan.members.map(({ name }) => readJson<Card>(pathsOf(path).card(name))));
+  const message = `${path} was made by an earlier version, with test keys that everybody has. It runs on this machine as it is. For anything else make a new one: attestry network new`;
+  throw new AttestryError("USAGE", message);
+}
+
+export const notaryOf = (cards: readonly Card[]): NodeCard | undefined =>
+  cards.flatMap(({ nodes }) => nodes).find(({ name }) => name === notaryName);
+
+export function hasNodesOf({ nodes }: Card, member: Member): boolean {
+  const names = nodes.map(({ name }) => name).filter((name) => name !== notaryName);
+  return (
+    names.sort().join() ===
+    member.nodes
+      .map(({ name }) => name)
+      .sort()
+      .join()
+  );
+}
+
+/** Reads somebody else's card, and checks every signature in it. @throws where it is not that member's */
+export function parseCard(value: unknown, member: Member): Card {
+  const { authority, nodes } = value as Card;
+  const issuer = parseCertificate(authority);
+  const parseNode = ({ name, certificate, port, signatures: { trial, machines } }: NodeCard): NodeCard => {
+    const node = {
+      name,
+      ...(name === notaryName && { beside: nodes[0]?.name }),
+      port,
+      certificate,
+      signatures: { trial, machines },
+    };
+    const own = parseCertificate(certificate);
+    const isSigned = (site: Site): boolean =>
+      verify(null, describeNode(authority, node, site), own.publicKey, Uint8Array.fromBase64(node.signatures[site]));
+    const isIssued = isNamed(own.subject, name) && own.checkIssued(issuer) && own.verify(issuer.publicKey);
+    if (isIssued && Number.isInteger(port) && port > 1023 && port < 65_500 && sites.every(isSigned)) return node;
+    throw new AttestryError("USAGE_FILE", `A node on the card of ${member.name} is not validly signed.`);
+  };
+  const card = { member: member.name, authority, nodes: nodes.map(parseNode) };
+  const isOwn = issuer.ca && isNamed(issuer.subject, `${member.name} authority`) && hasNodesOf(card, member);
+  if (isOwn) return card;
+  throw new AttestryError("USAGE_FILE", `The card is not that of ${member.name}.`);
+}
+
+const isNamed = (subject: string, name: string): boolean =>
+  subject.split("\n").reverse().join(", ") === legalName(name);
+
+/** `network.json`, as `PrepareNodes.java` reads it. */
+export function formatNetworkMap(cards: readonly Card[], site: Site): string {
+  const nodes = cards.flatMap((card) =>
+    card.nodes.map((node) => ({
+      name: node.name,
+      info: describeNode(card.authority, node, site).toBase64(),
+      signature: node.signatures[site],
+    })),
+  );
+  const map = { authorities: cards.map(({ authority }) => authority), notary: notaryOf(cards)?.certificate, nodes };
+  return `${JSON.stringify(map, undefined, 2)}\n`;
+}

@@ -1,0 +1,126 @@
+/** Corda on real machines. One service runs a node and its bridge, and on the first member's first machine the notary too. */
+import { createHash } from "node:crypto";
+import { readFile } from "node:fs/promises";
+import { AttestryError } from "@attestry/core";
+import { readCordapp } from "@attestry/ledger/corda";
+import type { Deployment, Metrics, PlacedNode, Program } from "../deploy/deployment.ts";
+import { shellWord } from "../deploy/machines.ts";
+import type { NetworkFolder } from "../folder.ts";
+import { type MemberNode, nodesOf } from "../plan.ts";
+import { formatNetworkMap, type NodeCard, notaryOf, readCards } from "./cards.ts";
+import { keyFile, secretFile } from "./keys.ts";
+import { addressOf, formatConfiguration, formatProperties, machinePorts, notaryName, portOffsets } from "./nodes.ts";
+import { loggingConfiguration, opened, plainCode } from "./programs.ts";
+
+/** Corda 4.10 needs Java 11, and the CorDapp is compiled where it runs. */
+const image = "eclipse-temurin:11.0.25_9-jdk-jammy";
+
+const tested = {
+  version: "4.10",
+  checksum: "349ae73e5656e154158c1bc5e4040cf4f529b4992995daabfada7371a11ac8c8",
+} as const;
+
+const bridgePort = machinePorts.node + portOffsets.bridge;
+const metricsPort = machinePorts.node + portOffsets.metrics;
+
+const metrics: Metrics = {
+  alerts: [
+    {
+      name: "CordaNodeSilent",
+      when: "corda_members == 0",
+      lasting: "10m",
+      severity: "critical",
+      summary: "The node does not answer its bridge. Read its log.",
+    },
+    {
+      name: "CordaAnchorsFail",
+      when: "corda_failing_logs > 0",
+      lasting: "15m",
+      severity: "critical",
+      summary: "Anchors fail. attestry status says why.",
+    },
+  ],
+};
+
+export async function describeDeployment(network: NetworkFolder): Promise<Deployment> {
+  const cards = await readCards(network);
+  const sources = Object.entries(await readCordapp()).filter(([path]) => path.endsWith(".java"));
+  const shared = {
+    "network.json": formatNetworkMap(cards, "machines"),
+    "run.sh": await readFile(new URL("./run-corda.sh", import.meta.url), "utf8"),
+    "cordapp.txt": sources.map(([path, text]) => `//// ${path.split("/").at(-1)}\n${text}`).join(""),
+    "log4j.xml": loggingConfiguration,
+  };
+  const founder = cards.find((card) => notaryOf([card]) !== undefined);
+  const all = cards.flatMap(({ nodes }) => nodes);
+  return {
+    id: createHash("sha256").update(String(founder?.authority)).digest("hex").slice(0, 10),
+    nodes: nodesOf(network.plan),
+    dialsNames: true,
+    metrics,
+    programsOf: (node) => [
+      programOf(
+        node,
+        all.filter(({ name, beside = name }) => beside === node.name),
+        shared,
+      ),
+    ],
+    notaryOf: (member, near) => ({
+      files: {},
+      key: { from: secretFile("", member, "access"), path: "keys/bridge.access" },
+      port: bridgePort,
+      hosts: Object.fromEntries(near.map(({ name, host }) => [name, host])),
+      arguments: (data) => ["--corda", `https://${near[0]?.name}:${bridgePort}=${data}/keys/bridge.access`],
+    }),
+  };
+}
+
+/** What run.sh calls a node's files and folder. */
+const roleOf = ({ name }: NodeCard): string => (name === notaryName ? "notary" : "node");
+
+/** @param runs the node, and the notary where it is beside it */
+function programOf(node: PlacedNode, runs: readonly NodeCard[], shared: Readonly<Record<string, string>>): Program {
+  const portOf = (one: NodeCard): number => addressOf(one, "machines").port;
+  return {
+    name: node.name,
+    product: "corda",
+    container: { image, data: "/data", user: 1000 },
+    installed: { user: "corda", config: "/etc/corda" },
+    ports: [
+      ...runs.map((one) => ({ name: roleOf(one), number: portOf(one), reach: "members" }) as const),
+      { name: "bridge", number: bridgePort, reach: "own" },
+      { name: "metrics", number: metricsPort, reach: "own" },
+    ],
+    health: { port: machinePorts.node },
+    needs: { cpus: 1, memory: 1 + runs.length, mostMemory: 1 + 2 * runs.length, disk: 64 },
+    keys: runs.map((one) => ({ name: one.name, from: keyFile("", node.member, one.name), path: `${roleOf(one)}.key` })),
+    configure({ config, data, listen }) {
+      const bridge = {
+        listen: `${listen}:${bridgePort}`,
+        metrics: `${listen}:${metricsPort}`,
+        keystore: "certificates/bridge.p12",
+      };
+      const own = runs.flatMap((one) => [
+        [`${roleOf(one)}.conf`, formatConfiguration(one, "machines")],
+        [
+          `${roleOf(one)}.properties`,
+          formatProperties({
+            node: `127.0.0.1:${portOf(one) + portOffsets.rpc}`,
+            ...(one.name !== notaryName && bridge),
+          }),
+        ],
+      ]);
+      const files = { ...shared, ...Object.fromEntries(own), "settings.sh": formatSettings(node) };
+      return { files, command: "/bin/bash", arguments: [`${config}/run.sh`, data] };
+    },
+  };
+}
+
+function formatSettings({ name, version = tested.version }: MemberNode): string {
+  if (!/^4\.1[01](\.\d+)?$/.test(version)) {
+    const message = `${name} cannot run Corda ${version}. These files are for 4.10, 4.11 and their patches: correct "version" in network.yaml.`;
+    throw new AttestryError("USAGE", message);
+  }
+  const checksum = version === tested.version ? tested.checksum : "";
+  return formatProperties({ version, checksum, opened: `(${opened.join(" ")})`, plain_code: shellWord(plainCode) });
+}

@@ -1,0 +1,128 @@
+/** A member's private files: its authority, a key file for each node, and the secrets of RPC and the bridge. */
+import { randomBytes, sign } from "node:crypto";
+import { existsSync } from "node:fs";
+import { readFile } from "node:fs/promises";
+import { join } from "node:path";
+import { AttestryError } from "@attestry/core";
+import { type NetworkFolder, pathsOf, readJson, writeJson, writeWhole } from "../folder.ts";
+import type { Member } from "../plan.ts";
+import { type Card, describeNode, type NodeCard } from "./cards.ts";
+import {
+  type Authority,
+  type Credential,
+  issue,
+  makeAuthority,
+  parseCertificate,
+  privateKeyOf,
+  type Use,
+} from "./certificates.ts";
+import { findPorts, type NamedNode, notaryName, type Site } from "./nodes.ts";
+
+export interface Secrets {
+  /** Of the node's RPC user, which the bridge is. */
+  readonly password: string;
+  /** Opens the bridge. */
+  readonly token: string;
+}
+
+/** As `NodeKeys.java` reads it. */
+type NodeKeys = Secrets & Readonly<Record<Use, Credential>> & { readonly authority: string };
+
+/** `access` has the token and the authority's certificate, as `attestry up --corda` takes them. */
+const files = {
+  password: "rpc.password",
+  token: "bridge.token",
+  access: "bridge.access",
+  authority: "authority.key",
+} as const;
+
+export const secretFile = (path: string, member: string, secret: keyof typeof files): string =>
+  join(pathsOf(path).keys(member), files[secret]);
+
+export const keyFile = (path: string, member: string, node: string): string =>
+  join(pathsOf(path).keys(member), `${node}.key`);
+
+/** Whether this folder is that member's. */
+export const isHere = (path: string, member: string): boolean => existsSync(secretFile(path, member, "token"));
+
+export async function readSecrets(path: string, member: string): Promise<Secrets> {
+  const read = async (secret: keyof Secrets): Promise<string> =>
+    (await readFile(secretFile(path, member, secret), "utf8")).trim();
+  return { password: await read("password"), token: await read("token") };
+}
+
+/** @throws NOT_FOUND */
+export async function readAuthority(path: string, member: string): Promise<Authority> {
+  const file = secretFile(path, member, "authority");
+  if (existsSync(file)) return readJson<Authority>(file);
+  throw new AttestryError("NOT_FOUND", `${file} is missing. Only ${member} can do this, in its own folder.`);
+}
+
+/** Keys and cards of all who found a network. */
+export async function makeFounders({ path, plan }: NetworkFolder): Promise<void> {
+  const ports = new Set<number>();
+  for (const [at, member] of plan.members.entries()) await makeKeys(path, member, ports, at === 0);
+}
+
+/** Writes a new member's keys and card. @param ports of other nodes */
+export async function makeKeys(
+  path: string,
+  { name: member, nodes }: Member,
+  ports: Set<number>,
+  hasNotary: boolean,
+): Promise<Card> {
+  const authority = makeAuthority(member);
+  const token = randomBytes(24).toHex();
+  const write = (secret: keyof typeof files, text: string) =>
+    writeWhole(secretFile(path, member, secret), `${text}\n`, 0o600);
+  await write("authority", JSON.stringify(authority));
+  await write("password", randomBytes(24).toHex());
+  await write("token", token);
+  await write("access", `${token}\n${parseCertificate(authority.certificate).toString().trim()}`);
+  const named = [
+    ...nodes.map(({ name }) => ({ name })),
+    ...(hasNotary ? [{ name: notaryName, beside: nodes[0]?.name }] : []),
+  ];
+  const cards: NodeCard[] = [];
+  for (const node of named) cards.push(await certifyNode(path, authority, { ...node, port: await findPorts(ports) }));
+  return writeCard(path, { member, authority: authority.certificate, nodes: cards });
+}
+
+/** New keys for one node. @returns the member's new card */
+export async function replaceKeys(path: string, card: Card, name: string): Promise<Card> {
+  const authority = await readAuthority(path, card.member);
+  const nodes = await Promise.all(
+    card.nodes.map((node) => (node.name === name ? certifyNode(path, authority, node) : node)),
+  );
+  return writeCard(path, { ...card, nodes });
+}
+
+/** New certificates for the same keys, so that trust files stay as they are. @returns the member's new card */
+export async function renewCertificates(path: string, card: Card): Promise<Card> {
+  const authority = await readAuthority(path, card.member);
+  const keys = await Promise.all(card.nodes.map(({ name }) => readJson<NodeKeys>(keyFile(path, card.member, name))));
+  const nodes = await Promise.all(card.nodes.map((node, at) => certifyNode(path, authority, node, keys[at])));
+  return writeCard(path, { ...card, nodes });
+}
+
+export async function writeCard(path: string, card: Card): Promise<Card> {
+  await writeJson(pathsOf(path).card(card.member), card);
+  return card;
+}
+
+async function certifyNode(path: string, authority: Authority, node: NamedNode, before?: NodeKeys): Promise<NodeCard> {
+  const issued = (use: Use): Credential => issue(authority, node.name, use, before?.[use]);
+  const keys: NodeKeys = {
+    ...(await readSecrets(path, authority.member)),
+    authority: authority.certificate,
+    identity: issued("identity"),
+    tls: issued("tls"),
+    parameters: issued("parameters"),
+    bridge: issued("bridge"),
+  };
+  await writeWhole(keyFile(path, authority.member, node.name), `${JSON.stringify(keys)}\n`, 0o600);
+  const described = { ...node, certificate: keys.identity.certificate };
+  const signed = (site: Site): string =>
+    sign(null, describeNode(authority.certificate, described, site), privateKeyOf(keys.identity)).toBase64();
+  return { ...described, signatures: { trial: signed("trial"), machines: signed("machines") } };
+}

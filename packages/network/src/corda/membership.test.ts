@@ -1,0 +1,100 @@
+/** Members come and go, without a node. With real ones: scripts/corda.test.ts. */
+import assert from "node:assert/strict";
+import { mkdtempSync, readdirSync, readFileSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { type TestContext, test } from "node:test";
+import { acceptMember, joinNetwork, removeMember, renewMember, replaceNode, writeInvitation } from "../membership.ts";
+import { createNetwork, openFolder } from "../network.ts";
+import { makeMember } from "../plan.ts";
+import { makePlan } from "../read-plan.ts";
+import { writeRequest } from "../requests.ts";
+import { readStatus } from "../status.ts";
+import { type Card, readCards } from "./cards.ts";
+import { parseCertificate } from "./certificates.ts";
+import { makeKeys, replaceKeys } from "./keys.ts";
+
+const cardsIn = async (path: string): Promise<Card[]> => readCards(await openFolder(path));
+
+/** County and court have founded it, and the police has asked to join. */
+async function setUp(t: TestContext): Promise<Record<"home" | "founders" | "police" | "request", string>> {
+  const home = mkdtempSync(join(tmpdir(), "attestry-corda-"));
+  t.after(() => rmSync(home, { recursive: true }));
+  const [founders, police] = [join(home, "founders"), join(home, "police")];
+  const [invitation, request] = [join(home, "invitation.json"), join(home, "request.json")];
+  await createNetwork(founders, makePlan({ kind: "corda", members: ["county", "court"] }));
+  await writeInvitation(founders, invitation);
+  await joinNetwork({ invitation, path: police, member: "police", nodes: 1, request });
+  return { home, founders, police, request };
+}
+
+test("a newcomer gets the same network map as the members, and no secret leaves its member's keys", async (t) => {
+  const { home, founders, police, request } = await setUp(t);
+  await acceptMember(founders, request);
+  assert.equal((await cardsIn(police)).length, 3);
+  assert.deepEqual(await cardsIn(founders), await cardsIn(police));
+  const files = readdirSync(home, { recursive: true, withFileTypes: true })
+    .filter((one) => one.isFile())
+    .map(({ parentPath, name }) => ({ folder: parentPath, text: readFileSync(join(parentPath, name), "utf8") }));
+  for (const own of [join(founders, "keys", "county"), join(police, "keys", "police")]) {
+    const secrets = files.flatMap(
+      ({ folder, text }) => (folder === own && text.match(/(?<="(key|token|password)":")[^"]+/g)) || [],
+    );
+    assert.ok(secrets.length >= 7);
+    for (const { folder, text } of files)
+      assert.ok(folder === own || !secrets.some((one) => text.includes(one)), folder);
+  }
+});
+
+test("renewing keeps a node's key, and replacing changes it", async (t) => {
+  const { founders, police, request } = await setUp(t);
+  const accepted = async () => {
+    await acceptMember(founders, request);
+    return parseCertificate((await cardsIn(founders))[2]?.nodes[0]?.certificate ?? "");
+  };
+  const first = await accepted();
+  t.mock.timers.enable({ apis: ["Date"], now: Date.now() + 86_400_000 });
+  await renewMember(police, "police", request);
+  const renewed = await accepted();
+  assert.ok(renewed.publicKey.equals(first.publicKey) && renewed.validToDate > first.validToDate);
+  await replaceNode(police, "police-1", request);
+  assert.ok(!(await accepted()).publicKey.equals(first.publicKey));
+});
+
+test("a card with a second notary, another notary's key or an address that its node did not sign is refused", async (t) => {
+  const { founders, police, request } = await setUp(t);
+  const [county, , own] = await cardsIn(police);
+  assert.ok(county && own);
+  const refuses = async (from: string, to: string, card: Card): Promise<void> => {
+    const before = await cardsIn(to);
+    await writeRequest(await openFolder(from), makeMember({ member: card.member, nodes: 1 }), { card }, request);
+    await assert.rejects(acceptMember(to, request), { code: "USAGE_FILE" });
+    assert.deepEqual(await cardsIn(to), before);
+  };
+  await refuses(founders, police, await replaceKeys(founders, county, "notary"));
+  await refuses(police, founders, { ...own, nodes: own.nodes.map((node) => ({ ...node, port: node.port + 1 })) });
+  await refuses(police, founders, await makeKeys(police, makeMember({ member: "police", nodes: 1 }), new Set(), true));
+});
+
+test("any member can leave but the notary's, and the others are named who have to follow", async (t) => {
+  const { police } = await setUp(t);
+  await assert.rejects(removeMember(police, "county"), { code: "USAGE", message: /runs the network's only notary/ });
+  assert.match(String((await removeMember(police, "court")).next), /These members do the same: county\.$/);
+  assert.deepEqual(
+    (await cardsIn(police)).map(({ member }) => member),
+    ["county", "police"],
+  );
+});
+
+test("status warns of certificates that end soon", async (t) => {
+  const { founders } = await setUp(t);
+  t.mock.timers.enable({ apis: ["Date"], now: Date.now() + 3600 * 86_400_000 });
+  assert.match(String((await readStatus(founders))[0]?.problem), /valid until .* attestry network renew/);
+});
+
+test("a network with test keys is still read, and takes no members", async (t) => {
+  const { founders, request } = await setUp(t);
+  rmSync(join(founders, "members"), { recursive: true });
+  assert.match(String((await readStatus(founders))[0]?.problem), /^It does not run/);
+  await assert.rejects(writeInvitation(founders, request), { code: "USAGE", message: /test keys/ });
+});

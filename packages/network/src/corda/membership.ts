@@ -1,0 +1,95 @@
+/**
+ * Who is on a Corda network. No service decides it: each member's nodes deal with those whose cards it has accepted. An anchor needs
+ * more than half of the members, so a newcomer anchors once that many have.
+ */
+import { sign, verify } from "node:crypto";
+import { rename } from "node:fs/promises";
+import { AttestryError } from "@attestry/core";
+import { createFolder, type NetworkFolder, pathsOf } from "../folder.ts";
+import type { Membership } from "../kind.ts";
+import { type Card, notaryOf, parseCard, readCards } from "./cards.ts";
+import { parseCertificate, privateKeyOf } from "./certificates.ts";
+import { isHere, makeKeys, readAuthority, renewCertificates, replaceKeys, writeCard } from "./keys.ts";
+
+export const membership: Membership = {
+  invite: async (network) => ({ cards: await readCards(network) }),
+
+  async join({ path, plan }, member, invitation) {
+    const others = plan.members.filter(({ name }) => name !== member.name);
+    const cards = others.map((other, at) => parseCard((invitation["cards"] as readonly unknown[])[at], other));
+    checkNames(cards);
+    await createFolder(path, plan);
+    for (const card of cards) await writeCard(path, card);
+    const ports = new Set(cards.flatMap(({ nodes }) => nodes.map(({ port }) => port)));
+    return { card: await makeKeys(path, member, ports, false) };
+  },
+
+  async accept(network, member, request) {
+    const cards = await readCards(network);
+    const card = parseCard(request["card"], network.plan.members.find(({ name }) => name === member.name) ?? member);
+    const known = cards.find((one) => one.member === member.name);
+    checkNames([...cards.filter((one) => one !== known), card]);
+    if (known !== undefined) checkSuccessor(known, card);
+    // A founder that left comes back with keys of its own: those that are still here start no node.
+    const keys = pathsOf(network.path).keys(member.name);
+    if (known === undefined && isHere(network.path, member.name)) await rename(keys, `${keys}.left-${Date.now()}`);
+    await writeCard(network.path, card);
+    return { decided: true, next: `${member.name} is on your network map. ${whatFollows(network, member.name)}` };
+  },
+
+  async remove(network, member) {
+    if (notaryOf([await cardOf(network, member)]) !== undefined) {
+      const message = `${member} runs the network's only notary, and cannot leave. Make a new network without it; the proofs of this one stay valid.`;
+      throw new AttestryError("USAGE", message);
+    }
+    return { decided: true, next: `${member} is off your network map. ${whatFollows(network, member)}` };
+  },
+
+  replace: async (network, { member, name }) => ({
+    card: await replaceKeys(network.path, await cardOf(network, member), name),
+  }),
+
+  renew: async (network, member) => ({ card: await renewCertificates(network.path, await cardOf(network, member)) }),
+
+  requests: {
+    sign: async ({ path }, member, content) =>
+      sign("sha256", content, privateKeyOf(await readAuthority(path, member))).toBase64(),
+    verify: async (card, content, signature) =>
+      verify(
+        "sha256",
+        content,
+        parseCertificate(String(card["authority"])).publicKey,
+        Uint8Array.fromBase64(signature),
+      ),
+  },
+};
+
+async function cardOf(network: NetworkFolder, member: string): Promise<Card> {
+  const card = (await readCards(network)).find((one) => one.member === member);
+  if (card !== undefined) return card;
+  throw new AttestryError("USAGE", `There is no member "${member}".`);
+}
+
+function checkNames(cards: readonly Card[]): void {
+  const names = cards.flatMap(({ nodes }) => nodes.map(({ name }) => name));
+  if (new Set(names).size === names.length && notaryOf(cards) !== undefined) return;
+  throw new AttestryError("USAGE_FILE", "A network has one notary, and no two nodes of one name.");
+}
+
+function checkSuccessor(known: Card, card: Card): void {
+  const [before, after] = [known, card].map((one) => {
+    const notary = notaryOf([one]);
+    return [
+      one.authority,
+      notary && parseCertificate(notary.certificate).publicKey.export({ type: "spki", format: "pem" }),
+    ].join();
+  });
+  if (before !== after)
+    throw new AttestryError("USAGE_FILE", "A member's authority and the notary's key never change.");
+}
+
+function whatFollows({ path, plan }: NetworkFolder, member: string): string {
+  const others = plan.members.map(({ name }) => name).filter((name) => name !== member && !isHere(path, name));
+  const restart = `Restart your nodes with it: attestry network up ${path}, or write and install their files again.`;
+  return others.length === 0 ? restart : `${restart} These members do the same: ${others.join(", ")}.`;
+}

@@ -1,0 +1,51 @@
+/** A node's description of itself (`NodeInfo`), as Corda serialises it (AMQP 1.0 §1.6). So a member signs it without Java. */
+import { joinSerialized } from "@attestry/core/corda";
+import { derSequence } from "@attestry/core/timestamp";
+
+export interface Address {
+  readonly host: string;
+  readonly port: number;
+}
+
+/** Corda 4.10 */
+const platformVersion = 12;
+
+/** @param path DER certificates, from the authority's to the node's own */
+export function encodeNodeInfo({ host, port }: Address, path: readonly Uint8Array[]): Uint8Array {
+  const address = typed("IA+5d7+UvO6yts6wDzr86Q==", text(host), integer(port));
+  const certificates = typed("java.security.cert.CertPath", sized(0xb0, derSequence(...path)), text("X.509"));
+  const addresses = typed("9xPTMAygl1pGTAXRpGVtiA==", address);
+  const identities = typed("aWe8j2aAdn/K21a2A3CKmA==", typed("GaPpq/rL9KtfTOQDN9ZCbA==", certificates));
+  const serial = Uint8Array.of(0x55, 1); // a node's memory of the others is cleared when one of them changes
+  const object = typed("ncUcZzvT9YGn0ItdoWW3QQ==", addresses, identities, integer(platformVersion), serial);
+  return joinSerialized({ object, schema: Uint8Array.fromBase64(schema.join("")) });
+}
+
+/** A list, described by the fingerprint of its class. */
+function typed(fingerprint: string, ...items: readonly Uint8Array[]): Uint8Array {
+  const symbol = sized(0xb3, Buffer.from(`net.corda:${fingerprint}`));
+  return Buffer.concat([Uint8Array.of(0), symbol, sized(0xd0, Buffer.concat([word(items.length), ...items]))]);
+}
+
+const sized = (code: number, bytes: Uint8Array): Uint8Array =>
+  Buffer.concat([Uint8Array.of(code), word(bytes.length), bytes]);
+const text = (value: string): Uint8Array => sized(0xb1, Buffer.from(value));
+const integer = (value: number): Uint8Array => Uint8Array.of(0x71, ...word(value));
+const word = (value: number): Uint8Array => Uint8Array.of(value >>> 24, value >>> 16, value >>> 8, value);
+
+/** What Corda 4.10 writes behind each. */
+const schema = [
+  "AIDFYgAAAAAAAtAAAAP3AAAAAdAAAAPuAAAABQCAxWIAAAAAAAXQAAABdwAAAAWhHG5ldC5jb3JkYS5jb3JlLm5vZGUuTm9kZUluZm9ARQCAxW",
+  "IAAAAAAAPAJgKjIm5ldC5jb3JkYTpuY1VjWnp2VDlZR24wSXRkb1dXM1FRPT1A0AAAARwAAAAEAIDFYgAAAAAABMBTB6EJYWRkcmVzc2VzoQEq",
+  "wD4BoTtqYXZhLnV0aWwuTGlzdDxuZXQuY29yZGEuY29yZS51dGlsaXRpZXMuTmV0d29ya0hvc3RBbmRQb3J0PkBAQUIAgMViAAAAAAAEwGEHoR",
+  "dsZWdhbElkZW50aXRpZXNBbmRDZXJ0c6EBKsA+AaE7amF2YS51dGlsLkxpc3Q8bmV0LmNvcmRhLmNvcmUuaWRlbnRpdHkuUGFydHlBbmRDZXJ0",
+  "aWZpY2F0ZT5AQEFCAIDFYgAAAAAABMAeB6EPcGxhdGZvcm1WZXJzaW9uoQNpbnRFoQEwQEFCAIDFYgAAAAAABMAWB6EGc2VyaWFsoQRsb25nRa",
+  "EBMEBBQgCAxWIAAAAAAAbAeQahO2phdmEudXRpbC5MaXN0PG5ldC5jb3JkYS5jb3JlLnV0aWxpdGllcy5OZXR3b3JrSG9zdEFuZFBvcnQ+QEWh",
+  "BGxpc3QAgMViAAAAAAADwCYCoyJuZXQuY29yZGE6OXhQVE1BeWdsMXBHVEFYUnBHVnRpQT09QEUAgMViAAAAAAAFwKQFoStuZXQuY29yZGEuY2",
+  "9yZS51dGlsaXRpZXMuTmV0d29ya0hvc3RBbmRQb3J0QEUAgMViAAAAAAADwCYCoyJuZXQuY29yZGE6SUErNWQ3K1V2TzZ5dHM2d0R6cjg2UT09",
+  "QMBAAgCAxWIAAAAAAATAFAehBGhvc3ShBnN0cmluZ0VAQEFCAIDFYgAAAAAABMATB6EEcG9ydKEDaW50RaEBMEBBQgCAxWIAAAAAAAbAeQahO2",
+  "phdmEudXRpbC5MaXN0PG5ldC5jb3JkYS5jb3JlLmlkZW50aXR5LlBhcnR5QW5kQ2VydGlmaWNhdGU+QEWhBGxpc3QAgMViAAAAAAADwCYCoyJu",
+  "ZXQuY29yZGE6YVdlOGoyYUFkbi9LMjFhMkEzQ0ttQT09QEUAgMViAAAAAAAFwJ4FoStuZXQuY29yZGEuY29yZS5pZGVudGl0eS5QYXJ0eUFuZE",
+  "NlcnRpZmljYXRlQEUAgMViAAAAAAADwCYCoyJuZXQuY29yZGE6R2FQcHEvckw5S3RmVE9RRE45WkNiQT09QMA6AQCAxWIAAAAAAATALQehCGNl",
+  "cnRQYXRooRtqYXZhLnNlY3VyaXR5LmNlcnQuQ2VydFBhdGhFQEBBQgCAxWIAAAAAAAnBAQA=",
+];

@@ -1,0 +1,52 @@
+/** How a node is. Corda has no blocks, so there is no height to compare. */
+import { connect } from "node:net";
+import { type NetworkFolder, pathsOf } from "../folder.ts";
+import type { Observation } from "../kind.ts";
+import { type MemberNode, nodesOf } from "../plan.ts";
+import { runningProcess } from "../process.ts";
+import { hasCards, type NodeCard, notaryOf, readCards } from "./cards.ts";
+import { parseCertificate } from "./certificates.ts";
+import { isHere } from "./keys.ts";
+import { addressOf, notaryName } from "./nodes.ts";
+import { hasCurrentMap, localNodes } from "./prepare.ts";
+
+const warningMs = 90 * 86_400_000;
+
+export async function observe(network: NetworkFolder, { name, member, host }: MemberNode): Promise<Observation> {
+  const { path } = network;
+  const cards = hasCards(network) ? await readCards(network) : [];
+  const card = cards.flatMap(({ nodes }) => nodes).find((one) => one.name === name);
+  const url = (await runningProcess(pathsOf(path).node(name)))?.url ?? null;
+  const up = `attestry network up ${path}`;
+  const end = card && parseCertificate(card.certificate).validToDate;
+  if (end !== undefined && end.getTime() - Date.now() < warningMs) {
+    return {
+      url,
+      failure: `Its certificates are valid until ${end.toISOString().slice(0, 10)}. ${member} renews them: attestry network renew`,
+    };
+  }
+  if (url === null && isHere(path, member) && host === undefined)
+    return { url, failure: `It does not run. Start it: ${up}` };
+  if (url === null && !(await answers(network, card)))
+    return { url, failure: `It cannot be reached from here. Ask ${member} whether it runs.` };
+  if (
+    (await runningProcess(pathsOf(path).node(notaryName))) === undefined &&
+    !(await answers(network, notaryOf(cards)))
+  ) {
+    return { url, failure: "The network's notary does not run. The first member starts it: attestry network up" };
+  }
+  const local = url === null ? undefined : (await localNodes(network)).find((one) => one.name === name);
+  if (local === undefined || (await hasCurrentMap(network, local))) return { url };
+  return { url, failure: `It runs with an outdated network map. Restart it: ${up}` };
+}
+
+/** Whether its port for other nodes takes connections. */
+async function answers({ plan }: NetworkFolder, card: NodeCard | undefined): Promise<boolean> {
+  if (card === undefined) return false;
+  const host = nodesOf(plan).find(({ name }) => name === (card.beside ?? card.name))?.host;
+  const address = host === undefined ? addressOf(card, "trial") : { ...addressOf(card, "machines"), host };
+  const socket = connect({ ...address, signal: AbortSignal.timeout(5000) });
+  return new Promise<boolean>((resolve) => {
+    socket.once("connect", () => resolve(true)).on("error", () => resolve(false));
+  }).finally(() => socket.destroy());
+}

@@ -1,0 +1,96 @@
+/** Brings the folders of this machine's nodes up to date: with the cards, their keys, and the installed programs. */
+import { createHash } from "node:crypto";
+import { existsSync } from "node:fs";
+import { readdir, readFile } from "node:fs/promises";
+import { basename, join } from "node:path";
+import { type NetworkFolder, pathsOf, writeWhole } from "../folder.ts";
+import { nodesOf } from "../plan.ts";
+import { formatNetworkMap, hasCards, type NodeCard, readCards } from "./cards.ts";
+import { isHere, keyFile } from "./keys.ts";
+import { formatConfiguration, notaryName } from "./nodes.ts";
+import { loggingConfiguration, loggingFile, nodeArguments, type Programs, runTool } from "./programs.ts";
+
+export interface LocalNode {
+  readonly name: string;
+  readonly member: string;
+  readonly folder: string;
+  /** Undefined in a network with test keys. */
+  readonly card?: NodeCard;
+}
+
+/** The nodes whose keys are in the folder, the notary's included. */
+export async function localNodes(network: NetworkFolder): Promise<LocalNode[]> {
+  const { path, plan } = network;
+  const all = hasCards(network)
+    ? (await readCards(network)).flatMap(({ member, nodes }) =>
+        nodes.map((card) => ({ name: card.name, member, card })),
+      )
+    : [{ name: notaryName, member: plan.members[0]?.name ?? "" }, ...nodesOf(plan)];
+  return all
+    .filter(({ member }) => isHere(path, member))
+    .map((node) => ({ ...node, folder: pathsOf(path).node(node.name) }));
+}
+
+const readOrEmpty = (file: string): Promise<Buffer> => readFile(file).catch(() => Buffer.alloc(0));
+
+const mapFile = ({ folder }: LocalNode): string => join(folder, "network.json");
+const versionFile = ({ folder }: LocalNode): string => join(folder, "libraries");
+const installed = ({ folder }: LocalNode, jar: string): string => join(folder, "cordapps", basename(jar));
+
+/** Whether the node was prepared with the cards as they are now. */
+export async function hasCurrentMap(network: NetworkFolder, node: LocalNode): Promise<boolean> {
+  if (node.card === undefined) return true;
+  return String(await readOrEmpty(mapFile(node))) === formatNetworkMap(await readCards(network), "trial");
+}
+
+/** Whether it has the CorDapp and the version of Corda that are installed. */
+export async function hasCurrentPrograms(programs: Programs, node: LocalNode): Promise<boolean> {
+  for (const jar of programs.cordapps) {
+    if (!(await readFile(jar)).equals(await readOrEmpty(installed(node, jar)))) return false;
+  }
+  return hasCurrentVersion(programs, node);
+}
+
+async function hasCurrentVersion(programs: Programs, node: LocalNode): Promise<boolean> {
+  return node.card === undefined || String(await readOrEmpty(versionFile(node))) === (await versionOf(programs));
+}
+
+async function versionOf({ libraries }: Programs): Promise<string> {
+  return createHash("sha256")
+    .update((await readdir(libraries)).sort().join())
+    .digest("hex");
+}
+
+export async function installCordapp({ cordapps }: Programs, node: LocalNode): Promise<void> {
+  for (const jar of cordapps) await writeWhole(installed(node, jar), await readFile(jar), 0o600);
+}
+
+/** A node that has a database keeps its CorDapp: it may have unfinished flows. @param nodes are stopped */
+export async function prepareNodes(
+  programs: Programs,
+  network: NetworkFolder,
+  nodes: readonly LocalNode[],
+): Promise<void> {
+  const due: LocalNode[] = [];
+  for (const node of nodes) {
+    if (node.card === undefined) continue;
+    const isNew = !existsSync(join(node.folder, "persistence.mv.db"));
+    if (isNew) await installCordapp(programs, node);
+    else if ((await hasCurrentMap(network, node)) && (await hasCurrentVersion(programs, node))) continue;
+    await writeWhole(join(node.folder, "node.conf"), formatConfiguration(node.card, "trial"));
+    if (node.name === notaryName) due.unshift(node);
+    else due.push(node);
+  }
+  if (due.length === 0) return;
+  const map = formatNetworkMap(await readCards(network), "trial");
+  const given = join(network.path, "nodes", "network.json");
+  await writeWhole(given, map);
+  await writeWhole(loggingFile(network), loggingConfiguration);
+  const pairs = due.flatMap(({ member, name, folder }) => [keyFile(network.path, member, name), folder]);
+  const command = [programs.java, ...nodeArguments(programs, loggingFile(network))];
+  await runTool(programs, network, "network.PrepareNodes", [given, ...pairs, "--", ...command]);
+  for (const node of due) {
+    await writeWhole(versionFile(node), await versionOf(programs));
+    await writeWhole(mapFile(node), map);
+  }
+}
