@@ -24,6 +24,7 @@ export interface Changes {
 }
 
 export interface WrittenFiles extends Changes {
+  readonly note?: string | undefined;
   /** New, or with another content than before. */
   readonly written: readonly string[];
   readonly unchanged: readonly string[];
@@ -56,7 +57,7 @@ export async function writeFiles(
     const instead = others.length === 0 ? "It runs on this machine alone." : `There are some for ${others.join(", ")}.`;
     throw new AttestryError("USAGE", `A network of kind ${kind} has no files for ${target}. ${instead}`);
   }
-  const { files, keys } = await make(network, options);
+  const { files, keys, note } = await make(network, options);
   const all = Object.entries(files).map(([name, content]) => ({ name, content, mode: 0o644 }));
   const secrets: { node: string; key: string }[] = [];
   for (const { node, from, path: name } of keys) {
@@ -81,7 +82,7 @@ export async function writeFiles(
   if (options.dryRun !== true) {
     for (const { name, content, mode } of wanted) await writeWhole(join(out, name), content, mode);
   }
-  return { written, unchanged, ...changes, secrets };
+  return { written, unchanged, ...changes, secrets, note };
 }
 
 async function othersIn(folder: string, known: ReadonlySet<string>): Promise<string[]> {

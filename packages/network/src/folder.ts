@@ -5,7 +5,7 @@
 import { mkdir, readdir, readFile, rename, writeFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { AttestryError } from "@attestry/core";
-import { formatPlan, type Plan } from "./plan.ts";
+import { formatPlan, nodesOf, type Plan } from "./plan.ts";
 
 export interface NetworkFolder {
   readonly path: string;
@@ -31,12 +31,26 @@ export function pathsOf(folder: string): Paths {
   };
 }
 
+/** The names below `nodes/`: one for each program that has run here. */
+export async function listNodeFolders(path: string): Promise<string[]> {
+  return (await readdir(join(path, "nodes")).catch(() => [])).sort();
+}
+
+/** A node's further programs have its name and one more word: `county-1-peer`. */
+export function nodeOfFolder(plan: Plan, folder: string): string | undefined {
+  const names = nodesOf(plan).map(({ name }) => name);
+  return [folder, folder.replace(/[-.][a-z]+$/, "")].find((name) => names.includes(name));
+}
+
+/** @throws CONFLICT_EXISTS */
+export async function checkEmpty(path: string): Promise<void> {
+  if ((await readdir(path).catch(() => [])).length === 0) return;
+  throw new AttestryError("CONFLICT_EXISTS", `${path} is not empty. Name a new folder, or delete what is in it.`);
+}
+
 /** Writes the plan of a new network. @throws CONFLICT_EXISTS where the folder has one */
 export async function createFolder(path: string, plan: Plan): Promise<NetworkFolder> {
-  await mkdir(path, { recursive: true });
-  if ((await readdir(path)).length > 0) {
-    throw new AttestryError("CONFLICT_EXISTS", `${path} is not empty. Name a new folder, or delete what is in it.`);
-  }
+  await checkEmpty(path);
   await writeWhole(pathsOf(path).plan, formatPlan(plan));
   return { path, plan };
 }

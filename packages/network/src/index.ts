@@ -1,7 +1,9 @@
 /** `@attestry/network`: ledger networks of several organisations, from a plan to running nodes. */
 export { type WrittenFiles, writeFiles } from "./files.ts";
+export { checkEmpty } from "./folder.ts";
 export {
   type ChainAccess,
+  type ChannelAccess,
   type LedgerAccess,
   type MemberAccess,
   type Registration,
@@ -24,3 +26,4 @@ export { nodesOf, type Plan, planFields } from "./plan.ts";
 export { makePlan, type PlanOptions, parsePlan } from "./read-plan.ts";
 export { assessPlan, type Resilience } from "./resilience.ts";
 export { type NodeStatus, readStatus } from "./status.ts";
+export { restartNodes, type Upgrade, upgradeNext } from "./upgrade.ts";

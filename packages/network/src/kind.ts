@@ -2,6 +2,7 @@
 import type { PublicKey } from "@attestry/core";
 import type { Ledger } from "@attestry/ledger";
 import type { EvmAccount } from "@attestry/ledger/evm";
+import type { ChannelOptions } from "@attestry/ledger/fabric";
 import type { NetworkFolder } from "./folder.ts";
 import type { Member, MemberNode } from "./plan.ts";
 
@@ -109,12 +110,16 @@ export interface StartedNetwork {
   /** Where anchors stand: a contract's address, a channel, … */
   readonly contract: string;
   readonly nodes: readonly { readonly name: string; readonly url: string }[];
+  /** What has to happen yet before it takes this member's anchors. */
+  readonly next?: string | undefined;
 }
 
 export interface Observation {
   /** Null where it does not run on this machine. */
   readonly url: string | null;
   readonly height?: number | undefined;
+  /** The hash of its first block. */
+  readonly origin?: string | undefined;
   /** Other nodes that it is connected to. */
   readonly peers?: number | undefined;
   /** What is wrong, with the cure: it does not run, it gives no answer. */
@@ -123,8 +128,13 @@ export interface Observation {
   readonly silence?: string | undefined;
 }
 
-/** A chain of the Ethereum family, where registers can be kept too; or any other ledger. */
-export type MemberAccess = ChainAccess | LedgerAccess;
+/** A chain of the Ethereum family, where registers can be kept too; a channel of Fabric; or any other ledger. */
+export type MemberAccess = ChainAccess | ChannelAccess | LedgerAccess;
+
+export interface ChannelAccess {
+  /** One or more peers, the member's own first. */
+  readonly gateways: readonly Omit<ChannelOptions, "libraries">[];
+}
 
 export interface ChainAccess {
   /** JSON-RPC address of one of its nodes; another node's where none of its own runs. */
@@ -185,6 +195,8 @@ export interface FileOptions {
 export type Content = string | Uint8Array;
 
 export interface MadeFiles {
+  /** What the operator has to know of them. */
+  readonly note?: string | undefined;
   /** Paths and contents. No secrets. */
   readonly files: Readonly<Record<string, Content>>;
   /** Private files, which are left out where this machine has none: another member's. */

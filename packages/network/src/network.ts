@@ -1,12 +1,12 @@
 /** What `attestry network` does with a network of any kind: makes it, starts it, stops it, lets members come and go. */
 import { existsSync } from "node:fs";
-import { readdir, readFile } from "node:fs/promises";
-import { join } from "node:path";
+import { readFile } from "node:fs/promises";
 import { AttestryError } from "@attestry/core";
-import { createFolder, type NetworkFolder, pathsOf } from "./folder.ts";
+import { checkClock, checkDisk } from "./checks.ts";
+import { createFolder, listNodeFolders, type NetworkFolder, pathsOf } from "./folder.ts";
 import type { MemberAccess, StartedNetwork } from "./kind.ts";
 import { kindOf } from "./kinds.ts";
-import type { Plan } from "./plan.ts";
+import { type Plan, runsElsewhere } from "./plan.ts";
 import { stopProcess } from "./process.ts";
 import { parsePlan } from "./read-plan.ts";
 
@@ -33,13 +33,15 @@ export async function openFolder(path: string): Promise<NetworkFolder> {
  */
 export async function startNetwork(path: string): Promise<StartedNetwork> {
   const network = await openFolder(path);
+  if (!runsElsewhere(network.plan)) await checkDisk(network);
+  await checkClock(network);
   return kindOf(network.plan.kind).start(network);
 }
 
 /** Stops all that runs out of this folder, nodes of former members too. @returns their names */
 export async function stopNetwork(path: string): Promise<string[]> {
-  await openFolder(path);
-  const names = (await readdir(join(path, "nodes")).catch(() => [])).sort();
+  if (!existsSync(pathsOf(path).plan)) await openFolder(path); // a mistake in the plan keeps no node from stopping
+  const names = await listNodeFolders(path);
   const stopped = await Promise.all(names.map((name) => stopProcess(pathsOf(path).node(name))));
   return names.filter((_, at) => stopped[at]);
 }

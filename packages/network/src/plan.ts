@@ -11,7 +11,7 @@ export interface PlannedNode {
   readonly region: string;
   /** Where the other members reach it, for nodes on machines of their own: a host name or an IP address. */
   readonly host?: string | undefined;
-  /** Where this machine reaches what the node offers to its own member alone: for Besu, JSON-RPC. Not passed on to others. */
+  /** Where this machine reaches what the node offers to its own member alone: Besu's JSON-RPC, Fabric's peer. Not passed on to others. */
   readonly rpc?: string | undefined;
   /** Of its program on a machine of its own, where it is not the one that attestry proposes. */
   readonly version?: string | undefined;
@@ -33,6 +33,8 @@ export interface Plan {
   readonly kind: NetworkKindName;
   readonly settings: Settings;
   readonly members: readonly Member[];
+  /** The organisations that the members may vote in. Undefined: any. */
+  readonly mayJoin?: readonly string[];
 }
 
 /** The region of nodes on this very machine. */
@@ -70,8 +72,12 @@ export function shareMember({ name, nodes }: Member): Member {
   return { name, nodes: nodes.map(({ rpc: _, ...node }) => node) };
 }
 
-/** @throws USAGE where the plan has a member of that name */
+/** @throws USAGE where the plan has a member of that name, or does not let it join */
 export function withMember(plan: Plan, member: Member): Plan {
+  if (plan.mayJoin?.includes(member.name) === false) {
+    const message = `The plan lets ${plan.mayJoin.join(", ") || "nobody"} join. The members first add ${member.name} to mayJoin in network.yaml.`;
+    throw new AttestryError("USAGE", message);
+  }
   if (!plan.members.some(({ name }) => name === member.name)) return { ...plan, members: [...plan.members, member] };
   throw new AttestryError("USAGE", `The network has a member "${member.name}" already. Choose another name.`);
 }
@@ -125,8 +131,8 @@ const heading =
   "The plan of this network. Add here where each node is reached (host: …). Members join and leave by attestry network.";
 
 /** The plan as its file has it. */
-export function planFields({ kind, settings, members }: Plan): object {
-  return { version: 1, kind, ...settings, members };
+export function planFields({ kind, settings, members, mayJoin }: Plan): object {
+  return { version: 1, kind, ...settings, mayJoin: mayJoin?.length === 0 ? "nobody" : (mayJoin ?? "anyone"), members };
 }
 
 export function formatPlan(plan: Plan): string {

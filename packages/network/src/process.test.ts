@@ -1,9 +1,10 @@
 import assert from "node:assert/strict";
-import { cpSync, mkdtempSync, renameSync, rmSync } from "node:fs";
+import { cpSync, existsSync, mkdtempSync, renameSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test } from "node:test";
 import { runningProcess, startProcess, stopProcess } from "./process.ts";
+import { waitFor } from "./wait.ts";
 
 test("a process is found in its folder, also where that was moved, and not in a copy", async (t) => {
   const home = mkdtempSync(join(tmpdir(), "attestry-process-"));
@@ -21,4 +22,13 @@ test("a process is found in its folder, also where that was moved, and not in a 
   renameSync(folder, moved);
   assert.equal((await runningProcess(moved))?.pid, pid);
   assert.equal(await stopProcess(moved), true);
+});
+
+test("a process can be stopped before it listens", async (t) => {
+  const folder = mkdtempSync(join(tmpdir(), "attestry-process-"));
+  t.after(() => rmSync(folder, { recursive: true, force: true }));
+  const starting = assert.rejects(startProcess({ folder, program: "sleep", arguments: ["60"], listening: /at (\S+)/ }), /does not start/);
+  await waitFor(async () => existsSync(join(folder, "starting.json")), 60_000);
+  assert.equal(await stopProcess(folder), true);
+  await starting;
 });

@@ -1,7 +1,9 @@
 /** A node's program as a process of this machine, which goes on when the command that started it has ended. */
 import { spawn } from "node:child_process";
+import { once } from "node:events";
 import { closeSync, existsSync, openSync } from "node:fs";
 import { mkdir, readFile, realpath, rm } from "node:fs/promises";
+import { connect } from "node:net";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { AttestryError } from "@attestry/core";
@@ -19,8 +21,10 @@ export interface ProcessRecord {
   readonly ipc: string;
 }
 
+/** Names a process until it listens. */
+const startingFile = (folder: string): string => join(folder, "starting.json");
 const recordFile = (folder: string): string => join(folder, "process.json");
-const logFile = (folder: string): string => join(folder, "node.log");
+export const logFile = (folder: string): string => join(folder, "node.log");
 
 /** What ran there last, still running or not. */
 export async function lastProcess(folder: string): Promise<ProcessRecord | undefined> {
@@ -45,8 +49,8 @@ export interface StartOptions {
   /** Added to this process's own. */
   readonly environment?: Readonly<Record<string, string>>;
   readonly ipc?: string;
-  /** Finds the address in what the program prints. */
-  readonly listening: RegExp;
+  /** Finds the address in what the program prints; or its ports on 127.0.0.1, of which the first is its address. */
+  readonly listening: RegExp | readonly number[];
   readonly timeoutMs?: number;
 }
 
@@ -54,6 +58,7 @@ export interface StartOptions {
 export async function startProcess(options: StartOptions): Promise<ProcessRecord> {
   const { folder, program, environment, ipc = "", listening, timeoutMs = 60_000 } = options;
   await mkdir(folder, { recursive: true });
+  await stopUnfinished(folder);
   const log = openSync(logFile(folder), "w", 0o600);
   const child = spawn(program, options.arguments, {
     env: { ...process.env, ...environment },
@@ -65,17 +70,21 @@ export async function startProcess(options: StartOptions): Promise<ProcessRecord
   const failed = new Promise<never>((_, reject) => child.once("error", reject));
   failed.catch(() => {});
   child.unref();
+  const started = child.pid === undefined ? "" : ((await startOf(child.pid)) ?? "");
+  if (started !== "") await writeJson(startingFile(folder), { pid: child.pid, started });
   const deadline = Date.now() + timeoutMs;
   for (;;) {
     const said = await Promise.race([readFile(logFile(folder), "utf8"), failed]);
-    const url = listening.exec(said)?.[1];
+    const url = listening instanceof RegExp ? listening.exec(said)?.[1] : await addressOnceOpen(listening);
     if (url !== undefined && child.pid !== undefined) {
-      const record = { pid: child.pid, started: (await startOf(child.pid)) ?? "", folder, url: `http://${url}`, ipc };
+      const record = { pid: child.pid, started, folder, url: `http://${url}`, ipc };
       await writeJson(recordFile(folder), record);
+      await rm(startingFile(folder), { force: true });
       return record;
     }
     if (child.exitCode !== null || child.signalCode !== null || Date.now() > deadline) {
       child.kill("SIGKILL");
+      await rm(startingFile(folder), { force: true });
       const last = said.trim().split("\n").slice(-3).join("\n");
       throw new AttestryError(
         "UNAVAILABLE_LEDGER",
@@ -86,18 +95,52 @@ export async function startProcess(options: StartOptions): Promise<ProcessRecord
   }
 }
 
+async function addressOnceOpen(ports: readonly number[]): Promise<string | undefined> {
+  for (const port of ports) {
+    const socket = connect(port, "127.0.0.1");
+    const isOpen = await once(socket, "connect").then(
+      () => true,
+      () => false,
+    );
+    socket.destroy();
+    if (!isOpen) return undefined;
+  }
+  return `127.0.0.1:${ports[0]}`;
+}
+
+/** As `Promise.all`, but it fails only when all starts have ended: then each process that runs has its record, and can be stopped. */
+export async function startAll<T>(starts: readonly Promise<T>[]): Promise<T[]> {
+  await Promise.allSettled(starts);
+  return Promise.all(starts);
+}
+
 /** Resolves when the process has ended; after `patienceMs` it is not asked any more. */
 export async function stopProcess(folder: string, patienceMs = 20_000): Promise<boolean> {
   const record = await runningProcess(folder);
-  if (record === undefined) return false;
-  const deadline = Date.now() + patienceMs;
-  process.kill(record.pid, "SIGTERM");
-  while ((await startOf(record.pid)) === record.started) {
-    if (Date.now() > deadline) process.kill(record.pid, "SIGKILL");
-    await sleep(25);
-  }
+  if (record === undefined) return stopUnfinished(folder);
+  await end(record, patienceMs);
   if (record.ipc !== "") await rm(record.ipc, { force: true });
   return true;
+}
+
+/** Ends the process whose start was interrupted, if there is one. */
+async function stopUnfinished(folder: string): Promise<boolean> {
+  const file = startingFile(folder);
+  if (!existsSync(file)) return false;
+  const record = await readJson<Pick<ProcessRecord, "pid" | "started">>(file);
+  const runs = (await startOf(record.pid)) === record.started;
+  if (runs) await end(record, 20_000);
+  await rm(file, { force: true });
+  return runs;
+}
+
+async function end({ pid, started }: Pick<ProcessRecord, "pid" | "started">, patienceMs: number): Promise<void> {
+  const deadline = Date.now() + patienceMs;
+  process.kill(pid, "SIGTERM");
+  while ((await startOf(pid)) === started) {
+    if (Date.now() > deadline) process.kill(pid, "SIGKILL");
+    await sleep(25);
+  }
 }
 
 /** When a process started, as the system says it; undefined when there is none with that number. */

@@ -23,6 +23,10 @@ export interface PlanOptions {
   /** Of each member. */
   readonly nodes?: number | undefined;
   readonly regions?: readonly string[] | undefined;
+  /** Each node's host is its name in this domain. */
+  readonly domain?: string | undefined;
+  /** "anyone", "nobody", or names with commas. */
+  readonly mayJoin?: string | undefined;
   /** Those that are to be other than the kind's own. */
   readonly settings?: Settings | undefined;
 }
@@ -31,7 +35,7 @@ export const planLimits = { nodes: 50, regions: 10, members: 50 } as const;
 
 /** Nodes are spread evenly: one after the other, region by region. @throws USAGE */
 export function makePlan(options: PlanOptions): Plan {
-  const { nodes = 1 } = options;
+  const { nodes = 1, domain } = options;
   const regions = (options.regions ?? [thisMachine]).map((name) => checkName(name, "region"));
   const names = options.members.map((name) => checkName(name, "member"));
   let placed = 0;
@@ -40,11 +44,17 @@ export function makePlan(options: PlanOptions): Plan {
     nodes: Array.from({ length: nodes }, (_, at) => ({
       name: `${name}-${at + 1}`,
       region: regions[placed++ % regions.length] ?? thisMachine,
+      ...(domain !== undefined && { host: checkHost(`${name}-${at + 1}.${checkHost(domain)}`) }),
     })),
   }));
   const kind = parseKind(options.kind);
   const initial = Object.entries(kindOf(kind).settings).map(([name, setting]) => [name, setting.initial()]);
-  return checkPlan({ kind, settings: { ...Object.fromEntries(initial), ...options.settings }, members });
+  return checkPlan({
+    kind,
+    settings: { ...Object.fromEntries(initial), ...options.settings },
+    members,
+    ...readMayJoin(options.mayJoin),
+  });
 }
 
 /** @param file named in errors. @throws USAGE_FILE with the line, where there is one */
@@ -65,11 +75,23 @@ export function parsePlan(text: string, file: string): Plan {
 }
 
 function readPlan(value: unknown): Plan {
-  const { version, kind: name, members, ...settings } = asObject(value, "the plan");
+  const { version, kind: name, members, mayJoin, ...settings } = asObject(value, "the plan");
   if (version !== 1) throw usage("version must be 1; a newer version of attestry may have written this plan.");
   const kind = parseKind(String(name));
-  refuseUnknown(settings, "the plan", Object.keys(kindOf(kind).settings), ["version", "kind", "members"]);
-  return checkPlan({ kind, settings: settings as Settings, members: asList(members, "members").map(readMember) });
+  refuseUnknown(settings, "the plan", Object.keys(kindOf(kind).settings), ["version", "kind", "mayJoin", "members"]);
+  return checkPlan({
+    kind,
+    settings: settings as Settings,
+    members: asList(members, "members").map(readMember),
+    ...readMayJoin(mayJoin),
+  });
+}
+
+function readMayJoin(value: unknown = "anyone"): Pick<Plan, "mayJoin"> {
+  const given =
+    typeof value === "string" ? value.split(",").filter((name) => name.trim() !== "") : asList(value, "mayJoin");
+  const names = given.map((name) => checkName(String(name), "member"));
+  return names.join() === "anyone" ? {} : { mayJoin: names.join() === "nobody" ? [] : names };
 }
 
 /** @throws USAGE */

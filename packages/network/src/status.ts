@@ -1,7 +1,7 @@
 /** How a network is: each node's height, connections and disk, and what is wrong with it in words. */
 import { readdir, stat } from "node:fs/promises";
 import { join } from "node:path";
-import { pathsOf } from "./folder.ts";
+import { listNodeFolders, nodeOfFolder, pathsOf } from "./folder.ts";
 import type { Observation } from "./kind.ts";
 import { kindOf } from "./kinds.ts";
 import { openFolder } from "./network.ts";
@@ -29,12 +29,15 @@ export async function readStatus(path: string): Promise<NodeStatus[]> {
   const kind = kindOf(network.plan.kind);
   const nodes = nodesOf(network.plan);
   const seen = await Promise.all(nodes.map((node) => kind.observe(network, node)));
-  const highest = Math.max(0, ...seen.map(({ height }) => height ?? 0));
+  const origin = commonest(seen.flatMap((one) => one.origin ?? []));
+  const highest = Math.max(0, ...seen.map((one) => ((one.origin ?? origin) === origin ? (one.height ?? 0) : 0)));
+  const whole = { origin, count: nodes.length, needed: kind.survival.needed(nodes.length) };
+  const folders = Map.groupBy(await listNodeFolders(path), (folder) => nodeOfFolder(network.plan, folder));
   return Promise.all(
     nodes.map(async ({ name, member, region }, at) => {
       const found = seen[at] as Observation;
-      const behind = found.height === undefined ? null : highest - found.height;
-      const problem = problemOf(found, behind, nodes.length - 1) ?? null;
+      const behind = found.height === undefined ? null : Math.max(0, highest - found.height);
+      const problem = problemOf(found, behind, whole) ?? null;
       return {
         name,
         member,
@@ -43,7 +46,7 @@ export async function readStatus(path: string): Promise<NodeStatus[]> {
         height: found.height ?? null,
         behind,
         peers: found.peers ?? null,
-        disk: await sizeOf(pathsOf(path).node(name)),
+        disk: await sizeOfAll((folders.get(name) ?? []).map(pathsOf(path).node)),
         healthy: problem === null,
         problem,
       };
@@ -51,15 +54,34 @@ export async function readStatus(path: string): Promise<NodeStatus[]> {
   );
 }
 
-function problemOf(
-  { failure, peers, silence }: Observation,
+function commonest(values: readonly string[]): string | undefined {
+  return [...Map.groupBy(values, (value) => value).values()].sort((a, b) => b.length - a.length)[0]?.[0];
+}
+
+export interface Whole {
+  /** The first block of most nodes. */
+  readonly origin: string | undefined;
+  readonly count: number;
+  /** For a block. */
+  readonly needed: number;
+}
+
+export function problemOf(
+  { failure, origin, peers, silence }: Observation,
   behind: number | null,
-  others: number,
+  whole: Whole,
 ): string | undefined {
+  const { count, needed } = whole;
   if (failure !== undefined) return failure;
-  if (others > 0 && peers === 0) return "It has no connection to any other node.";
-  if (behind !== null && behind > 10) return `It is ${behind} blocks behind, and catching up.`;
-  return silence;
+  if (origin !== undefined && origin !== whole.origin) {
+    return "It is on another chain: its first block is not that of the others. Stop it, empty its disk, and start it with the members' genesis.json.";
+  }
+  if (count > 1 && peers === 0) return "It has no connection to any other node.";
+  const isBehind = behind !== null && behind > 10;
+  if ((isBehind || silence !== undefined) && peers !== undefined && peers + 1 < needed) {
+    return `It reaches ${peers} of the ${count - 1} other nodes, and needs ${needed - 1}. The rest are down, or the network is split.`;
+  }
+  return isBehind ? `It is ${behind} blocks behind, and catching up.` : silence;
 }
 
 async function sizeOf(path: string): Promise<number> {
@@ -67,6 +89,10 @@ async function sizeOf(path: string): Promise<number> {
   if (found === undefined) return 0;
   if (!found.isDirectory()) return found.size;
   const names = await readdir(path).catch(() => []);
-  const sizes = await Promise.all(names.map((name) => sizeOf(join(path, name))));
+  return sizeOfAll(names.map((name) => join(path, name)));
+}
+
+async function sizeOfAll(paths: readonly string[]): Promise<number> {
+  const sizes = await Promise.all(paths.map(sizeOf));
   return sizes.reduce((sum, size) => sum + size, 0);
 }

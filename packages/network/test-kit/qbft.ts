@@ -89,6 +89,8 @@ export async function startQbft(program: Program, first: readonly string[]): Pro
     called.push(method);
     const own = methods[names[method] ?? ""];
     if (own !== undefined) return { result: await own(validator, params) };
+    if (method === "net_peerCount") return { result: `0x${(validators.length - 1).toString(16)}` };
+    if (method === "eth_getBlockByNumber" && params[0] === "latest") await rpc.call("evm_mine", []); // QBFT makes empty blocks
     if (/^(qbft|istanbul|perm)_/.test(method)) return { error: { code: -32601, message: "Method not found" } };
     const passed = await rpc.ask(method, params);
     if (method !== "eth_getBlockByNumber" || !("result" in passed) || passed.result === null) return passed;

@@ -1,10 +1,12 @@
 /** `attestry network` and `attestry up --network`, as an operator types them. */
 import assert from "node:assert/strict";
-import { readdirSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
+import { existsSync, readdirSync, readFileSync, readlinkSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 import { eventually } from "../../../ledger/test-kit/chain.ts";
 import { noGeth } from "../../../ledger/test-kit/geth.ts";
+import { readPeers } from "../../../network/src/ethereum/geth.ts";
+import { callIpc } from "../../../network/src/ethereum/ipc.ts";
 import { notarize } from "../../test-kit/anchors.ts";
 import { type Json, run, runJson, type Scope, startNotary, temporaryHome } from "../../test-kit/program.ts";
 
@@ -37,7 +39,21 @@ function contentOf(folder: string): string {
   return names.filter((name) => statSync(name).isFile()).map((name) => readFileSync(name, "latin1")).join("\n"); // biome-ignore format: one line
 }
 
-test("a notary anchors while nodes die, a disk is lost, a member joins and another leaves", {
+/** The addresses of a process's sockets that wait for others, as proc_net(5) writes them. */
+function listeningAt(pid: number): string[] {
+  const own = readdirSync(`/proc/${pid}/fd`).flatMap((fd) => {
+    try {
+      return readlinkSync(`/proc/${pid}/fd/${fd}`);
+    } catch {
+      return []; // closed meanwhile
+    }
+  });
+  const rows = ["tcp", "tcp6", "udp", "udp6"].map((table) => `/proc/${pid}/net/${table}`).filter(existsSync).flatMap((file) => readFileSync(file, "utf8").split("\n")).map((row) => row.trim().split(/\s+/));
+  const waiting = rows.filter((row) => row[2]?.endsWith(":0000") && own.includes(`socket:[${row[9]}]`));
+  return [...new Set(waiting.map((row) => row[1]?.split(":")[0] ?? ""))];
+}
+
+test("a notary anchors while nodes die, a disk is lost, the network is split, a member joins and another leaves", {
   skip: noGeth,
   timeout: 600_000,
 }, async (t) => {
@@ -65,11 +81,23 @@ test("a notary anchors while nodes die, a disk is lost, a member joins and anoth
     await notarize(home, notary, `deed-${size}.txt`);
     await eventually(anchors, (all) => all.some((one) => one.size >= size && /included|final/.test(one.state)));
   };
-  const kill = (node: string): void => {
-    const { pid } = JSON.parse(readFileSync(join(home, "n/nodes", node, "process.json"), "utf8"));
-    process.kill(pid, "SIGKILL");
-  };
+  const processOf = (node: string): Json => JSON.parse(readFileSync(join(home, "n/nodes", node, "process.json"), "utf8"));
+  const kill = (node: string): void => void process.kill(processOf(node).pid, "SIGKILL");
+  if (process.platform === "linux") {
+    for (const { name } of nodes) assert.deepEqual(listeningAt(processOf(name).pid), ["0100007F"], "127.0.0.1 alone");
+  }
+
+  // The two sides forget each other. The larger one goes on, and the other follows when it is connected again.
+  const alone = processOf("state-1").ipc;
+  for (const { ipc } of ["county-1", "court-1", "police-1"].map(processOf)) {
+    await callIpc(ipc, "admin_removePeer", [(await readPeers(alone)).self]);
+    await callIpc(alone, "admin_removePeer", [(await readPeers(ipc)).self]);
+  }
   await anchorOne();
+  const split = (await runJson(["network", "status", "n"], { home })).values[0].nodes;
+  assert.deepEqual(split.map(({ problem }: Json) => problem), [null, null, null, "It has no connection to any other node."]);
+  await network("up", "n");
+  await eventually(() => callIpc(alone, "eth_blockNumber"), (height) => Number(height) > split[0].height + 1);
 
   kill("court-1"); // the notary's own
   await anchorOne();
@@ -80,11 +108,13 @@ test("a notary anchors while nodes die, a disk is lost, a member joins and anoth
   rmSync(join(home, "n/nodes/court-1"), { recursive: true }); // its disk is gone, too
 
   await network("invite", "n", "--out", "invitation.json");
-  await network("join", "invitation.json", "ours", "--member", "Health");
+  const { fingerprint } = await network("join", "invitation.json", "ours", "--member", "Health");
+  const other = await run(["network", "accept", "n", "ours/request.json", "--fingerprint", "0000"], { home });
+  assert.deepEqual([other.code, /another fingerprint/.test(other.stderr)], [2, true]);
   const early = await run(["network", "accept", "n", "ours/request.json"], { home });
   assert.match(early.stderr, /health-1 is not connected yet/);
   await Promise.all([network("up", "n"), network("up", "ours"), anchorOne()]);
-  const [accepted] = await Promise.all([network("accept", "n", "ours/request.json"), anchorOne()]);
+  const [accepted] = await Promise.all([network("accept", "n", "ours/request.json", "--fingerprint", fingerprint), anchorOne()]);
   assert.deepEqual(accepted, { member: "health", decided: true });
   const secret = readFileSync(join(home, "ours/keys/health/health-1.key"), "utf8").trim();
   assert.ok(

@@ -14,11 +14,15 @@ export async function openNetwork(folder: string, member: string | undefined): P
 type Options = Omit<EvmLedgerSettings, "url" | "contract" | "account">;
 
 export function networkLedger(
-  server: Pick<typeof import("@attestry/server"), "evmLedger" | "defaultSchedule">,
+  server: Pick<typeof import("@attestry/server"), "evmLedger" | "fabricLedger" | "defaultSchedule">,
   access: MemberAccess,
   options: Options,
 ): LedgerConfig {
   if ("contract" in access) return evmNetworkLedger(server.evmLedger, access, options);
+  if ("gateways" in access) {
+    const peers = access.gateways.map((gateway) => server.fabricLedger({ ...options, ...gateway }));
+    return overNodes(peers as [LedgerConfig, ...LedgerConfig[]]);
+  }
   const { everyMs, everyEntries } = { ...server.defaultSchedule, ...options };
   return { ...access, kind: "ledger", everyMs, everyEntries };
 }

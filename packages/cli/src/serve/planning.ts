@@ -27,8 +27,10 @@ async function make(wish: NetworkWish): Promise<Uint8Array> {
   const made = await mkdtemp(join(tmpdir(), "attestry-network-"));
   try {
     const network = join(made, "network");
-    await createNetwork(network, makePlan(wish));
     const { target, withNotary = false } = wish;
+    // These need addresses, and the form asks for none. The ending .internal is reserved for private networks.
+    const domain = target === "kubernetes" || target === "systemd" ? "ledger.internal" : undefined;
+    await createNetwork(network, makePlan({ ...wish, domain }));
     if (target !== undefined) await writeFiles(network, target, join(made, target), { withNotary });
     return await archive(made);
   } finally {

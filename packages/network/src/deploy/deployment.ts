@@ -13,6 +13,8 @@ export interface Deployment {
   readonly metrics: Metrics;
   /** More files for the folder that runs these nodes. In a trial the n-th has its ports `n * portStep` further. */
   extras?(target: Target, nodes: readonly PlacedNode[]): MadeFiles;
+  /** More files for the top folder, whatever the target. */
+  readonly beside?: MadeFiles;
   /** Default 10. */
   readonly portStep?: number;
   /** How a member's notary on Azure anchors. @param near its nodes in the notary's region, with private addresses as `host` */

@@ -6,6 +6,7 @@ import { azureFiles } from "./azure/azure.ts";
 import { composeFiles } from "./compose.ts";
 import type { Deployment } from "./deployment.ts";
 import { kubernetesFiles } from "./kubernetes.ts";
+import { inFolder } from "./machines.ts";
 import { systemdFiles } from "./systemd.ts";
 
 const makers: Readonly<Record<Target, (deployment: Deployment, plan: Plan, options: FileOptions) => MadeFiles>> = {
@@ -19,7 +20,11 @@ export function targetsOf(describe: (network: NetworkFolder) => Promise<Deployme
   return Object.fromEntries(
     Object.entries(makers).map(([target, make]) => [
       target,
-      async (network: NetworkFolder, options: FileOptions) => make(await describe(network), network.plan, options),
+      async (network: NetworkFolder, options: FileOptions) => {
+        const deployment = await describe(network);
+        const { beside } = deployment;
+        return { ...inFolder("", make(deployment, network.plan, options), beside), note: beside?.note };
+      },
     ]),
   );
 }

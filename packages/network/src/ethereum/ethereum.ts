@@ -13,7 +13,8 @@ import type { Voter } from "../evm/voter.ts";
 import { type NetworkFolder, pathsOf, readJson, writeJson } from "../folder.ts";
 import type { NetworkKind, Observation, StartedNetwork } from "../kind.ts";
 import { nodesOf, type PlannedNode } from "../plan.ts";
-import { type ProcessRecord, runningProcess, stopProcess } from "../process.ts";
+import { type ProcessRecord, runningProcess, startAll, stopProcess } from "../process.ts";
+import { targets } from "./for-real.ts";
 import { fund } from "./fund.ts";
 import { type CliqueGenesis, makeGenesis } from "./genesis.ts";
 import { connectNodes, findGeth, readPeers, startNode, startSigning } from "./geth.ts";
@@ -57,12 +58,11 @@ export const ethereum: NetworkKind = {
     return remove(network, member, { access, voters: await votersOf(network), howToConnect: "" });
   },
   async replace(network, node) {
-    const folder = pathsOf(network.path).node(node.name);
-    if ((await runningProcess(folder)) !== undefined) await stopProcess(folder);
+    await stopProcess(pathsOf(network.path).node(node.name));
     await rm(`${evmPathsOf(network.path).nodeKey(node.member, node.name)}store`, { recursive: true, force: true });
     return replace(network, node);
   },
-  targets: {}, // geth 1.13 gets no more fixes
+  targets,
 };
 
 /** No other history can win once all signers had a turn. */
@@ -94,7 +94,7 @@ async function start(folder: NetworkFolder): Promise<StartedNetwork> {
   const network = await openCards(folder);
   const geth = await findGeth();
   const nodes = ownNodes(network);
-  const running = await Promise.all(
+  const running = await startAll(
     nodes.map(async ({ member, node }): Promise<ProcessRecord> => {
       return (
         (await runningProcess(pathsOf(network.path).node(node.name))) ?? startNode(geth, { network, member, node })

@@ -28,7 +28,9 @@ export async function findGeth(): Promise<string> {
     const what = named ? `There is no ${named}, which $ATTESTRY_GETH names.` : "There is no geth on this machine.";
     throw new AttestryError("UNAVAILABLE_LEDGER", `${what} A trial network runs version 1.13.15: ${how}.`);
   }
-  const { stdout } = await run(found, ["version"]);
+  const { stdout } = await run(found, ["version"]).catch((cause: unknown) => {
+    throw new AttestryError("UNAVAILABLE_LEDGER", `${found} does not run. Use geth 1.13.15: ${how}.`, { cause });
+  });
   const version = /^Version: (\S+)/m.exec(stdout)?.[1] ?? "of unknown version";
   if (/^1\.1[0-3]\./.test(version)) return found;
   const why = "From 1.14 on, geth needs a second program to make blocks.";

@@ -50,8 +50,12 @@ export async function judgeByBlocks(voter: Voter, validator: string): Promise<st
 
 export async function observeNode(plan: Plan, url: string): Promise<Observation> {
   try {
-    const [block, peers] = await Promise.all([readBlock(url), openRpc(url, 3000).call("net_peerCount", [])]);
-    return { url, height: block.number, peers: Number(peers), silence: silenceOf(plan, block) };
+    const [block, first, peers] = await Promise.all([
+      readBlock(url),
+      readBlock(url, "0x0"),
+      openRpc(url, 3000).call("net_peerCount", []),
+    ]);
+    return { url, height: block.number, origin: first.hash, peers: Number(peers), silence: silenceOf(plan, block) };
   } catch (error) {
     return { url, failure: isAttestryError(error) ? error.message : "It gives no answer." };
   }
@@ -59,26 +63,29 @@ export async function observeNode(plan: Plan, url: string): Promise<Observation>
 
 function silenceOf(plan: Plan, { number, time }: Block): string | undefined {
   const seconds = Math.round(Date.now() / 1000 - time);
+  if (seconds < -60)
+    return `Its newest block is ${-seconds} s ahead of this machine's clock. Set the clocks: run chrony on each machine.`;
   if (number === 0 || seconds <= 10 * settingsOf(plan).blockPeriod + 20) return undefined;
   return `No new block for ${seconds} s: too few nodes run, or they cannot reach one another.`;
 }
 
 interface Block {
   readonly number: number;
+  readonly hash: string | undefined;
   /** Seconds since 1970. */
   readonly time: number;
 }
 
-async function readBlock(url: string): Promise<Block> {
-  const block = (await openRpc(url, 3000).call("eth_getBlockByNumber", ["latest", false])) as Record<string, string>;
-  return { number: Number(block["number"]), time: Number(block["timestamp"]) };
+async function readBlock(url: string, which = "latest"): Promise<Block> {
+  const block = (await openRpc(url, 3000).call("eth_getBlockByNumber", [which, false])) as Record<string, string>;
+  return { hash: block["hash"], number: Number(block["number"]), time: Number(block["timestamp"]) };
 }
 
 /** Resolves when each node has blocks of several signers, and a new one. @throws UNAVAILABLE_LEDGER after a minute without */
 export async function awaitBlocks(plan: Plan, urls: readonly string[]): Promise<void> {
   const deadline = Date.now() + 60_000;
   for (;;) {
-    const blocks = await Promise.all(urls.map(readBlock));
+    const blocks = await Promise.all(urls.map((url) => readBlock(url)));
     const silence = blocks.map((block) => silenceOf(plan, block)).find((one) => one !== undefined);
     if (silence === undefined && blocks.every(({ number }) => number > 2)) return;
     if (Date.now() > deadline) {

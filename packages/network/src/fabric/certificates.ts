@@ -1,5 +1,5 @@
 /** A member's own certificate authorities and what they issue (RFC 5280), with P-256 keys, as Fabric's programs take them. */
-import { createPublicKey, generateKeyPairSync, type KeyObject, randomBytes, sign } from "node:crypto";
+import { createPublicKey, generateKeyPairSync, type KeyObject, randomBytes, sign, X509Certificate } from "node:crypto";
 import {
   DerReader,
   derBits,
@@ -35,13 +35,26 @@ export interface Subject {
 
 const years = 10;
 
-/** @param by the authority; without it the certificate is an authority's own */
-export function issueCertificate({ organisation, name, unit, hosts }: Subject, by?: Issued): Issued {
-  const { privateKey: key } = generateKeyPairSync("ec", { namedCurve: "P-256" });
+const algorithm = derSequence(derOid("1.2.840.10045.4.3.2")); // ecdsa-with-SHA256
+
+const authorityKeyId = (key: KeyObject): Uint8Array =>
+  extension("2.5.29.35", derSequence(derElement(0x80, keyId(key))));
+
+/**
+ * @param by the authority; without it the certificate is an authority's own
+ * @param before the one that it renews. The key stays, and so does the beginning: Fabric checks each chain as of the beginning
+ *   of its last certificate, and the old ones are in use for a while yet.
+ */
+export function issueCertificate(
+  { organisation, name, unit, hosts }: Subject,
+  by?: Issued,
+  before?: Omit<Issued, "name">,
+): Issued {
+  const key = before?.key ?? generateKeyPairSync("ec", { namedCurve: "P-256" }).privateKey;
   const signer = by?.key ?? key;
-  const subject = nameOf({ O: organisation, ...(unit !== undefined && { OU: unit }), CN: name });
+  const subject = encodeName({ O: organisation, ...(unit !== undefined && { OU: unit }), CN: name });
   const now = Math.floor(Date.now() / 1000) - 300; // clocks differ
-  const algorithm = derSequence(derOid("1.2.840.10045.4.3.2")); // ecdsa-with-SHA256
+  const from = before === undefined ? now : new X509Certificate(before.certificate).validFromDate.getTime() / 1000;
   const isAuthority = by === undefined;
   const use = isAuthority ? derBits(Uint8Array.of(0x06), 1) : derBits(Uint8Array.of(0x80), 7);
   const extensions = [
@@ -49,20 +62,48 @@ export function issueCertificate({ organisation, name, unit, hosts }: Subject, b
     ...(isAuthority ? [extension("2.5.29.19", derSequence(derTrue), true)] : []), // basicConstraints
     ...(hosts === undefined ? [] : forTls(hosts)),
     extension("2.5.29.14", derOctets(keyId(key))), // subjectKeyIdentifier
-    extension("2.5.29.35", derSequence(derElement(0x80, keyId(signer)))), // authorityKeyIdentifier
+    authorityKeyId(signer),
   ];
   const content = derSequence(
     derContext(0, derInteger(2)), // version 3
     derInteger(randomBytes(16)),
     algorithm,
     by?.name ?? subject,
-    derSequence(derCertificateTime(now), derCertificateTime(now + years * 365 * 86_400)),
+    derSequence(derCertificateTime(from), derCertificateTime(now + years * 365 * 86_400)),
     subject,
     spkiOf(key),
     derContext(3, derSequence(...extensions)),
   );
-  const der = derSequence(content, algorithm, derBits(signLow(content, signer)));
-  return { certificate: pemOf(der), key, name: subject };
+  return { certificate: signedPem("CERTIFICATE", content, signer), key, name: subject };
+}
+
+/** A revocation list (RFC 5280 §5) with these certificates. All is PEM. */
+export function revokeCertificates(certificates: readonly string[], by: Issued): string {
+  const now = derCertificateTime(Math.floor(Date.now() / 1000));
+  const serials = certificates.map((one) => Buffer.from(new X509Certificate(one).serialNumber, "hex"));
+  const content = derSequence(
+    derInteger(1), // version 2
+    algorithm,
+    by.name,
+    now,
+    derCertificateTime(expiryOf(by.certificate) / 1000),
+    derSequence(...serials.map((serial) => derSequence(derInteger(serial), now))),
+    derContext(0, derSequence(authorityKeyId(by.key), extension("2.5.29.20", derInteger(Date.now())))), // cRLNumber
+  );
+  return signedPem("X509 CRL", content, by.key);
+}
+
+/** Milliseconds since 1970. */
+export const expiryOf = (certificate: string): number => new X509Certificate(certificate).validToDate.getTime();
+
+/** Of two certificates, in PEM or DER. */
+export function hasSameKey(one: string | Uint8Array, other: string): boolean {
+  return new X509Certificate(one).publicKey.equals(new X509Certificate(other).publicKey);
+}
+
+export function isIssuedBy(certificate: X509Certificate, authority: X509Certificate, unit?: string): boolean {
+  const hasUnit = unit === undefined || certificate.subject.split("\n").includes(`OU=${unit}`);
+  return hasUnit && certificate.checkIssued(authority) && certificate.verify(authority.publicKey);
 }
 
 function forTls(hosts: readonly string[]): Uint8Array[] {
@@ -73,7 +114,7 @@ function forTls(hosts: readonly string[]): Uint8Array[] {
 
 const types = { O: "2.5.4.10", OU: "2.5.4.11", CN: "2.5.4.3" } as const;
 
-function nameOf(parts: Readonly<Record<string, string>>): Uint8Array {
+export function encodeName(parts: Readonly<Record<string, string>>): Uint8Array {
   const part = ([type, text]: [string, string]) =>
     derSet(derSequence(derOid(types[type as keyof typeof types]), derText(text)));
   return derSequence(...Object.entries(parts).map(part));
@@ -93,7 +134,7 @@ function keyId(key: KeyObject): Uint8Array {
 }
 
 /** Fabric rewrites certificates whose signature has its s in the upper half, and then they are no longer the same bytes. */
-function signLow(data: Uint8Array, key: KeyObject): Uint8Array {
+export function signLow(data: Uint8Array, key: KeyObject): Uint8Array {
   for (;;) {
     const signature = new Uint8Array(sign("sha256", data, key));
     const parts = new DerReader(signature).inside();
@@ -104,7 +145,8 @@ function signLow(data: Uint8Array, key: KeyObject): Uint8Array {
   }
 }
 
-function pemOf(der: Uint8Array): string {
+function signedPem(label: string, content: Uint8Array, key: KeyObject): string {
+  const der = derSequence(content, algorithm, derBits(signLow(content, key)));
   const lines = der.toBase64().match(/.{1,64}/g) ?? [];
-  return ["-----BEGIN CERTIFICATE-----", ...lines, "-----END CERTIFICATE-----", ""].join("\n");
+  return [`-----BEGIN ${label}-----`, ...lines, `-----END ${label}-----`, ""].join("\n");
 }

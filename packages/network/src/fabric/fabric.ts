@@ -1,4 +1,4 @@
-/** The kind `fabric`: Hyperledger Fabric with BFT ordering, on real machines. Each node is an orderer with a peer beside it. */
+/** The kind `fabric`: Hyperledger Fabric with BFT ordering. Each node is an orderer with a peer beside it. */
 import { AttestryError } from "@attestry/core";
 import { parseConfiguration, parseFabricBlock } from "@attestry/core/fabric";
 import { targetsOf } from "../deploy/targets.ts";
@@ -8,13 +8,11 @@ import { describeFabric } from "./deployment.ts";
 import { makeFirstBlock, quorumOf } from "./first-block.ts";
 import { blockFile, openFabric, writeBlock } from "./folder.ts";
 import { createMember } from "./members.ts";
+import { membership } from "./membership.ts";
+import { observe, openMember, start } from "./running.ts";
 
 /** Fabric's rule for channels' names. */
 const isChannel = (value: unknown): boolean => typeof value === "string" && /^[a-z][a-z0-9.-]{0,248}$/.test(value);
-
-const elsewhere = "Fabric's programs do not come with Attestry. Write what runs them: attestry network files";
-const byFabric =
-  "Members of a Fabric channel come and go by a channel update that a majority signs: peer channel signconfigtx";
 
 export const fabric: NetworkKind = {
   settings: {
@@ -38,18 +36,9 @@ export const fabric: NetworkKind = {
     const message = `${pathsOf(path).plan}: the channel keeps the name that it was made with. Write channel: ${channel}`;
     throw new AttestryError("USAGE_FILE", message);
   },
-  start: refuse(elsewhere),
-  observe: async () => ({ url: null, failure: `It does not run here. ${elsewhere}` }),
-  openMember: refuse(
-    "Anchor with the file that attestry network files wrote for the member: attestry up --fabric FILE",
-  ),
-  invite: refuse(byFabric),
-  join: refuse(byFabric),
-  accept: refuse(byFabric),
-  remove: refuse(byFabric),
+  start,
+  observe,
+  openMember,
+  ...membership,
   targets: targetsOf(describeFabric),
 };
-
-function refuse(message: string): () => Promise<never> {
-  return () => Promise.reject(new AttestryError("USAGE", message));
-}

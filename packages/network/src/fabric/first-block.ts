@@ -6,7 +6,8 @@ import { randomBytes } from "node:crypto";
 import { concatBytes, encodeHex, sha256 } from "@attestry/core";
 import { encodeProto, type ProtoField } from "@attestry/core/fabric";
 import { addressOf } from "./addresses.ts";
-import type { FabricCard } from "./members.ts";
+import { encodeGroup, type Group, groupOf, type Named } from "./configuration.ts";
+import type { FabricCard, FabricNodeCard } from "./members.ts";
 
 /** `common.Block` */
 export function makeFirstBlock(channel: string, members: readonly FabricCard[]): Uint8Array {
@@ -15,30 +16,12 @@ export function makeFirstBlock(channel: string, members: readonly FabricCard[]):
   const config = 1; // common.HeaderType
   const channelHeader = encodeProto({ 1: config, 2: 1, 3: seconds, 4: channel, 5: encodeHex(sha256(nonce)) });
   const header = encodeProto({ 1: channelHeader, 2: encodeProto({ 2: nonce }) });
-  const content = encodeProto({ 1: encodeProto({ 2: channelGroup(members) }) });
+  const content = encodeProto({ 1: encodeProto({ 2: encodeGroup(channelGroup(members)) }) });
   const transaction = encodeProto({ 1: encodeProto({ 1: header, 2: content }) });
   const lastConfig = encodeProto({ 1: [new Uint8Array()] }); // itself: block 0
   const metadata = [encodeProto({ 1: lastConfig }), ...Array.from({ length: 4 }, () => new Uint8Array())];
   const blockHeader = encodeProto({ 3: sha256(transaction) });
   return encodeProto({ 1: blockHeader, 2: encodeProto({ 1: [transaction] }), 3: encodeProto({ 1: metadata }) });
-}
-
-interface Group {
-  readonly groups?: Readonly<Record<string, Uint8Array>>;
-  readonly values: Readonly<Record<string, Uint8Array>>;
-  readonly policies: Readonly<Record<string, Uint8Array>>;
-}
-
-/** `common.ConfigGroup`. The administrators of the group may change each part. */
-function groupOf({ groups = {}, values, policies }: Group): Uint8Array {
-  const list = (parts: Readonly<Record<string, Uint8Array>>, wrap: (part: Uint8Array) => Uint8Array): Uint8Array[] =>
-    Object.entries(parts).map(([key, part]) => encodeProto({ 1: key, 2: wrap(part) }));
-  return encodeProto({
-    2: list(groups, (group) => group),
-    3: list(values, (value) => encodeProto({ 2: value, 3: "Admins" })),
-    4: list(policies, (policy) => encodeProto({ 2: policy, 3: "Admins" })),
-    5: "Admins",
-  });
 }
 
 /** `common.Capabilities` with one of them: the oldest version of Fabric that may take part. */
@@ -54,22 +37,45 @@ const shared = {
   Admins: among("majority", "Admins"),
 };
 
-function channelGroup(members: readonly FabricCard[]): Uint8Array {
-  const organisations = (make: (member: FabricCard) => Uint8Array): Record<string, Uint8Array> =>
+/** An orderer that signs blocks. */
+export interface Consenter {
+  readonly id: number;
+  readonly address: string;
+  readonly organisation: string;
+  /** PEM */
+  readonly certificate: string;
+  /** `common.Consenter` */
+  readonly bytes: Uint8Array;
+}
+
+export function consenterOf(id: number, { organisation }: FabricCard, node: FabricNodeCard): Consenter {
+  const [host, port] = addressOf("orderer", node);
+  const bytes = encodeProto({
+    1: id,
+    2: host,
+    3: port,
+    4: organisation,
+    5: node.orderer,
+    6: node.ordererTls,
+    7: node.ordererTls,
+  });
+  return { id, address: `${host}:${port}`, organisation, certificate: node.orderer, bytes };
+}
+
+/** Orderers refuse a configuration whose policy for blocks does not name exactly them, in their order. */
+export function orderingParts(consenters: readonly Consenter[]): Record<"values" | "policies", Named<Uint8Array>> {
+  const identities = consenters.map((one) => principal(2, encodeProto({ 1: one.organisation, 2: one.certificate })));
+  return {
+    values: { Orderers: encodeProto({ 1: consenters.map(({ bytes }) => bytes) }) },
+    policies: { BlockValidation: outOf(quorumOf(consenters.length), identities) },
+  };
+}
+
+function channelGroup(members: readonly FabricCard[]): Group {
+  const organisations = (make: (member: FabricCard) => Group): Named<Group> =>
     Object.fromEntries(members.map((member) => [member.organisation, make(member)]));
   const orderers = members.flatMap((member) => member.nodes.map((node) => ({ member, node })));
-  const consenters = orderers.map(({ member, node }, at) =>
-    encodeProto({
-      1: at + 1,
-      2: addressOf("orderer", node)[0],
-      3: addressOf("orderer", node)[1],
-      4: member.organisation,
-      5: node.orderer,
-      6: node.ordererTls,
-      7: node.ordererTls,
-    }),
-  );
-  const identities = orderers.map(({ member, node }) => encodeProto({ 1: member.organisation, 2: node.orderer }));
+  const { values, policies } = orderingParts(orderers.map(({ member, node }, at) => consenterOf(at + 1, member, node)));
   const orderer = groupOf({
     groups: organisations((member) => organisationGroup(member, true)),
     values: {
@@ -78,15 +84,9 @@ function channelGroup(members: readonly FabricCard[]): Uint8Array {
       BatchTimeout: encodeProto({ 1: "1s" }),
       Capabilities: capability("V2_0"),
       ConsensusType: encodeProto({ 1: "BFT", 2: smartBft() }),
-      Orderers: encodeProto({ 1: consenters }),
+      ...values,
     },
-    policies: {
-      ...shared,
-      BlockValidation: outOf(
-        quorumOf(orderers.length),
-        identities.map((one) => principal(2, one)),
-      ),
-    },
+    policies: { ...shared, ...policies },
   });
   const application = groupOf({
     groups: organisations((member) => organisationGroup(member, false)),
@@ -132,12 +132,17 @@ function smartBft(): Uint8Array {
 /** `msp.MSPRole.MSPRoleType` */
 const role = { member: 0, admin: 1, client: 2, peer: 3 } as const;
 
-function organisationGroup(member: FabricCard, isOrdering: boolean): Uint8Array {
-  const { organisation, authority, tlsAuthority, nodes } = member;
+/** `msp.MSPConfig` */
+export function mspOf({ organisation, authority, tlsAuthority, revoked }: FabricCard): Uint8Array {
   const unit = (name: string): Uint8Array => encodeProto({ 1: authority, 2: name });
   const units = encodeProto({ 1: 1, 2: unit("client"), 3: unit("peer"), 4: unit("admin"), 5: unit("orderer") });
   const hashes = encodeProto({ 1: "SHA2", 2: "SHA256" });
-  const msp = encodeProto({ 1: organisation, 2: [authority], 8: hashes, 9: [tlsAuthority], 11: units });
+  const msp = encodeProto({ 1: organisation, 2: [authority], 5: revoked, 8: hashes, 9: [tlsAuthority], 11: units });
+  return encodeProto({ 2: msp });
+}
+
+export function organisationGroup(member: FabricCard, isOrdering: boolean): Group {
+  const { organisation, nodes } = member;
   const anyOf = (...roles: readonly number[]): Uint8Array =>
     outOf(1, roles.map((one) => principal(0, encodeProto({ 1: organisation, 2: one })))); // biome-ignore format: one line
   const { admin, client, peer, member: anyone } = role;
@@ -147,7 +152,7 @@ function organisationGroup(member: FabricCard, isOrdering: boolean): Uint8Array 
     1: nodes.map((node) => addressOf("peer", node)).map(([host, port]) => encodeProto({ 1: host, 2: port })),
   });
   return groupOf({
-    values: { MSP: encodeProto({ 2: msp }), ...(isOrdering ? { Endpoints: endpoints } : { AnchorPeers: anchors }) },
+    values: { MSP: mspOf(member), ...(isOrdering ? { Endpoints: endpoints } : { AnchorPeers: anchors }) },
     policies: isOrdering
       ? { Readers: anyOf(anyone), Writers: anyOf(anyone), Admins: anyOf(admin) }
       : {

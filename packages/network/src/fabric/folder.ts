@@ -22,8 +22,11 @@ export type FabricNode = FabricNodeCard & PlannedNode & { readonly member: Fabri
  * `first` is written once: another would be another channel. A block names its nodes' addresses, so a `trial` has a first one
  * of its own. `latest` is the last configuration that was seen here.
  */
-export const blockFile = (folder: string, which: "first" | "trial" | "latest"): string =>
+export const blockFile = (folder: string, which: "first" | "trial" | "latest" | "trial-latest"): string =>
   join(folder, `${which}-block.base64`);
+
+export const latestFile = ({ path, isTrial }: Pick<FabricNetwork, "path" | "isTrial">): string =>
+  blockFile(path, isTrial ? "trial-latest" : "latest");
 
 export const blockText = (block: Uint8Array): string => block.toBase64().replace(/.{1,100}/g, "$&\n");
 

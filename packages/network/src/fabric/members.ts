@@ -1,11 +1,13 @@
 /** A member of a Fabric network: its own authorities and keys, and the card that the others get. */
+import { createPrivateKey, type KeyObject } from "node:crypto";
 import { existsSync } from "node:fs";
+import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { AttestryError } from "@attestry/core";
 import { type NetworkFolder, pathsOf, readJson, writeJson, writeWhole } from "../folder.ts";
 import type { Member } from "../plan.ts";
 import { nameOf, type Ports } from "./addresses.ts";
-import { type Issued, issueCertificate } from "./certificates.ts";
+import { encodeName, type Issued, issueCertificate, revokeCertificates, type Subject } from "./certificates.ts";
 
 /** Certificates in PEM, no secrets. */
 export interface FabricCard {
@@ -19,6 +21,8 @@ export interface FabricCard {
   /** The notary's client. */
   readonly notary: string;
   readonly nodes: readonly FabricNodeCard[];
+  /** Revocation lists: one for each node that was replaced. */
+  readonly revoked?: readonly string[];
 }
 
 export interface FabricNodeCard {
@@ -39,52 +43,129 @@ export function keyPath(member: string, what: string): string {
 export const hasKeys = (folder: string, member: string): boolean => existsSync(join(folder, keyPath(member, "admin")));
 
 /** `county-court` is CountyCourtMSP. */
-function mspIdOf(member: string): string {
+export function mspIdOf(member: string): string {
   return `${member.replace(/(?:^|-)([a-z0-9])/g, (_, first: string) => first.toUpperCase())}MSP`;
 }
 
-/** Makes a member's authorities and keys, on its own machine. */
-export async function createMember(folder: string, { name, nodes }: Member): Promise<FabricCard> {
-  const organisation = mspIdOf(name);
-  const keep = async (what: string, { key, certificate }: Issued): Promise<string> => {
-    await writeWhole(join(folder, keyPath(name, what)), String(key.export({ type: "pkcs8", format: "pem" })), 0o600);
-    return certificate;
+/** @throws NOT_FOUND */
+export async function readKey(folder: string, member: string, what: string): Promise<KeyObject> {
+  const file = join(folder, keyPath(member, what));
+  try {
+    return createPrivateKey(await readFile(file));
+  } catch (cause) {
+    throw new AttestryError("NOT_FOUND", `${file} is missing or damaged. Restore it from your backup.`, { cause });
+  }
+}
+
+/** Issues a certificate with a new key, which it keeps; or, given the one `before`, with the key that is there. */
+async function issue(folder: string, what: string, subject: Subject, by?: Issued, before?: string): Promise<Issued> {
+  const member = subject.organisation;
+  if (before !== undefined)
+    return issueCertificate(subject, by, { certificate: before, key: await readKey(folder, member, what) });
+  const issued = issueCertificate(subject, by);
+  await writeWhole(join(folder, keyPath(member, what)), issued.key.export({ type: "pkcs8", format: "pem" }), 0o600);
+  return issued;
+}
+
+interface Authorities {
+  readonly folder: string;
+  readonly organisation: string;
+  readonly ca: Issued;
+  readonly tls: Issued;
+}
+
+async function issueNode(
+  { folder, organisation, ca, tls }: Authorities,
+  name: string,
+  before?: FabricNodeCard,
+): Promise<FabricNodeCard> {
+  const both = async (unit: "orderer" | "peer"): Promise<[string, string]> => {
+    const [what, host] = [`${name}-${unit}`, nameOf(unit, name)];
+    const own = await issue(folder, what, { organisation, name: what, unit }, ca, before?.[unit]);
+    const server = { organisation, name: host, hosts: [host, "localhost"] };
+    return [own.certificate, (await issue(folder, `${what}-tls`, server, tls, before?.[`${unit}Tls`])).certificate];
   };
-  const authority = issueCertificate({ organisation: name, name: `${name} ca` });
-  const tlsAuthority = issueCertificate({ organisation: name, name: `${name} tls ca` });
-  const member = (what: string, unit: string): Promise<string> =>
-    keep(what, issueCertificate({ organisation: name, name: what, unit }, authority));
-  const tls = (what: string, host: string): Promise<string> =>
-    keep(what, issueCertificate({ organisation: name, name: host, hosts: [host, "localhost"] }, tlsAuthority));
-  const cards = nodes.map(
-    async (node): Promise<FabricNodeCard> => ({
-      name: node.name,
-      orderer: await member(`${node.name}-orderer`, "orderer"),
-      ordererTls: await tls(`${node.name}-orderer-tls`, node.name),
-      peer: await member(`${node.name}-peer`, "peer"),
-      peerTls: await tls(`${node.name}-peer-tls`, nameOf("peer", node.name)),
-    }),
+  const [[orderer, ordererTls], [peer, peerTls]] = [await both("orderer"), await both("peer")];
+  return { ...before, name, orderer, ordererTls, peer, peerTls };
+}
+
+async function issueCard(
+  folder: string,
+  { name: organisation, nodes }: Member | FabricCard,
+  before?: FabricCard,
+): Promise<FabricCard> {
+  const ca = await issue(folder, "ca", { organisation, name: `${organisation} ca` }, undefined, before?.authority);
+  const tls = await issue(
+    folder,
+    "tls-ca",
+    { organisation, name: `${organisation} tls ca` },
+    undefined,
+    before?.tlsAuthority,
   );
-  const card: FabricCard = {
-    name,
-    organisation,
-    authority: await keep("ca", authority),
-    tlsAuthority: await keep("tls-ca", tlsAuthority),
-    admin: await member("admin", "admin"),
-    notary: await member("notary", "client"),
-    nodes: await Promise.all(cards),
-  };
-  await writeJson(pathsOf(folder).card(name), card);
+  const person = async (name: "admin" | "notary", unit: string): Promise<string> =>
+    (await issue(folder, name, { organisation, name, unit }, ca, before?.[name])).certificate;
+  return keepCard(folder, {
+    ...before,
+    name: organisation,
+    organisation: mspIdOf(organisation),
+    authority: ca.certificate,
+    tlsAuthority: tls.certificate,
+    admin: await person("admin", "admin"),
+    notary: await person("notary", "client"),
+    nodes: await Promise.all(
+      nodes.map(({ name }, at) => issueNode({ folder, organisation, ca, tls }, name, before?.nodes[at])),
+    ),
+  });
+}
+
+/** Makes a member's authorities and keys, on its own machine. */
+export const createMember = (folder: string, member: Member): Promise<FabricCard> => issueCard(folder, member);
+
+/** All its certificates anew, for the same keys. The old ones are remembered, to be revoked with their keys. @throws NOT_FOUND */
+export async function renewCertificates(folder: string, member: string): Promise<FabricCard> {
+  const card = await openCard(folder, member);
+  for (const node of card.nodes)
+    await writeJson(issuedFile(folder, member, node), await issuedTo(folder, member, node));
+  return issueCard(folder, card, card);
+}
+
+const issuedFile = (folder: string, member: string, { name }: FabricNodeCard): string =>
+  join(pathsOf(folder).keys(member), `${name}.issued.json`);
+
+/** The certificates that a node signs with, and those that it had before a renewal. */
+async function issuedTo(folder: string, member: string, node: FabricNodeCard): Promise<string[]> {
+  const file = issuedFile(folder, member, node);
+  return [...new Set([...(existsSync(file) ? await readJson<string[]>(file) : []), node.orderer, node.peer])];
+}
+
+/** New keys for one node; what the old ones could sign with is revoked. @throws NOT_FOUND */
+export async function replaceNodeKeys(folder: string, organisation: string, name: string): Promise<FabricCard> {
+  const card = await openCard(folder, organisation);
+  const old = card.nodes.find((node) => node.name === name);
+  if (old === undefined) throw new AttestryError("NOT_FOUND", `${name} is in the plan and has no keys yet.`);
+  const open = async (what: string, certificate: string): Promise<Issued> => ({
+    certificate,
+    key: await readKey(folder, organisation, what),
+    name: encodeName({ O: organisation, CN: `${organisation} ${what.replace("-", " ")}` }),
+  });
+  const [ca, tls] = [await open("ca", card.authority), await open("tls-ca", card.tlsAuthority)];
+  const revoked = [...(card.revoked ?? []), revokeCertificates(await issuedTo(folder, organisation, old), ca)];
+  const made = { ...old, ...(await issueNode({ folder, organisation, ca, tls }, name)) };
+  return keepCard(folder, { ...card, nodes: card.nodes.map((node) => (node === old ? made : node)), revoked });
+}
+
+export async function keepCard(folder: string, card: FabricCard): Promise<FabricCard> {
+  await writeJson(pathsOf(folder).card(card.name), card);
   return card;
 }
 
-/** @throws NOT_FOUND where a member has no card */
-export async function openMembers({ path, plan }: NetworkFolder): Promise<FabricCard[]> {
-  return Promise.all(
-    plan.members.map(async ({ name }) => {
-      const card = pathsOf(path).card(name);
-      if (existsSync(card)) return readJson<FabricCard>(card);
-      throw new AttestryError("NOT_FOUND", `${card} is missing: ${name} is in the plan and has no keys yet.`);
-    }),
-  );
+/** @throws NOT_FOUND */
+export async function openCard(folder: string, name: string): Promise<FabricCard> {
+  const card = pathsOf(folder).card(name);
+  if (existsSync(card)) return readJson<FabricCard>(card);
+  throw new AttestryError("NOT_FOUND", `${card} is missing: ${name} is in the plan and has no keys yet.`);
+}
+
+export function openMembers({ path, plan }: NetworkFolder): Promise<FabricCard[]> {
+  return Promise.all(plan.members.map(({ name }) => openCard(path, name)));
 }

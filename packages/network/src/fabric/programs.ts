@@ -83,6 +83,7 @@ function chaincodeProgram({ name, ports = usualPorts }: FabricNode, { chaincode 
 const startScript = `#!/bin/sh
 # sh start.sh DATA ADDRESS ID. Needs Node 24 or later, and npm's registry at the first start.
 set -eu
+mkdir -p "$1"
 cp -f "$(dirname "$0")"/* "$1"
 cd "$1"
 if ! cmp -s package-lock.json installed.json; then

@@ -27,6 +27,7 @@ export interface BesuNode {
 /** The files in the node's folder `config`. What listens to administrators and notaries is for its own machine or cluster. */
 export function besuFiles(node: BesuNode, { config, data, listen, inContainer }: Place): Record<string, string> {
   const { host, ports, peers } = node;
+  const isTrial = host === "127.0.0.1";
   const hasNames = peers.some((peer) => !/@(\[.*\]|[\d.]+):\d+$/.test(peer));
   const settings = {
     profile: "ENTERPRISE",
@@ -34,11 +35,11 @@ export function besuFiles(node: BesuNode, { config, data, listen, inContainer }:
     "genesis-file": `${config}/genesis.json`,
     "node-private-key-file": node.key,
     "static-nodes-file": `${config}/static-nodes.json`,
-    "permissions-nodes-config-file-enabled": true,
+    "permissions-nodes-config-file-enabled": !isTrial,
     "permissions-nodes-config-file": `${config}/allowed-nodes.toml`,
     "p2p-host": host,
     "p2p-port": ports.peers,
-    ...(host === "127.0.0.1" && { "p2p-interface": host, "nat-method": "NONE", "discovery-enabled": false }),
+    ...(isTrial && { "p2p-interface": host, "nat-method": "NONE", "discovery-enabled": false }),
     ...(hasNames && { "Xdns-enabled": true, "Xdns-update-enabled": true }),
     "min-gas-price": 0,
     "rpc-http-enabled": true,

@@ -1,4 +1,5 @@
-/** What a member does with its own nodes on real machines: deploys the contract, votes, and sees who makes blocks. */
+/** What a member does with its own nodes: deploys the contract, votes, and sees who makes blocks. */
+import { existsSync } from "node:fs";
 import { AttestryError } from "@attestry/core";
 import { openRpc } from "@attestry/ledger/rpc";
 import { type EvmAccess, openAccess } from "../evm/access.ts";
@@ -6,10 +7,11 @@ import { type EvmNetwork, type MemberCard, openCards } from "../evm/cards.ts";
 import { findContract } from "../evm/contract.ts";
 import { accept, remove, type Voting } from "../evm/membership.ts";
 import { addressesOf, type NodeAddress, ownAddresses } from "../evm/nodes.ts";
-import { awaitBlocks, observeNode, observeOther } from "../evm/observe.ts";
+import { awaitBlocks, observeNode, observeOther, observeProcess } from "../evm/observe.ts";
 import { type NetworkFolder, pathsOf, readJson } from "../folder.ts";
 import type { Ballot, Fields, Observation, StartedNetwork } from "../kind.ts";
-import type { Member, PlannedNode } from "../plan.ts";
+import { type Member, type PlannedNode, runsElsewhere } from "../plan.ts";
+import { startTrial, trialPeers } from "./trial.ts";
 import { openVoter } from "./voter.ts";
 
 /** @throws USAGE where the plan names none */
@@ -21,7 +23,8 @@ async function ownNodes(network: EvmNetwork): Promise<NodeAddress[]> {
 
 function noAddress({ path }: NetworkFolder): AttestryError {
   const message =
-    "The nodes of this network run on machines of their own. Write what runs them: attestry network files. Then add to your " +
+    "No node of this network runs here. For a trial, name the folder of Besu's distribution in $ATTESTRY_BESU_HOME and run attestry network up. " +
+    "For real machines, write what runs them (attestry network files), and add to your " +
     `nodes in ${pathsOf(path).plan} where this machine reaches their JSON-RPC, such as rpc: http://127.0.0.1:8545.`;
   return new AttestryError("USAGE", message);
 }
@@ -36,25 +39,34 @@ export async function openMember(folder: NetworkFolder, member?: string): Promis
   return openAny(await openCards(folder), member);
 }
 
-/** The nodes run already: what is left is to wait for their blocks, and to deploy the contract. */
+/** Nodes on real machines run already: what is left is to wait for their blocks, and to deploy the contract. */
 export async function start(folder: NetworkFolder): Promise<StartedNetwork> {
   const network = await openCards(folder);
+  await startTrial(network);
   const nodes = await ownNodes(network);
   await awaitBlocks(
     network.plan,
     nodes.map(({ url }) => url),
   ).catch((cause: unknown) => {
+    if (!runsElsewhere(network.plan)) throw cause;
     const reason = cause instanceof Error ? cause.message : "no answer";
     const message = `${reason} The nodes of this network do not start here: attestry network files writes what runs them.`;
     throw new AttestryError("UNAVAILABLE_LEDGER", message, { cause });
   });
   const contract = await findContract(network, nodes[0]?.url ?? "");
+  if (
+    runsElsewhere(network.plan) &&
+    (await openRpc(nodes[0]?.url ?? "").call("eth_getCode", [contract, "latest"])) === "0x"
+  ) {
+    const message = `This chain has no contract at ${contract}. If contract.json in ${network.path} is left from a trial, delete it and run this again.`;
+    throw new AttestryError("USAGE_FILE", message);
+  }
   return { contract, nodes: nodes.map(({ name, url }) => ({ name, url })) };
 }
 
 export async function invite(folder: NetworkFolder): Promise<Fields> {
   const { network, contract } = await openMember(folder);
-  return { genesis: network.genesis, contract, cards: network.cards, peers: [] }; // its files name them, by the plan's hosts
+  return { genesis: network.genesis, contract, cards: network.cards, peers: await trialPeers(network) };
 }
 
 export async function acceptMember(folder: NetworkFolder, member: Member, request: Fields): Promise<Ballot> {
@@ -82,6 +94,8 @@ export async function observe(folder: NetworkFolder, node: PlannedNode & { membe
   const nodes = await ownAddresses(network);
   const own = nodes.find(({ name }) => name === node.name);
   if (own !== undefined) return observeNode(network.plan, own.url);
+  if (!runsElsewhere(network.plan) && existsSync(pathsOf(folder.path).keys(node.member)))
+    return observeProcess(folder, node);
   const { nodes: cards } = await readJson<MemberCard>(pathsOf(folder.path).card(node.member));
   const validator = cards.find(({ name }) => name === node.name)?.validator ?? "";
   const [first] = nodes;

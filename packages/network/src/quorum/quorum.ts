@@ -1,12 +1,13 @@
-/** The kind `quorum`: nodes of Besu that agree by QBFT, on real machines. */
+/** The kind `quorum`: nodes of Besu that agree by QBFT. */
 
 import { targetsOf } from "../deploy/targets.ts";
 import { checkFixed, evmPathsOf, openCards } from "../evm/cards.ts";
 import { createMemberKeys } from "../evm/keys.ts";
 import { join, replace, requests } from "../evm/membership.ts";
 import { evmSettings } from "../evm/settings.ts";
-import { writeJson } from "../folder.ts";
+import { pathsOf, writeJson } from "../folder.ts";
 import type { NetworkKind } from "../kind.ts";
+import { stopProcess } from "../process.ts";
 import { describeBesu } from "./deployment.ts";
 import { makeGenesis, type QbftGenesis } from "./genesis.ts";
 import { acceptMember, invite, observe, openMember, removeMember, start } from "./members.ts";
@@ -29,7 +30,10 @@ export const quorum: NetworkKind = {
   join,
   accept: acceptMember,
   remove: removeMember,
-  replace,
+  async replace(network, node) {
+    await stopProcess(pathsOf(network.path).node(node.name));
+    return replace(network, node);
+  },
   requests,
   targets: targetsOf(async (network) => describeBesu(await openCards(network))),
 };

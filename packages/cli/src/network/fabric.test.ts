@@ -1,0 +1,169 @@
+/**
+ * A Fabric network from its start on, each member with a folder of its own. Orderers and peers are stand-ins, unless
+ * $ATTESTRY_FABRIC_HOME names Fabric's distribution; the chaincode is the real one.
+ */
+import assert from "node:assert/strict";
+import { spawnSync } from "node:child_process";
+import { X509Certificate } from "node:crypto";
+import { cpSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { after, before, describe, test } from "node:test";
+import { acceptMember, createNetwork, joinNetwork, makePlan, openFolder, readStatus, removeMember, replaceNode, startNetwork, stopNetwork, type Vote, writeInvitation } from "@attestry/network";
+import { eventually } from "../../../ledger/test-kit/chain.ts";
+import { lacksFabric } from "../../../ledger/test-kit/fabric/setting.ts";
+import { ask, findClients } from "../../../network/src/fabric/client.ts";
+import { openFabric } from "../../../network/src/fabric/folder.ts";
+import { openCard } from "../../../network/src/fabric/members.ts";
+import { readChannel } from "../../../network/src/fabric/vote.ts";
+import { stopProcess } from "../../../network/src/process.ts";
+import { standInForFabric } from "../../../network/test-kit/fabric/distribution.ts";
+import { notarize } from "../../test-kit/anchors.ts";
+import { type Json, runJson, startNotary } from "../../test-kit/program.ts";
+
+const real = process.env["ATTESTRY_FABRIC_HOME"];
+
+describe("a Fabric network", { skip: lacksFabric, timeout: 900_000 }, () => {
+  const home = mkdtempSync(join(tmpdir(), "attestry-fabric-"));
+  const at = (...names: string[]): string => join(home, ...names);
+  const env = { ATTESTRY_FABRIC_HOME: real ?? at("fabric") };
+  const json = (file: string): Json => JSON.parse(readFileSync(file, "utf8"));
+  const network = async (...args: string[]): Promise<Json> => {
+    const { code, stdout, stderr, values } = await runJson(["network", ...args], { home, env });
+    assert.equal(code, 0, stdout + stderr);
+    return values[0];
+  };
+  /** So that the chaincode asks no registry. */
+  const installLibraries = (folder: string, node: string): void => {
+    const [from, data] = [join(import.meta.dirname, "../../../ledger/chaincode"), at(folder, "nodes", `${node}-chaincode`, "data")];
+    mkdirSync(data, { recursive: true });
+    symlinkSync(join(from, "node_modules"), join(data, "node_modules"));
+    cpSync(join(from, "package-lock.json"), join(data, "installed.json"));
+  };
+  const channel = async () => readChannel(await findClients(await openFabric(await openFolder(at("county")))));
+  const orderers = async (): Promise<string[]> => [...(await channel()).configuration.consenters.values()].map((one) => one.organisation);
+  const counts = ({ votes = [] }: Vote): string[] => votes.map(({ on, given, needed }) => `${on}: ${given}/${needed}`);
+  const problems = async (folder: string) => (await readStatus(at(folder))).flatMap(({ name, problem }) => (problem ? `${name}: ${problem}` : []));
+  const allWell = (folder: string) => eventually(() => problems(folder), (found) => found.length === 0);
+
+  before(async () => {
+    Object.assign(process.env, env);
+    if (real === undefined) await standInForFabric(at("fabric"));
+  });
+  after(async () => {
+    await Promise.allSettled(["county", "court", "health"].map((name) => stopNetwork(at(name))));
+    rmSync(home, { recursive: true, force: true });
+  });
+
+  test("up starts the nodes, has them join the channel, and commits the chaincode", async () => {
+    await createNetwork(at("county"), makePlan({ kind: "fabric", members: ["county"] }));
+    installLibraries("county", "county-1");
+    const started = await network("up", "county");
+    assert.deepEqual([started.contract, started.next], ["records/attestry-anchors", undefined]);
+    const committed = await ask((await channel()).client, "records", ["_lifecycle", "QueryChaincodeDefinitions", ""]);
+    assert.match(Buffer.from(committed).toString(), /attestry-anchors/);
+    assert.deepEqual((await startNetwork(at("county"))).nodes, started.nodes, "a second time nothing is done twice");
+    await allWell("county");
+  });
+
+  const askToJoin = async (member: string): Promise<string> => {
+    const [invitation, request] = [at("invitation.json"), at(`${member}.json`)];
+    await writeInvitation(at("county"), invitation);
+    await joinNetwork({ invitation, request, path: at(member), member, nodes: 1 });
+    installLibraries(member, `${member}-1`);
+    return request;
+  };
+
+  test("a founder takes in a second member, whose own signature its orderer needs", async () => {
+    const request = await askToJoin("court");
+    assert.match((await startNetwork(at("court"))).next ?? "", /yet to accept/);
+    const first = await acceptMember(at("county"), request);
+    assert.deepEqual(counts(first), ["the orderer court-1: 1/2"]);
+    await eventually(() => startNetwork(at("court")), ({ next }) => next === undefined);
+    const second = await acceptMember(at("court"), first.ballot ?? "");
+    assert.match(second.next ?? "", /another member has to send/);
+    await eventually(() => acceptMember(at("county"), second.ballot ?? ""), ({ decided }) => decided);
+    assert.deepEqual(await orderers(), ["CountyMSP", "CourtMSP"]);
+  });
+
+  test("a third joins by the signatures of both, and orders only once it follows", async () => {
+    const first = await acceptMember(at("county"), await askToJoin("health"));
+    assert.deepEqual(counts(first), ["health in the channel: 1/2", "the orderer health-1: 1/2"]);
+    assert.deepEqual(counts(await acceptMember(at("county"), first.ballot ?? "")), counts(first), "nobody votes twice");
+    const ballot = json(first.ballot ?? "");
+    const [one = "", other = ""] = Object.keys(ballot.votes);
+    writeFileSync(at("swapped.json"), JSON.stringify({ ...ballot, votes: { [one]: ballot.votes[other] } }));
+    assert.deepEqual(counts(await acceptMember(at("court"), at("swapped.json"))), counts(first), "a signature counts for its own update");
+    const second = await acceptMember(at("court"), first.ballot ?? "");
+    assert.match(second.next ?? "", /health-1 does not follow the channel yet/);
+    assert.equal((await orderers()).length, 2);
+    await eventually(() => startNetwork(at("health")), ({ next }) => next === undefined);
+    await eventually(() => acceptMember(at("court"), second.ballot ?? ""), ({ decided }) => decided);
+    await allWell("health");
+    for (const name of ["county", "court", "health"]) assert.deepEqual(readdirSync(at(name, "keys")), [name]);
+    for (const file of [at("invitation.json"), at("health.json"), second.ballot ?? ""]) assert.doesNotMatch(readFileSync(file, "utf8"), /PRIVATE/);
+  });
+
+  test("a peer that is down is named at home and by the others, and comes back without its disk", async () => {
+    await stopProcess(at("health/nodes/health-1-peer"));
+    assert.match((await problems("health")).join(), /health-1: Its peer does not run\. Start it/);
+    await eventually(() => problems("county"), (found) => /^health-1: Your peers do not hear from it/.test(found.join()));
+    rmSync(at("health/nodes/health-1-peer"), { recursive: true });
+    await startNetwork(at("health"));
+    await allWell("county");
+  });
+
+  test("certificates are renewed, and a replaced node's are revoked, the earlier ones too", async (t) => {
+    const old = await openCard(at("court"), "court");
+    const { request } = await network("renew", "court", "court", "--out", "renew.json");
+    const own = await acceptMember(at("court"), request);
+    assert.equal((await acceptMember(at("county"), own.ballot ?? "")).decided, true);
+    assert.deepEqual(await network("upgrade", "court"), { restarted: ["court-1"] });
+    const renewed = await openCard(at("county"), "court");
+    assert.ok(new X509Certificate(renewed.authority).validToDate > new X509Certificate(old.authority).validToDate);
+    assert.equal(readFileSync(at("court/nodes/court-1/config/msp/signcerts/cert.pem"), "utf8"), renewed.nodes[0]?.orderer);
+
+    await replaceNode(at("court"), "court-1", at("replace.json"));
+    await startNetwork(at("court"));
+    const { ballot = "" } = await acceptMember(at("court"), at("replace.json"));
+    assert.equal((await acceptMember(at("county"), ballot)).decided, true);
+    await assert.rejects(acceptMember(at("county"), request), /out of date/);
+    await allWell("court");
+
+    if (spawnSync("openssl", ["version"]).error) return t.skip("no openssl to check the revocation list");
+    const { authorities = [], revocationLists = [] } = (await channel()).configuration.endorsing.get("CourtMSP") ?? {};
+    writeFileSync(at("ca.pem"), String(new X509Certificate(authorities[0] ?? "")));
+    writeFileSync(at("list.pem"), spawnSync("openssl", ["crl", "-inform", "DER"], { input: revocationLists[0] }).stdout);
+    const verdicts = [old, renewed, await openCard(at("county"), "court")].map(({ nodes }) => {
+      const check = ["verify", "-crl_check", "-CAfile", at("ca.pem"), "-CRLfile", at("list.pem")];
+      return /revoked|OK/.exec(spawnSync("openssl", check, { input: nodes[0]?.peer }).output.join())?.[0];
+    });
+    assert.deepEqual(verdicts, ["revoked", "revoked", "OK"]);
+  });
+
+  test("status asks for a renewal 60 days ahead", { skip: real !== undefined && "real peers refuse another clock" }, async (t) => {
+    t.mock.method(Date, "now", () => performance.timeOrigin + 3600 * 86_400_000);
+    assert.match((await problems("county")).join(), /county-1: Its certificates are valid until .* attestry network renew DIR county/);
+  });
+
+  test("a member leaves by the signatures of two", async () => {
+    const { ballot = "", ...first } = await removeMember(at("county"), "health");
+    assert.deepEqual(counts(first), ["orderer 3, of health: 1/2", "health out of the channel: 1/2"]);
+    await assert.rejects(removeMember(at("court"), "county", ballot), /not a ballot for county to leave/);
+    assert.deepEqual(await network("remove", "court", "health", "--ballot", ballot), { member: "health", decided: true });
+    await eventually(() => removeMember(at("county"), "health"), ({ decided }) => decided);
+    assert.deepEqual([[...(await channel()).configuration.endorsing.keys()].sort(), await orderers()], Array(2).fill(["CountyMSP", "CourtMSP"]));
+    await assert.rejects(acceptMember(at("county"), at("health.json")), /out of date/);
+  });
+
+  test("a notary finds the channel by the network's folder", async (t) => {
+    const notary = await startNotary(t, home, ["--network", at("county"), "--anchor-every", "1"]);
+    const read = (path: string) => async () => (await fetch(`${notary.url}/v1/${path}`)).text();
+    await eventually(read("status"), (status) => /"configuration":"0x[0-9a-f]{64}"/.test(status));
+    await t.test("and anchors on Fabric's own nodes", { skip: real === undefined && "$ATTESTRY_FABRIC_HOME names no distribution of Fabric" }, async () => {
+      writeFileSync(at("deed.txt"), "deed\n");
+      await notarize(home, notary, "deed.txt");
+      await eventually(read("anchors"), (anchors) => anchors.includes('"final"'));
+    });
+  });
+});

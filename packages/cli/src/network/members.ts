@@ -1,0 +1,158 @@
+/** The commands of `attestry network` by which members come, change their keys, and go. */
+import { join, resolve } from "node:path";
+import type { Vote } from "@attestry/network";
+import type { Command } from "commander";
+import { action, type Context, type ExitCode } from "../command.ts";
+import { wholeNumber } from "../settings/settings.ts";
+import { plain, quoted } from "../terminal/output.ts";
+import { load, onFolder } from "./shared.ts";
+
+interface FileOptions {
+  readonly out?: string;
+}
+
+interface JoinOptions extends FileOptions {
+  readonly member: string;
+  readonly nodes?: string;
+  readonly region?: string;
+  readonly host?: string;
+}
+
+export function addMembership(command: Command): void {
+  const invite = onFolder(command, "invite", "Writes the file that lets another organisation join.").option(
+    "--out <file>",
+    "where to write it (default: invitation.json in the network's folder)",
+  );
+  action<FileOptions>(invite, (context, options, dir) => writeInvitation(context, options, dir as string));
+  const join = command
+    .command("join")
+    .summary("Joins a network: makes your keys on this machine, and a request for its members.")
+    .description(
+      "Joins a network by its invitation: makes your folder and keys on this machine, and a request for its members. " +
+        "Start your nodes, then give the request to the members: each runs attestry network accept.",
+    )
+    .argument("<invitation>", "the file that a member gave you")
+    .argument("<dir>", "a new folder")
+    .requiredOption("--member <name>", "your organisation")
+    .option("--nodes <n>", "your nodes", "1")
+    .option("--region <name>", "where they are (default: on this machine)")
+    .option("--host <names>", "where the others reach each of them, with commas; not for trials on one machine")
+    .option("--out <file>", "where to write the request (default: request.json in the new folder)")
+    .option("--json", "print one JSON object");
+  action<JoinOptions>(join, (context, options, file, dir) =>
+    joinNetwork(context, options, file as string, dir as string),
+  );
+  const replace = onFolder(
+    command,
+    "replace",
+    "Makes a new key for a node whose own is lost or due, and a request for the members.",
+  )
+    .argument("<node>", "its name")
+    .option("--out <file>", "where to write the request (default: request.json in the network's folder)");
+  action<FileOptions>(replace, (context, options, dir, node) =>
+    replaceNode(context, options, dir as string, node as string),
+  );
+  const renew = onFolder(command, "renew", "Issues your certificates anew, and makes a request for the members.")
+    .argument("<member>", "your organisation")
+    .option("--out <file>", "where to write the request (default: request.json in the network's folder)");
+  action<FileOptions>(renew, (context, options, dir, member) =>
+    renewMember(context, options, dir as string, member as string),
+  );
+  const accept = onFolder(
+    command,
+    "accept",
+    "Votes for a request: of a newcomer, for a new node key, or for new certificates.",
+  )
+    .argument("<request>", "its file, or the ballot of the member who voted before you")
+    .option("--fingerprint <digits>", "refuse any other request than the one whose maker told you these");
+  action<{ fingerprint?: string }>(accept, (context, { fingerprint }, dir, file) =>
+    acceptMember(context, dir as string, file as string, fingerprint),
+  );
+  const remove = onFolder(command, "remove", "Votes for a member to leave.")
+    .argument("<member>", "its name")
+    .option("--ballot <file>", "the ballot of the member who voted before you, where it got one");
+  action<{ ballot?: string }>(remove, (context, { ballot }, dir, member) =>
+    removeMember(context, dir as string, member as string, ballot),
+  );
+}
+
+async function writeInvitation({ output }: Context, { out }: FileOptions, dir: string): Promise<ExitCode> {
+  const file = resolve(out ?? join(dir, "invitation.json"));
+  await (await load()).writeInvitation(resolve(dir), file);
+  output.value({ invitation: file });
+  output.line(plain(file));
+  output.note("It holds no secret. Whoever has it runs: attestry network join FILE DIR --member NAME");
+  return 0;
+}
+
+async function joinNetwork(
+  { output }: Context,
+  options: JoinOptions,
+  invitation: string,
+  dir: string,
+): Promise<ExitCode> {
+  const request = resolve(options.out ?? join(dir, "request.json"));
+  const fingerprint = await (await load()).joinNetwork({
+    invitation: resolve(invitation),
+    path: resolve(dir),
+    member: options.member,
+    nodes: wholeNumber(options.nodes ?? "1", "--nodes", 1, 50),
+    region: options.region,
+    hosts: options.host?.split(",").map((name) => name.trim()),
+    request,
+  });
+  output.value({ folder: resolve(dir), request, fingerprint });
+  output.line(plain(request));
+  output.note(`Start your nodes: attestry network up ${quoted(dir)}`);
+  output.note("Then give that file to the members. It holds no secret. Tell them its fingerprint by telephone.");
+  output.note(`Each runs: attestry network accept DIR FILE --fingerprint ${fingerprint}`);
+  return 0;
+}
+
+async function replaceNode({ output }: Context, options: FileOptions, dir: string, node: string): Promise<ExitCode> {
+  const request = resolve(options.out ?? join(dir, "request.json"));
+  const fingerprint = await (await load()).replaceNode(resolve(dir), node, request);
+  output.value({ request, fingerprint });
+  output.line(plain(request));
+  output.note(`${node} has a new key. Start it with that, then give this file to the members.`);
+  output.note("Each runs: attestry network accept DIR FILE");
+  return 0;
+}
+
+async function renewMember({ output }: Context, options: FileOptions, dir: string, member: string): Promise<ExitCode> {
+  const request = resolve(options.out ?? join(dir, "request.json"));
+  const fingerprint = await (await load()).renewMember(resolve(dir), member, request);
+  output.value({ request, fingerprint });
+  output.line(plain(request));
+  output.note(
+    `${member} has new certificates for the same keys. Each member runs, you first: attestry network accept DIR FILE`,
+  );
+  output.note("When that is decided, restart your nodes with them, one at a time.");
+  return 0;
+}
+
+async function acceptMember({ output }: Context, dir: string, file: string, fingerprint?: string): Promise<ExitCode> {
+  const vote = await (await load()).acceptMember(resolve(dir), resolve(file), fingerprint);
+  output.value(vote);
+  if (vote.decided) output.line(plain(vote.next ?? `${vote.member} is a member.`));
+  else sayVotes(output, `Voted for ${vote.member}.`, vote, "accept DIR FILE");
+  return 0;
+}
+
+async function removeMember({ output }: Context, dir: string, member: string, ballot?: string): Promise<ExitCode> {
+  const vote = await (await load()).removeMember(resolve(dir), member, ballot && resolve(ballot));
+  output.value(vote);
+  if (vote.decided) output.line(plain(vote.next ?? `${vote.member} is no member any more.`));
+  else sayVotes(output, `Voted for ${vote.member} to leave.`, vote, `remove DIR ${member} --ballot FILE`);
+  return 0;
+}
+
+/** @param command with which the next member votes on a ballot */
+function sayVotes(output: Context["output"], voted: string, { votes = [], next, ballot }: Vote, command: string): void {
+  output.line(plain(next ?? `${voted} More than half of the members have to: the others run this command too.`));
+  for (const { on, given, needed } of votes) output.line(plain(`${on}: ${given} of ${needed} votes`));
+  if (ballot === undefined) return;
+  output.line(
+    plain(`The signatures so far are in ${ballot}. The next member runs with it: attestry network ${command}`),
+  );
+}

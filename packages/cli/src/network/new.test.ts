@@ -1,0 +1,35 @@
+import assert from "node:assert/strict";
+import { spawnSync } from "node:child_process";
+import { join } from "node:path";
+import { test } from "node:test";
+import { gunzipSync } from "node:zlib";
+import { nodesOf, openFolder } from "@attestry/network";
+import { run, temporaryHome } from "../../test-kit/program.ts";
+import { planNetworks } from "../serve/planning.ts";
+
+const skip = spawnSync("script", ["--version"]).status !== 0 && "no script of util-linux to make a terminal";
+
+test("on a terminal, new asks for what the options leave open, and again after a wrong answer", { skip }, async (t) => {
+  const home = temporaryHome(t);
+  const command = '"$PROGRAM" network new n --domain ledger.invalid --may-join Health';
+  const env = { ...process.env, PROGRAM: join(import.meta.dirname, "../../bin/attestry") };
+  const input = ["hashgraph", "", "", "County Court, police", "2", "east, west", ""].join("\n");
+  const { status, stdout } = spawnSync("script", ["-qec", command, "/dev/null"], { cwd: home, env, input, encoding: "utf8" });
+  assert.equal(status, 0, stdout);
+  assert.match(stdout, /"hashgraph" is not a kind.*needs a member.*smallest plan/s);
+  const { plan } = await openFolder(join(home, "n"));
+  const second = { name: "county-court-2", member: "county-court", region: "west", host: "county-court-2.ledger.invalid" };
+  assert.deepEqual([plan.kind, plan.mayJoin, nodesOf(plan)[1]], ["quorum", ["health"], second]);
+});
+
+test("without a terminal, new names the options that it needs", async (t) => {
+  const { code, stderr } = await run(["network", "new", "n", "--kind", "quorum"], { home: temporaryHome(t) });
+  assert.deepEqual([code, /Give --kind and --members/.test(stderr)], [2, true]);
+});
+
+test("the portal's form gives files for the targets that need addresses", async () => {
+  for (const target of ["kubernetes", "systemd"]) {
+    const archive = await planNetworks(undefined).make({ kind: "fabric", members: ["county-recorder-of-deeds", "court"], nodes: 1, target });
+    assert.ok(gunzipSync(archive).includes("court-1.ledger.internal"));
+  }
+});

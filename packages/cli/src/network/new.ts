@@ -1,0 +1,100 @@
+/** `attestry network new`: a plan from options, or from a few questions. */
+import { join, resolve } from "node:path";
+import { AttestryError } from "@attestry/core";
+import type { PlanOptions } from "@attestry/network";
+import type { Command } from "commander";
+import { action, type Context, type ExitCode } from "../command.ts";
+import { examples } from "../help.ts";
+import { wholeNumber } from "../settings/settings.ts";
+import { plain, quoted } from "../terminal/output.ts";
+import { canAsk, withQuestions } from "../terminal/questions.ts";
+import { load } from "./shared.ts";
+
+type Options = Readonly<Partial<Record<"kind" | "members" | "nodes" | "regions" | "mayJoin" | "domain", string>>>;
+
+export function addNew(network: Command): void {
+  const command = network
+    .command("new")
+    .summary("Makes a network's plan, and keys for its members.")
+    .description(
+      "Makes a network's folder: the plan in network.yaml, which you may edit, and keys for its members. Without --kind or --members it asks.",
+    )
+    .argument("<dir>", "a new folder")
+    .option("--kind <kind>", "ethereum (a trial with geth), quorum (Besu), fabric or corda")
+    .option("--members <names>", "the organisations whose keys are made here, with commas")
+    .option("--nodes <n>", "nodes of each member (default: 1)")
+    .option("--regions <names>", "where the nodes are, with commas: they are spread evenly (default: on this machine)")
+    .option("--domain <name>", "for real machines: each node is reached at NODE.DOMAIN")
+    .option("--may-join <names>", "whom the members may vote in later: anyone (default), nobody, or names with commas")
+    .option("--json", "print one JSON object")
+    .addHelpText(
+      "after",
+      examples(
+        ["attestry network new consortium", "asks a few questions"],
+        ["attestry network new consortium --kind ethereum --members county,court,police,state", "a node for each"],
+      ),
+    );
+  action<Options>(command, (context, options, dir) => newNetwork(context, options, dir as string));
+}
+
+const namesIn = (text: string): string[] => text.split(",").filter((name) => name.trim() !== "");
+
+function planOptions({ kind = "", members = "", nodes = "1", regions, mayJoin, domain }: Options): PlanOptions {
+  return {
+    kind,
+    members: namesIn(members),
+    nodes: wholeNumber(nodes, "--nodes", 1, 50),
+    regions: regions === undefined ? undefined : namesIn(regions),
+    mayJoin,
+    domain,
+  };
+}
+
+const questions = [
+  ["kind", "Which kind: ethereum (a trial), quorum (Besu), fabric or corda?", "quorum"],
+  ["members", "Which organisations, with commas?", ""],
+  ["nodes", "How many nodes has each?", "1"],
+  ["regions", "In which regions, with commas?", "local"],
+  ["mayJoin", "Who may be voted in later: anyone, nobody, or names with commas?", "anyone"],
+] as const;
+
+/** @throws USAGE without a terminal */
+async function askForRest(given: Options, dir: string): Promise<Options> {
+  if (!canAsk()) throw new AttestryError("USAGE", "Give --kind and --members. On a terminal they are asked for.");
+  const { checkEmpty, makePlan } = await load();
+  const check = (options: Options) => makePlan(planOptions({ kind: "quorum", members: "first", ...options }));
+  check(given);
+  await checkEmpty(resolve(dir));
+  return withQuestions(async (ask) => {
+    const options = { ...given };
+    for (const [name, question, usual] of questions) {
+      options[name] ??= await ask(question, usual, (answer) => check({ ...options, [name]: answer }));
+    }
+    return options;
+  });
+}
+
+async function newNetwork({ output }: Context, given: Options, dir: string): Promise<ExitCode> {
+  const options = given.kind === undefined || given.members === undefined ? await askForRest(given, dir) : given;
+  const { assessPlan, createNetwork, makePlan, planFields } = await load();
+  const plan = makePlan(planOptions(options));
+  await createNetwork(resolve(dir), plan);
+  const { spareNodes, survivesRegion, warning } = assessPlan(plan);
+  output.value({ folder: resolve(dir), plan: planFields(plan), spareNodes, survivesRegion, warning });
+  for (const { name, nodes } of plan.members) {
+    output.line(`${name}: ${nodes.map((node) => `${node.name} (${node.region})`).join(", ")}`);
+  }
+  if (warning !== undefined) output.note(warning);
+  if (plan.kind === "ethereum") output.note("This kind is for trials. For a real consortium use --kind quorum (Besu).");
+  else if (plan.members.length > 1) {
+    output.note(
+      "The keys of all these members are in this folder. To have each make its own, begin with one and invite the others.",
+    );
+  }
+  const runsElsewhere = plan.kind === "quorum" || plan.kind === "fabric" || options.domain !== undefined;
+  const next = runsElsewhere
+    ? `Write what runs the network: attestry network files ${quoted(dir)} --for compose --out machines`
+    : `Start the network: attestry network up ${quoted(dir)}`;
+  output.note(`The plan is in ${plain(join(dir, "network.yaml"))}. ${next}`);
+  return 0;
+}

@@ -1,0 +1,14 @@
+/** What the commands of `attestry network` share. */
+import type { Command } from "commander";
+
+export const load = (): Promise<typeof import("@attestry/network")> => import("@attestry/network");
+
+/** A command that works on a network's folder. */
+export function onFolder(network: Command, name: string, summary: string): Command {
+  return network
+    .command(name)
+    .summary(summary)
+    .description(summary)
+    .argument("<dir>", "the network's folder")
+    .option("--json", "print one JSON object");
+}

@@ -1,0 +1,29 @@
+/** Asks on the terminal for what the options have left open. */
+import { AttestryError, isAttestryError } from "@attestry/core";
+import { plain } from "./output.ts";
+
+export const canAsk = (): boolean => process.stdin.isTTY === true && process.stderr.isTTY === true;
+
+/** Asks until `check` throws no more. An empty line gives `usual`. @throws USAGE at the end of the input */
+export type Ask = (question: string, usual: string, check: (answer: string) => unknown) => Promise<string>;
+
+export async function withQuestions<T>(talk: (ask: Ask) => Promise<T>): Promise<T> {
+  const { createInterface } = process.getBuiltinModule("node:readline"); // most commands ask nothing
+  const terminal = createInterface({ input: process.stdin, terminal: false });
+  const lines = terminal[Symbol.asyncIterator]();
+  const ask: Ask = async (question, usual, check) => {
+    process.stderr.write(usual === "" ? `${question} ` : `${question} [${usual}] `);
+    const line = await lines.next();
+    if (line.done === true) throw new AttestryError("USAGE", "A question was not answered. Nothing was made.");
+    const answer = line.value.trim() || usual;
+    try {
+      check(answer);
+      return answer;
+    } catch (error) {
+      if (!isAttestryError(error)) throw error;
+      process.stderr.write(`${plain(error.message)}\n`);
+      return ask(question, usual, check);
+    }
+  };
+  return talk(ask).finally(() => terminal.close());
+}

@@ -1,0 +1,33 @@
+import assert from "node:assert/strict";
+import { mkdtempSync, promises, rmSync, utimesSync } from "node:fs";
+import { syncBuiltinESMExports } from "node:module";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { test } from "node:test";
+import { writeWhole } from "./folder.ts";
+import { createNetwork, startNetwork } from "./network.ts";
+import { makePlan } from "./read-plan.ts";
+import { problemOf } from "./status.ts";
+
+test("nothing starts on a clock that was set back, or on a full disk", async (t) => {
+  const path = mkdtempSync(join(tmpdir(), "attestry-checks-"));
+  t.after(() => rmSync(path, { recursive: true, force: true }));
+  await createNetwork(path, makePlan({ kind: "quorum", members: ["county"] }));
+  const [log, later] = [join(path, "nodes/county-1/node.log"), new Date(Date.now() + 3_600_000)];
+  await writeWhole(log, "");
+  utimesSync(log, later, later);
+  await assert.rejects(startNetwork(path), /county-1 last ran at .* Set the clock/);
+  t.mock.method(promises, "statfs", async () => ({ bavail: 25_600, bsize: 4096 }));
+  syncBuiltinESMExports();
+  await assert.rejects(startNetwork(path), /has 100 MiB free, and the nodes need 512\. Make room/);
+});
+
+test("status tells a split network and another chain from a node that catches up", () => {
+  const whole = { origin: "0xaa", count: 5, needed: 4 };
+  const node = { url: null, origin: "0xaa", peers: 4 };
+  assert.equal(problemOf({ ...node, peers: 1 }, 0, whole), undefined, "blocks come through its one peer");
+  assert.match(problemOf(node, 50, whole) ?? "", /catching up/);
+  assert.match(problemOf({ ...node, peers: 1 }, 50, whole) ?? "", /reaches 1 of the 4 other nodes, and needs 3/);
+  assert.match(problemOf({ ...node, peers: 2, silence: "No new block" }, 0, whole) ?? "", /network is split/);
+  assert.match(problemOf({ ...node, peers: 0, origin: "0xbb" }, 0, whole) ?? "", /another chain/);
+});

@@ -1,0 +1,81 @@
+/** What is checked before a node starts on this machine: disk, clock, ports, versions. All throw UNAVAILABLE_LEDGER with the cure. */
+import { execFile } from "node:child_process";
+import { once } from "node:events";
+import { stat, statfs } from "node:fs/promises";
+import { type AddressInfo, createServer, type Server } from "node:net";
+import { promisify } from "node:util";
+import { AttestryError } from "@attestry/core";
+import { listNodeFolders, type NetworkFolder, pathsOf } from "./folder.ts";
+import { logFile } from "./process.ts";
+
+const refuse = (message: string, cause?: unknown): AttestryError =>
+  new AttestryError("UNAVAILABLE_LEDGER", message, { cause });
+
+/** MiB. A node whose disk fills up can damage its database. */
+const leastFree = 512;
+
+export async function checkDisk({ path }: NetworkFolder): Promise<void> {
+  const { bavail, bsize } = await statfs(path);
+  const free = Math.floor((bavail * bsize) / 2 ** 20);
+  if (free < leastFree)
+    throw refuse(
+      `The disk of ${path} has ${free} MiB free, and the nodes need ${leastFree}. Make room, or move the folder.`,
+    );
+}
+
+/** Nodes make no block before the time of their last one. */
+export async function checkClock({ path }: NetworkFolder): Promise<void> {
+  for (const name of await listNodeFolders(path)) {
+    const file = logFile(pathsOf(path).node(name));
+    const written = (await stat(file).catch(() => undefined))?.mtime;
+    if (written === undefined || written.getTime() < Date.now() + 60_000) continue;
+    const times = `The clock says ${new Date().toISOString()}, and ${name} last ran at ${written.toISOString()}.`;
+    throw refuse(`${times} Set the clock. If it is right now, delete ${file}.`);
+  }
+}
+
+async function listen(port: number): Promise<Server> {
+  const server = createServer().listen(port, "127.0.0.1");
+  await once(server, "listening");
+  return server;
+}
+
+export async function checkPorts(node: string, ports: readonly number[]): Promise<void> {
+  for (const port of ports) {
+    const server = await listen(port).catch((cause: unknown) => {
+      throw refuse(
+        `Port ${port} of ${node} is taken, and the others know the node by it. Stop the program that listens there.`,
+        cause,
+      );
+    });
+    await once(server.close(), "close");
+  }
+}
+
+/** For so many nodes, ports of these names that are free now. */
+export async function findPorts<Name extends string>(
+  names: readonly Name[],
+  nodes: number,
+): Promise<Record<Name, number>[]> {
+  const servers = await Promise.all(Array.from({ length: nodes * names.length }, () => listen(0)));
+  const ports = servers.map((server) => (server.address() as AddressInfo).port);
+  await Promise.all(servers.map((server) => once(server.close(), "close")));
+  return Array.from(
+    { length: nodes },
+    () => Object.fromEntries(names.map((name) => [name, ports.pop()])) as Record<Name, number>,
+  );
+}
+
+/** @param argument has the program print its version */
+export async function checkProgram(program: string, argument: string, oldest: string, cure: string): Promise<void> {
+  const { stdout } = await promisify(execFile)(program, [argument], { timeout: 120_000 }).catch(
+    (cause: { stderr?: string; code?: unknown }) => {
+      throw refuse(`${program} does not run (${cause.stderr?.trim().split("\n")[0] || cause.code}). ${cure}`, cause);
+    },
+  );
+  const version = /\d+\.\d+\.\d+/.exec(stdout)?.[0];
+  if (version !== undefined && version.localeCompare(oldest, "en", { numeric: true }) >= 0) return;
+  throw refuse(
+    `${program} has ${version ? `version ${version}` : "no known version"}, and the network needs ${oldest} or later. ${cure}`,
+  );
+}

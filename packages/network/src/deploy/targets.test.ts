@@ -1,0 +1,109 @@
+/** Each kind with each target, read by the programs that will read the files, where those are installed. */
+import assert from "node:assert/strict";
+import { spawnSync } from "node:child_process";
+import { globSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { basename, join } from "node:path";
+import { after, test } from "node:test";
+import { noSchemas, openSchemas, type Schema } from "../../test-kit/arm.ts";
+import { writeFiles } from "../files.ts";
+import { writePlan } from "../folder.ts";
+import { createNetwork, openFolder } from "../network.ts";
+import { withNodes, withoutMember } from "../plan.ts";
+import { makePlan } from "../read-plan.ts";
+import { yaml } from "./machines.ts";
+
+const home = mkdtempSync(join(tmpdir(), "attestry-targets-"));
+after(() => rmSync(home, { recursive: true, force: true }));
+const read = (file: string): string => readFileSync(join(home, file), "utf8");
+const lacks = (program: string): string | false => spawnSync(program, ["--version"]).error !== undefined && `${program} is not installed`;
+
+function find(pattern: string): string[] {
+  const found = globSync(pattern, { cwd: home });
+  assert.ok(found.length > 0, pattern);
+  return found;
+}
+
+function run(program: string, ...words: string[]): string {
+  const { status, stdout, stderr } = spawnSync(program, words, { cwd: home, encoding: "utf8" });
+  assert.equal(status, 0, stdout + stderr);
+  return stdout + stderr;
+}
+
+const kinds = { ethereum: ["30303"], quorum: ["30303"], fabric: ["7050", "7051"] };
+for (const kind of Object.keys(kinds)) {
+  const path = join(home, "networks", kind);
+  const plan = makePlan({ kind, members: ["county", "court"], regions: ["usgovvirginia", "usgovtexas"] });
+  await createNetwork(path, plan);
+  await writeFiles(path, "azure", join(home, kind, "azure"), { withNotary: true });
+  await writePlan({ path, plan }, withNodes(plan, (node) => ({ ...node, host: node.name === "county-1" ? "county.invalid" : "192.0.2.2" })));
+  for (const target of ["compose", "kubernetes", "systemd"]) await writeFiles(path, target, join(home, kind, target));
+}
+
+test("only the ports for members are open, and no member's files have a key of another", () => {
+  for (const [kind, ports] of Object.entries(kinds)) {
+    const found = (file: string, form: RegExp): string[] => [...new Set([...read(`${kind}/${file}`).matchAll(form)].map(([, port]) => port ?? ""))];
+    assert.deepEqual(found("compose/court/192.0.2.2/compose.yaml", /- (\d+):\d+/g), ports);
+    assert.deepEqual(found("systemd/court/court-1/firewall.nft", /dport (\d+) accept/g), ports);
+    assert.deepEqual(found("kubernetes/court/ledger.yaml", /- port: (\d+)/g), ports);
+    assert.deepEqual(found("azure/court/mainTemplate.json", /"Internet"[^}]*"destinationPortRange": "(\d+)"/g), [...ports, "443"]);
+    const files = readdirSync(join(home, kind), { recursive: true, withFileTypes: true }).filter((one) => one.isFile() && one.parentPath.includes("/court"));
+    const all = files.map((one) => readFileSync(join(one.parentPath, one.name), "utf8")).join();
+    for (const key of find(`networks/${kind}/keys/county/*`)) assert.ok(!all.includes(read(key).trim()), key);
+  }
+});
+
+test("a trial of geth goes on as Besu, and a member's own folder gives the same files", async () => {
+  const own = join(home, "ethereum/systemd/court/network");
+  assert.equal((await openFolder(own)).plan.kind, "quorum");
+  assert.deepEqual((await writeFiles(own, "systemd", join(home, "ethereum/systemd"), { dryRun: true })).written, []);
+});
+
+test("on Azure a member's machines and addresses stay when another leaves", async () => {
+  const network = await openFolder(join(home, "networks/quorum"));
+  await writePlan(network, withNodes(withoutMember(network.plan, "county"), ({ host: _, ...node }) => node));
+  await writeFiles(network.path, "azure", join(home, "later"), { withNotary: true });
+  const [was, is] = ["quorum/azure", "later"].map((folder) => JSON.parse(read(`${folder}/court/mainTemplate.json`)));
+  assert.deepEqual([is.resources, is.variables.firstStart], [was.resources, was.variables.firstStart]);
+  assert.notEqual(is.variables["court-1"], was.variables["court-1"]);
+});
+
+test("keys.sh gives the template each key that it asks for", () => {
+  for (const kind of ["quorum", "fabric"]) {
+    const { nodeKeys, accountKey } = JSON.parse(run("sh", `${kind}/azure/court/keys.sh`, `networks/${kind}`));
+    const asked = [...read(`${kind}/azure/court/mainTemplate.json`).matchAll(/'nodeKeys'\)\['(.+?)'/g)].map(([, name]) => name);
+    assert.deepEqual(Object.keys(nodeKeys.value), asked);
+    if (kind === "fabric") assert.equal(atob(accountKey.value), read("networks/fabric/keys/court/notary.key"));
+    else assert.equal(accountKey.value, read("networks/quorum/keys/court/account.key").trim());
+  }
+});
+
+test("Fabric's form agrees with Azure's published schema", { skip: noSchemas }, () => {
+  assert.deepEqual(openSchemas().checkForm(JSON.parse(read("fabric/azure/court/createUiDefinition.json"))), []);
+});
+
+test("ShellCheck accepts all scripts, those inside Azure's templates too", { skip: lacks("shellcheck") }, () => {
+  mkdirSync(join(home, "scripts"));
+  const outer = find("{quorum,fabric}/azure/court/mainTemplate.json").flatMap((file) => Object.values<Schema>(JSON.parse(read(file)).variables));
+  const inner = outer.flatMap((text: string) => [...text.matchAll(/<<'END_OF_FILE'\n(.*?)END_OF_FILE/gs)].map(([, script]) => script));
+  for (const [at, text] of [...outer, ...inner].entries()) if (text.startsWith("#!")) writeFileSync(join(home, `scripts/${at}.sh`), text);
+  run("shellcheck", "--severity=warning", "--exclude=SC2043", ...find("scripts/*"), ...find("{quorum,fabric}/*/court/**/*.sh")); // a loop over one node
+});
+
+test("systemd accepts the units, and finds them hardened", { skip: lacks("systemd-analyze") }, () => {
+  const units = find("{quorum,fabric}/systemd/court/*/*.service").map((file) => {
+    writeFileSync(join(home, basename(file)), read(file).replace(/^ExecStart=\S+/m, "ExecStart=/bin/true")); // the programs are not here
+    return `./${basename(file)}`;
+  });
+  assert.equal(run("systemd-analyze", "verify", ...new Set(units)), "", "it only warns of unknown settings");
+  run("systemd-analyze", "security", "--offline=true", "--threshold=50", "./besu.service");
+});
+
+test("Prometheus accepts the settings, and raises the alarm when blocks stop", { skip: lacks("promtool") }, () => {
+  run("promtool", "check", "config", ...find("*/*/court/**/prometheus.yml"));
+  const firing = (eval_time: string, exp_samples: object[]) => ({ expr: 'count(ALERTS{alertname="LedgerStopped",alertstate="firing"})', eval_time, exp_samples });
+  const input_series = [{ series: 'ethereum_blockchain_height{node="court-1"}', values: "0+60x10 600+0x10" }];
+  const tests = [{ interval: "1m", input_series, promql_expr_test: [firing("10m", []), firing("18m", [{ labels: "{}", value: 1 }])] }];
+  writeFileSync(join(home, "alarm.yml"), yaml({ rule_files: find("quorum/systemd/court/**/rules.yml"), tests }));
+  run("promtool", "test", "rules", "alarm.yml");
+});

@@ -1,0 +1,123 @@
+/**
+ * The updates that bring a member into a channel, change its certificates, or take it out. Orderers change one at a time, so that
+ * the others go on. Each member works them out itself, and so signs nothing that somebody else wrote.
+ */
+import { equalBytes } from "@attestry/core";
+import { encodeGroup, encodeUpdate, type Group, inside, withParts } from "./configuration.ts";
+import { type Consenter, consenterOf, mspOf, orderingParts, organisationGroup } from "./first-block.ts";
+import type { FabricCard, FabricNodeCard } from "./members.ts";
+
+export interface Change {
+  /** For people. */
+  readonly on: string;
+  /** `common.ConfigUpdate` */
+  readonly update: Uint8Array;
+  /** More than half of these organisations have to sign it. */
+  readonly voters: readonly string[];
+  /** The node that has to follow the channel first: an orderer that is voted in and absent weakens the others. */
+  readonly awaits?: FabricNodeCard;
+}
+
+interface Step extends Pick<Change, "on" | "awaits"> {
+  /** Where it is not all. */
+  readonly voters?: readonly string[];
+  apply(tree: Group): Group;
+}
+
+/** What is done already is left out. */
+function changesOf(channel: string, start: Group, steps: readonly Step[]): Change[] {
+  let tree = start;
+  return steps.flatMap(({ apply, ...step }) => {
+    const before = tree;
+    tree = apply(before);
+    if (equalBytes(encodeGroup(tree), encodeGroup(before))) return [];
+    return [{ voters: Object.keys(ordering(before).groups), ...step, update: encodeUpdate(channel, before, tree) }];
+  });
+}
+
+const ordering = (tree: Group): Group => tree.groups["Orderer"] as Group;
+
+export function consentersOf(tree: Group): Consenter[] {
+  return inside(ordering(tree).values["Orderers"]?.content ?? new Uint8Array())
+    .list(1)
+    .map((bytes) => {
+      const one = inside(bytes);
+      return {
+        id: one.number(1),
+        address: `${one.text(2)}:${one.number(3)}`,
+        organisation: one.text(4),
+        certificate: one.text(5),
+        bytes,
+      };
+    });
+}
+
+function withConsenters(tree: Group, consenters: readonly Consenter[]): Group {
+  return withParts(tree, { groups: { Orderer: withParts(ordering(tree), orderingParts(consenters)) } });
+}
+
+/** An organisation has one group among those that order, and one among those that endorse. */
+function withOrganisation(
+  tree: Group,
+  name: string,
+  change: (own: Group | undefined, isOrdering: boolean) => Group | undefined,
+): Group {
+  const sides = ["Application", "Orderer"].map((side) => {
+    const group = tree.groups[side] as Group;
+    return [side, withParts(group, { groups: { [name]: change(group.groups[name], side === "Orderer") } })];
+  });
+  return withParts(tree, { groups: Object.fromEntries(sides) });
+}
+
+/** Until the channel has the member as its card says. Certificates are revoked last: no orderer may have a revoked one. */
+export function changesFor(channel: string, start: Group, card: FabricCard): Change[] {
+  const { name, organisation } = card;
+  const orderers = card.nodes.map((node): Step => {
+    const { address } = consenterOf(0, card, node);
+    const known = consentersOf(start).find((one) => one.organisation === organisation && one.address === address);
+    return {
+      on: `the orderer ${node.name}`,
+      ...(known === undefined && { awaits: node }),
+      apply(tree) {
+        const all = consentersOf(tree);
+        const own = consenterOf(known?.id ?? Math.max(...all.map(({ id }) => id)) + 1, card, node);
+        return withConsenters(
+          tree,
+          known === undefined ? [...all, own] : all.map((one) => (one.id === own.id ? own : one)),
+        );
+      },
+    };
+  });
+  return changesOf(channel, start, [
+    {
+      on: `${name} in the channel`,
+      apply: (tree) =>
+        withOrganisation(tree, organisation, (own, isOrdering) => own ?? organisationGroup(card, isOrdering)),
+    },
+    ...orderers,
+    {
+      on: `${name}'s certificates, which ${name} signs itself`,
+      voters: [organisation],
+      apply: (tree) =>
+        withOrganisation(tree, organisation, (own) => own && withParts(own, { values: { MSP: mspOf(card) } })),
+    },
+  ]);
+}
+
+/** Until the channel is without the member. */
+export function changesWithout(channel: string, start: Group, { name, organisation }: FabricCard): Change[] {
+  const orderers = consentersOf(start).filter((one) => one.organisation === organisation);
+  return changesOf(channel, start, [
+    ...orderers.map(
+      ({ id }): Step => ({
+        on: `orderer ${id}, of ${name}`,
+        apply: (tree) =>
+          withConsenters(
+            tree,
+            consentersOf(tree).filter((one) => one.id !== id),
+          ),
+      }),
+    ),
+    { on: `${name} out of the channel`, apply: (tree) => withOrganisation(tree, organisation, () => undefined) },
+  ]);
+}

@@ -1,0 +1,156 @@
+/**
+ * A member's own node, as its administrator uses it. All calls throw UNAVAILABLE_LEDGER where it gives no answer, and
+ * POLICY_LEDGER where it refuses.
+ */
+import { readFile } from "node:fs/promises";
+import { join } from "node:path";
+import { AttestryError } from "@attestry/core";
+import { encodeProto } from "@attestry/core/fabric";
+import { pathsOf } from "../folder.ts";
+import { nameOf, usualPorts } from "./addresses.ts";
+import { type Administrator, type Call, openAdministrator, propose, signed } from "./administrator.ts";
+import { hasSameKey } from "./certificates.ts";
+import { inside } from "./configuration.ts";
+import { type FabricNetwork, type FabricNode, ownNodes } from "./folder.ts";
+import { type FabricNodeCard, keyPath } from "./members.ts";
+import { callGrpc, callHttps, type Endpoint, refusal } from "./transport.ts";
+
+export interface Client {
+  readonly node: FabricNode;
+  readonly channel: string;
+  readonly administrator: Administrator;
+  readonly peer: Endpoint;
+  readonly orderer: Endpoint;
+  /** The orderer's port for administrators, and the file of the key that opens it. */
+  readonly admin: Endpoint & { readonly keyFile: string };
+}
+
+/** The own nodes that can be asked from here. `rpc` is a peer's address; its orderer's ports are as far from it as usual. */
+export async function findClients(network: FabricNetwork): Promise<Client[]> {
+  const reached = ownNodes(network).filter(({ ports, rpc }) => ports !== undefined || rpc !== undefined);
+  return Promise.all(
+    reached.map(async (node) => {
+      const { name, member, ports, rpc = "https://localhost" } = node;
+      const { hostname, port } = new URL(rpc);
+      const shift = Number(port || usualPorts.peer) - usualPorts.peer;
+      const at = (which: "peer" | "orderer" | "admin"): Endpoint => ({
+        url: `https://${hostname}:${ports?.[which] ?? usualPorts[which] + shift}`,
+        servername: nameOf(which === "peer" ? "peer" : "orderer", name),
+        ca: member.tlsAuthority,
+      });
+      const admin = { ...at("admin"), keyFile: join(network.path, keyPath(member.name, `${name}-orderer-tls`)) };
+      const administrator = await openAdministrator(network.path, member);
+      return { node, channel: network.channel, administrator, peer: at("peer"), orderer: at("orderer"), admin };
+    }),
+  );
+}
+
+/** @throws USAGE where there is none */
+export async function openClients(network: FabricNetwork): Promise<Client[]> {
+  const clients = await findClients(network);
+  if (clients.length > 0) return clients;
+  const message =
+    "Fabric's programs do not come with Attestry. For a trial, name the folder of its distribution in $ATTESTRY_FABRIC_HOME and run attestry network up. " +
+    `For real machines, write what runs them (attestry network files), and add to your nodes in ${pathsOf(network.path).plan} ` +
+    "where this machine reaches their peers, such as rpc: https://localhost:7051.";
+  throw new AttestryError("USAGE", message);
+}
+
+/** Of what only reads. */
+const quickMs = 15_000;
+
+/** Calls a chaincode at this peer alone: nothing is written to the channel. */
+export async function ask({ peer, administrator }: Client, channel: string, call: Call): Promise<Uint8Array> {
+  const { proposal } = propose(administrator, channel, call);
+  const timeoutMs = call[1].startsWith("Get") ? quickMs : undefined;
+  const response = inside(await callGrpc(peer, "protos.Endorser/ProcessProposal", proposal, timeoutMs), 4);
+  if (response.number(1) === 200) return response.bytes(3);
+  throw refusal(peer, response.text(2));
+}
+
+/** Resolves when the call has taken effect on the channel (`gateway/gateway.proto`). @param endorsers organisations */
+export async function transact(
+  { peer, administrator, channel }: Client,
+  call: Call,
+  endorsers: readonly string[],
+): Promise<void> {
+  const { id, proposal } = propose(administrator, channel, call);
+  const gateway = (method: string, message: Uint8Array) => callGrpc(peer, `gateway.Gateway/${method}`, message);
+  const endorsed = await gateway("Endorse", encodeProto({ 1: id, 2: channel, 3: proposal, 4: endorsers }));
+  await gateway("Submit", encodeProto({ 1: id, 2: channel, 3: signed(administrator, inside(endorsed, 1).bytes(1)) }));
+  const question = signed(administrator, encodeProto({ 1: id, 2: channel, 3: administrator.identity }));
+  const code = inside(await gateway("CommitStatus", question)).number(1);
+  if (code !== 0) throw refusal(peer, `${call[1]} took no effect (validation code ${code}). Run this again.`);
+}
+
+export const readConfigurationBlock = (client: Client): Promise<Uint8Array> =>
+  ask(client, "", ["cscc", "GetConfigBlock", client.channel]);
+
+/** The number of the peer's newest block. */
+export async function readHeight(client: Client): Promise<number> {
+  return inside(await ask(client, client.channel, ["qscc", "GetChainInfo", client.channel])).number(1) - 1;
+}
+
+export interface LivePeers {
+  /** With the one that was asked. */
+  readonly count: number;
+  heightOf(node: FabricNodeCard): number | undefined;
+}
+
+/** The channel's peers that this one hears from (`discovery/protocol.proto`). */
+export async function readPeers({ peer, administrator, channel }: Client): Promise<LivePeers> {
+  const query = encodeProto({ 1: channel, 3: [new Uint8Array()] });
+  const question = encodeProto({ 1: encodeProto({ 1: administrator.identity }), 2: [query] });
+  const answer = await callGrpc(peer, "discovery.Discovery/Discover", signed(administrator, question), quickMs);
+  const error = inside(answer, 1, 1).text(1);
+  if (error !== "") throw refusal(peer, error);
+  const peers = inside(answer, 1, 4)
+    .list(1)
+    .flatMap((organisation) => inside(organisation, 2).list(1));
+  return {
+    count: peers.length,
+    heightOf(node) {
+      const found = peers.find((one) => hasSameKey(inside(one, 3).bytes(2), node.peer));
+      return found && inside(found, 1, 1, 15, 5).number(1) - 1; // state_info, payload, state_info, properties
+    },
+  };
+}
+
+/** The orderer passes it on to the one that leads. */
+export async function broadcast({ orderer }: Client, envelope: Uint8Array): Promise<void> {
+  const answer = inside(await callGrpc(orderer, "orderer.AtomicBroadcast/Broadcast", envelope));
+  if (answer.number(1) !== 200) throw refusal(orderer, answer.text(2));
+}
+
+async function askOrderer({ admin, node }: Client, path: string, form?: FormData): Promise<string | undefined> {
+  const client = { cert: node.ordererTls, key: await readFile(admin.keyFile, "utf8") };
+  const { status, body } = await callHttps(admin, client, `/participation/v1/channels${path}`, form);
+  if (status === 404 && form === undefined) return undefined;
+  if (status < 300) return body;
+  throw refusal(admin, body);
+}
+
+/** The orderer's part in the channel; undefined where it has not joined. */
+export async function readOrderer(
+  client: Client,
+): Promise<{ readonly consensusRelation: string; readonly status: string } | undefined> {
+  const body = await askOrderer(client, `/${client.channel}`);
+  return body === undefined ? undefined : JSON.parse(body);
+}
+
+/** Has orderer and peer join, where they have not. @param latest configuration block: it names the orderers to fetch the rest from */
+export async function joinChannel(client: Client, first: Uint8Array, latest: Uint8Array): Promise<void> {
+  if ((await readOrderer(client)) === undefined) {
+    const form = new FormData();
+    form.set("config-block", new Blob([Uint8Array.from(latest)]), "config.block");
+    await askOrderer(client, "", form);
+  }
+  const joined = inside(await ask(client, "", ["cscc", "GetChannels"])).list(1);
+  if (!joined.some((one) => inside(one).text(1) === client.channel))
+    await ask(client, "", ["cscc", "JoinChain", first]);
+}
+
+/** The first answer of any of them. @throws the first one's error where none answers */
+export function askAny<Answer>(clients: readonly Client[], call: (client: Client) => Promise<Answer>): Promise<Answer> {
+  return Promise.any(clients.map(call)).catch((error: AggregateError) => Promise.reject(error.errors[0]));
+}

@@ -1,0 +1,55 @@
+/** Reads a member's card that came from somebody else. */
+import { X509Certificate } from "node:crypto";
+import { asList, asObject, match, wrong } from "../fields.ts";
+import type { Member } from "../plan.ts";
+import { type Ports, portNames } from "./addresses.ts";
+import { isIssuedBy } from "./certificates.ts";
+import { type FabricCard, mspIdOf } from "./members.ts";
+
+/** One block and nothing else: the text goes into scripts and settings. */
+const pem = (label: string): RegExp =>
+  new RegExp(`^-----BEGIN ${label}-----\n[A-Za-z0-9+/=\n]{1,8000}-----END ${label}-----\n$`);
+
+/** Each certificate has to be from the right one of the member's two authorities, and for its role. @throws USAGE_FILE */
+export function readCard(value: unknown, { name, nodes: planned }: Member, isTrial: boolean): FabricCard {
+  const card = asObject(value);
+  const issued = (given: unknown, authority: unknown, unit?: string): string => {
+    const certificate = match(given, pem("CERTIFICATE"));
+    if (isIssuedBy(new X509Certificate(certificate), new X509Certificate(String(authority)), unit)) return certificate;
+    throw wrong();
+  };
+  const authority = issued(card["authority"], card["authority"]);
+  const tlsAuthority = issued(card["tlsAuthority"], card["tlsAuthority"]);
+  const given = asList(card["nodes"]).map(asObject);
+  if (card["name"] !== name || planned.length === 0 || given.length !== planned.length) throw wrong();
+  const nodes = planned.map((one) => {
+    const node = asObject(given.find((other) => other["name"] === one.name));
+    return {
+      name: one.name,
+      orderer: issued(node["orderer"], authority, "orderer"),
+      ordererTls: issued(node["ordererTls"], tlsAuthority),
+      peer: issued(node["peer"], authority, "peer"),
+      peerTls: issued(node["peerTls"], tlsAuthority),
+      ...(isTrial && { ports: readPorts(node["ports"]) }),
+    };
+  });
+  const revoked = asList(card["revoked"] ?? []).map((list) => match(list, pem("X509 CRL")));
+  const [admin, notary] = [issued(card["admin"], authority, "admin"), issued(card["notary"], authority, "client")];
+  return {
+    name,
+    organisation: mspIdOf(name),
+    authority,
+    tlsAuthority,
+    admin,
+    notary,
+    nodes,
+    ...(revoked.length > 0 && { revoked }),
+  };
+}
+
+function readPorts(value: unknown): Ports {
+  const ports = asObject(value);
+  return Object.fromEntries(
+    portNames.map((name) => [name, Number(match(String(ports[name]), /^[1-9]\d{3,4}$/))]),
+  ) as Ports;
+}

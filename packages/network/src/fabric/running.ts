@@ -1,0 +1,152 @@
+/** A Fabric network that runs, here or on machines of its own: bringing it up, how its nodes are, and what a notary needs. */
+import { existsSync } from "node:fs";
+import { readFile } from "node:fs/promises";
+import { join } from "node:path";
+import { AttestryError, isAttestryError } from "@attestry/core";
+import { type NetworkFolder, pathsOf } from "../folder.ts";
+import type { ChannelAccess, Observation, StartedNetwork } from "../kind.ts";
+import { type MemberNode, runsElsewhere } from "../plan.ts";
+import { runningProcess } from "../process.ts";
+import { waitFor } from "../wait.ts";
+import { nameOf } from "./addresses.ts";
+import { expiryOf } from "./certificates.ts";
+import { chaincodeName, readChaincode } from "./chaincode.ts";
+import {
+  askAny,
+  type Client,
+  findClients,
+  joinChannel,
+  openClients,
+  readHeight,
+  readOrderer,
+  readPeers,
+} from "./client.ts";
+import { type FabricNetwork, type FabricNode, findNode, latestFile, openFabric, readBlock } from "./folder.ts";
+import { approveChaincode, installChaincode } from "./lifecycle.ts";
+import { hasKeys, keyPath } from "./members.ts";
+import { homeVariable, startTrial } from "./trial.ts";
+
+export async function start(folder: NetworkFolder): Promise<StartedNetwork> {
+  const [given, chaincode] = [await openFabric(folder), await readChaincode()];
+  const mayBeTrial = !runsElsewhere(given.plan) && given.members.every(({ name }) => hasKeys(given.path, name));
+  const network =
+    given.isTrial || (mayBeTrial && process.env[homeVariable]) ? await startTrial(given, chaincode) : given;
+  const clients = await openClients(network);
+  const latest = existsSync(latestFile(network)) ? await readBlock(latestFile(network)) : network.firstBlock;
+  for (const client of clients) {
+    await joinChannel(client, network.firstBlock, latest);
+    await installChaincode(client, chaincode);
+  }
+  const oneEach = [...new Map(clients.map((client) => [client.node.member.name, client])).values()];
+  const admitted = await Promise.all(oneEach.map(isAdmitted));
+  const [first, ...others] = oneEach.filter((_, at) => admitted[at]);
+  const started = {
+    contract: `${network.channel}/${chaincodeName}`,
+    nodes: clients.map(({ node, peer }) => ({ name: node.name, url: grpcs(peer.url) })),
+  };
+  if (first === undefined)
+    return { ...started, next: "The channel has yet to accept your organisation. Run this again when it has." };
+  // A peer that has just joined needs a while to find those that endorse with it.
+  await waitFor(async () => (await readPeers(others.at(-1) ?? first)).count >= clients.length, 60_000);
+  return { ...started, next: await approveChaincode([first, ...others], chaincode) };
+}
+
+const grpcs = (url: string): string => url.replace("https:", "grpcs:");
+
+/** Only the channel's members may read it, even at their own peers. */
+async function isAdmitted(client: Client): Promise<boolean> {
+  try {
+    await readHeight(client);
+    return true;
+  } catch (error) {
+    if (isAttestryError(error) && error.code === "POLICY_LEDGER" && /access denied/.test(error.message)) return false;
+    throw error;
+  }
+}
+
+export async function observe(folder: NetworkFolder, { name }: MemberNode): Promise<Observation> {
+  const network = await openFabric(folder);
+  const node = findNode(network, name);
+  const clients = await findClients(network);
+  const own = clients.find((client) => client.node.name === name);
+  const url = own === undefined ? null : grpcs(own.peer.url);
+  try {
+    return {
+      url,
+      ...(await (own === undefined ? observeOther(node, clients) : observeOwn(network, own))),
+      silence: expiring(node),
+    };
+  } catch (error) {
+    if (!isAttestryError(error)) throw error;
+    return {
+      url,
+      failure: [own === undefined && "It cannot be judged from here:", error.message, expiring(node)]
+        .filter(Boolean)
+        .join(" "),
+    };
+  }
+}
+
+async function observeOwn({ path, isTrial }: FabricNetwork, client: Client): Promise<Omit<Observation, "url">> {
+  const up = `attestry network up ${path}`;
+  for (const program of isTrial ? (["orderer", "peer", "chaincode"] as const) : []) {
+    const running = await runningProcess(pathsOf(path).node(nameOf(program, client.node.name)));
+    if (running === undefined) return { failure: `Its ${program} does not run. Start it: ${up}` };
+  }
+  const orderer = await readOrderer(client);
+  if (orderer === undefined)
+    return { failure: `It has not joined the channel, or its disk is gone. Have it join: ${up}` };
+  if (orderer.consensusRelation !== "consenter")
+    return { failure: "It does not order yet: the members vote with attestry network accept." };
+  const [height, { count }] = await Promise.all([readHeight(client), readPeers(client)]);
+  const failure =
+    orderer.status === "active" ? undefined : `Its orderer is not active, but ${orderer.status}. Its log says why.`;
+  return { height, peers: count - 1, failure };
+}
+
+/** Peers tell one another how far they are. */
+async function observeOther(node: FabricNode, clients: readonly Client[]): Promise<Omit<Observation, "url">> {
+  if (clients.length === 0)
+    return {
+      failure: "It does not run here, and the plan has no rpc of a node of yours. Start with attestry network up.",
+    };
+  const height = (await askAny(clients, readPeers)).heightOf(node);
+  return height === undefined ? { failure: "Your peers do not hear from it: its member sees why." } : { height };
+}
+
+/** The members need time to vote. */
+const warningMs = 60 * 86_400_000;
+
+function expiring({ orderer, ordererTls, peer, peerTls, member }: FabricNode): string | undefined {
+  const all = [orderer, ordererTls, peer, peerTls, member.authority, member.tlsAuthority, member.admin, member.notary];
+  const end = Math.min(...all.map(expiryOf));
+  if (end - Date.now() > warningMs) return undefined;
+  return `Its certificates are valid until ${new Date(end).toISOString().slice(0, 10)}. Its member runs: attestry network renew DIR ${member.name}`;
+}
+
+export async function openMember(folder: NetworkFolder, name?: string): Promise<ChannelAccess> {
+  const network = await openFabric(folder);
+  const clients = await openClients(network);
+  const member = clients.map(({ node }) => node.member).find((one) => name === undefined || one.name === name);
+  if (member === undefined) {
+    const names = [...new Set(clients.map(({ node }) => node.member.name))].join(", ");
+    throw new AttestryError("USAGE", `${network.path} reaches no node of ${name}. It reaches those of: ${names}.`);
+  }
+  const key = await readFile(join(network.path, keyPath(member.name, "notary")), "utf8");
+  const same = {
+    channel: network.channel,
+    chaincode: chaincodeName,
+    organisation: member.organisation,
+    certificate: member.notary,
+    key,
+  };
+  const ownFirst = clients.toSorted((a, b) => Number(b.node.member === member) - Number(a.node.member === member));
+  // Certificates have names, and no IP addresses.
+  return {
+    gateways: ownFirst.map(({ peer }) => ({
+      ...same,
+      peer: grpcs(peer.url).replace("//127.0.0.1:", "//localhost:"),
+      tlsRoots: peer.ca,
+    })),
+  };
+}

@@ -1,0 +1,95 @@
+/**
+ * Calls to a member's own nodes, over TLS. One message each way is all of gRPC that they need (PROTOCOL-HTTP2.md), so an
+ * administrator's machine needs neither Fabric's programs nor its libraries.
+ */
+import { once } from "node:events";
+import type { IncomingMessage } from "node:http";
+import { connect, type IncomingHttpHeaders } from "node:http2";
+import { request } from "node:https";
+import { unescape as decode } from "node:querystring";
+import { buffer, text } from "node:stream/consumers";
+import { AttestryError } from "@attestry/core";
+
+export interface Endpoint {
+  /** https://HOST:PORT, which may be a tunnel's end. */
+  readonly url: string;
+  /** The name that its certificate must have, and the authority of that (PEM). */
+  readonly servername: string;
+  readonly ca: string;
+}
+
+const patienceMs = 60_000;
+
+function unreachable({ servername, url }: Endpoint, cause: unknown): AttestryError {
+  const { code, message } = ((cause as Error).cause ?? cause) as NodeJS.ErrnoException;
+  return new AttestryError(
+    "UNAVAILABLE_LEDGER",
+    `${servername} does not answer at ${url} (${code ?? message}). See that it runs, and is reached from here.`,
+    { cause },
+  );
+}
+
+export function refusal({ servername }: Endpoint, reason: string): AttestryError {
+  return new AttestryError("POLICY_LEDGER", `${servername} refuses: ${reason.slice(0, 500)}`);
+}
+
+/** @param method such as `protos.Endorser/ProcessProposal` @throws UNAVAILABLE_LEDGER, POLICY_LEDGER where it answers with an error */
+export async function callGrpc(
+  endpoint: Endpoint,
+  method: string,
+  message: Uint8Array,
+  timeoutMs: number = patienceMs,
+): Promise<Uint8Array> {
+  const { url, servername, ca } = endpoint;
+  const session = connect(url, { servername, ca }).on("error", () => {}); // the stream gets it too
+  const timer = setTimeout(() => session.destroy(new Error("no answer in time")), timeoutMs);
+  const headers: IncomingHttpHeaders = {};
+  const stream = session.request({
+    ":method": "POST",
+    ":path": `/${method}`,
+    "content-type": "application/grpc",
+    te: "trailers",
+  });
+  for (const event of ["response", "trailers"])
+    stream.on(event, (more: IncomingHttpHeaders) => Object.assign(headers, more));
+  const prefix = Buffer.alloc(5); // not compressed, and so long
+  prefix.writeUInt32BE(message.length, 1);
+  stream.end(Buffer.concat([prefix, message]));
+  const answer = await buffer(stream)
+    .catch((cause: unknown) => Promise.reject(unreachable(endpoint, cause)))
+    .finally(() => {
+      clearTimeout(timer);
+      session.destroy();
+    });
+  const status = headers["grpc-status"];
+  if (status === "0") return new Uint8Array(answer.subarray(prefix.length));
+  if (status === undefined) throw unreachable(endpoint, new Error("no answer of gRPC"));
+  throw refusal(endpoint, decode(String(headers["grpc-message"] ?? `status ${status}`)));
+}
+
+/** A GET, or a POST of the form. @param client PEM @throws UNAVAILABLE_LEDGER */
+export async function callHttps(
+  endpoint: Endpoint,
+  client: { readonly cert: string; readonly key: string },
+  path: string,
+  form?: FormData,
+): Promise<{ readonly status: number; readonly body: string }> {
+  const { url, servername, ca } = endpoint;
+  const content = new Response(form);
+  const body = await content.bytes();
+  const sending = { method: form === undefined ? "GET" : "POST", headers: Object.fromEntries(content.headers) };
+  try {
+    const sent = request(url + path, {
+      ...client,
+      ...sending,
+      servername,
+      ca,
+      agent: false,
+      signal: AbortSignal.timeout(patienceMs),
+    });
+    const [answer] = (await once(sent.end(body), "response")) as [IncomingMessage];
+    return { status: answer.statusCode ?? 0, body: await text(answer) };
+  } catch (cause) {
+    throw unreachable(endpoint, cause);
+  }
+}

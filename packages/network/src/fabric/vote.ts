@@ -1,0 +1,113 @@
+/** Fabric collects no votes: signatures go from member to member, and whoever completes a majority sends the update. */
+import { AttestryError, encodeHex, equalBytes, sha256 } from "@attestry/core";
+import { type ChannelConfiguration, parseConfiguration, parseFabricBlock } from "@attestry/core/fabric";
+import { asList, asObject, match } from "../fields.ts";
+import type { Ballot, Fields } from "../kind.ts";
+import { waitFor } from "../wait.ts";
+import { type Administrator, openAdministrator, signerOf, signUpdate, updateEnvelope } from "./administrator.ts";
+import { hasSameKey } from "./certificates.ts";
+import { type Change, consentersOf } from "./changes.ts";
+import { askAny, broadcast, type Client, readConfigurationBlock, readHeight, readPeers } from "./client.ts";
+import { type Group, readTree } from "./configuration.ts";
+import { type FabricNetwork, latestFile, writeBlock } from "./folder.ts";
+import { hasKeys } from "./members.ts";
+
+export interface ChannelState {
+  /** The node that told it. */
+  readonly client: Client;
+  readonly block: Uint8Array;
+  readonly configuration: ChannelConfiguration;
+}
+
+/** The newest configuration that any of the nodes has. @throws UNAVAILABLE_LEDGER, POLICY_LEDGER */
+export async function readChannel(clients: readonly Client[]): Promise<ChannelState> {
+  const answers = await Promise.allSettled(
+    clients.map(async (client) => {
+      const block = await readConfigurationBlock(client);
+      const parsed = parseFabricBlock(block, "UNAVAILABLE_LEDGER");
+      return { client, block, number: parsed.number, configuration: parseConfiguration(parsed) };
+    }),
+  );
+  const [newest] = answers
+    .flatMap((one) => (one.status === "fulfilled" ? [one.value] : []))
+    .sort((a, b) => b.number - a.number);
+  if (newest !== undefined) return newest;
+  throw (answers[0] as PromiseRejectedResult).reason;
+}
+
+/** Signs all that is still to do, and sends one update after the other while each has its majority. */
+export async function vote(
+  network: FabricNetwork,
+  clients: readonly Client[],
+  changesOf: (tree: Group) => Change[],
+  carried: unknown,
+): Promise<Ballot> {
+  const { path, members } = network;
+  const own = await Promise.all(
+    members.filter(({ name }) => hasKeys(path, name)).map((card) => openAdministrator(path, card)),
+  );
+  for (;;) {
+    const state = await readChannel(clients);
+    await writeBlock(latestFile(network), state.block);
+    const tallies = changesOf(readTree(state.block)).map((change) =>
+      count(change, own, asObject(carried ?? {}), state),
+    );
+    const [first] = tallies;
+    if (first === undefined) return { decided: true };
+    const votes = tallies.map(({ on, signatures, needed }) => ({ on, given: signatures.length, needed }));
+    const carry = Object.fromEntries(
+      tallies.map(({ id, signatures }) => [id, signatures.map((one) => one.toBase64())]),
+    );
+    if (first.signatures.length < first.needed) return { decided: false, votes, carry };
+    const next = await send(first, clients, state);
+    if (next !== undefined) return { decided: false, votes, carry, next };
+  }
+}
+
+interface Tally extends Change {
+  readonly id: string;
+  /** One of each organisation that has signed. */
+  readonly signatures: readonly Uint8Array[];
+  readonly needed: number;
+}
+
+function count(change: Change, own: readonly Administrator[], carried: Fields, { configuration }: ChannelState): Tally {
+  const { update, voters } = change;
+  const id = encodeHex(sha256(update));
+  const given = asList(carried[id] ?? [])
+    .slice(0, voters.length)
+    .map((one) => Uint8Array.fromBase64(match(one, /^.{1,8000}$/)));
+  const all = [...given, ...own.map((one) => signUpdate(one, update))];
+  const bySigner = new Map(all.map((signature) => [signerOf(signature, update, configuration), signature]));
+  const signatures = voters.map((voter) => bySigner.get(voter)).filter((one) => one !== undefined);
+  return { ...change, id, signatures, needed: Math.floor(voters.length / 2) + 1 };
+}
+
+/** Longer than the orderers take to replace a leader that is away. */
+const patienceMs = 120_000;
+
+/** Resolves when the channel has changed. @returns what has to happen first, where it cannot be sent yet */
+async function send(
+  { awaits, update, signatures }: Tally,
+  clients: readonly Client[],
+  { client, block }: ChannelState,
+): Promise<string | undefined> {
+  if (awaits !== undefined) {
+    const height = (await readPeers(client)).heightOf(awaits);
+    if (height === undefined || height < (await readHeight(client)) - 10) {
+      return `${awaits.name} does not follow the channel yet. See that it runs, and that your nodes' files name it (attestry network files). Then run this again.`;
+    }
+  }
+  const consenters = consentersOf(readTree(block));
+  const ordering = clients.filter(({ node }) =>
+    consenters.some(({ certificate }) => hasSameKey(certificate, node.orderer)),
+  );
+  if (ordering.length === 0) return "None of your nodes orders yet, so another member has to send the update.";
+  const envelope = updateEnvelope(client.administrator, client.channel, update, signatures);
+  await askAny(ordering, (one) => broadcast(one, envelope));
+  if (await waitFor(async () => !equalBytes(await readConfigurationBlock(client), block), patienceMs)) return undefined;
+  throw new AttestryError(
+    "UNAVAILABLE_LEDGER",
+    "The orderers took the update, and made no block of it. See attestry network status, then run this again.",
+  );
+}

@@ -1,0 +1,65 @@
+/** Besu itself as processes of this machine, on loopback. */
+import { existsSync } from "node:fs";
+import { join, resolve } from "node:path";
+import { checkPorts, checkProgram, findPorts } from "../checks.ts";
+import { type EvmNetwork, evmPathsOf, ownNodes } from "../evm/cards.ts";
+import { pathsOf, readJson, writeJson, writeWhole } from "../folder.ts";
+import { runsElsewhere } from "../plan.ts";
+import { runningProcess, startAll, startProcess } from "../process.ts";
+import { type BesuPorts, besuFiles, enode } from "./besu.ts";
+
+const host = "127.0.0.1";
+
+const portsFile = (folder: string): string => join(folder, "ports.json");
+
+async function readPorts(folder: string): Promise<Record<string, BesuPorts>> {
+  return existsSync(portsFile(folder)) ? readJson(portsFile(folder)) : {};
+}
+
+/** The nodes of a trial that are known here. Those on real machines are named by the plan's hosts. */
+export async function trialPeers(network: EvmNetwork): Promise<string[]> {
+  if (runsElsewhere(network.plan)) return [];
+  const ports = await readPorts(network.path);
+  const own = ownNodes(network).flatMap(({ node: { name, id } }) =>
+    ports[name] ? [enode(id, host, ports[name].peers)] : [],
+  );
+  const { peers } = evmPathsOf(network.path);
+  return [...own, ...(existsSync(peers) ? await readJson<string[]>(peers) : [])];
+}
+
+/** Starts the nodes that do not run, where $ATTESTRY_BESU_HOME names the distribution. @throws UNAVAILABLE_LEDGER */
+export async function startTrial(network: EvmNetwork): Promise<void> {
+  const { path, plan, genesis } = network;
+  const home = process.env["ATTESTRY_BESU_HOME"];
+  if (!home || runsElsewhere(plan)) return;
+  const program = resolve(home, "bin/besu");
+  const cure =
+    "Unpack Besu's distribution, install the Java that it asks for, and name its folder in $ATTESTRY_BESU_HOME.";
+  await checkProgram(program, "--version", "25.11.0", cure); // the first block names the fork of Osaka
+  const known = await readPorts(path);
+  const own = ownNodes(network);
+  const free = await findPorts(["peers", "rpc", "metrics"], own.length);
+  const nodes = own.map(({ member, node: { name } }, at) => ({ name, member, ports: known[name] ?? free[at]! }));
+  await writeJson(portsFile(path), Object.fromEntries(nodes.map(({ name, ports }) => [name, ports])));
+  const running = await Promise.all(nodes.map(({ name }) => runningProcess(pathsOf(path).node(name))));
+  const stopped = nodes.filter((_, at) => running[at] === undefined);
+  for (const { name, ports } of stopped) await checkPorts(name, Object.values(ports));
+  const peers = await trialPeers(network);
+  await startAll(
+    stopped.map(async ({ name, member, ports }) => {
+      const folder = pathsOf(path).node(name);
+      const place = { config: folder, data: join(folder, "data"), listen: host, inContainer: false };
+      const files = besuFiles({ host, ports, key: evmPathsOf(path).nodeKey(member, name), genesis, peers }, place);
+      for (const [file, text] of Object.entries(files)) await writeWhole(join(folder, file), text);
+      const environment = { BESU_OPTS: process.env["BESU_OPTS"] ?? "-Xmx1g" };
+      await startProcess({
+        folder,
+        program,
+        arguments: [`--config-file=${join(folder, "besu.toml")}`],
+        environment,
+        listening: [ports.rpc],
+        timeoutMs: 300_000,
+      });
+    }),
+  );
+}

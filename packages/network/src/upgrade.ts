@@ -1,0 +1,78 @@
+/** A new version, node by node: the next one goes only while all others are well. */
+import { existsSync } from "node:fs";
+import { AttestryError } from "@attestry/core";
+import { listNodeFolders, nodeOfFolder, pathsOf, writePlan } from "./folder.ts";
+import { openFolder, startNetwork } from "./network.ts";
+import { checkVersion, nodesOf, withNodes } from "./plan.ts";
+import { runningProcess, stopProcess } from "./process.ts";
+import { readStatus } from "./status.ts";
+import { waitFor } from "./wait.ts";
+
+/** @throws CONFLICT_INCOMPLETE */
+async function checkWell(path: string): Promise<void> {
+  const ill = (await readStatus(path)).find(({ healthy }) => !healthy);
+  if (ill === undefined) return;
+  throw new AttestryError(
+    "CONFLICT_INCOMPLETE",
+    `No further node is changed while ${ill.name} is not well. ${ill.problem}`,
+  );
+}
+
+/**
+ * Restarts the nodes of this machine one after the other, with the programs and certificates that are there now.
+ * @param tell is given each node that is well again
+ * @returns their names @throws USAGE where none runs here, CONFLICT_INCOMPLETE, UNAVAILABLE_LEDGER
+ */
+export async function restartNodes(path: string, tell?: (node: string) => void): Promise<string[]> {
+  const { plan } = await openFolder(path);
+  const { node: folderOf } = pathsOf(path);
+  const names = await listNodeFolders(path);
+  const records = await Promise.all(names.map((name) => runningProcess(folderOf(name))));
+  const running = Map.groupBy(
+    names.filter((_, at) => records[at] !== undefined),
+    (name) => nodeOfFolder(plan, name) ?? name,
+  );
+  if (running.size === 0) {
+    throw new AttestryError(
+      "USAGE",
+      "No node runs on this machine. For nodes on machines of their own, name the version: --to VERSION",
+    );
+  }
+  await checkWell(path);
+  await startNetwork(path); // it checks the new programs, before any node stops
+  const restarted: string[] = [];
+  for (const [node, parts] of running) {
+    for (const part of parts) await stopProcess(folderOf(part));
+    await startNetwork(path);
+    const isWell = await waitFor(async () => (await readStatus(path)).every(({ healthy }) => healthy), 180_000);
+    if (!isWell) await checkWell(path);
+    if ((await runningProcess(folderOf(node))) === undefined) continue; // a former member's
+    restarted.push(node);
+    tell?.(node);
+  }
+  return restarted;
+}
+
+export interface Upgrade {
+  /** Null where all have the version. */
+  readonly node: string | null;
+  /** Own nodes that come after it. */
+  readonly left: readonly string[];
+}
+
+/** Gives the version to the next own node in the plan, so that its files alone change. @throws USAGE, CONFLICT_INCOMPLETE */
+export async function upgradeNext(path: string, wanted: string): Promise<Upgrade> {
+  const version = checkVersion(wanted.trim().replace(/^v/, ""));
+  const network = await openFolder(path);
+  const own = nodesOf(network.plan).filter(({ member }) => existsSync(pathsOf(path).keys(member)));
+  const [node = null, ...left] = own.filter((one) => one.version !== version).map(({ name }) => name);
+  if (node !== null && (await runningProcess(pathsOf(path).node(node))) !== undefined) {
+    throw new AttestryError("USAGE", `${node} runs on this machine. Put the new program in place, and leave out --to.`);
+  }
+  await checkWell(path);
+  await writePlan(
+    network,
+    withNodes(network.plan, (one) => (one.name === node ? { ...one, version } : one)),
+  );
+  return { node, left };
+}

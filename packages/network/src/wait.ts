@@ -1,0 +1,10 @@
+/** Waits for something that only asking tells. */
+import { setTimeout as sleep } from "node:timers/promises";
+
+/** @returns whether it came true in time */
+export async function waitFor(isSo: () => Promise<boolean>, patienceMs: number): Promise<boolean> {
+  for (const deadline = performance.now() + patienceMs; performance.now() < deadline; await sleep(200)) {
+    if (await isSo()) return true;
+  }
+  return false;
+}
