@@ -1,11 +1,11 @@
 /** A consortium's ledger from nothing to a notary's first anchor, beside what others' templates and quick starts take. */
 import { execFile } from "node:child_process";
-import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { promisify } from "node:util";
+import { createNetwork, makePlan, targetNames, writeFiles } from "@attestry/network";
 import { findGeth } from "../packages/network/src/ethereum/geth.ts";
-import type { Bench } from "./figure.ts";
+import type { Bench, Figure } from "./figure.ts";
 import { localSigner, makeStatements, startNotary } from "./notary.ts";
 import { registerBatches } from "./registration.ts";
 
@@ -18,10 +18,36 @@ const others = [
   { name: "… quorum-dev-quickstart (Docker, one machine), at most, as stated", value: 120, unit: "s" },
 ] as const;
 
-export const benchNetwork: Bench = async ({ folder }) => {
+export const benchNetwork: Bench = async ({ folder }) => [
+  ...(await timeFirstAnchor(folder)),
+  ...(await timeFiles(folder)),
+];
+
+/** The largest plan that there can be, from its keys to its files. */
+async function timeFiles(folder: string): Promise<Figure[]> {
+  const members = Array.from({ length: 10 }, (_, at) => `member${at}`);
+  const regions = Array.from({ length: 10 }, (_, at) => `region${at}`);
+  const figures: Figure[] = [];
+  for (const kind of ["quorum", "fabric"]) {
+    const times: number[] = [];
+    for (const target of targetNames) {
+      const [path, before] = [join(folder, `${kind}-${target}`), process.cpuUsage()];
+      const domain = target === "azure" ? undefined : "ledger.invalid";
+      await createNetwork(path, makePlan({ kind, members, nodes: 5, regions, domain }));
+      await writeFiles(path, target, `${path}-files`);
+      const { user, system } = process.cpuUsage(before);
+      times.push((user + system) / 1e6);
+    }
+    const name = `${kind}: keys and files of 50 nodes in 10 regions, slowest target, processor time`;
+    figures.push({ name, value: Math.max(...times), unit: "s", target: { of: "value", atMost: 10 } });
+  }
+  return figures;
+}
+
+async function timeFirstAnchor(folder: string): Promise<Figure[]> {
   const geth = await findGeth().catch(() => undefined);
-  if (geth === undefined || !existsSync(geth)) {
-    console.error("bench: network is skipped: there is no geth (scripts/get-geth.sh)");
+  if (geth === undefined) {
+    console.error("bench: a network's first anchor is skipped: there is no geth (scripts/get-geth.sh)");
     return [];
   }
   const network = join(folder, "network");
@@ -52,7 +78,7 @@ export const benchNetwork: Bench = async ({ folder }) => {
   } finally {
     await run(attestry, ["network", "down", network]).catch(() => {});
   }
-};
+}
 
 async function firstAnchor(url: string): Promise<void> {
   for (const deadline = Date.now() + 120_000; Date.now() < deadline; await sleep(50)) {

@@ -126,10 +126,13 @@ export async function acceptMember(path: string, file: string, fingerprint?: str
   }
   const isSigned = await checkRequest(network, request);
   const plan = checkPlan(planWith(network.plan, member, isSigned));
+  const isMember = plan.members.length === network.plan.members.length;
+  const note = () => noteLatest(path, isSigned ? { [member.name]: request.made } : {});
+  if (isMember) await note(); // its earlier requests are void, even if the vote fails now
   const ballot = await naming(file, "a request to join", () =>
     kindOf(plan.kind).accept(network, member, fields, carried),
   );
-  if (isSigned) await noteLatest(path, { [member.name]: request.made });
+  if (!isMember) await note();
   await writePlan(network, plan);
   return voteOf(path, member.name, ballot, fields);
 }

@@ -27,7 +27,10 @@ test("a process is found in its folder, also where that was moved, and not in a 
 test("a process can be stopped before it listens", async (t) => {
   const folder = mkdtempSync(join(tmpdir(), "attestry-process-"));
   t.after(() => rmSync(folder, { recursive: true, force: true }));
-  const starting = assert.rejects(startProcess({ folder, program: "sleep", arguments: ["60"], listening: /at (\S+)/ }), /does not start/);
+  const starting = assert.rejects(
+    startProcess({ folder, program: "sleep", arguments: ["60"], listening: /at (\S+)/ }),
+    /does not start/,
+  );
   await waitFor(async () => existsSync(join(folder, "starting.json")), 60_000);
   assert.equal(await stopProcess(folder), true);
   await starting;

@@ -21,12 +21,20 @@ const file = join(home, "request.json");
 const noNode = /where this machine reaches/;
 
 async function foldersOf(kind: string, name: string) {
-  const [ours, theirs, stranger] = ["ours", "theirs", "stranger"].map((one) => join(home, name, one)) as [string, string, string];
+  const [ours, theirs, stranger] = ["ours", "theirs", "stranger"].map((one) => join(home, name, one)) as [
+    string,
+    string,
+    string,
+  ];
   const plan = makePlan({ kind, members: ["county", "court"], mayJoin: "health" });
   await createNetwork(ours, plan);
-  await createNetwork(stranger, { ...plan, members: ["court", "health", "police"].map((member) => makeMember({ member, nodes: 1 })) });
+  await createNetwork(stranger, {
+    ...plan,
+    members: ["court", "health", "police"].map((member) => makeMember({ member, nodes: 1 })),
+  });
   cpSync(ours, theirs, { recursive: true });
-  const state = (): string[] => [pathsOf(ours).plan, pathsOf(ours).card("court")].map((one) => readFileSync(one, "utf8"));
+  const state = (): string[] =>
+    [pathsOf(ours).plan, pathsOf(ours).card("court")].map((one) => readFileSync(one, "utf8"));
   const refuses = async (message: RegExp, fingerprint?: string): Promise<void> => {
     const before = state();
     await assert.rejects(acceptMember(ours, file, fingerprint), message);
@@ -45,7 +53,13 @@ for (const kind of ["quorum", "fabric"]) {
     const own = await readJson<{ card: Fields }>(file);
     const card = { ...own.card, nodes: forged.card["nodes"] };
     const moved = makeMember({ member: "court", nodes: 1, hosts: ["elsewhere.invalid"] });
-    for (const change of [{ card }, { card, signature: undefined }, { member: moved }, { made: 2 ** 50 }, { signature: null }]) {
+    for (const change of [
+      { card },
+      { card, signature: undefined },
+      { member: moved },
+      { made: 2 ** 50 },
+      { signature: null },
+    ]) {
       await writeJson(file, { ...own, ...change });
       await refuses(/not signed by the member court/);
     }
@@ -53,7 +67,8 @@ for (const kind of ["quorum", "fabric"]) {
     await refuses(/has another fingerprint/, "0000-1111");
     await assert.rejects(acceptMember(ours, file, fingerprint.toUpperCase().replaceAll("-", " ")), noNode);
     await replaceNode(theirs, "court-1", join(home, "later.json"));
-    await assert.rejects(acceptMember(theirs, file), /out of date/);
+    await assert.rejects(acceptMember(ours, join(home, "later.json")), noNode);
+    await refuses(/out of date/);
   });
 }
 
@@ -63,14 +78,27 @@ test("a signed request names no key or node of another, gets no more nodes, and 
   const asks = async (folder: string, name: string, nodes: MemberCard["nodes"]): Promise<void> => {
     const network = await openFolder(folder);
     const member = { name, nodes: nodes.map((node) => ({ name: node.name, region: "local" })) };
-    await writeRequest(network, member, { chainId: network.plan.settings["chainId"], card: { ...(await cardOf(folder, name)), nodes } }, file);
+    await writeRequest(
+      network,
+      member,
+      { chainId: network.plan.settings["chainId"], card: { ...(await cardOf(folder, name)), nodes } },
+      file,
+    );
   };
   const [county, health] = [(await cardOf(ours, "county")).nodes, (await cardOf(stranger, "health")).nodes];
-  await asks(theirs, "court", county.map((node) => ({ ...node, name: "court-1" })));
+  await asks(
+    theirs,
+    "court",
+    county.map((node) => ({ ...node, name: "court-1" })),
+  );
   await refuses(/names a key that is not its own/);
   await asks(theirs, "court", [...(await cardOf(ours, "court")).nodes, ...health]);
   await refuses(/its request names others/);
-  await asks(stranger, "health", health.map((node) => ({ ...node, name: "county-1" })));
+  await asks(
+    stranger,
+    "health",
+    health.map((node) => ({ ...node, name: "county-1" })),
+  );
   await refuses(/"county-1" is named twice/);
   await asks(stranger, "police", (await cardOf(stranger, "police")).nodes);
   await refuses(/The plan lets health join/);

@@ -9,7 +9,20 @@ import { cpSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, syml
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, before, describe, test } from "node:test";
-import { acceptMember, createNetwork, joinNetwork, makePlan, openFolder, readStatus, removeMember, replaceNode, startNetwork, stopNetwork, type Vote, writeInvitation } from "@attestry/network";
+import {
+  acceptMember,
+  createNetwork,
+  joinNetwork,
+  makePlan,
+  openFolder,
+  readStatus,
+  removeMember,
+  replaceNode,
+  startNetwork,
+  stopNetwork,
+  type Vote,
+  writeInvitation,
+} from "@attestry/network";
 import { eventually } from "../../../ledger/test-kit/chain.ts";
 import { lacksFabric } from "../../../ledger/test-kit/fabric/setting.ts";
 import { ask, findClients } from "../../../network/src/fabric/client.ts";
@@ -35,16 +48,25 @@ describe("a Fabric network", { skip: lacksFabric, timeout: 900_000 }, () => {
   };
   /** So that the chaincode asks no registry. */
   const installLibraries = (folder: string, node: string): void => {
-    const [from, data] = [join(import.meta.dirname, "../../../ledger/chaincode"), at(folder, "nodes", `${node}-chaincode`, "data")];
+    const [from, data] = [
+      join(import.meta.dirname, "../../../ledger/chaincode"),
+      at(folder, "nodes", `${node}-chaincode`, "data"),
+    ];
     mkdirSync(data, { recursive: true });
     symlinkSync(join(from, "node_modules"), join(data, "node_modules"));
     cpSync(join(from, "package-lock.json"), join(data, "installed.json"));
   };
   const channel = async () => readChannel(await findClients(await openFabric(await openFolder(at("county")))));
-  const orderers = async (): Promise<string[]> => [...(await channel()).configuration.consenters.values()].map((one) => one.organisation);
+  const orderers = async (): Promise<string[]> =>
+    [...(await channel()).configuration.consenters.values()].map((one) => one.organisation);
   const counts = ({ votes = [] }: Vote): string[] => votes.map(({ on, given, needed }) => `${on}: ${given}/${needed}`);
-  const problems = async (folder: string) => (await readStatus(at(folder))).flatMap(({ name, problem }) => (problem ? `${name}: ${problem}` : []));
-  const allWell = (folder: string) => eventually(() => problems(folder), (found) => found.length === 0);
+  const problems = async (folder: string) =>
+    (await readStatus(at(folder))).flatMap(({ name, problem }) => (problem ? `${name}: ${problem}` : []));
+  const allWell = (folder: string) =>
+    eventually(
+      () => problems(folder),
+      (found) => found.length === 0,
+    );
 
   before(async () => {
     Object.assign(process.env, env);
@@ -79,10 +101,16 @@ describe("a Fabric network", { skip: lacksFabric, timeout: 900_000 }, () => {
     assert.match((await startNetwork(at("court"))).next ?? "", /yet to accept/);
     const first = await acceptMember(at("county"), request);
     assert.deepEqual(counts(first), ["the orderer court-1: 1/2"]);
-    await eventually(() => startNetwork(at("court")), ({ next }) => next === undefined);
+    await eventually(
+      () => startNetwork(at("court")),
+      ({ next }) => next === undefined,
+    );
     const second = await acceptMember(at("court"), first.ballot ?? "");
     assert.match(second.next ?? "", /another member has to send/);
-    await eventually(() => acceptMember(at("county"), second.ballot ?? ""), ({ decided }) => decided);
+    await eventually(
+      () => acceptMember(at("county"), second.ballot ?? ""),
+      ({ decided }) => decided,
+    );
     assert.deepEqual(await orderers(), ["CountyMSP", "CourtMSP"]);
   });
 
@@ -93,21 +121,35 @@ describe("a Fabric network", { skip: lacksFabric, timeout: 900_000 }, () => {
     const ballot = json(first.ballot ?? "");
     const [one = "", other = ""] = Object.keys(ballot.votes);
     writeFileSync(at("swapped.json"), JSON.stringify({ ...ballot, votes: { [one]: ballot.votes[other] } }));
-    assert.deepEqual(counts(await acceptMember(at("court"), at("swapped.json"))), counts(first), "a signature counts for its own update");
+    assert.deepEqual(
+      counts(await acceptMember(at("court"), at("swapped.json"))),
+      counts(first),
+      "a signature counts for its own update",
+    );
     const second = await acceptMember(at("court"), first.ballot ?? "");
     assert.match(second.next ?? "", /health-1 does not follow the channel yet/);
     assert.equal((await orderers()).length, 2);
-    await eventually(() => startNetwork(at("health")), ({ next }) => next === undefined);
-    await eventually(() => acceptMember(at("court"), second.ballot ?? ""), ({ decided }) => decided);
+    await eventually(
+      () => startNetwork(at("health")),
+      ({ next }) => next === undefined,
+    );
+    await eventually(
+      () => acceptMember(at("court"), second.ballot ?? ""),
+      ({ decided }) => decided,
+    );
     await allWell("health");
     for (const name of ["county", "court", "health"]) assert.deepEqual(readdirSync(at(name, "keys")), [name]);
-    for (const file of [at("invitation.json"), at("health.json"), second.ballot ?? ""]) assert.doesNotMatch(readFileSync(file, "utf8"), /PRIVATE/);
+    for (const file of [at("invitation.json"), at("health.json"), second.ballot ?? ""])
+      assert.doesNotMatch(readFileSync(file, "utf8"), /PRIVATE/);
   });
 
   test("a peer that is down is named at home and by the others, and comes back without its disk", async () => {
     await stopProcess(at("health/nodes/health-1-peer"));
     assert.match((await problems("health")).join(), /health-1: Its peer does not run\. Start it/);
-    await eventually(() => problems("county"), (found) => /^health-1: Your peers do not hear from it/.test(found.join()));
+    await eventually(
+      () => problems("county"),
+      (found) => /^health-1: Your peers do not hear from it/.test(found.join()),
+    );
     rmSync(at("health/nodes/health-1-peer"), { recursive: true });
     await startNetwork(at("health"));
     await allWell("county");
@@ -121,7 +163,10 @@ describe("a Fabric network", { skip: lacksFabric, timeout: 900_000 }, () => {
     assert.deepEqual(await network("upgrade", "court"), { restarted: ["court-1"] });
     const renewed = await openCard(at("county"), "court");
     assert.ok(new X509Certificate(renewed.authority).validToDate > new X509Certificate(old.authority).validToDate);
-    assert.equal(readFileSync(at("court/nodes/court-1/config/msp/signcerts/cert.pem"), "utf8"), renewed.nodes[0]?.orderer);
+    assert.equal(
+      readFileSync(at("court/nodes/court-1/config/msp/signcerts/cert.pem"), "utf8"),
+      renewed.nodes[0]?.orderer,
+    );
 
     await replaceNode(at("court"), "court-1", at("replace.json"));
     await startNetwork(at("court"));
@@ -133,7 +178,10 @@ describe("a Fabric network", { skip: lacksFabric, timeout: 900_000 }, () => {
     if (spawnSync("openssl", ["version"]).error) return t.skip("no openssl to check the revocation list");
     const { authorities = [], revocationLists = [] } = (await channel()).configuration.endorsing.get("CourtMSP") ?? {};
     writeFileSync(at("ca.pem"), String(new X509Certificate(authorities[0] ?? "")));
-    writeFileSync(at("list.pem"), spawnSync("openssl", ["crl", "-inform", "DER"], { input: revocationLists[0] }).stdout);
+    writeFileSync(
+      at("list.pem"),
+      spawnSync("openssl", ["crl", "-inform", "DER"], { input: revocationLists[0] }).stdout,
+    );
     const verdicts = [old, renewed, await openCard(at("county"), "court")].map(({ nodes }) => {
       const check = ["verify", "-crl_check", "-CAfile", at("ca.pem"), "-CRLfile", at("list.pem")];
       return /revoked|OK/.exec(spawnSync("openssl", check, { input: nodes[0]?.peer }).output.join())?.[0];
@@ -141,18 +189,32 @@ describe("a Fabric network", { skip: lacksFabric, timeout: 900_000 }, () => {
     assert.deepEqual(verdicts, ["revoked", "revoked", "OK"]);
   });
 
-  test("status asks for a renewal 60 days ahead", { skip: real !== undefined && "real peers refuse another clock" }, async (t) => {
+  test("status asks for a renewal 60 days ahead", {
+    skip: real !== undefined && "real peers refuse another clock",
+  }, async (t) => {
     t.mock.method(Date, "now", () => performance.timeOrigin + 3600 * 86_400_000);
-    assert.match((await problems("county")).join(), /county-1: Its certificates are valid until .* attestry network renew DIR county/);
+    assert.match(
+      (await problems("county")).join(),
+      /county-1: Its certificates are valid until .* attestry network renew DIR county/,
+    );
   });
 
   test("a member leaves by the signatures of two", async () => {
     const { ballot = "", ...first } = await removeMember(at("county"), "health");
     assert.deepEqual(counts(first), ["orderer 3, of health: 1/2", "health out of the channel: 1/2"]);
     await assert.rejects(removeMember(at("court"), "county", ballot), /not a ballot for county to leave/);
-    assert.deepEqual(await network("remove", "court", "health", "--ballot", ballot), { member: "health", decided: true });
-    await eventually(() => removeMember(at("county"), "health"), ({ decided }) => decided);
-    assert.deepEqual([[...(await channel()).configuration.endorsing.keys()].sort(), await orderers()], Array(2).fill(["CountyMSP", "CourtMSP"]));
+    assert.deepEqual(await network("remove", "court", "health", "--ballot", ballot), {
+      member: "health",
+      decided: true,
+    });
+    await eventually(
+      () => removeMember(at("county"), "health"),
+      ({ decided }) => decided,
+    );
+    assert.deepEqual(
+      [[...(await channel()).configuration.endorsing.keys()].sort(), await orderers()],
+      Array(2).fill(["CountyMSP", "CourtMSP"]),
+    );
     await assert.rejects(acceptMember(at("county"), at("health.json")), /out of date/);
   });
 
@@ -160,10 +222,14 @@ describe("a Fabric network", { skip: lacksFabric, timeout: 900_000 }, () => {
     const notary = await startNotary(t, home, ["--network", at("county"), "--anchor-every", "1"]);
     const read = (path: string) => async () => (await fetch(`${notary.url}/v1/${path}`)).text();
     await eventually(read("status"), (status) => /"configuration":"0x[0-9a-f]{64}"/.test(status));
-    await t.test("and anchors on Fabric's own nodes", { skip: real === undefined && "$ATTESTRY_FABRIC_HOME names no distribution of Fabric" }, async () => {
-      writeFileSync(at("deed.txt"), "deed\n");
-      await notarize(home, notary, "deed.txt");
-      await eventually(read("anchors"), (anchors) => anchors.includes('"final"'));
-    });
+    await t.test(
+      "and anchors on Fabric's own nodes",
+      { skip: real === undefined && "$ATTESTRY_FABRIC_HOME names no distribution of Fabric" },
+      async () => {
+        writeFileSync(at("deed.txt"), "deed\n");
+        await notarize(home, notary, "deed.txt");
+        await eventually(read("anchors"), (anchors) => anchors.includes('"final"'));
+      },
+    );
   });
 });

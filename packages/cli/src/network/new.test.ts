@@ -14,11 +14,21 @@ test("on a terminal, new asks for what the options leave open, and again after a
   const command = '"$PROGRAM" network new n --domain ledger.invalid --may-join Health';
   const env = { ...process.env, PROGRAM: join(import.meta.dirname, "../../bin/attestry") };
   const input = ["hashgraph", "", "", "County Court, police", "2", "east, west", ""].join("\n");
-  const { status, stdout } = spawnSync("script", ["-qec", command, "/dev/null"], { cwd: home, env, input, encoding: "utf8" });
+  const { status, stdout } = spawnSync("script", ["-qec", command, "/dev/null"], {
+    cwd: home,
+    env,
+    input,
+    encoding: "utf8",
+  });
   assert.equal(status, 0, stdout);
   assert.match(stdout, /"hashgraph" is not a kind.*needs a member.*smallest plan/s);
   const { plan } = await openFolder(join(home, "n"));
-  const second = { name: "county-court-2", member: "county-court", region: "west", host: "county-court-2.ledger.invalid" };
+  const second = {
+    name: "county-court-2",
+    member: "county-court",
+    region: "west",
+    host: "county-court-2.ledger.invalid",
+  };
   assert.deepEqual([plan.kind, plan.mayJoin, nodesOf(plan)[1]], ["quorum", ["health"], second]);
 });
 
@@ -29,7 +39,12 @@ test("without a terminal, new names the options that it needs", async (t) => {
 
 test("the portal's form gives files for the targets that need addresses", async () => {
   for (const target of ["kubernetes", "systemd"]) {
-    const archive = await planNetworks(undefined).make({ kind: "fabric", members: ["county-recorder-of-deeds", "court"], nodes: 1, target });
+    const archive = await planNetworks(undefined).make({
+      kind: "fabric",
+      members: ["county-recorder-of-deeds", "court"],
+      nodes: 1,
+      target,
+    });
     assert.ok(gunzipSync(archive).includes("court-1.ledger.internal"));
   }
 });

@@ -48,7 +48,11 @@ function listeningAt(pid: number): string[] {
       return []; // closed meanwhile
     }
   });
-  const rows = ["tcp", "tcp6", "udp", "udp6"].map((table) => `/proc/${pid}/net/${table}`).filter(existsSync).flatMap((file) => readFileSync(file, "utf8").split("\n")).map((row) => row.trim().split(/\s+/));
+  const rows = ["tcp", "tcp6", "udp", "udp6"]
+    .map((table) => `/proc/${pid}/net/${table}`)
+    .filter(existsSync)
+    .flatMap((file) => readFileSync(file, "utf8").split("\n"))
+    .map((row) => row.trim().split(/\s+/));
   const waiting = rows.filter((row) => row[2]?.endsWith(":0000") && own.includes(`socket:[${row[9]}]`));
   return [...new Set(waiting.map((row) => row[1]?.split(":")[0] ?? ""))];
 }
@@ -81,7 +85,8 @@ test("a notary anchors while nodes die, a disk is lost, the network is split, a 
     await notarize(home, notary, `deed-${size}.txt`);
     await eventually(anchors, (all) => all.some((one) => one.size >= size && /included|final/.test(one.state)));
   };
-  const processOf = (node: string): Json => JSON.parse(readFileSync(join(home, "n/nodes", node, "process.json"), "utf8"));
+  const processOf = (node: string): Json =>
+    JSON.parse(readFileSync(join(home, "n/nodes", node, "process.json"), "utf8"));
   const kill = (node: string): void => void process.kill(processOf(node).pid, "SIGKILL");
   if (process.platform === "linux") {
     for (const { name } of nodes) assert.deepEqual(listeningAt(processOf(name).pid), ["0100007F"], "127.0.0.1 alone");
@@ -95,9 +100,15 @@ test("a notary anchors while nodes die, a disk is lost, the network is split, a 
   }
   await anchorOne();
   const split = (await runJson(["network", "status", "n"], { home })).values[0].nodes;
-  assert.deepEqual(split.map(({ problem }: Json) => problem), [null, null, null, "It has no connection to any other node."]);
+  assert.deepEqual(
+    split.map(({ problem }: Json) => problem),
+    [null, null, null, "It has no connection to any other node."],
+  );
   await network("up", "n");
-  await eventually(() => callIpc(alone, "eth_blockNumber"), (height) => Number(height) > split[0].height + 1);
+  await eventually(
+    () => callIpc(alone, "eth_blockNumber"),
+    (height) => Number(height) > split[0].height + 1,
+  );
 
   kill("court-1"); // the notary's own
   await anchorOne();
@@ -114,7 +125,10 @@ test("a notary anchors while nodes die, a disk is lost, the network is split, a 
   const early = await run(["network", "accept", "n", "ours/request.json"], { home });
   assert.match(early.stderr, /health-1 is not connected yet/);
   await Promise.all([network("up", "n"), network("up", "ours"), anchorOne()]);
-  const [accepted] = await Promise.all([network("accept", "n", "ours/request.json", "--fingerprint", fingerprint), anchorOne()]);
+  const [accepted] = await Promise.all([
+    network("accept", "n", "ours/request.json", "--fingerprint", fingerprint),
+    anchorOne(),
+  ]);
   assert.deepEqual(accepted, { member: "health", decided: true });
   const secret = readFileSync(join(home, "ours/keys/health/health-1.key"), "utf8").trim();
   assert.ok(

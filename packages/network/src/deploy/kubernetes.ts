@@ -1,4 +1,7 @@
-/** Kubernetes: a manifest for each member's cluster. Each program has a fixed address, a disk that stays, and keys from secrets. */
+/**
+ * Kubernetes: a manifest for each member's cluster; for one namespace that all share, a trial, where the plan names no hosts. Each
+ * program has a fixed address, a disk that stays, and keys from secrets.
+ */
 import { isIP } from "node:net";
 import type { MadeFiles } from "../kind.ts";
 import type { Configuration, Deployment, Port, Program } from "./deployment.ts";
@@ -16,14 +19,17 @@ import {
 import { monitoringFiles, scrapedOf } from "./monitoring.ts";
 
 export function kubernetesFiles(deployment: Deployment): MadeFiles {
-  const machines = placeNodes(deployment);
+  const isTrial = deployment.nodes.every(({ host }) => host === undefined);
+  const machines = placeNodes(deployment, isTrial ? ({ name }) => name : undefined);
   const folders = [...Map.groupBy(machines, ({ member }) => member)].map(([member, own]) => {
     const programs = own.flatMap((machine) => machine.programs);
     const objects = [
-      ...own.flatMap((machine) => machine.programs.flatMap((program) => objectsOf(program, machine.host))),
+      ...own.flatMap((machine) =>
+        machine.programs.flatMap((program) => objectsOf(program, isTrial ? undefined : machine.host)),
+      ),
       ...aliasesOf(
         deployment,
-        machines.filter((one) => one.member !== member),
+        machines.filter((one) => !isTrial && one.member !== member),
       ).flatMap(nameFor),
     ];
     const keys = programs.flatMap((one) => one.keys.map(({ name, from }) => ({ node: name, from, path: undefined })));
@@ -74,7 +80,8 @@ function portsOf(ports: readonly Port[]): { name: string; port: number; protocol
   );
 }
 
-function objectsOf(program: Program, host: string): object[] {
+/** @param host undefined in a trial */
+function objectsOf(program: Program, host: string | undefined): object[] {
   const { name, product } = program;
   const labels = { "app.kubernetes.io/name": product, "app.kubernetes.io/instance": name };
   const configuration = program.configure(containerPlace(program));
@@ -87,7 +94,7 @@ function objectsOf(program: Program, host: string): object[] {
   const selecting = { selector: labels, publishNotReadyAddresses: true };
   const balancer = {
     type: "LoadBalancer",
-    ...(isIP(host) !== 0 && { loadBalancerIP: host }),
+    ...(isIP(host ?? "") !== 0 && { loadBalancerIP: host }),
     ...selecting,
     ports: open,
   };
@@ -100,8 +107,9 @@ function objectsOf(program: Program, host: string): object[] {
       data: Object.fromEntries(texts),
       ...(others.length > 0 && { binaryData: Object.fromEntries(others) }),
     },
-    ...(firstOpen === undefined ? [] : [service(`${name}-${firstOpen.name}`, balancer)]),
-    service(name, { ...selecting, ports: portsOf(program.ports) }),
+    ...(firstOpen === undefined || host === undefined ? [] : [service(`${name}-${firstOpen.name}`, balancer)]),
+    // In a trial the name gives the pod's own address, which its connections come from.
+    service(name, { ...(host === undefined && { clusterIP: "None" }), ...selecting, ports: portsOf(program.ports) }),
     {
       apiVersion: "networking.k8s.io/v1",
       kind: "NetworkPolicy",

@@ -16,7 +16,8 @@ import { yaml } from "./machines.ts";
 const home = mkdtempSync(join(tmpdir(), "attestry-targets-"));
 after(() => rmSync(home, { recursive: true, force: true }));
 const read = (file: string): string => readFileSync(join(home, file), "utf8");
-const lacks = (program: string): string | false => spawnSync(program, ["--version"]).error !== undefined && `${program} is not installed`;
+const lacks = (program: string): string | false =>
+  spawnSync(program, ["--version"]).error !== undefined && `${program} is not installed`;
 
 function find(pattern: string): string[] {
   const found = globSync(pattern, { cwd: home });
@@ -36,21 +37,38 @@ for (const kind of Object.keys(kinds)) {
   const plan = makePlan({ kind, members: ["county", "court"], regions: ["usgovvirginia", "usgovtexas"] });
   await createNetwork(path, plan);
   await writeFiles(path, "azure", join(home, kind, "azure"), { withNotary: true });
-  await writePlan({ path, plan }, withNodes(plan, (node) => ({ ...node, host: node.name === "county-1" ? "county.invalid" : "192.0.2.2" })));
+  await writePlan(
+    { path, plan },
+    withNodes(plan, (node) => ({ ...node, host: node.name === "county-1" ? "county.invalid" : "192.0.2.2" })),
+  );
   for (const target of ["compose", "kubernetes", "systemd"]) await writeFiles(path, target, join(home, kind, target));
 }
 
 test("only the ports for members are open, and no member's files have a key of another", () => {
   for (const [kind, ports] of Object.entries(kinds)) {
-    const found = (file: string, form: RegExp): string[] => [...new Set([...read(`${kind}/${file}`).matchAll(form)].map(([, port]) => port ?? ""))];
+    const found = (file: string, form: RegExp): string[] => [
+      ...new Set([...read(`${kind}/${file}`).matchAll(form)].map(([, port]) => port ?? "")),
+    ];
     assert.deepEqual(found("compose/court/192.0.2.2/compose.yaml", /- (\d+):\d+/g), ports);
     assert.deepEqual(found("systemd/court/court-1/firewall.nft", /dport (\d+) accept/g), ports);
     assert.deepEqual(found("kubernetes/court/ledger.yaml", /- port: (\d+)/g), ports);
-    assert.deepEqual(found("azure/court/mainTemplate.json", /"Internet"[^}]*"destinationPortRange": "(\d+)"/g), [...ports, "443"]);
-    const files = readdirSync(join(home, kind), { recursive: true, withFileTypes: true }).filter((one) => one.isFile() && one.parentPath.includes("/court"));
+    assert.deepEqual(found("azure/court/mainTemplate.json", /"Internet"[^}]*"destinationPortRange": "(\d+)"/g), [
+      ...ports,
+      "443",
+    ]);
+    const files = readdirSync(join(home, kind), { recursive: true, withFileTypes: true }).filter(
+      (one) => one.isFile() && one.parentPath.includes("/court"),
+    );
     const all = files.map((one) => readFileSync(join(one.parentPath, one.name), "utf8")).join();
     for (const key of find(`networks/${kind}/keys/county/*`)) assert.ok(!all.includes(read(key).trim()), key);
   }
+});
+
+test("a plan without hosts is a trial in one cluster, which opens nothing to the outside", async () => {
+  await createNetwork(join(home, "bare"), makePlan({ kind: "fabric", members: ["county", "court"] }));
+  await writeFiles(join(home, "bare"), "kubernetes", join(home, "cluster"));
+  assert.match(read("cluster/court/ledger.yaml"), /name: court-1-peer\nspec:\n {2}clusterIP: None/);
+  assert.doesNotMatch(read("cluster/court/ledger.yaml"), /LoadBalancer|county-1/);
 });
 
 test("a trial of geth goes on as Besu, and a member's own folder gives the same files", async () => {
@@ -61,7 +79,10 @@ test("a trial of geth goes on as Besu, and a member's own folder gives the same 
 
 test("on Azure a member's machines and addresses stay when another leaves", async () => {
   const network = await openFolder(join(home, "networks/quorum"));
-  await writePlan(network, withNodes(withoutMember(network.plan, "county"), ({ host: _, ...node }) => node));
+  await writePlan(
+    network,
+    withNodes(withoutMember(network.plan, "county"), ({ host: _, ...node }) => node),
+  );
   await writeFiles(network.path, "azure", join(home, "later"), { withNotary: true });
   const [was, is] = ["quorum/azure", "later"].map((folder) => JSON.parse(read(`${folder}/court/mainTemplate.json`)));
   assert.deepEqual([is.resources, is.variables.firstStart], [was.resources, was.variables.firstStart]);
@@ -71,7 +92,9 @@ test("on Azure a member's machines and addresses stay when another leaves", asyn
 test("keys.sh gives the template each key that it asks for", () => {
   for (const kind of ["quorum", "fabric"]) {
     const { nodeKeys, accountKey } = JSON.parse(run("sh", `${kind}/azure/court/keys.sh`, `networks/${kind}`));
-    const asked = [...read(`${kind}/azure/court/mainTemplate.json`).matchAll(/'nodeKeys'\)\['(.+?)'/g)].map(([, name]) => name);
+    const asked = [...read(`${kind}/azure/court/mainTemplate.json`).matchAll(/'nodeKeys'\)\['(.+?)'/g)].map(
+      ([, name]) => name,
+    );
     assert.deepEqual(Object.keys(nodeKeys.value), asked);
     if (kind === "fabric") assert.equal(atob(accountKey.value), read("networks/fabric/keys/court/notary.key"));
     else assert.equal(accountKey.value, read("networks/quorum/keys/court/account.key").trim());
@@ -84,10 +107,21 @@ test("Fabric's form agrees with Azure's published schema", { skip: noSchemas }, 
 
 test("ShellCheck accepts all scripts, those inside Azure's templates too", { skip: lacks("shellcheck") }, () => {
   mkdirSync(join(home, "scripts"));
-  const outer = find("{quorum,fabric}/azure/court/mainTemplate.json").flatMap((file) => Object.values<Schema>(JSON.parse(read(file)).variables));
-  const inner = outer.flatMap((text: string) => [...text.matchAll(/<<'END_OF_FILE'\n(.*?)END_OF_FILE/gs)].map(([, script]) => script));
-  for (const [at, text] of [...outer, ...inner].entries()) if (text.startsWith("#!")) writeFileSync(join(home, `scripts/${at}.sh`), text);
-  run("shellcheck", "--severity=warning", "--exclude=SC2043", ...find("scripts/*"), ...find("{quorum,fabric}/*/court/**/*.sh")); // a loop over one node
+  const outer = find("{quorum,fabric}/azure/court/mainTemplate.json").flatMap((file) =>
+    Object.values<Schema>(JSON.parse(read(file)).variables),
+  );
+  const inner = outer.flatMap((text: string) =>
+    [...text.matchAll(/<<'END_OF_FILE'\n(.*?)END_OF_FILE/gs)].map(([, script]) => script),
+  );
+  for (const [at, text] of [...outer, ...inner].entries())
+    if (text.startsWith("#!")) writeFileSync(join(home, `scripts/${at}.sh`), text);
+  run(
+    "shellcheck",
+    "--severity=warning",
+    "--exclude=SC2043",
+    ...find("scripts/*"),
+    ...find("{quorum,fabric}/*/court/**/*.sh"),
+  ); // a loop over one node
 });
 
 test("systemd accepts the units, and finds them hardened", { skip: lacks("systemd-analyze") }, () => {
@@ -101,9 +135,19 @@ test("systemd accepts the units, and finds them hardened", { skip: lacks("system
 
 test("Prometheus accepts the settings, and raises the alarm when blocks stop", { skip: lacks("promtool") }, () => {
   run("promtool", "check", "config", ...find("*/*/court/**/prometheus.yml"));
-  const firing = (eval_time: string, exp_samples: object[]) => ({ expr: 'count(ALERTS{alertname="LedgerStopped",alertstate="firing"})', eval_time, exp_samples });
+  const firing = (eval_time: string, exp_samples: object[]) => ({
+    expr: 'count(ALERTS{alertname="LedgerStopped",alertstate="firing"})',
+    eval_time,
+    exp_samples,
+  });
   const input_series = [{ series: 'ethereum_blockchain_height{node="court-1"}', values: "0+60x10 600+0x10" }];
-  const tests = [{ interval: "1m", input_series, promql_expr_test: [firing("10m", []), firing("18m", [{ labels: "{}", value: 1 }])] }];
+  const tests = [
+    {
+      interval: "1m",
+      input_series,
+      promql_expr_test: [firing("10m", []), firing("18m", [{ labels: "{}", value: 1 }])],
+    },
+  ];
   writeFileSync(join(home, "alarm.yml"), yaml({ rule_files: find("quorum/systemd/court/**/rules.yml"), tests }));
   run("promtool", "test", "rules", "alarm.yml");
 });

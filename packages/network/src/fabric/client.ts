@@ -2,14 +2,15 @@
  * A member's own node, as its administrator uses it. All calls throw UNAVAILABLE_LEDGER where it gives no answer, and
  * POLICY_LEDGER where it refuses.
  */
+import { X509Certificate } from "node:crypto";
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
-import { AttestryError } from "@attestry/core";
+import { AttestryError, sha256 } from "@attestry/core";
 import { encodeProto } from "@attestry/core/fabric";
 import { pathsOf } from "../folder.ts";
 import { nameOf, usualPorts } from "./addresses.ts";
 import { type Administrator, type Call, openAdministrator, propose, signed } from "./administrator.ts";
-import { hasSameKey } from "./certificates.ts";
+import { hasSameKey, issueCertificate } from "./certificates.ts";
 import { inside } from "./configuration.ts";
 import { type FabricNetwork, type FabricNode, ownNodes } from "./folder.ts";
 import { type FabricNodeCard, keyPath } from "./members.ts";
@@ -100,8 +101,14 @@ export interface LivePeers {
 /** The channel's peers that this one hears from (`discovery/protocol.proto`). */
 export async function readPeers({ peer, administrator, channel }: Client): Promise<LivePeers> {
   const query = encodeProto({ 1: channel, 3: [new Uint8Array()] });
-  const question = encodeProto({ 1: encodeProto({ 1: administrator.identity }), 2: [query] });
-  const answer = await callGrpc(peer, "discovery.Discovery/Discover", signed(administrator, question), quickMs);
+  // A question is bound to its connection by a client certificate, which nobody has to have issued.
+  const { certificate: cert, key } = issueCertificate({ organisation: administrator.organisation, name: "discovery" });
+  const bound = { ...peer, client: { cert, key: String(key.export({ type: "pkcs8", format: "pem" })) } };
+  const question = encodeProto({
+    1: encodeProto({ 1: administrator.identity, 2: sha256(new X509Certificate(cert).raw) }),
+    2: [query],
+  });
+  const answer = await callGrpc(bound, "discovery.Discovery/Discover", signed(administrator, question), quickMs);
   const error = inside(answer, 1, 1).text(1);
   if (error !== "") throw refusal(peer, error);
   const peers = inside(answer, 1, 4)
@@ -124,7 +131,7 @@ export async function broadcast({ orderer }: Client, envelope: Uint8Array): Prom
 
 async function askOrderer({ admin, node }: Client, path: string, form?: FormData): Promise<string | undefined> {
   const client = { cert: node.ordererTls, key: await readFile(admin.keyFile, "utf8") };
-  const { status, body } = await callHttps(admin, client, `/participation/v1/channels${path}`, form);
+  const { status, body } = await callHttps({ ...admin, client }, `/participation/v1/channels${path}`, form);
   if (status === 404 && form === undefined) return undefined;
   if (status < 300) return body;
   throw refusal(admin, body);

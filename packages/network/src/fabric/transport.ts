@@ -16,6 +16,8 @@ export interface Endpoint {
   /** The name that its certificate must have, and the authority of that (PEM). */
   readonly servername: string;
   readonly ca: string;
+  /** The certificate that is shown to it, and its key (PEM). */
+  readonly client?: { readonly cert: string; readonly key: string };
 }
 
 const patienceMs = 60_000;
@@ -40,8 +42,8 @@ export async function callGrpc(
   message: Uint8Array,
   timeoutMs: number = patienceMs,
 ): Promise<Uint8Array> {
-  const { url, servername, ca } = endpoint;
-  const session = connect(url, { servername, ca }).on("error", () => {}); // the stream gets it too
+  const { url, servername, ca, client } = endpoint;
+  const session = connect(url, { ...client, servername, ca }).on("error", () => {}); // the stream gets it too
   const timer = setTimeout(() => session.destroy(new Error("no answer in time")), timeoutMs);
   const headers: IncomingHttpHeaders = {};
   const stream = session.request({
@@ -67,14 +69,13 @@ export async function callGrpc(
   throw refusal(endpoint, decode(String(headers["grpc-message"] ?? `status ${status}`)));
 }
 
-/** A GET, or a POST of the form. @param client PEM @throws UNAVAILABLE_LEDGER */
+/** A GET, or a POST of the form. @throws UNAVAILABLE_LEDGER */
 export async function callHttps(
   endpoint: Endpoint,
-  client: { readonly cert: string; readonly key: string },
   path: string,
   form?: FormData,
 ): Promise<{ readonly status: number; readonly body: string }> {
-  const { url, servername, ca } = endpoint;
+  const { url, servername, ca, client } = endpoint;
   const content = new Response(form);
   const body = await content.bytes();
   const sending = { method: form === undefined ? "GET" : "POST", headers: Object.fromEntries(content.headers) };

@@ -53,7 +53,10 @@ test("Besu itself: a member joins, one leaves, all restart", { skip, timeout: 1_
 test("a stand-in for Besu", { timeout: 300_000 }, async (t) => {
   const { home, path } = await networkOf(t, ["county", "court"]);
   const { cards } = await openCards(await openFolder(path));
-  const chain = await startQbft("besu", cards.map(({ nodes }) => nodes[0]?.validator ?? ""));
+  const chain = await startQbft(
+    "besu",
+    cards.map(({ nodes }) => nodes[0]?.validator ?? ""),
+  );
   t.after(() => chain.close());
   const [url = "", other = ""] = chain.urls.values();
   await fundOnAnvil({ url }, cards[0]?.account ?? "");
@@ -61,8 +64,11 @@ test("a stand-in for Besu", { timeout: 300_000 }, async (t) => {
   const install = (version: string) =>
     standIn(join(home, "besu/bin/besu"), `besu/v${version}/linux-x86_64/openjdk-java-25`, ({ ARGUMENT = "" }) => {
       const settings = readFileSync(ARGUMENT.replace("--config-file=", ""), "utf8");
-      for (const name of ["p2p-interface", "rpc-http-host", "metrics-host"]) assert.ok(settings.includes(`${name}="127.0.0.1"`));
-      const server = createServer((socket) => pipeline(socket, connect(Number(new URL(url).port), "127.0.0.1"), socket, () => {}));
+      for (const name of ["p2p-interface", "rpc-http-host", "metrics-host"])
+        assert.ok(settings.includes(`${name}="127.0.0.1"`));
+      const server = createServer((socket) =>
+        pipeline(socket, connect(Number(new URL(url).port), "127.0.0.1"), socket, () => {}),
+      );
       server.listen(Number(/rpc-http-port=(\d+)/.exec(settings)?.[1]), "127.0.0.1");
       events.push(`start ${version}`);
       return () => {
@@ -98,11 +104,20 @@ test("a stand-in for Besu", { timeout: 300_000 }, async (t) => {
   await t.test("on real machines it changes one node's files, and the next only while all are well", async () => {
     await stopNetwork(path);
     const network = await openFolder(path);
-    await writePlan(network, withNodes(network.plan, (node) => ({ ...node, host: `${node.name}.invalid`, rpc: node.name === "county-1" ? url : other })));
+    await writePlan(
+      network,
+      withNodes(network.plan, (node) => ({
+        ...node,
+        host: `${node.name}.invalid`,
+        rpc: node.name === "county-1" ? url : other,
+      })),
+    );
     await writeFiles(path, "compose", join(home, "out"));
     const { values } = await runJson(["network", "upgrade", path, "--to", "26.9.0"], { home });
     assert.deepEqual(values, [{ node: "county-1", left: ["court-1"] }]);
-    assert.deepEqual((await writeFiles(path, "compose", join(home, "out"))).written, ["county/county-1.invalid/compose.yaml"]);
+    assert.deepEqual((await writeFiles(path, "compose", join(home, "out"))).written, [
+      "county/county-1.invalid/compose.yaml",
+    ]);
     chain.stop([...chain.urls.keys()][0] ?? "");
     await assert.rejects(upgradeNext(path, "26.9.0"), /while county-1 is not well/);
     await assert.rejects(upgradeNext(path, "latest; id"), /not a version/);

@@ -9,7 +9,9 @@ import { createRequire } from "node:module";
 // biome-ignore lint/suspicious/noExplicitAny: the libraries are optional, and so are their types
 export type Message = any;
 
-export const load: (name: string) => Message = createRequire(new URL("../../../server/add-ons/fabric/package.json", import.meta.url));
+export const load: (name: string) => Message = createRequire(
+  new URL("../../../server/add-ons/fabric/package.json", import.meta.url),
+);
 
 export const protos = (): Message => load("@hyperledger/fabric-protos");
 
@@ -64,7 +66,9 @@ export class Channel {
     const [envelope] = common.Block.deserializeBinary(first).getData().getDataList_asU8();
     this.blocks = [first];
     this.#payload = common.Payload.deserializeBinary(common.Envelope.deserializeBinary(envelope).getPayload_asU8());
-    this.#parts = new Map(flatten(common.ConfigEnvelope.deserializeBinary(this.#payload.getData_asU8()).getConfig().getChannelGroup()));
+    this.#parts = new Map(
+      flatten(common.ConfigEnvelope.deserializeBinary(this.#payload.getData_asU8()).getConfig().getChannelGroup()),
+    );
   }
 
   organisations(side = "Application"): string[] {
@@ -80,7 +84,9 @@ export class Channel {
     const { msp } = protos();
     const value = this.#parts.get(`/Groups:Orderer/Groups:${organisation}/Values:MSP`)?.getValue_asU8();
     if (value === undefined) return false;
-    const [root] = msp.FabricMSPConfig.deserializeBinary(msp.MSPConfig.deserializeBinary(value).getConfig_asU8()).getRootCertsList_asU8();
+    const [root] = msp.FabricMSPConfig.deserializeBinary(
+      msp.MSPConfig.deserializeBinary(value).getConfig_asU8(),
+    ).getRootCertsList_asU8();
     return certificate.verify(new X509Certificate(root).publicKey);
   }
 
@@ -91,17 +97,27 @@ export class Channel {
     const content = signed.getConfigUpdate_asU8();
     const signers: Signer[] = signed.getSignaturesList().map((one: Message) => {
       const header = one.getSignatureHeader_asU8();
-      return checkSignature(common.SignatureHeader.deserializeBinary(header).getCreator_asU8(), Buffer.concat([header, content]), one.getSignature_asU8());
+      return checkSignature(
+        common.SignatureHeader.deserializeBinary(header).getCreator_asU8(),
+        Buffer.concat([header, content]),
+        one.getSignature_asU8(),
+      );
     });
     const admins = signers.filter((one) => this.isMember(one) && one.certificate.subject.includes("OU=admin"));
     const update = common.ConfigUpdate.deserializeBinary(content);
     assert.equal(update.getChannelId(), "records");
     const read = new Map(flatten(update.getReadSet()));
     for (const [path, part] of read) assert.equal(part.getVersion(), this.#parts.get(path)?.getVersion(), path);
-    const changed = flatten(update.getWriteSet()).filter(([path, part]) => read.get(path)?.getVersion() !== part.getVersion());
+    const changed = flatten(update.getWriteSet()).filter(
+      ([path, part]) => read.get(path)?.getVersion() !== part.getVersion(),
+    );
     assert.ok(changed.length > 0, "the update changes nothing");
     for (const [path, part] of changed) {
-      assert.deepEqual([part.getVersion(), part.getModPolicy()], [(this.#parts.get(path)?.getVersion() ?? -1) + 1, "Admins"], path);
+      assert.deepEqual(
+        [part.getVersion(), part.getModPolicy()],
+        [(this.#parts.get(path)?.getVersion() ?? -1) + 1, "Admins"],
+        path,
+      );
       if (!this.#parts.has(path)) continue;
       const [, side, own] = /^\/Groups:(\w+)(?:\/Groups:(\w+))?/.exec(path) ?? [];
       const voters = own === undefined ? this.organisations(side) : [own];
@@ -116,19 +132,35 @@ export class Channel {
 
   #checkConsenters(): void {
     const { common, msp } = protos();
-    const policy = common.SignaturePolicyEnvelope.deserializeBinary(this.#parts.get("/Groups:Orderer/Policies:BlockValidation").getPolicy().getValue_asU8());
-    const named = policy.getIdentitiesList().map((one: Message) => text(msp.SerializedIdentity.deserializeBinary(one.getPrincipal_asU8()).getIdBytes_asU8()));
+    const policy = common.SignaturePolicyEnvelope.deserializeBinary(
+      this.#parts.get("/Groups:Orderer/Policies:BlockValidation").getPolicy().getValue_asU8(),
+    );
+    const named = policy
+      .getIdentitiesList()
+      .map((one: Message) => text(msp.SerializedIdentity.deserializeBinary(one.getPrincipal_asU8()).getIdBytes_asU8()));
     const consenters = this.consenters();
-    assert.deepEqual(named, consenters.map((one) => text(one.getIdentity_asU8())));
+    assert.deepEqual(
+      named,
+      consenters.map((one) => text(one.getIdentity_asU8())),
+    );
     assert.equal(policy.getRule().getNOutOf().getN(), [0, 1, 2, 2, 3, 4, 4][consenters.length]);
-    for (const one of consenters) assert.ok(this.isMember({ organisation: one.getMspId(), certificate: new X509Certificate(one.getIdentity_asU8()) }));
+    for (const one of consenters)
+      assert.ok(
+        this.isMember({ organisation: one.getMspId(), certificate: new X509Certificate(one.getIdentity_asU8()) }),
+      );
   }
 
   #append(root: Message): void {
     const { common } = protos();
-    this.#payload.setData(new common.ConfigEnvelope().setConfig(new common.Config().setChannelGroup(root)).serializeBinary());
+    this.#payload.setData(
+      new common.ConfigEnvelope().setConfig(new common.Config().setChannelGroup(root)).serializeBinary(),
+    );
     const envelope = new common.Envelope().setPayload(this.#payload.serializeBinary()).serializeBinary();
-    const header = new common.BlockHeader().setNumber(this.blocks.length).setDataHash(createHash("sha256").update(envelope).digest("base64"));
-    this.blocks.push(new common.Block().setHeader(header).setData(new common.BlockData().addData(envelope)).serializeBinary());
+    const header = new common.BlockHeader()
+      .setNumber(this.blocks.length)
+      .setDataHash(createHash("sha256").update(envelope).digest("base64"));
+    this.blocks.push(
+      new common.Block().setHeader(header).setData(new common.BlockData().addData(envelope)).serializeBinary(),
+    );
   }
 }

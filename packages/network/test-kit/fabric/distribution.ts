@@ -43,12 +43,15 @@ function portOf(address = ""): number {
   return Number(address.split(":")[1]);
 }
 
-const listen = (address?: string, server: Server = createServer((socket) => socket.destroy())): Server => server.listen(portOf(address), "127.0.0.1");
+const listen = (address?: string, server: Server = createServer((socket) => socket.destroy())): Server =>
+  server.listen(portOf(address), "127.0.0.1");
 
 function serveGrpc(address = "", certificate = "", key = ""): Message {
   const grpc = load("@grpc/grpc-js");
   const server = new grpc.Server();
-  const tls = grpc.ServerCredentials.createSsl(null, [{ cert_chain: readFileSync(certificate), private_key: readFileSync(key) }]);
+  const tls = grpc.ServerCredentials.createSsl(null, [
+    { cert_chain: readFileSync(certificate), private_key: readFileSync(key) },
+  ]);
   server.bindAsync(`127.0.0.1:${portOf(address)}`, tls, assert.ifError);
   return server;
 }
@@ -59,106 +62,141 @@ const unary = (answer: (request: Message) => Message) => (call: Message, done: M
 function openEnvelope(envelope: Message): { signer: Signer; payload: Message } {
   const { common } = protos();
   const payload = common.Payload.deserializeBinary(envelope.getPayload_asU8());
-  const creator = common.SignatureHeader.deserializeBinary(payload.getHeader().getSignatureHeader_asU8()).getCreator_asU8();
+  const creator = common.SignatureHeader.deserializeBinary(
+    payload.getHeader().getSignatureHeader_asU8(),
+  ).getCreator_asU8();
   return { payload, signer: checkSignature(creator, envelope.getPayload_asU8(), envelope.getSignature_asU8()) };
 }
 
-const serveOrderer = (world: World): Serve => (settings) => {
-  const { orderer, common } = protos();
-  const get = (name: string): string => settings[`ORDERER_${name}`] ?? "";
-  const node = nodeOf(get("GENERAL_LOCALMSPID"), get("GENERAL_LOCALMSPDIR"), get("FILELEDGER_LOCATION"));
-  const orders = (): boolean =>
-    world.channel.consenters().some((one) => String(one.getPort()) === get("GENERAL_LISTENPORT") && new X509Certificate(one.getIdentity_asU8()).publicKey.equals(node.certificate.publicKey));
-  const server = serveGrpc(`${get("GENERAL_LISTENADDRESS")}:${get("GENERAL_LISTENPORT")}`, get("GENERAL_TLS_CERTIFICATE"), get("GENERAL_TLS_PRIVATEKEY"));
-  const take = (envelope: Message): Message => {
-    try {
-      const { signer, payload } = openEnvelope(envelope);
-      assert.ok(orders() && world.channel.isMember(signer), "channel does not exist");
-      assert.equal(common.ChannelHeader.deserializeBinary(payload.getHeader().getChannelHeader_asU8()).getType(), common.HeaderType.CONFIG_UPDATE);
-      world.channel.update(payload.getData_asU8());
-      return new orderer.BroadcastResponse().setStatus(200);
-    } catch (error) {
-      return new orderer.BroadcastResponse().setStatus(400).setInfo(String(error));
-    }
+const serveOrderer =
+  (world: World): Serve =>
+  (settings) => {
+    const { orderer, common } = protos();
+    const get = (name: string): string => settings[`ORDERER_${name}`] ?? "";
+    const node = nodeOf(get("GENERAL_LOCALMSPID"), get("GENERAL_LOCALMSPDIR"), get("FILELEDGER_LOCATION"));
+    const orders = (): boolean =>
+      world.channel
+        .consenters()
+        .some(
+          (one) =>
+            String(one.getPort()) === get("GENERAL_LISTENPORT") &&
+            new X509Certificate(one.getIdentity_asU8()).publicKey.equals(node.certificate.publicKey),
+        );
+    const server = serveGrpc(
+      `${get("GENERAL_LISTENADDRESS")}:${get("GENERAL_LISTENPORT")}`,
+      get("GENERAL_TLS_CERTIFICATE"),
+      get("GENERAL_TLS_PRIVATEKEY"),
+    );
+    const take = (envelope: Message): Message => {
+      try {
+        const { signer, payload } = openEnvelope(envelope);
+        assert.ok(orders() && world.channel.isMember(signer), "channel does not exist");
+        assert.equal(
+          common.ChannelHeader.deserializeBinary(payload.getHeader().getChannelHeader_asU8()).getType(),
+          common.HeaderType.CONFIG_UPDATE,
+        );
+        world.channel.update(payload.getData_asU8());
+        return new orderer.BroadcastResponse().setStatus(200);
+      } catch (error) {
+        return new orderer.BroadcastResponse().setStatus(400).setInfo(String(error));
+      }
+    };
+    server.addService(orderer.AtomicBroadcastService, {
+      broadcast: (call: Message) =>
+        call.on("data", (one: Message) => call.write(take(one))).on("end", () => call.end()),
+    });
+    const [cert, key, ca] = ["CERTIFICATE", "PRIVATEKEY", "CLIENTROOTCAS"].map((name) =>
+      readFileSync(get(`ADMIN_TLS_${name}`).replace(/^\[|\]$/g, "")),
+    );
+    const admin = createHttps({ cert, key, ca, requestCert: true }, async (request, response) => {
+      if (request.method === "POST" && request.url === "/participation/v1/channels") {
+        const headers = { "content-type": request.headers["content-type"] ?? "" };
+        const form = await new Response(Uint8Array.from(await buffer(request)), { headers }).formData();
+        world.channel ??= new Channel(await (form.get("config-block") as File).bytes());
+        writeFileSync(join(node.disk, "joined"), "", { flag: "wx" });
+        response.writeHead(201).end("{}");
+      } else if (hasJoined(node) && request.url === "/participation/v1/channels/records") {
+        response.end(JSON.stringify({ consensusRelation: orders() ? "consenter" : "follower", status: "active" }));
+      } else response.writeHead(404).end("{}");
+    });
+    const others = [listen(get("ADMIN_LISTENADDRESS"), admin), listen(get("OPERATIONS_LISTENADDRESS"))];
+    return () => {
+      server.forceShutdown();
+      for (const one of others) one.close();
+    };
   };
-  server.addService(orderer.AtomicBroadcastService, {
-    broadcast: (call: Message) => call.on("data", (one: Message) => call.write(take(one))).on("end", () => call.end()),
-  });
-  const [cert, key, ca] = ["CERTIFICATE", "PRIVATEKEY", "CLIENTROOTCAS"].map((name) => readFileSync(get(`ADMIN_TLS_${name}`).replace(/^\[|\]$/g, "")));
-  const admin = createHttps({ cert, key, ca, requestCert: true }, async (request, response) => {
-    if (request.method === "POST" && request.url === "/participation/v1/channels") {
-      const headers = { "content-type": request.headers["content-type"] ?? "" };
-      const form = await new Response(Uint8Array.from(await buffer(request)), { headers }).formData();
-      world.channel ??= new Channel(await (form.get("config-block") as File).bytes());
-      writeFileSync(join(node.disk, "joined"), "", { flag: "wx" });
-      response.writeHead(201).end("{}");
-    } else if (hasJoined(node) && request.url === "/participation/v1/channels/records") {
-      response.end(JSON.stringify({ consensusRelation: orders() ? "consenter" : "follower", status: "active" }));
-    } else response.writeHead(404).end("{}");
-  });
-  const others = [listen(get("ADMIN_LISTENADDRESS"), admin), listen(get("OPERATIONS_LISTENADDRESS"))];
-  return () => {
-    server.forceShutdown();
-    for (const one of others) one.close();
-  };
-};
 
-const servePeer = (world: World): Serve => (settings) => {
-  const { peer, gateway, discovery, common } = protos();
-  const get = (name: string): string => settings[`CORE_PEER_${name}`] ?? "";
-  const node = nodeOf(get("LOCALMSPID"), get("MSPCONFIGPATH"), get("FILESYSTEMPATH"));
-  const server = serveGrpc(get("LISTENADDRESS"), get("TLS_CERT_FILE"), get("TLS_KEY_FILE"));
-  const respond = (signed: Message, endorsers: string[] = []): Message =>
-    new peer.Response().setStatus(200).setPayload(execute(world.channel, node, signed, endorsers));
-  server.addService(peer.EndorserService, {
-    processProposal: unary(async (signed) => {
-      const refuse = (error: unknown) => new peer.Response().setStatus(500).setMessage(String(error));
-      return new peer.ProposalResponse().setResponse(await Promise.try(() => respond(signed)).catch(refuse));
-    }),
-  });
-  const endorsed = new Map<string, Message>();
-  server.addService(gateway.GatewayService, {
-    evaluate: unary((request) => new gateway.EvaluateResponse().setResult(respond(request.getProposedTransaction()))),
-    endorse: unary((request) => {
-      endorsed.set(request.getTransactionId(), request);
-      const header = peer.Proposal.deserializeBinary(request.getProposedTransaction().getProposalBytes_asU8()).getHeader_asU8();
-      const payload = new common.Payload().setHeader(common.Header.deserializeBinary(header)).serializeBinary();
-      return new gateway.EndorseResponse().setPreparedTransaction(new common.Envelope().setPayload(payload));
-    }),
-    submit: unary((request) => {
-      openEnvelope(request.getPreparedTransaction());
-      const asked = endorsed.get(request.getTransactionId());
-      respond(asked.getProposedTransaction(), asked.getEndorsingOrganizationsList());
-      return new gateway.SubmitResponse();
-    }),
-    commitStatus: unary((signed) => {
-      const request = gateway.CommitStatusRequest.deserializeBinary(signed.getRequest_asU8());
-      checkSignature(request.getIdentity_asU8(), signed.getRequest_asU8(), signed.getSignature_asU8());
-      assert.ok(endorsed.has(request.getTransactionId()));
-      return new gateway.CommitStatusResponse();
-    }),
-  });
-  server.addService(discovery.DiscoveryService, { discover: unary((signed) => discover(world, signed)) });
-  const others = [listen(get("CHAINCODELISTENADDRESS")), listen(settings["CORE_OPERATIONS_LISTENADDRESS"])];
-  world.peers.add(node);
-  return () => {
-    world.peers.delete(node);
-    server.forceShutdown();
-    for (const one of others) one.close();
+const servePeer =
+  (world: World): Serve =>
+  (settings) => {
+    const { peer, gateway, discovery, common } = protos();
+    const get = (name: string): string => settings[`CORE_PEER_${name}`] ?? "";
+    const node = nodeOf(get("LOCALMSPID"), get("MSPCONFIGPATH"), get("FILESYSTEMPATH"));
+    const server = serveGrpc(get("LISTENADDRESS"), get("TLS_CERT_FILE"), get("TLS_KEY_FILE"));
+    const respond = (signed: Message, endorsers: string[] = []): Message =>
+      new peer.Response().setStatus(200).setPayload(execute(world.channel, node, signed, endorsers));
+    server.addService(peer.EndorserService, {
+      processProposal: unary(async (signed) => {
+        const refuse = (error: unknown) => new peer.Response().setStatus(500).setMessage(String(error));
+        return new peer.ProposalResponse().setResponse(await Promise.try(() => respond(signed)).catch(refuse));
+      }),
+    });
+    const endorsed = new Map<string, Message>();
+    server.addService(gateway.GatewayService, {
+      evaluate: unary((request) => new gateway.EvaluateResponse().setResult(respond(request.getProposedTransaction()))),
+      endorse: unary((request) => {
+        endorsed.set(request.getTransactionId(), request);
+        const header = peer.Proposal.deserializeBinary(
+          request.getProposedTransaction().getProposalBytes_asU8(),
+        ).getHeader_asU8();
+        const payload = new common.Payload().setHeader(common.Header.deserializeBinary(header)).serializeBinary();
+        return new gateway.EndorseResponse().setPreparedTransaction(new common.Envelope().setPayload(payload));
+      }),
+      submit: unary((request) => {
+        openEnvelope(request.getPreparedTransaction());
+        const asked = endorsed.get(request.getTransactionId());
+        respond(asked.getProposedTransaction(), asked.getEndorsingOrganizationsList());
+        return new gateway.SubmitResponse();
+      }),
+      commitStatus: unary((signed) => {
+        const request = gateway.CommitStatusRequest.deserializeBinary(signed.getRequest_asU8());
+        checkSignature(request.getIdentity_asU8(), signed.getRequest_asU8(), signed.getSignature_asU8());
+        assert.ok(endorsed.has(request.getTransactionId()));
+        return new gateway.CommitStatusResponse();
+      }),
+    });
+    server.addService(discovery.DiscoveryService, { discover: unary((signed) => discover(world, signed)) });
+    const others = [listen(get("CHAINCODELISTENADDRESS")), listen(settings["CORE_OPERATIONS_LISTENADDRESS"])];
+    world.peers.add(node);
+    return () => {
+      world.peers.delete(node);
+      server.forceShutdown();
+      for (const one of others) one.close();
+    };
   };
-};
 
 function discover({ channel, peers }: World, signed: Message): Message {
   const { discovery, gossip, msp } = protos();
   const request = discovery.Request.deserializeBinary(signed.getPayload_asU8());
-  const signer = checkSignature(request.getAuthentication().getClientIdentity_asU8(), signed.getPayload_asU8(), signed.getSignature_asU8());
+  const signer = checkSignature(
+    request.getAuthentication().getClientIdentity_asU8(),
+    signed.getPayload_asU8(),
+    signed.getSignature_asU8(),
+  );
+  assert.equal(
+    request.getAuthentication().getClientTlsCertHash_asU8().length,
+    32,
+    "client didn't send a TLS certificate",
+  );
   assert.ok(channel.isMember(signer) && request.getQueriesList()[0].hasPeerQuery(), "access denied");
   const members = new discovery.PeerMembershipResult();
   const state = new gossip.StateInfo().setProperties(new gossip.Properties().setLedgerHeight(channel.blocks.length));
   const told = new gossip.Envelope().setPayload(new gossip.GossipMessage().setStateInfo(state).serializeBinary());
   const live = [...peers].filter((one) => hasJoined(one) && channel.isMember(one));
   for (const [name, own] of Map.groupBy(live, ({ organisation }) => organisation)) {
-    const identities = own.map((one) => new msp.SerializedIdentity().setMspid(name).setIdBytes(btoa(String(one.certificate))));
+    const identities = own.map((one) =>
+      new msp.SerializedIdentity().setMspid(name).setIdBytes(btoa(String(one.certificate))),
+    );
     const list = identities.map((one) => new discovery.Peer().setIdentity(one.serializeBinary()).setStateInfo(told));
     members.getPeersByOrgMap().set(name, new discovery.Peers().setPeersList(list));
   }
@@ -167,14 +205,23 @@ function discover({ channel, peers }: World, signed: Message): Message {
 
 /** The peer's own chaincodes. */
 function execute(channel: Channel, node: Node, signed: Message, endorsers: readonly string[]): Uint8Array {
-  const { peer, common, lifecycle } = protos();
+  const { peer, common } = protos();
+  const { lifecycle } = peer;
   const proposal = peer.Proposal.deserializeBinary(signed.getProposalBytes_asU8());
   const header = common.Header.deserializeBinary(proposal.getHeader_asU8());
   const about = common.ChannelHeader.deserializeBinary(header.getChannelHeader_asU8());
   const sender = common.SignatureHeader.deserializeBinary(header.getSignatureHeader_asU8());
   const signer = checkSignature(sender.getCreator_asU8(), signed.getProposalBytes_asU8(), signed.getSignature_asU8());
-  assert.equal(about.getTxId(), createHash("sha256").update(sender.getNonce_asU8()).update(sender.getCreator_asU8()).digest("hex"));
-  assert.ok(about.getChannelId() === "" ? signer.organisation === node.organisation : hasJoined(node) && channel.isMember(signer), "access denied");
+  assert.equal(
+    about.getTxId(),
+    createHash("sha256").update(sender.getNonce_asU8()).update(sender.getCreator_asU8()).digest("hex"),
+  );
+  assert.ok(
+    about.getChannelId() === ""
+      ? signer.organisation === node.organisation
+      : hasJoined(node) && channel.isMember(signer),
+    "access denied",
+  );
   const input = peer.ChaincodeProposalPayload.deserializeBinary(proposal.getPayload_asU8()).getInput_asU8();
   const call = peer.ChaincodeInvocationSpec.deserializeBinary(input).getChaincodeSpec();
   const [name, argument, number] = call.getInput().getArgsList_asU8();
@@ -183,7 +230,10 @@ function execute(channel: Channel, node: Node, signed: Message, endorsers: reado
   const result = given && new lifecycle[`${text(name)}Result`]();
   const installed = join(node.disk, "installed");
   const functions: Record<string, () => Message> = {
-    "cscc GetChannels": () => new peer.ChannelQueryResponse().setChannelsList(hasJoined(node) ? [new peer.ChannelInfo().setChannelId("records")] : []).serializeBinary(),
+    "cscc GetChannels": () =>
+      new peer.ChannelQueryResponse()
+        .setChannelsList(hasJoined(node) ? [new peer.ChannelInfo().setChannelId("records")] : [])
+        .serializeBinary(),
     "cscc JoinChain"() {
       assert.ok(Buffer.from(channel.blocks[0] ?? []).equals(argument), "a peer joins with the first block");
       writeFileSync(join(node.disk, "joined"), "", { flag: "wx" });
@@ -191,24 +241,36 @@ function execute(channel: Channel, node: Node, signed: Message, endorsers: reado
     "cscc GetConfigBlock": () => (channel.isMember(signer) ? channel.blocks.at(-1) : assert.fail("access denied")),
     "qscc GetChainInfo": () => new common.BlockchainInfo().setHeight(channel.blocks.length).serializeBinary(),
     "qscc GetBlockByNumber": () => channel.blocks[Number(text(number))],
-    "_lifecycle QueryInstalledChaincodes": () => existsSync(installed) && result.addInstalledChaincodes().setPackageId(readFileSync(installed, "utf8")),
+    "_lifecycle QueryInstalledChaincodes": () =>
+      existsSync(installed) && result.addInstalledChaincodes().setPackageId(readFileSync(installed, "utf8")),
     "_lifecycle InstallChaincode"() {
       const hash = createHash("sha256").update(given.getChaincodeInstallPackage_asU8()).digest("hex");
       writeFileSync(installed, `attestry-anchors_1:${hash}`, { flag: "wx" });
     },
-    "_lifecycle QueryChaincodeDefinitions": () => channel.isCommitted && result.addChaincodeDefinitions().setName("attestry-anchors").setSequence(1).setVersion("1"),
+    "_lifecycle QueryChaincodeDefinitions": () =>
+      channel.isCommitted &&
+      result.addChaincodeDefinitions().setName("attestry-anchors").setSequence(1).setVersion("1"),
     "_lifecycle QueryApprovedChaincodeDefinition": () => assert.ok(channel.approvals.has(node.organisation)),
     "_lifecycle ApproveChaincodeDefinitionForMyOrg"() {
       const id = given.getSource().getLocalPackage().getPackageId();
-      assert.deepEqual([endorsers, id, given.getVersion(), channel.approvals.has(signer.organisation)], [[signer.organisation], readFileSync(installed, "utf8"), "1", false]);
+      assert.deepEqual(
+        [endorsers, id, given.getVersion(), channel.approvals.has(signer.organisation)],
+        [[signer.organisation], readFileSync(installed, "utf8"), "1", false],
+      );
       channel.approvals.set(signer.organisation, id);
     },
-    "_lifecycle CheckCommitReadiness": () => channel.organisations().map((one) => result.getApprovalsMap().set(one, channel.approvals.has(one))),
+    "_lifecycle CheckCommitReadiness": () =>
+      channel.organisations().map((one) => result.getApprovalsMap().set(one, channel.approvals.has(one))),
     "_lifecycle CommitChaincodeDefinition"() {
-      assert.ok(!channel.isCommitted && 2 * endorsers.filter((one) => channel.approvals.has(one)).length > channel.organisations().length);
+      assert.ok(
+        !channel.isCommitted &&
+          2 * endorsers.filter((one) => channel.approvals.has(one)).length > channel.organisations().length,
+      );
       channel.isCommitted = true;
     },
   };
-  const answer = (functions[`${call.getChaincodeId().getName()} ${text(name)}`] ?? assert.fail(`no function ${text(name)}`))();
+  const answer = (
+    functions[`${call.getChaincodeId().getName()} ${text(name)}`] ?? assert.fail(`no function ${text(name)}`)
+  )();
   return result?.serializeBinary() ?? answer ?? new Uint8Array();
 }
