@@ -12,6 +12,7 @@ import type { ServerOptions } from "../../server/src/server.ts";
 import { startTestServer, type TestServer } from "../../server/test-kit/notary.ts";
 import { buildIfNeeded, distFolder } from "../build.ts";
 import { chromiumPath } from "./chromium.ts";
+import { observe } from "./conformance.ts";
 
 const screenshots = join(import.meta.dirname, "../../../.tmp/screenshots");
 const axeSource: string = readFileSync(createRequire(import.meta.url).resolve("axe-core/axe.min.js"), "utf8");
@@ -99,15 +100,24 @@ function watchFaults(page: Page, origin: string): string[] {
 export async function checkAccessibility(page: Page): Promise<void> {
   // Run by the debugger, not by the page: the page's policy lets no foreign script in.
   await page.evaluate(axeSource);
-  const violations = await page.evaluate(async () => {
-    const { axe } = globalThis as unknown as { axe: { run(): Promise<{ violations: AxeViolation[] }> } };
-    return (await axe.run()).violations.map(({ id, nodes }) => `${id}: ${nodes.map(({ html }) => html).join(" ")}`);
+  const { violations, ...criteria } = await page.evaluate(async () => {
+    type Results = Record<"violations" | "passes" | "incomplete", AxeResult[]>;
+    const { violations, passes, incomplete } = await (
+      globalThis as unknown as { axe: { run(): Promise<Results> } }
+    ).axe.run();
+    return {
+      violations: violations.map(({ id, nodes }) => `${id}: ${nodes.map(({ html }) => html).join(" ")}`),
+      passed: passes.flatMap(({ tags }) => tags),
+      undecided: incomplete.flatMap(({ tags }) => tags),
+    };
   });
   assert.deepEqual(violations, []);
+  observe({ by: "axe-core", ...criteria });
 }
 
-interface AxeViolation {
+interface AxeResult {
   readonly id: string;
+  readonly tags: readonly string[];
   readonly nodes: readonly { readonly html: string }[];
 }
 
@@ -142,7 +152,8 @@ export async function screenshot(
 export async function tabTo(page: Page, selector: string, most = 40): Promise<void> {
   for (let stop = 0; stop < most; stop++) {
     await page.keyboard.press("Tab");
-    if (await page.evaluate((wanted) => document.activeElement?.matches(wanted) === true, selector)) return;
+    if (await page.evaluate((wanted) => document.activeElement?.matches(wanted) === true, selector))
+      return observe({ by: "keyboard", passed: ["wcag211", "wcag212"] });
   }
   assert.fail(`the keyboard does not reach ${selector}`);
 }
@@ -156,4 +167,5 @@ export async function checkFocusShows(page: Page): Promise<void> {
     return outlineStyle !== "none" && Number.parseFloat(outlineWidth) >= 2 ? "shows" : focused.outerHTML.slice(0, 200);
   });
   assert.equal(outline, "shows");
+  observe({ by: "keyboard", passed: ["wcag247"] });
 }

@@ -41,7 +41,7 @@ export const folderChecks: Checks<DataFolder> = {
     const exposed = [...plain.map(({ path }) => path), ...[vaultPassphrase, registersPassphrase].filter(fs.existsSync)];
     if (exposed.length === 0) return pass("The keys are encrypted, and their passphrase is elsewhere.");
     const message = `A copy of the folder gives away these secrets: ${exposed.map((path) => basename(path)).join(", ")}.`;
-    return warn(message, "Set a passphrase, and keep it elsewhere (docs/operate.md).");
+    return warn(message, "Set a passphrase, and keep it elsewhere: attestry key replace passphrase.");
   },
 
   async settings({ vaultConfig, portal, agency }) {

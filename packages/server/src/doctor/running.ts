@@ -25,7 +25,7 @@ const certificates = [
   [
     "time-stamps",
     "The time stamp authority's certificate",
-    "Move keys/tsa*.pem away, restart, and publish the new root.",
+    "Run attestry key replace time-stamp, and publish the new root.",
   ],
 ] as const;
 

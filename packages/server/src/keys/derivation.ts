@@ -37,6 +37,6 @@ export function checkScryptAllowed(): void {
   if (!getFips()) return;
   const message =
     "The keys are encrypted with scrypt, which FIPS mode does not allow. " +
-    "Change their passphrase once outside FIPS mode, with ATTESTRY_KDF=pbkdf2 (docs/fips.md).";
+    "Run this once outside FIPS mode: ATTESTRY_KDF=pbkdf2 attestry key replace passphrase (docs/fips.md).";
   throw new AttestryError("USAGE", message);
 }
