@@ -1,19 +1,20 @@
 /** Between proof files and `.tlog-proof` files. The line `extra` holds the proof file, so nothing is lost either way. */
 import { encodeUtf8 } from "../bytes.ts";
 import { asArray, asBytes } from "../cose/cbor.ts";
-import { encodeSign1, parseSign1, type Sign1 } from "../cose/sign1.ts";
+import { encodeSign1, type Sign1 } from "../cose/sign1.ts";
 import { AttestryError } from "../errors.ts";
 import { parseCheckpoint } from "../note/checkpoint.ts";
 import { encodeNote, parseNote } from "../note/note.ts";
 import { label } from "../statement/labels.ts";
 import { parseReceipt, withTreeEvidence } from "../statement/receipt.ts";
+import { parseEnvelope } from "../statement/signed-header.ts";
 import type { TlogProof } from "./proof.ts";
 
 const code = "MALFORMED_PROOF_FILE";
 
 /** With the checkpoint that has the most signatures. @throws MALFORMED_*, NOT_FOUND when the proof has no checkpoint */
 export function toTlogProof(proofFile: Uint8Array): TlogProof {
-  const [best] = receiptsOf(parseSign1(proofFile, code))
+  const [best] = receiptsOf(parseEnvelope(proofFile, code))
     .map(parseReceipt)
     .flatMap(({ index, path, evidence }) =>
       evidence.checkpoint ? { index, path, checkpoint: parseNote(evidence.checkpoint) } : [],
@@ -30,7 +31,7 @@ export function toTlogProof(proofFile: Uint8Array): TlogProof {
  * @throws MALFORMED_* when it is another application's
  */
 export function fromTlogProof({ extra = new Uint8Array(), index, path, checkpoint }: TlogProof): Uint8Array {
-  const sign1 = parseSign1(extra, code);
+  const sign1 = parseEnvelope(extra, code);
   const { origin, size } = parseCheckpoint(checkpoint.text);
   const receipts = receiptsOf(sign1);
   const parsed = receipts.map(parseReceipt);

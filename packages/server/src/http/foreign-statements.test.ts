@@ -16,6 +16,7 @@ import {
   sigStructure,
   verify,
 } from "@attestry/core";
+import { fromTlogProof, toTlogProof } from "../../../core/src/tlog/convert.ts";
 import { issue, pem } from "../../../core/src/x509/test-certificates.ts";
 import {
   bytesOf,
@@ -91,6 +92,7 @@ test("statements of other tools", async (t) => {
     const proof = await bytesOf(await server.fetch(`${path}/proof`));
     const report = await verify({ proof, digest, trust });
     assert.equal(report.verdict, "verified", report.summary);
+    assert.deepEqual(fromTlogProof(toTlogProof(proof)), proof);
     return { path, proof, report, entry: (await (await server.fetch(path)).json()) as Record<string, unknown> };
   }
 
