@@ -50,7 +50,8 @@ function* recordLines({ erased, erasuresUntil, snapshot, hasLeftObjectStore }: R
       ? `  ${one.subject ?? "an upload"}. Record that again: attestry vault erase ${one.object} --order ORDER --purpose TEXT`
       : `  values of record ${one.record} in the register ${one.register}, by order ${one.order}`;
   if (snapshot.isFinal) return;
-  yield `Erasures after ${erasuresUntil} are undone. So are holds, revocations and register steps after ${snapshot.time}. Repeat them.`;
+  yield `Whatever was erased after ${erasuresUntil} is back: erase it again.`;
+  yield "Repeat the holds, revocations and register steps from after the snapshot.";
 }
 
 function* nextLines(result: RestoreResult, { data, database }: RestoreOptions): Generator<string> {

@@ -11,6 +11,7 @@ import {
 } from "@attestry/core/client";
 import { findingsOf, startCopy, startFullNotary } from "../../test-kit/backup.ts";
 import { temporaryFolder } from "../../test-kit/notary.ts";
+import { replaceLogKeys } from "../log/replace-keys.ts";
 import { startServer } from "../server.ts";
 import { backUp } from "./backup.ts";
 import { restore } from "./restore.ts";
@@ -109,6 +110,7 @@ test("the backups of one notary", async (t) => {
       { register: "land", record: "T-1", order: "8".repeat(64) },
     ]);
     assert.equal(registers, false);
+    await assert.rejects(replaceLogKeys({ data: at("earlier") }), /where the log goes on/);
     assert.deepEqual(globSync(at(`earlier/objects/*/${deed.id}*`)), []);
     const copy = await startCopy(t, { data: at("earlier") });
     assert.doesNotMatch(await copy.title("T-1"), /Moreau/);

@@ -10,6 +10,7 @@ import { noteBackup } from "../last-backup.ts";
 import { openKeysToRead } from "../vault/open-keys.ts";
 import { version } from "../version.ts";
 import { copyFolder } from "./copy-folder.ts";
+import { diskError } from "./disk-error.ts";
 import { listErasures } from "./erasures.ts";
 import { isDatabase, listFiles, storeFiles } from "./files.ts";
 import { hasOwnEntries, type KeptLog, openKeptLog } from "./kept-log.ts";
@@ -136,7 +137,7 @@ async function copyWithRecords(options: BackupOptions, copy: string, writer: Wri
   const missing = new Set<string>();
   for (;;) {
     const time = `${new Date().toISOString().slice(0, 19)}Z`;
-    await copyFolder(data, database, copy);
+    await copyFolder(data, database, copy).catch(diskError(dirname(copy)));
     let opening: ReturnType<RecordSource["keys"]> | undefined;
     const keys: RecordSource["keys"] = () => {
       const needed = (): string[] => [...new Set(wholeRecords(copy).map((row) => row.wrapper_id))];

@@ -10,6 +10,7 @@ import { openHighWaterMark } from "../storage/high-water.ts";
 import { syncFolder } from "../storage/sqlite/database.ts";
 import { readVaultConfig } from "../vault/config.ts";
 import { importTables, prepareDatabase } from "./database/copy.ts";
+import { diskError } from "./disk-error.ts";
 import { eraseKeysAgain, eraseValuesAgain, type LaterErasure } from "./erasures.ts";
 import { restoreFiles } from "./files.ts";
 import { openKeptLog } from "./kept-log.ts";
@@ -58,8 +59,9 @@ export interface RestoreResult {
 /** The snapshots of a backup, the oldest first; of a damaged one only the number. @throws as `restore` */
 export async function* readSnapshots(where: BackupPlace): AsyncGenerator<Snapshot | number> {
   const repository = await openRepository(where, "read");
-  for (const number of (await listSnapshots(repository)).reverse())
-    yield (await readSnapshot(repository, number)) ?? number;
+  const numbers = await listSnapshots(repository);
+  if (numbers.length === 0) throw noBackup(where.place);
+  for (const number of numbers.reverse()) yield (await readSnapshot(repository, number)) ?? number;
 }
 
 /**
@@ -67,7 +69,11 @@ export async function* readSnapshots(where: BackupPlace): AsyncGenerator<Snapsho
  * @throws CONFLICT_EXISTS when folder or database are in use; FATAL_CORRUPT when the backup is damaged; USAGE_*,
  * UNAVAILABLE_STORAGE, FATAL_VERSION
  */
-export async function restore(options: RestoreOptions): Promise<RestoreResult> {
+export function restore(options: RestoreOptions): Promise<RestoreResult> {
+  return restoreFolder(options).catch(diskError(options.data));
+}
+
+async function restoreFolder(options: RestoreOptions): Promise<RestoreResult> {
   const { data, database, successor: origin, passphrase } = options;
   if (origin !== undefined) checkOrigin(origin);
   const repository = await openRepository(options, "read");

@@ -17,6 +17,7 @@ import {
   thumbprintUri,
 } from "@attestry/core";
 import { type DataFolder, dataFolder } from "../data-folder.ts";
+import { checkRestored, whyRetired } from "../folder-state.ts";
 import { listKeyFiles, openOrCreateSigner } from "../keys/file-signer.ts";
 import { readPrivateFile, replacePrivateFile, writePrivateFile } from "../keys/private-file.ts";
 import { lockKeys } from "../keys/replace.ts";
@@ -50,6 +51,10 @@ export async function replaceLogKeys(options: ReplaceLogKeysOptions): Promise<Re
   const folder = dataFolder(options.data);
   const isPlanned = options.stolenSince === undefined;
   lockKeys(folder)[Symbol.dispose](); // for its errors: `openLog` takes the lock
+  checkRestored(folder.folder);
+  const retired = whyRetired(folder.folder);
+  if (retired !== undefined)
+    throw new AttestryError("UNAVAILABLE_LOG", `${retired} Replace the keys where the log goes on.`);
   await using opened = new AsyncDisposableStack();
   const { store } = opened.adopt(await openLog(folder, { ...options, mustExist: true }), (log) => log.close());
   if (isPlanned && existsSync(folder.missingCheckpoint)) {

@@ -30,10 +30,10 @@ export interface Repository extends Pick<BackupStore, "list" | "remove">, Pick<B
 /** @throws USAGE_FILE when there is no backup to read, or its keys are elsewhere; as `readKey` */
 export async function openRepository(where: BackupPlace, use: "read" | "write"): Promise<Repository> {
   const { place, keysPlace = place, passphrase, connectionString } = where;
-  if (use === "write" && passphrase === undefined && isAddress(keysPlace))
-    throw new AttestryError("USAGE_PASSPHRASE", "Keys in Blob Storage need a passphrase: --passphrase-file FILE.");
   const data = await openStore(place, connectionString);
   const keys = await openStore(keysPlace, connectionString);
+  if (use === "write" && passphrase === undefined && isAddress(keysPlace))
+    throw new AttestryError("USAGE_PASSPHRASE", "Keys in Blob Storage need a passphrase: --passphrase-file FILE.");
   let key = await readKey(keys, passphrase);
   if (key === undefined && (await data.list("snapshots")).length > 0) {
     const message = `${keysPlace} lacks keys/backup.keyring. Name the place of the backup's keys: --keys PLACE.`;

@@ -1,0 +1,14 @@
+/** A full disk, as the system or SQLite report it. */
+import { AttestryError } from "@attestry/core";
+
+const sqliteFull = 13;
+
+/** For `catch`. @throws UNAVAILABLE_STORAGE for a full disk; other errors unchanged */
+export function diskError(folder: string): (cause: unknown) => never {
+  return (cause) => {
+    const { code, errcode } = cause as { readonly code?: string; readonly errcode?: number };
+    if (code !== "ENOSPC" && code !== "EDQUOT" && errcode !== sqliteFull) throw cause;
+    const message = `The disk of ${folder} is full. Free some space, and run the command again.`;
+    throw new AttestryError("UNAVAILABLE_STORAGE", message, { cause });
+  };
+}
