@@ -9,6 +9,7 @@ import {
   sha256,
   signatureType,
   type Trust,
+  type TrustedLog,
 } from "@attestry/core";
 import { describeGroup, encodeLogList, encodePolicy, groupOf } from "@attestry/core/tlog";
 import { parseCertificate } from "@attestry/core/x509";
@@ -21,6 +22,7 @@ import { dataFolder, optionValue, readBytes, serverUrl, wholeNumber } from "../s
 import { type Output, plain, quoted, writeOut } from "../terminal/output.ts";
 import { type DraftOptions, draftTrustFile } from "../trust/draft.ts";
 import { readTrust } from "../trust/read.ts";
+import { when } from "../verify/report-text.ts";
 
 interface NewOptions extends DraftOptions {
   readonly out: string;
@@ -43,6 +45,7 @@ export function configure(command: Command): void {
     .description("Makes a trust file with the notary's keys, witnesses and ledgers, and says what it left out.")
     .option("--out <file>", "where to write it", "trust.json")
     .option("--force", "replace that file if it exists")
+    .option("--from <file>", "the earlier trust file: keep its logs and ledgers, and all that no option replaces")
     .option("--quorum <n>", "how many of the notary's witnesses must have cosigned (default: more than half)")
     .addOption(
       new Option("--policy <file>", "take witnesses and quorum from this C2SP policy file").conflicts("quorum"),
@@ -136,9 +139,7 @@ function summaryOf(trust: Trust): Record<string, readonly string[]> {
   const subjects = (roots: readonly Uint8Array[] = []): string[] => roots.map((der) => parseCertificate(der).subject);
   const ledgers = (list: Trust["ledgers"] = []): string[] => list.map((one) => `${one.name}: ${describeLedger(one)}`);
   return {
-    logs: trust.logs.map(
-      ({ origin, verifierKeys }) => `${origin} (keys ${verifierKeys.map(({ keyId }) => encodeHex(keyId)).join(", ")})`,
-    ),
+    logs: trust.logs.map(describeLog),
     witnesses: [...new Set(trust.witnesses.map(({ name }) => name))],
     quorum: [describeGroup(groupOf(trust))],
     issuers: trust.acceptEnrolled ? ["everybody whom the log enrols"] : trust.issuers.map(({ issuer }) => issuer),
@@ -152,14 +153,22 @@ function summaryOf(trust: Trust): Record<string, readonly string[]> {
   };
 }
 
+function describeLog({ origin, verifierKeys, lastSize, stolenSince }: TrustedLog): string {
+  const replaced = lastSize === undefined ? "" : `; replaced at size ${lastSize}`;
+  const stolen = stolenSince === undefined ? "" : `; stolen since ${when(stolenSince)}`;
+  return `${origin} (keys ${verifierKeys.map(({ keyId }) => encodeHex(keyId)).join(", ")}${replaced}${stolen})`;
+}
+
 function exported(trust: Trust, { format, contact, perDay }: ExportOptions): string {
+  const unstolen = trust.logs.filter(({ stolenSince }) => stolenSince === undefined); // neither format can tell of a theft
+  if (unstolen.length === 0) throw new AttestryError("USAGE", "The trust file names no log, or only stolen keys.");
   if (format === "policy")
-    return encodePolicy({ ...trust, logs: trust.logs.flatMap(({ verifierKeys }) => verifierKeys) });
+    return encodePolicy({ ...trust, logs: unstolen.flatMap(({ verifierKeys }) => verifierKeys) });
   if (contact === undefined)
     throw new AttestryError("USAGE", "A list of logs requires --contact, such as a mail address.");
   const qpd = wholeNumber(perDay, "--per-day", 1, 2 ** 31 - 1);
   // A list has each origin once, with an Ed25519 key: that of the last generation.
-  const newest = new Map(trust.logs.map((log) => [log.origin, log.verifierKeys]));
+  const newest = new Map(unstolen.map((log) => [log.origin, log.verifierKeys]));
   const logs = [...newest].map(([origin, keys]) => {
     const vkey = keys.find(({ type }) => type === signatureType.ed25519)?.text;
     if (vkey === undefined)

@@ -6,15 +6,18 @@ import {
   encodePemCertificates,
   sha256,
   thumbprintUri,
+  trustFileLogs,
 } from "@attestry/core";
 import type { EnrolledIssuer, NotaryStatus } from "@attestry/core/client";
 import { acceptsLog } from "@attestry/core/tlog";
 import type { Contact } from "../settings/contact.ts";
 import { optionValue, readCertificates, wholeNumber } from "../settings/settings.ts";
+import { readEarlier, withEarlier } from "./earlier.ts";
 import { ledgersOf } from "./ledgers.ts";
 import { readPolicy } from "./read.ts";
 
 export interface DraftOptions {
+  readonly from?: string;
   readonly quorum?: string;
   readonly policy?: string;
   readonly issuers?: boolean;
@@ -34,31 +37,35 @@ export interface Draft {
 export async function draftTrustFile(contact: Contact, options: DraftOptions): Promise<Draft> {
   const { notary, status } = contact;
   await notary.newestCheckpoint();
+  const earlier = readEarlier(options.from);
   const leftOut: string[] = [];
   const issuerRoots = readRoots("--issuer-root", options.issuerRoot);
   const timeStampRoots = readRoots("--time-stamp-root", options.timeStampRoot);
   const enrolled = options.issuers || issuerRoots ? await notary.listIssuers() : [];
   const named = enrolled.filter(({ kind, revokedAt }) => options.issuers && kind === "key" && revokedAt === undefined);
   const roots = (issuerRoots ?? []).map((der) => encodeBase64Url(sha256(der)));
-  leftOut.push(...enrolled.filter((one) => !named.includes(one) && !roots.includes(one.thumbprint)).map(issuerLeftOut));
+  const isKept = ({ kind }: EnrolledIssuer): boolean =>
+    kind === "key" ? !options.issuers && "issuers" in earlier : !issuerRoots && "issuerRoots" in earlier;
+  leftOut.push(
+    ...enrolled
+      .filter((one) => !named.includes(one) && !roots.includes(one.thumbprint) && !isKept(one))
+      .map(issuerLeftOut),
+  );
   for (const { kind, name } of status.anchoring?.places ?? [])
-    if (kind === "authority" && timeStampRoots === undefined)
+    if (kind === "authority" && (timeStampRoots ?? earlier["timeStampRoots"]) === undefined)
       leftOut.push(`The time stamps of ${name} do not count. Add its root with --time-stamp-root.`);
-  const ledgers = await ledgersOf(contact, options.ledgerFile ?? [], leftOut);
+  const ledgers = ledgersOf(status, options.ledgerFile ?? [], earlier, leftOut);
+  const keepsWitnesses = "witnesses" in earlier && (options.policy ?? options.quorum) === undefined;
   const file = {
-    logs: logsOf(status),
-    ...(await witnessesOf(status, options)),
+    logs: trustFileLogs(status),
+    ...(!keepsWitnesses && (await witnessesOf(status, options))),
     issuers: options.issuers ? byName(named) : undefined,
     issuerRoots: issuerRoots?.map((der) => encodePemCertificates([der])),
     revokers: options.revoker,
-    ledgers: ledgers.length > 0 ? ledgers : undefined,
+    ledgers,
     timeStampRoots: timeStampRoots?.map((der) => encodePemCertificates([der])),
   };
-  return { text: `${JSON.stringify(file, null, 2)}\n`, leftOut };
-}
-
-function logsOf({ origin, verifierKeys, receiptKey }: NotaryStatus): object[] {
-  return [{ origin, verifierKeys, receiptKeys: [receiptKey] }];
+  return { text: `${JSON.stringify(withEarlier(file, earlier), null, 2)}\n`, leftOut };
 }
 
 async function witnessesOf(status: NotaryStatus, { policy: path, quorum }: DraftOptions): Promise<object> {
@@ -71,7 +78,9 @@ async function witnessesOf(status: NotaryStatus, { policy: path, quorum }: Draft
   const { witnesses = [] } = status;
   const count = new Set(witnesses.map(({ name }) => name)).size;
   const needed = quorum === undefined ? Math.floor(count / 2) + 1 : wholeNumber(quorum, "--quorum", 0, count);
-  return count === 0 ? {} : { witnesses: witnesses.flatMap(({ verifierKeys }) => verifierKeys), quorum: needed };
+  return count === 0 && quorum === undefined
+    ? {}
+    : { witnesses: witnesses.flatMap(({ verifierKeys }) => verifierKeys), quorum: needed };
 }
 
 function byName(keys: readonly EnrolledIssuer[]): object[] {

@@ -1,17 +1,16 @@
 /** The member `ledgers` of a new trust file. */
 import { AttestryError } from "@attestry/core";
-import type { PlaceSummary } from "@attestry/core/client";
-import type { Contact } from "../settings/contact.ts";
+import type { NotaryStatus, PlaceSummary } from "@attestry/core/client";
 import { readText } from "../settings/settings.ts";
 
 type Entry = Readonly<Record<string, unknown>>;
 
 /**
- * The entries in the files, and those of the notary's other ledgers as far as it shows them.
+ * The entries in the earlier trust file and in the files, and those of the notary's other ledgers as far as it shows them.
  * @param leftOut receives a sentence for each ledger whose anchors will not count
  */
-export async function ledgersOf({ status }: Contact, files: readonly string[], leftOut: string[]): Promise<Entry[]> {
-  const entries = files.flatMap(readEntries);
+export function ledgersOf(status: NotaryStatus, files: readonly string[], earlier: Entry, leftOut: string[]): Entry[] {
+  const entries = [...((earlier["ledgers"] ?? []) as Entry[]), ...files.flatMap(readEntries)];
   for (const place of status.anchoring?.places ?? []) {
     if (place.kind !== "ledger" || entries.some((entry) => isOf(entry, place))) continue;
     const { name, about } = place;

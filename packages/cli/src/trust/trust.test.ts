@@ -49,6 +49,21 @@ test("a new trust file has what its options name, verifies the notary's proofs, 
   assert.equal(existsSync(join(home, "bad.json")), false);
 });
 
+test("--from keeps a predecessor, a theft, and what no option replaces; stolen keys are not exported", async () => {
+  const { verifierKeys, receiptKey } = await readStatus(notary.url);
+  const logs = [
+    { origin: "predecessor", verifierKeys, receiptKeys: [receiptKey], stolenSince: "2020-01-01T00:00:00.000Z" },
+  ];
+  write(
+    "earlier.json",
+    JSON.stringify({ logs, revokers: ["court"], witnesses: [testWitness("w", 1).verifierKey.text] }),
+  );
+  const made = await attestry("trust new --from earlier.json --out next.json --revoker archive", ...place);
+  assert.match(made.logs.join("\n"), /^predecessor .*stolen since 2020.*\nattestry.*stolen since 2020.*$/);
+  assert.deepEqual([made.revokers, made.quorum], [["archive"], ["w"]]);
+  assert.match((await run(["trust", "export", "next.json"], { home })).stderr, /only stolen keys/);
+});
+
 test("a witness learns of the log from a list, the notary of the witness from a policy, and the proof travels as text", async (t) => {
   await attestry("trust new", ...place);
   const list = await run("trust export trust.json --format log-list --contact it --per-day 24".split(" "), { home });

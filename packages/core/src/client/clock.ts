@@ -2,6 +2,7 @@
 import { AttestryError, isAttestryError } from "../errors.ts";
 import { clocksDiffer } from "../verify/not-before.ts";
 import { createStreamingSend, type HttpOptions } from "./http.ts";
+import { createNotaryClient, type NotaryClient, type NotaryClientOptions } from "./notary-client.ts";
 
 /**
  * A notary refuses a time in its future, but not one in its past: recorders register what they signed days ago. So a
@@ -27,4 +28,17 @@ async function readClock(options: HttpOptions): Promise<number> {
     if (isAttestryError(error)) return Number.NaN;
     throw error;
   }
+}
+
+/** As `createNotaryClient`, but while this clock is slow each statement is refused, as the notary does for a fast one. */
+export function createSignerClient(options: NotaryClientOptions): NotaryClient {
+  const notary = createNotaryClient(options);
+  return {
+    ...notary,
+    register: (statements) =>
+      checkClock(options).then(
+        () => notary.register(statements),
+        (error: AttestryError) => statements.map(() => ({ error })),
+      ),
+  };
 }

@@ -11,7 +11,7 @@ export {
   type PortalSession,
 } from "./access-client.ts";
 export type { Registration } from "./answer.ts";
-export { checkClock } from "./clock.ts";
+export { checkClock, createSignerClient } from "./clock.ts";
 export {
   createDeviceClient,
   type DeviceClient,

@@ -76,6 +76,15 @@ test("the verdict waits for every group, and the proven time is that of the last
   assert.equal((await judged(all, parsePolicy(`log ${other}\nquorum none`))).verdict, "untrusted");
 });
 
+test("an exported policy has a key once, although a successor has its predecessor's", () => {
+  const signer = testSigner("EdDSA");
+  const logs = ["old", "new"].map((name) => createNoteSigner(name, signer, signatureType.ed25519).verifierKey);
+  assert.deepEqual(
+    parsePolicy(encodePolicy({ ...policy, logs })).logs.map(({ name }) => name),
+    ["new"],
+  );
+});
+
 test("a mistake in a policy or a trust file's groups is refused with its place", () => {
   for (const [lines, expected] of [
     ["", /has no quorum/],

@@ -11,11 +11,14 @@ export function provenName({ name }: File): string | undefined {
   return /^(.*)\.proof(\.\d+)?$/is.exec(name.normalize("NFC"))?.[1];
 }
 
-/** Whether it starts like a COSE_Sign1 (RFC 9052 §4.2: tag 18, an array of four), or like one that was mailed as base64. */
+/** Whether it starts like a COSE_Sign1 (RFC 9052 §4.2: tag 18, an array of four), or like one that was mailed as base64 or exported as text. */
 export async function beginsLikeProof(file: File): Promise<boolean> {
   try {
     const start = new Uint8Array(await file.slice(0, 128).arrayBuffer());
-    return (start[0] === 0xd2 && start[1] === 0x84) || /^\s*0o[Q-T][\w+/]{20}/.test(decodeSavedText(start, "replace"));
+    return (
+      (start[0] === 0xd2 && start[1] === 0x84) ||
+      /^\s*(c2sp\.org\/tlog-proof@v1\s+extra )?0o[Q-T][\w+/]{20}/.test(decodeSavedText(start, "replace"))
+    );
   } catch {
     return false; // it cannot be read; hashing it will report that
   }

@@ -2,8 +2,10 @@
 import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
 import { isAttestryError, sha256 } from "@attestry/core";
+import { encodeTlogProof, toTlogProof } from "@attestry/core/tlog";
 import { createIssuer, startTestServer, type TestServer } from "../../../server/test-kit/notary.ts";
 import { flipByte, register, relationTo } from "../../test-kit/records.ts";
+import { beginsLikeProof } from "../parts/kinds-of-files.ts";
 import { judge } from "./judge.ts";
 import type { Answer, Pin, Question } from "./question.ts";
 
@@ -161,4 +163,13 @@ test("revokers in the trust file are asked for by name; if that fails, the check
     except(/relatesTo/, () => new Response(null, { status: 404 })),
   );
   assert.deepEqual([kept.outcome, kept.report?.checks.at(-1)?.status, kept.warnings], ["verified", "unknown", []]);
+});
+
+test("a proof verifies as a mail program leaves it, and as it is exported for other tools", async (t) => {
+  const { server, record, hash } = await setUp(t);
+  const { buffer } = record.proof;
+  for (const text of [buffer.toString("base64"), encodeTlogProof(toTlogProof(buffer))]) {
+    assert.ok(await beginsLikeProof(new File([text], "ATT00001.txt")));
+    assert.equal((await judge(question(server, { hash, proof: Buffer.from(text) }))).outcome, "verified");
+  }
 });

@@ -1,6 +1,5 @@
 /** Runs core's `judge()` for the page, and returns its answer with further data for display. */
-
-import { decodeHex, defaultSubject, parseTrustFile, type Report } from "@attestry/core";
+import { decodeHex, decodeSavedProof, defaultSubject, parseTrustFile, type Report } from "@attestry/core";
 import {
   followPin,
   judge as judgeWithNotary,
@@ -18,10 +17,11 @@ const patience = 10_000;
 
 /** Never throws for what a file, a proof or a notary holds. @throws MALFORMED_TRUST_FILE; USAGE_FILE when the file cannot be read any more */
 export async function judge(
-  { notary, hash, file: content, proof, link, trust }: Question,
+  { notary, hash, file: content, proof: saved, link, trust }: Question,
   send?: typeof fetch,
   onRead?: (bytes: number) => void,
 ): Promise<Answer> {
+  const proof = saved && decodeSavedProof(saved);
   const file = trust.file === undefined ? undefined : parseTrustFile(trust.file);
   const reaching = reachNotary({ url: notary, timeout: patience, ...(send && { fetch: send }) });
   let pins: readonly Pin[] = trust.pins;

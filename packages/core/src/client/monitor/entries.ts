@@ -64,7 +64,11 @@ export function createEntryReader(log: ServedLog, trust: Trust, observed: Observ
     if (mayHaveKey(issuer, key, trust)) return examined;
     return {
       ...examined,
-      problem: finding("alarm", "issuer", `names ${issuer}, and is signed with a key that is not theirs: ${key}`),
+      problem: finding(
+        "alarm",
+        "issuer",
+        `names ${issuer}, and is signed with another key than the one known for that name: ${key}`,
+      ),
     };
   }
 

@@ -2,7 +2,7 @@
 import { decodeUtf8, encodeHex, encodeUtf8 } from "../../bytes.ts";
 import { sha256 } from "../../crypto/index.ts";
 import { isAttestryError } from "../../errors.ts";
-import { checkNote, parseNote } from "../../note/note.ts";
+import { checkNote, maxSignatures, parseNote } from "../../note/note.ts";
 import { describeGroup, groupOf, satisfies, type WitnessRule } from "../../note/quorum.ts";
 import { parseVerifierKey, type VerifierKey } from "../../note/vkey.ts";
 import { maxNoteLength } from "../../statement/evidence.ts";
@@ -44,7 +44,12 @@ export async function gatherCosigned(
   }
   if (seen.length === 0)
     observed.notCovered.push("Whether others are shown a different log: no witness answered directly.");
-  for (const size of new Set(status.witnesses?.map(({ lastSize }) => lastSize).filter((size) => size > 0))) {
+  for (const size of new Set(
+    status.witnesses
+      ?.slice(0, maxSignatures)
+      .map(({ lastSize }) => lastSize)
+      .filter((size) => size > 0),
+  )) {
     try {
       for (const note of (await source.proofOf(size - 1)).receipts.flatMap(({ evidence }) => evidence.checkpoint ?? []))
         seen.push({

@@ -9,7 +9,7 @@ import {
   type Statement,
   signStatement,
 } from "@attestry/core";
-import { collectEntries, createNotaryClient, type EntrySummary, maxLookedUp } from "@attestry/core/client";
+import { collectEntries, createSignerClient, type EntrySummary, maxLookedUp } from "@attestry/core/client";
 import { checkKeys, trustFrom } from "../../verify/trust.ts";
 import { trustInput } from "../../verify/trust-store.ts";
 
@@ -19,7 +19,7 @@ export interface Amendment {
   readonly content?: { readonly digest: Uint8Array; readonly contentType?: string } | undefined;
 }
 
-const notary = createNotaryClient({
+const notary = createSignerClient({
   url: location.origin,
   checkKeys: (shown) => checkKeys(shown, trustFrom(trustInput())),
 });

@@ -369,3 +369,14 @@ test("without a sign-in or enrolment the page says what to do", async (t) => {
   assert.equal(await page.locator(".file-drop").count(), 0);
   await checkAccessibility(page);
 });
+
+test("a device whose clock is a day slow registers nothing", async (t) => {
+  if ((await openBrowser(t)) === undefined) return;
+  const { server, page } = await enter(t);
+  await enrol(page);
+  const { size } = server.notary.status.head;
+  await page.clock.setFixedTime(Date.now() - 86_400_000);
+  await drop(page, testFile("late.pdf", randomBytes(10)));
+  await state(page, "late.pdf").getByText("clock is wrong").waitFor();
+  assert.equal(server.notary.status.head.size, size);
+});

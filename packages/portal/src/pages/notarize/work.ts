@@ -3,7 +3,7 @@
  * looks at other pages of the portal, and the page shows them when it is opened again.
  */
 import { encodeBase64Url, encodeHex } from "@attestry/core";
-import { createNotaryClient, createVaultClient, type VaultClient } from "@attestry/core/client";
+import { createSignerClient, createVaultClient, type VaultClient } from "@attestry/core/client";
 import { hashFile } from "../../hash/hash-file.ts";
 import { fetchAs, fetchSession, may, type Session } from "../../session.ts";
 import { checkKeys, trustFrom } from "../../verify/trust.ts";
@@ -78,7 +78,7 @@ function startWork({ key, issuer, journal, session: own }: WorkPlace): Running {
           key,
           issuer,
           journal,
-          notary: createNotaryClient({ url: location.origin, checkKeys: (shown) => checkKeys(shown, trust()) }),
+          notary: createSignerClient({ url: location.origin, checkKeys: (shown) => checkKeys(shown, trust()) }),
           keeper: keeper ?? noKeeper,
           trust,
           hash,

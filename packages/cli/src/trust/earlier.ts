@@ -1,0 +1,42 @@
+/** `trust new --from`: what a new trust file keeps of the one before it. */
+import { isDeepStrictEqual } from "node:util";
+import { readText } from "../settings/settings.ts";
+import { readTrust } from "./read.ts";
+
+interface LogEntry {
+  readonly origin: string;
+  readonly receiptKeys: readonly string[];
+  readonly stolenSince?: string;
+}
+
+/** A trust file as JSON. */
+export type Members = Readonly<Record<string, unknown>>;
+
+/** @throws USAGE, USAGE_FILE */
+export function readEarlier(path: string | undefined): Members {
+  if (path === undefined) return {};
+  readTrust(path, `--from ${path}`);
+  return JSON.parse(readText(path));
+}
+
+/** The new members; the earlier ones where there are none; and all logs and ledgers, which old proofs name. */
+export function withEarlier(file: Members, earlier: Members): Members {
+  const given = Object.fromEntries(Object.entries(file).filter(([, value]) => value !== undefined));
+  const [logs = [], earlierLogs = []] = [file, earlier].map((one) => one["logs"] as LogEntry[] | undefined);
+  const shareKey = (a: LogEntry, b: LogEntry): boolean => a.receiptKeys.some((key) => b.receiptKeys.includes(key));
+  const kept = earlierLogs.filter((log) => !logs.some((now) => now.origin === log.origin && shareKey(now, log)));
+  // A successor has its predecessor's keys, so a theft concerns both. No notary can take one back.
+  const withTheft = (log: LogEntry): object => {
+    const thefts = [...earlierLogs, ...logs].flatMap((other) => (shareKey(other, log) && other.stolenSince) || []);
+    return { ...log, stolenSince: thefts.sort((a, b) => Date.parse(a) - Date.parse(b))[0] };
+  };
+  const ledgers = [earlier, file]
+    .flatMap((one) => one["ledgers"] ?? [])
+    .filter((ledger, at, all) => all.findIndex((other) => isDeepStrictEqual(other, ledger)) === at);
+  return {
+    ...earlier,
+    ...given,
+    logs: [...kept, ...logs].map(withTheft),
+    ledgers: ledgers.length > 0 ? ledgers : undefined,
+  };
+}
