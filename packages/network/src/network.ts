@@ -1,7 +1,7 @@
 /** What `attestry network` does with a network of any kind: makes it, starts it, stops it, lets members come and go. */
 import { existsSync } from "node:fs";
 import { readFile } from "node:fs/promises";
-import { AttestryError } from "@attestry/core";
+import { AttestryError, decodeSavedText } from "@attestry/core";
 import { checkClock, checkDisk } from "./checks.ts";
 import { createFolder, listNodeFolders, type NetworkFolder, pathsOf } from "./folder.ts";
 import type { MemberAccess, StartedNetwork } from "./kind.ts";
@@ -22,7 +22,7 @@ export async function openFolder(path: string): Promise<NetworkFolder> {
   if (!existsSync(file)) {
     throw new AttestryError("NOT_FOUND", `${path} holds no network. Make one: attestry network new ${path} …`);
   }
-  const network = { path, plan: parsePlan(await readFile(file, "utf8"), file) };
+  const network = { path, plan: parsePlan(decodeSavedText(await readFile(file), "replace"), file) };
   await kindOf(network.plan.kind).check(network);
   return network;
 }

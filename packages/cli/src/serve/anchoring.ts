@@ -1,7 +1,7 @@
 /** The options of `attestry up` for anchoring, and the ledgers and authorities that they name. */
 import { mkdir, readFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
-import { AttestryError, isAttestryError } from "@attestry/core";
+import { AttestryError, decodeSavedText, isAttestryError } from "@attestry/core";
 import type { BridgeOptions } from "@attestry/ledger/corda";
 import type { EvmAccount } from "@attestry/ledger/evm";
 import type { LedgerConfig } from "@attestry/server";
@@ -99,9 +99,10 @@ export async function readBridge(text: string): Promise<BridgeOptions> {
   if (at < 1 || at === text.length - 1)
     throw new AttestryError("USAGE", `--corda takes URL=TOKEN_FILE, not "${text}".`);
   const file = text.slice(at + 1);
-  const content = await readFile(file, "utf8").catch((cause: unknown) => {
+  const bytes = await readFile(file).catch((cause: unknown) => {
     throw new AttestryError("NOT_FOUND", `${file} cannot be read. It holds the token of the Corda bridge.`, { cause });
   });
+  const content = decodeSavedText(bytes, "replace");
   const [token = "", tlsRoots] = content.split(/(-----BEGIN .*)/s);
   return { url: nodeUrl(text.slice(0, at)), token: token.trim(), tlsRoots };
 }

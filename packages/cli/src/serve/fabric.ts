@@ -1,7 +1,7 @@
 /** The file that `--fabric` names: which channel, through which peer, and as whom. */
 import { readFile } from "node:fs/promises";
 import { dirname, resolve } from "node:path";
-import { AttestryError } from "@attestry/core";
+import { AttestryError, decodeSavedText } from "@attestry/core";
 import type { FabricLedgerSettings } from "@attestry/server";
 
 const members = ["peer", "channel", "chaincode", "organisation", "certificate", "key"] as const;
@@ -39,9 +39,10 @@ export async function readChannelFile(path: string): Promise<FabricLedgerSetting
 }
 
 async function readText(path: string, cure: string): Promise<string> {
-  return readFile(path, "utf8").catch((cause: unknown) => {
+  const bytes = await readFile(path).catch((cause: unknown) => {
     throw new AttestryError("NOT_FOUND", `${path} cannot be read. ${cure}`, { cause });
   });
+  return decodeSavedText(bytes, "replace");
 }
 
 function parse(text: string): Readonly<Record<string, unknown>> | undefined {
