@@ -2,7 +2,6 @@ import assert from "node:assert/strict";
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
-import { createKeyFile } from "@attestry/server/keys";
 import { run, startNotary, temporaryHome } from "../../test-kit/program.ts";
 
 const config = join(import.meta.dirname, "../../../../.nodes/fips/openssl.cnf");
@@ -26,10 +25,16 @@ test("in FIPS mode a notary with encrypted keys registers and stores; its data o
   assert.match(audit.stdout, /^✓ No inconsistencies.* 1 stored object/);
 });
 
-test("in FIPS mode keys under scrypt are refused with the cure", { skip }, async (t) => {
+test("in FIPS mode keys under scrypt are refused, and the named cure works", { skip }, async (t) => {
   const home = temporaryHome(t);
-  await createKeyFile(join(home, "notary/keys/log-es256.pem"), { passphrase: env.ATTESTRY_PASSPHRASE });
-  assert.match((await run(up, { home, env })).stderr, /encrypted with scrypt.*ATTESTRY_KDF=pbkdf2/);
+  const outside = { ...env, OPENSSL_CONF: "" };
+  await (await startNotary(t, home, ["--no-ledger"], outside)).stop();
+  assert.match((await run(up, { home, env })).stderr, /scrypt.*ATTESTRY_KDF=pbkdf2 attestry key replace passphrase/);
+  writeFileSync(join(home, "next"), "another long passphrase");
+  const replace = ["key", "replace", "passphrase", "--data", "notary", "--new-passphrase-file", "next"];
+  const { code, stderr } = await run(replace, { home, env: { ...outside, ATTESTRY_KDF: "pbkdf2" } });
+  assert.equal(code, 0, stderr);
+  await startNotary(t, home, ["--no-ledger", "--passphrase-file", "next"], env);
 });
 
 test("in FIPS mode without a provider the start says so, and creates nothing", async (t) => {
