@@ -175,6 +175,7 @@ export {
   selectMarks,
   startOf,
 } from "./recording/recording.ts";
+export { maxRenewals, type RenewalHash, type RenewalRule } from "./renewal/rule.ts";
 export { decodeSavedText } from "./saved-text.ts";
 export { type Evidence, encodeEvidence, parseEvidence } from "./statement/evidence.ts";
 export {

@@ -72,6 +72,7 @@ async function describe({ statement, evidence, receipts, later }: ProofFile): Pr
     ...(evidence.chain && { certificates: evidence.chain.map(describeCertificate) }),
     ...(evidence.checkpointAfter && { checkpointAfter: describeCheckpoint(evidence.checkpointAfter) }),
     receipts: await Promise.all(receipts.map(describeReceipt)),
+    ...(evidence.renewals && { renewals: (await import("../renew/describe.ts")).describeRenewals(evidence.renewals) }),
     later: later.map(describeLater),
   };
 }
@@ -86,6 +87,7 @@ async function describeReceipt({ claims, size, index, path, algorithm, evidence 
     algorithm,
     ...(receiptKey && { receiptKey: thumbprintUri(keyThumbprint(receiptKey)) }),
     verifierKeys,
+    ...(evidence.keyChanges && { keyChanges: evidence.keyChanges.length }),
     hashesInPath: path.length,
     ...(checkpoint === undefined ? {} : { checkpoint: describeCheckpoint(checkpoint) }),
     anchors: await Promise.all(anchors.map(describeAnchor)),
@@ -168,6 +170,7 @@ const labels: Readonly<Record<string, string>> = {
   treeSize: "tree size",
   receiptKey: "receipt key",
   verifierKeys: "verifier keys",
+  keyChanges: "key changes",
   hashesInPath: "hashes in path",
   timeStamps: "time stamps",
   chainId: "chain",

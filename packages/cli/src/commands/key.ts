@@ -7,6 +7,7 @@ import {
   encodeBase64Url,
   encodeCoseKey,
   isAttestryError,
+  keysFingerprint,
   keyThumbprint,
   type PublicKey,
   thumbprintUri,
@@ -135,7 +136,13 @@ async function listKeys(options: Options, output: Output): Promise<ExitCode> {
   const folder = join(dataFolder(options.data), "keys");
   const { listKeyFiles } = await loadKeys();
   const keys = await listKeyFiles(folder);
+  const isReplaced = existsSync(join(folder, "log.changes"));
+  const log = isReplaced
+    ? await (await import("@attestry/server/replace-keys")).readLogHistory(dataFolder(options.data))
+    : undefined;
+  const fingerprint = log && keysFingerprint(log);
   output.value({
+    fingerprint,
     keys: keys.map(({ path, encrypted, publicKey }) => ({ path, encrypted, ...(publicKey && keyJson(publicKey)) })),
   });
   if (keys.length === 0) output.line(`There is no key in ${plain(folder)}. Create one: attestry key new`);
@@ -144,6 +151,7 @@ async function listKeys(options: Options, output: Output): Promise<ExitCode> {
     if (publicKey === undefined) output.line("  has no readable public key");
     else printKey(publicKey, output);
   }
+  if (fingerprint !== undefined) output.line(`Fingerprint of the log's keys: ${fingerprint}`);
   return 0;
 }
 

@@ -149,6 +149,7 @@ function summaryOf(trust: Trust): Record<string, readonly string[]> {
     registers: ledgers(trust.registers),
     timeStampRoots: subjects(trust.timeStampRoots),
     cameraRoots: subjects(trust.cameraRoots),
+    renewals: (trust.renewals ?? []).map(({ before }) => `from before ${new Date(before * 1000).toISOString()}`),
     evidence: (trust.evidence ?? []).map(({ name }) => name),
   };
 }

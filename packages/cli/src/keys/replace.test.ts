@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { cpSync, existsSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { type TestContext, test } from "node:test";
-import { trustFileLogs, verify } from "@attestry/core";
+import { sha256, trustFileLogs, verify } from "@attestry/core";
 import { createRegisterClient } from "@attestry/core/client";
 import { anvilAccountKey, fundOnAnvil, startAnvil } from "@attestry/ledger";
 import { createAccount, deployContract } from "@attestry/ledger/evm";
@@ -61,6 +61,7 @@ test("the log's keys: pins and trust files follow a planned change, and a finger
   await server.close();
 
   const { fingerprint } = await replace(0, "log", "--stolen-since", "2020-01-01");
+  assert.equal((await attestry(0, "key", "list", "--data", data)).fingerprint, fingerprint);
   assert.ok(!existsSync(planned.previousKey));
   server = await startTestServer(t, { data });
   assert.match((await citizen(1, "verify", "old")).warnings[0], /count as stolen.*attestry key accept/);
@@ -115,6 +116,16 @@ test("the log's keys on the local ledger: anchors' and registers' contracts foll
   const server = await start();
   await awaitAnchor(server);
   assert.equal((await sellTitle(server)).state, "registered");
+  const { pdf, proof } = await createRegisterClient({ url: server.url, token: server.token }).extract("land", "1");
+  const extract = { proof, digest: sha256(pdf) };
+  assert.equal((await verify({ ...extract, trust: trustIn(first.notary) })).verdict, "verified");
+  const trust = trustIn(server.notary);
+  const logs = trust.logs.map((log) => ({ ...log, stolenSince: 0 }));
+  assert.equal(
+    (await verify({ ...extract, trust: { ...trust, logs } })).verdict,
+    "untrusted",
+    "it does not look forged",
+  );
   await server.close();
   assert.deepEqual(await Array.fromAsync(auditData({ data })), []);
 });

@@ -1,10 +1,12 @@
 /** Merges an old proof file into a fresh one of the same entry, so that no evidence is lost. */
 import {
+  AttestryError,
   decodeCbor,
   encodeHex,
   encodeProofFile,
   equalBytes,
   isAttestryError,
+  maxRenewals,
   type ProofFile,
   parseNote,
   parseProofFile,
@@ -45,7 +47,12 @@ export function hasMore(fresh: ProofFile, old: ProofFile): boolean {
 
 function mergeRenewals(old: ProofFile, fresh: ProofFile): Uint8Array[] {
   const added = renewalsBeyond(fresh.evidence.renewals, old.evidence.renewals);
-  return [...added, ...renewalsBeyond(old.evidence.renewals, added)];
+  const all = [...added, ...renewalsBeyond(old.evidence.renewals, added)];
+  if (all.flatMap(withInner).length <= maxRenewals) return all;
+  throw new AttestryError(
+    "POLICY_TOO_LARGE",
+    `The proof stays as it is: it would have more than ${maxRenewals} renewals.`,
+  );
 }
 
 /** Those that are not among the known ones, nor inside one of them. */

@@ -3,6 +3,7 @@
  * out of stolen ones, whose signature says nothing about who made the next.
  */
 
+import { equalBytes } from "../bytes.ts";
 import { parseThumbprintUri, thumbprintUri } from "../cose/key.ts";
 import { AttestryError } from "../errors.ts";
 import { parseVerifierKey } from "../note/vkey.ts";
@@ -12,7 +13,8 @@ import { type Generation, generationsOf, type KeyHistory, readKeyHistory } from 
 import { isInUse } from "./pins.ts";
 
 /** The trust after these changes; the same where they start from no trusted keys. */
-export function followKeys(trust: Trust, history: KeyHistory): Trust {
+export function followKeys(given: Trust, history: KeyHistory): Trust {
+  const trust = withAllThefts(given);
   if (history.earlierKeys === undefined) return trust;
   const { origin } = history;
   const generations = generationsOf(history);
@@ -27,7 +29,20 @@ export function followKeys(trust: Trust, history: KeyHistory): Trust {
   const basis = `${start.basis}, by way of the log's signed key changes`;
   const { isNamedByProof } = start;
   const added = isOpen ? later.map((one) => ({ ...trustedLog({ ...one, origin }, basis), isNamedByProof })) : [];
-  return { ...trust, logs: [...marked, ...added] };
+  return withAllThefts({ ...trust, logs: [...marked, ...added] });
+}
+
+/** Keys that were stolen are so under every name: a successor log has those of its predecessor. */
+export function withAllThefts(trust: Trust): Trust {
+  if (trust.logs.every(({ stolenSince }) => stolenSince === undefined)) return trust;
+  const logs = trust.logs.map((log) => {
+    const isOwn = (key: Uint8Array): boolean => log.receiptKeys.some((own) => equalBytes(own, key));
+    const thefts = trust.logs.flatMap(({ receiptKeys, stolenSince = [] }) =>
+      receiptKeys.some(isOwn) ? stolenSince : [],
+    );
+    return thefts.length === 0 ? log : { ...log, stolenSince: Math.min(...thefts) };
+  });
+  return { ...trust, logs };
 }
 
 /** The key changes that a proof carries. @throws as `checkKeyChanges` */

@@ -11,7 +11,7 @@ import {
   renewalToBeSigned,
   type Seal,
 } from "./renewal.ts";
-import { asRenewalHash, type RenewalHash } from "./rule.ts";
+import { asRenewalHash, maxRenewals, type RenewalHash } from "./rule.ts";
 import { hashFunctions, renewalLeaf, renewalRoot } from "./tree.ts";
 
 export interface CheckedRenewal {
@@ -24,9 +24,6 @@ export interface CheckedRenewal {
   /** Names of the keys that signed it. */
   readonly keys: readonly string[];
 }
-
-/** In one proof file, those inside others included. */
-const maxRenewals = 32;
 
 /**
  * Every line of renewals of which each covers the next, so the newest first. Algorithms that this version does not know

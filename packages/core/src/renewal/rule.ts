@@ -5,6 +5,9 @@ import { parsePemCertificates } from "../x509/pem.ts";
 export const renewalHashes = ["SHA3-512", "SHA-512"] as const;
 export type RenewalHash = (typeof renewalHashes)[number];
 
+/** In one proof file, those inside others included. */
+export const maxRenewals = 32;
+
 export interface RenewalRule {
   /** Seconds since 1970: a renewal counts if it was made before then. */
   readonly before: number;

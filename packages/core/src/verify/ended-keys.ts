@@ -27,7 +27,7 @@ export function checkEndedKeys({ size }: Receipt, log: TrustedLog, times: readon
 }
 
 /** For a receipt by other keys than the trusted ones, when all of those were stolen. */
-export function unconfirmedKeys({ origin }: TrustedLog): AttestryError {
+export function unconfirmedKeys({ origin, stolenSince }: TrustedLog): AttestryError {
   const message = `The trusted keys of the log ${origin} were stolen, so they cannot vouch for the keys of this proof. Ask the log's operator for the fingerprint of its new keys: attestry key accept.`;
-  return new AttestryError("VERIFY_UNTRUSTED", message, { data: { origin } });
+  return new AttestryError("VERIFY_UNTRUSTED", message, { data: { origin, stolenSince } });
 }

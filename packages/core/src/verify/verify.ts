@@ -4,7 +4,7 @@
  */
 
 import { type AttestryError, isAttestryError } from "../errors.ts";
-import { followKeys, readProofKeys } from "../log-keys/follow.ts";
+import { followKeys, readProofKeys, withAllThefts } from "../log-keys/follow.ts";
 import { leafHash } from "../merkle/hash.ts";
 import type { SegmentsReport } from "../recording/differences.ts";
 import { type ProofFile, parseProofFile } from "../statement/proof-file.ts";
@@ -175,7 +175,7 @@ interface Examined {
 /** All checks but those of the content and of later statements. */
 async function examineProof(proof: ProofFile, given: Trust): Promise<Examined> {
   // A later statement, or a source, may be under newer keys than the proof that it comes with.
-  const trust = (await readProofKeys(proof).catch(() => [])).reduce(followKeys, given);
+  const trust = (await readProofKeys(proof).catch(() => [])).reduce(followKeys, withAllThefts(given));
   const target = leafHash(proof.statement.entry);
   // Signature checks take the time, so the issuer's runs beside the log's.
   const [{ issuerKey, signature, key }, ...trees] = await Promise.all([
@@ -218,6 +218,9 @@ async function standingOf(later: ProofFile, trust: Trust): Promise<Standing> {
   const common = { origin: tree?.origin, index: tree?.receipt.index ?? -1, broken: checks.find(isBroken) };
   const detail = (failed[0] ?? lacking[0])?.detail ?? "";
   if (lacking.length === 0) return { status: "proven", detail, ...common };
+  // What stolen keys signed may be true, and must not look forged.
+  if (failed[0]?.evidence?.["stolenSince"] !== undefined && !common.broken)
+    return { status: "open", detail, ...common };
   if (tree?.included !== true || failed.some(isRefuting)) return { status: "refuted", detail, ...common };
   return { status: failed.length === 0 ? "open" : "unvouched", detail, ...common };
 }

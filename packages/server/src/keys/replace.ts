@@ -1,16 +1,19 @@
 /** Replaces the keys of a stopped notary that it creates by itself when their files are missing. */
+
 import { existsSync } from "node:fs";
 import { rename, rm } from "node:fs/promises";
 import { join } from "node:path";
 import { AttestryError, isAttestryError, type PublicKey } from "@attestry/core";
 import { openSqliteAccessStore } from "../access/sqlite-store.ts";
 import { type DataFolder, dataFolder, openAdminToken } from "../data-folder.ts";
+import { checkRestored } from "../folder-state.ts";
 import { lockFolder } from "../storage/sqlite/database.ts";
 import { readPublicKey } from "./file-signer.ts";
 import { keepOwnKeys, readOwnKeys } from "./own-keys.ts";
 
 /** Keeps a notary from starting meanwhile. @throws USAGE for a folder without keys, CONFLICT_LOCKED while it runs */
 export function lockKeys({ folder, keys }: DataFolder): Disposable {
+  checkRestored(folder);
   if (!existsSync(keys))
     throw new AttestryError("USAGE", `There are no keys in ${folder}. Name the notary's folder: --data DIR.`);
   try {

@@ -70,7 +70,9 @@ async function openStore(
   const signer = createHeadSigner(store.origin, keys);
   if (head !== undefined)
     await signer.checkCurrent(head).catch((error) => {
-      throw isAttestryError(error) && error.code === "VERIFY_SIGNATURE" ? otherKeys(error) : error;
+      throw isAttestryError(error) && ["VERIFY_SIGNATURE", "VERIFY_UNTRUSTED"].includes(error.code)
+        ? otherKeys(error)
+        : error;
     });
   await checkLastChange(store, signer);
   return { store, signer };
@@ -93,7 +95,7 @@ function noLog({ folder }: DataFolder): AttestryError {
 }
 
 function otherKeys(cause: AttestryError): AttestryError {
-  const message = `${cause.message} If they were replaced, copy the newest folder keys/ here (docs/keys.md).`;
+  const message = `${cause.message} If the log's keys were replaced, copy the newest folder keys/ here (docs/keys.md).`;
   return new AttestryError(cause.code, message, { cause });
 }
 

@@ -1,9 +1,10 @@
 /** The log's keys are replaced. A thief is played by a copy of the notary's folder from before. */
-import { setTimeout as sleep } from "node:timers/promises";
+
 import assert from "node:assert/strict";
 import { cpSync, existsSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { type TestContext, test } from "node:test";
+import { setTimeout as sleep } from "node:timers/promises";
 import {
   checkKeyChanges,
   followKeys,
@@ -34,6 +35,7 @@ import {
 } from "../../test-kit/notary.ts";
 import { auditData } from "../audit/data-folder.ts";
 import { createNotary } from "../create-notary.ts";
+import { retire } from "../folder-state.ts";
 import { openSqliteStore } from "../storage/sqlite/log-store.ts";
 import { startWitness } from "../witness/server.ts";
 import { createEarlierHeads } from "./earlier-heads.ts";
@@ -187,6 +189,8 @@ test("after a theft nothing follows by itself, and old proofs count by way of th
   const accepted = parseTrustFile(JSON.stringify({ logs: trustFileLogs(keys) }));
   const verdicts = await Promise.all([fresh, old, forged].map((one) => verdict(one, accepted)));
   assert.deepEqual(verdicts, ["verified", "untrusted", "untrusted"]);
+  const successor = accepted.logs.map((log) => ({ ...log, origin: "successor.example" }));
+  assert.equal(await verdict(forged, { ...trust, logs: [...trust.logs, ...successor] }), "untrusted");
   assert.deepEqual((await judged(old, server, { ...pin, ...keys })).said, ["verified"]);
   assert.deepEqual((await judged(forged, server, { ...pin, ...keys })).said, ["untrusted"]);
   assert.deepEqual(await findings(data), []);
@@ -260,6 +264,9 @@ test("an interrupted change is finished or forgotten, and keys and log of differ
   for (const name of names) cpSync(file(data, name), file(unwritten, `${name}.next`));
   assert.equal(await keyOf(unwritten), pin.receiptKey);
   assert.notEqual((await replaceLogKeys({ data: unwritten })).receiptKey, keys.receiptKey);
+
+  await retire(unwritten, "It has moved.");
+  await assert.rejects(replaceLogKeys({ data: unwritten }), refusal("UNAVAILABLE_LOG"));
 
   for (const name of names) cpSync(file(data, name), file(before, name));
   await assert.rejects(keyOf(before), /which this copy of the log lacks/);

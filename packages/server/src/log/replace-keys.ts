@@ -17,7 +17,7 @@ import {
   thumbprintUri,
 } from "@attestry/core";
 import { type DataFolder, dataFolder } from "../data-folder.ts";
-import { checkRestored, whyRetired } from "../folder-state.ts";
+import { whyRetired } from "../folder-state.ts";
 import { listKeyFiles, openOrCreateSigner } from "../keys/file-signer.ts";
 import { readPrivateFile, replacePrivateFile, writePrivateFile } from "../keys/private-file.ts";
 import { lockKeys } from "../keys/replace.ts";
@@ -51,7 +51,6 @@ export async function replaceLogKeys(options: ReplaceLogKeysOptions): Promise<Re
   const folder = dataFolder(options.data);
   const isPlanned = options.stolenSince === undefined;
   lockKeys(folder)[Symbol.dispose](); // for its errors: `openLog` takes the lock
-  checkRestored(folder.folder);
   const retired = whyRetired(folder.folder);
   if (retired !== undefined)
     throw new AttestryError("UNAVAILABLE_LOG", `${retired} Replace the keys where the log goes on.`);
@@ -68,8 +67,16 @@ export async function replaceLogKeys(options: ReplaceLogKeysOptions): Promise<Re
   const index = await appendChange(folder, store, options);
   await finishKeyChange(folder.keys, store);
   if (!isPlanned) await forgetStolen(folder, previousKey);
-  const { changes = [] } = await readLogPublicKeys(folder.keys);
-  return { ...(keyHistoryOf(changes) as KeyHistory), index, previousKey: isPlanned ? previousKey : undefined };
+  return {
+    ...((await readLogHistory(folder.folder)) as KeyHistory),
+    index,
+    previousKey: isPlanned ? previousKey : undefined,
+  };
+}
+
+/** Undefined where no log's keys were replaced. Needs no passphrase. @throws as `readLogPublicKeys` */
+export async function readLogHistory(data: string): Promise<KeyHistory | undefined> {
+  return keyHistoryOf((await readLogPublicKeys(dataFolder(data).keys)).changes ?? []);
 }
 
 /** @returns the index of its entry */

@@ -1,0 +1,29 @@
+/** What a proof's renewals say, unchecked, for `attestry inspect`. */
+import { isAttestryError, maxRenewals, parseProofFile } from "@attestry/core";
+import { parseRenewal, parseSeal, renewalKeyName } from "@attestry/core/renewal";
+
+type Described = string | Record<string, string | number | readonly string[]>;
+
+/** Each is followed by those inside it. */
+export function describeRenewals(renewals: readonly Uint8Array[]): Described[] {
+  const described: Described[] = [];
+  const waiting = renewals.slice(0, maxRenewals);
+  for (let bytes = waiting.shift(); bytes !== undefined && described.length < maxRenewals; bytes = waiting.shift()) {
+    try {
+      const { proof, content, seal } = parseRenewal(bytes);
+      const { hash, time, signatures, timeStamps } = parseSeal(seal);
+      described.push({
+        hash,
+        time: new Date(time * 1000).toJSON() ?? time,
+        covers: content === undefined ? "the proof" : "the proof and the file",
+        keys: signatures.map(renewalKeyName),
+        timeStamps: timeStamps.length,
+      });
+      waiting.unshift(...(parseProofFile(proof).evidence.renewals?.slice(0, maxRenewals) ?? []));
+    } catch (error) {
+      if (!isAttestryError(error)) throw error;
+      described.push(`cannot be read: ${error.message}`);
+    }
+  }
+  return described;
+}
