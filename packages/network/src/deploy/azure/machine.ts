@@ -150,6 +150,7 @@ export function configureScript(
   ]);
   return `#!/bin/bash
 set -eu
+umask 022
 cloud-init status --wait >/dev/null || true
 mkdir -p ${[...new Set(Object.keys(files).map(dirname))].join(" ")}
 ${[...Object.entries(files).map(([path, content]) => writeFile(path, content)), ...units].join("")}systemctl daemon-reload
