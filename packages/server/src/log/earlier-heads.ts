@@ -24,22 +24,37 @@ export interface EarlierHeads {
   withCosignatures(head: CurrentHead, kept: Uint8Array): Uint8Array;
 }
 
+/** The proofs of a batch ask for the same few heads. */
+const maxRemembered = 256;
+
 export function createEarlierHeads(signer: HeadSigner, reader: LogReader): EarlierHeads {
   const last = signer.keyChanges.at(-1);
+  const recent = new Map<number, Promise<CurrentHead>>(); // by size
+
+  async function sign(head: SignedHead): Promise<CurrentHead> {
+    const { size, rootHash } = last as KeyChange;
+    const path = await reader.consistencyPath(head.size, size);
+    try {
+      await signer.check(head);
+      // The old signatures alone would let their thief, with access to the storage, have any tree signed.
+      checkConsistency({ size1: head.size, root1: head.rootHash, size2: size, root2: rootHash, path });
+    } catch (cause) {
+      const message = `The stored head of size ${head.size} is damaged. Run attestry audit.`;
+      throw new AttestryError("FATAL_CORRUPT", message, { cause });
+    }
+    return { ...head, ...(await signer.sign(head)) };
+  }
+
   return {
     has: ({ size }) => last !== undefined && size <= last.size,
-    async signAgain(head) {
-      const { size, rootHash } = last as KeyChange;
-      const path = await reader.consistencyPath(head.size, size);
-      try {
-        await signer.check(head);
-        // The old signatures alone would let their thief, with access to the storage, have any tree signed.
-        checkConsistency({ size1: head.size, root1: head.rootHash, size2: size, root2: rootHash, path });
-      } catch (cause) {
-        const message = `The stored head of size ${head.size} is damaged. Run attestry audit.`;
-        throw new AttestryError("FATAL_CORRUPT", message, { cause });
-      }
-      return { ...head, ...(await signer.sign(head)) };
+    signAgain(head) {
+      const known = recent.get(head.size);
+      if (known !== undefined) return known;
+      if (recent.size >= maxRemembered) recent.clear();
+      const signed = sign(head);
+      recent.set(head.size, signed);
+      signed.catch(() => recent.delete(head.size));
+      return signed;
     },
     withCosignatures(head, kept) {
       try {
