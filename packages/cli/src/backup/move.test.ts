@@ -5,15 +5,15 @@ import { DatabaseSync } from "node:sqlite";
 import { type TestContext, test } from "node:test";
 import { parseReceipt } from "@attestry/core";
 import { createRegisterClient } from "@attestry/core/client";
-import { findingsOf, startCopy, startFullNotary } from "../../../test-kit/backup.ts";
-import { temporaryFolder } from "../../../test-kit/notary.ts";
-import { postgresForTests } from "../../../test-kit/postgres/server.ts";
-import { sqlServerForTests } from "../../../test-kit/sqlserver/server.ts";
-import type { Notary } from "../../notary.ts";
-import { backUp } from "../backup.ts";
-import { restore } from "../restore.ts";
-import { mostRows } from "./statements.ts";
-import { movedFiles } from "./tables.ts";
+import { findingsOf, startCopy, startFullNotary } from "../../../server/test-kit/backup.ts";
+import { temporaryFolder } from "../../../server/test-kit/notary.ts";
+import { postgresForTests } from "../../../server/test-kit/postgres/server.ts";
+import { sqlServerForTests } from "../../../server/test-kit/sqlserver/server.ts";
+import type { Notary } from "@attestry/server";
+import { backUp, restore } from "@attestry/server/backup";
+import { run } from "../../test-kit/program.ts";
+import { mostRows } from "../../../server/src/backup/database/statements.ts";
+import { movedFiles } from "../../../server/src/backup/database/tables.ts";
 
 /** The rows of every table, and the names of indexes and triggers. */
 function contentOf(folder: string): Record<string, string[]> {
@@ -41,11 +41,12 @@ async function moveThereAndBack(t: TestContext, database: string): Promise<void>
   const [place, there, back] = [join(home, "backup"), { data: join(home, "there"), database }, join(home, "back")];
   await server.close();
   await backUp({ data: server.data, place, isFinal: true });
-  await restore({ place, ...there });
+  const named = ["--data", there.data, "--database", database];
+  assert.equal((await run(["restore", "--from", place, ...named], { home })).code, 0);
   assert.ok(!existsSync(join(there.data, "log.db")));
   await assert.rejects(restore({ place, data: back, database }), /has a log already/);
 
-  await backUp({ place, ...there });
+  assert.equal((await run(["backup", "--to", place, ...named], { home })).code, 0);
   await restore({ place, data: back });
   const before = contentOf(server.data);
   assert.ok((before["log.db look_up"]?.length ?? 0) > mostRows, "more than one page");
