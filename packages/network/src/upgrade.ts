@@ -5,13 +5,14 @@ import { listNodeFolders, nodeOfFolder, pathsOf, writePlan } from "./folder.ts";
 import { openFolder, startNetwork } from "./network.ts";
 import { checkVersion, nodesOf, withNodes } from "./plan.ts";
 import { runningProcess, stopProcess } from "./process.ts";
-import { readStatus } from "./status.ts";
+import { type NodeStatus, readStatus } from "./status.ts";
 import { waitFor } from "./wait.ts";
 
 /** @throws CONFLICT_INCOMPLETE */
-async function checkWell(path: string): Promise<void> {
-  const ill = (await readStatus(path)).find(({ healthy }) => !healthy);
-  if (ill === undefined) return;
+async function checkWell(path: string): Promise<NodeStatus[]> {
+  const nodes = await readStatus(path);
+  const ill = nodes.find(({ healthy }) => !healthy);
+  if (ill === undefined) return nodes;
   throw new AttestryError(
     "CONFLICT_INCOMPLETE",
     `No further node is changed while ${ill.name} is not well. ${ill.problem}`,
@@ -38,13 +39,16 @@ export async function restartNodes(path: string, tell?: (node: string) => void):
       "No node runs on this machine. For nodes on machines of their own, name the version: --to VERSION",
     );
   }
-  await checkWell(path);
+  const before = await checkWell(path);
+  // Other members' nodes take a while to dial again, and the network needs them when the next one stops.
+  const isBack = ({ healthy, peers }: NodeStatus, at: number): boolean =>
+    healthy && (peers ?? 0) >= Math.min(before[at]?.peers ?? 0, before.length - 1);
   await startNetwork(path); // it checks the new programs, before any node stops
   const restarted: string[] = [];
   for (const [node, parts] of running) {
     for (const part of parts) await stopProcess(folderOf(part));
     await startNetwork(path);
-    const isWell = await waitFor(async () => (await readStatus(path)).every(({ healthy }) => healthy), 180_000);
+    const isWell = await waitFor(async () => (await readStatus(path)).every(isBack), 180_000);
     if (!isWell) await checkWell(path);
     if ((await runningProcess(folderOf(node))) === undefined) continue; // a former member's
     restarted.push(node);

@@ -89,7 +89,11 @@ export async function accept(
   await writeJson(pathsOf(network.path).card(member.name), replaced.length === 0 ? card : { ...card, replaced });
   const { access, voters, howToConnect } = await open();
   const connected = new Set((await Promise.all(voters.map((voter) => voter.peers()))).flat());
-  const missing = card.nodes.find(({ id }) => !connected.has(id));
+  // A newcomer whose nodes are voted in votes on the rest itself, and no node is its own peer.
+  const validators = (await voters[0]?.validators()) ?? [];
+  const missing = card.nodes.find(
+    ({ id, validator }) => !connected.has(id) && !validators.includes(validator.toLowerCase()),
+  );
   if (missing !== undefined) return { decided: false, next: `${missing.name} is not connected yet. ${howToConnect}` };
   // What they replace is away already, and with one validator fewer the others need fewer votes: so it goes first.
   const former = replaced.map((validator) => ({ name: `${member.name}'s former node`, validator }));

@@ -14,15 +14,13 @@ import { formatPlan, type Plan } from "../plan.ts";
 import { makePlan } from "../read-plan.ts";
 import { readStatus } from "../status.ts";
 
-const members = ["county", "court", "police"];
-
 function withAddress(plan: Plan, member: string, rpc: string): Plan {
   const add = (one: Plan["members"][number]) => ({ ...one, nodes: one.nodes.map((node) => ({ ...node, rpc })) });
   return { ...plan, members: plan.members.map((one) => (one.name === member ? add(one) : one)) };
 }
 
 /** A folder for each member, with its own keys alone, and the address of its own node. */
-async function startConsortium(t: TestContext, program: Program) {
+async function startConsortium(t: TestContext, program: Program, members = ["county", "court", "police"]) {
   const folder = mkdtempSync(join(tmpdir(), "attestry-quorum-"));
   let chain: QbftChain | undefined;
   t.after(async () => {
@@ -93,3 +91,19 @@ for (const program of ["besu", "goquorum"] as const) {
     assert.deepEqual(status.map(({ name }) => name), ["county-1", "court-1", "police-1", "health-1"]); // biome-ignore format: one line
   });
 }
+
+test("after a lone founder, the newcomer gives the last vote", { timeout: 120_000 }, async (t) => {
+  const { chain, at } = await startConsortium(t, "besu", ["county"]);
+  const [invitation, request, url = ""] = [at("invitation.json"), at("request.json"), ...chain.urls.values()];
+  await writeInvitation(at("county"), invitation);
+  await joinNetwork({ invitation, request, path: at("court"), member: "court", nodes: 1 });
+  const { account, nodes } = await readJson<MemberCard>(pathsOf(at("court")).card("court"));
+  await fundOnAnvil({ url }, account);
+  chain.connected.add(nodes[0]?.id ?? "");
+  const { votes } = await acceptMember(at("county"), request);
+  assert.deepEqual(votes, [{ on: "court's right to anchor", given: 1, needed: 2 }]);
+  chain.connected.clear(); // its node is not its own peer
+  const { plan } = await openFolder(at("court"));
+  await writeWhole(pathsOf(at("court")).plan, formatPlan(withAddress(plan, "court", url)));
+  assert.equal((await acceptMember(at("court"), request)).decided, true);
+});
