@@ -21,7 +21,7 @@ import { addAuditMetrics } from "./metrics/metrics.ts";
 import { addOperationMetrics } from "./metrics/operation.ts";
 import type { Notary, NotaryOptions } from "./notary.ts";
 import { openRegisters } from "./registers/open.ts";
-import { releaseReserve } from "./storage/reserve.ts";
+import { adjustReserve } from "./storage/reserve.ts";
 import { openTimeStampAuthority } from "./tsa/open.ts";
 import { openVault } from "./vault/open.ts";
 
@@ -93,7 +93,7 @@ export async function startServer(options: ServerOptions): Promise<RunningServer
   const agency = options.agency ?? readAgency(folder.agency);
   checkRestored(folder.folder);
   await using opening = new AsyncDisposableStack();
-  opening.defer(await releaseReserve(folder.folder));
+  await adjustReserve(folder.folder);
   const notary = opening.adopt(await createNotary(options), (one) => one.close());
   const adminToken = await openAdminToken(folder.adminToken);
   const isProxied = options.trustProxy !== undefined && options.trustProxy !== false;

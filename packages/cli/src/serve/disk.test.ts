@@ -70,6 +70,8 @@ test("a notary starts and answers look-ups on a full disk; read-only snapshots c
   fill();
   checkAudit("notary");
 
+  await (await disk.up(data)).stop();
+  fill();
   const { url, stop } = await disk.up(data);
   fill();
   const headers = { authorization: `Bearer ${readFileSync(join(disk.path, "notary/admin.token"), "utf8").trim()}` };

@@ -150,6 +150,7 @@ test("the audit names each kind of tampering in each database file", async (t) =
   const data = await usedNotary(t);
   assert.deepEqual(globSync("*.db", { cwd: data }).sort(), Object.keys(tamperings).sort());
   rmSync(join(data, "keys/vault.passphrase")); // an auditor needs no secret for any of these
+  rmSync(join(data, "reserve")); // not worth copying
   assert.equal(await audit(data), "");
   for (const [file, kinds] of Object.entries(tamperings)) {
     for (const [change, says] of kinds) {

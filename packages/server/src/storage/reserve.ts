@@ -1,18 +1,26 @@
 /**
- * Disk space for the next start. SQLite needs some to open a database, even to read it, and gives that back when the
- * notary stops. The file `reserve` holds it meanwhile, so that the notary starts and serves on a full disk.
+ * Disk space for starts on a full disk. SQLite needs some to open a database, even to read it. The file `reserve` gives
+ * up one portion at each such start, since whatever filled the disk takes all that is freed.
  */
 import { randomBytes } from "node:crypto";
-import { rm, writeFile } from "node:fs/promises";
+import { statSync } from "node:fs";
+import { appendFile, statfs, truncate } from "node:fs/promises";
 import { join } from "node:path";
 
 /** Each database needs 32 KiB. */
-const reserveBytes = 512 * 1024;
+const portion = 384 * 1024;
+const whole = 5 * portion;
 
-/** Frees the space. Returns the function that takes it again, or as much as there is. Neither rejects. */
-export async function releaseReserve(folder: string): Promise<() => Promise<void>> {
+/** Frees a portion if the disk is full, and refills the reserve if there is room. Never rejects. */
+export async function adjustReserve(folder: string): Promise<void> {
   const path = join(folder, "reserve");
-  await rm(path, { force: true }).catch(() => {});
-  // Random, since a file system may compress.
-  return () => writeFile(path, randomBytes(reserveBytes), { mode: 0o600 }).catch(() => {});
+  try {
+    const { bavail, bsize } = await statfs(folder);
+    const size = statSync(path, { throwIfNoEntry: false })?.size ?? 0;
+    if (bavail * bsize < portion) return await truncate(path, Math.max(0, size - portion));
+    // Random, since a file system may compress.
+    if (size < whole && bavail * bsize > 2 * whole) await appendFile(path, randomBytes(whole - size), { mode: 0o600 });
+  } catch {
+    // Opening the log reports a folder that cannot be used.
+  }
 }

@@ -47,6 +47,7 @@ async function* auditSteps(context: AuditContext): AsyncGenerator<void> {
   yield* checkUnexpectedEntries(context, size);
   yield* checkTileRows(context, size);
   yield* seen.checkRows(size);
+  yield; // a table that cannot be read to its end adds a finding after its last page
 }
 
 async function checkStorage({ store, found }: AuditContext): Promise<void> {
