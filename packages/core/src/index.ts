@@ -92,6 +92,7 @@ export {
   parseEvidenceBundle,
 } from "./evidence/bundle.ts";
 export type { TrustedCode } from "./evidence/trusted-code.ts";
+export { whyLitter } from "./litter.ts";
 export * from "./log-keys/index.ts";
 export { emptyRoot, hashLength, leafHash, nodeHash } from "./merkle/hash.ts";
 export {

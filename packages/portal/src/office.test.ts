@@ -9,7 +9,7 @@ import type { Locator, Page } from "playwright-core";
 import { firstLine, run, start, temporaryHome } from "../../cli/test-kit/program.ts";
 import { issue } from "../../core/src/x509/test-certificates.ts";
 import { buildIfNeeded } from "../build.ts";
-import { look, openBrowser, openPage, screenshot, widths } from "../test-kit/browser.ts";
+import { checkAccessibility, look, openBrowser, openPage, screenshot, widths } from "../test-kit/browser.ts";
 import { deedPdf, seal } from "../test-kit/documents.ts";
 import { dropPaths } from "../test-kit/drag.ts";
 import { encodeVideo } from "../test-kit/media.ts";
@@ -87,11 +87,12 @@ async function inSight(locator: Locator): Promise<void> {
 }
 
 /** No script sees into the browser's viewer. A picture of it is a few hundred bytes until a page is drawn. */
-async function showsPdf(page: Page): Promise<void> {
+async function showsPdf(page: Page, picture: string): Promise<void> {
   await page.getByRole("link", { name: "Open the file" }).waitFor();
   if (!(await page.evaluate(() => navigator.pdfViewerEnabled))) return;
   const patience = AbortSignal.timeout(60_000);
   while ((await page.locator(".preview iframe").screenshot()).length < 5000) patience.throwIfAborted();
+  await screenshot(page, picture, { fullPage: false }); // the viewer goes blank while the screen is resized
 }
 
 async function download(page: Page, button: string): Promise<ReturnType<typeof readZip>> {
@@ -150,10 +151,10 @@ async function result({ citizen }: Office): Promise<void> {
     await citizen.locator(".summary dl").innerText(),
     /deeds\.kent.*2026-004711.*Existed by\s+\w+ \d+, \d{4}/s,
   );
-  await showsPdf(citizen);
+  await showsPdf(citizen, "office-verified");
   await inSight(citizen.getByRole("link", { name: "Certificate to print" }));
   assert.doesNotMatch(await citizen.locator("main").innerText(), /SHA-256|Every check|rests on/);
-  await look(citizen, "office-verified");
+  await checkAccessibility(citizen);
   await citizen.emulateMedia({ media: "print" });
   const printed = await citizen.locator("body").innerText();
   assert.match(printed, new RegExp(`Kent County.*Verified.*Checked on.*${sha256(deed.buffer).toHex()}`, "s"));
@@ -184,8 +185,8 @@ async function qrCode(office: Office): Promise<void> {
   await chooser(citizen).setInputFiles(corrected);
   await verdict(citizen, "altered").waitFor();
   assert.equal(await citizen.getByText("Certificate to print").count(), 0, "it would be taken for this file's");
-  await showsPdf(citizen);
-  await look(citizen, "office-altered");
+  await showsPdf(citizen, "office-altered");
+  await checkAccessibility(citizen);
 
   for (const path of ["/entri/5", "/v1/entries/99999/certificate.pdf"]) {
     assert.equal((await citizen.goto(url + path))?.status(), 404);

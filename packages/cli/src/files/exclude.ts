@@ -1,4 +1,4 @@
-/** What a search of folders leaves out: what systems and programs put there, and what `--exclude` names. */
+/** What a search of folders leaves out: what `--exclude` names. */
 import { basename, dirname, matchesGlob, normalize } from "node:path";
 
 export const excludeOption: readonly [string, string, (pattern: string, before?: readonly string[]) => string[]] = [
@@ -6,18 +6,6 @@ export const excludeOption: readonly [string, string, (pattern: string, before?:
   "skip files and folders with this name or path, such as '*.tmp'; may be repeated",
   (pattern, before = []) => [...before, pattern],
 ];
-
-/** Files that Finder, Explorer and office programs create beside users' files. */
-const litter = /^(\.DS_Store|\._.*|Thumbs\.db|ehthumbs\.db|desktop\.ini|~\$.*|\.~lock\..*#)$/i;
-
-const systemFolders =
-  /^(\.git|\.hg|\.svn|__MACOSX|\.Spotlight-V100|\.fseventsd|\.Trashes|\.Trash-\d+|\$RECYCLE\.BIN|System Volume Information)$/i;
-
-/** Why something in a folder is skipped by default; undefined when it is not. */
-export function whyLitter(name: string, isFolder: boolean): string | undefined {
-  if (isFolder) return systemFolders.test(name) ? "it is a folder of the system or of version control" : undefined;
-  return litter.test(name) ? "it is a temporary file of the system or an office program" : undefined;
-}
 
 /** Whether a pattern matches the path or its last name, in any case and however accents are written. */
 export function isExcluded(path: string, patterns: readonly string[]): boolean {

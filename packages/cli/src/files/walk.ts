@@ -8,9 +8,9 @@
 import { closeSync, type Dirent, existsSync, openSync, readSync, type Stats, statSync } from "node:fs";
 import { glob, readdir, stat } from "node:fs/promises";
 import { basename, dirname, join, resolve } from "node:path";
-import { AttestryError, decodeSavedText, isProofFileName } from "@attestry/core";
+import { AttestryError, decodeSavedText, isProofFileName, whyLitter } from "@attestry/core";
 import { fileError } from "../errors.ts";
-import { isExcluded, isInExcluded, whyLitter } from "./exclude.ts";
+import { isExcluded, isInExcluded } from "./exclude.ts";
 import { proofPlaces } from "./proof-place.ts";
 
 export interface FoundFile {

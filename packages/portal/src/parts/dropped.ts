@@ -1,4 +1,5 @@
 /** The files dropped on a page, including those in folders (File and Directory Entries API). */
+import { whyLitter } from "@attestry/core";
 
 /**
  * The files, including those within folders, ordered by path. A folder that cannot be read is returned as an unreadable
@@ -16,8 +17,6 @@ export function droppedFiles({ items, files }: DataTransfer): Promise<File[]> {
   return Promise.all(found).then((lists) => lists.flat());
 }
 
-const versionControl = new Set([".git", ".hg", ".svn"]);
-
 function isFolder(entry: FileSystemEntry): entry is FileSystemDirectoryEntry {
   return entry.isDirectory;
 }
@@ -26,7 +25,7 @@ async function filesIn(folder: FileSystemDirectoryEntry): Promise<File[]> {
   const entries = (await entriesOf(folder)).sort((a, b) => (a.name < b.name ? -1 : 1));
   const files: File[] = [];
   for (const entry of entries) {
-    if (versionControl.has(entry.name)) continue;
+    if (isFolder(entry) && whyLitter(entry.name, true) !== undefined) continue;
     if (isFolder(entry)) files.push(...(await filesIn(entry)));
     else files.push(await new Promise<File>((resolve, reject) => (entry as FileSystemFileEntry).file(resolve, reject)));
   }

@@ -1,9 +1,9 @@
 /** Tells records from what lies beside them in people's folders: proofs, and the files of systems and programs. */
-import { decodeSavedText } from "@attestry/core";
+import { decodeSavedText, whyLitter } from "@attestry/core";
 
 /** What Finder, Explorer and office programs create beside users' files. */
 export function isLitter({ name }: File): boolean {
-  return /^(\.DS_Store|\._.*|Thumbs\.db|ehthumbs\.db|desktop\.ini|~\$.*|\.~lock\..*#)$/i.test(name);
+  return whyLitter(name, false) !== undefined;
 }
 
 /** The name of the file that a proof of this name is about; undefined for other names. */

@@ -158,8 +158,7 @@ test("a revocation shows first, on a phone and in Spanish, with a link to its st
   await tabTo(page, ".verdict a");
   await page.keyboard.press("Enter");
   await page.locator("h1", { hasText: "asiento 1" }).waitFor();
-  await page.locator(".verdict").getByText("Este asiento revoca uno anterior").waitFor();
-  await screenshot(page, "entry-revocation-phone-es");
+  await page.locator(".verdict[data-outcome=revoked]").getByText("Este asiento revoca uno anterior").waitFor();
   await page.locator(".details > summary").click();
   await page.getByText("Revoca el asiento con el hash de hoja").waitFor();
   assert.match(page.url(), /\/entry\/1\?lang=es/);

@@ -82,15 +82,17 @@ interface FoundProps {
 }
 
 function Found({ words, index, state, answer, onFiles }: FoundProps): VNode | null {
-  const { outcome, report, basis, record, reason } = answer;
+  const { report, basis, record, reason } = answer;
   const { contents, file, isAsked } = state;
   const heading = useRef<HTMLHeadingElement>(null);
   useEffect(() => {
     if (isAsked) heading.current?.focus(); // a page that was only opened does not move the focus
   }, [isAsked, answer]);
-  if (report === undefined && outcome === "not_found") return null;
+  if (report === undefined && answer.outcome === "not_found") return null;
   const { verdicts } = words;
   const relation = isProven(answer) ? report?.statement?.relation : undefined;
+  // A revocation has its record's number and hash. With the file `verify()` calls it revoked; paper must not fare better.
+  const outcome = answer.outcome === "registered" && relation?.kind === "revokes" ? "revoked" : answer.outcome;
   return (
     <>
       <Verdict words={verdicts} outcome={outcome} vouchedBy={report?.vouchedBy} heading={heading}>

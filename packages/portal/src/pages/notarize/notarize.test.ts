@@ -198,10 +198,10 @@ test("an open page reports changed log keys, keeps signed statements, and contin
   await other.fetch("/v1/issuers", { method: "POST", headers, body: (await enrolment).postData() ?? "" });
   for (const path of ["**/v1/**", "**/log/**", "**/.well-known/**"]) {
     await page.route(path, async (route) => {
-      const { pathname } = new URL(route.request().url());
+      const { pathname, search } = new URL(route.request().url());
       await (pathname === "/v1/session"
         ? route.continue()
-        : route.fulfill({ response: await route.fetch({ url: other.url + pathname }) }));
+        : route.fulfill({ response: await route.fetch({ url: other.url + pathname + search }) }));
     });
   }
   const noted = await page.evaluate(() => localStorage.getItem("attestry.known-logs"));

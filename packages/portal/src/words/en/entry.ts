@@ -20,7 +20,7 @@ export const words = {
   keptBy: (index: number, agency: string): string => `${agency}, registration ${index}`,
   relation: {
     supersedes: "This registration replaces an earlier version.",
-    revokes: "This registration revokes an earlier one: do not rely on that file.",
+    revokes: "This registration revokes an earlier one.",
   },
   paper: {
     heading: "Only have paper?",

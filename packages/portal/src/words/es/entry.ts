@@ -21,7 +21,7 @@ export const words: typeof en = {
   keptBy: (index, agency) => `${agency}, asiento ${index}`,
   relation: {
     supersedes: "Este asiento reemplaza una versión anterior.",
-    revokes: "Este asiento revoca uno anterior: no confíe en ese archivo.",
+    revokes: "Este asiento revoca uno anterior.",
   },
   paper: {
     heading: "¿Solo tiene el papel?",

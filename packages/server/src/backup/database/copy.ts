@@ -7,7 +7,6 @@ import { dataFolder } from "../../data-folder.ts";
 import { openStorage } from "../../storage/open.ts";
 import type { Row } from "../../storage/shared/database.ts";
 import { openDatabase } from "../../storage/sqlite/database.ts";
-import { newObjectId } from "../../vault/objects/object-id.ts";
 import { openSession, type Session } from "./session.ts";
 import { insertRows, mostRows, quoted, selectPage } from "./statements.ts";
 import { movedFiles, ownTables, type Table, tablesOf, unknownTable } from "./tables.ts";
@@ -18,12 +17,7 @@ async function openTables(folder: string, database?: string): Promise<void> {
   const storage = opened.adopt(await openStorage(dataFolder(folder), database), (one) => one.close());
   if (storage.isShared && (await storage.hasLog()))
     throw new AttestryError("CONFLICT_EXISTS", "The database has a log already. Restore into an empty one.");
-  for (const open of [storage.openIssuers, storage.openRegisters]) await (await open()).close();
-  const catalogue = opened.adopt(await storage.openCatalogue(), (one) => one.close());
-  // The table of labels comes with the first one.
-  const id = newObjectId();
-  await catalogue.addLabel(id, "file", new Uint8Array(1));
-  await catalogue.removeLabel(id);
+  for (const open of [storage.openIssuers, storage.openRegisters, storage.openCatalogue]) await (await open()).close();
 }
 
 /** Creates the tables in an empty database. @throws CONFLICT_EXISTS when it has a log; as `openStorage` */

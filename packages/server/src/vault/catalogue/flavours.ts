@@ -63,7 +63,7 @@ export interface CatalogueTables {
   vault_object: ObjectTable;
   vault_custody: CustodyTable;
   vault_upload: UploadTable;
-  /** Exists from the first label on: see `sql-labels.ts`. */
+  /** May be missing: see `sql-labels.ts`. */
   vault_label: { object_id: string; part: string; sealed: Uint8Array };
 }
 

@@ -7,14 +7,14 @@ import { openTables } from "./flavours.ts";
 import { addListingIndexes } from "./listing-indexes.ts";
 import { type SqlCustodyOptions, sqlCustody } from "./sql-custody.ts";
 import { sqlKeys } from "./sql-keys.ts";
-import { sqlLabels } from "./sql-labels.ts";
+import { createLabelTable, sqlLabels } from "./sql-labels.ts";
 import { sqlObjects } from "./sql-objects.ts";
 import { sqlUploads } from "./sql-uploads.ts";
 
 export interface SqlCatalogueOptions extends SqlCustodyOptions {
   /** The storage's own check: one line for each problem. */
   check?(): Promise<string[]>;
-  /** Adds no index. */
+  /** Adds no index and no table of labels. */
   readonly readOnly?: boolean | undefined;
 }
 
@@ -30,6 +30,7 @@ export async function openSqlCatalogue(options: SqlCatalogueOptions): Promise<Ca
   };
   await guarded(() => openTables(db, flavour));
   if (options.readOnly !== true) await addListingIndexes(options);
+  if (options.readOnly !== true) await createLabelTable(options).catch(() => {}); // the first label tries again, and reports it
   const all = { ...parts(options), check: async () => (await options.check?.()) ?? [], close: () => db.destroy() };
   const entries = Object.entries(all).map(([name, method]) => [
     name,

@@ -1,6 +1,6 @@
 /**
- * The encrypted labels of objects in SQL. Their table is created with the first label and is not part of the schema's
- * version: a catalogue is whole without it, and an earlier program can use one that has it.
+ * The encrypted labels of objects in SQL. Their table is not part of the schema's version:
+ * a catalogue is whole without it, and an earlier program can use one that has it.
  */
 import { type RawBuilder, sql } from "kysely";
 import type { Catalogue } from "./catalogue.ts";
@@ -13,11 +13,13 @@ const findTable: Readonly<Record<Flavour["name"], RawBuilder<unknown>>> = {
   sqlserver: sql`select 1 as found where object_id('attestry.vault_label') is not null`,
 };
 
-export async function hasLabelTable({ db, flavour }: CatalogueDatabase): Promise<boolean> {
+async function hasLabelTable({ db, flavour }: CatalogueDatabase): Promise<boolean> {
   return (await findTable[flavour.name].execute(db)).rows.length > 0;
 }
 
+/** Creates it unless it exists. @throws the driver's error, as for a user who may create no tables */
 export async function createLabelTable(database: CatalogueDatabase): Promise<void> {
+  if (await hasLabelTable(database)) return;
   const { types, tableEnd } = database.flavour;
   try {
     await database.db.schema
@@ -39,7 +41,7 @@ export function sqlLabels(database: CatalogueDatabase): Pick<Catalogue, "addLabe
   const hasTable = async (): Promise<boolean> => isCreated || hasLabelTable(database);
   return {
     async addLabel(id, part, sealed) {
-      if (!(await hasTable())) await createLabelTable(database);
+      if (!isCreated) await createLabelTable(database);
       isCreated = true;
       await db
         .insertInto("vault_label")
