@@ -11,7 +11,7 @@ export async function fetchCheckpoint(): Promise<string> {
 
 /** An entry's certificate, a PDF. @throws UNAVAILABLE_SERVER, POLICY_RATE */
 export async function fetchCertificate(index: number, language: string): Promise<Blob> {
-  return (await get(`/v1/entries/${index}/certificate.pdf?lang=${language}`)).blob();
+  return (await get(`/v1/entries/${index}/certificate.pdf?lang=${language}`, 120_000)).blob(); // certificates wait in a queue
 }
 
 /** So many empty pages are skipped before the user is asked whether to go on. */
@@ -27,10 +27,10 @@ export async function search(terms: Readonly<Record<string, string>>): Promise<E
   }
 }
 
-async function get(path: string): Promise<Response> {
+async function get(path: string, timeout = 30_000): Promise<Response> {
   let response: Response;
   try {
-    response = await fetch(path, { signal: AbortSignal.timeout(30_000) });
+    response = await fetch(path, { signal: AbortSignal.timeout(timeout) });
   } catch (cause) {
     throw new AttestryError("UNAVAILABLE_SERVER", undefined, { cause });
   }

@@ -1,6 +1,6 @@
 /** One record: its state, its facts, viewing and export, its custody, and the actions on it. */
 import { encodeHex, readCustody } from "@attestry/core";
-import type { Custody, ObjectLabel, VaultObject } from "@attestry/core/client";
+import type { Custody, VaultObject } from "@attestry/core/client";
 import type { VNode } from "preact";
 import { useRef, useState } from "preact/hooks";
 import { Failure } from "../../parts/failure.tsx";
@@ -29,7 +29,6 @@ export function Recording({ context, reference }: RecordingProps): VNode {
   const [changed, setChanged] = useState<VaultObject>();
   const [acts, setActs] = useState(0); // called after custody was extended
   const object = changed ?? (value === "unseen" ? undefined : value);
-  const label = useLabel(context, object) ?? {};
   const ref = mayRead ? object?.id : reference;
   const custody = useLasting(
     useRemote(
@@ -43,14 +42,13 @@ export function Recording({ context, reference }: RecordingProps): VNode {
   return (
     <div class="narrow vault">
       <h1>{about === undefined ? words.title : recordName(about, words)}</h1>
-      {label.file && <p class="intro">{label.file.name}</p>}
       {problem && <Failure words={words} error={problem} />}
       {!value && !problem && <p role="status">{words.loading}</p>}
       {object !== undefined && (
         <>
           <StandingBanner words={words.state} object={object} erasure={erasure} />
           {object.state === "whole" && <Use context={context} object={object} onUsed={added} />}
-          <Facts context={context} object={object} label={label} />
+          <Facts context={context} object={object} />
         </>
       )}
       <History context={context} reference={ref} custody={custody} />
@@ -101,10 +99,10 @@ function useLasting<T>(remote: Remote<T>): Remote<T> {
 interface FactsProps {
   readonly context: VaultContext;
   readonly object: VaultObject;
-  readonly label: ObjectLabel;
 }
 
-function Facts({ context, object, label: { file, preview } }: FactsProps): VNode {
+function Facts({ context, object }: FactsProps): VNode {
+  const { file, preview } = useLabel(context, object) ?? {};
   const words = context.words.facts;
   const { hash, size, contentType, recordClass, storedAt, entryIndex, id } = object;
   return (
@@ -112,6 +110,7 @@ function Facts({ context, object, label: { file, preview } }: FactsProps): VNode
       <h2 id="facts">{words.heading}</h2>
       <Rows
         rows={[
+          file && { label: words.name, value: file.name },
           { label: words.kind, value: contentType ?? context.words.unknownKind },
           preview?.seconds === undefined ? undefined : { label: words.length, value: formatLength(preview.seconds) },
           file?.modifiedAt === undefined

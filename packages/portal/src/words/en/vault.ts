@@ -62,6 +62,7 @@ export const words = {
   facts: {
     heading: "What it is",
     hash: "SHA-256 of the content",
+    name: "File name",
     length: "Length",
     modified: "File dated",
     modifiedNote: "by the device that it came from: not proven",

@@ -64,6 +64,7 @@ export const words: typeof en = {
   facts: {
     heading: "Qué es",
     hash: "SHA-256 del contenido",
+    name: "Nombre del archivo",
     length: "Duración",
     modified: "Archivo del",
     modifiedNote: "según el dispositivo del que vino: no está probado",
