@@ -5,15 +5,15 @@ import { DatabaseSync } from "node:sqlite";
 import { type TestContext, test } from "node:test";
 import { parseReceipt } from "@attestry/core";
 import { createRegisterClient } from "@attestry/core/client";
+import type { Notary } from "@attestry/server";
+import { backUp, restore } from "@attestry/server/backup";
+import { mostRows } from "../../../server/src/backup/database/statements.ts";
+import { movedFiles } from "../../../server/src/backup/database/tables.ts";
 import { findingsOf, startCopy, startFullNotary } from "../../../server/test-kit/backup.ts";
 import { temporaryFolder } from "../../../server/test-kit/notary.ts";
 import { postgresForTests } from "../../../server/test-kit/postgres/server.ts";
 import { sqlServerForTests } from "../../../server/test-kit/sqlserver/server.ts";
-import type { Notary } from "@attestry/server";
-import { backUp, restore } from "@attestry/server/backup";
 import { run } from "../../test-kit/program.ts";
-import { mostRows } from "../../../server/src/backup/database/statements.ts";
-import { movedFiles } from "../../../server/src/backup/database/tables.ts";
 
 /** The rows of every table, and the names of indexes and triggers. */
 function contentOf(folder: string): Record<string, string[]> {
