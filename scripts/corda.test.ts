@@ -4,7 +4,7 @@
  */
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
-import { readFileSync, rmSync, writeFileSync } from "node:fs";
+import { readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 import { setTimeout as sleep } from "node:timers/promises";
@@ -107,6 +107,8 @@ test("members join, leave, renew and replace a node while a notary anchors", {
   await during(upBoth());
   assert.deepEqual(await prove(), ["county-1", "police-1"]); // so the new key has signed
   await attestry("network status founders");
+  const kept = readdirSync(join(home, "founders/nodes"), { recursive: true }).join();
+  assert.doesNotMatch(kept, /replaced-/, "a node with the same key keeps its database");
   assert.doesNotMatch(await attestry(`anchors --server ${notary.url} --limit 500`), /^lost/m);
   await attestry(`proof refresh ${deeds.join(" ")} --server ${notary.url}`);
   await attestry(`verify ${deeds.join(" ")} --offline --trust trust.json`);

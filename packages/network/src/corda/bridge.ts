@@ -1,25 +1,20 @@
 /** The bridge between a member's node and its notary. */
 import { join } from "node:path";
 import { type NetworkFolder, pathsOf, writeWhole } from "../folder.ts";
-import { type ProcessRecord, runningProcess, startProcess } from "../process.ts";
+import { lastProcess, type ProcessRecord, runningProcess, startProcess } from "../process.ts";
 import { readSecrets } from "./keys.ts";
-import { formatProperties, portOffsets } from "./nodes.ts";
+import { formatProperties, isFree, portOffsets } from "./nodes.ts";
 import type { LocalNode } from "./prepare.ts";
 import { bridgeArguments, loggingFile, type Programs } from "./programs.ts";
 
 export const bridgeFolder = ({ folder }: LocalNode): string => `${folder}-bridge`;
 
 /** Starts it where it does not run. */
-export async function startBridge(
-  programs: Programs,
-  network: NetworkFolder,
-  node: LocalNode,
-  port: number = node.card === undefined ? 0 : node.card.port + portOffsets.bridge,
-): Promise<ProcessRecord> {
+export async function startBridge(programs: Programs, network: NetworkFolder, node: LocalNode): Promise<ProcessRecord> {
   const folder = bridgeFolder(node);
   const running = await runningProcess(folder);
   if (running !== undefined) return running;
-  const settings = await writeBridgeSettings(network, node, port);
+  const settings = await writeBridgeSettings(network, node, await portOf(node));
   return startProcess({
     folder,
     program: programs.bridgeJava,
@@ -29,9 +24,17 @@ export async function startBridge(
   });
 }
 
-/** @param node runs @returns the file */
+/** The same each time, so that a running notary finds it again. */
+async function portOf(node: LocalNode): Promise<number> {
+  if (node.card !== undefined) return node.card.port + portOffsets.bridge;
+  const last = await lastProcess(bridgeFolder(node));
+  const port = last === undefined ? 0 : Number(new URL(last.url).port);
+  return (await isFree(port)) ? port : 0;
+}
+
+/** @param node has run @returns the file */
 export async function writeBridgeSettings({ path }: NetworkFolder, node: LocalNode, port = 0): Promise<string> {
-  const { host } = new URL((await runningProcess(node.folder))?.url ?? "");
+  const { host } = new URL((await lastProcess(node.folder))?.url ?? "");
   const values = { node: host, user: "bridge", ...(await readSecrets(path, node.member)), listen: `127.0.0.1:${port}` };
   const file = join(pathsOf(path).keys(node.member), "bridge.properties");
   await writeWhole(file, formatProperties(values), 0o600);

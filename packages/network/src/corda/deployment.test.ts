@@ -95,3 +95,8 @@ test("the files for Compose and Kubernetes pass their validators", { skip }, asy
   });
   execFileSync(join(validators, "kubernetes-validate"), ["--strict", "ledger.yaml"], { cwd: home });
 });
+
+test("a network on real machines is not started a second time on this one", async () => {
+  const plan = withNodes(planned, (node) => ({ ...node, host: `${node.name}.example.gov` }));
+  await assert.rejects(corda.start({ path, plan }), { code: "USAGE", message: /attestry network files/ });
+});

@@ -5,6 +5,7 @@ import { join } from "node:path";
 import { AttestryError, cordaContract } from "@attestry/core";
 import { type NetworkFolder, pathsOf } from "../folder.ts";
 import type { StartedNetwork } from "../kind.ts";
+import { nodesOf } from "../plan.ts";
 import { type ProcessRecord, runningProcess, startProcess, stopProcess } from "../process.ts";
 import { bridgeFolder, startBridge, writeBridgeSettings } from "./bridge.ts";
 import { hasCards } from "./cards.ts";
@@ -24,6 +25,7 @@ import { findPrograms, loggingFile, nodeArguments, type Programs, runTool } from
 const patienceMs = 900_000;
 
 export async function startCorda(network: NetworkFolder): Promise<StartedNetwork> {
+  refuseSecondCopy(network);
   const programs = await findPrograms();
   if (!hasCards(network) && !existsSync(loggingFile(network))) {
     // An earlier version planned it, and it has never run.
@@ -42,9 +44,22 @@ export async function startCorda(network: NetworkFolder): Promise<StartedNetwork
   for (const node of nodes) await update(programs, network, node);
   await stopFormerNodes(network, nodes);
   const members = nodes.filter(({ name }) => name !== notaryName);
-  if (members[0] !== undefined) await startBridge(programs, network, members[0]);
+  // Other members' bridges are first started by their notaries.
+  const bridged = members.filter((node, at) => at === 0 || existsSync(bridgeFolder(node)));
+  for (const node of bridged) await startBridge(programs, network, node);
   const running = members.map(async ({ name, folder }) => ({ name, url: (await runningProcess(folder))?.url ?? "" }));
   return { contract: cordaContract, nodes: await Promise.all(running) };
+}
+
+/** A second notary with the real one's key would sign a second history. */
+function refuseSecondCopy(network: NetworkFolder): void {
+  const placed = nodesOf(network.plan).find(({ host }) => host !== undefined);
+  if (placed === undefined || !hasCards(network)) return;
+  const how = `attestry network files ${network.path} --for compose --out machines`;
+  throw new AttestryError(
+    "USAGE",
+    `${placed.name} runs at ${placed.host}, so this is no trial. Write the files: ${how}`,
+  );
 }
 
 async function checkPorts(nodes: readonly LocalNode[]): Promise<void> {
@@ -71,7 +86,7 @@ async function update(programs: Programs, network: NetworkFolder, node: LocalNod
   await installCordapp(programs, node);
   await prepareNodes(programs, network, [node]);
   await startNode(programs, network, node);
-  if (bridge !== undefined) await startBridge(programs, network, node, Number(new URL(bridge.url).port));
+  if (bridge !== undefined) await startBridge(programs, network, node);
 }
 
 async function stopFormerNodes({ path }: NetworkFolder, nodes: readonly LocalNode[]): Promise<void> {

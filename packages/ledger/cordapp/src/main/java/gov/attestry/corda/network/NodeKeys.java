@@ -15,6 +15,7 @@ import java.security.cert.Certificate;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import net.corda.core.crypto.Crypto;
+import net.corda.core.crypto.SecureHash;
 
 /** A node's key file: a key and a certificate for each use, its member's authority, and the secrets of RPC and the bridge. */
 final class NodeKeys {
@@ -30,6 +31,11 @@ final class NodeKeys {
 
   X509Certificate certificate(String use) throws IOException, GeneralSecurityException {
     return parseCertificate(file.get(use).get("certificate"));
+  }
+
+  /** Of the node's identity, from the file's own bytes: Java encodes one Ed25519 key in two ways, by the providers loaded so far. */
+  byte[] fingerprint() throws IOException {
+    return SecureHash.sha256(file.get("identity").get("key").binaryValue()).getBytes();
   }
 
   static X509Certificate parseCertificate(JsonNode base64) throws IOException, GeneralSecurityException {

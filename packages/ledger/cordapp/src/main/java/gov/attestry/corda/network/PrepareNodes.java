@@ -58,9 +58,9 @@ public final class PrepareNodes {
   }
 
   /** A node with a new key is a new party. It gets the anchors from the other members. */
-  private static void setAsideOthersData(Path folder, NodeKeys keys) throws IOException, GeneralSecurityException {
-    Path mark = folder.resolve("identity");
-    byte[] identity = keys.certificate("identity").getPublicKey().getEncoded();
+  private static void setAsideOthersData(Path folder, NodeKeys keys) throws IOException {
+    Path mark = folder.resolve("identity.sha256");
+    byte[] identity = keys.fingerprint();
     if (Files.exists(mark) && !holds(mark, identity)) {
       Path aside = Files.createTempDirectory(folder, "replaced-");
       for (String name : Arrays.asList(DATABASE, "artemis")) {
