@@ -57,7 +57,9 @@ test("members join, leave, renew and replace a node while a notary anchors", {
     return deed;
   };
   const awaitAnchors = async (): Promise<void> => {
-    const isBehind = ({ finalSize = 0 }: Json): boolean => finalSize < deeds.length;
+    const { size } = await readStatus(notary.url); // the log has entries of its own too
+    assert.ok(size >= deeds.length);
+    const isBehind = ({ finalSize = 0 }: Json): boolean => finalSize < size;
     while ((await readStatus(notary.url)).anchoring.places.some(isBehind))
       await sleep(1000, undefined, { signal: t.signal });
   };
