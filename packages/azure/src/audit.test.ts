@@ -5,10 +5,10 @@ import type { ObjectStore } from "@attestry/server/vault";
 import type * as Cosmos from "@azure/cosmos";
 import type * as Blobs from "@azure/storage-blob";
 import { openSqliteCatalogue, sqliteTables } from "../../server/src/vault/catalogue/sqlite-catalogue.ts";
-import { type TamperPlace, testTampering } from "../../server/test-kit/vault/tampering.contract.ts";
+import { type TamperFixture, testTampering } from "../../server/test-kit/vault/tampering.contract.ts";
 import {
-  blobPlace,
-  cosmosPlace,
+  blobFixture,
+  cosmosFixture,
   type Emulator,
   missing,
   startBlobEmulator,
@@ -33,7 +33,7 @@ function place(
   t: Context,
   openObjects: () => Promise<ObjectStore>,
   dropSegment: (id: string, index: number) => Promise<void>,
-): TamperPlace {
+): TamperFixture {
   const folder = temporaryFolder(t);
   return {
     openCatalogue: () => openSqliteCatalogue({ folder }),
@@ -47,7 +47,7 @@ const name = (index: number) => index.toString(16).padStart(8, "0");
 
 if (missing === undefined) {
   testTampering("SQLite and Azure Blob", async (t) => {
-    const options = blobPlace(emulators[0]?.port ?? 0);
+    const options = blobFixture(emulators[0]?.port ?? 0);
     const { BlobServiceClient } = loadSdk<typeof Blobs>("@azure/storage-blob");
     const container = BlobServiceClient.fromConnectionString(options.connectionString).getContainerClient(
       options.container,
@@ -60,7 +60,7 @@ if (missing === undefined) {
   });
 
   testTampering("SQLite and Cosmos DB", async (t) => {
-    const options = cosmosPlace(emulators[1]?.port ?? 0);
+    const options = cosmosFixture(emulators[1]?.port ?? 0);
     const { CosmosClient } = loadSdk<typeof Cosmos>("@azure/cosmos");
     const connectionPolicy = { enableEndpointDiscovery: false };
     const client = new CosmosClient({ endpoint: options.endpoint, key: options.key, connectionPolicy });

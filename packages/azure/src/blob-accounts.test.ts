@@ -11,7 +11,7 @@ import { auditData } from "../../server/src/audit/data-folder.ts";
 import { newObjectId } from "../../server/src/vault/objects/object-store.ts";
 import { randomContent, startVaultServer } from "../../server/test-kit/http/vault.ts";
 import { randomSegment, storeObject } from "../../server/test-kit/vault/segments.ts";
-import { blobPlace, missing, startBlobEmulator, temporaryFolder } from "../test-kit/emulators.ts";
+import { blobFixture, missing, startBlobEmulator, temporaryFolder } from "../test-kit/emulators.ts";
 import { openBlobStore } from "./blob-store.ts";
 import { loadSdk } from "./sdk.ts";
 
@@ -43,7 +43,7 @@ test("Azure Blob: accounts as agencies have them", { skip: missing ?? false }, a
   });
   await once(proxy.listen(0, "127.0.0.1"), "listening");
   t.after(() => proxy.close().closeAllConnections());
-  const place = () => blobPlace((proxy.address() as AddressInfo).port);
+  const place = () => blobFixture((proxy.address() as AddressInfo).port);
 
   await t.test("a listing takes as long as it needs, and goes on after an empty page", async (t) => {
     const store = await openBlobStore(place());

@@ -6,14 +6,14 @@ import { backUp, restore } from "@attestry/server/backup";
 import { runJson } from "../../cli/test-kit/program.ts";
 import { findingsOf } from "../../server/test-kit/backup.ts";
 import { randomContent, startVaultServer } from "../../server/test-kit/http/vault.ts";
-import { blobPlace, missing, startBlobEmulator, temporaryFolder } from "../test-kit/emulators.ts";
+import { blobFixture, missing, startBlobEmulator, temporaryFolder } from "../test-kit/emulators.ts";
 
 test("a notary with its records in Blob Storage is backed up to another container", {
   skip: missing ?? false,
 }, async (t) => {
   const emulator = await startBlobEmulator("--inMemoryPersistence");
   t.after(() => emulator.stop());
-  const { connectionString, container } = blobPlace(emulator.port);
+  const { connectionString, container } = blobFixture(emulator.port);
   const [home, data] = [temporaryFolder(t), temporaryFolder(t)];
   writeFileSync(join(data, "blob.secret"), connectionString, { mode: 0o600 });
   const objects = { kind: "azure-blob", connectionStringFile: "blob.secret", container };

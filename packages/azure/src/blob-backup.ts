@@ -8,7 +8,7 @@ import { createGuard } from "./guard.ts";
 
 /** The container is created with the first file. @throws USAGE for a wrong address, or when the library is not installed */
 export function openBlobBackup({ url, connectionString }: BlobPlace): BackupStore {
-  const { endpoint, name, prefix } = parsePlace(url);
+  const { endpoint, name, prefix } = parsePosition(url);
   const container = open(endpoint, name, connectionString);
   const { ask, blobs, remove } = createRequests(container, createGuard("Azure Blob Storage"));
   const blob = (file: string) => container.getBlockBlobClient(prefix + file);
@@ -39,7 +39,7 @@ function open(endpoint: string, name: string, connectionString: string | undefin
   throw new AttestryError("USAGE", `AZURE_STORAGE_CONNECTION_STRING is not a connection string of ${endpoint}.`);
 }
 
-function parsePlace(text: string): Record<"endpoint" | "name" | "prefix", string> {
+function parsePosition(text: string): Record<"endpoint" | "name" | "prefix", string> {
   const { origin, protocol, pathname, search, username } = checkAddress(text);
   const parts = pathname.split("/").filter(Boolean);
   const account = parts.splice(0, protocol === "http:" ? 1 : 0); // an emulator has it in the path

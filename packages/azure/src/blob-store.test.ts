@@ -7,7 +7,7 @@ import { newObjectId, segmentLength } from "../../server/src/vault/objects/objec
 import { createLine } from "../../server/test-kit/vault/line.ts";
 import { testObjectStore } from "../../server/test-kit/vault/object-store.contract.ts";
 import { randomSegment, storeObject } from "../../server/test-kit/vault/segments.ts";
-import { blobPlace, type Emulator, missing, startBlobEmulator, temporaryFolder } from "../test-kit/emulators.ts";
+import { blobFixture, type Emulator, missing, startBlobEmulator, temporaryFolder } from "../test-kit/emulators.ts";
 import { openBlobStore } from "./blob-store.ts";
 import { loadSdk } from "./sdk.ts";
 
@@ -22,7 +22,7 @@ testObjectStore(
   async (t) => {
     const line = await createLine(emulator.port);
     t.after(() => line.close());
-    const options = blobPlace(line.port);
+    const options = blobFixture(line.port);
     return { line, open: () => openBlobStore(options) };
   },
   { hasLine: true, bigSegments: 40, histories: 8, skip: missing },
@@ -32,7 +32,7 @@ test("Azure Blob: objects survive a restart of the service", async (t) => {
   if (missing !== undefined) return t.skip(missing);
   const folder = temporaryFolder(t);
   const first = await startBlobEmulator("--location", folder);
-  const options = blobPlace(first.port);
+  const options = blobFixture(first.port);
   const store = await openBlobStore(options);
   const [whole, partial] = [newObjectId(), newObjectId()];
   const segments = [randomSegment(segmentLength), randomSegment(50)];
@@ -43,7 +43,7 @@ test("Azure Blob: objects survive a restart of the service", async (t) => {
 
   const second = await startBlobEmulator("--location", folder);
   t.after(() => second.stop());
-  const again = await openBlobStore({ ...blobPlace(second.port), container: options.container });
+  const again = await openBlobStore({ ...blobFixture(second.port), container: options.container });
   assert.deepEqual(await again.stat(whole), { sealed: 2, written: 2 });
   assert.deepEqual(await again.readSegment(whole, 1), segments[1]);
   assert.deepEqual(await again.stat(partial), { sealed: undefined, written: 1 });
@@ -52,7 +52,7 @@ test("Azure Blob: objects survive a restart of the service", async (t) => {
 
 test("Azure Blob: the check finds missing segments, changed markers and foreign blobs", async (t) => {
   if (missing !== undefined) return t.skip(missing);
-  const options = blobPlace(emulator.port);
+  const options = blobFixture(emulator.port);
   const store = await openBlobStore(options);
   const { BlobServiceClient } = loadSdk<typeof Blobs>("@azure/storage-blob");
   const container = BlobServiceClient.fromConnectionString(options.connectionString).getContainerClient(
@@ -79,7 +79,7 @@ test("Azure Blob: the check finds missing segments, changed markers and foreign 
 test("Azure Blob: a refused account is reported without its key", async (t) => {
   if (missing !== undefined) return t.skip(missing);
   const wrong = randomBytes(64).toString("base64");
-  await assert.rejects(openBlobStore(blobPlace(emulator.port, wrong)), (error) => {
+  await assert.rejects(openBlobStore(blobFixture(emulator.port, wrong)), (error) => {
     assert.equal((error as { code: string }).code, "UNAVAILABLE_STORAGE");
     assert.match(String(error), /refused \(403/);
     assert.ok(!inspect(error, { depth: 9, showHidden: true }).includes(wrong.slice(0, 20)));

@@ -7,7 +7,7 @@ import { newObjectId } from "../../server/src/vault/objects/object-store.ts";
 import { createLine } from "../../server/test-kit/vault/line.ts";
 import { testObjectStore } from "../../server/test-kit/vault/object-store.contract.ts";
 import { randomSegment, storeObject } from "../../server/test-kit/vault/segments.ts";
-import { cosmosPlace, type Emulator, missing, startCosmosEmulator } from "../test-kit/emulators.ts";
+import { cosmosFixture, type Emulator, missing, startCosmosEmulator } from "../test-kit/emulators.ts";
 import { openCosmosStore } from "./cosmos-store.ts";
 import { loadSdk } from "./sdk.ts";
 
@@ -23,7 +23,7 @@ testObjectStore(
   async (t) => {
     const line = await createLine(emulator.port);
     t.after(() => line.close());
-    const options = cosmosPlace(line.port);
+    const options = cosmosFixture(line.port);
     return { line, open: () => openCosmosStore(options) };
   },
   { hasLine: true, bigSegments: 24, histories: 8, skip: missing },
@@ -31,7 +31,7 @@ testObjectStore(
 
 test("Cosmos DB: the check finds missing and changed segments, and foreign items", async (t) => {
   if (missing !== undefined) return t.skip(missing);
-  const options = cosmosPlace(emulator.port);
+  const options = cosmosFixture(emulator.port);
   const store = await openCosmosStore(options);
   t.after(() => store.close());
   const { CosmosClient } = loadSdk<typeof Cosmos>("@azure/cosmos");
@@ -73,7 +73,7 @@ test("Cosmos DB: a lost connection causes no error if a retry succeeds", async (
     });
   }).listen(0, "127.0.0.1");
   await once(proxy, "listening");
-  const store = await openCosmosStore(cosmosPlace((proxy.address() as AddressInfo).port));
+  const store = await openCosmosStore(cosmosFixture((proxy.address() as AddressInfo).port));
   t.after(async () => {
     await store.close();
     proxy.close();

@@ -10,8 +10,8 @@ import { newObjectId } from "../../server/src/vault/objects/object-store.ts";
 import { openVaultStorage } from "../../server/src/vault/open.ts";
 import { randomSegment, storeObject } from "../../server/test-kit/vault/segments.ts";
 import {
-  blobPlace,
-  cosmosPlace,
+  blobFixture,
+  cosmosFixture,
   missing,
   startBlobEmulator,
   startCosmosEmulator,
@@ -30,8 +30,8 @@ test("with Azure in vault.json, objects are stored in Azure and the catalogue st
   const [blobs, cosmos] = [await startBlobEmulator("--inMemoryPersistence"), await startCosmosEmulator()];
   t.after(() => blobs.stop());
   t.after(() => cosmos.stop());
-  const { connectionString, container } = blobPlace(blobs.port);
-  const { endpoint, key, database } = cosmosPlace(cosmos.port);
+  const { connectionString, container } = blobFixture(blobs.port);
+  const { endpoint, key, database } = cosmosFixture(cosmos.port);
   for (const [objects, secret, openDirectly] of [
     [
       { kind: "azure-blob", connectionStringFile: "secret", container },

@@ -10,7 +10,7 @@ import { type KeyVaultOptions, openKeyVault } from "./key-vault.ts";
 let vaults = 0;
 
 /** Azure Government is another address and another resource in the challenge, and nothing else. */
-function createPlace(cloud = "vault.usgovcloudapi.net"): { fake: FakeVault; options: KeyVaultOptions } {
+function createFixture(cloud = "vault.usgovcloudapi.net"): { fake: FakeVault; options: KeyVaultOptions } {
   const fake = createFakeVault("records", `https://${cloud}`);
   const client = { httpClient: fake.transport, retryOptions: { maxRetries: 0 } };
   const vault = `https://vault-${vaults++}.${cloud}`;
@@ -19,7 +19,7 @@ function createPlace(cloud = "vault.usgovcloudapi.net"): { fake: FakeVault; opti
 
 if (missing === undefined) {
   testKeyWrapper("Azure Key Vault (a stand-in)", async () => {
-    const { fake, options } = createPlace();
+    const { fake, options } = createFixture();
     return { open: () => openKeyVault(options), rotate: async () => fake.rotate() };
   });
 }
@@ -27,7 +27,7 @@ if (missing === undefined) {
 test("Azure Key Vault: an unreachable or refusing vault is not reported as damage, and errors contain no token", async (t) => {
   if (missing !== undefined) return t.skip(missing);
   for (const cloud of ["vault.azure.net", "vault.usgovcloudapi.net", "managedhsm.azure.net"]) {
-    const { fake, options } = createPlace(cloud);
+    const { fake, options } = createFixture(cloud);
     const wrapper = await openKeyVault(options);
     const dataKey = newDataKey();
     const wrapped = await wrapper.wrap(dataKey, "x");
@@ -55,7 +55,7 @@ test("Azure Key Vault: an unreachable or refusing vault is not reported as damag
 
 test("Azure Key Vault: the data key itself is never sent", async (t) => {
   if (missing !== undefined) return t.skip(missing);
-  const { fake, options } = createPlace();
+  const { fake, options } = createFixture();
   const wrapper = await openKeyVault(options);
   assert.match(wrapper.id, /^azure:vault-\d+\.vault\.usgovcloudapi\.net\/records\/[0-9a-f]{32}$/);
   await wrapper.unwrap(await wrapper.wrap(newDataKey(), "x"), "x");

@@ -8,8 +8,8 @@ import { randomContent, startVaultServer, type VaultServer } from "../../server/
 import { refusal } from "../../server/test-kit/notary.ts";
 import { serveKeyVaults } from "../test-kit/cloud.ts";
 import {
-  blobPlace,
-  cosmosPlace,
+  blobFixture,
+  cosmosFixture,
   missing,
   startBlobEmulator,
   startCosmosEmulator,
@@ -174,9 +174,9 @@ test("a notary stores objects in Blob Storage and Cosmos DB, with each way to na
   const [blobs, cosmos] = [await startBlobEmulator("--inMemoryPersistence"), await startCosmosEmulator()];
   t.after(() => blobs.stop());
   t.after(() => cosmos.stop());
-  const { connectionString, container } = blobPlace(blobs.port);
+  const { connectionString, container } = blobFixture(blobs.port);
   const accountKey = /AccountKey=([^;]+)/.exec(connectionString)?.[1] ?? "";
-  const { endpoint, key, database } = cosmosPlace(cosmos.port);
+  const { endpoint, key, database } = cosmosFixture(cosmos.port);
   const blobEndpoint = `http://127.0.0.1:${blobs.port}/devstoreaccount1`;
   const openBlobs = () => openBlobStore({ connectionString, container });
   for (const [objects, secret, openDirectly] of [

@@ -64,14 +64,14 @@ const account = "devstoreaccount1";
 const publishedKey = "Eby8vdM02xNOcqFlqUwJPLlmEtlCDXJ1OUzFT50uSRZ6IFsuFq2UVErCz4I6tq/K1SZFPTOtr/KBHBeksoGMGw==";
 
 /** A new container of the emulator behind a port. */
-export function blobPlace(port: number, key: string = publishedKey): BlobStoreOptions & { connectionString: string } {
+export function blobFixture(port: number, key: string = publishedKey): BlobStoreOptions & { connectionString: string } {
   const endpoint = `http://127.0.0.1:${port}/${account}`;
   const connectionString = `DefaultEndpointsProtocol=http;AccountName=${account};AccountKey=${key};BlobEndpoint=${endpoint};`;
   return { connectionString, container: `vault-${randomBytes(8).toString("hex")}`, patience: 20_000 };
 }
 
 /** A new container of the emulator behind a port. */
-export function cosmosPlace(port: number): CosmosStoreOptions & { key: string } {
+export function cosmosFixture(port: number): CosmosStoreOptions & { key: string } {
   const container = `vault-${randomBytes(8).toString("hex")}`;
   const key = Buffer.from("the emulator takes any key").toString("base64");
   const endpoint = `http://127.0.0.1:${port}`;

@@ -3,11 +3,11 @@ import { AttestryError } from "./errors.ts";
 import { repeatedMember } from "./json.ts";
 
 /** Runs a parser of a part, whose error then names the place. */
-export function attempt<T>(place: string, parse: () => T): T {
+export function attempt<T>(jsonPath: string, parse: () => T): T {
   try {
     return parse();
   } catch (cause) {
-    return refuse(place, cause instanceof Error ? cause.message : "it cannot be read", cause);
+    return refuse(jsonPath, cause instanceof Error ? cause.message : "it cannot be read", cause);
   }
 }
 
@@ -19,55 +19,57 @@ export function parseJson(text: string): unknown {
 }
 
 /** An object that has none but these members. */
-export function asObject(value: unknown, place: string, members: readonly string[]): Record<string, unknown> {
-  if (typeof value !== "object" || value === null || Array.isArray(value)) refuse(place, "it is not an object");
+export function asObject(value: unknown, jsonPath: string, members: readonly string[]): Record<string, unknown> {
+  if (typeof value !== "object" || value === null || Array.isArray(value)) refuse(jsonPath, "it is not an object");
   const unknown = Object.keys(value).find((member) => !members.includes(member));
-  if (unknown !== undefined) refuse(place, `unknown member "${unknown}"; allowed are ${members.join(", ")}`);
+  if (unknown !== undefined) refuse(jsonPath, `unknown member "${unknown}"; allowed are ${members.join(", ")}`);
   return value as Record<string, unknown>;
 }
 
 /** A list; an absent one is empty. */
-export function asList(value: unknown, place: string): unknown[] {
+export function asList(value: unknown, jsonPath: string): unknown[] {
   if (value === undefined) return [];
-  return Array.isArray(value) ? value : refuse(place, "it is not a list");
+  return Array.isArray(value) ? value : refuse(jsonPath, "it is not a list");
 }
 
-export function asTexts(value: unknown, place: string): string[] {
-  return asList(value, place).map((item, at) => asString(item, `${place}[${at}]`));
+export function asTexts(value: unknown, jsonPath: string): string[] {
+  return asList(value, jsonPath).map((item, at) => asString(item, `${jsonPath}[${at}]`));
 }
 
-export function asString(value: unknown, place: string): string {
-  return typeof value === "string" && value.length > 0 ? value : refuse(place, "it is not text");
+export function asString(value: unknown, jsonPath: string): string {
+  return typeof value === "string" && value.length > 0 ? value : refuse(jsonPath, "it is not text");
 }
 
-export function asCount(value: unknown, place: string): number {
+export function asCount(value: unknown, jsonPath: string): number {
   const isCount = typeof value === "number" && Number.isSafeInteger(value) && value >= 0;
-  return isCount ? value : refuse(place, "it is not a whole number from 0 on");
+  return isCount ? value : refuse(jsonPath, "it is not a whole number from 0 on");
 }
 
 /** A day, or a time in UTC: it means the same on every machine. Seconds since 1970. */
-export function asTime(value: unknown, place: string): number {
-  const text = asString(value, place);
+export function asTime(value: unknown, jsonPath: string): number {
+  const text = asString(value, jsonPath);
   const time = /^\d{4}-\d\d-\d\d(T[\d:.]+Z)?$/.test(text) ? Date.parse(text) : Number.NaN;
   const isReal = !Number.isNaN(time) && new Date(time).toISOString().startsWith(text.slice(0, 10));
-  return isReal ? time / 1000 : refuse(place, "it is a day or a time in UTC, such as 2031-05-01 or 2031-05-01T16:00Z");
+  return isReal
+    ? time / 1000
+    : refuse(jsonPath, "it is a day or a time in UTC, such as 2031-05-01 or 2031-05-01T16:00Z");
 }
 
 /** 0x and that many bytes in hexadecimal. An address may be in the mixed case of EIP-55, which is not checked. */
-export function asHex(value: unknown, place: string, length: number): Uint8Array {
-  const hex = asString(value, place);
+export function asHex(value: unknown, jsonPath: string, length: number): Uint8Array {
+  const hex = asString(value, jsonPath);
   if (!/^0x[0-9a-fA-F]+$/.test(hex) || hex.length !== 2 + 2 * length)
-    refuse(place, `it is 0x and ${length} bytes in hexadecimal`);
+    refuse(jsonPath, `it is 0x and ${length} bytes in hexadecimal`);
   return Uint8Array.fromHex(hex.slice(2));
 }
 
-export function asHexes(value: unknown, place: string, length: number): Uint8Array[] {
-  return asList(value, place).map((item) => asHex(item, place, length));
+export function asHexes(value: unknown, jsonPath: string, length: number): Uint8Array[] {
+  return asList(value, jsonPath).map((item) => asHex(item, jsonPath, length));
 }
 
-export function refuse(place: string, what: string, cause?: unknown): never {
-  throw new AttestryError("MALFORMED_TRUST_FILE", `The trust file cannot be used: ${place}: ${what}.`, {
-    data: { place },
+export function refuse(jsonPath: string, what: string, cause?: unknown): never {
+  throw new AttestryError("MALFORMED_TRUST_FILE", `The trust file cannot be used: ${jsonPath}: ${what}.`, {
+    data: { place: jsonPath },
     cause,
   });
 }

@@ -19,23 +19,23 @@ export function parseQuorum(value: unknown, witnesses: readonly VerifierKey[]): 
 function parseGroup(top: unknown, witnesses: readonly VerifierKey[]): WitnessGroup {
   const counted = new Set<string>();
 
-  function witness(member: string, place: string): string {
+  function witness(member: string, jsonPath: string): string {
     const keys = keysOfMember(member, witnesses);
-    if (keys.length === 0) refuse(place, `${member} is not among "witnesses"`);
-    if (keys.some(({ text }) => counted.has(text))) refuse(place, `${member} would count twice`);
+    if (keys.length === 0) refuse(jsonPath, `${member} is not among "witnesses"`);
+    if (keys.some(({ text }) => counted.has(text))) refuse(jsonPath, `${member} would count twice`);
     for (const { text } of keys) counted.add(text);
     return member;
   }
 
-  function group(value: unknown, place: string, depth: number): WitnessGroup {
+  function group(value: unknown, jsonPath: string, depth: number): WitnessGroup {
     if (depth > maxGroupDepth) refuse("quorum", `groups are nested at most ${maxGroupDepth} deep`);
-    const { threshold, members: list } = asObject(value, place, ["threshold", "members"]);
-    const members = asList(list, `${place}.members`).map((member, at) => {
-      const where = `${place}.members[${at}]`;
+    const { threshold, members: list } = asObject(value, jsonPath, ["threshold", "members"]);
+    const members = asList(list, `${jsonPath}.members`).map((member, at) => {
+      const where = `${jsonPath}.members[${at}]`;
       return typeof member === "string" ? witness(member, where) : group(member, where, depth + 1);
     });
     if (!isBetween(threshold, 1, members.length))
-      refuse(`${place}.threshold`, `it is a whole number from 1 to the number of members, ${members.length}`);
+      refuse(`${jsonPath}.threshold`, `it is a whole number from 1 to the number of members, ${members.length}`);
     return { threshold, members };
   }
 

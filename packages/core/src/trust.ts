@@ -139,39 +139,41 @@ function checkWitnessKeys(witnesses: readonly VerifierKey[], logs: readonly Trus
   }
 }
 
-function parseRoots(value: unknown, place: string): Uint8Array[] {
-  return asTexts(value, place).flatMap((pem, at) => attempt(`${place}[${at}]`, () => parsePemCertificates(pem)));
+function parseRoots(value: unknown, jsonPath: string): Uint8Array[] {
+  return asTexts(value, jsonPath).flatMap((pem, at) => attempt(`${jsonPath}[${at}]`, () => parsePemCertificates(pem)));
 }
 
 function parseLog(value: unknown, at: number): TrustedLog {
-  const place = `logs[${at}]`;
-  const log = asObject(value, place, ["origin", "verifierKeys", "receiptKeys", "lastSize", "stolenSince"]);
-  const verifierKeys = asTexts(log["verifierKeys"], `${place}.verifierKeys`).map((vkey) => parseKey(vkey, place));
-  const receiptKeys = asTexts(log["receiptKeys"], `${place}.receiptKeys`).map((uri) => parseThumbprint(uri, place));
-  if (verifierKeys.length === 0) refuse(`${place}.verifierKeys`, "a log has at least one");
-  if (receiptKeys.length === 0) refuse(`${place}.receiptKeys`, "a log has at least one");
+  const jsonPath = `logs[${at}]`;
+  const log = asObject(value, jsonPath, ["origin", "verifierKeys", "receiptKeys", "lastSize", "stolenSince"]);
+  const verifierKeys = asTexts(log["verifierKeys"], `${jsonPath}.verifierKeys`).map((vkey) => parseKey(vkey, jsonPath));
+  const receiptKeys = asTexts(log["receiptKeys"], `${jsonPath}.receiptKeys`).map((uri) =>
+    parseThumbprint(uri, jsonPath),
+  );
+  if (verifierKeys.length === 0) refuse(`${jsonPath}.verifierKeys`, "a log has at least one");
+  if (receiptKeys.length === 0) refuse(`${jsonPath}.receiptKeys`, "a log has at least one");
   return {
-    origin: asString(log["origin"], `${place}.origin`),
+    origin: asString(log["origin"], `${jsonPath}.origin`),
     verifierKeys,
     receiptKeys,
     basis: "the trust file",
-    ...(log["lastSize"] !== undefined && { lastSize: asCount(log["lastSize"], `${place}.lastSize`) }),
-    ...(log["stolenSince"] !== undefined && { stolenSince: asTime(log["stolenSince"], `${place}.stolenSince`) }),
+    ...(log["lastSize"] !== undefined && { lastSize: asCount(log["lastSize"], `${jsonPath}.lastSize`) }),
+    ...(log["stolenSince"] !== undefined && { stolenSince: asTime(log["stolenSince"], `${jsonPath}.stolenSince`) }),
   };
 }
 
 function parseIssuer(value: unknown, at: number): TrustedIssuer {
-  const place = `issuers[${at}]`;
-  const issuer = asObject(value, place, ["issuer", "keys"]);
-  const keys = asTexts(issuer["keys"], `${place}.keys`).map((uri) => parseThumbprint(uri, place));
-  return { issuer: asString(issuer["issuer"], `${place}.issuer`), keys };
+  const jsonPath = `issuers[${at}]`;
+  const issuer = asObject(value, jsonPath, ["issuer", "keys"]);
+  const keys = asTexts(issuer["keys"], `${jsonPath}.keys`).map((uri) => parseThumbprint(uri, jsonPath));
+  return { issuer: asString(issuer["issuer"], `${jsonPath}.issuer`), keys };
 }
 
-function parseKey(vkey: string, place: string): VerifierKey {
-  return attempt(place, () => parseVerifierKey(vkey));
+function parseKey(vkey: string, jsonPath: string): VerifierKey {
+  return attempt(jsonPath, () => parseVerifierKey(vkey));
 }
 
-function parseThumbprint(uri: string, place: string): Uint8Array {
-  const thumbprint = attempt(place, () => parseThumbprintUri(uri));
-  return thumbprint ?? refuse(place, "a key is named by its thumbprint: urn:ietf:params:oauth:ckt:sha-256:…");
+function parseThumbprint(uri: string, jsonPath: string): Uint8Array {
+  const thumbprint = attempt(jsonPath, () => parseThumbprintUri(uri));
+  return thumbprint ?? refuse(jsonPath, "a key is named by its thumbprint: urn:ietf:params:oauth:ckt:sha-256:…");
 }

@@ -26,7 +26,7 @@ export function configure(command: Command): void {
       "Backs up everything that a notary stores, as of one moment. The notary may be running. Only what has changed since " +
         "the last backup is written; it is checked, encrypted, and read back (docs/restore.md).",
     )
-    .requiredOption("--to <place>", "a folder, or https://ACCOUNT.blob.core.windows.net/CONTAINER")
+    .requiredOption("--to <position>", "a folder, or https://ACCOUNT.blob.core.windows.net/CONTAINER")
     .option("--data <dir>", "the notary's data folder (default: $ATTESTRY_DATA or ~/.attestry)")
     .option("--database <url>", "the notary's database, if it has one (or set ATTESTRY_DATABASE)")
     .option("--keys <place>", "keep the keys in this other place")

@@ -25,7 +25,7 @@ import { signDigest } from "../notarize/thumbprint.ts";
 import { type Choice, chooseSegments, copySegments, findHeader, isChosen } from "../recording/clip.ts";
 import { composeRedacted, countTracks, findChanged } from "../recording/redact.ts";
 import { describeRedacted, findSegments, spanText } from "../recording/segments.ts";
-import { type Place, parsePlace } from "../recording/size.ts";
+import { type Position, parsePosition } from "../recording/size.ts";
 import { contactNotary } from "../settings/contact.ts";
 import { addIdentityOptions, type IdentityOptions, openIdentity } from "../settings/identity.ts";
 import { dataFolder, serverUrl } from "../settings/settings.ts";
@@ -51,14 +51,14 @@ export function configure(command: Command): void {
       "Writes a part of a recording, and PART.proof: it shows that each segment in the part is as it was signed, and from where in " +
         "which recording, without the rest. The part begins and ends with whole segments, so it may be a little longer than asked for. " +
         "No key and no notary are needed.\n\n" +
-        "With --redacted, channels that you blurred or changed stand in the place of the recorded ones, and you sign for the whole file. Its " +
+        "With --redacted, channels that you blurred or changed replace the recorded ones, and you sign for the whole file. Its " +
         "proof shows what is original and what you changed.",
     )
     .argument("<recording>", "the recording, with its proof beside it")
-    .option("--from <place>", "where it begins: 10s, 1:30, or bytes as 64k (default: the beginning)")
-    .option("--to <place>", "where it ends (default: the end)")
+    .option("--from <position>", "where it begins: 10s, 1:30, or bytes as 64k (default: the beginning)")
+    .option("--to <position>", "where it ends (default: the end)")
     .option(
-      "--without <places>",
+      "--without <range>",
       "cut this out: 10s-20s; may be repeated",
       (text: string, before: readonly string[] = []) => [...before, text],
     )
@@ -182,7 +182,7 @@ async function clipRedacted(
     if (segments === undefined || !isAllThere)
       throw new AttestryError(
         "USAGE_FILE",
-        `The channels of ${path} cannot stand beside others: its fragments are not independent of their place.`,
+        `The channels of ${path} cannot be combined with others: its fragments depend on their offsets.`,
       );
     const registered = parseProofFile((await registerOne(identity, notary, statement)).proof);
     const receipts = registered.receipts.map((receipt) => withTreeEvidence(receipt, {}));
@@ -217,24 +217,24 @@ function apartOf(
     const why = `The tracks of ${path} were not signed apart (attestry record --channels), so none is original beside a changed one.`;
     throw new AttestryError("USAGE", `${why} Notarise the redacted file by itself: attestry notarize ${redacted}`);
   }
-  if ([from, to, ...without.flat()].some((place) => place?.unit === "bytes"))
-    throw new AttestryError("USAGE", "With --redacted, places are times like 10s or 1:30.");
+  if ([from, to, ...without.flat()].some((position) => position?.unit === "bytes"))
+    throw new AttestryError("USAGE", "With --redacted, positions are times like 10s or 1:30.");
   return header;
 }
 
 /** @throws USAGE */
-function placeOf(option: string, text: string | undefined): Place | undefined {
+function placeOf(option: string, text: string | undefined): Position | undefined {
   if (text === undefined) return undefined;
-  const place = parsePlace(text);
-  if (place !== undefined) return place;
+  const position = parsePosition(text);
+  if (position !== undefined) return position;
   throw new AttestryError("USAGE", `${option} takes a time like 10s or 1:30, or bytes like 64k, not "${text}".`);
 }
 
 /** @throws USAGE */
-function rangeOf(text: string): readonly [Place, Place] {
-  const [first, last, ...more] = text.split("-").map(parsePlace);
+function rangeOf(text: string): readonly [Position, Position] {
+  const [first, last, ...more] = text.split("-").map(parsePosition);
   if (first !== undefined && last !== undefined && more.length === 0 && first.value < last.value) return [first, last];
-  throw new AttestryError("USAGE", `--without takes two places like 10s-20s or 1:10-1:20, not "${text}".`);
+  throw new AttestryError("USAGE", `--without takes two positions like 10s-20s or 1:10-1:20, not "${text}".`);
 }
 
 /** @throws USAGE */

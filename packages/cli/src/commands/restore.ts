@@ -39,7 +39,7 @@ export function configure(command: Command): void {
       "Makes a new data folder from a backup, and audits it. Witnesses, ledgers and clients' proofs show what was registered " +
         "after the backup. A copy that lacks entries registers nothing, unless it becomes a successor log (docs/restore.md).",
     )
-    .requiredOption("--from <place>", "the backup: a folder, or its address in Blob Storage")
+    .requiredOption("--from <position>", "the backup: a folder, or its address in Blob Storage")
     .option("--data <dir>", "the new data folder (default: $ATTESTRY_DATA or ~/.attestry)")
     .option("--database <url>", "restore into this empty PostgreSQL or SQL Server database (or set ATTESTRY_DATABASE)")
     .option("--keys <place>", "the place of the backup's keys, if they are apart")

@@ -82,7 +82,7 @@ async function verifyPaths({ output }: Context, options: Options, paths: readonl
     throw new AttestryError("USAGE", "--offline uses no network, so it excludes --server and --ledger.");
   if (paths.includes(standardInput) && paths.length > 1)
     throw new AttestryError("USAGE", 'Standard input ("-") cannot be combined with other paths.');
-  const placeOf = proofPlaces(paths, options.proof);
+  const placeOf = proofLocations(paths, options.proof);
   const means = await openMeans(options, isOneFile(paths) ? reachNotary : reachNotaryForMany);
   means.reach?.(); // while the first file is hashed
   if (paths[0] !== standardInput) return verifyFiles(paths, options, placeOf, means, output);
@@ -91,7 +91,7 @@ async function verifyPaths({ output }: Context, options: Options, paths: readonl
 }
 
 /** The expected path of a file's proof; `required` when the user named it, so that its absence is an error. */
-interface ProofPlace {
+interface ProofLocation {
   readonly path: string;
   readonly required: boolean;
   /** The folder of proofs that the user named. */
@@ -99,10 +99,10 @@ interface ProofPlace {
 }
 
 /** @throws USAGE when one proof is named for several files */
-function proofPlaces(
+function proofLocations(
   paths: readonly string[],
   option: string | undefined,
-): (file: FoundFile | undefined) => ProofPlace | undefined {
+): (file: FoundFile | undefined) => ProofLocation | undefined {
   if (option === undefined || isKind(option, "folder"))
     return (file) => file && { path: orExported(proofPathFor(file)), required: false, folder: option };
   if (paths.length > 1 || isKind(paths[0], "folder")) {
@@ -138,7 +138,7 @@ async function openMeans(options: Options, reach: typeof reachNotary): Promise<V
 async function verifyFiles(
   paths: readonly string[],
   { proof, exclude }: Options,
-  placeOf: (file: FoundFile) => ProofPlace | undefined,
+  placeOf: (file: FoundFile) => ProofLocation | undefined,
   means: VerifyMeans,
   output: Output,
 ): Promise<ExitCode> {
@@ -201,7 +201,7 @@ async function* gathered(groups: AsyncIterable<readonly HashOutcome[]>): AsyncGe
 /** Verifies a group's files, several at a time, and returns the reports in the files' order. */
 async function judgeAll(
   outcomes: readonly HashOutcome[],
-  placeOf: (file: FoundFile) => ProofPlace | undefined,
+  placeOf: (file: FoundFile) => ProofLocation | undefined,
   means: VerifyMeans,
 ): Promise<readonly (readonly [FoundFile, FileReport | AttestryError])[]> {
   const results: (readonly [FoundFile, FileReport | AttestryError])[] = [];
@@ -220,7 +220,7 @@ async function judgeAll(
 async function judge(
   path: string | undefined,
   whole: Uint8Array,
-  place: ProofPlace | undefined,
+  place: ProofLocation | undefined,
   given: VerifyMeans,
 ): Promise<FileReport> {
   const means = { ...given, rehash: path === undefined ? undefined : rehasher(path, whole) };

@@ -213,17 +213,17 @@ function send(worker: Worker, message: WorkerMessage): void {
 }
 
 function outcomesOf(files: readonly FoundFile[], result: GroupResult): HashOutcome[] {
-  const failed = new Map(result.failures.map((failure) => [failure.place, failure]));
+  const failed = new Map(result.failures.map((failure) => [failure.slot, failure]));
   const { statements, statementLengths } = result;
   let start = 0;
-  return files.map((file, place) => {
-    const size = result.sizes[place] ?? 0;
-    const failure = failed.get(place);
+  return files.map((file, slot) => {
+    const size = result.sizes[slot] ?? 0;
+    const failure = failed.get(slot);
     if (failure === undefined) {
-      const digest = result.digests.subarray(place * 32, place * 32 + 32);
+      const digest = result.digests.subarray(slot * 32, slot * 32 + 32);
       if (statements === undefined) return { file, size, digest };
-      const end = start + (statementLengths?.[place] ?? 0);
-      const statement = result.standings?.[place] ?? statements.subarray(start, end);
+      const end = start + (statementLengths?.[slot] ?? 0);
+      const statement = result.standings?.[slot] ?? statements.subarray(start, end);
       start = end;
       return { file, size, digest, statement };
     }

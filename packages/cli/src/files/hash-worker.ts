@@ -24,7 +24,7 @@ export interface GroupResult {
   /** 32 bytes per file. */
   readonly digests: Uint8Array;
   readonly sizes: Float64Array;
-  readonly failures: readonly { readonly place: number; readonly code: string; readonly message: string }[];
+  readonly failures: readonly { readonly slot: number; readonly code: string; readonly message: string }[];
   /** Concatenated, if there was signing. */
   readonly statements?: Uint8Array;
   /** Length of each file's statement; 0 if it needs none, or could not be hashed. */
@@ -91,14 +91,14 @@ async function hashGroup(files: readonly FoundFile[]): Promise<Hashed> {
   const digests = new Uint8Array(files.length * 32);
   const sizes = new Float64Array(files.length);
   const failures: GroupResult["failures"][number][] = [];
-  for (const [place, { path }] of files.entries()) {
+  for (const [slot, { path }] of files.entries()) {
     try {
       const { digest, size } = await readAndHash(path, (count) => parentPort?.postMessage(count));
-      digests.set(digest, place * 32);
-      sizes[place] = size;
+      digests.set(digest, slot * 32);
+      sizes[slot] = size;
     } catch (error) {
       const { code = "", message } = error as NodeJS.ErrnoException;
-      failures.push({ place, code, message });
+      failures.push({ slot, code, message });
     }
   }
   return { digests, sizes, failures };
@@ -109,16 +109,16 @@ async function stateGroup(
   { digests, failures }: Hashed,
   state: State,
 ): Promise<Pick<GroupResult, "statements" | "statementLengths" | "standings">> {
-  const failed = new Set(failures.map(({ place }) => place));
+  const failed = new Set(failures.map(({ slot }) => slot));
   const statementLengths = new Uint32Array(files.length);
   const found: (Exclude<Standing, "open"> | undefined)[] = [];
   const made: Uint8Array[] = [];
-  for (const [place, file] of files.entries()) {
-    if (failed.has(place)) continue;
-    const statement = await state(file, digests.subarray(place * 32, place * 32 + 32));
-    if (typeof statement === "string") found[place] = statement;
+  for (const [slot, file] of files.entries()) {
+    if (failed.has(slot)) continue;
+    const statement = await state(file, digests.subarray(slot * 32, slot * 32 + 32));
+    if (typeof statement === "string") found[slot] = statement;
     else {
-      statementLengths[place] = statement.length;
+      statementLengths[slot] = statement.length;
       made.push(statement);
     }
   }

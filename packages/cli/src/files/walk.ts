@@ -11,7 +11,7 @@ import { basename, dirname, join, resolve } from "node:path";
 import { AttestryError, decodeSavedText, isProofFileName, whyLitter } from "@attestry/core";
 import { fileError } from "../errors.ts";
 import { isExcluded, isInExcluded } from "./exclude.ts";
-import { proofPlaces } from "./proof-place.ts";
+import { proofLocations } from "./proof-location.ts";
 
 export interface FoundFile {
   /** The path as it was named, or below the folder that was named. */
@@ -58,14 +58,14 @@ export async function* walkFiles(
   const seen = paths.length > 1 ? new Set<string>() : undefined;
   const [first = ""] = paths;
   const isOneFolder = paths.length === 1 && (statSync(first, { throwIfNoEntry: false })?.isDirectory() ?? false);
-  const placeOf = proofPlaces(proofs, isOneFolder);
+  const placeOf = proofLocations(proofs, isOneFolder);
   for (const path of paths) {
     for await (const file of walkArgument(path, { ...events, exclude })) {
       const absolute = resolve(file.path);
       if (seen?.has(absolute)) continue;
       seen?.add(absolute);
       const proof = placeOf(file);
-      if (proof === undefined) events.onProblem(file.path, sharedPlace(file.path));
+      if (proof === undefined) events.onProblem(file.path, sharedFixture(file.path));
       else yield { ...file, proof };
     }
   }
@@ -174,7 +174,7 @@ async function* walkFolder(root: string, below: string, events: Search): AsyncGe
   }
 }
 
-function sharedPlace(path: string): AttestryError {
+function sharedFixture(path: string): AttestryError {
   const message = `${path} has the same name, and folder name, as another file, so both proofs would get the same path. Notarise it separately, with another --out.`;
   return new AttestryError("USAGE_FILE", message, { data: { path } });
 }

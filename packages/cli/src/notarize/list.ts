@@ -2,7 +2,7 @@
 import { existsSync, statSync } from "node:fs";
 import { basename, dirname, isAbsolute, join, relative, resolve } from "node:path";
 import { AttestryError, decodeSavedText, isAttestryError, spellingsOf, tidyText } from "@attestry/core";
-import { proofPlaces } from "../files/proof-place.ts";
+import { proofLocations } from "../files/proof-location.ts";
 import type { FoundFile } from "../files/walk.ts";
 import { isSameName, readTable, type Table } from "../register/table.ts";
 import { checkText, readBytes } from "../settings/settings.ts";
@@ -24,7 +24,7 @@ const problemsShown = 10;
 /** The listed files, each once. Their paths start from the list's folder. @throws USAGE, USAGE_FILE */
 export function readList(list: string, options: ListOptions): FoundFile[] {
   const { rows, fileColumn, subjectColumn, width } = readColumns(list, options);
-  const placeOf = proofPlaces(options.out, false);
+  const placeOf = proofLocations(options.out, false);
   const files = new Map<string, FoundFile>();
   const add = (cells: readonly string[]): void => {
     if (cells.slice(width).some((cell) => cell.trim() !== "")) refuse("It has more cells than there are columns.");

@@ -8,7 +8,7 @@ import {
   signStatement,
 } from "@attestry/core";
 import { mediaType } from "../files/media-type.ts";
-import { besideFile } from "../files/proof-place.ts";
+import { besideFile } from "../files/proof-location.ts";
 import type { FoundFile } from "../files/walk.ts";
 import type { Identity } from "../settings/identity.ts";
 import { type Standing, standingOf, type Wanted } from "./standing.ts";

@@ -17,7 +17,7 @@ import {
 } from "@attestry/core";
 import { fileError } from "../errors.ts";
 import { spanText, withContent } from "./segments.ts";
-import type { Place } from "./size.ts";
+import type { Position } from "./size.ts";
 
 const block = 1024 * 1024;
 
@@ -29,10 +29,10 @@ export interface ChosenPart {
 }
 
 export interface Choice {
-  readonly from: Place | undefined;
-  readonly to: Place | undefined;
+  readonly from: Position | undefined;
+  readonly to: Position | undefined;
   /** What is cut out of that. */
-  readonly without: readonly (readonly [Place, Place])[];
+  readonly without: readonly (readonly [Position, Position])[];
   /** Which channels stay; undefined: all. */
   readonly channels: readonly number[] | undefined;
   /** What a player needs before any other. */
@@ -42,9 +42,9 @@ export interface Choice {
 /** @throws USAGE when there is nothing between the places */
 export function chooseSegments(recording: Recording, { from, to, without, channels, header }: Choice): ChosenPart {
   const segments = segmentsOf(recording);
-  const places = [from, to, ...without.flat()].filter((place) => place !== undefined);
-  const unit = places[0]?.unit ?? startOf(recording).unit;
-  if (places.some((place) => place.unit !== unit))
+  const positions = [from, to, ...without.flat()].filter((position) => position !== undefined);
+  const unit = positions[0]?.unit ?? startOf(recording).unit;
+  if (positions.some((position) => position.unit !== unit))
     throw new AttestryError("USAGE", "Places are all times, or all bytes.");
   const known = new Set(segments.map(({ channel }) => channel));
   const unknown = channels?.find((channel) => !known.has(channel));

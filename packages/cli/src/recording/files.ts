@@ -26,7 +26,7 @@ export async function recordFile(path: string, recording: Recording): Promise<vo
   const format = packetFormatOf(head, path);
   const isTimed = segment.unit === "seconds" && (format !== undefined || (headerLength(head) ?? 0) > 0);
   if (segment.unit === "seconds" && !isTimed)
-    note(`${plain(basename(path))} does not tell the time of its parts, so places in it are named in bytes.`);
+    note(`${plain(basename(path))} does not tell the time of its parts, so positions in it are named in bytes.`);
   const size: SegmentSize = segment.unit === "bytes" || isTimed ? segment : bytesInstead;
   const timed =
     isTimed && format !== undefined ? splitPackets(pieces, format) : fragmentsOf(pieces, isTimed, recording);

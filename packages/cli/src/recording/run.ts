@@ -17,7 +17,7 @@ import type { RecorderSettings, SourceSettings } from "./settings.ts";
 import { comesOnce, loadTools, recordSource } from "./sources.ts";
 import { openUploads, type Uploads, withinBandwidth } from "./uploads.ts";
 
-export interface RecorderPlace {
+export interface RecorderTarget {
   readonly server: string;
   readonly data: string;
   /** Lets it store content in the vault; undefined when no source asks for that. */
@@ -40,7 +40,7 @@ const behind = 5;
 
 export async function runRecorder(
   settings: RecorderSettings,
-  place: RecorderPlace,
+  place: RecorderTarget,
   line: RecorderLine,
   stop: AbortSignal,
   output: Output,
@@ -175,7 +175,7 @@ async function finish(
 
 function openStore(
   { out, bandwidth, isService }: RecorderSettings,
-  { server, data, token }: RecorderPlace & { readonly token: string },
+  { server, data, token }: RecorderTarget & { readonly token: string },
   line: RecorderLine,
   running: readonly Running[],
   stop: AbortSignal,

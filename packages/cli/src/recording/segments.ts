@@ -82,7 +82,7 @@ export function describeSegments(report: SegmentsReport): string | undefined {
   const parts = [
     [missing, "Missing"],
     [altered, "Altered"],
-    [moved, "Not in its place"],
+    [moved, "Out of order"],
     [repeated, "There more than once"],
     [added, "Something was put in at"],
   ] as const;

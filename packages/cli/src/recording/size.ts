@@ -9,11 +9,11 @@ const [leastBytes, mostBytes] = [1024, 64 * 1024 ** 2];
 export function segmentSize(text: string, option = "--segment"): SegmentSize {
   const messages = Number(/^(\d{1,5}) ?messages?$/.exec(text)?.[1] ?? 0);
   if (messages > 0) return { unit: "seconds", size: 60_000, pieces: messages };
-  const place = parsePlace(text);
-  if (place?.unit === "seconds" && place.value >= 0.1 && place.value <= 60)
-    return { unit: "seconds", size: Math.round(place.value * 1000) };
-  if (place?.unit === "bytes" && place.value >= leastBytes && place.value <= mostBytes)
-    return { unit: "bytes", size: place.value };
+  const position = parsePosition(text);
+  if (position?.unit === "seconds" && position.value >= 0.1 && position.value <= 60)
+    return { unit: "seconds", size: Math.round(position.value * 1000) };
+  if (position?.unit === "bytes" && position.value >= leastBytes && position.value <= mostBytes)
+    return { unit: "bytes", size: position.value };
   const message = `${option} takes seconds from 0.1s to 60s, or bytes from 1k to 64m, not "${text}".`;
   throw new AttestryError("USAGE", message);
 }
@@ -37,19 +37,19 @@ export function millisecondsFrom(
 /** Bytes as `500k`, `2M`, `50G`. @throws USAGE */
 export function bytesFrom(text: string | undefined, option: string): number | undefined {
   if (text === undefined) return undefined;
-  const place = parsePlace(text);
-  if (place?.unit === "bytes" && place.value >= leastBytes) return place.value;
+  const position = parsePosition(text);
+  if (position?.unit === "bytes" && position.value >= leastBytes) return position.value;
   throw new AttestryError("USAGE", `${option} takes bytes, such as 500k, 2M or 50G, not "${text}".`);
 }
 
 /** A place in a recording: `10s`, `1:30`, `1:02:03.5`, or bytes as `64k`. */
-export interface Place {
+export interface Position {
   readonly unit: "seconds" | "bytes";
   readonly value: number;
 }
 
 /** Undefined when it is none. */
-export function parsePlace(text: string): Place | undefined {
+export function parsePosition(text: string): Position | undefined {
   const clock = /^(?:(\d{1,4}):)?(\d{1,4}):(\d{1,2}(?:\.\d{1,3})?)$/.exec(text);
   if (clock !== null) {
     const [, hours = "0", minutes = "0", seconds = "0"] = clock;

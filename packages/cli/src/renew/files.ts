@@ -4,7 +4,7 @@ import { AttestryError, emptyTrust, equalBytes, parseProofFile, verify } from "@
 import { checkRenewals, encodeRenewal, renewalLeaf, renewalTree, withRenewal } from "@attestry/core/renewal";
 import { nativeHash, type Sealer } from "@attestry/server/renewal";
 import { asAttestryError } from "../errors.ts";
-import { besideFile } from "../files/proof-place.ts";
+import { besideFile } from "../files/proof-location.ts";
 import type { FoundFile } from "../files/walk.ts";
 import { writeFileWhole } from "../files/write-file.ts";
 import { findSegments } from "../recording/segments.ts";

@@ -27,28 +27,30 @@ const acceptable = levels.filter((level) => level !== "UpToDate" && level !== "R
 
 /** @throws MALFORMED_TRUST_FILE */
 export function parseTrustedCode(value: unknown, at: number): TrustedCode {
-  const place = `evidence[${at}]`;
-  const entry = asObject(value, place, [
+  const jsonPath = `evidence[${at}]`;
+  const entry = asObject(value, jsonPath, [
     ...["name", "platform", "service", "code", "signers", "registers", "levels", "firmware", "roots"],
   ]);
   const platform = platforms.find((one) => one === entry["platform"]);
-  if (platform === undefined) refuse(`${place}.platform`, `it is not one of ${platforms.join(", ")}`);
+  if (platform === undefined) refuse(`${jsonPath}.platform`, `it is not one of ${platforms.join(", ")}`);
   const hexes = (member: string): string[] =>
-    asTexts(entry[member], `${place}.${member}`).map((text) => parseHex(text, `${place}.${member}`));
-  const firmware = entry["firmware"] === undefined ? undefined : asList(entry["firmware"], `${place}.firmware`);
+    asTexts(entry[member], `${jsonPath}.${member}`).map((text) => parseHex(text, `${jsonPath}.${member}`));
+  const firmware = entry["firmware"] === undefined ? undefined : asList(entry["firmware"], `${jsonPath}.firmware`);
   const code: TrustedCode = {
-    name: asString(entry["name"], `${place}.name`),
+    name: asString(entry["name"], `${jsonPath}.name`),
     platform,
-    service: entry["service"] === undefined ? undefined : asString(entry["service"], `${place}.service`),
+    service: entry["service"] === undefined ? undefined : asString(entry["service"], `${jsonPath}.service`),
     code: hexes("code"),
     signers: hexes("signers"),
-    registers: parseRegisters(entry["registers"], `${place}.registers`),
-    levels: asTexts(entry["levels"], `${place}.levels`).map((text) => parseLevel(text, `${place}.levels`)),
-    firmware: firmware?.map((version) => parseVersion(version, `${place}.firmware`)),
-    roots: asTexts(entry["roots"], `${place}.roots`).flatMap((pem) => attempt(`${place}.roots`, () => parseRoot(pem))),
+    registers: parseRegisters(entry["registers"], `${jsonPath}.registers`),
+    levels: asTexts(entry["levels"], `${jsonPath}.levels`).map((text) => parseLevel(text, `${jsonPath}.levels`)),
+    firmware: firmware?.map((version) => parseVersion(version, `${jsonPath}.firmware`)),
+    roots: asTexts(entry["roots"], `${jsonPath}.roots`).flatMap((pem) =>
+      attempt(`${jsonPath}.roots`, () => parseRoot(pem)),
+    ),
   };
   const lack = lackOf(code);
-  if (lack !== undefined) refuse(place, lack);
+  if (lack !== undefined) refuse(jsonPath, lack);
   return code;
 }
 
@@ -67,29 +69,29 @@ function lackOf({ platform, service, code, signers, registers, firmware, roots }
   return undefined;
 }
 
-function parseRegisters(value: unknown, place: string): Record<string, string> {
+function parseRegisters(value: unknown, jsonPath: string): Record<string, string> {
   if (value === undefined) return {};
-  if (typeof value !== "object" || value === null || Array.isArray(value)) refuse(place, "it is not an object");
+  if (typeof value !== "object" || value === null || Array.isArray(value)) refuse(jsonPath, "it is not an object");
   return Object.fromEntries(
     Object.entries(value).map(([name, hash]) => [
       name,
-      parseHex(asString(hash, `${place}.${name}`), `${place}.${name}`),
+      parseHex(asString(hash, `${jsonPath}.${name}`), `${jsonPath}.${name}`),
     ]),
   );
 }
 
-function parseHex(text: string, place: string): string {
-  if (!/^(?:[0-9a-fA-F]{2}){16,64}$/.test(text)) refuse(place, "a measurement is 16 to 64 bytes in hexadecimal");
+function parseHex(text: string, jsonPath: string): string {
+  if (!/^(?:[0-9a-fA-F]{2}){16,64}$/.test(text)) refuse(jsonPath, "a measurement is 16 to 64 bytes in hexadecimal");
   return text.toLowerCase();
 }
 
-function parseLevel(text: string, place: string): Level {
-  return acceptable.find((level) => level === text) ?? refuse(place, `a level is one of ${acceptable.join(", ")}`);
+function parseLevel(text: string, jsonPath: string): Level {
+  return acceptable.find((level) => level === text) ?? refuse(jsonPath, `a level is one of ${acceptable.join(", ")}`);
 }
 
-function parseVersion(value: unknown, place: string): number {
+function parseVersion(value: unknown, jsonPath: string): number {
   const isVersion = typeof value === "number" && Number.isSafeInteger(value) && value >= 0;
-  return isVersion ? value : refuse(place, "a version is a whole number");
+  return isVersion ? value : refuse(jsonPath, "a version is a whole number");
 }
 
 function parseRoot(pem: string): Uint8Array[] {

@@ -11,7 +11,7 @@ const seconds = (from: number, to: number): Uint8Array => whole.content.subarray
 
 type Places = "missing" | "altered" | "moved" | "repeated" | "added";
 
-async function placesIn(...parts: readonly Uint8Array[]): Promise<Partial<Pick<SegmentsReport, Places>>> {
+async function boxRangesIn(...parts: readonly Uint8Array[]): Promise<Partial<Pick<SegmentsReport, Places>>> {
   const report = await compareRecording(whole.recording, contentOf(...parts));
   assert.equal(report.total, 10);
   assert.equal(report.isIntact, parts.length === 1 && parts[0] === whole.content);
@@ -20,7 +20,7 @@ async function placesIn(...parts: readonly Uint8Array[]): Promise<Partial<Pick<S
 }
 
 test("whole content is intact", async () => {
-  assert.deepEqual(await placesIn(whole.content), {});
+  assert.deepEqual(await boxRangesIn(whole.content), {});
 });
 
 test("each thing that can be done to a recording is named with its seconds", async () => {
@@ -55,12 +55,12 @@ test("each thing that can be done to a recording is named with its seconds", asy
     ["nothing left", [], { missing: [{ from: 0, to: 10 }] }],
     ["another recording", [noise(10 * length, 9)], { altered: [{ from: 0, to: 10 }] }],
   ];
-  for (const [what, parts, expected] of cases) assert.deepEqual(await placesIn(...parts), expected, what);
+  for (const [what, parts, expected] of cases) assert.deepEqual(await boxRangesIn(...parts), expected, what);
 });
 
 test("a cut in the middle of segments names them from the first to the last that was cut into", async () => {
   const { content } = whole;
-  assert.deepEqual(await placesIn(content.subarray(0, 2.5 * length), content.subarray(6.25 * length)), {
+  assert.deepEqual(await boxRangesIn(content.subarray(0, 2.5 * length), content.subarray(6.25 * length)), {
     missing: [{ from: 2, to: 7 }],
   });
 });
@@ -82,7 +82,7 @@ test("whichever bytes are changed or taken out, the segments around them are nam
     fc.asyncProperty(place, fc.boolean(), async ([at, many], isCut) => {
       const end = Math.min(at + many + 1, whole.content.length);
       const changed = isCut ? new Uint8Array() : whole.content.subarray(at, end).map((byte) => byte ^ 1);
-      const found = await placesIn(whole.content.subarray(0, at), changed, whole.content.subarray(end));
+      const found = await boxRangesIn(whole.content.subarray(0, at), changed, whole.content.subarray(end));
       const span = { from: Math.floor(at / length), to: Math.ceil(end / length) };
       assert.deepEqual(found, isCut ? { missing: [span] } : { altered: [span] });
     }),

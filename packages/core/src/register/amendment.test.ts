@@ -26,8 +26,8 @@ function refusal(isOnLedger: boolean, change: (file: RuleFile) => void): string 
 
 test("states and kinds of entries keep their places once a ledger knows them by these", () => {
   const changes: [where: RegExp, (file: RuleFile) => void][] = [
-    [/states: "open" has another place/, (file) => file.states.reverse()],
-    [/entries: "mortgage" has another place/, (file) => (file.entries = { caution: {}, ...file.entries })],
+    [/states: "open" has another position/, (file) => file.states.reverse()],
+    [/entries: "mortgage" has another position/, (file) => (file.entries = { caution: {}, ...file.entries })],
     [/entries\.notice: .* nothing but stop steps/, (file) => (file.entries["notice"] = { stops: ["transfer"] })],
   ];
   for (const [where, change] of changes) {

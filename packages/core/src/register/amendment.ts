@@ -59,10 +59,10 @@ function checkPlaces(before: Rules, next: Rules): void {
     names.find((name, at) => now[at] !== name);
   const state = moved(before.states, next.states);
   if (state !== undefined)
-    refuseRules("states", `"${state}" has another place than on the ledger; add new ones at the end`);
+    refuseRules("states", `"${state}" has another position than on the ledger; add new ones at the end`);
   const kind = moved(Object.keys(before.entries), kinds);
   if (kind !== undefined)
-    refuseRules("entries", `"${kind}" has another place than on the ledger; add new ones at the end`);
+    refuseRules("entries", `"${kind}" has another position than on the ledger; add new ones at the end`);
   const turned = Object.keys(before.entries).find((name) => isStop(before, name) !== isStop(next, name));
   if (turned !== undefined)
     refuseRules(`entries.${turned}`, "on a ledger it cannot change whether it does nothing but stop steps");

@@ -71,7 +71,7 @@ export function checkHolders(holders: readonly Holder[]): Holder[] {
   for (const holder of holders) {
     const { party, joint } = holder;
     if (holders.some((other) => other !== holder && isSame(other, holder)))
-      refuse("PARTY", "Somebody stands twice among the holders. Add their shares together.");
+      refuse("PARTY", "Somebody is listed twice among the holders. Add their shares together.");
     const group = joint === undefined ? [] : (members.get(joint) ?? []);
     if (group.some((member) => compare(fraction(member.share), fraction(holder.share)) !== 0))
       refuse(

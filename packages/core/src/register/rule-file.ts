@@ -64,12 +64,14 @@ export function parseRules(text: string): Rules {
     revoked: asNames(file["revoked"], "revoked"),
     days,
     holidays: asNames(file["holidays"], "holidays"),
-    officials: asTable(file["officials"], "officials", (keys, place) => asList(keys, place).map(asParty(place))),
+    officials: asTable(file["officials"], "officials", (keys, jsonPath) =>
+      asList(keys, jsonPath).map(asParty(jsonPath)),
+    ),
     apart: asNames(file["apart"], "apart"),
     amend: asNeeds(file["amend"], "amend"),
     approvals: asList(approvals, "approvals").map(asApproval),
     entries: asTable(file["entries"], "entries", parseEntryRule),
-    steps: asTable(file["steps"], "steps", (rule, place) => parseStepRule(rule, place, days)),
+    steps: asTable(file["steps"], "steps", (rule, jsonPath) => parseStepRule(rule, jsonPath, days)),
   };
   checkRules(rules);
   return rules;
@@ -87,21 +89,21 @@ function toCbor(value: unknown): CborValue {
   return new Map(Object.entries(value).map(([name, item]) => [name, toCbor(item)]));
 }
 
-function asNeeds(value: unknown, place: string): Need[] {
-  return asList(value, place).map((need, at) =>
-    Array.isArray(need) ? asNames(need, `${place}[${at}]`) : [asName(need, `${place}[${at}]`)],
+function asNeeds(value: unknown, jsonPath: string): Need[] {
+  return asList(value, jsonPath).map((need, at) =>
+    Array.isArray(need) ? asNames(need, `${jsonPath}[${at}]`) : [asName(need, `${jsonPath}[${at}]`)],
   );
 }
 
 function asApproval(value: unknown, at: number): WrittenApproval {
-  const place = `approvals[${at}]`;
+  const jsonPath = `approvals[${at}]`;
   const members = ["key", "signature", "authenticator", "client"] as const;
-  const written = asObject(value, place, members);
+  const written = asObject(value, jsonPath, members);
   for (const name of members) {
     const text = written[name];
     const isLeftOut = text === undefined && name !== "key" && name !== "signature";
     if (!isLeftOut && (typeof text !== "string" || !/^[\w-]{1,8192}$/.test(text)))
-      refuseRules(`${place}.${name}`, "it is not base64url");
+      refuseRules(`${jsonPath}.${name}`, "it is not base64url");
   }
   return written as unknown as WrittenApproval;
 }
@@ -141,31 +143,31 @@ export function newVersion(
   return made;
 }
 
-function parseAddress(value: unknown, place: string): LedgerAddress {
-  const { chainId, contract } = asObject(value, place, ["chainId", "contract"]);
+function parseAddress(value: unknown, jsonPath: string): LedgerAddress {
+  const { chainId, contract } = asObject(value, jsonPath, ["chainId", "contract"]);
   if (typeof chainId !== "number" || !Number.isSafeInteger(chainId) || chainId < 1)
-    refuseRules(`${place}.chainId`, "it is the number of a chain");
+    refuseRules(`${jsonPath}.chainId`, "it is the number of a chain");
   if (typeof contract !== "string" || !/^0x[0-9a-f]{40}$/.test(contract))
-    refuseRules(`${place}.contract`, "it is 0x and 40 lower-case hexadecimal digits");
+    refuseRules(`${jsonPath}.contract`, "it is 0x and 40 lower-case hexadecimal digits");
   return { chainId, contract: contract.slice(2) };
 }
 
-function parseEntryRule(value: unknown, place: string): EntryRule {
-  const rule = asObject(value, place, ["ranked", "burdens", "stops", "unless", "own", "reserves"]);
+function parseEntryRule(value: unknown, jsonPath: string): EntryRule {
+  const rule = asObject(value, jsonPath, ["ranked", "burdens", "stops", "unless", "own", "reserves"]);
   const { stops, unless, reserves } = rule;
-  const ranked = asFlag(rule["ranked"], `${place}.ranked`);
+  const ranked = asFlag(rule["ranked"], `${jsonPath}.ranked`);
   return {
     ranked,
-    burdens: ranked || asFlag(rule["burdens"], `${place}.burdens`),
-    stops: stops === "all" ? stops : asNames(stops, `${place}.stops`),
-    unless: unless === undefined ? undefined : asName(unless, `${place}.unless`, ["holder", "order"] as const),
-    own: asFlag(rule["own"], `${place}.own`),
-    reserves: reserves === undefined ? undefined : asNumber(reserves, `${place}.reserves`, 1),
+    burdens: ranked || asFlag(rule["burdens"], `${jsonPath}.burdens`),
+    stops: stops === "all" ? stops : asNames(stops, `${jsonPath}.stops`),
+    unless: unless === undefined ? undefined : asName(unless, `${jsonPath}.unless`, ["holder", "order"] as const),
+    own: asFlag(rule["own"], `${jsonPath}.own`),
+    reserves: reserves === undefined ? undefined : asNumber(reserves, `${jsonPath}.reserves`, 1),
   };
 }
 
-function parseStepRule(value: unknown, place: string, days: number): StepRule {
-  const rule = asObject(value, place, [
+function parseStepRule(value: unknown, jsonPath: string, days: number): StepRule {
+  const rule = asObject(value, jsonPath, [
     "from",
     "to",
     "opens",
@@ -181,17 +183,19 @@ function parseStepRule(value: unknown, place: string, days: number): StepRule {
   ]);
   const { to, opens, ground } = rule;
   return {
-    from: asNames(rule["from"], `${place}.from`),
-    to: to === undefined ? undefined : asName(to, `${place}.to`),
-    opens: opens === undefined ? undefined : asName(opens, `${place}.opens`),
-    needs: asNeeds(rule["needs"], `${place}.needs`),
-    change: asNames(rule["change"], `${place}.change`),
-    days: asNumber(rule["days"] ?? days, `${place}.days`, 1),
-    notice: asNumber(rule["notice"] ?? 0, `${place}.notice`, 0),
-    ground: ground === undefined ? undefined : asText(ground, `${place}.ground`),
-    instrument: asFlag(rule["instrument"], `${place}.instrument`),
-    urgent: asFlag(rule["urgent"], `${place}.urgent`),
-    replaces: asFlag(rule["replaces"], `${place}.replaces`),
-    checks: asList(rule["checks"], `${place}.checks`).map((check) => asName(check, `${place}.checks`, checkNames)),
+    from: asNames(rule["from"], `${jsonPath}.from`),
+    to: to === undefined ? undefined : asName(to, `${jsonPath}.to`),
+    opens: opens === undefined ? undefined : asName(opens, `${jsonPath}.opens`),
+    needs: asNeeds(rule["needs"], `${jsonPath}.needs`),
+    change: asNames(rule["change"], `${jsonPath}.change`),
+    days: asNumber(rule["days"] ?? days, `${jsonPath}.days`, 1),
+    notice: asNumber(rule["notice"] ?? 0, `${jsonPath}.notice`, 0),
+    ground: ground === undefined ? undefined : asText(ground, `${jsonPath}.ground`),
+    instrument: asFlag(rule["instrument"], `${jsonPath}.instrument`),
+    urgent: asFlag(rule["urgent"], `${jsonPath}.urgent`),
+    replaces: asFlag(rule["replaces"], `${jsonPath}.replaces`),
+    checks: asList(rule["checks"], `${jsonPath}.checks`).map((check) =>
+      asName(check, `${jsonPath}.checks`, checkNames),
+    ),
   };
 }

@@ -35,42 +35,45 @@ function isDay(day: string): boolean {
   return /^\d{4}-\d\d-\d\d$/.test(day) && !Number.isNaN(time) && new Date(time).toISOString().startsWith(day);
 }
 
-function checkStates(states: readonly string[], place: string, rules: Rules): void {
+function checkStates(states: readonly string[], jsonPath: string, rules: Rules): void {
   const unknown = states.find((state) => !rules.states.includes(state));
-  if (unknown !== undefined) refuseRules(place, `"${unknown}" is no state of this file`);
+  if (unknown !== undefined) refuseRules(jsonPath, `"${unknown}" is no state of this file`);
 }
 
-function checkStep(step: StepRule, place: string, rules: Rules): void {
+function checkStep(step: StepRule, jsonPath: string, rules: Rules): void {
   const { from, to, opens, needs, change, ground } = step;
-  if (from.length === 0) refuseRules(`${place}.from`, "a step starts from some state, or from none");
+  if (from.length === 0) refuseRules(`${jsonPath}.from`, "a step starts from some state, or from none");
   const starts = from.filter((state) => state !== "none");
-  checkStates([...starts, ...(to === undefined ? [] : [to])], place, rules);
-  if (opens !== undefined) checkStates([opens], `${place}.opens`, rules);
+  checkStates([...starts, ...(to === undefined ? [] : [to])], jsonPath, rules);
+  if (opens !== undefined) checkStates([opens], `${jsonPath}.opens`, rules);
   if (from.includes("none") && (to === undefined || !change.includes("open")))
-    refuseRules(place, `it opens a record, so "change" has "open", and "to" says in which state`);
+    refuseRules(jsonPath, `it opens a record, so "change" has "open", and "to" says in which state`);
   if (!from.includes("none") && change.includes("open") !== (opens !== undefined))
-    refuseRules(place, `to open other records, "change" has "open", and "opens" says in which state`);
+    refuseRules(jsonPath, `to open other records, "change" has "open", and "opens" says in which state`);
   if (needs.length === 0 || needs.some((need) => need.length === 0))
-    refuseRules(`${place}.needs`, "somebody must approve a step");
+    refuseRules(`${jsonPath}.needs`, "somebody must approve a step");
   for (const word of needs.flat()) {
     if (!computed.includes(word) && !(word in rules.officials) && !(word in rules.entries))
-      refuseRules(`${place}.needs`, `"${word}" is nobody: no office, no kind of entry, none of ${computed.join(", ")}`);
+      refuseRules(
+        `${jsonPath}.needs`,
+        `"${word}" is nobody: no office, no kind of entry, none of ${computed.join(", ")}`,
+      );
   }
-  for (const allowed of change) checkAllowed(allowed, `${place}.change`, rules);
-  checkLosers(step, place, rules);
+  for (const allowed of change) checkAllowed(allowed, `${jsonPath}.change`, rules);
+  checkLosers(step, jsonPath, rules);
   if (ground !== undefined && needs.flat().includes("losers"))
-    refuseRules(place, `it asks the losers and has a ground not to ask them; take out one of the two`);
+    refuseRules(jsonPath, `it asks the losers and has a ground not to ask them; take out one of the two`);
 }
 
-function checkAllowed(allowed: string, place: string, { entries }: Rules): void {
+function checkAllowed(allowed: string, jsonPath: string, { entries }: Rules): void {
   if (plainVerbs.includes(allowed)) return;
   const [, verb, about = ""] = /^(add|end|set) (.+)$/.exec(allowed) ?? [];
-  if (verb === undefined) refuseRules(place, `"${allowed}" is no change; ${plainVerbs.join(", ")} are`);
-  if (verb !== "set" && !(about in entries)) refuseRules(place, `"${about}" is no kind of entry of this file`);
+  if (verb === undefined) refuseRules(jsonPath, `"${allowed}" is no change; ${plainVerbs.join(", ")} are`);
+  if (verb !== "set" && !(about in entries)) refuseRules(jsonPath, `"${about}" is no kind of entry of this file`);
 }
 
 /** Nobody's right shrinks, sinks or ends without their approval, an order, or a ground that the step names. */
-function checkLosers({ needs, change, ground, from }: StepRule, place: string, rules: Rules): void {
+function checkLosers({ needs, change, ground, from }: StepRule, jsonPath: string, rules: Rules): void {
   if (ground !== undefined || !from.some((state) => rules.held.includes(state))) return;
   const asks = (...words: string[]): boolean => needs.some((need) => need.every((word) => words.includes(word)));
   if (asks("losers", "order")) return;
@@ -82,22 +85,22 @@ function checkLosers({ needs, change, ground, from }: StepRule, place: string, r
     return ["move", "close"].includes(verb) || allowed === "set ranks";
   });
   if (takes !== undefined)
-    refuseRules(place, `"${takes}" can take a right away, so it needs "losers", "order", or a ground`);
+    refuseRules(jsonPath, `"${takes}" can take a right away, so it needs "losers", "order", or a ground`);
 }
 
 function checkEntry(kind: string, { stops, unless }: EntryRule, rules: Rules): void {
-  const place = `entries.${kind}`;
+  const jsonPath = `entries.${kind}`;
   if (stops !== "all") {
     const unknown = stops.find((name) => !(name in rules.steps));
-    if (unknown !== undefined) refuseRules(`${place}.stops`, `"${unknown}" is no step of this file`);
+    if (unknown !== undefined) refuseRules(`${jsonPath}.stops`, `"${unknown}" is no step of this file`);
     return;
   }
   const ending = Object.entries(rules.steps).filter(([, { change }]) =>
     change.some((c) => c === "end" || c === `end ${kind}`),
   );
-  if (ending.length === 0) refuseRules(place, "it stops every step, and none can end it");
+  if (ending.length === 0) refuseRules(jsonPath, "it stops every step, and none can end it");
   if (unless === undefined)
-    refuseRules(place, `it stops every step, also those that end it; "unless" says who lets them pass`);
+    refuseRules(jsonPath, `it stops every step, also those that end it; "unless" says who lets them pass`);
   const lets = [unless, "losers", "order"];
   const [silent] = ending.find(([, { needs }]) => !needs.flat().some((word) => lets.includes(word))) ?? [];
   if (silent !== undefined) refuseRules(`steps.${silent}`, `it ends "${kind}", so it needs "${unless}"`);

@@ -6,9 +6,9 @@ import type { Party } from "./record.ts";
 
 const maxLength = 1024 * 1024;
 
-export function refuseRules(place: string, what: string, cause?: unknown): never {
-  throw new AttestryError("MALFORMED_RULES", `The rule file cannot be used: ${place}: ${what}.`, {
-    data: { place },
+export function refuseRules(jsonPath: string, what: string, cause?: unknown): never {
+  throw new AttestryError("MALFORMED_RULES", `The rule file cannot be used: ${jsonPath}: ${what}.`, {
+    data: { place: jsonPath },
     cause,
   });
 }
@@ -27,79 +27,80 @@ export function parseJson(text: string): unknown {
 }
 
 /** An object with no other members than these. */
-export function asObject(value: unknown, place: string, members: readonly string[]): Record<string, unknown> {
-  const object = asAnyObject(value, place);
+export function asObject(value: unknown, jsonPath: string, members: readonly string[]): Record<string, unknown> {
+  const object = asAnyObject(value, jsonPath);
   const unknown = Object.keys(object).find((member) => !members.includes(member));
-  if (unknown !== undefined) refuseRules(place, `"${unknown}" is no member that it takes; ${members.join(", ")} are`);
+  if (unknown !== undefined)
+    refuseRules(jsonPath, `"${unknown}" is no member that it takes; ${members.join(", ")} are`);
   return object;
 }
 
 /** An object whose members have names that the file gives. */
 export function asTable<T>(
   value: unknown,
-  place: string,
-  parse: (value: unknown, place: string) => T,
+  jsonPath: string,
+  parse: (value: unknown, jsonPath: string) => T,
 ): Readonly<Record<string, T>> {
   // Without a prototype, so that a step called "constructor" is one only when the file has it.
   const table: Record<string, T> = Object.create(null);
-  for (const [name, item] of Object.entries(asAnyObject(value ?? {}, place)))
-    table[asName(name, place)] = parse(item, `${place}.${name}`);
+  for (const [name, item] of Object.entries(asAnyObject(value ?? {}, jsonPath)))
+    table[asName(name, jsonPath)] = parse(item, `${jsonPath}.${name}`);
   return table;
 }
 
-function asAnyObject(value: unknown, place: string): Record<string, unknown> {
-  if (typeof value !== "object" || value === null || Array.isArray(value)) refuseRules(place, "it is not an object");
+function asAnyObject(value: unknown, jsonPath: string): Record<string, unknown> {
+  if (typeof value !== "object" || value === null || Array.isArray(value)) refuseRules(jsonPath, "it is not an object");
   return value as Record<string, unknown>;
 }
 
 /** Left out, it is empty. */
-export function asList(value: unknown, place: string): readonly unknown[] {
+export function asList(value: unknown, jsonPath: string): readonly unknown[] {
   if (value === undefined) return [];
-  return Array.isArray(value) ? value : refuseRules(place, "it is not a list");
+  return Array.isArray(value) ? value : refuseRules(jsonPath, "it is not a list");
 }
 
-export function asText(value: unknown, place: string): string {
+export function asText(value: unknown, jsonPath: string): string {
   if (typeof value === "string" && value.length > 0 && value.length <= 128 && isAllSeen(value)) return value;
-  return refuseRules(place, "it is not text of 1 to 128 characters that can all be seen");
+  return refuseRules(jsonPath, "it is not text of 1 to 128 characters that can all be seen");
 }
 
 /** What programs and people type: small letters, digits, hyphens, and spaces between them. */
-export function asName<T extends string = string>(value: unknown, place: string, among?: readonly T[]): T {
+export function asName<T extends string = string>(value: unknown, jsonPath: string, among?: readonly T[]): T {
   if (among !== undefined && !among.some((one) => one === value))
-    refuseRules(place, `it is one of ${among.join(", ")}`);
+    refuseRules(jsonPath, `it is one of ${among.join(", ")}`);
   if (typeof value === "string" && value.length <= 64 && /^[a-z0-9]+([- ][a-z0-9]+)*$/.test(value)) return value as T;
-  return refuseRules(place, "a name has small letters, digits, hyphens and single spaces, at most 64 together");
+  return refuseRules(jsonPath, "a name has small letters, digits, hyphens and single spaces, at most 64 together");
 }
 
 /** Names with none twice. */
-export function asNames(value: unknown, place: string): readonly string[] {
-  const names = asList(value, place).map((name, at) => asName(name, `${place}[${at}]`));
+export function asNames(value: unknown, jsonPath: string): readonly string[] {
+  const names = asList(value, jsonPath).map((name, at) => asName(name, `${jsonPath}[${at}]`));
   const repeated = names.find((name, at) => names.indexOf(name) !== at);
-  return repeated === undefined ? names : refuseRules(place, `"${repeated}" stands in it twice`);
+  return repeated === undefined ? names : refuseRules(jsonPath, `"${repeated}" is listed twice`);
 }
 
-export function asNumber(value: unknown, place: string, least: number): number {
+export function asNumber(value: unknown, jsonPath: string, least: number): number {
   if (typeof value === "number" && Number.isSafeInteger(value) && value >= least && value <= 100_000) return value;
-  return refuseRules(place, `it is not a whole number from ${least} to 100000`);
+  return refuseRules(jsonPath, `it is not a whole number from ${least} to 100000`);
 }
 
-export function asFlag(value: unknown, place: string): boolean {
+export function asFlag(value: unknown, jsonPath: string): boolean {
   if (value === undefined || typeof value === "boolean") return value === true;
-  return refuseRules(place, "it is neither true nor false");
+  return refuseRules(jsonPath, "it is neither true nor false");
 }
 
-export function asParty(place: string): (value: unknown) => Party {
+export function asParty(jsonPath: string): (value: unknown) => Party {
   return (value) =>
     typeof value === "string" && /^[0-9a-f]{64}$/.test(value)
       ? value
-      : refuseRules(place, "a key's thumbprint has 64 lower-case hexadecimal digits");
+      : refuseRules(jsonPath, "a key's thumbprint has 64 lower-case hexadecimal digits");
 }
 
 /** The origin of a web page, as browsers write it. */
-export function asOrigin(value: unknown, place: string): string {
+export function asOrigin(value: unknown, jsonPath: string): string {
   if (typeof value === "string" && URL.canParse(value)) {
     const { origin, protocol, hostname } = new URL(value);
     if (origin === value && (protocol === "https:" || hostname === "localhost")) return value;
   }
-  return refuseRules(place, "it is not the origin of a page, like https://titles.example.gov");
+  return refuseRules(jsonPath, "it is not the origin of a page, like https://titles.example.gov");
 }

@@ -57,7 +57,7 @@ function open({ rules, rule, step, others, before, ending }: Succession, change:
   const entries = order.map((id, at) => {
     const entry = left.get(id);
     if (entry === undefined || order.indexOf(id) !== at)
-      refuse("ENTRY", `${number} would take over entry ${id}, which is not there, or is ended, or stands twice.`);
+      refuse("ENTRY", `${number} would take over entry ${id}, which is not there, or is ended, or is listed twice.`);
     return entry;
   });
   const holders = rules.held.includes(rule.opens) ? checkHolders(change.holders) : [];

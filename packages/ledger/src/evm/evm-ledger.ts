@@ -12,7 +12,7 @@ import type { EvmAccount } from "./account.ts";
 import { type ConnectOptions, checkChain, connect } from "./connect.ts";
 import { readContract } from "./contract.ts";
 import { type Connection, createProgressReader, type Finality, findFinality } from "./finality.ts";
-import { type NewestAnchor, readNewest, readPlace, readPosition } from "./position.ts";
+import { type NewestAnchor, readBlockPosition, readNewest, readPosition } from "./position.ts";
 import { createProver } from "./prover.ts";
 import { parseQuantity } from "./rpc.ts";
 import { parseJournal, submitAnchor } from "./submit.ts";
@@ -71,7 +71,7 @@ export function createEvmLedger(options: EvmLedgerOptions): Ledger {
 async function readHealth(connection: Connection, account: EvmAccount): Promise<LedgerHealth> {
   const { rpc, chainId } = connection;
   await checkChain(rpc, chainId);
-  const newest = await readPlace(rpc, "latest");
+  const newest = await readBlockPosition(rpc, "latest");
   const balance = parseQuantity(await rpc.call("eth_getBalance", [account.address, "latest"]), "the balance");
   const writers = await readContract(connection, "getWriters", []);
   const price = parseQuantity(await rpc.call("eth_gasPrice", []), "the gas price");

@@ -12,7 +12,7 @@ import { createMemoryAnchorStore } from "../../test-kit/memory-anchor-store.ts";
 import { startNotary } from "../../test-kit/notary.ts";
 import { createProgressReader } from "./finality.ts";
 import { readHeader } from "./header.ts";
-import { readPlace } from "./position.ts";
+import { readBlockPosition } from "./position.ts";
 import { type Rpc, toQuantity } from "./rpc.ts";
 
 async function startScene(t: TestContext) {
@@ -40,7 +40,7 @@ async function startScene(t: TestContext) {
       closing.adopt(await startNotary(ledger({ url, finality: "finalized" }), store), (one) => one.close()),
     /** Finalizes the head, once it is the head no more. */
     async finalize() {
-      const place = await readPlace(chain.rpc, "latest");
+      const place = await readBlockPosition(chain.rpc, "latest");
       await chain.mine(3);
       final = place.block;
       return place;

@@ -47,13 +47,13 @@ export async function readPosition(
   const block = await findEvent(connection, target, fromBlock);
   if (block !== undefined) {
     const state = final !== undefined && final >= block ? "final" : "included";
-    return { state, place: await readPlace(rpc, toQuantity(block)) };
+    return { state, place: await readBlockPosition(rpc, toQuantity(block)) };
   }
   // A restarted or pruned node may have dropped the event; the contract's storage in a later block shows the same.
   if (final !== undefined && (await isAnchored(connection, target, toQuantity(final)))) {
-    return { state: "final", place: await readPlace(rpc, toQuantity(final)) };
+    return { state: "final", place: await readBlockPosition(rpc, toQuantity(final)) };
   }
-  return { state: "included", place: await readPlace(rpc, "latest") };
+  return { state: "included", place: await readBlockPosition(rpc, "latest") };
 }
 
 async function findEvent(
@@ -73,7 +73,7 @@ async function findEvent(
 /**
  * @param block a number or a tag of the JSON-RPC encoding. @throws UNAVAILABLE_LEDGER when the node does not have it
  */
-export async function readPlace(rpc: Rpc, block: string): Promise<AnchorPlace> {
+export async function readBlockPosition(rpc: Rpc, block: string): Promise<AnchorPlace> {
   const header = asRecord(await rpc.call("eth_getBlockByNumber", [block, false]), "the block");
   return {
     block: Number(parseQuantity(header["number"], "the block's number")),

@@ -7,7 +7,7 @@ import { AttestryError, encodeHex, isAttestryError } from "@attestry/core";
 import type { AnchorPlace, AnchorTarget, ProvenAnchor } from "../ledger.ts";
 import { collectAt } from "./collect.ts";
 import { type Connection, readFinalBlock } from "./finality.ts";
-import { readPlace } from "./position.ts";
+import { readBlockPosition } from "./position.ts";
 import { toQuantity } from "./rpc.ts";
 
 export interface Prover {
@@ -24,7 +24,7 @@ export function createProver(name: string): Prover {
 
   async function hold(connection: Connection, target: AnchorTarget): Promise<void> {
     if (held.has(keyOf(target))) return;
-    const { block, id } = await readPlace(connection.rpc, "latest");
+    const { block, id } = await readBlockPosition(connection.rpc, "latest");
     held.set(keyOf(target), await collectAt(connection, name, target, block, id));
   }
 
@@ -33,7 +33,7 @@ export function createProver(name: string): Prover {
     const final = (await readFinalBlock(rpc, finality)) ?? -1;
     const early = held.get(keyOf(target));
     if (early !== undefined && early.place.block <= final) {
-      if ((await readPlace(rpc, toQuantity(early.place.block))).id === early.place.id) return early;
+      if ((await readBlockPosition(rpc, toQuantity(early.place.block))).id === early.place.id) return early;
       held.delete(keyOf(target)); // a reorganisation replaced its block
     }
     // Where the head is final there is nothing to wait for, and a chain at rest makes no further block.

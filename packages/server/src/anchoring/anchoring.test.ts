@@ -76,7 +76,7 @@ const provenBy = (server: TestServer, index: number, anchors: number, timeStamps
     (proof) => proof.anchors.length === anchors && proof.timeStamps.length === timeStamps,
   );
 
-interface PlaceJson {
+interface LedgerJson {
   readonly name: string;
   readonly kind: string;
   readonly about: Record<string, unknown>;
@@ -87,15 +87,15 @@ interface PlaceJson {
   readonly problem?: string;
 }
 
-async function readPlaces(server: TestServer): Promise<PlaceJson[]> {
-  const { anchoring } = (await (await server.fetch("/v1/status")).json()) as { anchoring: { places: PlaceJson[] } };
+async function readPlaces(server: TestServer): Promise<LedgerJson[]> {
+  const { anchoring } = (await (await server.fetch("/v1/status")).json()) as { anchoring: { places: LedgerJson[] } };
   return anchoring.places;
 }
 
 /** The n-th place once it is so. */
-const placeOnce = (server: TestServer, at: number, holds: (place: PlaceJson) => boolean): Promise<PlaceJson> =>
+const placeOnce = (server: TestServer, at: number, holds: (place: LedgerJson) => boolean): Promise<LedgerJson> =>
   eventually(
-    async () => (await readPlaces(server))[at] as PlaceJson,
+    async () => (await readPlaces(server))[at] as LedgerJson,
     (place) => holds(place),
   );
 

@@ -22,7 +22,7 @@ export async function anchorRoutes(app: FastifyInstance, { notary }: RouteContex
   });
 }
 
-export function toPlaceJson({ ledger, kind, about, counts, newestFinal, problem }: LedgerStatus): PlaceSummary {
+export function toLedgerJson({ ledger, kind, about, counts, newestFinal, problem }: LedgerStatus): PlaceSummary {
   return {
     name: ledger,
     kind,

@@ -4,7 +4,7 @@ import type { NotaryStatus } from "@attestry/core/client";
 import type { FastifyInstance } from "fastify";
 import { isoTime } from "../iso-time.ts";
 import { version } from "../version.ts";
-import { toPlaceJson } from "./anchor-routes.ts";
+import { toLedgerJson } from "./anchor-routes.ts";
 import type { RouteContext } from "./context.ts";
 import { statusSchema } from "./schemas.ts";
 
@@ -34,7 +34,7 @@ export async function statusRoutes(app: FastifyInstance, { notary, isStopping }:
         queue: { entries: queued.entries, bytes: queued.bytes },
         anchoring: {
           ...(anchoring.problem === undefined ? {} : { problem: anchoring.problem }),
-          places: anchoring.places.map(toPlaceJson),
+          places: anchoring.places.map(toLedgerJson),
         },
       };
     },

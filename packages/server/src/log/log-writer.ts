@@ -99,10 +99,10 @@ export async function createLogWriter({
     const seen = await store.findSeen(entries);
     const covered = newest.value?.size ?? 0;
     if (seen.some((index) => index !== undefined && index >= covered)) loaded = undefined; // another process wrote first
-    const { fresh, places } = placeEntries(entries, seen, (await current()).tree.size);
+    const { fresh, places } = assignIndexes(entries, seen, (await current()).tree.size);
     const head = fresh.length > 0 ? await publish(fresh) : (newest.value as CurrentHead);
     return entries.map(({ leafHash }, at) => {
-      const { index, isNew } = places[at] as Place;
+      const { index, isNew } = places[at] as Assigned;
       return { leafHash, index, isNew, head };
     });
   }
@@ -158,13 +158,13 @@ async function untilNoConflict<T>(attempt: () => Promise<T>): Promise<T> {
   }
 }
 
-type Place = Pick<Sequenced, "index" | "isNew">;
+type Assigned = Pick<Sequenced, "index" | "isNew">;
 
 /** Gives each entry its index; a duplicate, in the log or in the batch, gets the first one's. */
-function placeEntries(entries: readonly AdmittedEntry[], seen: readonly (number | undefined)[], size: number) {
+function assignIndexes(entries: readonly AdmittedEntry[], seen: readonly (number | undefined)[], size: number) {
   const fresh: AdmittedEntry[] = [];
   const placed = new Map<string, number>();
-  const places = entries.map((entry, at): Place => {
+  const places = entries.map((entry, at): Assigned => {
     const key = encodeHex(entry.leafHash);
     const before = seen[at] ?? placed.get(key);
     if (before !== undefined) return { index: before, isNew: false };

@@ -26,13 +26,13 @@ import { reconsider, settle } from "./settling.ts";
 import type { RegisterStore } from "./store.ts";
 import { createTurns } from "./turns.ts";
 
-export interface RegistersPlace {
+export interface RegistersLocation {
   readonly folder: DataFolder;
   /** Opens the keyring; without it one is made and kept beside it. */
   readonly passphrase?: string | undefined;
 }
 
-export interface RegistersPartners extends RegistersPlace {
+export interface RegistersPartners extends RegistersLocation {
   /** Address of a database for them; default: the data folder. */
   readonly database?: string | undefined;
   readonly notary: Notary;
@@ -217,7 +217,7 @@ function ownPage(url: string): string | undefined {
 }
 
 /** A keyring of their own: that of the vault forgets keys that its records need no more. */
-async function openKeyed({ folder, passphrase }: RegistersPlace, store: RegisterStore): Promise<Secrets> {
+async function openKeyed({ folder, passphrase }: RegistersLocation, store: RegisterStore): Promise<Secrets> {
   const keyring = folder.registersKeyring;
   if (!existsSync(keyring) && (await store.readKey()) !== undefined) {
     const other = store.isShared ? "Copy it from the notary that has it" : "Restore it from a backup";

@@ -8,20 +8,20 @@ import { Value } from "typebox/value";
 export type Forms = readonly TObject[];
 
 /** The problem as a sentence that begins with the member's path; undefined when the value is valid. */
-export function problemIn(place: string, value: unknown, forms: Forms): string | undefined {
+export function problemIn(jsonPath: string, value: unknown, forms: Forms): string | undefined {
   if (forms.some((form) => Value.Check(form, value))) return undefined;
-  if (!isObject(value)) return `${place} must be an object: { … }.`;
+  if (!isObject(value)) return `${jsonPath} must be an object: { … }.`;
   const likely = forms.filter((form) => hasKind(form, value["kind"]));
   if (likely.length === 0) {
     const kinds = new Set(forms.map(kindOf));
-    return `The "kind" of ${place} must be one of: ${[...kinds].join(", ")}.`;
+    return `The "kind" of ${jsonPath} must be one of: ${[...kinds].join(", ")}.`;
   }
-  const [nearest] = likely.map((form) => problemWith(place, value, form)).sort((a, b) => a.count - b.count);
+  const [nearest] = likely.map((form) => problemWith(jsonPath, value, form)).sort((a, b) => a.count - b.count);
   return nearest?.message;
 }
 
 function problemWith(
-  place: string,
+  jsonPath: string,
   value: Readonly<Record<string, unknown>>,
   form: TObject,
 ): { readonly count: number; readonly message: string } {
@@ -32,12 +32,12 @@ function problemWith(
   const wrong = settings.filter(([name, schema]) => Object.hasOwn(value, name) && !Value.Check(schema, value[name]));
   const messages = [
     ...unknown.map(
-      (name) => `${place} has the unknown member ${JSON.stringify(name)}. Allowed are ${names.join(", ")}.`,
+      (name) => `${jsonPath} has the unknown member ${JSON.stringify(name)}. Allowed are ${names.join(", ")}.`,
     ),
-    ...missing.map((name) => `${place} lacks "${name}".`),
-    ...wrong.map(([name, { description = "another value" }]) => `"${name}" in ${place} must be ${description}.`),
+    ...missing.map((name) => `${jsonPath} lacks "${name}".`),
+    ...wrong.map(([name, { description = "another value" }]) => `"${name}" in ${jsonPath} must be ${description}.`),
   ];
-  return { count: messages.length, message: messages[0] ?? `${place} has settings that exclude each other.` };
+  return { count: messages.length, message: messages[0] ?? `${jsonPath} has settings that exclude each other.` };
 }
 
 function hasKind(form: TObject, kind: unknown): boolean {

@@ -15,7 +15,7 @@ let labels = 0;
 if (missingHsm === undefined) makeToken({ after }, token, "1234");
 
 /** Keys of a label of their own, and a data folder whose vault.json names them. */
-function createPlace(t: Parameters<typeof temporaryFolder>[0], binding = softHsm?.binding) {
+function createFixture(t: Parameters<typeof temporaryFolder>[0], binding = softHsm?.binding) {
   const data = temporaryFolder(t);
   writeFileSync(join(data, "pin"), "1234\n", { mode: 0o600 });
   labels += 1;
@@ -32,7 +32,7 @@ async function read(server: VaultServer, id: string): Promise<Uint8Array | strin
 
 test("keys in a hardware module: records are wrapped there, and no keyring is made", async (t) => {
   if (missingHsm !== undefined) return t.skip(missingHsm);
-  const { data } = createPlace(t);
+  const { data } = createFixture(t);
   const server = await startVaultServer(t, { data });
   const content = randomContent(1000);
   const { id } = await server.store(content);
@@ -48,7 +48,7 @@ test("a module that generates its own nonces, such as AWS CloudHSM, works", asyn
   if (missingHsm !== undefined) return t.skip(missingHsm);
   for (const mode of ["ignores", "refuses"]) {
     process.env["ATTESTRY_TEST_NONCES"] = mode;
-    const { data } = createPlace(t, ownNonces);
+    const { data } = createFixture(t, ownNonces);
     const server = await startVaultServer(t, { data });
     const stored = [];
     for (let at = 0; at < 3; at++) {
@@ -65,7 +65,7 @@ test("a module that generates its own nonces, such as AWS CloudHSM, works", asyn
 test("a notary does not start if its key cannot unwrap what it wrapped", async (t) => {
   if (missingHsm !== undefined) return t.skip(missingHsm);
   process.env["ATTESTRY_TEST_NONCES"] = "loses";
-  const { data } = createPlace(t, ownNonces);
+  const { data } = createFixture(t, ownNonces);
   await assert.rejects(startVaultServer(t, { data }), (error: Error) => {
     assert.match(error.message, /The key pkcs11:\w+ cannot unwrap what it has just wrapped/);
     return refusal("UNAVAILABLE_KEYS")(error);
@@ -74,7 +74,7 @@ test("a notary does not start if its key cannot unwrap what it wrapped", async (
 
 test("a vault moves from its keyring to a hardware module and back, and removes old keys on request", async (t) => {
   if (missingHsm !== undefined) return t.skip(missingHsm);
-  const { data, keys, configure } = createPlace(t);
+  const { data, keys, configure } = createFixture(t);
   const stored: { readonly id: string; readonly content: Uint8Array }[] = [];
   const storeAndReadAll = async (config: object): Promise<VaultServer> => {
     configure(config);
@@ -113,7 +113,7 @@ test("a vault moves from its keyring to a hardware module and back, and removes 
 
 test("a PIN that others can read is refused", async (t) => {
   if (missingHsm !== undefined) return t.skip(missingHsm);
-  const { data } = createPlace(t);
+  const { data } = createFixture(t);
   chmodSync(join(data, "pin"), 0o644);
   await assert.rejects(startVaultServer(t, { data }), /Others can read or change .*pin\. .* chmod 600/);
 });

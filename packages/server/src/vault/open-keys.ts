@@ -22,7 +22,7 @@ import {
 import type { Keyring } from "./keys/local-keyring.ts";
 import { newObjectId } from "./objects/object-id.ts";
 
-export interface KeysPlace {
+export interface KeysLocation {
   readonly folder: DataFolder;
   /** The keyring's passphrase; without it one is generated and stored beside the keyring. */
   readonly passphrase?: string | undefined;
@@ -34,11 +34,15 @@ export interface KeysPlace {
  * @throws USAGE when `vault.json` does not configure the key store of one of them, USAGE_FILE when its keyring is
  *   missing, and as the drivers
  */
-export async function openKeys(place: KeysPlace, needed: readonly string[], logger: Logger): Promise<RotatingKeys> {
-  const { folder } = place;
+export async function openKeys(
+  location: KeysLocation,
+  needed: readonly string[],
+  logger: Logger,
+): Promise<RotatingKeys> {
+  const { folder } = location;
   const { current: config, earlier } = findKeepers(folder, needed);
-  const older = earlier.map((one) => openLater(one, place, logger));
-  const current = await openKeeper(config, place);
+  const older = earlier.map((one) => openLater(one, location, logger));
+  const current = await openKeeper(config, location);
   await checkKeys(current, needed.some(isKeptBy(config)), logger);
   const { wrap, unwrap } = combineWrappers(current, ...older);
   const hasOldKeyring = config.kind !== "keyring" && existsSync(folder.vaultKeyring);
@@ -60,10 +64,13 @@ export async function openKeys(place: KeysPlace, needed: readonly string[], logg
 }
 
 /** The keys that `needed` names, for reading only. Creates none. @throws as `openKeys` */
-export async function openKeysToRead(place: KeysPlace, needed: readonly string[]): Promise<Pick<KeyWrapper, "unwrap">> {
-  const { current, earlier } = findKeepers(place.folder, needed);
+export async function openKeysToRead(
+  location: KeysLocation,
+  needed: readonly string[],
+): Promise<Pick<KeyWrapper, "unwrap">> {
+  const { current, earlier } = findKeepers(location.folder, needed);
   const wanted = [current, ...earlier].filter((one) => needed.some(isKeptBy(one)));
-  return { unwrap: unwrapWith(await Promise.all(wanted.map((one) => openKeeper(one, place, true)))) };
+  return { unwrap: unwrapWith(await Promise.all(wanted.map((one) => openKeeper(one, location, true)))) };
 }
 
 interface Keepers {
@@ -103,7 +110,7 @@ function prefixOf(config: KeysConfig): string {
 /** @param isEarlier whether it no longer wraps, so that no key is to be created there */
 async function openKeeper(
   config: KeysConfig,
-  { folder, passphrase }: KeysPlace,
+  { folder, passphrase }: KeysLocation,
   isEarlier = false,
 ): Promise<RotatingKeys> {
   switch (config.kind) {
@@ -124,10 +131,10 @@ async function openKeeper(
  * Opens an earlier key store in the background, and tries again whenever a key is needed: an unavailable one affects
  * only its own records.
  */
-function openLater(config: KeysConfig, place: KeysPlace, logger: Logger): UnwrappingKeys {
+function openLater(config: KeysConfig, location: KeysLocation, logger: Logger): UnwrappingKeys {
   let opening: Promise<KeyWrapper> | undefined;
   const open = (): Promise<KeyWrapper> => {
-    opening ??= openKeeper(config, place, true).catch((error: unknown) => {
+    opening ??= openKeeper(config, location, true).catch((error: unknown) => {
       opening = undefined;
       throw error;
     });

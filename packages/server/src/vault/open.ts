@@ -14,13 +14,13 @@ import { openKeys } from "./open-keys.ts";
 import type { Retention } from "./retention.ts";
 import type { Vault } from "./vault.ts";
 
-export interface VaultPlace {
+export interface VaultLocation {
   readonly folder: DataFolder;
   /** The keyring's passphrase; without it one is generated and stored beside the keyring. */
   readonly passphrase?: string | undefined;
 }
 
-export interface VaultPartners extends VaultPlace {
+export interface VaultPartners extends VaultLocation {
   /** Address of a database for catalogue and objects; default: the data folder. */
   readonly database?: string | undefined;
   readonly notary: Pick<Notary, "register" | "entry" | "issuers" | "find">;
@@ -33,21 +33,28 @@ export interface VaultPartners extends VaultPlace {
  * Opens the vault, and cleans it up a minute later and then daily.
  * @throws as the parts: USAGE, USAGE_FILE, USAGE_PASSPHRASE, UNAVAILABLE_*, FATAL_CORRUPT, FATAL_VERSION
  */
-export async function openVault({ database, notary, issuer, clock, logger, ...place }: VaultPartners): Promise<Vault> {
-  const { recordClasses } = readVaultConfig(place.folder.vaultConfig);
-  const storage = await openStorage(place.folder, database);
-  const { catalogue, objects } = await openVaultStorage(storage, place.folder).finally(() => storage.close());
+export async function openVault({
+  database,
+  notary,
+  issuer,
+  clock,
+  logger,
+  ...location
+}: VaultPartners): Promise<Vault> {
+  const { recordClasses } = readVaultConfig(location.folder.vaultConfig);
+  const storage = await openStorage(location.folder, database);
+  const { catalogue, objects } = await openVaultStorage(storage, location.folder).finally(() => storage.close());
   try {
-    const wrapper = await openKeys(place, await catalogue.listWrappers(), logger);
+    const wrapper = await openKeys(location, await catalogue.listWrappers(), logger);
     const parts = { catalogue, objects, keys: wrapper, notary, issuer, recordClasses, logger };
     const keepRecordClass = (name: string, retention: Retention): Promise<void> =>
-      writeRecordClass(place.folder.vaultConfig, name, retention);
+      writeRecordClass(location.folder.vaultConfig, name, retention);
     const vault = await createVault({ ...parts, keepRecordClass, ...(clock && { clock }) });
     const findFirstSigner = async (): Promise<string | undefined> => {
       const [first] = await catalogue.scanEvents(-1, 1);
       return first && (await notary.entry(first.entryIndex)).statement.issuer;
     };
-    const earlierIssuers = await handOver({ folder: place.folder, notary, issuer, findFirstSigner, logger });
+    const earlierIssuers = await handOver({ folder: location.folder, notary, issuer, findFirstSigner, logger });
     const stopSweeping = sweepDaily(vault, logger);
     return {
       ...vault,

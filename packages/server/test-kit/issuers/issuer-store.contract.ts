@@ -6,7 +6,7 @@ import type { Issuer, IssuerStore } from "../../src/access/issuer-store.ts";
 import { refusal } from "../notary.ts";
 
 /** Where a test's issuers are kept: `open` opens the same place each time. */
-export interface IssuerPlace {
+export interface IssuerFixture {
   open(): Promise<IssuerStore>;
 }
 
@@ -22,12 +22,12 @@ const sample = (id: string): Issuer => ({
 /** @param skip why the tests cannot run here, when they cannot */
 export function testIssuerStore(
   driver: string,
-  createPlace: (t: TestContext) => Promise<IssuerPlace>,
+  createFixture: (t: TestContext) => Promise<IssuerFixture>,
   skip?: string | undefined,
 ): void {
   const promise = (behaviour: string, run: (place: Place) => Promise<void>): void =>
     void test(`${driver}: ${behaviour}`, { skip: skip ?? false }, async (t) => {
-      const place = await createPlace(t);
+      const place = await createFixture(t);
       let store = await place.open();
       t.after(() => store.close());
       const reopen = async (): Promise<IssuerStore> => {

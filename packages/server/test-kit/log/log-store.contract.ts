@@ -10,7 +10,7 @@ import { checkWholeLog, readAll } from "./check-whole-log.ts";
 import { lookUpKey, sampleEntries, sampleEntry, signHead } from "./sample-log.ts";
 
 /** Where a test's log is kept: `open` opens the same one each time. */
-export interface StorePlace {
+export interface StoreFixture {
   open(): Promise<LogStore>;
 }
 
@@ -38,14 +38,14 @@ export async function appendEntries(
 /** @param skip why the tests cannot run here, when they cannot */
 export function testLogStore(
   driver: string,
-  createPlace: (t: TestContext) => Promise<StorePlace>,
+  createFixture: (t: TestContext) => Promise<StoreFixture>,
   skip?: string | undefined,
 ): void {
   const promise = (behaviour: string, run: (t: TestContext) => Promise<void>): void =>
     void test(`${driver}: ${behaviour}`, { skip: skip ?? false }, run);
 
   async function openNew(t: TestContext): Promise<LogStore> {
-    const store = await (await createPlace(t)).open();
+    const store = await (await createFixture(t)).open();
     t.after(() => store.close());
     return store;
   }
@@ -117,7 +117,7 @@ export function testLogStore(
   });
 
   promise("everything is there after closing and opening", async (t) => {
-    const place = await createPlace(t);
+    const place = await createFixture(t);
     const first = await place.open();
     await appendEntries(first, sampleEntries(700));
     const head = await appendEntries(first, sampleEntries(5, "more"));

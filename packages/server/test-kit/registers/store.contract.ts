@@ -6,7 +6,7 @@ import { encodeErasure, encodeStep, type Hash, type RecordState } from "@attestr
 import type { Application, NewPending, Pending, RegisterStore, Secret } from "../../src/registers/store.ts";
 
 /** Where a test's registers are kept: `open` opens the same place each time. */
-export interface RegisterPlace {
+export interface RegisterFixture {
   open(): Promise<RegisterStore>;
 }
 
@@ -109,13 +109,13 @@ export async function useRegisters(store: RegisterStore): Promise<void> {
 /** @param skip why the tests cannot run here, when they cannot */
 export function testRegisterStore(
   driver: string,
-  createPlace: (t: TestContext) => Promise<RegisterPlace>,
+  createFixture: (t: TestContext) => Promise<RegisterFixture>,
   skip?: string | undefined,
 ): void {
-  type Run = (store: RegisterStore, place: RegisterPlace) => Promise<void>;
+  type Run = (store: RegisterStore, place: RegisterFixture) => Promise<void>;
   const promise = (behaviour: string, run: Run): void =>
     void test(`${driver}: ${behaviour}`, { skip: skip ?? false }, async (t) => {
-      const place = await createPlace(t);
+      const place = await createFixture(t);
       const store = await place.open();
       t.after(() => store.close());
       await store.durably(() =>

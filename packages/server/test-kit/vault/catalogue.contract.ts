@@ -6,7 +6,7 @@ import type { Catalogue, ObjectFacts, UploadRow } from "../../src/vault/catalogu
 import { newObjectId } from "../../src/vault/objects/object-store.ts";
 
 /** Where a test's catalogue is kept: `open` opens the same one each time. */
-export interface CataloguePlace {
+export interface CatalogueFixture {
   /** Whether several processes may write to it at once. */
   readonly isShared: boolean;
   open(): Promise<Catalogue>;
@@ -75,11 +75,11 @@ async function factsOf(catalogue: Catalogue, id: string): Promise<ObjectFacts | 
   return facts;
 }
 
-export function testCatalogue(driver: string, createPlace: (t: TestContext) => Promise<CataloguePlace>): void {
+export function testCatalogue(driver: string, createFixture: (t: TestContext) => Promise<CatalogueFixture>): void {
   const name = (behaviour: string) => `${driver}: ${behaviour}`;
 
   async function openNew(t: TestContext): Promise<Catalogue> {
-    const catalogue = await (await createPlace(t)).open();
+    const catalogue = await (await createFixture(t)).open();
     t.after(() => catalogue.close());
     return catalogue;
   }
@@ -212,7 +212,7 @@ export function testCatalogue(driver: string, createPlace: (t: TestContext) => P
   });
 
   test(name("an event that is settled by two at once makes one object"), async (t) => {
-    const place = await createPlace(t);
+    const place = await createFixture(t);
     const one = await place.open();
     t.after(() => one.close());
     const two = place.isShared ? await place.open() : one;
@@ -362,7 +362,7 @@ export function testCatalogue(driver: string, createPlace: (t: TestContext) => P
   });
 
   test(name("each part of a label is stored once, until the label is removed"), async (t) => {
-    const catalogue = await (await createPlace(t)).open();
+    const catalogue = await (await createFixture(t)).open();
     t.after(() => catalogue.close());
     const [id, other, file, preview] = [newObjectId(), newObjectId(), bytes(60), bytes(20_000)];
     assert.deepEqual(await catalogue.readLabel(id), []);
@@ -376,7 +376,7 @@ export function testCatalogue(driver: string, createPlace: (t: TestContext) => P
   });
 
   test(name("everything is there after closing and opening, and nothing is wrong with it"), async (t) => {
-    const place = await createPlace(t);
+    const place = await createFixture(t);
     const first = await place.open();
     const facts = await addObject(first);
     const upload = sampleUpload();

@@ -8,7 +8,7 @@ import { encodeWrapped, type KeyWrapper, parseWrapped, wrapperIdOf } from "../..
 import { newObjectId } from "../../src/vault/objects/object-id.ts";
 
 /** Where a test's key-encryption keys are kept: `open` opens the same ones each time. */
-export interface WrapperPlace {
+export interface WrapperFixture {
   open(): Promise<KeyWrapper>;
   /** Makes a new key, which wraps for whoever opens after that. */
   rotate(): Promise<void>;
@@ -18,15 +18,15 @@ type TestContext = { after(clean: () => void | Promise<void>): void };
 
 const isDamage = { code: "FATAL_CORRUPT" };
 
-export function testKeyWrapper(driver: string, createPlace: (t: TestContext) => Promise<WrapperPlace>): void {
+export function testKeyWrapper(driver: string, createFixture: (t: TestContext) => Promise<WrapperFixture>): void {
   const name = (behaviour: string) => `${driver}: ${behaviour}`;
 
   async function openNew(t: TestContext): Promise<KeyWrapper> {
-    return (await createPlace(t)).open();
+    return (await createFixture(t)).open();
   }
 
   test(name("a data key that was wrapped is unwrapped, by whoever opens the same keys"), async (t) => {
-    const place = await createPlace(t);
+    const place = await createFixture(t);
     const [wrapper, other] = [await place.open(), await place.open()];
     assert.equal(other.id, wrapper.id);
     for (const dataKey of [newDataKey(), new Uint8Array(32), new Uint8Array(32).fill(255)]) {
@@ -111,7 +111,7 @@ export function testKeyWrapper(driver: string, createPlace: (t: TestContext) => 
   });
 
   test(name("after a rotation the new key wraps, and both unwrap"), async (t) => {
-    const place = await createPlace(t);
+    const place = await createFixture(t);
     const first = await place.open();
     const [dataKey, context] = [newDataKey(), newObjectId()];
     const old = await first.wrap(dataKey, context);

@@ -1,17 +1,17 @@
 /** What an `ObjectStore` driver that talks to a server must do when the connection is lost half way. */
 import assert from "node:assert/strict";
 import { newObjectId, segmentLength } from "../../src/vault/objects/object-store.ts";
-import type { ObjectPlace, TestContext } from "./object-place.ts";
+import type { ObjectFixture, TestContext } from "./object-place.ts";
 import { assertSegments, digest, full, listAll, randomSegment } from "./segments.ts";
 
 export function testLine(
   promise: (behaviour: string, run: (t: TestContext) => Promise<void>) => void,
-  createPlace: (t: TestContext) => Promise<ObjectPlace>,
+  createFixture: (t: TestContext) => Promise<ObjectFixture>,
 ): void {
   const unavailable = { code: "UNAVAILABLE_STORAGE" };
 
   promise("when the line is cut half way, what was acknowledged is there and the rest can be sent again", async (t) => {
-    const place = await createPlace(t);
+    const place = await createFixture(t);
     const { line } = place;
     assert.ok(line !== undefined);
     const store = await place.open();
@@ -37,7 +37,7 @@ export function testLine(
   });
 
   promise("while the line is down every call says so, and goes on when it is back", async (t) => {
-    const place = await createPlace(t);
+    const place = await createFixture(t);
     const { line } = place;
     assert.ok(line !== undefined);
     const store = await place.open();
@@ -61,7 +61,7 @@ export function testLine(
   promise(
     "an object whose sealing or removal is cut off is made whole or removed by the same call again",
     async (t) => {
-      const place = await createPlace(t);
+      const place = await createFixture(t);
       const { line } = place;
       assert.ok(line !== undefined);
       const store = await place.open();

@@ -3,7 +3,7 @@ import type { ObjectStore } from "../../src/vault/objects/object-store.ts";
 import type { Line } from "./line.ts";
 
 /** Where a test's objects are kept: `open` opens the same place each time. */
-export interface ObjectPlace {
+export interface ObjectFixture {
   open(): Promise<ObjectStore>;
   /** What all stores of this place talk through, when there is a server to talk to: then `hasLine` is true. */
   readonly line?: Line;

@@ -5,12 +5,12 @@ import fc from "fast-check";
 import { newObjectId, type ObjectStore, segmentLength } from "../../src/vault/objects/object-store.ts";
 import { testLine } from "./object-line.contract.ts";
 import { createModel } from "./object-model.ts";
-import type { ContractOptions, ObjectPlace, TestContext } from "./object-place.ts";
+import type { ContractOptions, ObjectFixture, TestContext } from "./object-place.ts";
 import { assertSegments, digest, full, listAll, randomSegment, storeObject } from "./segments.ts";
 
 export function testObjectStore(
   driver: string,
-  createPlace: (t: TestContext) => Promise<ObjectPlace>,
+  createFixture: (t: TestContext) => Promise<ObjectFixture>,
   options: ContractOptions = {},
 ): void {
   const { bigSegments = 24, histories = 12, skip } = options;
@@ -18,7 +18,7 @@ export function testObjectStore(
     void test(`${driver}: ${behaviour}`, { skip: skip ?? false }, run);
 
   async function openNew(t: TestContext): Promise<ObjectStore> {
-    const store = await (await createPlace(t)).open();
+    const store = await (await createFixture(t)).open();
     t.after(() => store.close());
     return store;
   }
@@ -201,7 +201,7 @@ export function testObjectStore(
   });
 
   promise("everything is there after closing and opening", async (t) => {
-    const place = await createPlace(t);
+    const place = await createFixture(t);
     const first = await place.open();
     const [whole, partial, gone] = [newObjectId(), newObjectId(), newObjectId()];
     const segments = [full(), randomSegment(50)];
@@ -228,7 +228,7 @@ export function testObjectStore(
   });
 
   promise("two stores of one place see each other's objects, and one of them makes an object whole", async (t) => {
-    const place = await createPlace(t);
+    const place = await createFixture(t);
     const [a, b] = [await place.open(), await place.open()];
     t.after(() => a.close());
     t.after(() => b.close());
@@ -299,7 +299,7 @@ export function testObjectStore(
   });
 
   promise("any history of calls leaves what a model in memory has", async (t) => {
-    const place = await createPlace(t);
+    const place = await createFixture(t);
     let store = await place.open();
     t.after(() => store.close());
     const step = fc.oneof(
@@ -342,7 +342,7 @@ export function testObjectStore(
     );
   });
 
-  if (options.hasLine === true) testLine(promise, createPlace);
+  if (options.hasLine === true) testLine(promise, createFixture);
 }
 
 /** Expects the error of that code, or none. */

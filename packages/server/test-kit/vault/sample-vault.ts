@@ -20,7 +20,7 @@ import { createIssuer, type Issuer } from "../notary.ts";
 export const access = { who: "clerk A. Moreno", purpose: "filing" } as const;
 
 /** Where a test's catalogue and objects are: `open` opens the same ones each time. */
-export interface VaultPlace {
+export interface VaultLocation {
   openCatalogue(): Promise<Catalogue>;
   openObjects(): Promise<ObjectStore>;
 }
@@ -44,7 +44,7 @@ export interface TestVault extends Vault {
 
 export interface TestVaultOptions extends Partial<Omit<VaultOptions, "clock" | "notary" | "issuer">> {
   readonly folder?: string;
-  readonly place?: VaultPlace;
+  readonly place?: VaultLocation;
   readonly clerk?: Issuer;
   readonly clock?: { now: number };
   readonly tellIssuer?: (issuer: NotaryIssuer) => NotaryIssuer;
@@ -59,7 +59,7 @@ export function temporaryFolder(t: TestContext): string {
 }
 
 /** The embedded storages in a folder. */
-export function localPlace(folder: string): VaultPlace {
+export function localPlace(folder: string): VaultLocation {
   return {
     openCatalogue: () => openSqliteCatalogue({ folder }),
     openObjects: () => openFsStore({ folder: join(folder, "objects") }),

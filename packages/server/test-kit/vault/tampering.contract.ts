@@ -14,9 +14,9 @@ import type { CatalogueTables, CustodyTable, ObjectTable } from "../../src/vault
 import { segmentStart, segmentsOfRange } from "../../src/vault/format/geometry.ts";
 import { createStream } from "../../src/vault/format/stream.ts";
 import type { VaultObject } from "../../src/vault/vault.ts";
-import { access, openTestVault, sampleContent, type TestVault, type VaultPlace } from "./sample-vault.ts";
+import { access, openTestVault, sampleContent, type TestVault, type VaultLocation } from "./sample-vault.ts";
 
-export interface TamperPlace extends VaultPlace {
+export interface TamperFixture extends VaultLocation {
   /** The catalogue's tables, as an administrator of the database has them. */
   openTables(): Promise<Kysely<CatalogueTables>>;
   /** Removes one stored segment and leaves the others where they are; left out where a store cannot have such a hole. */
@@ -44,9 +44,9 @@ type Tampering = (scene: Scene) => Promise<() => Promise<unknown>>;
 /** Everything that there is to say of a scene that was tampered with, in any order: record, problem, name, and where. */
 type Expected = (scene: Scene) => readonly string[];
 
-export function testTampering(driver: string, createPlace: (t: TestContext) => Promise<TamperPlace>): void {
+export function testTampering(driver: string, createFixture: (t: TestContext) => Promise<TamperFixture>): void {
   test(`${driver}: the audit names each thing that was tampered with, and nothing else`, async (t) => {
-    const place = await createPlace(t);
+    const place = await createFixture(t);
     const scene = await setScene(t, place);
     assert.deepEqual(await findings(scene), [], "before");
     for (const [name, [tamper, expected]] of [...Object.entries(tamperings), ...holes(place)]) {
@@ -60,7 +60,7 @@ export function testTampering(driver: string, createPlace: (t: TestContext) => P
   });
 }
 
-async function setScene(t: TestContext, place: TamperPlace): Promise<Scene> {
+async function setScene(t: TestContext, place: TamperFixture): Promise<Scene> {
   const vault = await openTestVault(t, { place });
   const db = await place.openTables();
   t.after(() => db.destroy());
@@ -122,7 +122,7 @@ async function replaceObject({ objects }: TestVault, id: string, segments: reado
   if (segments.length > 0) await objects.seal(id, segments.length);
 }
 
-function holes({ dropSegment }: TamperPlace): [string, [Tampering, Expected]][] {
+function holes({ dropSegment }: TamperFixture): [string, [Tampering, Expected]][] {
   if (dropSegment === undefined) return [];
   const drop: Tampering = async ({ vault, film }) => {
     const whole = await segmentsOf(vault, film.id);

@@ -3,8 +3,8 @@ import { asHex, asHexes, asObject, asString, refuse } from "../../trust-members.
 import type { EvmLedger } from "./ledger.ts";
 
 /** @throws MALFORMED_TRUST_FILE */
-export function parseEvmLedger(value: unknown, place: string): EvmLedger {
-  const ledger = asObject(value, place, [
+export function parseEvmLedger(value: unknown, jsonPath: string): EvmLedger {
+  const ledger = asObject(value, jsonPath, [
     "kind",
     "name",
     "chainId",
@@ -15,17 +15,17 @@ export function parseEvmLedger(value: unknown, place: string): EvmLedger {
   ]);
   const { chainId, consensus, validators, blockHashes } = ledger;
   if (typeof chainId !== "number" || !Number.isSafeInteger(chainId) || chainId < 1)
-    refuse(`${place}.chainId`, "it is a chain id");
+    refuse(`${jsonPath}.chainId`, "it is a chain id");
   if (consensus !== undefined && consensus !== "qbft" && consensus !== "ibft" && consensus !== "istanbul")
-    refuse(`${place}.consensus`, 'it is "qbft", "ibft" or "istanbul"');
+    refuse(`${jsonPath}.consensus`, 'it is "qbft", "ibft" or "istanbul"');
   return {
     kind: "evm",
-    name: asString(ledger["name"], `${place}.name`),
+    name: asString(ledger["name"], `${jsonPath}.name`),
     chainId,
-    contract: asHex(ledger["contract"], `${place}.contract`, 20),
-    ...(validators === undefined ? {} : { validators: asHexes(validators, `${place}.validators`, 20) }),
+    contract: asHex(ledger["contract"], `${jsonPath}.contract`, 20),
+    ...(validators === undefined ? {} : { validators: asHexes(validators, `${jsonPath}.validators`, 20) }),
     ...(consensus === undefined ? {} : { consensus }),
-    ...(blockHashes === undefined ? {} : { blockHashes: asHexes(blockHashes, `${place}.blockHashes`, 32) }),
+    ...(blockHashes === undefined ? {} : { blockHashes: asHexes(blockHashes, `${jsonPath}.blockHashes`, 32) }),
     basis: "the trust file",
   };
 }

@@ -3,9 +3,9 @@ import { asHexes, asObject, asString } from "../../trust-members.ts";
 import type { FabricLedger } from "./ledger.ts";
 
 /** @throws MALFORMED_TRUST_FILE */
-export function parseFabricLedger(value: unknown, place: string): FabricLedger {
-  const ledger = asObject(value, place, ["kind", "name", "channel", "chaincode", "configurations"]);
-  const text = (member: string): string => asString(ledger[member], `${place}.${member}`);
+export function parseFabricLedger(value: unknown, jsonPath: string): FabricLedger {
+  const ledger = asObject(value, jsonPath, ["kind", "name", "channel", "chaincode", "configurations"]);
+  const text = (member: string): string => asString(ledger[member], `${jsonPath}.${member}`);
   return {
     kind: "fabric",
     name: text("name"),
@@ -13,7 +13,7 @@ export function parseFabricLedger(value: unknown, place: string): FabricLedger {
     chaincode: text("chaincode"),
     ...(ledger["configurations"] === undefined
       ? {}
-      : { configurations: asHexes(ledger["configurations"], `${place}.configurations`, 32) }),
+      : { configurations: asHexes(ledger["configurations"], `${jsonPath}.configurations`, 32) }),
     basis: "the trust file",
   };
 }

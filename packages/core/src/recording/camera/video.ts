@@ -8,7 +8,7 @@ export interface Video {
   readonly units: AsyncIterable<Uint8Array>;
 }
 
-interface Place {
+interface Extent {
   readonly offset: number;
   readonly size: number;
 }
@@ -18,7 +18,7 @@ interface Track {
   readonly codec: Video["codec"];
   /** Bytes of each unit's length. */
   readonly lengthSize: number;
-  readonly samples: readonly Place[];
+  readonly samples: readonly Extent[];
   readonly defaultSize: number;
 }
 
@@ -31,7 +31,7 @@ export async function readVideo(content: Content): Promise<Video | undefined> {
   const movie = top.find(({ type }) => type === "moov");
   const track = movie && trackOf(await movie.read());
   if (track === undefined) return undefined;
-  async function* samples(): AsyncGenerator<Place> {
+  async function* samples(): AsyncGenerator<Extent> {
     yield* (track as Track).samples;
     for (const box of top)
       if (box.type === "moof") yield* samplesOfFragment(await box.read(), box.offset, track as Track);
@@ -83,24 +83,24 @@ function codecOf({ type, body }: Box): Pick<Track, "codec" | "lengthSize"> | und
 }
 
 /** §8.7: how long each sample is, how many are in each chunk, and where the chunks begin. */
-function samplesOf(table: Uint8Array): readonly Place[] {
+function samplesOf(table: Uint8Array): readonly Extent[] {
   const [sizes, chunks] = [boxAt(table, "stsz"), boxAt(table, "stsc")];
   const [short, long] = [boxAt(table, "stco"), boxAt(table, "co64")];
   const offsets = short ?? long;
   if (sizes === undefined || chunks === undefined || offsets === undefined) return [];
   const [same, count] = [number(sizes, 4), Math.min(number(sizes, 8), mostTable / 4)];
-  const places: Place[] = [];
+  const extents: Extent[] = [];
   let row = 0;
-  for (let chunk = 0; chunk < number(offsets, 4) && places.length < count; chunk++) {
+  for (let chunk = 0; chunk < number(offsets, 4) && extents.length < count; chunk++) {
     if (row + 1 < number(chunks, 4) && number(chunks, 8 + 12 * (row + 1)) <= chunk + 1) row += 1;
     let offset = short === undefined ? wide(offsets, 8 + 8 * chunk) : number(offsets, 8 + 4 * chunk);
-    for (let left = number(chunks, 12 + 12 * row); left > 0 && places.length < count; left--) {
-      const size = same || number(sizes, 12 + 4 * places.length);
-      places.push({ offset, size });
+    for (let left = number(chunks, 12 + 12 * row); left > 0 && extents.length < count; left--) {
+      const size = same || number(sizes, 12 + 4 * extents.length);
+      extents.push({ offset, size });
       offset += size;
     }
   }
-  return places;
+  return extents;
 }
 
 function defaultSizeOf(movie: Uint8Array, track: number): number {
@@ -110,7 +110,7 @@ function defaultSizeOf(movie: Uint8Array, track: number): number {
 }
 
 /** §8.8.7, §8.8.8: flags say which members are there. */
-function* samplesOfFragment(fragment: Uint8Array, start: number, track: Track): Generator<Place> {
+function* samplesOfFragment(fragment: Uint8Array, start: number, track: Track): Generator<Extent> {
   for (const { type, body } of boxesIn(fragment)) {
     const header = type === "traf" ? boxAt(body, "tfhd") : undefined;
     if (header === undefined || number(header, 4) !== track.id) continue;
@@ -124,12 +124,12 @@ function* samplesOfFragment(fragment: Uint8Array, start: number, track: Track): 
       if (inner !== "trun") continue;
       const has = number(run, 0);
       if (has & 1) offset = base + (number(run, 8) | 0);
-      let place = 8 + (has & 1 ? 4 : 0) + (has & 4 ? 4 : 0);
-      for (let left = number(run, 4); left > 0 && place <= run.length; left--) {
-        const size = has & 0x200 ? number(run, place + (has & 0x100 ? 4 : 0)) : defaultSize;
+      let extent = 8 + (has & 1 ? 4 : 0) + (has & 4 ? 4 : 0);
+      for (let left = number(run, 4); left > 0 && extent <= run.length; left--) {
+        const size = has & 0x200 ? number(run, extent + (has & 0x100 ? 4 : 0)) : defaultSize;
         yield { offset, size };
         offset += size;
-        place += [0x100, 0x200, 0x400, 0x800].filter((flag) => has & flag).length * 4;
+        extent += [0x100, 0x200, 0x400, 0x800].filter((flag) => has & flag).length * 4;
         if (size === 0) return;
       }
     }
@@ -138,7 +138,7 @@ function* samplesOfFragment(fragment: Uint8Array, start: number, track: Track): 
 
 async function* unitsOf(
   content: Content,
-  samples: AsyncIterable<Place>,
+  samples: AsyncIterable<Extent>,
   lengthSize: number,
 ): AsyncGenerator<Uint8Array> {
   for await (const { offset, size } of samples) {

@@ -9,7 +9,7 @@ import type { EvmAccount } from "../account.ts";
 import { connectTo, parseAddress } from "../connect.ts";
 import type { Hex } from "../contract.ts";
 import { type Connection, type Finality, findFinality, readFinalBlock } from "../finality.ts";
-import { readPlace } from "../position.ts";
+import { readBlockPosition } from "../position.ts";
 import { createProver } from "../prover.ts";
 import { refuse } from "../refusal.ts";
 import { openRpc, parseQuantity, toQuantity } from "../rpc.ts";
@@ -79,7 +79,7 @@ export async function openRegisterLedger(
 
   /** All calls with signatures of the log that are good for a while. */
   async function encodeAll(rules: Rules, steps: readonly SentStep[], log: Signer): Promise<Hex[]> {
-    const { time } = await readPlace(rpc, "latest");
+    const { time } = await readBlockPosition(rpc, "latest");
     const until = Math.max(time, Math.floor(Date.now() / 1000)) + admissionSeconds;
     return Promise.all(steps.map((step) => encodeTake(rules, tableOf(rules), step, log, until)));
   }
@@ -175,7 +175,7 @@ export async function openRegisterLedger(
     },
     async prove(subject, version, head) {
       const final = await readFinalBlock(rpc, finality);
-      const place = await readPlace(rpc, final === undefined ? "latest" : toQuantity(final));
+      const place = await readBlockPosition(rpc, final === undefined ? "latest" : toQuantity(final));
       const target = { origin: subject, size: version, rootHash: Uint8Array.fromHex(head) };
       return createProver(`chain ${chainId}`).collect(connection, target, place);
     },

@@ -1,11 +1,11 @@
 /** Connects the page to the tab's work, and keeps the displayed list up to date. */
 import { useLayoutEffect, useState } from "preact/hooks";
 import type { ListState } from "./list.ts";
-import { type Work, type WorkPlace, workFor } from "./work.ts";
+import { type Work, type WorkContext, workFor } from "./work.ts";
 
 export interface WorkView extends ListState, Pick<Work, "vault" | "add" | "decide" | "clear" | "giveUp"> {}
 
-export function useWork(place: WorkPlace): WorkView {
+export function useWork(place: WorkContext): WorkView {
   const work = workFor(place); // synchronous: a file that is dropped on the displayed list must find it
   const [state, setState] = useState<ListState>({ items: [], listed: [] });
   useLayoutEffect(() => work.watch(setState), [work]);

@@ -18,7 +18,7 @@ import type { OwnKey } from "./own-key.ts";
 import { standingOf } from "./standing.ts";
 import { otherTabs } from "./tab.ts";
 
-export interface WorkPlace {
+export interface WorkContext {
   readonly key: OwnKey;
   /** The name that the key is enrolled under; undefined while it is not enrolled: then the list is read-only. */
   readonly issuer: string | undefined;
@@ -51,7 +51,7 @@ let current: { readonly id: string; readonly work: Running } | undefined;
 let session: Session | undefined;
 
 /** The tab's work, started if there is none yet; another user, or another enrolment, ends the previous one's. */
-export function workFor(place: WorkPlace): Work {
+export function workFor(place: WorkContext): Work {
   const isNewSession = session !== place.session;
   session = place.session;
   const id = JSON.stringify([encodeBase64Url(place.key.thumbprint), place.issuer, session.name, session.permissions]);
@@ -64,7 +64,7 @@ export function workFor(place: WorkPlace): Work {
   return current.work;
 }
 
-function startWork({ key, issuer, journal, session: own }: WorkPlace): Running {
+function startWork({ key, issuer, journal, session: own }: WorkContext): Running {
   const list = createList();
   let listed: readonly string[] = [];
   const vault = may(own, "object:store") ? vaultClient() : undefined;

@@ -5,7 +5,7 @@ import type { Place } from "../../page.ts";
 const at = (register: string, rest: string): string => `/registers/${encodeURIComponent(register)}/${rest}`;
 
 /** Which register a page is about, and which record or application in it. */
-export function readPlace({ parts }: Place): { readonly register: string; readonly number: string } {
+export function readRoute({ parts }: Place): { readonly register: string; readonly number: string } {
   const part = (name: string): string => {
     try {
       return decodeURIComponent(parts[name] ?? "");

@@ -7,7 +7,7 @@ import {
   differences,
   gapSpan,
   isStrange,
-  type PlaceWriter,
+  type PositionFormat,
   placeWriter,
   type RecordingWords,
   timeText,
@@ -67,7 +67,7 @@ export function RecordingPieces({ words, recording, player }: RecordingPiecesPro
 
 interface RedactedProps extends RecordingPiecesProps {
   readonly signers: NonNullable<RecordingFound["redacted"]>;
-  readonly write: PlaceWriter;
+  readonly write: PositionFormat;
 }
 
 /** Channel by channel, since what is original and what was changed are of the same time. */
@@ -105,7 +105,7 @@ function Redacted({ words, recording, signers, write }: RedactedProps): VNode {
 }
 
 interface DifferencesProps extends RecordingPiecesProps {
-  readonly write: PlaceWriter;
+  readonly write: PositionFormat;
 }
 
 function Differences({ words, recording, player, write }: DifferencesProps): VNode | null {

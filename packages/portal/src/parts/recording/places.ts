@@ -9,13 +9,13 @@ export type Difference = "missing" | "altered" | "moved" | "repeated" | "added";
 
 export const differences: readonly Difference[] = ["missing", "altered", "moved", "repeated", "added"];
 
-export interface PlaceWriter {
+export interface PositionFormat {
   /** 1:02:03.5, or "byte 65,536". */
   place(value: number): string;
   span(span: Span): string;
 }
 
-export function placeWriter({ unit }: RecordingFound, words: RecordingWords, language: Language): PlaceWriter {
+export function placeWriter({ unit }: RecordingFound, words: RecordingWords, language: Language): PositionFormat {
   const place = (value: number): string =>
     unit === "bytes" ? words.byte(value.toLocaleString(language)) : timeText(value, language);
   return {

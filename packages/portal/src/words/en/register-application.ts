@@ -75,7 +75,7 @@ export const words = {
     },
     decision: {
       heading: "Refuse as the registrar",
-      text: "Nothing comes of the application then. What you do stands in the public log.",
+      text: "Nothing comes of the application then. What you do is recorded in the public log.",
       go: "Refuse",
     },
   },

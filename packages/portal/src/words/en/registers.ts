@@ -10,7 +10,7 @@ export const words = {
   search: {
     register: "Register",
     text: "Number, parcel or place",
-    hint: "As it stands on the deed. The beginning of a number is enough.",
+    hint: "As written on the deed. The beginning of a number is enough.",
     textForStaff: "Number, parcel, place or name",
     hintForStaff: "The beginning of a number is enough. Write names in full.",
     go: "Search",

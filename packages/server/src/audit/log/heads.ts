@@ -149,7 +149,7 @@ function createCosignedChecker(context: AuditContext): CosignedChecker {
   };
 }
 
-interface NotePlace {
+interface NoteLocation {
   readonly record: "checkpoint" | "cosigned";
   readonly at: { readonly size: number };
   readonly what: string;
@@ -157,7 +157,7 @@ interface NotePlace {
 
 async function checkNoteAgainst(
   { found, checkNote }: AuditContext,
-  { record, at, what }: NotePlace,
+  { record, at, what }: NoteLocation,
   note: Uint8Array,
   expected: Pick<Head, "size" | "rootHash">,
 ): Promise<void> {

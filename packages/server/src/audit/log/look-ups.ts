@@ -29,7 +29,7 @@ export function createLookUpChecker(context: AuditContext): LookUpChecker {
     unknown = new Set();
   }
 
-  function report({ run, key, index }: RowPlace, problem: Finding["problem"]): void {
+  function report({ run, key, index }: RowLocation, problem: Finding["problem"]): void {
     const at = { run, key: typeof key === "string" ? key : encodeHex(key), index };
     const message = `The look-up row of entry ${index} under ${at.key} is ${problem}.`;
     context.found.push({ record: "lookUp", problem, at, message });
@@ -53,7 +53,7 @@ export function createLookUpChecker(context: AuditContext): LookUpChecker {
   };
 }
 
-interface RowPlace {
+interface RowLocation {
   readonly run: number;
   readonly key: Uint8Array | string;
   readonly index: number;

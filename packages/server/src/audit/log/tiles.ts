@@ -84,11 +84,11 @@ export function createTileChecker(context: AuditContext): TileChecker {
   };
 }
 
-type TilePlace = { readonly level: number; readonly index: number; readonly position?: number };
+type TileLocation = { readonly level: number; readonly index: number; readonly position?: number };
 
 function report(
   { found }: AuditContext,
-  at: TilePlace,
+  at: TileLocation,
   problem: Finding["problem"],
   what: string,
   differing: Pick<Finding, "expected" | "found"> = {},
@@ -98,7 +98,7 @@ function report(
 }
 
 /** A tile that is missing altogether has been reported before. */
-function reportIfShort(context: AuditContext, at: TilePlace, stored: Uint8Array, width: number): boolean {
+function reportIfShort(context: AuditContext, at: TileLocation, stored: Uint8Array, width: number): boolean {
   const isShort = stored.length < width * hashLength;
   const found = stored.length / hashLength;
   if (isShort && found > 0) {

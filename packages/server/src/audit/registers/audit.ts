@@ -11,7 +11,7 @@ import { reasonOf } from "../log/scan.ts";
 import type { AuditedLog } from "../read-log.ts";
 import { auditAmendments } from "./amendments.ts";
 import { cure } from "./records.ts";
-import { type AuditedPlace, checkRecords } from "./threads.ts";
+import { checkRecords, type StorageLocation } from "./threads.ts";
 
 export interface RegistersAuditSummary {
   readonly records: number;
@@ -23,7 +23,7 @@ export interface RegistersAuditSummary {
 export interface RegistersAuditOptions {
   readonly storage: Pick<Storage, "openRegisters" | "isShared">;
   /** For threads of their own. */
-  readonly place: AuditedPlace;
+  readonly place: StorageLocation;
   /** The log, which was audited before. */
   readonly log: AuditedLog;
   /** Names of the notary's own keys, past ones too. */

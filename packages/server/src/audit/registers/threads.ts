@@ -17,14 +17,14 @@ export interface Answered {
 }
 
 /** What a thread opens for itself: the data folder, and the database where there is one. */
-export interface AuditedPlace {
+export interface StorageLocation {
   readonly data: string;
   readonly database?: string | undefined;
 }
 
 export interface AuditedRecords {
   /** Where `store` is. */
-  readonly place: AuditedPlace;
+  readonly place: StorageLocation;
   readonly store: RegisterStore;
 }
 
@@ -96,7 +96,7 @@ async function* collect(
   return records;
 }
 
-function startWorker(place: AuditedPlace): { readonly worker: Worker; readonly check: CheckRange } {
+function startWorker(place: StorageLocation): { readonly worker: Worker; readonly check: CheckRange } {
   const worker = new Worker(new URL("./worker.ts", import.meta.url), { execArgv: [], workerData: place });
   const asked = new Map<number, PromiseWithResolvers<CheckedRange>>();
   let last = 0;

@@ -3,9 +3,9 @@ import { parentPort, workerData } from "node:worker_threads";
 import { dataFolder } from "../../data-folder.ts";
 import { openStorage } from "../../storage/open.ts";
 import { createRangeCheck } from "./records.ts";
-import type { Answered, Asked, AuditedPlace } from "./threads.ts";
+import type { Answered, Asked, StorageLocation } from "./threads.ts";
 
-const { data, database } = workerData as AuditedPlace;
+const { data, database } = workerData as StorageLocation;
 const storage = await openStorage(dataFolder(data), database);
 const store = await storage.openRegisters(true).finally(() => storage.close());
 const check = createRangeCheck(store);

@@ -6,13 +6,13 @@ import type { LogStore } from "../../storage/log-store.ts";
 import type { Storage } from "../../storage/storage.ts";
 import type { Catalogue } from "../../vault/catalogue/catalogue.ts";
 import type { KeyWrapper } from "../../vault/keys/key-wrapper.ts";
-import { openVaultStorage, type VaultPlace, type VaultStorage } from "../../vault/open.ts";
+import { openVaultStorage, type VaultLocation, type VaultStorage } from "../../vault/open.ts";
 import { openKeysToRead } from "../../vault/open-keys.ts";
 import type { Finding } from "../finding.ts";
 import { type AuditedLog, auditedLog } from "../read-log.ts";
 import { auditVault, type VaultAuditSummary } from "./audit.ts";
 
-export interface AuditVaultOptions extends VaultPlace {
+export interface AuditVaultOptions extends VaultLocation {
   readonly storage: Storage;
   /** The log, which was already audited. */
   readonly log: LogStore;
@@ -29,13 +29,13 @@ export async function* auditVaultData({
   storage,
   log,
   onProgress,
-  ...place
+  ...location
 }: AuditVaultOptions): AsyncGenerator<Finding, VaultAuditSummary | undefined> {
-  const vault = await openExisting(() => openVaultStorage(storage, place.folder, true));
-  const issuers = namesOf(await readOwnKeys(place.folder));
+  const vault = await openExisting(() => openVaultStorage(storage, location.folder, true));
+  const issuers = namesOf(await readOwnKeys(location.folder));
   if (vault === undefined) return yield* auditWithout(auditedLog(log), issuers);
   try {
-    const keys = yield* keysOf(vault.catalogue, place);
+    const keys = yield* keysOf(vault.catalogue, location);
     return yield* auditVault({
       ...vault,
       keys,
@@ -77,9 +77,9 @@ async function openExisting(open: () => Promise<VaultStorage>): Promise<VaultSto
 /** The keys, if available; a missing key that is needed is a finding. Creates none. */
 async function* keysOf(
   catalogue: Catalogue,
-  place: VaultPlace,
+  location: VaultLocation,
 ): AsyncGenerator<Finding, Pick<KeyWrapper, "unwrap"> | undefined> {
-  const { folder, passphrase } = place;
+  const { folder, passphrase } = location;
   const needed = await catalogue.listWrappers().catch(() => []); // problems of the catalogue are reported later
   const needsKeyring = needed.some((id) => id.startsWith("local:"));
   if (needsKeyring && !existsSync(folder.vaultKeyring)) {
@@ -88,5 +88,5 @@ async function* keysOf(
     return undefined;
   }
   const isLocked = needsKeyring && passphrase === undefined && !existsSync(folder.vaultPassphrase);
-  return isLocked ? undefined : openKeysToRead(place, needed);
+  return isLocked ? undefined : openKeysToRead(location, needed);
 }

@@ -4,11 +4,11 @@ import { asArray, asBytes, asInteger, asMap, type CborMap } from "../../../cose/
 import type { DigestName } from "../../../timestamp/digest.ts";
 import type { Content } from "../../content.ts";
 import { areBlocksSame, mdatStart } from "./blocks.ts";
+import { type BoxRange, boxRangesIn } from "./box-ranges.ts";
 import { createHasher, hashStretch } from "./content-hash.ts";
 import { findGaps, type Gap } from "./exclusions.ts";
 import { cborIn, malformed } from "./jumbf.ts";
 import { digestNames, type Manifest, readCbor, textOf } from "./manifest.ts";
-import { type Place, placesIn } from "./places.ts";
 import { isOwnBox, type Store } from "./store.ts";
 
 export interface Binding {
@@ -22,7 +22,7 @@ const code = "MALFORMED_EVIDENCE";
 const unknown: Binding = { isSame: undefined, leftOut: [] };
 
 /** @throws MALFORMED_EVIDENCE */
-export async function checkBinding(content: Content, place: Store, { assertions }: Manifest): Promise<Binding> {
+export async function checkBinding(content: Content, extent: Store, { assertions }: Manifest): Promise<Binding> {
   const bindings = assertions.filter(({ label }) => label.startsWith("c2pa.hash."));
   const [only, other] = bindings.filter(({ label }) => /^c2pa\.hash\.(data|bmff\.v[23])$/.test(label));
   if (other !== undefined) throw malformed("The content has several hashes.");
@@ -33,7 +33,7 @@ export async function checkBinding(content: Content, place: Store, { assertions 
   if (digest === undefined || (hash.get("hash") ?? null) === null) return unknown;
   const isOfBytes = only.label === "c2pa.hash.data";
   const found = isOfBytes
-    ? await compareBytes(content, place, hash, digest)
+    ? await compareBytes(content, extent, hash, digest)
     : await compareBoxes(content, hash, digest);
   // so may the parts of a file (§18.9)
   return !found.isSame && bindings.length > 1 ? unknown : found;
@@ -56,7 +56,7 @@ async function compareBytes(content: Content, store: Store, map: CborMap, digest
 
 /** §18.6.2: each box at the top of the file after its place in the file, so that none can be moved. */
 async function compareBoxes(content: Content, map: CborMap, digest: DigestName): Promise<Binding> {
-  const roots = await placesIn(content);
+  const roots = await boxRangesIn(content);
   const gaps = await findGaps(content, roots, map.get("exclusions"));
   const gapsOf = Map.groupBy(gaps, ({ root }) => root);
   const hasher = createHasher(digest);
@@ -87,7 +87,7 @@ const harmless = new Set(["ftyp", "mfra", "free", "skip"]);
 
 async function namesOf(content: Content, gaps: readonly Gap[]): Promise<string[]> {
   const names = new Set<string>();
-  const isHarmless = async (root: Place): Promise<boolean> => harmless.has(root.type) || isOwnBox(content, root);
+  const isHarmless = async (root: BoxRange): Promise<boolean> => harmless.has(root.type) || isOwnBox(content, root);
   for (const { path, root } of gaps) if (!names.has(path) && !(await isHarmless(root))) names.add(path);
   return [...names];
 }

@@ -6,10 +6,10 @@ import { concatBytes, equalBytes } from "../../../bytes.ts";
 import { asArray, asBytes, asInteger, asMap, type CborMap, type CborValue } from "../../../cose/cbor.ts";
 import { type DigestName, digestOf } from "../../../timestamp/digest.ts";
 import type { Content } from "../../content.ts";
+import type { BoxRange } from "./box-ranges.ts";
 import { createHasher, hashStretch } from "./content-hash.ts";
 import { malformed } from "./jumbf.ts";
 import { digestNames, textOf } from "./manifest.ts";
-import type { Place } from "./places.ts";
 
 const code = "MALFORMED_EVIDENCE";
 /** So many that blocks of 64 kB reach to 64 GB. */
@@ -20,23 +20,23 @@ export const mdatStart = 16;
 /** @param rows one for each `mdat`, in their order. @throws MALFORMED_EVIDENCE */
 export async function areBlocksSame(
   content: Content,
-  roots: readonly Place[],
+  roots: readonly BoxRange[],
   rows: CborValue,
   digest: DigestName,
 ): Promise<boolean> {
-  const places = roots.filter(({ type }) => type === "mdat");
+  const extents = roots.filter(({ type }) => type === "mdat");
   const maps = asArray(rows, "The hashes of blocks", code).map((row) => asMap(row, "The hashes of a block", code));
-  if (maps.length !== places.length) return false;
+  if (maps.length !== extents.length) return false;
   for (const [i, map] of maps.entries()) {
     const alg = textOf(map.get("alg"));
     const own = alg === undefined ? digest : digestNames.get(alg);
     if (own === undefined) throw malformed("The hashes of blocks are of an unknown kind.");
-    if (!(await isRowSame(content, places[i] as Place, map, own))) return false;
+    if (!(await isRowSame(content, extents[i] as BoxRange, map, own))) return false;
   }
   return true;
 }
 
-async function isRowSame(content: Content, { from, to }: Place, map: CborMap, digest: DigestName): Promise<boolean> {
+async function isRowSame(content: Content, { from, to }: BoxRange, map: CborMap, digest: DigestName): Promise<boolean> {
   const wanted = asArray(map.get("hashes"), "The hashes of blocks", code).map((hash) => asBytes(hash, "A hash", code));
   const start = Math.min(from + mdatStart, to);
   const sizes = sizesOf(map, to - start);

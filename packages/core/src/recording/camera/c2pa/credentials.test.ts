@@ -23,7 +23,7 @@ function changed(file: Buffer, what: string, shift = 0): Buffer {
   return copy;
 }
 
-for (const [kind, make, place] of [
+for (const [kind, make, extent] of [
   ["a video", signedVideo, "\x07".repeat(9)],
   ["a picture", signedPicture, "\t".repeat(9)],
 ] as const) {
@@ -46,7 +46,7 @@ for (const [kind, make, place] of [
     const late = await look(file, { roots: [maker.der], at: noon("2030-01-01") });
     assert.match(late?.detail ?? "", /no trust file vouches for it\. .*expired/);
 
-    const other = await look(changed(file, place));
+    const other = await look(changed(file, extent));
     assert.equal(other?.status, "bad");
     assert.match(other.detail, /^The content is not as it was signed: it was changed or cut\./);
     const longer = await look(Buffer.concat([file, Buffer.from("more")]));

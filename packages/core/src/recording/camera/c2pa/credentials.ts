@@ -13,11 +13,11 @@ type Finding = Pick<CameraSignature, "status" | "detail">;
 export async function checkCredentials(content: Content, options: CameraOptions): Promise<CameraSignature | undefined> {
   const standard = "C2PA";
   try {
-    const place = await findStore(content);
-    if (place === undefined) return undefined;
-    const manifest = readManifest(place.store);
+    const extent = await findStore(content);
+    if (extent === undefined) return undefined;
+    const manifest = readManifest(extent.store);
     const signature = await checkClaimSignature(manifest.claim, manifest.signature, options.stampRoots ?? []);
-    const { status, detail } = await judge(content, place, manifest, signature);
+    const { status, detail } = await judge(content, extent, manifest, signature);
     return { standard, status, detail: [detail, ...(await tell(manifest, signature, options))].join(" ") };
   } catch (error) {
     if (!isAttestryError(error)) throw error;
@@ -25,7 +25,12 @@ export async function checkCredentials(content: Content, options: CameraOptions)
   }
 }
 
-async function judge(content: Content, place: Store, manifest: Manifest, { isGood }: ClaimSignature): Promise<Finding> {
+async function judge(
+  content: Content,
+  extent: Store,
+  manifest: Manifest,
+  { isGood }: ClaimSignature,
+): Promise<Finding> {
   if (isGood === false) return { status: "bad", detail: "The signature does not hold." };
   if (isGood === undefined) return { status: "open", detail: "The signature cannot be checked here." };
   const { assertions, isUpdate } = manifest;
@@ -36,7 +41,7 @@ async function judge(content: Content, place: Store, manifest: Manifest, { isGoo
     return { status: "open", detail: "The signature holds; hashes of a kind that it uses are not compared here." };
   if (isUpdate)
     return { status: "open", detail: "The signature holds; it adds to an earlier one, which is not checked here." };
-  const { isSame, leftOut } = await checkBinding(content, place, manifest);
+  const { isSame, leftOut } = await checkBinding(content, extent, manifest);
   if (isSame === false) return { status: "bad", detail: "The content is not as it was signed: it was changed or cut." };
   if (isSame === undefined)
     return { status: "open", detail: "The signature holds; the content is not compared with it here." };

@@ -2,8 +2,8 @@
 import { equalBytes } from "../../../bytes.ts";
 import { asArray, asBytes, asInteger, asMap, asText, type CborMap, type CborValue } from "../../../cose/cbor.ts";
 import type { Content } from "../../content.ts";
+import { type BoxRange, boxRangesIn, maxBoxes } from "./box-ranges.ts";
 import { malformed } from "./jumbf.ts";
-import { mostPlaces, type Place, placesIn } from "./places.ts";
 
 /** A stretch of the file that is left out. */
 export interface Gap {
@@ -12,7 +12,7 @@ export interface Gap {
   /** The box that it is of, such as `/moov/trak`. */
   readonly path: string;
   /** The box at the top of the file. */
-  readonly root: Place;
+  readonly root: BoxRange;
   /** Whether all of a box is left out. */
   readonly isWhole: boolean;
 }
@@ -32,7 +32,7 @@ const mostExclusions = 100;
 /** @param roots the boxes at the top of the file. @throws MALFORMED_EVIDENCE */
 export async function findGaps(
   content: Content,
-  roots: readonly Place[],
+  roots: readonly BoxRange[],
   value: CborValue | undefined,
 ): Promise<Gap[]> {
   const items = asArray(value, "What the hash leaves out", code);
@@ -40,10 +40,10 @@ export async function findGaps(
   const gaps: Gap[] = [];
   let compared = 0;
   for (const exclusion of items.map(parseExclusion)) {
-    for (const { place, root } of await boxesAt(content, roots, exclusion.path)) {
-      if (++compared > mostPlaces) throw malformed("Too many boxes would have to be compared.");
-      if (!(await isMeant(content, place, exclusion))) continue;
-      const { from, to } = place;
+    for (const { extent, root } of await boxesAt(content, roots, exclusion.path)) {
+      if (++compared > maxBoxes) throw malformed("Too many boxes would have to be compared.");
+      if (!(await isMeant(content, extent, exclusion))) continue;
+      const { from, to } = extent;
       const { path, subset } = exclusion;
       if (subset === undefined) gaps.push({ from, to, path, root, isWhole: true });
       for (const { offset, length } of subset ?? []) {
@@ -91,35 +91,35 @@ function endOf(part: { readonly offset: number; readonly length: number } | unde
 }
 
 interface Found {
-  readonly place: Place;
-  readonly root: Place;
+  readonly extent: BoxRange;
+  readonly root: BoxRange;
 }
 
 /** All boxes at a path such as `/moov/trak[2]/mdia`; a number counts those of the same type in the same box, from 1. */
-async function boxesAt(content: Content, roots: readonly Place[], path: string): Promise<Found[]> {
+async function boxesAt(content: Content, roots: readonly BoxRange[], path: string): Promise<Found[]> {
   const steps = path
     .split("/")
     .slice(1)
     .map((step) => /^(.{4})(?:\[([1-9]\d{0,8})\])?$/s.exec(step));
   if (!path.startsWith("/") || steps.includes(null)) throw malformed(`The path "${path}" is none.`);
-  let found: Found[] = roots.map((place) => ({ place, root: place }));
+  let found: Found[] = roots.map((extent) => ({ extent, root: extent }));
   for (const [depth, step] of steps.entries()) {
     const [, type, number] = step ?? [];
     const groups: Found[][] = depth === 0 ? [found] : [];
     if (depth > 0)
-      for (const { place, root } of found) {
-        const inside = await placesIn(content, place.from + place.header, place.to);
-        groups.push(inside.map((one) => ({ place: one, root })));
+      for (const { extent, root } of found) {
+        const inside = await boxRangesIn(content, extent.from + extent.header, extent.to);
+        groups.push(inside.map((one) => ({ extent: one, root })));
       }
     found = groups.flatMap((group) => {
-      const same = group.filter(({ place }) => place.type === type);
+      const same = group.filter(({ extent }) => extent.type === type);
       return number === undefined ? same : same.slice(Number(number) - 1, Number(number));
     });
   }
   return found;
 }
 
-async function isMeant(content: Content, { from, to, header }: Place, exclusion: Exclusion): Promise<boolean> {
+async function isMeant(content: Content, { from, to, header }: BoxRange, exclusion: Exclusion): Promise<boolean> {
   const { length, version, flags, data } = exclusion;
   if (length !== undefined && length !== to - from) return false;
   if (version !== undefined || flags !== undefined) {

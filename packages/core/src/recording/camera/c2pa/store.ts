@@ -3,8 +3,8 @@ import { concatBytes, encodeHex } from "../../../bytes.ts";
 import type { AttestryError } from "../../../errors.ts";
 import type { Content } from "../../content.ts";
 import { boxHeader, readHeader } from "../boxes.ts";
+import { type BoxRange, walkBoxRanges } from "./box-ranges.ts";
 import { malformed, openSuperbox, type Superbox } from "./jumbf.ts";
-import { type Place, walkPlaces } from "./places.ts";
 
 export interface Store {
   readonly store: Superbox;
@@ -27,18 +27,18 @@ export async function findStore(content: Content): Promise<Store | undefined> {
 const credentials = "d8fec3d61b0e483c92975828877ec481";
 
 /** Whether the box is one of C2PA's: the store, or what belongs to it. */
-export async function isOwnBox(content: Content, { type, from, header, to }: Place): Promise<boolean> {
+export async function isOwnBox(content: Content, { type, from, header, to }: BoxRange): Promise<boolean> {
   const id = from + header;
   return type === "uuid" && to >= id + 16 && encodeHex(await content.read(id, id + 16)) === credentials;
 }
 
 async function inMp4(content: Content): Promise<Store | undefined> {
   const found: Store[] = [];
-  for await (const place of walkPlaces(content, 0, content.size)) {
-    if (place.type === "mdat" || place.type === "moof") break; // §A.5.3: it comes before these
-    if (!(await isOwnBox(content, place))) continue;
-    const { from, to } = place;
-    const start = from + place.header + 20; // after the identifier, version and flags
+  for await (const extent of walkBoxRanges(content, 0, content.size)) {
+    if (extent.type === "mdat" || extent.type === "moof") break; // §A.5.3: it comes before these
+    if (!(await isOwnBox(content, extent))) continue;
+    const { from, to } = extent;
+    const start = from + extent.header + 20; // after the identifier, version and flags
     const words = await content.read(Math.min(start, to), Math.min(start + 16, to));
     const purpose = String.fromCharCode(...words.subarray(0, Math.max(0, words.indexOf(0))));
     if (purpose === "merkle") continue;

@@ -18,7 +18,7 @@ import { afterwards, Compared } from "../compared.tsx";
 import type { ApplicationWords } from "../context.ts";
 import { Freezes } from "../freezes.tsx";
 import { HandOver } from "../hand-over.tsx";
-import { readPlace, readValues, recordHref } from "../hrefs.ts";
+import { readRoute, readValues, recordHref } from "../hrefs.ts";
 import { ownPasskeys } from "../passkeys.ts";
 import { createPeople } from "../people.ts";
 import { say, titleOf } from "../terms.ts";
@@ -37,7 +37,7 @@ export function Page({ words, place }: PageProps<ApplicationWords>): VNode {
 }
 
 function Application({ words, place }: PageProps<ApplicationWords>): VNode {
-  const { register, number } = readPlace(place);
+  const { register, number } = readRoute(place);
   const { value, problem } = useRemote(() => loadApplication(register, Number(number)), place.path);
   const [newer, setNewer] = useState<Loaded>();
   const heading = useRef<HTMLHeadingElement>(null);

@@ -8,7 +8,7 @@ import { Failure } from "../../../parts/failure.tsx";
 import { useRemote } from "../../../remote.ts";
 import { fetchRules, registers } from "../api.ts";
 import type { ApplicationWords } from "../context.ts";
-import { applyHref, readPlace, recordHref, searchHref } from "../hrefs.ts";
+import { applyHref, readRoute, recordHref, searchHref } from "../hrefs.ts";
 import { say, titleOf } from "../terms.ts";
 import { ApplyForm } from "./form.tsx";
 import { findForms, type StepForm } from "./options.ts";
@@ -26,7 +26,7 @@ async function load(register: string, number: string | undefined): Promise<Loade
 }
 
 export function Page({ words, place }: PageProps<ApplicationWords>): VNode {
-  const { register } = readPlace(place);
+  const { register } = readRoute(place);
   const number = place.query.get("record") ?? undefined;
   const key = `${register} ${number}`;
   const { value, problem } = useRemote(() => load(register, number), key);

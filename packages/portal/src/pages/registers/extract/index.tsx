@@ -11,7 +11,7 @@ import { Time } from "../../../parts/time.tsx";
 import { useRemote } from "../../../remote.ts";
 import type { words as en } from "../../../words/en/register-extract.ts";
 import { fetchRules, registers } from "../api.ts";
-import { readPlace, recordHref } from "../hrefs.ts";
+import { readRoute, recordHref } from "../hrefs.ts";
 import { Notice } from "../notice.tsx";
 import { say, titleOf } from "../terms.ts";
 import { Paper } from "./paper.tsx";
@@ -30,7 +30,7 @@ async function load(register: string, number: string): Promise<Loaded> {
 }
 
 export function Page({ words, place }: PageProps<Words>): VNode {
-  const { register, number } = readPlace(place);
+  const { register, number } = readRoute(place);
   const version = Number(place.query.get("version"));
   const { value: loaded, problem, at } = useRemote(() => load(register, number), place.path);
   return (

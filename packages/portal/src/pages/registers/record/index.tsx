@@ -13,7 +13,7 @@ import { useShell } from "../../../shell.ts";
 import { fetchRules, registers } from "../api.ts";
 import type { RegisterWords } from "../context.ts";
 import { Freezes } from "../freezes.tsx";
-import { applyHref, readPlace, searchHref } from "../hrefs.ts";
+import { applyHref, readRoute, searchHref } from "../hrefs.ts";
 import { ParcelMap } from "../map.tsx";
 import { ownPasskeys } from "../passkeys.ts";
 import { createPeople } from "../people.ts";
@@ -27,7 +27,7 @@ import { Pending } from "./pending.tsx";
 import "../../../style/registers.scss";
 
 export function Page({ words, place }: PageProps<RegisterWords>): VNode {
-  const { register, number } = readPlace(place);
+  const { register, number } = readRoute(place);
   const { value: record, problem } = useRemote(() => registers.record(register, number), place.path);
   const { value: rules } = useRemote(() => fetchRules(register), register);
   const { value: session } = useRemote(fetchSession, "session");

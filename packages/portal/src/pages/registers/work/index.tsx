@@ -11,7 +11,7 @@ import { useRemote } from "../../../remote.ts";
 import { useShell } from "../../../shell.ts";
 import type { words as en } from "../../../words/en/register-work.ts";
 import { fetchRules, registers } from "../api.ts";
-import { applicationHref, applyHref, passkeyHref, readPlace, recordHref, searchHref, workHref } from "../hrefs.ts";
+import { applicationHref, applyHref, passkeyHref, readRoute, recordHref, searchHref, workHref } from "../hrefs.ts";
 import { ownPasskeys } from "../passkeys.ts";
 import { say, titleOf } from "../terms.ts";
 import { Warnings } from "../warnings.tsx";
@@ -29,7 +29,7 @@ export function Page({ words, place }: PageProps<Words>): VNode {
 }
 
 function Work({ words, place }: PageProps<Words>): VNode {
-  const { register } = readPlace(place);
+  const { register } = readRoute(place);
   const [own] = ownPasskeys();
   const isOwn = place.query.has("mine") && own !== undefined;
   const before = Number(place.query.get("before") ?? Number.NaN);

@@ -15,7 +15,7 @@ interface Placed {
  * @param out the folder of proofs; undefined: beside each file
  * @param isOneFolder all files come from one folder, so no paths collide
  */
-export function proofPlaces(out: string | undefined, isOneFolder: boolean): (file: Placed) => string | undefined {
+export function proofLocations(out: string | undefined, isOneFolder: boolean): (file: Placed) => string | undefined {
   if (out === undefined) return besideFile;
   const taken = new Set<string>();
   return ({ path, relative }) => {

@@ -3,7 +3,7 @@ import type { Content } from "../../content.ts";
 import { boxHeader, readHeader } from "../boxes.ts";
 import { malformed } from "./jumbf.ts";
 
-export interface Place {
+export interface BoxRange {
   readonly type: string;
   readonly from: number;
   readonly to: number;
@@ -12,20 +12,24 @@ export interface Place {
 }
 
 /** A day of fragments of a second has 260,000. */
-export const mostPlaces = 300_000;
+export const maxBoxes = 300_000;
 
 /** The boxes in a stretch of the file, in order, up to the first that is not whole. */
-export async function placesIn(content: Content, start: number = 0, end: number = content.size): Promise<Place[]> {
-  const places: Place[] = [];
-  for await (const place of walkPlaces(content, start, end)) {
-    if (places.length === mostPlaces) throw malformed(`The file has more than ${mostPlaces} boxes.`);
-    places.push(place);
+export async function boxRangesIn(
+  content: Content,
+  start: number = 0,
+  end: number = content.size,
+): Promise<BoxRange[]> {
+  const extents: BoxRange[] = [];
+  for await (const extent of walkBoxRanges(content, start, end)) {
+    if (extents.length === maxBoxes) throw malformed(`The file has more than ${maxBoxes} boxes.`);
+    extents.push(extent);
   }
-  return places;
+  return extents;
 }
 
-/** As `placesIn`, one by one. */
-export async function* walkPlaces(content: Content, start: number, end: number): AsyncGenerator<Place> {
+/** As `boxRangesIn`, one by one. */
+export async function* walkBoxRanges(content: Content, start: number, end: number): AsyncGenerator<BoxRange> {
   for (let from = start; from < end; ) {
     const found = readHeader(await content.read(from, Math.min(from + boxHeader, end)));
     const to = found && (found.length === 0 ? end : from + found.length);
