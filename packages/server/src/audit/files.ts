@@ -12,8 +12,6 @@ interface DatabaseFile {
   readonly file: string;
   /** Those that every version has. */
   readonly tables: readonly string[];
-  /** Queries for rows that other rows refer to, and that are missing; `what` describes each. */
-  readonly references?: readonly string[];
   /** Its driver checks its pages, later in the audit. */
   readonly hasOwnCheck?: true;
   /** It is in the data folder even when the log is in a shared database. */
@@ -40,12 +38,6 @@ const files: readonly DatabaseFile[] = [
       "applications",
       "extracts",
     ],
-    references: [
-      `SELECT format('has steps of the register "%s", but not its rules', register) AS what
-        FROM (SELECT register FROM steps EXCEPT SELECT register FROM rules)`,
-      `SELECT DISTINCT format('has steps of record %s of the register "%s", but not the record', record, register) AS what
-        FROM touched LEFT JOIN records USING (register, record) WHERE records.rowid IS NULL LIMIT 1000`,
-    ],
   },
 ];
 
@@ -64,10 +56,7 @@ export function checkFiles(folder: string, isShared: boolean): Finding[] {
   });
 }
 
-function* checkFile(
-  database: DatabaseSync,
-  { file, tables, references = [], hasOwnCheck }: DatabaseFile,
-): Generator<Finding> {
+function* checkFile(database: DatabaseSync, { file, tables, hasOwnCheck }: DatabaseFile): Generator<Finding> {
   const schema = database.prepare("SELECT lower(type) AS type, name, sql FROM sqlite_schema").all();
   const missing = tables.filter((table) => !schema.some(({ type, name }) => type === "table" && name === table));
   if (missing.length > 0) yield finding(file, "missing", `lacks these tables: ${missing.join(", ")}`);
@@ -76,8 +65,6 @@ function* checkFile(
     ({ type, sql }) => type === "view" || (type === "trigger" && !isOwnTrigger(String(sql))),
   ))
     yield finding(file, "extra", `has the ${type} "${name}", which the notary did not create`);
-  for (const query of missing.length === 0 ? references : [])
-    for (const { what } of database.prepare(query).all()) yield finding(file, "missing", String(what));
   if (hasOwnCheck) return;
   const result = String(database.prepare("PRAGMA integrity_check(1)").get()?.["integrity_check"]);
   if (result !== "ok") yield finding(file, "unreadable", `is damaged: ${result.split("\n").at(-1)}`);

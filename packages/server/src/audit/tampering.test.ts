@@ -123,6 +123,8 @@ const tamperings: Readonly<Record<string, readonly Tampering[]>> = {
     ["UPDATE records SET state = json_set(state, '$.version', 9) WHERE record = 'T-1'", /T-1 .* was edited/],
     ["INSERT INTO records SELECT register, 'T-9', state FROM records LIMIT 1", /T-9 .* has no steps/],
     ["DELETE FROM records WHERE record = 'T-1'", /has steps of record T-1 .* but not the record/],
+    ["DELETE FROM records WHERE record = 'T-1'; DELETE FROM touched WHERE record = 'T-1'", /T-1 .* but not the record/],
+    ["UPDATE records SET state = 'no JSON' WHERE record = 'T-1'", /T-1 .* was edited/],
     ["UPDATE steps SET step = x'00' WHERE rowid = 2", /is not what entry \d+ of the log is the hash of/],
     ["DELETE FROM steps WHERE rowid = 2", /which registers\.db does not have/],
     ["INSERT INTO steps SELECT register, 99, step, 999 FROM steps LIMIT 1", /entry 999 of the log, which is no step/],

@@ -11,6 +11,7 @@ import { reasonOf } from "../log/scan.ts";
 import type { AuditedLog } from "../read-log.ts";
 import { auditAmendments } from "./amendments.ts";
 import { cure } from "./records.ts";
+import { auditSteps } from "./steps.ts";
 import { checkRecords, type StorageLocation } from "./threads.ts";
 
 export interface RegistersAuditSummary {
@@ -52,6 +53,7 @@ export async function* auditRegisters(
     const registers = new Set((await store.listRules()).map(({ register }) => register));
     yield* auditAmendments(store, registers);
     const records = yield* checkRecords({ place: options.place, store }, registers);
+    yield* auditSteps(store);
     return steps === 0 && records === 0 ? undefined : { records, steps, erased };
   } finally {
     await store.close();

@@ -46,7 +46,8 @@ export function createRangeCheck(store: RegisterStore): CheckRange {
   async function check(ahead: Kept, register: string, record: string, state: string): Promise<Finding[]> {
     const of = { register, number: record };
     let problem = await checkRecord(ahead, of, state, await rulesOf(register));
-    const now = problem && JSON.stringify(await store.readRecord(register, record));
+    const mayHaveChanged = problem !== undefined && parseKept(state) !== undefined;
+    const now = mayHaveChanged ? JSON.stringify(await store.readRecord(register, record)) : undefined;
     if (now !== undefined && now !== state) {
       known.delete(register); // it has changed while its steps were read, perhaps by newer rules
       problem = await checkRecord(store, of, now, await rulesOf(register));
