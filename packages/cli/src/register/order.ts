@@ -105,9 +105,10 @@ async function endOrder(
   return client.endOrder(register, number, { reason, approval });
 }
 
+/** A day counts to its end; a time is taken as it is. */
 function endOfDay(text: string): number {
   const time = Date.parse(text) / 1000;
-  if (Number.isSafeInteger(time)) return time + 86_399;
+  if (Number.isSafeInteger(time)) return text.includes(":") ? time : time + 86_399;
   throw new AttestryError("USAGE", `--until takes a day like 2030-12-31, not "${text}".`);
 }
 
