@@ -97,9 +97,9 @@ export async function readAnswer(
       continue;
     }
     const receipt = parseReceipt(asBytes(map.get("receipt"), "The receipt", code));
-    const jsonPath = asInteger(map.get("checkpoint"), "The checkpoint's position", code);
-    if (tree === undefined || !isOfTree(receipt, jsonPath, tree))
-      tree = await checkTree(receipt, jsonPath, asBytes(checkpoints[jsonPath], "The checkpoint", code), keys);
+    const position = asInteger(map.get("checkpoint"), "The checkpoint's position", code);
+    if (tree === undefined || !isOfTree(receipt, position, tree))
+      tree = await checkTree(receipt, position, asBytes(checkpoints[position], "The checkpoint", code), keys);
     const proof = wrap(statements[at] ?? new Uint8Array(), receipt, tree);
     registrations.push({ index: asIndex(map.get("index"), receipt), isNew: map.get("isNew") === true, proof });
   }
@@ -109,15 +109,15 @@ export async function readAnswer(
 /** A tree whose signatures hold, as receipts name it. */
 interface CheckedTree {
   /** Index of its checkpoint in the answer. */
-  readonly jsonPath: number;
+  readonly position: number;
   readonly first: Receipt;
   readonly check: ReturnType<typeof inclusionChecker>;
   readonly encoder: ReceiptEncoder;
 }
 
-function isOfTree(receipt: Receipt, jsonPath: number, { jsonPath: known, first }: CheckedTree): boolean {
+function isOfTree(receipt: Receipt, position: number, { position: known, first }: CheckedTree): boolean {
   return (
-    jsonPath === known &&
+    position === known &&
     receipt.size === first.size &&
     equalBytes(receipt.protectedBytes, first.protectedBytes) &&
     equalBytes(receipt.signature, first.signature) &&
@@ -131,7 +131,7 @@ function isBare({ evidence }: Receipt): boolean {
 }
 
 /** Checks what the receipts of a tree share: its checkpoint, and that the log signed the same root for receipts. */
-async function checkTree(receipt: Receipt, jsonPath: number, note: Uint8Array, keys: LogKeys): Promise<CheckedTree> {
+async function checkTree(receipt: Receipt, position: number, note: Uint8Array, keys: LogKeys): Promise<CheckedTree> {
   const { protectedBytes, signature, size, claims, algorithm, evidence } = receipt;
   const { receiptKey } = keys;
   const { checkpoint } = await readCheckpoint(note, keys);
@@ -146,7 +146,7 @@ async function checkTree(receipt: Receipt, jsonPath: number, note: Uint8Array, k
     throw new AttestryError("VERIFY_SIGNATURE", "The receipt is not signed by the log's receipt key.");
   const shared = { protectedBytes, signature, size, ...evidence, checkpoint: note, ...keys };
   return {
-    jsonPath,
+    position,
     first: receipt,
     check: inclusionChecker(size, checkpoint.rootHash),
     encoder: receiptEncoder(shared),

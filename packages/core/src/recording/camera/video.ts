@@ -124,12 +124,12 @@ function* samplesOfFragment(fragment: Uint8Array, start: number, track: Track): 
       if (inner !== "trun") continue;
       const has = number(run, 0);
       if (has & 1) offset = base + (number(run, 8) | 0);
-      let extent = 8 + (has & 1 ? 4 : 0) + (has & 4 ? 4 : 0);
-      for (let left = number(run, 4); left > 0 && extent <= run.length; left--) {
-        const size = has & 0x200 ? number(run, extent + (has & 0x100 ? 4 : 0)) : defaultSize;
+      let cursor = 8 + (has & 1 ? 4 : 0) + (has & 4 ? 4 : 0);
+      for (let left = number(run, 4); left > 0 && cursor <= run.length; left--) {
+        const size = has & 0x200 ? number(run, cursor + (has & 0x100 ? 4 : 0)) : defaultSize;
         yield { offset, size };
         offset += size;
-        extent += [0x100, 0x200, 0x400, 0x800].filter((flag) => has & flag).length * 4;
+        cursor += [0x100, 0x200, 0x400, 0x800].filter((flag) => has & flag).length * 4;
         if (size === 0) return;
       }
     }
