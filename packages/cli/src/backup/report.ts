@@ -11,8 +11,8 @@ function lostRange({ snapshot, missing }: RestoreResult): { readonly from: numbe
 
 export function restoredJson(result: RestoreResult): object {
   const { snapshot, missing, registers = false, ...rest } = result;
-  const { answers: seenBy, lostProofs } = missing ?? {};
-  return { ...snapshotJson(snapshot), ...rest, registers, seenBy, missing: lostRange(result), lostProofs };
+  const { answers: seenBy, lostProofs, hasOldKeys } = missing ?? {};
+  return { ...snapshotJson(snapshot), ...rest, registers, seenBy, missing: lostRange(result), lostProofs, hasOldKeys };
 }
 
 export function printRestored(result: RestoreResult, options: RestoreOptions, output: Output): void {
@@ -27,7 +27,7 @@ export function printRestored(result: RestoreResult, options: RestoreOptions, ou
 }
 
 function* missingLines(result: RestoreResult): Generator<string> {
-  const { answers = [], lostProofs = [], lacked, hasAskedOthers } = result.missing ?? {};
+  const { answers = [], lostProofs = [], lacked, hasAskedOthers, hasOldKeys } = result.missing ?? {};
   for (const answer of answers)
     yield "problem" in answer
       ? `  ? Seen by ${answer.who}: unknown. ${answer.problem}`
@@ -37,6 +37,8 @@ function* missingLines(result: RestoreResult): Generator<string> {
     yield `Missing: at least ${entries(lost.to - lost.from + 1)}, from ${lost.from} to ${lost.to}.`;
   else if (lacked !== undefined) yield `Others have seen another history of this log, of ${entries(lacked.size)}.`;
   for (const { index, subject, path } of lostProofs) yield `  entry ${index}: ${path} (${subject})`;
+  if (hasOldKeys)
+    yield "The log's keys were replaced after this snapshot, which has the old ones. Replace a successor's before you start it (docs/keys.md).";
   if (!hasAskedOthers && !result.snapshot.isFinal)
     yield "Not checked: what was registered after the backup. --witness, --ledger and --proofs show that.";
 }

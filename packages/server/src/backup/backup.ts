@@ -15,6 +15,7 @@ import { listErasures } from "./erasures.ts";
 import { isDatabase, listFiles, storeFiles } from "./files.ts";
 import { hasOwnEntries, type KeptLog, openKeptLog } from "./kept-log.ts";
 import { lock } from "./lock.ts";
+import { findLostFiles } from "./lost-files.ts";
 import { erasedRecords, openObjects, placeOf, type RecordSource, storeRecord, wholeRecords } from "./records.ts";
 import { isAddress } from "./repository/open-store.ts";
 import { type BackupPlace, openRepository } from "./repository/repository.ts";
@@ -71,7 +72,7 @@ export async function backUp(options: BackupOptions): Promise<BackupResult> {
   const { time, records, damaged } = await copyWithRecords(options, copy, writer);
   const files = await storeFiles(copy, writer);
   await using log = await openKeptLog(copy);
-  const problems = [...(await checkCopy(copy, log, previous)), ...damaged];
+  const problems = [...(await checkCopy(copy, log)), ...(await findLostFiles(repository, files)), ...damaged];
   const last = (await live.store.readHead()) ?? log.head;
   if (isFinal && last.size > live.head.size)
     throw new AttestryError("CONFLICT_LOCKED", "Another notary of the database is registering. Stop all of them.");
@@ -160,12 +161,10 @@ async function copyWithRecords(options: BackupOptions, copy: string, writer: Wri
 }
 
 /** What is wrong with the copy's databases, as sentences. */
-async function checkCopy(copy: string, log: KeptLog, previous: Snapshot | undefined): Promise<string[]> {
+async function checkCopy(copy: string, log: KeptLog): Promise<string[]> {
   const problems: string[] = [];
   for (const path of listFiles(copy).filter((one) => isDatabase(copy, one)))
     if (!isSound(join(copy, path))) problems.push(`${path} has damaged pages.`);
-  for (const { path } of previous?.files ?? [])
-    if (isDatabase(copy, path) && !existsSync(join(copy, path))) problems.push(`${path} is gone.`);
   if (!(await hasOwnEntries(log))) problems.push("The log's entries do not lead to the root hash that it signed.");
   return problems;
 }

@@ -6,6 +6,11 @@ import { createHeadVerifier, type HeadVerifier, readLogPublicKeys } from "../log
 import type { CurrentHead, LogStore } from "../storage/log-store.ts";
 import { openStorage } from "../storage/open.ts";
 
+export interface Seen extends SeenHead {
+  /** Signed by the log; ledgers and marks keep none. */
+  readonly note?: Uint8Array;
+}
+
 export interface KeptLog extends AsyncDisposable {
   readonly store: LogStore;
   readonly verifier: HeadVerifier;

@@ -1,23 +1,13 @@
 /** What a restored copy lacks, by those who have seen the log: the backup, witnesses, ledgers, and clients' proofs. */
 import { existsSync, readFileSync } from "node:fs";
 import { setTimeout as sleep } from "node:timers/promises";
-import {
-  decodeHex,
-  encodeUtf8,
-  equalBytes,
-  isAttestryError,
-  leafHash,
-  type ProofFile,
-  parseCheckpoint,
-  parseNote,
-  receiptRoot,
-} from "@attestry/core";
+import { decodeHex, encodeUtf8, equalBytes, parseCheckpoint, parseNote } from "@attestry/core";
 import type { LedgerConfig } from "../anchoring/ledger-config.ts";
 import { dataFolder } from "../data-folder.ts";
-import type { SeenHead } from "../log/continuity.ts";
 import { readHighWaterMark } from "../storage/high-water.ts";
 import { readLatest } from "../witness/ask.ts";
-import type { KeptLog } from "./kept-log.ts";
+import { compareProofs, type HeldProofs, type LostProof } from "./held-proofs.ts";
+import type { KeptLog, Seen } from "./kept-log.ts";
 import type { Snapshot } from "./repository/snapshot.ts";
 
 export interface Sources {
@@ -25,12 +15,7 @@ export interface Sources {
   readonly witnesses?: readonly string[] | undefined;
   /** Called once the data folder has its files. */
   readonly ledgers?: (() => Promise<readonly LedgerConfig[]>) | undefined;
-  readonly proofs?: Iterable<{ readonly path: string; readonly proof: ProofFile }> | undefined;
-}
-
-export interface Seen extends SeenHead {
-  /** Signed by the log; ledgers and marks keep none. */
-  readonly note?: Uint8Array;
+  readonly proofs?: HeldProofs | undefined;
 }
 
 /** What one source has seen, or why that is unknown. */
@@ -38,12 +23,6 @@ export type Answer = { readonly who: string } & (
   | { readonly treeSize: number; readonly isHeld: boolean }
   | { readonly problem: string }
 );
-
-export interface LostProof {
-  readonly path: string;
-  readonly index: number;
-  readonly subject: string;
-}
 
 export interface Missing {
   readonly answers: readonly Answer[];
@@ -53,6 +32,8 @@ export interface Missing {
   readonly lacked: Seen | undefined;
   /** Those whose entries it lacks. */
   readonly lostProofs: readonly LostProof[];
+  /** Whether the log is known to have got other keys after the snapshot. */
+  readonly hasOldKeys: boolean;
 }
 
 type Question = readonly [who: string, ask: () => Promise<Seen | undefined>];
@@ -63,8 +44,7 @@ const patience = 15_000;
 /** Never throws for what a source answers. @param newest of the backup, whichever was restored */
 export async function findMissing(log: KeptLog, data: string, newest: Snapshot, sources: Sources): Promise<Missing> {
   const { proofs, witnesses = [] } = sources;
-  const lostProofs: LostProof[] = [];
-  const proven = proofs && (await readProofs(log, proofs, lostProofs));
+  const { seen: proven, lost: lostProofs, unclear } = await compareProofs(log, proofs ?? []);
   const ledgers = ((await sources.ledgers?.()) ?? []).filter(({ kind, isLocal }) => kind === "ledger" && !isLocal);
   const others: Question[] = [
     ...witnesses.map((url): Question => [`the witness at ${url}`, () => askWitness(log, url)]),
@@ -86,8 +66,11 @@ export async function findMissing(log: KeptLog, data: string, newest: Snapshot, 
   }
 
   const answers = await Promise.all([...ownQuestions(log, data, newest), ...others].map(answer));
+  const problem = "It names entries that this copy lacks, and the log's signature on them cannot be confirmed.";
+  for (const path of unclear) answers.push({ who: path, problem });
+  const hasOldKeys = lacked.some(({ size, note }) => size > log.head.size && note && !isSignedBy(log, note));
   lacked.sort((a, b) => b.size - a.size || Number("note" in b) - Number("note" in a));
-  return { answers, hasAskedOthers: others.length > 0, lacked: lacked[0], lostProofs };
+  return { answers, hasAskedOthers: others.length > 0, lacked: lacked[0], lostProofs, hasOldKeys };
 }
 
 function ownQuestions(log: KeptLog, data: string, newest: Snapshot): Question[] {
@@ -125,31 +108,6 @@ function askLedger({ verifier: { origin, receiptKey } }: KeptLog, config: Ledger
   return Promise.race([ask(), silent]);
 }
 
-/** The largest head that the proofs show, first of those that the copy lacks. Receipts that this log did not sign are skipped. */
-async function readProofs(
-  log: KeptLog,
-  proofs: NonNullable<Sources["proofs"]>,
-  lost: LostProof[],
-): Promise<Seen | undefined> {
-  const largest: { held?: Seen; lacked?: Seen } = {};
-  for (const { path, proof } of proofs) {
-    const { entry, subject } = proof.statement;
-    for (const receipt of proof.receipts) {
-      const { index, size, evidence } = receipt;
-      try {
-        const rootHash = receiptRoot(receipt, leafHash(entry));
-        if (await log.has({ size, rootHash })) {
-          if (size > (largest.held?.size ?? 0)) largest.held = { size, rootHash };
-          continue;
-        }
-        const seen = evidence.checkpoint && (await readSigned(log, evidence.checkpoint));
-        if (seen?.size !== size || !equalBytes(seen.rootHash, rootHash)) continue;
-        if (size > (largest.lacked?.size ?? 0)) largest.lacked = seen;
-        if (index >= log.head.size && lost.at(-1)?.path !== path) lost.push({ path, index, subject });
-      } catch (error) {
-        if (!isAttestryError(error) || !/^(VERIFY|MALFORMED)_/.test(error.code)) throw error;
-      }
-    }
-  }
-  return largest.lacked ?? largest.held;
+function isSignedBy({ verifier }: KeptLog, note: Uint8Array): boolean {
+  return parseNote(note).signatures.some(({ keyId }) => equalBytes(keyId, verifier.verifierKeys[0].keyId));
 }

@@ -1,6 +1,7 @@
 import assert from "node:assert/strict";
 import { join } from "node:path";
 import { test } from "node:test";
+import { parseProofFile } from "@attestry/core";
 import { createNotaryClient, judge } from "@attestry/core/client";
 import { findingsOf, startCopy } from "../../test-kit/backup.ts";
 import { randomDigest, startTestServer, temporaryFolder, trustIn } from "../../test-kit/notary.ts";
@@ -40,4 +41,34 @@ test("a log whose keys were replaced has a successor, and no other notary passes
   await other.notary.issuers.addKey(issuer.signer.publicKey);
   await other.notary.register([statement]);
   assert.equal(await laterAt(other), "unknown");
+});
+
+test("proofs by keys that the log got after the snapshot show what is lost", async (t) => {
+  const first = await startTestServer(t);
+  const { data, issuer } = first;
+  const home = temporaryFolder(t);
+  const place = join(home, "backup");
+  await first.notary.register([await issuer.statement()]);
+  const kept = { path: "kept", proof: parseProofFile(await first.notary.proofFile(0)) };
+  await first.close();
+  await backUp({ data, place });
+  await replaceLogKeys({ data });
+  const { notary } = await startCopy(t, { data });
+  await notary.register([await issuer.statement()]);
+  const proof = parseProofFile(await notary.proofFile(2));
+
+  const { missing, registers } = await restore({
+    place,
+    data: join(home, "a"),
+    proofs: [kept, { path: "lost", proof }],
+  });
+  assert.deepEqual([registers, missing?.lacked?.size, missing?.hasOldKeys], [false, 3, true]);
+  assert.deepEqual(missing?.lostProofs, [{ path: "lost", index: 2, subject: "record 17" }]);
+
+  const bare = { ...proof, receipts: proof.receipts.map((receipt) => ({ ...receipt, evidence: {} })) };
+  const open = await restore({ place, data: join(home, "b"), proofs: [kept, { path: "bare", proof: bare }] });
+  assert.deepEqual(
+    [open.registers, open.missing?.lacked, open.missing?.answers.at(-1)?.who],
+    [false, undefined, "bare"],
+  );
 });

@@ -26,8 +26,7 @@ import { createHeadSigner, type LogKeys, openLogKeys } from "../log/heads.ts";
 import { successionKind } from "../log/succession.ts";
 import { headColumns, toHead } from "../storage/rows.ts";
 import { databasePath } from "../storage/sqlite/connection.ts";
-import { hasOwnEntries, type KeptLog, openKeptLog } from "./kept-log.ts";
-import type { Seen } from "./missing.ts";
+import { hasOwnEntries, type KeptLog, openKeptLog, type Seen } from "./kept-log.ts";
 
 export interface Successor {
   readonly origin: string;
