@@ -80,9 +80,14 @@ async function replaceLog({ output }: Context, options: Options): Promise<ExitCo
     ...steps.map((step, at) => `  ${at + 1}. ${step}`),
   ];
   for (const line of lines) output.line(plain(line));
+  if (keys.setAside !== undefined)
+    output.note(plain(`Warning: ${keys.setAside} shows entries that this copy lacks. ${unlessThiefs}`));
   if (pins.find(keys.origin) !== undefined) pins.replace(keys, "attestry key replace log");
   return 0;
 }
+
+const unlessThiefs =
+  "Start the notary only if the thief made them. If they are yours, it would fork the log: begin a successor (docs/restore.md).";
 
 const afterPlan = [
   "Pins, trust files and Attestry's witnesses follow by themselves. Give other witnesses the verifier key.",
@@ -136,5 +141,6 @@ async function replacePassphrase({ output }: Context, options: Options): Promise
   for (const path of changed) output.line(plain(`✓ ${path}`));
   for (const path of left) output.line(plain(`= ${path}: left as it is, since it has another passphrase or none`));
   output.line("Start with the new passphrase. Copies and backups of these files still open with the old one.");
+  output.line("Give attestry backup a new place: one that was begun with another passphrase refuses this one.");
   return 0;
 }

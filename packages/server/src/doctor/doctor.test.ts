@@ -44,11 +44,18 @@ test("the doctor names each thing that is wrong, and nothing else", async (t) =>
     "anchors warn",
   ]);
   audited(0);
-  await noteBackup(data, new Date().toISOString());
+  await noteBackup(data, new Date(Date.now() - 3_600_000).toISOString());
+  assert.ok((await problemsOf({ data, url })).includes("backup warn"), "the keyring is newer");
+  for (const path of fs.globSync(`${data}/keys/*`)) fs.utimesSync(path, 0, 0);
   const expiresAt = new Date(Date.now() + 86_400_000).toISOString();
   let before = await problemsOf({ data, url });
   for (const [expected, spoil] of [
     ["backup warn", () => noteBackup(data, "2020-01-01T00:00:00Z")],
+    [
+      "leftovers warn",
+      () => fs.copyFileSync(join(data, "keys/log-es256.pem"), join(data, "keys/previous-log-es256.pem")),
+    ],
+    ["leftovers fail", () => fs.writeFileSync(join(data, "retired.txt"), "This notary was moved.")],
     ["audit warn", () => audited(0, "2020-01-01T00:00:00Z")],
     ["audit fail", () => audited(2)],
     ["disk warn", () => Object.assign(disk, { bavail: 900 })],

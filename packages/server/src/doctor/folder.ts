@@ -7,6 +7,7 @@ import { openSqliteAccessStore } from "../access/sqlite-store.ts";
 import { readAgency } from "../agency.ts";
 import { readReport } from "../audit/report.ts";
 import type { DataFolder } from "../data-folder.ts";
+import { whyRetired } from "../folder-state.ts";
 import { isoTime } from "../iso-time.ts";
 import { listKeyFiles } from "../keys/file-signer.ts";
 import { readLastBackup } from "../last-backup.ts";
@@ -44,6 +45,21 @@ export const folderChecks: Checks<DataFolder> = {
     return warn(message, "Set a passphrase, and keep it elsewhere: attestry key replace passphrase.");
   },
 
+  leftovers({ folder, keys }) {
+    const results: Result[] = [];
+    const retired = whyRetired(folder);
+    if (retired !== undefined)
+      results.push(
+        fail(`${retired} It registers nothing.`, "Use the folder in which the log goes on (docs/restore.md)."),
+      );
+    const previous = join(keys, "previous-log-es256.pem");
+    if (fs.existsSync(previous))
+      results.push(
+        warn(`${previous} is a replaced key.`, "Delete it once the ledgers have the new one (docs/keys.md)."),
+      );
+    return results;
+  },
+
   async settings({ vaultConfig, portal, agency }) {
     try {
       readVaultConfig(vaultConfig);
@@ -75,6 +91,11 @@ export const folderChecks: Checks<DataFolder> = {
     const cure = "Run attestry backup regularly (docs/deploy.md has a timer).";
     if (time === undefined) return warn("No backup of this folder is known.", cure);
     const message = `The last backup is of ${isoTime(time)}.`;
+    // Nothing can make these again.
+    const newer = fs
+      .globSync(["keys/log.changes", "keys/*.keyring", "renewals/*.db"], { cwd: folder })
+      .filter((path) => Math.floor(fs.statSync(join(folder, path)).mtimeMs / 1000) > time);
+    if (newer.length > 0) return warn(`${message} Newer: ${newer.join(", ")}.`, "Run attestry backup now.");
     return daysUntil(time) < -26 / 24 ? warn(message, cure) : pass(message);
   },
 

@@ -41,6 +41,8 @@ export interface ReplacedLogKeys extends KeyHistory {
   readonly index: number;
   /** After a planned change: the file of the old ES256 key, whose signature an anchors' contract asks for. */
   readonly previousKey: string | undefined;
+  /** After a theft: the file of a checkpoint that this copy lacks, and that no longer stops it. */
+  readonly setAside: string | undefined;
 }
 
 /**
@@ -66,10 +68,11 @@ export async function replaceLogKeys(options: ReplaceLogKeysOptions): Promise<Re
   if (isPlanned) await replacePrivateFile(previousKey, old);
   const index = await appendChange(folder, store, options);
   await finishKeyChange(folder.keys, store);
-  if (!isPlanned) await forgetStolen(folder, previousKey);
+  const setAside = isPlanned ? undefined : await forgetStolen(folder, previousKey);
   return {
     ...((await readLogHistory(folder.folder)) as KeyHistory),
     index,
+    setAside,
     previousKey: isPlanned ? previousKey : undefined,
   };
 }
@@ -132,7 +135,10 @@ async function prepareKeys(folder: string, given: string | undefined): Promise<L
 }
 
 /** A checkpoint that stopped the notary may be the thief's. It is kept as evidence, and stops it no longer. */
-async function forgetStolen({ missingCheckpoint }: DataFolder, previousKey: string): Promise<void> {
+async function forgetStolen({ missingCheckpoint }: DataFolder, previousKey: string): Promise<string | undefined> {
   await rm(previousKey, { force: true });
-  if (existsSync(missingCheckpoint)) await rename(missingCheckpoint, `${missingCheckpoint}.by-stolen-keys`);
+  if (!existsSync(missingCheckpoint)) return undefined;
+  const kept = `${missingCheckpoint}.by-stolen-keys`;
+  await rename(missingCheckpoint, kept);
+  return kept;
 }
