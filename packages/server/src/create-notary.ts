@@ -19,6 +19,7 @@ import { type ClockCheck, createClockCheck, httpClock } from "./log/clock.ts";
 import { makeCorrection } from "./log/clock-correction.ts";
 import { type Continuity, createContinuity } from "./log/continuity.ts";
 import { checkOrigin, type HeadSigner } from "./log/heads.ts";
+import { readInheritedChanges } from "./log/key-changes.ts";
 import { type OpenedLog, openLog } from "./log/open.ts";
 import { createProver } from "./log/proofs.ts";
 import { createLogReader } from "./log/reader.ts";
@@ -91,6 +92,7 @@ async function compose(
     reader,
     signer,
     issuers,
+    inheritedChanges: () => readInheritedChanges(folder.folder),
     size,
     cosigned: () => witnesses?.client.cosigned,
     anchored: anchoring.firstCovering,

@@ -102,6 +102,16 @@ test("the newest copy is lost", async (t) => {
       ["verified", "revoked", "verified"],
     );
     await until(() => notary.status.anchoring.places[0]?.newestFinal !== undefined);
+
+    // Somebody who has pinned only the successor.
+    const newcomer = ["--server", url, "--data", "newcomer"];
+    await run(["verify", values[0].successor.announcement, ...newcomer], { home });
+    assert.equal((await run(["proof", "refresh", "scans", ...newcomer], { home })).code, 0);
+    for (const name of ["scans/kept", "scans/lost"]) {
+      const { receipts } = readProof(join(home, name));
+      assert.equal(receipts[0]?.claims.iss, "log.example/2");
+      assert.ok(receipts.some(({ claims, evidence }) => claims.iss === first.origin && evidence.anchors?.length));
+    }
   });
   await old.close();
 });

@@ -12,6 +12,7 @@ import {
 } from "@attestry/core";
 import {
   createNotaryClient,
+  findInherited,
   findProof,
   type NotaryClient,
   pinnedLog,
@@ -143,8 +144,10 @@ async function refreshOne(path: string, notary: NotaryClient, options: Options):
   const faultOf = (proof: Uint8Array): Promise<string | undefined> => findFault(proof, [before, fresh], options);
   const fault = await faultOf(fetched);
   if (fault !== undefined) throw new AttestryError("VERIFY_UNTRUSTED", `The notary's proof is refused: ${fault}`);
-  // A damaged proof is replaced as a whole. One by keys that were stolen since keeps its witnesses, anchors and segments.
-  const held = (await faultOf(bytes)) === undefined || (report.verdict !== "invalid" && hasNewerKeys(fresh, before));
+  // A damaged proof is replaced as a whole. One by keys that were stolen since keeps its witnesses, anchors and segments,
+  // and so does one of an earlier log: nobody else may have those.
+  const isOutdated = hasNewerKeys(fresh, before) || before.receipts.some(({ claims }) => !isOfLog(fresh, claims.iss));
+  const held = (await faultOf(bytes)) === undefined || (report.verdict !== "invalid" && isOutdated);
   const changed = !held || hasMore(fresh, before);
   const after = !changed ? bytes : held ? mergeProofs(before, fresh) : fetched;
   if (changed) writeFileWhole(path, path.endsWith(".tlog-proof") ? asTlogProof(after) : after, { durable: true });
@@ -154,6 +157,10 @@ async function refreshOne(path: string, notary: NotaryClient, options: Options):
   return { changed, anchors: sum("anchors"), timeStamps: sum("timeStamps") };
 }
 
+function isOfLog({ receipts }: ProofFile, origin: string | undefined): boolean {
+  return receipts.some(({ claims }) => claims.iss === origin);
+}
+
 /** @throws UNAVAILABLE_SERVER when the answer is not a proof, which says nothing about the entry */
 async function askFor(
   notary: NotaryClient,
@@ -161,7 +168,11 @@ async function askFor(
   indexes: readonly number[],
 ): Promise<Uint8Array | undefined> {
   try {
-    return await withinRate(() => findProof(notary, before, indexes));
+    const found = await withinRate(() => findProof(notary, before, indexes));
+    if (found !== undefined) return found;
+    const status = await withinRate(() => notary.status());
+    const isOwnLog = before.receipts.every(({ claims }) => claims.iss === status.origin);
+    return isOwnLog ? undefined : await withinRate(() => findInherited(notary, status, before));
   } catch (cause) {
     if (!isAttestryError(cause) || !cause.code.startsWith("MALFORMED_")) throw cause;
     const message = "The server's answer is not a proof. Check the notary's address.";

@@ -60,7 +60,9 @@ test("the log's keys: pins and trust files follow a planned change, and a finger
   await offline(0, "new");
   await server.close();
 
-  const { fingerprint } = await replace(0, "log", "--stolen-since", "2020-01-01");
+  write("notary/missing.checkpoint", "the thief's, or not");
+  const { fingerprint, setAside } = await replace(0, "log", "--stolen-since", "2020-01-01");
+  assert.ok(existsSync(setAside));
   assert.equal((await attestry(0, "key", "list", "--data", data)).fingerprint, fingerprint);
   assert.ok(!existsSync(planned.previousKey));
   server = await startTestServer(t, { data });

@@ -68,8 +68,9 @@ function withInner(renewal: Uint8Array): Uint8Array[] {
 
 /** Whether the log's keys were replaced between the two. */
 export function hasNewerKeys(fresh: ProofFile, old: ProofFile): boolean {
+  const isSameLog = ({ claims }: Receipt): boolean => claims.iss === fresh.receipts[0]?.claims.iss;
   const changes = ({ receipts }: ProofFile): number =>
-    Math.max(0, ...receipts.map(({ evidence }) => evidence.keyChanges?.length ?? 0));
+    Math.max(0, ...receipts.filter(isSameLog).map(({ evidence }) => evidence.keyChanges?.length ?? 0));
   return changes(fresh) > changes(old);
 }
 

@@ -168,12 +168,17 @@ async function judgeProof(
   );
   const about = { ...given, ...news.later, source: await askSource(proof, alone, trust, notary) };
   let report =
-    news.proof === undefined && about.source === undefined
+    (news.proof ?? news.inherited) === undefined && about.source === undefined
       ? withNothingLater(alone, about.askedForLater)
       : await verify({ proof: bytes, ...about });
   let best = bytes;
   // The notary knows only the statement, and not which parts of a file are of a recording.
   const isWholeFile = proof?.source === undefined && (proof?.recording === undefined || isWhole(proof.recording));
+  if (news.inherited !== undefined && proofFrom === "file" && isWholeFile && isOfUnknownLog(proof, report, trust)) {
+    // Whoever knows only the successor gets the verdict that the file would get without its proof.
+    const answer = await judgeProof(news.inherited, "notary", { digest, segments }, means, notary);
+    if (answer.report !== undefined && isSettled(answer.report)) return answer;
+  }
   const isOutdated = report.verdict === "untrusted" && isByEarlierKeys(proof, notary);
   if ((report.verdict === "incomplete" || isOutdated) && news.proof !== undefined && isWholeFile) {
     // The notary may have added what was missing, such as cosignatures, or the signatures of its new keys.
@@ -187,6 +192,12 @@ async function judgeProof(
   const outcome = outcomeOf(report, { ownEntry, ended, hasFile: digest !== undefined });
   const reason = reasonOf(report);
   return { ...nothingBeside, outcome, contact, why, report, reason, proofFrom, proof: best, ownEntry, ended, warnings };
+}
+
+/** Not for a proof that carries later statements: the notary may lack those. */
+function isOfUnknownLog(proof: ProofFile | undefined, { verdict }: Report, { logs }: Trust): boolean {
+  if (verdict !== "untrusted" || proof?.later.length !== 0) return false;
+  return !proof.receipts.some(({ claims }) => logs.some(({ origin }) => origin === claims.iss));
 }
 
 function isByEarlierKeys(proof: ProofFile | undefined, { reached }: CheckedNotary): boolean {

@@ -9,6 +9,7 @@ export {
   type Verified,
 } from "./ask-later.ts";
 export { type Reached, type ReachedNotary, reachNotary, type Warning } from "./check-notary.ts";
+export { findInherited } from "./find-inherited.ts";
 export { type Answer, type JudgeMeans, judge, type Obstacle, type Outcome, type Question } from "./judge.ts";
 export {
   followPin,

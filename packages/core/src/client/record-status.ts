@@ -5,10 +5,11 @@
 import { encodeBase64Url } from "../bytes.ts";
 import { sha256 } from "../crypto/index.ts";
 import { type AttestryError, isAttestryError } from "../errors.ts";
-import type { ProofFile } from "../statement/proof-file.ts";
+import { type ProofFile, parseProofFile } from "../statement/proof-file.ts";
 import type { VerifyOptions } from "../verify/verify.ts";
 import { askLater, type Verified } from "./ask-later.ts";
 import type { CheckedNotary, ReachedNotary } from "./check-notary.ts";
+import { findInherited } from "./find-inherited.ts";
 import type { EnrolledIssuer } from "./resources.ts";
 
 /** The state of the contact. `another_log`: the proof is of a log that the notary does not serve. */
@@ -27,7 +28,9 @@ export interface RecordStatus {
   /** The notary's current proof of the entry. */
   readonly proof?: Uint8Array | undefined;
   /** For `verify`. */
-  readonly later?: Pick<VerifyOptions, "later" | "askedForLater"> | undefined;
+  readonly later?: Pick<VerifyOptions, "later" | "laterElsewhere" | "askedForLater"> | undefined;
+  /** Another log's proof of the same statement. */
+  readonly inherited?: Uint8Array | undefined;
   /** Index of the proven entry, when the notary has none or another there. */
   readonly lost?: number | undefined;
   readonly ended?: Withdrawal | undefined;
@@ -65,11 +68,29 @@ export async function askRecordStatus(
     case "absent":
       return { contact: "reached", why: `${who} does not have this entry.`, lost: news.proven, ended };
     case "another_log":
-      return { contact: "another_log", why: `${who} serves another log (${status.origin}).` };
+      return {
+        contact: "another_log",
+        why: `${who} serves another log (${status.origin}).`,
+        ...(await askOtherLog(verified.proof, reached)),
+      };
     case "other_keys":
       return otherKeys;
     default:
       return { contact: "unreachable", why: news.error.message, ended };
+  }
+}
+
+/** It may be a successor that the trust does not confirm. Its silence shows nothing, but a revocation there must be told. */
+async function askOtherLog(
+  proof: ProofFile,
+  { notary, status }: ReachedNotary,
+): Promise<Pick<RecordStatus, "inherited" | "later">> {
+  try {
+    const inherited = await findInherited(notary, status, proof);
+    return inherited ? { inherited, later: { laterElsewhere: parseProofFile(inherited).later } } : {};
+  } catch (error) {
+    if (isAttestryError(error)) return {};
+    throw error;
   }
 }
 

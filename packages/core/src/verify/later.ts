@@ -59,18 +59,20 @@ interface Examined {
 }
 
 /**
- * @param carried those in the proof file; an invalid one makes the whole file invalid
- * @param given those from elsewhere
+ * Where a later statement's proof is from. `carried`: the proof file, which an invalid one makes invalid as a whole;
+ * `given`: the log's notary, or the user; `elsewhere`: another log that has the entry.
  */
+type From = "carried" | "given" | "elsewhere";
+
 export async function examineLater(
   earlier: Earlier,
-  { carried, given, asked }: { carried: readonly Uint8Array[]; given: readonly Uint8Array[]; asked: AskedForLater },
+  { asked, ...proofs }: Record<From, readonly Uint8Array[]> & { asked: AskedForLater },
   standingOf: (proof: ProofFile) => Promise<Standing>,
 ): Promise<LaterFinding> {
-  const examine = (proofs: readonly Uint8Array[], isCarried: boolean): Promise<Examined[]> =>
-    Promise.all(proofs.map((bytes) => examineCandidate(bytes, { ...earlier, isCarried }, standingOf)));
-  const [own, others] = [await examine(carried, true), await examine(given, false)];
-  const results = [...own, ...others].map(({ result }) => result);
+  const examine = (from: From): Promise<Examined[]> =>
+    Promise.all(proofs[from].map((bytes) => examineCandidate(bytes, { ...earlier, from }, standingOf)));
+  const [own, others] = [await examine("carried"), await examine("given")];
+  const results = [...own, ...others, ...(await examine("elsewhere"))].map(({ result }) => result);
   const ignored = results.filter((result) => typeof result === "string");
   const candidates = results.filter((result) => typeof result !== "string");
   const proven = candidates.filter(({ standing }) => standing.status === "proven");
@@ -100,7 +102,7 @@ function damage({ code, detail }: NonNullable<Examined["broken"]>): Check {
 /** The statement if it counts or may count later; otherwise why it does not. */
 async function examineCandidate(
   bytes: Uint8Array,
-  earlier: Earlier & { readonly isCarried: boolean },
+  earlier: Earlier & { readonly from: From },
   standingOf: (proof: ProofFile) => Promise<Standing>,
 ): Promise<Examined> {
   let candidate: ProofFile;
@@ -117,7 +119,7 @@ async function examineCandidate(
 function weigh(
   candidate: Statement,
   standing: Standing,
-  earlier: Earlier & { readonly isCarried: boolean },
+  earlier: Earlier & { readonly from: From },
 ): Candidate | string {
   const { relation, issuer, issuedAt, entry } = candidate;
   if (
@@ -131,8 +133,13 @@ function weigh(
   const { kind, reason } = relation;
   const statement = { kind, issuer, reason, issuedAt, index: standing.index };
   const found = { statement, entry: encodeHex(leafHash(entry)), standing };
+  if (earlier.from === "elsewhere" && standing.broken === undefined) {
+    if (standing.status !== "refuted" && isSameIssuer(candidate, standing, earlier)) return found;
+    const detail = `Nothing confirms that the log ${standing.origin} succeeds ${earlier.origin}. Ask the agency for its newest trust file.`;
+    return { ...found, standing: { ...standing, status: "open", detail } };
+  }
   // A proof file also proves the later statements in it; if it does not, it is damaged.
-  if (standing.status === "refuted") return earlier.isCarried ? found : `one by ${issuer} is not proven`;
+  if (standing.status === "refuted") return earlier.from === "carried" ? found : `one by ${issuer} is not proven`;
   if (!isSameIssuer(candidate, standing, earlier))
     return `one is in the log ${standing.origin}, which cannot identify ${issuer} for ${earlier.origin}`;
   return found;

@@ -39,10 +39,12 @@ export interface VerifyOptions {
   readonly trust: Trust;
   /** Proof files of later statements about the entry, in addition to those in the proof. */
   readonly later?: readonly Uint8Array[] | undefined;
+  /** The same from another log that has the entry. One that cannot be counted leaves the verdict open. */
+  readonly laterElsewhere?: readonly Uint8Array[] | undefined;
   /** Who was asked for later statements: "the notary at https://… , at tree size 12". Left out when nobody was. */
   readonly askedForLater?: string | undefined;
   /** Of a redacted file: the same about the recording that it was made from. */
-  readonly source?: Pick<VerifyOptions, "later" | "askedForLater"> | undefined;
+  readonly source?: Pick<VerifyOptions, "later" | "laterElsewhere" | "askedForLater"> | undefined;
 }
 
 /** Steps whose failure makes the proof invalid, whatever is trusted. */
@@ -127,12 +129,19 @@ async function verifyState({ proof, trust, checks: renewals }: ProofState, given
 async function conclude(
   proof: ProofFile,
   content: Check,
-  options: Pick<VerifyOptions, "trust" | "later" | "askedForLater"> & { readonly renewals?: readonly Check[] },
+  options: Pick<VerifyOptions, "trust" | "later" | "laterElsewhere" | "askedForLater"> & {
+    readonly renewals?: readonly Check[];
+  },
   source?: Source,
 ): Promise<Report> {
   const { trust } = options;
   const core = await examineProof(proof, trust);
-  const candidates = { carried: proof.later, given: options.later ?? [], asked: options.askedForLater };
+  const candidates = {
+    carried: proof.later,
+    given: options.later ?? [],
+    elsewhere: options.laterElsewhere ?? [],
+    asked: options.askedForLater,
+  };
   const earlier = { statement: proof.statement, origin: core.tree?.origin, trust };
   const standing = (candidate: ProofFile): Promise<Standing> => standingOf(candidate, trust);
   const { checks: since, later: own, isOpen } = await examineLater(earlier, candidates, standing);

@@ -1,8 +1,8 @@
 import assert from "node:assert/strict";
 import { join } from "node:path";
 import { test } from "node:test";
-import { parseProofFile } from "@attestry/core";
-import { createNotaryClient, judge } from "@attestry/core/client";
+import { leafHash, parseProofFile, parseStatement, type Trust } from "@attestry/core";
+import { createNotaryClient, judge, reachNotary } from "@attestry/core/client";
 import { findingsOf, startCopy } from "../../test-kit/backup.ts";
 import { randomDigest, startTestServer, temporaryFolder, trustIn } from "../../test-kit/notary.ts";
 import { replaceLogKeys } from "../log/replace-keys.ts";
@@ -71,4 +71,35 @@ test("proofs by keys that the log got after the snapshot show what is lost", asy
     [open.registers, open.missing?.lacked, open.missing?.answers.at(-1)?.who],
     [false, undefined, "bare"],
   );
+});
+
+test("an old proof at a successor that the verifier cannot link to its log", async (t) => {
+  const { data, issuer, notary: old, close } = await startTestServer(t);
+  const digest = randomDigest();
+  const statements = [
+    await issuer.statement({ digest }),
+    await issuer.statement({ digest, subject: "wrong" }),
+  ] as const;
+  for (const statement of statements) await old.register([statement]);
+  const proofs = [await old.proofFile(0), await old.proofFile(1)];
+  await close();
+  await replaceLogKeys({ data });
+  await replaceLogKeys({ data });
+  const home = temporaryFolder(t);
+  const options = { place: join(home, "backup"), data: join(home, "new") };
+  await backUp({ ...options, data });
+  await restore({ ...options, successor: "log.example/2" });
+  const { url, notary } = await startCopy(t, { data: options.data });
+  const target = leafHash(parseStatement(statements[1]).entry);
+  await notary.register([await issuer.statement({ relation: { kind: "revokes", target, reason: "a mistake" } })]);
+
+  const means = { pins: { list: () => [], add() {} }, reach: () => reachNotary({ url }) };
+  const outcomes = (more: { trust?: Trust; takesKeysOfProofs?: boolean }) =>
+    Promise.all(proofs.map(async (proof) => (await judge({ proof, digest }, { ...means, ...more })).outcome));
+  assert.deepEqual(await outcomes({ trust: trustIn(old) }), ["verified", "incomplete"], "the old trust file");
+  assert.deepEqual(await outcomes({ takesKeysOfProofs: true }), ["verified", "revoked"], "a first command");
+  assert.deepEqual(await outcomes({}), ["verified", "revoked"], "a first visit to the portal");
+  const logs = [...trustIn(old).logs.map((log) => ({ ...log, stolenSince: 0 })), ...trustIn(notary).logs];
+  assert.equal((await outcomes({ trust: { ...trustIn(old), logs } }))[0], "untrusted", "stolen keys");
+  assert.ok(parseProofFile(await notary.proofFile(2)).evidence.coseKey, "monitors get the key of the first change");
 });

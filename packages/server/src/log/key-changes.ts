@@ -2,7 +2,7 @@
  * The files of the log's key changes. `keys/log.changes` has all of them, one a line in base64. A change is prepared in
  * files that end in `.next`; it counts once the log has its entry, and the files are then moved into place.
  */
-import { existsSync } from "node:fs";
+import { existsSync, globSync } from "node:fs";
 import { readFile, rm } from "node:fs/promises";
 import { join } from "node:path";
 import {
@@ -45,6 +45,12 @@ export async function readKeyChanges(folder: string, keys: KeySet): Promise<KeyC
   if (last === undefined || isSameKeySet(last.to, keys)) return changes;
   const message = `The log's keys in ${folder} are not those that ${changesFile} ends with. Restore the whole folder from one backup.`;
   throw new AttestryError("FATAL_CORRUPT", message, { data: { path } });
+}
+
+/** The changes of the logs that this one succeeds: their keys signed some of its entries. @throws FATAL_CORRUPT */
+export async function readInheritedChanges(data: string): Promise<KeyChange[]> {
+  const paths = globSync(`predecessors/*/${changesFile}`, { cwd: data });
+  return (await Promise.all(paths.map((path) => readChanges(join(data, path))))).flat();
 }
 
 async function readChanges(path: string): Promise<KeyChange[]> {
@@ -101,7 +107,14 @@ export async function checkLastChange(
     return;
   // A successor log has its predecessor's entries, under heads of its own.
   const oldest = await store.readHeadOf(0);
-  if (oldest !== undefined && (await check(oldest).then(() => true, () => false))) return;
+  if (
+    oldest !== undefined &&
+    (await check(oldest).then(
+      () => true,
+      () => false,
+    ))
+  )
+    return;
   const message = `The log's keys were replaced in entry ${index}, but keys/${changesFile} is missing. Restore it from a backup, or copy it from another notary of this log.`;
   throw new AttestryError("FATAL_CORRUPT", message);
 }

@@ -9,7 +9,9 @@ import {
   encodeReceipt,
   entryHashes,
   equalBytes,
+  type KeyChange,
   keyThumbprint,
+  type PublicKey,
   type ReceiptEncoder,
   type ReceiptParts,
   receiptEncoder,
@@ -23,8 +25,8 @@ import type { Issuers } from "../access/issuers.ts";
 import type { AnchoredHead } from "../anchoring/stored-anchors.ts";
 import type { CurrentHead, LogStore } from "../storage/log-store.ts";
 import { createKeptNotes } from "../witness/kept.ts";
-import { readEntryStates } from "./entry-states.ts";
 import { createEarlierHeads } from "./earlier-heads.ts";
+import { readEntryStates } from "./entry-states.ts";
 import type { HeadSigner } from "./heads.ts";
 import { targetByKey, targetKey } from "./look-up-keys.ts";
 import type { LogReader } from "./reader.ts";
@@ -57,6 +59,8 @@ export interface ProverOptions {
   readonly reader: LogReader;
   readonly signer: HeadSigner;
   readonly issuers: Issuers;
+  /** Key changes of the log's predecessors. */
+  readonly inheritedChanges?: () => Promise<readonly KeyChange[]>;
   /** The current tree size. */
   readonly size: () => number;
   /** The newest head that witnesses cosigned, which may not be stored yet. */
@@ -212,8 +216,11 @@ export function createProver(options: ProverOptions): Prover {
   async function keyOf(statement: Statement): Promise<Evidence> {
     const { kind, thumbprint } = statement.key;
     if (kind === "kid") {
+      const isMeant = (key: PublicKey): boolean => equalBytes(keyThumbprint(key), thumbprint);
       const coseKey =
-        issuers.findKey(thumbprint)?.key ?? receiptKeys.find((key) => equalBytes(keyThumbprint(key), thumbprint));
+        issuers.findKey(thumbprint)?.key ??
+        receiptKeys.find(isMeant) ??
+        (await options.inheritedChanges?.())?.map(({ from }) => from.es256).find(isMeant);
       return coseKey === undefined ? {} : { coseKey };
     }
     const chain = await issuers.readChain(thumbprint);

@@ -1,0 +1,34 @@
+/** Finds a proof's statement in a log that may be the successor of its own (docs/restore.md). */
+import { equalBytes } from "../bytes.ts";
+import { isAttestryError } from "../errors.ts";
+import { generationsOf, type KeyHistory } from "../log-keys/history.ts";
+import { type ProofFile, parseProofFile } from "../statement/proof-file.ts";
+import { collectEntries } from "./find.ts";
+import { keysBeside } from "./known-logs.ts";
+import type { NotaryClient } from "./notary-client.ts";
+
+const mostSearched = 16;
+
+/**
+ * That log's proof of it, not verified. An inherited entry has its old index. A lost one that was handed in again is
+ * searched for, but only a notary that shows the proof's keys is told the hash. @throws UNAVAILABLE_*, MALFORMED_*
+ */
+export async function findInherited(
+  notary: NotaryClient,
+  shown: KeyHistory,
+  { statement: { entry, digest, issuer, subject }, receipts }: ProofFile,
+): Promise<Uint8Array | undefined> {
+  const keys = receipts.map((receipt) => keysBeside(receipt)?.receiptKey);
+  const places = generationsOf(shown).some(({ receiptKey }) => keys.includes(receiptKey))
+    ? (await collectEntries(notary, { digest, issuer, subject }, mostSearched)).entries
+    : [];
+  for (const index of new Set([...receipts, ...places].map((place) => place.index))) {
+    try {
+      const bytes = await notary.proofFile(index);
+      if (equalBytes(parseProofFile(bytes).statement.entry, entry)) return bytes;
+    } catch (error) {
+      if (!isAttestryError(error) || error.code !== "NOT_FOUND") throw error;
+    }
+  }
+  return undefined;
+}
