@@ -84,12 +84,12 @@ export async function askRecordStatus(
 async function askOtherLog(
   proof: ProofFile,
   { notary, status }: ReachedNotary,
-): Promise<Pick<RecordStatus, "inherited" | "later">> {
+): Promise<Partial<RecordStatus>> {
   try {
     const inherited = await findInherited(notary, status, proof);
     return inherited ? { inherited, later: { laterElsewhere: parseProofFile(inherited).later } } : {};
   } catch (error) {
-    if (isAttestryError(error)) return {};
+    if (isAttestryError(error)) return { contact: "unreachable", why: error.message };
     throw error;
   }
 }

@@ -83,7 +83,10 @@ export async function examineLater(
   // An answer with an unreadable statement does not show that there is none.
   const answered = others.some(({ broken }) => broken !== undefined) ? undefined : asked;
   const damaged = own.find(({ broken }) => broken !== undefined)?.broken;
-  const check = laterCheck(later, open, ignored, answered);
+  const check = {
+    ...laterCheck(later, open, ignored, answered),
+    ...(proofs.elsewhere.length > 0 && { trust: "the proof file, and another log that has the entry" }),
+  };
   return { checks: damaged === undefined ? [check] : [check, damage(damaged)], later, isOpen: open !== undefined };
 }
 

@@ -42,6 +42,8 @@ export const folderChecks: Checks<DataFolder> = {
     const exposed = [...plain.map(({ path }) => path), ...[vaultPassphrase, registersPassphrase].filter(fs.existsSync)];
     if (exposed.length === 0) return pass("The keys are encrypted, and their passphrase is elsewhere.");
     const message = `A copy of the folder gives away these secrets: ${exposed.map((path) => basename(path)).join(", ")}.`;
+    if (exposed.every((path) => basename(path) === "issuer.pem"))
+      return warn(message, "That is a user's key, which the notary does not need. Move it to that user's folder.");
     return warn(message, "Set a passphrase, and keep it elsewhere: attestry key replace passphrase.");
   },
 
