@@ -7,7 +7,7 @@ import { sha256 } from "../crypto/index.ts";
 import { type AttestryError, isAttestryError } from "../errors.ts";
 import { type ProofFile, parseProofFile } from "../statement/proof-file.ts";
 import type { VerifyOptions } from "../verify/verify.ts";
-import { askLater, type Verified } from "./ask-later.ts";
+import { askLater, showsTrustedKeys, type Verified } from "./ask-later.ts";
 import type { CheckedNotary, ReachedNotary } from "./check-notary.ts";
 import { findInherited } from "./find-inherited.ts";
 import type { EnrolledIssuer } from "./resources.ts";
@@ -97,9 +97,10 @@ async function askOtherLog(
 const nothingNew = { kind: "told", proof: undefined, later: [], gap: undefined } as const;
 
 /** Whether a proof lacks nothing, and the notary has nothing to add: then the notary's own proof is not needed. */
-async function isUnchanged({ proof, report }: Verified, reached: ReachedNotary): Promise<boolean> {
+async function isUnchanged({ proof, report, trust }: Verified, reached: ReachedNotary): Promise<boolean> {
   const { verdict, entry } = report;
   if (verdict !== "verified" || proof.later.length > 0 || entry?.origin !== reached.status.origin) return false;
+  if (!showsTrustedKeys(reached.status, trust)) return false;
   return (await reached.isUnchanged?.(entry)) ?? false;
 }
 
