@@ -337,6 +337,7 @@ test("a custodian holds, releases, reclassifies and erases by order; erasing nee
   await dialog.getByLabel("I have read the order").check();
   await dialog.getByRole("button", { name: "Erase permanently" }).click();
   const tombstone = page.locator(".banner[data-standing=erased]");
+  await tombstone.getByText("can no longer be read: its key was destroyed on").waitFor();
   await tombstone.getByText("By the order “order 77”.").waitFor();
   await tombstone.getByRole("link", { name: `Signed fingerprint, registration ${entryIndex}` }).waitFor();
   await act(page, "erased").getByText("expungement").waitFor();

@@ -52,7 +52,7 @@ export const words = {
     heldBy: "Held by",
     retainedUntil: "It cannot be erased before",
     forever: "It can never be erased.",
-    erasedAt: "Content and key were destroyed on",
+    erasedAt: "The content can no longer be read: its key was destroyed on",
     erasedBy: (order: string): string => `By the order “${order}”.`,
     proof:
       "Its signed fingerprint and every action on it stay in the log. Whoever has a copy can still prove that it is this record.",
@@ -187,7 +187,7 @@ export const words = {
     },
     erase: {
       title: "Erase on a lawful order",
-      text: "The key is destroyed, and with it the content, permanently. The fingerprint and the custody record remain.",
+      text: "The key is destroyed, so the content can never be read again. Storage with a retention policy keeps the encrypted content until the policy ends. The fingerprint and the custody record remain.",
       heldText: "A legal hold prevents erasure. Lift every hold first.",
       retainedText: "The retention period prevents erasure until",
       foreverText: "This record class is kept forever.",

@@ -54,7 +54,7 @@ export const words: typeof en = {
     heldBy: "Retenido por",
     retainedUntil: "Nada puede borrarlo antes del",
     forever: "Nada puede borrarlo nunca.",
-    erasedAt: "El contenido y su clave se destruyeron el",
+    erasedAt: "El contenido ya no se puede leer: su clave se destruyó el",
     erasedBy: (order) => `Por la orden «${order}».`,
     proof:
       "Lo que aún prueba que existió: su huella firmada y cada acto sobre él siguen en la bitácora. Quien tenga una copia puede aún demostrar que es este documento.",
@@ -197,7 +197,7 @@ export const words: typeof en = {
     },
     erase: {
       title: "Borrar por orden legal",
-      text: "Se destruye la clave y con ella el contenido, para siempre. La huella y la custodia quedan.",
+      text: "Se destruye la clave, y el contenido no podrá leerse nunca más. Un almacenamiento con política de retención conserva el contenido cifrado hasta que esta termine. La huella y la custodia quedan.",
       heldText: "Una retención prohíbe borrarlo. Levante antes todas las retenciones.",
       retainedText: "El plazo de conservación prohíbe borrarlo hasta el",
       foreverText: "Esta clase documental se conserva para siempre.",
