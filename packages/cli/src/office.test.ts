@@ -4,7 +4,10 @@ import { hash } from "node:crypto";
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { test } from "node:test";
-import { createNotaryClient } from "@attestry/core/client";
+import { parseTrustFile, verify as verifyProof } from "@attestry/core";
+import { createNotaryClient, reachNotaryForMany } from "@attestry/core/client";
+import { askRecordStatus } from "../../core/src/client/record-status.ts";
+import { readVaultConfig } from "../../server/src/vault/config.ts";
 import { serve } from "../test-kit/http.ts";
 import { enrol } from "../test-kit/issuers.ts";
 import { type Json, run, runJson, startSuite } from "../test-kit/program.ts";
@@ -75,13 +78,28 @@ test("--list gives each file its record number, from a table as a spreadsheet sa
   const here = folder("list", [...names.map((name) => `s/in/${name.normalize("NFD")}`), "stored"]);
   const rows = names.map((name, at) => `00${at}\u00a0;in\\${name};\r\n`).join("");
   writeFileSync(join(here.home, "s/index.csv"), `Monday's scans;;\r\nRecord no.;File name;\r\n${rows};;\r\n`, "latin1");
-  const made = await runJson(["notarize", "--list", "s/index.csv", "--encoding", "windows-1252", ...place], here);
+  const made = await runJson(["notarize", "--list", "s/index.csv", ...place], here);
   const subjectOf = (path: string): string => readProof(join(here.home, path)).statement.subject;
   assert.equal(made.code, 0, made.stdout);
   for (const [at, name] of names.entries()) assert.equal(subjectOf(`s/in/${name.normalize("NFD")}`), `00${at}`);
-  writeFileSync(join(here.home, "own.csv"), "Scan,Case\nstored,26-1\n");
-  await run(["notarize", "--list", "own.csv", "--columns", "Scan,Case", "--store", "--out", "p", ...place], here);
-  assert.equal(subjectOf("p/stored.proof"), "26-1");
+  writeFileSync(join(here.home, "own.csv"), "Scan,Case\nstored,\xc826-1\n", "latin1");
+  await run(
+    [
+      "notarize",
+      "--list",
+      "own.csv",
+      "--columns",
+      "Scan,Case",
+      "--encoding",
+      "windows-1250",
+      "--store",
+      "--out",
+      "p",
+      ...place,
+    ],
+    here,
+  );
+  assert.equal(subjectOf("p/stored.proof"), "Č26-1");
 });
 
 test("a list with a doubtful row is refused as a whole", () => {
@@ -98,6 +116,30 @@ test("a list with a doubtful row is refused as a whole", () => {
     writeFileSync(list, text);
     assert.throws(() => readList(list, {}), expected);
   }
+});
+
+test("a record number is never guessed from a code page, nor garbled by one", () => {
+  const list = join(folder("letters", ["a"]).home, "index.csv");
+  const read = (number: string, savedAs: BufferEncoding, encoding?: string): string | undefined => {
+    writeFileSync(list, `file;record;clerk\na;${number};Peña`, savedAs);
+    return readList(list, { ...(encoding && { encoding }) })[0]?.subject;
+  };
+  assert.equal(read("26-1", "latin1"), "26-1");
+  for (const number of ["AÑO-1", "?-1", "B\xa0n-1"])
+    assert.throws(() => read(number, "latin1"), /Row 2: .* misread .* --encoding windows-1252/);
+  assert.equal(read("AÑO\x961", "latin1", "windows-1252"), "AÑO–1");
+  assert.equal(read("AÑO-1", "utf8", "windows-1252"), "AÑO-1");
+  assert.throws(() => read("AÑO-1", "latin1", "utf-8"), /damaged character/);
+});
+
+test("a trust file and vault.json are read in Windows-1252", async () => {
+  const here = folder("western", ["trust.json"]);
+  const issuers = [{ issuer: "Doña Ana", keys: [`urn:ietf:params:oauth:ckt:sha-256:${"A".repeat(43)}`] }];
+  writeFileSync(join(here.home, "trust.json"), JSON.stringify({ logs: [], issuers }), "latin1");
+  assert.match((await run(["trust", "show", "trust.json"], here)).stdout, /Doña Ana/);
+  const keys = { kind: "pkcs11", library: "hsm.dll", token: "Bóveda", pinFile: "pin" };
+  writeFileSync(join(here.home, "vault.json"), JSON.stringify({ keys }), "latin1");
+  assert.deepEqual(readVaultConfig(join(here.home, "vault.json")).keys, keys);
 });
 
 test("the program's own output is good input: a saved token, and a time as it is shown", async () => {
@@ -125,6 +167,8 @@ test("a passphrase file in a Windows code page opens the key of the same word", 
     here,
   );
   assert.equal(opened.code, 0, opened.stderr);
+  const closed = await run(["key", "import", "k", "--no-passphrase", "--out", "closed"], here);
+  assert.match(closed.stderr, /--open-with-file/);
 });
 
 test("many files are asked about at once, with the reports that asking one by one gives", async (t) => {
@@ -171,4 +215,17 @@ test("many files are asked about at once, with the reports that asking one by on
   const ask = (indexes: string): Promise<Response> => fetch(`${notary.url}/v1/entry-states?indexes=${indexes}`);
   assert.deepEqual(await (await ask("999999")).json(), { entries: [] });
   for (const wrong of ["", "-1", `${"1,".repeat(128)}1`]) assert.equal((await ask(wrong)).status, 400);
+});
+
+test("a notary whose keys are known as stolen cannot say that nothing was revoked, in a batch either", async () => {
+  const here = folder("stolen", ["deed"]);
+  await run(["notarize", "deed", ...place], here);
+  await run(["trust", "new", "--out", "trust.json", ...place], here);
+  const path = join(here.home, "deed.proof");
+  const [proof, trust] = [readProof(path), parseTrustFile(readFileSync(join(here.home, "trust.json"), "utf8"))];
+  const report = await verifyProof({ proof: readFileSync(path), digest: proof.statement.digest, trust });
+  const pinned = { reached: await reachNotaryForMany({ url: notary.url }), isTrusted: true, trust, warnings: [] };
+  const stolen = { ...trust, logs: trust.logs.map((log) => ({ ...log, stolenSince: 1 })) };
+  assert.equal((await askRecordStatus({ proof, report, trust }, pinned)).contact, "reached");
+  assert.equal((await askRecordStatus({ proof, report, trust: stolen }, pinned)).contact, "other_keys");
 });

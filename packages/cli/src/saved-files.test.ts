@@ -32,9 +32,11 @@ describe("saved files", { concurrency: 2 }, () => {
       assert.equal(opened.code, 0, `${name}: ${opened.stderr}`);
     }
     const other = at("keys/passphrase-windows-1252.txt");
-    const refused = await run(["key", "new", "--out", "other", "--passphrase-file", other], here);
-    assert.deepEqual([refused.code, existsSync(join(here.home, "other"))], [2, false]);
-    assert.match(refused.stderr, /is not in UTF-8\. Save it in that encoding/);
+    const made = await run(["key", "new", "--out", "other", "--passphrase-file", other], here);
+    assert.match(made.stderr, /is read as Windows-1252\. Keep it until/);
+    const open = ["key", "import", "other", "--out", "other.open", "--no-passphrase", "--open-with-file"];
+    assert.match((await run([...open, at("keys/other-passphrase-that-opens-it.txt")], here)).stderr, /is wrong/);
+    assert.equal((await run([...open, at("keys/passphrase-utf8.txt")], here)).code, 0);
   });
 
   test("keys of earlier versions, which used all of the passphrase file, still open", { skip }, async () => {
@@ -116,7 +118,7 @@ describe("saved files", { concurrency: 2 }, () => {
     assert.deepEqual([noted.code, noted.values[0].verdict], [0, "verified"], noted.stdout);
   });
 
-  test("a trust file that is not UTF-8 is refused with the line and a remedy", async () => {
+  test("a trust file whose revoker is not in UTF-8 is refused with the line and a remedy", async () => {
     const here = folder("code-page", { "deed.txt": "deed" });
     writeFileSync(join(here.home, "trust.json"), Buffer.from('{"logs": [],\n"revokers": ["M\u00fcller"]}', "latin1"));
     const { code, stderr } = await run(["verify", "deed.txt", "--offline", "--trust", "trust.json"], here);

@@ -177,7 +177,7 @@ export {
   startOf,
 } from "./recording/recording.ts";
 export { maxRenewals, type RenewalHash, type RenewalRule } from "./renewal/rule.ts";
-export { decodeSavedText } from "./saved-text.ts";
+export { decodeSavedText, isInCodePage } from "./saved-text.ts";
 export { type Evidence, encodeEvidence, parseEvidence } from "./statement/evidence.ts";
 export {
   decodeSavedProof,
@@ -214,7 +214,14 @@ export {
   signStatement,
 } from "./statement/statement.ts";
 export { entryHashes } from "./statement/twin.ts";
-export { emptyTrust, parseTrustFile, type Trust, type TrustedIssuer, type TrustedLog } from "./trust.ts";
+export {
+  decodeTrustFile,
+  emptyTrust,
+  parseTrustFile,
+  type Trust,
+  type TrustedIssuer,
+  type TrustedLog,
+} from "./trust.ts";
 export { spellingsOf, tidyText } from "./typed-text.ts";
 export type { Check, CheckName, LaterStatement, Report, TimeBound, Verdict, VouchedBy } from "./verify/report.ts";
 export { type VerifyOptions, verify } from "./verify/verify.ts";

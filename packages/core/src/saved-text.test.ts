@@ -32,3 +32,9 @@ test("record numbers that look the same are the same", () => {
   assert.equal(tidyText("Mu\u0308ller\u202f12"), "M\u00fcller 12");
   assert.deepEqual(spellingsOf("2026-004711"), ["2026-004711"]);
 });
+
+test("Windows-1252 is guessed on request, and never for what is marked as Unicode", () => {
+  assert.equal(decodeSavedText(Buffer.from("\x80 Pe\xf1a", "latin1"), "guess"), "€ Peña");
+  assert.equal(decodeSavedText(Buffer.from(text), "guess"), text);
+  assert.throws(() => decodeSavedText(Buffer.from("\xef\xbb\xbfPe\xf1a", "latin1"), "guess"), /Line 1/);
+});

@@ -1,15 +1,18 @@
 /**
  * Text files as people's programs save them: UTF-8 with or without a byte order mark, and UTF-16, which Notepad and PowerShell
- * write (The Unicode Standard, §23.8). An older code page is not marked, so it is never guessed.
+ * write (The Unicode Standard, §23.8). An older code page is not marked, so it is guessed only where a wrong guess does no harm.
  */
 import { AttestryError } from "./errors.ts";
 
 /**
  * The text of such a file, without its byte order mark.
- * @param others what becomes of bytes that are not valid in the encoding: `replace` is for text of which only ASCII matters, such as PEM
+ * @param others what becomes of bytes that are not valid in the encoding: `replace` is for text of which only ASCII matters, such as PEM;
+ * `guess` reads the whole file as Windows-1252
  * @throws MALFORMED_REQUEST with the line
  */
-export function decodeSavedText(bytes: Uint8Array, others: "refuse" | "replace" = "refuse"): string {
+export function decodeSavedText(bytes: Uint8Array, others: "refuse" | "replace" | "guess" = "refuse"): string {
+  // Without `stream`, some versions of Node decode it as ISO 8859-1.
+  if (others === "guess" && isInCodePage(bytes)) return new TextDecoder("windows-1252").decode(bytes, { stream: true });
   const encoding = encodingOf(bytes);
   const text = new TextDecoder(encoding).decode(bytes);
   if (others === "replace" || !text.includes("\ufffd") || isValid(bytes, encoding)) return text;
@@ -18,6 +21,12 @@ export function decodeSavedText(bytes: Uint8Array, others: "refuse" | "replace" 
     "MALFORMED_REQUEST",
     `Line ${line} has a character that is not in UTF-8. Save the file again, with the encoding UTF-8.`,
   );
+}
+
+/** Whether the text is not Unicode. One with a byte order mark is Unicode, even if it is damaged. */
+export function isInCodePage(bytes: Uint8Array): boolean {
+  const isMarked = bytes[0] === 0xef && bytes[1] === 0xbb && bytes[2] === 0xbf;
+  return !isMarked && encodingOf(bytes) === "utf-8" && !isValid(bytes, "utf-8");
 }
 
 /** Without a mark, UTF-16 shows by the zero byte that every ASCII character has there. */

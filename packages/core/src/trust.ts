@@ -12,6 +12,7 @@ import { parseTrustedCode, type TrustedCode } from "./evidence/trusted-code.ts";
 import type { WitnessRule } from "./note/quorum.ts";
 import { parseVerifierKey, signatureType, type VerifierKey } from "./note/vkey.ts";
 import { parseRenewalRule, type RenewalRule } from "./renewal/rule.ts";
+import { decodeSavedText, isInCodePage } from "./saved-text.ts";
 import { asCount, asList, asObject, asString, asTexts, asTime, attempt, parseJson, refuse } from "./trust-members.ts";
 import { parseQuorum } from "./trust-quorum.ts";
 import { parsePemCertificates } from "./x509/pem.ts";
@@ -79,6 +80,17 @@ export const emptyTrust: Trust = {
   ledgers: [],
   timeStampRoots: [],
 };
+
+/**
+ * The text of a saved trust file; one in a code page is read as Windows-1252. A misread issuer is just not trusted, but a
+ * misread revoker's revocations would be ignored, so that name is never guessed.
+ * @throws MALFORMED_REQUEST, MALFORMED_TRUST_FILE
+ */
+export function decodeTrustFile(bytes: Uint8Array): string {
+  const text = decodeSavedText(bytes, "guess");
+  const isDoubtful = isInCodePage(bytes) && parseTrustFile(text).revokers.some((name) => /\P{ASCII}/u.test(name));
+  return isDoubtful ? decodeSavedText(bytes, "refuse") : text;
+}
 
 /** Reads a trust file strictly: an unknown member is refused, since a misspelt one would silently mean less trust than written. @throws MALFORMED_TRUST_FILE */
 export function parseTrustFile(text: string): Trust {

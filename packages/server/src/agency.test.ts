@@ -11,6 +11,8 @@ test("agency.json is read as Windows saves it, and each mistake is named", (t) =
   assert.equal(readAgency(path), undefined);
   writeFileSync(path, '\ufeff{ "name": "Doña Ana County " }\r\n', "utf16le");
   assert.equal(readAgency(path)?.name, "Doña Ana County");
+  writeFileSync(path, '{ "name": "Cañon City" }', "latin1");
+  assert.equal(readAgency(path)?.name, "Cañon City");
   writeFileSync(join(folder, "large.png"), Buffer.alloc(1024 * 1024 + 1));
   for (const [content, message] of [
     ['{ "name": "A", }', /agency\.json: .*JSON/],

@@ -39,7 +39,7 @@ export function readAgency(path: string): Agency | undefined {
 
 function readJson(path: string): unknown {
   try {
-    return JSON.parse(decodeSavedText(readFileSync(path)));
+    return JSON.parse(decodeSavedText(readFileSync(path), "guess"));
   } catch (cause) {
     if (isAttestryError(cause) || cause instanceof SyntaxError)
       throw new AttestryError("USAGE", `${path}: ${cause.message}`, { cause });

@@ -86,6 +86,11 @@ async function importKey(options: Options, file: string, output: Output): Promis
   const isEncrypted = /ENCRYPTED/.test(pem);
   const openWithFile = options.openWithFile ?? options.passphraseFile;
   const isGiven = openWithFile !== undefined || process.env["ATTESTRY_PASSPHRASE"];
+  if (isEncrypted && !isGiven && !process.stdin.isTTY)
+    throw new AttestryError(
+      "USAGE_PASSPHRASE",
+      `${file} is encrypted. Name the file with its passphrase: --open-with-file.`,
+    );
   const ask = (): Promise<string> => askPassphrase(`Current passphrase of ${file}: `);
   const typed = isEncrypted && !isGiven ? await ask() : undefined;
   const passphrase = await newPassphrase(options, path);

@@ -72,7 +72,7 @@ export function configure(command: Command): void {
     .option(...excludeOption)
     .option("--list <file>", 'notarise the files of this table (CSV), with its columns "file" and "record"')
     .option("--columns <file,record>", "the names of those two columns, if the table has others")
-    .option("--encoding <name>", "the table's encoding, such as windows-1252 (default: UTF-8 or UTF-16)")
+    .option("--encoding <name>", "code page of a table that is not in Unicode, such as windows-1250")
     .option("--type <media-type>", "media type of the file (default: by its extension)")
     .option("--supersedes <proof>", "declare that this file replaces the one of an earlier proof")
     .option("--reason <text>", "the reason, shown to everybody who verifies the earlier one")

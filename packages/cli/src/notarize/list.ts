@@ -1,7 +1,7 @@
 /** `notarize --list`: a table of files with their record numbers. All of it is checked before anything is registered. */
 import { existsSync, statSync } from "node:fs";
 import { basename, dirname, isAbsolute, join, relative, resolve } from "node:path";
-import { AttestryError, decodeSavedText, isAttestryError, spellingsOf, tidyText } from "@attestry/core";
+import { AttestryError, decodeSavedText, isAttestryError, isInCodePage, spellingsOf, tidyText } from "@attestry/core";
 import { proofLocations } from "../files/proof-location.ts";
 import type { FoundFile } from "../files/walk.ts";
 import { isSameName, readTable, type Table } from "../register/table.ts";
@@ -21,15 +21,25 @@ const usualNames = [
 
 const problemsShown = 10;
 
+const encodingCure =
+  " The table is not in UTF-8, and was read as Windows-1252. If its letters are right, add --encoding windows-1252. If not, save it as CSV UTF-8.";
+
 /** The listed files, each once. Their paths start from the list's folder. @throws USAGE, USAGE_FILE */
 export function readList(list: string, options: ListOptions): FoundFile[] {
-  const { rows, fileColumn, subjectColumn, width } = readColumns(list, options);
+  const bytes = readBytes(list);
+  const isLegacy = isInCodePage(bytes);
+  const isGuessed = isLegacy && options.encoding === undefined;
+  // A code page that is named for a table in Unicode would garble its numbers.
+  const encoding = isLegacy ? (options.encoding ?? "windows-1252") : undefined;
+  const { rows, fileColumn, subjectColumn, width } = readColumns(list, bytes, options.columns, encoding);
   const placeOf = proofLocations(options.out, false);
   const files = new Map<string, FoundFile>();
   const add = (cells: readonly string[]): void => {
     if (cells.slice(width).some((cell) => cell.trim() !== "")) refuse("It has more cells than there are columns.");
     const file = findFile(dirname(list), cells[fileColumn] ?? "");
     const subject = readSubject(cells[subjectColumn] ?? "");
+    if (isGuessed && /\P{ASCII}|\?/u.test((cells[subjectColumn] ?? "").trim()))
+      refuse(`The record number may be misread as "${subject}".`);
     const before = files.get(resolve(file.path));
     if (before?.subject === subject) return;
     if (before !== undefined) refuse(`An earlier row gives ${file.path} the record number ${before.subject}.`);
@@ -47,7 +57,8 @@ export function readList(list: string, options: ListOptions): FoundFile[] {
   }
   if (problems.length === 0) return files.size > 0 ? [...files.values()] : refuse(`${list} lists no file.`);
   const more = problems.length > problemsShown ? ` ${problems.length - problemsShown} more rows have problems.` : "";
-  const message = `Nothing was registered. Correct ${list}. ${problems.slice(0, problemsShown).join(" ")}${more}`;
+  const cure = isGuessed ? encodingCure : "";
+  const message = `Nothing was registered. Correct ${list}. ${problems.slice(0, problemsShown).join(" ")}${more}${cure}`;
   throw new AttestryError("USAGE_FILE", message, { data: { path: list, problems } });
 }
 
@@ -57,11 +68,15 @@ interface Columns extends Pick<Table, "rows"> {
   readonly width: number;
 }
 
-function readColumns(list: string, { columns, encoding }: ListOptions): Columns {
+function readColumns(
+  list: string,
+  bytes: Uint8Array,
+  columns: string | undefined,
+  encoding: string | undefined,
+): Columns {
   const wanted = columns?.split(",") ?? [];
   if (columns !== undefined && wanted.length !== 2)
     throw new AttestryError("USAGE", `--columns takes two names, as in "Scan,Case number", not "${columns}".`);
-  const bytes = readBytes(list);
   const table = readTable(bytes, { encoding, wanted: columns === undefined ? namesIn(bytes) : wanted });
   const [fileColumn = 0, subjectColumn = 0] = usualNames.map((usual, which) => {
     const name = wanted[which];
@@ -103,6 +118,7 @@ function readSubject(cell: string): string {
   if (subject === "") refuse("It has no record number.");
   if (/^\d([.,]\d+)?E\+\d+$|^#(N\/A|[A-Z/0]+[!?]|#+)$/i.test(subject))
     refuse(`A spreadsheet replaced the record number by ${subject}. Format the column as text, and enter it again.`);
+  if (subject.includes("\ufffd")) refuse("The record number has a damaged character. Check it, and the encoding.");
   checkText("the record number", subject);
   return subject;
 }

@@ -52,7 +52,7 @@ export function readTable(bytes: Uint8Array, options: ReadOptions): Table {
 }
 
 function decode(bytes: Uint8Array, encoding: string | undefined): { encoding: string; text: string } {
-  if (encoding !== undefined) return { encoding, text: decoder(encoding).decode(bytes) };
+  if (encoding !== undefined) return { encoding, text: decodeAs(encoding, bytes) };
   try {
     return { encoding: "Unicode", text: decodeSavedText(bytes) };
   } catch (error) {
@@ -73,6 +73,12 @@ function lineWithout(bytes: Uint8Array): [from: number, to: number] {
     if (end < 0 || text.includes("\ufffd")) return [from, to];
     from = to + 1;
   }
+}
+
+/** As a stream: otherwise some versions of Node decode Windows-1252 as ISO 8859-1. */
+function decodeAs(encoding: string, bytes: Uint8Array): string {
+  const stream = decoder(encoding);
+  return stream.decode(bytes, { stream: true }) + stream.decode();
 }
 
 function decoder(encoding: string): TextDecoder {

@@ -2,19 +2,26 @@
  * Passphrases from files that users saved. What editors add (a byte order mark, blank lines, UTF-16) is ignored, so
  * that the same passphrase can be typed. Keys that were created when the whole file counted still open with it.
  */
-import { AttestryError, decodeSavedText, isAttestryError } from "@attestry/core";
+import { AttestryError, decodeSavedText, isAttestryError, isInCodePage } from "@attestry/core";
+import { plain } from "../terminal/output.ts";
 import { loadKeys } from "./load-keys.ts";
 import { readBytes } from "./settings.ts";
 
 /** A passphrase for new keys, from a file or $ATTESTRY_PASSPHRASE. @throws USAGE_PASSPHRASE, USAGE_FILE */
 export function newPassphraseFrom(file: string | undefined): string | undefined {
   if (file === undefined) return process.env["ATTESTRY_PASSPHRASE"] || undefined;
-  return readPassphrase(file, readBytes(file));
+  const bytes = readBytes(file);
+  const passphrase = readPassphrase(file, bytes);
+  if (isInCodePage(bytes))
+    process.stderr.write(
+      `${plain(file)} is not in UTF-8, and is read as Windows-1252. Keep it until the typed passphrase has opened the key.\n`,
+    );
+  return passphrase;
 }
 
 /**
  * The result of `open` with the passphrase from a file or $ATTESTRY_PASSPHRASE; if `open` throws USAGE_PASSPHRASE, the
- * file's other interpretations are tried.
+ * whole file is tried.
  * @throws USAGE_PASSPHRASE, USAGE_FILE, and the errors of `open`
  */
 export async function openWithPassphrase<T>(
@@ -29,17 +36,12 @@ export async function openWithPassphrase<T>(
     passphrase = readPassphrase(file, bytes);
     return await open(passphrase);
   } catch (error) {
-    if (!isAboutPassphrase(error)) throw error;
-    // A code page is not guessed for a new key. Here the key shows whether the guess is right.
-    const legacy = passphrase ?? withoutBlankLines(new TextDecoder("windows-1252").decode(bytes));
-    for (const other of new Set([whole, legacy]).difference(new Set(["", passphrase]))) {
-      try {
-        return await open(other);
-      } catch (second) {
-        if (!isAboutPassphrase(second)) throw second;
-      }
+    if (!isAboutPassphrase(error) || whole === "" || whole === passphrase) throw error;
+    try {
+      return await open(whole);
+    } catch (second) {
+      throw isAboutPassphrase(second) ? error : second;
     }
-    throw error;
   }
 }
 
@@ -69,7 +71,7 @@ function readPassphrase(file: string, bytes: Uint8Array): string {
     new AttestryError("USAGE_PASSPHRASE", `The passphrase file ${file} ${what}`, { cause });
   let text: string;
   try {
-    text = decodeSavedText(bytes)
+    text = decodeSavedText(bytes, "guess")
       .normalize("NFC")
       .replace(/\p{Zs}/gu, " "); // RFC 8265 §4.2.2
   } catch (cause) {

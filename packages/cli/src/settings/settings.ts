@@ -128,9 +128,9 @@ function given(text: string): string {
 }
 
 /** A small text file that the user named, without what editors add. @throws USAGE_FILE */
-export function readText(path: string): string {
+export function readText(path: string, decode: (bytes: Uint8Array) => string = decodeSavedText): string {
   try {
-    return decodeSavedText(readBytes(path));
+    return decode(readBytes(path));
   } catch (error) {
     if (!isAttestryError(error) || error.code !== "MALFORMED_REQUEST") throw error;
     throw new AttestryError("USAGE_FILE", `${path} cannot be read: ${error.message}`, { data: { path }, cause: error });

@@ -1,11 +1,11 @@
 /** The trust files and policy files that options name. */
-import { AttestryError, parseTrustFile, type Trust } from "@attestry/core";
+import { AttestryError, decodeTrustFile, parseTrustFile, type Trust } from "@attestry/core";
 import type { Policy } from "@attestry/core/tlog";
 import { optionValue, readText } from "../settings/settings.ts";
 
 /** @param label how messages name the file @throws USAGE, USAGE_FILE */
 export function readTrust(path: string, label: string = `--trust ${path}`): Trust {
-  const text = readText(path);
+  const text = readText(path, decodeTrustFile);
   if (/^[ \t]*quorum[ \t]/m.test(text))
     throw new AttestryError("USAGE", `${path} is a policy file, not a trust file. Name it with --policy.`);
   return optionValue(label, () => parseTrustFile(text));

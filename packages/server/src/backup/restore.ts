@@ -151,7 +151,7 @@ async function leaveObjectStore({ data, keepObjectStore }: RestoreOptions): Prom
   if (keepObjectStore === true && !isNamed)
     throw new AttestryError("USAGE", "The backup's vault.json names no object store. Leave out --keep-object-store.");
   if (keepObjectStore === true || !isNamed) return false;
-  const settings: object = JSON.parse(decodeSavedText(readFileSync(vaultConfig), "replace"));
+  const settings: object = JSON.parse(decodeSavedText(readFileSync(vaultConfig), "guess"));
   await replacePrivateFile(vaultConfig, `${JSON.stringify({ ...settings, objects: undefined }, undefined, 2)}\n`);
   return true;
 }

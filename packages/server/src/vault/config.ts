@@ -81,7 +81,7 @@ const day = 86_400;
 export function readVaultConfig(path: string): VaultConfig {
   let content: string;
   try {
-    content = decodeSavedText(readFileSync(path), "replace");
+    content = decodeSavedText(readFileSync(path), "guess");
   } catch (cause) {
     if ((cause as NodeJS.ErrnoException).code !== "ENOENT")
       throw new AttestryError("USAGE_FILE", `${path} cannot be read.`, { cause });
@@ -106,7 +106,7 @@ export function parseVaultConfig(content: string, path: string): VaultConfig {
  * @throws as `readVaultConfig`: an invalid file is not changed; UNAVAILABLE_STORAGE
  */
 export async function writeRecordClass(path: string, name: string, retention: Retention): Promise<void> {
-  const file = existsSync(path) ? check(parseJson(decodeSavedText(readFileSync(path), "replace"), path), path) : {};
+  const file = existsSync(path) ? check(parseJson(decodeSavedText(readFileSync(path), "guess"), path), path) : {};
   const days = retention === "forever" ? retention : retention / day;
   const changed = { ...file, recordClasses: { ...file.recordClasses, [name]: days } };
   await replacePrivateFile(path, `${JSON.stringify(changed, undefined, 2)}\n`);

@@ -1,5 +1,5 @@
 /** The page's trust, and how the user changes it: pinned keys, or a trust file. */
-import { decodeSavedText } from "@attestry/core";
+import { decodeTrustFile } from "@attestry/core";
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import { FileDrop } from "../../parts/file-drop.tsx";
@@ -30,7 +30,7 @@ export function TrustPanel({ words, answer, onChange }: TrustPanelProps): VNode 
   const install = async ([chosen]: readonly File[]): Promise<void> => {
     if (chosen === undefined) return;
     try {
-      const text = decodeSavedText(new Uint8Array(await chosen.arrayBuffer()));
+      const text = decodeTrustFile(new Uint8Array(await chosen.arrayBuffer()));
       installTrustFile({ name: chosen.name, text, logs: await readTrustFile(text) });
       changed("installed");
     } catch (error) {
