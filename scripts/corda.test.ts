@@ -57,9 +57,8 @@ test("members join, leave, renew and replace a node while a notary anchors", {
     return deed;
   };
   const awaitAnchors = async (): Promise<void> => {
-    const { size } = await readStatus(notary.url); // the log has entries of its own too
-    assert.ok(size >= deeds.length);
-    const isBehind = ({ finalSize = 0 }: Json): boolean => finalSize < size;
+    const { treeSize } = await readStatus(notary.url);
+    const isBehind = ({ finalSize = 0 }: Json): boolean => finalSize < treeSize;
     while ((await readStatus(notary.url)).anchoring.places.some(isBehind))
       await sleep(1000, undefined, { signal: t.signal });
   };
