@@ -34,13 +34,11 @@ export const corda: NetworkKind = {
   observe,
   async openMember(network, member): Promise<LedgerAccess> {
     const node = findNode(await localNodes(network), member);
-    if ((await runningProcess(node.folder)) === undefined) {
-      const message = `${node.name} does not run. Start the network: attestry network up ${network.path}`;
-      throw new AttestryError("UNAVAILABLE_LEDGER", message);
-    }
+    await checkRunning(network, node);
     return {
       name: `corda ${node.member}`,
       async open({ receiptKey }) {
+        await checkRunning(network, node); // a notary that tries again starts no bridge on a stopped network
         const { url } = await startBridge(await findPrograms(), network, node);
         return connectCorda({ url, token: await readToken(network, node.member), logKey: receiptKey });
       },
@@ -65,6 +63,11 @@ async function check(network: NetworkFolder): Promise<void> {
     "USAGE_FILE",
     `${pathsOf(path).plan} names other nodes than the members have keys for. Undo that change.`,
   );
+}
+
+async function checkRunning({ path }: NetworkFolder, { name, folder }: LocalNode): Promise<void> {
+  if ((await runningProcess(folder)) !== undefined) return;
+  throw new AttestryError("UNAVAILABLE_LEDGER", `${name} does not run. Start the network: attestry network up ${path}`);
 }
 
 function findNode(nodes: readonly LocalNode[], member: string | undefined): LocalNode {
