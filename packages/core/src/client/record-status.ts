@@ -81,10 +81,7 @@ export async function askRecordStatus(
 }
 
 /** It may be a successor that the trust does not confirm. Its silence shows nothing, but a revocation there must be told. */
-async function askOtherLog(
-  proof: ProofFile,
-  { notary, status }: ReachedNotary,
-): Promise<Partial<RecordStatus>> {
+async function askOtherLog(proof: ProofFile, { notary, status }: ReachedNotary): Promise<Partial<RecordStatus>> {
   try {
     const inherited = await findInherited(notary, status, proof);
     return inherited ? { inherited, later: { laterElsewhere: parseProofFile(inherited).later } } : {};
