@@ -26,6 +26,7 @@ test("whatever program saved it, a table has the same rows", () => {
     ["a byte order mark, semicolons, CRLF", utf8(`\ufeff${semicolon}`)],
     ["UTF-16", utf16],
     ["an older code page", latin, "windows-1252"],
+    ["UTF-8 that is said to be in a code page", utf8(semicolon), "windows-1252"],
     ["tabs", utf8(comma.replaceAll(/,(?=\S)/g, "\t"))],
     ["Excel's own line", utf8(`sep=;\r\n${semicolon}`)],
     ["title lines", utf8(`Land register of Kent;;\r\nas of 1 May 2026;;\r\n\r\n${semicolon}`)],

@@ -2,7 +2,8 @@
  * Files that offices keep their registers in, as rows with named columns: CSV in the encoding and with the separator that their program
  * chose, with title lines above the head, and GeoJSON. What cannot be told for sure is asked for.
  */
-import { AttestryError, decodeSavedText, isAttestryError } from "@attestry/core";
+import { isAscii } from "node:buffer";
+import { AttestryError, decodeSavedText, isAttestryError, isInCodePage } from "@attestry/core";
 import { type Row, readLines } from "./csv.ts";
 import { isGeoJson, readFeatures } from "./geojson.ts";
 
@@ -52,7 +53,10 @@ export function readTable(bytes: Uint8Array, options: ReadOptions): Table {
 }
 
 function decode(bytes: Uint8Array, encoding: string | undefined): { encoding: string; text: string } {
-  if (encoding !== undefined) return { encoding, text: decodeAs(encoding, bytes) };
+  // A code page that is named for a table in Unicode would garble its names.
+  const isNamed =
+    encoding !== undefined && (decoder(encoding).encoding.startsWith("utf-") || isAscii(bytes) || isInCodePage(bytes));
+  if (isNamed) return { encoding, text: decodeAs(encoding, bytes) };
   try {
     return { encoding: "Unicode", text: decodeSavedText(bytes) };
   } catch (error) {
