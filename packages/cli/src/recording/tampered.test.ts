@@ -59,5 +59,6 @@ test("a recording that was taken out of the row is missed, and the first of a de
   for (const name of [second, `${second}.proof`]) rmSync(join(out, name));
   const { stderr } = await run(verify, { home });
   assert.match(stderr, /The recording that the device made before .* is not among these files\./);
-  assert.ok(stderr.includes(third) && !stderr.includes(first));
+  // Within one second, the first name is the beginning of the others.
+  assert.ok(stderr.includes(`${third} is not`) && !stderr.includes(`${first} is not`), stderr);
 });

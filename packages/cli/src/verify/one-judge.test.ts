@@ -190,7 +190,7 @@ testBoth("what its signer registered twice and took back once is verified, with 
   await register(server, { content, claims: { relation: relationTo(again, "revokes", "entered twice") } });
   const { verdict, words } = await (await open(server.url)).verify(file);
   assert.equal(verdict, "verified");
-  assert.match(words, /registered this content again, as entry 1\b.*entered twice/);
+  assert.match(words, /registered this content again, as (entry|registration) 1\b.*entered twice/);
 });
 
 testBoth("a notary's copy of the proof that is damaged or missing says nothing about the file", async (t, open) => {

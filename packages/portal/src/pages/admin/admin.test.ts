@@ -438,6 +438,7 @@ test("in Spanish, on a phone, by keyboard alone: from section to section, a toke
   await tabTo(page, "#issuer-what", 1);
   await checkFocusShows(page);
   await page.keyboard.type("nada");
+  await tabTo(page, ".maker input[type=file]", 1);
   await tabTo(page, ".maker button[type=submit]", 2);
   await checkFocusShows(page);
   await page.keyboard.press("Enter");
