@@ -35,6 +35,11 @@ test("a move: the keys travel apart, and only the new folder registers", async (
   const { notary } = await startCopy(t, { data: join(home, "new") });
   await notary.register(statements);
   assert.deepEqual([notary.verifierKeys, notary.status.head.size], [old.notary.verifierKeys, 2]);
+
+  await run([...backup, ...passphrase], { home }); // the old machine's timer was left on
+  const stale = await run([...restore.with(-1, "stale"), ...passphrase], { home });
+  assert.match(stale.stdout, /registers nothing/);
+  await assert.rejects((await startCopy(t, { data: join(home, "stale") })).notary.register(statements), /was moved/);
 });
 
 test("the newest copy is lost", async (t) => {

@@ -69,7 +69,10 @@ function* nextLines(result: RestoreResult, { data, database }: RestoreOptions): 
     yield `Start it: ${start}`;
     yield "Do so only if no other copy runs, or has registered since. Otherwise restore with --successor ORIGIN.";
   } else {
-    const first = missing?.lacked === undefined ? "Restore again when all can be asked" : "Restore a newer backup";
+    const first =
+      missing?.lacked === undefined
+        ? "Restore the backup of the notary that registered last, when all can be asked"
+        : "Restore a newer backup";
     yield "This copy serves proofs, and registers nothing: that could fork the log.";
     yield `${first}, or continue as a new log: restore with --successor ORIGIN.`;
   }

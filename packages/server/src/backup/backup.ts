@@ -4,7 +4,7 @@ import { basename, dirname, join, resolve, sep } from "node:path";
 import { DatabaseSync } from "node:sqlite";
 import { AttestryError, decodeHex, encodeHex } from "@attestry/core";
 import { dataFolder } from "../data-folder.ts";
-import { checkRestored, retire, whyRetired } from "../folder-state.ts";
+import { checkRestored, retire, retiredName, whyRetired } from "../folder-state.ts";
 import { createFileSigner, listKeyFiles } from "../keys/file-signer.ts";
 import { noteBackup } from "../last-backup.ts";
 import { openKeysToRead } from "../vault/open-keys.ts";
@@ -47,6 +47,8 @@ export interface BackupResult {
   readonly isProtected: boolean;
 }
 
+const moved = "This notary was moved";
+
 /**
  * Damaged entries and records do not prevent it: the snapshot lists them, and no earlier snapshot is removed.
  * @throws CONFLICT_EXISTS when the place has another log's backup; VERIFY_CONSISTENCY when it has entries that this log
@@ -70,6 +72,8 @@ export async function backUp(options: BackupOptions): Promise<BackupResult> {
   if (previous !== undefined) await checkContinues(live, previous, options.place);
   const writer = await openWriter(repository, options.reread ?? false);
   const { time, records, damaged } = await copyWithRecords(options, copy, writer);
+  // The copy of a retired folder is retired too, unless the final backup is being repeated.
+  if (isFinal && whyRetired(copy)?.startsWith(moved)) rmSync(join(copy, retiredName));
   const files = await storeFiles(copy, writer);
   await using log = await openKeptLog(copy);
   const problems = [...(await checkCopy(copy, log)), ...(await findLostFiles(repository, files)), ...damaged];
@@ -93,7 +97,7 @@ export async function backUp(options: BackupOptions): Promise<BackupResult> {
     problems,
   };
   // Before the snapshot, which says that it was done.
-  if (isFinal && whyRetired(data) === undefined) await retire(data, `This notary was moved on ${time.slice(0, 10)}.`);
+  if (isFinal && whyRetired(data) === undefined) await retire(data, `${moved} on ${time.slice(0, 10)}.`);
   await writeSnapshot(repository, snapshot);
   await writer.removeRecords(new Set(erasedRecords(copy).map(placeOf)));
   if (options.keep !== undefined && problems.length === 0) await writer.prune(options.keep);

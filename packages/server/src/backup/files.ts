@@ -3,7 +3,6 @@ import { existsSync, mkdirSync, readdirSync, statSync } from "node:fs";
 import { open } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { AttestryError } from "@attestry/core";
-import { retiredName } from "../folder-state.ts";
 import { lastBackupName } from "../last-backup.ts";
 import { syncFolder } from "../storage/sqlite/database.ts";
 import { readUpTo } from "../vault/objects/fs-file.ts";
@@ -13,7 +12,7 @@ import { chunkName, type Writer } from "./repository/writer.ts";
 import { together } from "./together.ts";
 
 /** Stored records are copied by the catalogue. The others are about this machine, or this run. */
-const leftOut = new Set(["objects", "lock", "reserve", "clock.json", "lost+found", retiredName, lastBackupName]);
+const leftOut = new Set(["objects", "lock", "reserve", "clock.json", "lost+found", lastBackupName]);
 const temporary = /(\.(tmp|keeper)|^lock-journal|\.(db|sqlite)-(wal|shm|journal))$/;
 
 /** Everything else, known or not: paths with "/", in order. Symbolic links are followed. */

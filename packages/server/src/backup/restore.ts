@@ -3,7 +3,7 @@ import { mkdirSync, readdirSync, readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { AttestryError, decodeSavedText } from "@attestry/core";
 import { createDataFolder, dataFolder } from "../data-folder.ts";
-import { restoringName, retire } from "../folder-state.ts";
+import { restoringName, retire, retiredName, whyRetired } from "../folder-state.ts";
 import { replacePrivateFile } from "../keys/private-file.ts";
 import { checkOrigin } from "../log/heads.ts";
 import { openHighWaterMark } from "../storage/high-water.ts";
@@ -82,6 +82,8 @@ async function restoreFolder(options: RestoreOptions): Promise<RestoreResult> {
   claimFolder(data, held);
   if (database !== undefined) await prepareDatabase(data, database);
   await restoreFiles(repository, snapshot, data);
+  const retired = whyRetired(data);
+  rmSync(join(data, retiredName), { force: true });
   dropUploads(data);
   const hasLeftObjectStore = await leaveObjectStore(options);
   const { erased, problems } = await restoreRecords(repository, newest, options);
@@ -92,7 +94,7 @@ async function restoreFolder(options: RestoreOptions): Promise<RestoreResult> {
 
   const missing = await compare(newest, options);
   const successor = origin === undefined ? undefined : await beginSuccessor(data, origin, missing.lacked, passphrase);
-  const doubt = successor === undefined ? doubtOf(missing, snapshot, unread.length > 0) : undefined;
+  const doubt = successor === undefined ? (doubtOf(missing, snapshot, unread.length > 0) ?? retired) : undefined;
   if (doubt !== undefined) await retire(data, doubt);
   if (database !== undefined) await importTables(data, database);
   held.dispose();

@@ -123,7 +123,7 @@ test("invalid queries and indexes are refused, and missing entries are not found
   await server.batch([await server.issuer.statement()]);
   const malformed = [
     "hash=12", `hash=${"A".repeat(64)}`, "limit=0", "limit=501", "limit=x", "cursor=-1", "cursor=01", "cursor=1e3",
-    "from=yesterday", "to=2026-13-01", "subject=", "unknown=1", `issuer=${"x".repeat(513)}`, "hash=1&hash=2",
+    "from=yesterday", "to=2026-13-01", "subject=", "unknown=1", `issuer=${"x".repeat(8193)}`, "hash=1&hash=2",
   ]; // biome-ignore format: one line reads better
   for (const query of malformed) {
     const response = await server.fetch(`/v1/entries?${query}`);
