@@ -47,6 +47,12 @@ test("a notary anchors on a Fabric channel, and a court sees offline which organ
   const [judged] = (await runJson(["verify", "deed.pdf", "--offline", "--trust", "trust.json"], { home })).values;
   assert.match(judged.notAfter.basis, /^the orderers of Clerk, County, Court and Recorder and the peers of /);
 
+  const replaced = await run(["key", "replace", "log", "--data", notary.data], { home });
+  assert.equal(replaced.code, 0, replaced.stderr);
+  const restarted = await startNotary(t, home, ["--fabric", "records.json", "--anchor-every", "1"]);
+  await covered(restarted.url, 2); // the key change is an entry
+  assert.equal(await restarted.stop(), 0);
+
   const account = join(home, "notary.key");
   writeFileSync(account, `${"12".repeat(32)}\n`, { mode: 0o600 });
   const contract = [`0x${"ab".repeat(20)}`];

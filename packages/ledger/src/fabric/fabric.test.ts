@@ -4,6 +4,7 @@ import { dirname, resolve } from "node:path";
 import { after, before, describe, test } from "node:test";
 import { checkFabricAnchor, encodeHex, type FabricLedger } from "@attestry/core";
 import { fabricBlockHash, parseFabricAnchor } from "@attestry/core/fabric";
+import { testSigner } from "../../../core/test-kit/log.ts";
 import { rootOf } from "../../test-kit/chain.ts";
 import { openDeadEnd } from "../../test-kit/dead-end.ts";
 import { findLibraries } from "../../test-kit/fabric/grpc.ts";
@@ -111,6 +112,17 @@ describe("where a channel fails", { skip: lacksFabric }, () => {
     await network.order();
     assert.equal(count(target), 1);
     assert.equal((await restarted.readAnchor(target)).state, "final");
+  });
+
+  test("an anchor that was under way when the log replaced its key is made under the new key", async () => {
+    const target = nextTarget();
+    await setting.ledger().submitAnchor(target, submission());
+    await setting.network.order();
+    const signForLedger = testSigner();
+    const ledger = setting.ledger({ logKey: signForLedger.publicKey });
+    await ledger.submitAnchor(target, { ...submission(saved.at(-1)), signForLedger });
+    await setting.network.order();
+    assert.equal((await ledger.readAnchor(target)).state, "final");
   });
 
   for (const version of ["this", "the first"]) {

@@ -3,7 +3,7 @@
  * peers let an id take effect once. Here the nonce follows from the anchor, so the ledger itself makes sure that no anchor
  * is stored twice, whatever a notary forgot.
  */
-import { concatBytes, encodeHex, encodeUtf8, sha256 } from "@attestry/core";
+import { concatBytes, encodeHex, encodeUtf8, type PublicKey, sha256 } from "@attestry/core";
 import { encodeProto } from "@attestry/core/fabric";
 import type { AnchorTarget } from "../ledger.ts";
 
@@ -13,6 +13,8 @@ export interface Caller {
   readonly organisation: string;
   /** PEM */
   readonly certificate: string;
+  /** Anchors are stored by it, so the same checkpoint under a new key is another transaction. */
+  readonly logKey: PublicKey;
 }
 
 /** `gateway.ProposedTransaction`, not signed yet. */
@@ -23,8 +25,9 @@ export interface ProposedCall {
 
 /** The sender's identity and the nonce of the n-th attempt to anchor a target. */
 function headerOf(caller: Caller, { origin, size, rootHash }: AnchorTarget, attempt: number): Uint8Array[] {
-  const { channel, chaincode, organisation, certificate } = caller;
-  const what = JSON.stringify(["attestry anchor", channel, chaincode, origin, size, encodeHex(rootHash), attempt]);
+  const { channel, chaincode, organisation, certificate, logKey } = caller;
+  const [root, key] = [encodeHex(rootHash), encodeHex(logKey.bytes)];
+  const what = JSON.stringify(["attestry anchor", channel, chaincode, origin, size, root, key, attempt]);
   return [encodeProto({ 1: organisation, 2: certificate }), sha256(encodeUtf8(what)).subarray(0, 24)];
 }
 

@@ -39,7 +39,7 @@ export async function openRealChannel(options: ChannelOptions): Promise<LedgerFi
     finalise: release,
     async countAnchors(target) {
       const outcomes = await Promise.all(
-        [0, 1, 2].map((attempt) => channel.outcomeOf(transactionOf(options, target, attempt))),
+        [0, 1, 2].map((attempt) => channel.outcomeOf(transactionOf(own, target, attempt))),
       );
       return outcomes.filter((outcome) => outcome === 0).length;
     },
