@@ -1,7 +1,7 @@
 /** Writes what runs a network on real machines: a folder for each member, with nothing of the others' but what is public. */
 import { existsSync } from "node:fs";
 import { readdir, readFile } from "node:fs/promises";
-import { join, relative } from "node:path";
+import { basename, dirname, join, relative, sep } from "node:path";
 import { AttestryError } from "@attestry/core";
 import { writeWhole } from "./folder.ts";
 import { type FileOptions, type Target, targetNames } from "./kind.ts";
@@ -21,6 +21,8 @@ export interface Changes {
   readonly changed: readonly string[];
   /** Files there that the plan gives no longer: of a member that left, say. They stay. */
   readonly left: readonly string[];
+  /** Private keys there that the network's folder does not have. They may be the only copies, so they are not among `left`. */
+  readonly keep: readonly string[];
 }
 
 export interface WrittenFiles extends Changes {
@@ -58,6 +60,7 @@ export async function writeFiles(
     throw new AttestryError("USAGE", `A network of kind ${kind} has no files for ${target}. ${instead}`);
   }
   const { files, keys, note } = await make(network, options);
+  checkNotInUse(out, Object.keys(files));
   const all = Object.entries(files).map(([name, content]) => ({ name, content, mode: 0o644 }));
   const secrets: { node: string; key: string }[] = [];
   for (const { node, from, path: name } of keys) {
@@ -76,7 +79,7 @@ export async function writeFiles(
   const changes: Changes = {
     added: written.filter((name) => !before.has(name)),
     changed: written.filter((name) => before.has(name)),
-    left: await othersIn(out, new Set(all.map(({ name }) => name))),
+    ...(await othersIn(out, new Set(all.map(({ name }) => name)), path)),
   };
   options.announce?.(changes);
   if (options.dryRun !== true) {
@@ -85,9 +88,43 @@ export async function writeFiles(
   return { written, unchanged, ...changes, secrets, note };
 }
 
-async function othersIn(folder: string, known: ReadonlySet<string>): Promise<string[]> {
+const networksAmong = (names: readonly string[]): string[] =>
+  names.filter((name) => basename(name) === "network.yaml").map(dirname);
+
+/** A trial gives each member a network's folder. Once that is in use, its plan and keys are newer than the trial's. */
+function checkNotInUse(out: string, names: readonly string[]): void {
+  const used = networksAmong(names).find((folder) => existsSync(join(out, folder, "contract.json")));
+  if (used === undefined) return;
+  const message = `The network in ${join(out, used)} has started, and the trial would overwrite its plan and keys. Run attestry network files on that folder.`;
+  throw new AttestryError("USAGE", message);
+}
+
+/** Networks' folders are left out, and the addresses that hosts.sh looked up. */
+async function othersIn(
+  out: string,
+  known: ReadonlySet<string>,
+  network: string,
+): Promise<Pick<Changes, "left" | "keep">> {
+  const names = await listFiles(out);
+  const networks = networksAmong(names).map((folder) => join(out, folder, sep));
+  const others = names.filter(
+    (name) => !known.has(name) && basename(name) !== ".env" && !networks.some((one) => join(out, name).startsWith(one)),
+  );
+  const held = new Set<string>();
+  for (const name of await listFiles(join(network, "keys")))
+    held.add(await readFile(join(network, "keys", name), "hex"));
+  const keep: string[] = [];
+  for (const name of others.filter((one) => /(\.key|key\.pem)$/.test(one))) {
+    if (!held.has(await readFile(join(out, name), "hex"))) keep.push(name);
+  }
+  return { left: others.filter((name) => !keep.includes(name)), keep };
+}
+
+async function listFiles(folder: string): Promise<string[]> {
   if (!existsSync(folder)) return [];
   const found = await readdir(folder, { recursive: true, withFileTypes: true });
-  const names = found.filter((one) => one.isFile()).map((one) => relative(folder, join(one.parentPath, one.name)));
-  return names.filter((name) => !known.has(name)).toSorted();
+  return found
+    .filter((one) => one.isFile())
+    .map((one) => relative(folder, join(one.parentPath, one.name)))
+    .toSorted();
 }

@@ -30,6 +30,8 @@ function warningOf(
   const { survival } = kindOf(plan.kind);
   const { fewest, warning } = survival;
   if (warning !== undefined) return warning;
+  if (count === 1)
+    return `This network stops when its only node is lost. Use at least ${Math.max(fewest, smallestFor(survival, 1))} nodes.`;
   if (count < fewest) {
     return `With ${count} nodes, one that lies can stop or mislead the others. Use at least ${fewest} nodes.`;
   }

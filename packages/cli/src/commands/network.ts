@@ -117,10 +117,16 @@ async function writeFiles({ output }: Context, options: FilesOptions, dir: strin
   const made = await (await load()).writeFiles(resolve(dir), options.for, resolve(options.out), {
     withNotary,
     dryRun,
-    announce({ added, changed, left }) {
+    announce({ added, changed, left, keep }) {
       say("new", added);
       say("changed", changed);
       say("unused", left);
+      say("keep", keep);
+      if (keep.length > 0) {
+        output.note(
+          `The keys marked "keep" are not in ${plain(join(dir, "keys"))}, and may be the only copies. If they are yours, put them back there and run this again.`,
+        );
+      }
       if (added.length + changed.length === 0) output.line("Nothing changes.");
     },
   });

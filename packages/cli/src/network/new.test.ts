@@ -21,7 +21,7 @@ test("on a terminal, new asks for what the options leave open, and again after a
     encoding: "utf8",
   });
   assert.equal(status, 0, stdout);
-  assert.match(stdout, /"hashgraph" is not a kind.*needs a member.*smallest plan/s);
+  assert.match(stdout, /"hashgraph" is not a kind.*needs a member.*smallest plan.*This is a trial.*network invite/s);
   const { plan } = await openFolder(join(home, "n"));
   const second = {
     name: "county-court-2",

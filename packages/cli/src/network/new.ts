@@ -21,7 +21,7 @@ export function addNew(network: Command): void {
     )
     .argument("<dir>", "a new folder")
     .option("--kind <kind>", "ethereum (a trial with geth), quorum (Besu), fabric or corda")
-    .option("--members <names>", "the organisations whose keys are made here, with commas")
+    .option("--members <names>", "whose keys are made here: your organisation; for a trial several, with commas")
     .option("--nodes <n>", "nodes of each member (default: 1)")
     .option("--regions <names>", "where the nodes are, with commas: they are spread evenly (default: on this machine)")
     .option("--domain <name>", "for real machines: each node is reached at NODE.DOMAIN")
@@ -31,7 +31,11 @@ export function addNew(network: Command): void {
       "after",
       examples(
         ["attestry network new consortium", "asks a few questions"],
-        ["attestry network new consortium --kind ethereum --members county,court,police,state", "a node for each"],
+        [
+          "attestry network new consortium --kind ethereum --members county,court,police,state",
+          "a trial, with all keys here",
+        ],
+        ["attestry network new consortium --kind quorum --members county", "for real use: then invite the others"],
       ),
     );
   action<Options>(command, (context, options, dir) => newNetwork(context, options, dir as string));
@@ -52,7 +56,7 @@ function planOptions({ kind = "", members = "", nodes = "1", regions, mayJoin, d
 
 const questions = [
   ["kind", "Which kind: ethereum (a trial), quorum (Besu), fabric or corda?", "quorum"],
-  ["members", "Which organisations, with commas?", ""],
+  ["members", "Which organisation is yours? For a trial, name several with commas.", ""],
   ["nodes", "How many nodes has each?", "1"],
   ["regions", "In which regions, with commas?", "local"],
   ["mayJoin", "Who may be voted in later: anyone, nobody, or names with commas?", "anyone"],
@@ -88,9 +92,10 @@ async function newNetwork({ output }: Context, given: Options, dir: string): Pro
   if (plan.kind === "ethereum") output.note("This kind is for trials. For a real consortium use --kind quorum (Besu).");
   else if (plan.members.length > 1) {
     output.note(
-      "The keys of all these members are in this folder. To have each make its own, begin with one and invite the others.",
+      "This is a trial: the keys of all these members are in this folder, so its holder can sign for them all. " +
+        "For real use, name only your own organisation in --members, and add each other one with attestry network invite.",
     );
-  }
+  } else output.note(`Once it runs, add the other members: attestry network invite ${quoted(dir)}`);
   const runsElsewhere = plan.kind === "quorum" || plan.kind === "fabric" || options.domain !== undefined;
   const next = runsElsewhere
     ? `Write what runs the network: attestry network files ${quoted(dir)} --for compose --out machines`

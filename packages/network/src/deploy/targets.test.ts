@@ -77,6 +77,40 @@ test("a trial of geth goes on as Besu, and a member's own folder gives the same 
   assert.deepEqual((await writeFiles(own, "systemd", join(home, "ethereum/systemd"), { dryRun: true })).written, []);
 });
 
+test("a member's folder is never called unused, and the trial does not overwrite it once it has started", async () => {
+  const out = join(home, "ethereum/compose");
+  writeFileSync(join(out, "court/network/contract.json"), "{}");
+  const { left, keep } = await writeFiles(join(out, "court/network"), "compose", out);
+  assert.deepEqual([left, keep], [[], ["county/county.invalid/county-1/node.key"]]);
+  await assert.rejects(writeFiles(join(home, "networks/ethereum"), "compose", out), /court.network has started/);
+});
+
+test("a key at an earlier place is unused only if the network's folder has it", async () => {
+  mkdirSync(join(home, "earlier/keys"), { recursive: true });
+  writeFileSync(join(home, "earlier/keys/court-1.key"), read("networks/quorum/keys/court/court-1.key"));
+  writeFileSync(join(home, "earlier/keys/state-1.key"), "12".repeat(32));
+  const { left, keep } = await writeFiles(join(home, "networks/quorum"), "compose", join(home, "earlier"), {
+    dryRun: true,
+  });
+  assert.deepEqual([left, keep], [["keys/court-1.key"], ["keys/state-1.key"]]);
+});
+
+test("on Azure a machine of the earlier template stays, and its chain moves to where the node reads it", () => {
+  const { resources, variables } = JSON.parse(read("quorum/azure/court/mainTemplate.json"));
+  assert.deepEqual(
+    resources.filter(({ type }: Schema) => type.endsWith("/virtualMachines")).map(({ condition }: Schema) => condition),
+    ["court-1", "notary"].map((name) => `[not(contains(parameters('earlierMachines'), '${name}'))]`),
+  );
+  for (const folder of ["srv/ledger/data", "etc/systemd/system"]) mkdirSync(join(home, folder), { recursive: true });
+  writeFileSync(join(home, "srv/ledger/data/chain"), "blocks");
+  writeFileSync(join(home, "etc/systemd/system/ledger.service"), "");
+  const script: string = variables["court-1"];
+  const step = /^if \[ -f \S+ledger\.service.*?^fi$/ms.exec(script)?.[0].replaceAll(" /", " ./");
+  const calls = run("bash", "--norc", "-euc", `apt-get() { :; }; systemctl() { echo "$*"; }\n${step}\n${step}`);
+  assert.equal(calls, "disable --now ledger\n");
+  assert.equal(read(`${/-v (\S+):\/var\/lib\/besu/.exec(script)?.[1]}/chain`), "blocks");
+});
+
 test("on Azure a member's machines and addresses stay when another leaves", async () => {
   const network = await openFolder(join(home, "networks/quorum"));
   await writePlan(

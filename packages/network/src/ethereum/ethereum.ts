@@ -10,7 +10,7 @@ import { accept, join, remove, replace, requests } from "../evm/membership.ts";
 import { awaitBlocks, observeOther, observeProcess } from "../evm/observe.ts";
 import { evmSettings } from "../evm/settings.ts";
 import type { Voter } from "../evm/voter.ts";
-import { type NetworkFolder, pathsOf, readJson, writeJson } from "../folder.ts";
+import { type NetworkFolder, pathsOf, writeJson } from "../folder.ts";
 import type { NetworkKind, Observation, StartedNetwork } from "../kind.ts";
 import { nodesOf, type PlannedNode } from "../plan.ts";
 import { type ProcessRecord, runningProcess, startAll, stopProcess } from "../process.ts";
@@ -18,6 +18,7 @@ import { targets } from "./for-real.ts";
 import { fund } from "./fund.ts";
 import { type CliqueGenesis, makeGenesis } from "./genesis.ts";
 import { connectNodes, findGeth, readPeers, startNode, startSigning } from "./geth.ts";
+import { knownPeers, meetPeers, withAddresses } from "./peers.ts";
 import { cliqueVoter } from "./voter.ts";
 
 export const ethereum: NetworkKind = {
@@ -37,15 +38,21 @@ export const ethereum: NetworkKind = {
   async invite(folder) {
     const { network, contract } = await open(folder);
     const peers = await Promise.all((await ownProcesses(network)).map(async ({ ipc }) => (await readPeers(ipc)).self));
-    return { genesis: network.genesis, contract, cards: network.cards, peers };
+    return {
+      genesis: network.genesis,
+      contract,
+      cards: network.cards,
+      peers: [...peers, ...(await knownPeers(network))],
+    };
   },
-  join,
+  join: async (network, member, invitation) => withAddresses(network, await join(network, member, invitation)),
   requests,
   async accept(folder, member, request) {
     const network = await openCards(folder);
     const howToConnect = `${member.name} starts its nodes first: attestry network up DIR. Then run this again.`;
     const ballot = await accept(network, member, request, async () => {
       const access = await openAccess(network);
+      await meetPeers(network, await ownProcesses(network), request);
       await fund(access, (request["card"] as MemberCard).account);
       return { access, voters: await votersOf(network), howToConnect };
     });
@@ -60,7 +67,7 @@ export const ethereum: NetworkKind = {
   async replace(network, node) {
     await stopProcess(pathsOf(network.path).node(node.name));
     await rm(`${evmPathsOf(network.path).nodeKey(node.member, node.name)}store`, { recursive: true, force: true });
-    return replace(network, node);
+    return withAddresses(network, await replace(network, node));
   },
   targets,
 };
@@ -101,8 +108,7 @@ async function start(folder: NetworkFolder): Promise<StartedNetwork> {
       );
     }),
   );
-  const { peers } = evmPathsOf(network.path);
-  await connectNodes(running, existsSync(peers) ? await readJson<string[]>(peers) : []);
+  await connectNodes(running, await knownPeers(network));
   await Promise.all(running.map(startSigning));
   const urls = running.map(({ url }) => url);
   await awaitBlocks(network.plan, urls);

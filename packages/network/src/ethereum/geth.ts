@@ -7,8 +7,9 @@ import { delimiter, join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { promisify } from "node:util";
 import { AttestryError } from "@attestry/core";
+import { findPorts } from "../checks.ts";
 import { type EvmNetwork, evmPathsOf, type NodeCard, settingsOf } from "../evm/cards.ts";
-import { pathsOf, writeWhole } from "../folder.ts";
+import { type NetworkFolder, pathsOf, writeWhole } from "../folder.ts";
 import { lastProcess, type ProcessRecord, startProcess } from "../process.ts";
 import { callIpc } from "./ipc.ts";
 
@@ -77,15 +78,33 @@ export async function startNode(geth: string, { network, member, node }: NodeAt)
     return started;
   };
   const before = await lastProcess(folder);
-  if (before === undefined) return start("0", "0");
   // Notaries know the one and other members' nodes the other: both stay where they are free.
-  const peerPort = /^ListenAddr = "127\.0\.0\.1:(\d+)"$/m.exec(await readFile(config, "utf8"))?.[1] ?? "0";
+  const peerPort = await readPeerPort(config);
   const isTaken = (error: unknown) => error instanceof AttestryError && /address already in use/.test(error.message);
   const orElse = (httpPort: string, peers: string) => (error: unknown) => {
     if (isTaken(error)) return start(httpPort, peers);
     throw error;
   };
-  return start(new URL(before.url).port, peerPort).catch(orElse("0", peerPort)).catch(orElse("0", "0"));
+  const httpPort = before === undefined ? "0" : new URL(before.url).port;
+  return start(httpPort, peerPort).catch(orElse("0", peerPort)).catch(orElse("0", "0"));
+}
+
+/** "0" where the node has none yet. */
+async function readPeerPort(config: string): Promise<string> {
+  const text = existsSync(config) ? await readFile(config, "utf8") : "";
+  return /^ListenAddr = "127\.0\.0\.1:(\d+)"$/m.exec(text)?.[1] ?? "0";
+}
+
+/** Where other nodes will reach these. One that never ran gets a free port. */
+export async function planAddresses({ path, plan }: NetworkFolder, nodes: readonly NodeCard[]): Promise<string[]> {
+  const free = await findPorts(["peers"], nodes.length);
+  return Promise.all(
+    nodes.map(async ({ name, id }, at) => {
+      const config = join(pathsOf(path).node(name), "geth.toml");
+      if (!existsSync(config)) await writeWhole(config, configOf(settingsOf(plan).chainId, String(free[at]?.peers)));
+      return `enode://${id}@127.0.0.1:${await readPeerPort(config)}`;
+    }),
+  );
 }
 
 /** Only a file can bind the port for other nodes to one address. */

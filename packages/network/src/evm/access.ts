@@ -81,11 +81,12 @@ async function registerLog(
   const at = await connect({ url, chainId: await readChainId(url), contract });
   const key = keyCoordinates(log);
   const { logs, proposals } = await readConsortium(at);
-  const isKnown = logs.some((one) => one.origin === log.origin && one.key.x === key.x && one.key.y === key.y);
-  if (isKnown) return { registered: true };
+  const isThis = (one: { readonly origin: string; readonly key: typeof key }): boolean =>
+    one.origin === log.origin && one.key.x === key.x && one.key.y === key.y;
+  if (logs.some(isThis)) return { registered: true };
   const [first, ...others] = await ownAccounts(network);
   if (first === undefined) return { registered: false };
-  const open = proposals.find(({ action }) => action?.kind === "set-log-key" && action.origin === log.origin);
+  const open = proposals.find(({ action }) => action?.kind === "set-log-key" && isThis(action));
   let decision =
     open === undefined
       ? await proposeAction(at, first, { kind: "set-log-key", origin: log.origin, key })

@@ -55,6 +55,7 @@ export function makeForm(machines: number, keys: readonly Key[], account: Omit<K
         vmSize: "[steps('machines').size]",
         adminUsername: "[steps('machines').user]",
         adminPublicKey: "[steps('machines').publicKey]",
+        earlierMachines: "[parse('[]')]",
         nodeKeys: `[parse(concat('{', ${pairs.join(", ',', ")}, '}'))]`,
         ...(account && notaryOutputs),
       },

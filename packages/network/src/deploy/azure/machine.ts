@@ -59,6 +59,7 @@ export function machineResources(machine: VirtualMachine): object[] {
       },
     },
     {
+      condition: `[not(contains(parameters('earlierMachines'), '${name}'))]`,
       type: "Microsoft.Compute/virtualMachines",
       apiVersion: api.machine,
       name,
@@ -134,6 +135,16 @@ secret() {
 }
 `;
 
+/** The earlier template ran Besu as the unit `ledger`, with the disk at /srv/ledger. Its notary has today's unit and folder. */
+const takeOver = `if [ -f /etc/systemd/system/ledger.service ]; then
+  apt-get update
+  DEBIAN_FRONTEND=noninteractive apt-get install --yes prometheus
+  systemctl disable --now ledger
+  [ -d /srv/ledger/besu ] || mv /srv/ledger/data /srv/ledger/besu
+  rm /etc/systemd/system/ledger.service
+fi
+`;
+
 /**
  * The script of a deployment: it writes the files, and restarts the services.
  * @param files by their absolute paths. Long ones are compressed, so marks in them stay as they are.
@@ -152,7 +163,7 @@ export function configureScript(
 set -eu
 umask 022
 cloud-init status --wait >/dev/null || true
-mkdir -p ${[...new Set(Object.keys(files).map(dirname))].join(" ")}
+${takeOver}mkdir -p ${[...new Set(Object.keys(files).map(dirname))].join(" ")}
 ${[...Object.entries(files).map(([path, content]) => writeFile(path, content)), ...units].join("")}systemctl daemon-reload
 systemctl enable ${names}
 systemctl restart ${names}
@@ -172,7 +183,7 @@ Description=The container ${name}
 Wants=network-online.target time-sync.target
 After=network-online.target time-sync.target docker.service
 Requires=docker.service
-RequiresMountsFor=/srv
+RequiresMountsFor=/srv/ledger /srv/notary
 
 [Service]
 ExecStartPre=-/usr/bin/docker rm -f ${name}

@@ -52,6 +52,14 @@ const parameters = {
     defaultValue: "Standard_D4s_v5",
     metadata: { description: "Size of each machine. A node needs 8 GiB of memory and an SSD." },
   },
+  earlierMachines: {
+    type: "array",
+    defaultValue: [],
+    metadata: {
+      description:
+        "Names of machines whose customData Azure refuses to change. They stay, with their disks, and get the new settings.",
+    },
+  },
   nodeKeys: {
     type: "secureObject",
     metadata: { description: "The nodes' private keys, as keys.sh prints them. They go into the key vault." },

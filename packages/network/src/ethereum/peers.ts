@@ -1,0 +1,43 @@
+/** Nodes of a trial do not look for one another. Members learn the addresses from invitations and requests. */
+import { existsSync } from "node:fs";
+import { setTimeout as sleep } from "node:timers/promises";
+import { evmPathsOf, type MemberCard } from "../evm/cards.ts";
+import { asList, match } from "../fields.ts";
+import { type NetworkFolder, readJson, writeJson } from "../folder.ts";
+import type { Fields } from "../kind.ts";
+import type { ProcessRecord } from "../process.ts";
+import { planAddresses, readPeers } from "./geth.ts";
+import { callIpc } from "./ipc.ts";
+
+/** The addresses of nodes that run out of other folders. */
+export async function knownPeers({ path }: NetworkFolder): Promise<string[]> {
+  const { peers } = evmPathsOf(path);
+  return existsSync(peers) ? readJson<string[]>(peers) : [];
+}
+
+export async function withAddresses(network: NetworkFolder, request: Fields): Promise<Fields> {
+  return { ...request, peers: await planAddresses(network, (request["card"] as MemberCard).nodes) };
+}
+
+const idOf = (address: string): string => address.slice("enode://".length, address.indexOf("@"));
+
+/** Connects to a request's nodes, and keeps the addresses of those that answer. @throws USAGE_FILE */
+export async function meetPeers(network: NetworkFolder, own: readonly ProcessRecord[], request: Fields): Promise<void> {
+  const named = asList(request["peers"] ?? []).map((one) => match(one, /^enode:\/\/[0-9a-f]{128}@127\.0\.0\.1:\d+$/));
+  const ownIds = await Promise.all(own.map(async ({ ipc }) => idOf((await readPeers(ipc)).self)));
+  for (const address of named.filter((one) => !ownIds.includes(idOf(one)))) {
+    if (!(await Promise.all(own.map(({ ipc }) => dial(ipc, address)))).includes(true)) return;
+    const others = (await knownPeers(network)).filter((one) => idOf(one) !== idOf(address));
+    await writeJson(evmPathsOf(network.path).peers, [...others, address]);
+  }
+}
+
+async function dial(ipc: string, address: string): Promise<boolean> {
+  await callIpc(ipc, "admin_addPeer", [address]);
+  for (const deadline = Date.now() + 3_000; ; await sleep(100)) {
+    if ((await readPeers(ipc)).others.includes(idOf(address))) return true;
+    if (Date.now() > deadline) break;
+  }
+  await callIpc(ipc, "admin_removePeer", [address]); // or both may dial at once later, and refuse each other
+  return false;
+}
