@@ -63,7 +63,7 @@ async function timeFirstAnchor(folder: string): Promise<Figure[]> {
       await registerBatches(notary, await makeStatements(localSigner(data), 1));
       await firstAnchor(notary.url);
       return [
-        { name: "a network of four organisations starts", value: up, unit: "s" },
+        { name: "a network of four organizations starts", value: up, unit: "s" },
         {
           name: "from nothing to a notary's first anchor on it",
           value: since(),

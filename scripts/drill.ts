@@ -102,14 +102,14 @@ async function lagging(scene: Scene): Promise<void> {
   const one = await startOne(scene, "one");
   const [two, three] = [await startOne(scene, "two"), await startOne(scene, "three")];
   const [early, late] = [writeRecords(scene, "early", 3), writeRecords(scene, "late", 4)];
-  promise("three records are notarised", (await notarize(scene, one, early)) === 0);
+  promise("three records are notarized", (await notarize(scene, one, early)) === 0);
   const before = await sizeOf(one);
   await until(async () => (await sizeOf(three)) === before);
   await three.stop();
   await until(async () => (await standby.sql(database, "SELECT size FROM attestry.log"))[0]?.[0] === String(before));
   await standby.cutOff();
   step("the standby receives nothing any more; the third notary is stopped");
-  promise("four more records are notarised", (await notarize(scene, one, late)) === 0);
+  promise("four more records are notarized", (await notarize(scene, one, late)) === 0);
   const newest = await sizeOf(one);
   await until(async () => (await sizeOf(two)) === newest);
   await Promise.all([one.stop(), two.stop()]);
@@ -138,7 +138,7 @@ async function lagging(scene: Scene): Promise<void> {
   const back = await startOne(scene, "two");
   const verified = await run(["verify", ...early, ...late, ...placeOf(scene, back)], { home: scene.folder });
   promise("every record verifies", verified.code === 0, verified.stdout + verified.stderr);
-  promise("records are notarised again", (await notarize(scene, back, writeRecords(scene, "again", 1))) === 0);
+  promise("records are notarized again", (await notarize(scene, back, writeRecords(scene, "again", 1))) === 0);
 }
 
 async function synchronous(scene: Scene): Promise<void> {
@@ -151,7 +151,7 @@ async function synchronous(scene: Scene): Promise<void> {
   const [two, three] = [await startOne(scene, "two"), await startOne(scene, "three")];
   const files = writeRecords(scene, "record", 2);
   const [first = "", second = ""] = files;
-  promise("a record is notarised", (await notarize(scene, one, [first])) === 0);
+  promise("a record is notarized", (await notarize(scene, one, [first])) === 0);
 
   await standby.kill();
   step("the synchronous standby goes away");
@@ -177,7 +177,7 @@ async function synchronous(scene: Scene): Promise<void> {
   const isReady = async (): Promise<boolean> => (await fetch(`${one.url}/readyz`)).status === 200;
   await until(isReady);
   promise(
-    "the second record is notarised, and /readyz says that all is well",
+    "the second record is notarized, and /readyz says that all is well",
     (await notarize(scene, one, [second])) === 0,
   );
   await Promise.all([one, two, three].map((notary) => notary.stop()));

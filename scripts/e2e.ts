@@ -1,4 +1,4 @@
-// The first quarter of an hour of a new user, on a real installation: clone, install, start a notary, notarise files,
+// The first quarter of an hour of a new user, on a real installation: clone, install, start a notary, notarize files,
 // verify them with and without the network, detect a forgery. Every step is a command from the README or the help text.
 import assert from "node:assert/strict";
 import { type ChildProcess, execFileSync, spawn } from "node:child_process";
@@ -160,12 +160,12 @@ try {
     "the refreshed proof carries no anchor",
   );
 
-  writeFileSync(join(work, "unknown.pdf"), "never notarised");
+  writeFileSync(join(work, "unknown.pdf"), "never notarized");
   expectVerdict(
     verify(join(work, "unknown.pdf"), "--server", server),
     "not_found",
     1,
-    "a file that was never notarised",
+    "a file that was never notarized",
   );
   expectVerdict(
     verify(join(deeds, "deed-2.pdf"), "--proof", `${first}.proof`, "--offline"),

@@ -1,4 +1,4 @@
-/** Issuers that a test enrols at a running notary, each with a name and a key of its own. */
+/** Issuers that a test enrolls at a running notary, each with a name and a key of its own. */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { encodeUtf8, leafHash, parseProofFile, type Relation, sha256, signStatement } from "@attestry/core";

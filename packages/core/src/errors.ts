@@ -174,7 +174,7 @@ export const errorCatalogue: Readonly<Record<ErrorCode, CodeFacts>> = {
     "The transaction is not valid, or does not store this root hash for that origin and size.",
   ),
   VERIFY_ANCHOR_ENDORSEMENTS: failed(
-    "The transaction's result is not signed by more than half of the channel's organisations.",
+    "The transaction's result is not signed by more than half of the channel's organizations.",
   ),
   VERIFY_ANCHOR_SIGNATURE: failed("A signature of the anchor is not valid."),
   VERIFY_ANCHOR_NOTARY: failed("The ledger's notary has not signed the anchor's transaction."),
@@ -203,7 +203,7 @@ export const errorCatalogue: Readonly<Record<ErrorCode, CodeFacts>> = {
     403,
     "This issuer is not enrolled at the notary. Ask an administrator: attestry issuer add.",
   ),
-  POLICY_ISSUER_REVOKED: usage(403, "This issuer's enrolment was revoked; it can no longer register statements."),
+  POLICY_ISSUER_REVOKED: usage(403, "This issuer's enrollment was revoked; it can no longer register statements."),
   POLICY_CLAIMS: usage(422, "A claim of the statement is outside what the notary accepts."),
   POLICY_TOO_LARGE: usage(413, "The request or entry is larger than the notary accepts."),
   POLICY_UNAUTHORISED: usage(401, "This needs a token, a certificate or a sign-in that the notary knows."),

@@ -40,7 +40,7 @@ test("a trust file says whom to believe", () => {
   assert.equal(trust.acceptEnrolled, false);
 });
 
-test("a trust file that names no issuers leaves enrolment to the log; one with an empty list accepts none", () => {
+test("a trust file that names no issuers leaves enrollment to the log; one with an empty list accepts none", () => {
   const { issuers, ...others } = file;
   assert.equal(parseTrustFile(JSON.stringify(others)).acceptEnrolled, true);
   assert.equal(parseTrustFile(JSON.stringify({ ...others, issuers: [] })).acceptEnrolled, false);

@@ -49,7 +49,7 @@ export interface Trust extends WitnessRule {
   readonly issuerRoots: readonly Uint8Array[];
   /**
    * Whether an issuer that is not named above is accepted because the log enrolled it. True only when the trust file names
-   * no issuers and no roots, and so leaves enrolment to the log.
+   * no issuers and no roots, and so leaves enrollment to the log.
    */
   readonly acceptEnrolled: boolean;
   /** Issuers, by `iss`, whose statements may supersede and revoke those of others. */

@@ -50,7 +50,7 @@ export interface ChannelOptions {
   readonly channel: string;
   readonly members: readonly TestMember[];
   readonly consensus: Consensus;
-  /** How many organisations run an orderer; the others only endorse. Default: all. */
+  /** How many organizations run an orderer; the others only endorse. Default: all. */
   readonly orderers?: number;
 }
 

@@ -5,7 +5,7 @@
 import type { AnchorPlace, AnchorTarget } from "./ledger.ts";
 
 /**
- * `submitted`: sent to the ledger, or about to be. `included`: on the ledger, but a reorganisation could still remove
+ * `submitted`: sent to the ledger, or about to be. `included`: on the ledger, but a reorganization could still remove
  * it. `final`: permanent, with its `proof`. `lost`: it can never be anchored; `problem` says why.
  */
 export type AnchorState = "submitted" | "included" | "final" | "lost";

@@ -18,7 +18,7 @@ export interface AnchorPlace {
 }
 
 /**
- * `absent`: not on the ledger, according to the node. `included`: on it, but a reorganisation could still remove it.
+ * `absent`: not on the ledger, according to the node. `included`: on it, but a reorganization could still remove it.
  * `final`: permanent, by the ledger's own rule.
  */
 export type AnchorPosition =

@@ -13,7 +13,7 @@ export interface LedgerFixture {
   readonly signForLedger: Signer;
   /** A ledger of the same driver whose node does not exist. */
   readonly unreachable: Ledger;
-  /** On a ledger without reorganisations, what is included is final. */
+  /** On a ledger without reorganizations, what is included is final. */
   readonly isFinalAtOnce?: boolean | undefined;
   /** Default true. */
   readonly hasBlocks?: boolean | undefined;

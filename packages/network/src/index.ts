@@ -1,4 +1,4 @@
-/** `@attestry/network`: ledger networks of several organisations, from a plan to running nodes. */
+/** `@attestry/network`: ledger networks of several organizations, from a plan to running nodes. */
 export { type WrittenFiles, writeFiles } from "./files.ts";
 export { checkEmpty } from "./folder.ts";
 export {

@@ -33,7 +33,7 @@ export interface Plan {
   readonly kind: NetworkKindName;
   readonly settings: Settings;
   readonly members: readonly Member[];
-  /** The organisations that the members may vote in. Undefined: any. */
+  /** The organizations that the members may vote in. Undefined: any. */
   readonly mayJoin?: readonly string[];
 }
 

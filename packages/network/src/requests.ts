@@ -1,5 +1,5 @@
 /**
- * The files that go from one organisation to another: invitations, requests, and ballots with the signatures so far. A request
+ * The files that go from one organization to another: invitations, requests, and ballots with the signatures so far. A request
  * is signed by its member and says when it was made, so that nobody else changes a member's nodes, and no old request comes back.
  */
 import { existsSync } from "node:fs";

@@ -10,7 +10,7 @@ import type { Scene } from "./scene.ts";
 import type { Toolset } from "./tools.ts";
 import { awaitCosignatures, startTheirWitness } from "./witnesses.ts";
 
-/** Each enrolment is an entry itself: the notary records what administrators do. */
+/** Each enrollment is an entry itself: the notary records what administrators do. */
 const enrolments = 3;
 const firstSize = enrolments + 300;
 

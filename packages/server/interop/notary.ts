@@ -34,7 +34,7 @@ export interface Issuer {
   readonly publicKey: string;
 }
 
-/** Makes a key of that algorithm and has the administrator enrol it. */
+/** Makes a key of that algorithm and has the administrator enroll it. */
 export async function enrolIssuer(work: string, algorithm: string, data: string, url: string): Promise<Issuer> {
   const privateKey = join(work, `${algorithm}.pem`);
   printed(await run([attestry, "key", "new", "--algorithm", algorithm, "--no-passphrase", "--out", privateKey]));
@@ -47,7 +47,7 @@ export async function enrolIssuer(work: string, algorithm: string, data: string,
   return { folder, privateKey, publicKey };
 }
 
-/** Adds so many new files to the issuer's and has them notarised. */
+/** Adds so many new files to the issuer's and has them notarized. */
 export async function notarize(issuer: Issuer, count: number, data: string, url: string): Promise<void> {
   for (let i = 0; i < count; i++) {
     const name = crypto.randomUUID();

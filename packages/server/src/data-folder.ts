@@ -99,7 +99,7 @@ export function checkNoWitness({ folder, keys, witness }: DataFolder): void {
   throw new AttestryError("USAGE", `${folder} is a witness's data folder. Give the notary its own: --data DIR.`);
 }
 
-/** Recognised by its log, or by the log's key where the log is in a database. */
+/** Recognized by its log, or by the log's key where the log is in a database. */
 function hasNotary({ folder, keys }: Pick<DataFolder, "folder" | "keys">): boolean {
   return existsSync(databasePath(folder)) || existsSync(join(keys, "log-es256.pem"));
 }

@@ -78,7 +78,7 @@ export const defaultRateLimits: NonNullable<AppOptions["rateLimits"]> = {
 };
 
 /**
- * Starts a notary. On a loopback address it enrols the local user's key (DIR/keys/issuer.pem, created if missing), and
+ * Starts a notary. On a loopback address it enrolls the local user's key (DIR/keys/issuer.pem, created if missing), and
  * limits no client's rate, unless configured to, or a proxy in front names the clients.
  * @throws as `createNotary`; USAGE_PASSPHRASE for unencrypted keys on an address that others can reach; USAGE when the
  *   address cannot be listened on
@@ -122,7 +122,7 @@ export async function startServer(options: ServerOptions): Promise<RunningServer
     logger,
   }).catch((error: unknown) => {
     if (!isAttestryError(error) || error.code !== "USAGE") throw error;
-    noRegisters = error.message; // it notarises as before
+    noRegisters = error.message; // it notarizes as before
     logger.error({ err: error }, "the notary keeps no registers");
     return undefined;
   });

@@ -62,7 +62,7 @@ function* nextLines(result: RestoreResult, { data, database }: RestoreOptions): 
   if (successor !== undefined) {
     yield `The successor ${successor.origin} names its predecessor in entry ${successor.index}.`;
     yield `  1. Start it: ${start}`;
-    yield `  2. Enrol it with witnesses and ledgers: ${successor.verifierKeys[0]}`;
+    yield `  2. Enroll it with witnesses and ledgers: ${successor.verifierKeys[0]}`;
     yield `  3. Publish ${successor.announcement} and its proof.`;
     yield "  4. Ask clients to run: attestry resubmit FOLDER";
   } else if (registers) {

@@ -158,7 +158,7 @@ async function clipRedacted(
   if (kept.length === 0)
     throw new AttestryError(
       "USAGE",
-      `No channel would be original. Notarise the redacted file by itself: attestry notarize ${redacted}`,
+      `No channel would be original. Notarize the redacted file by itself: attestry notarize ${redacted}`,
     );
   const { recording: chosen } = chooseSegments(all, { ...choice, channels: kept });
   const server = serverUrl(options.server);
@@ -215,7 +215,7 @@ function apartOf(
   const isApart = segmentsOf(recording).some(({ channel }) => channel !== undefined);
   if (header === undefined || !isApart || startOf(recording).unit === "bytes") {
     const why = `The tracks of ${path} were not signed apart (attestry record --channels), so none is original beside a changed one.`;
-    throw new AttestryError("USAGE", `${why} Notarise the redacted file by itself: attestry notarize ${redacted}`);
+    throw new AttestryError("USAGE", `${why} Notarize the redacted file by itself: attestry notarize ${redacted}`);
   }
   if ([from, to, ...without.flat()].some((position) => position?.unit === "bytes"))
     throw new AttestryError("USAGE", "With --redacted, positions are times like 10s or 1:30.");

@@ -34,7 +34,7 @@ const serverOption = ["--server <url>", "the notary (default: $ATTESTRY_SERVER o
 
 export function configure(command: Command): void {
   command.description(
-    "Lets recorders in, and shows how each is. An administrator makes a code; on the device the code enrols a key that is made there " +
+    "Lets recorders in, and shows how each is. An administrator makes a code; on the device the code enrolls a key that is made there " +
       "and never leaves it. The device's name is public.",
   );
   command.addHelpText(
@@ -42,8 +42,8 @@ export function configure(command: Command): void {
     examples(
       ["attestry devices add cam-7", "makes a code for one device, good for a day"],
       [
-        "attestry devices enrol CODE --server https://notary.example.gov",
-        "on the device: makes its key, and enrols it",
+        "attestry devices enroll CODE --server https://notary.example.gov",
+        "on the device: makes its key, and enrolls it",
       ],
       ["attestry devices", "when each was last seen, what waits there, its disk and its clock"],
       ["attestry devices revoke cam-7", "it can register and store nothing from now on; what it registered stays good"],
@@ -55,7 +55,7 @@ export function configure(command: Command): void {
   );
   const list = common(command.command("list", { isDefault: true }).description("Lists the devices, and how each is."));
   action<Options>(list, ({ output }, options) => listDevices(options, output));
-  const add = common(command.command("add").description("Makes a code that enrols one device."));
+  const add = common(command.command("add").description("Makes a code that enrolls one device."));
   add.argument("<name>", "the device's name: public, so no personal data");
   action<Options>(add, ({ output }, options, name) => addDevice(options, name as string, output));
   const revoke = common(command.command("revoke").description("Takes a device's key and token back."));
@@ -63,14 +63,17 @@ export function configure(command: Command): void {
   revoke.option("--reason <text>", "shown to whoever verifies its recordings", "the device was taken back");
   revoke.option(...sinceOption);
   action<Options>(revoke, ({ output }, options, name) => revokeDevice(options, name as string, output));
-  const enrol = command.command("enrol").description("On the device: makes its key, and enrols it with the code.");
-  enrol
+  const enroll = command
+    .command("enroll")
+    .alias("enrol")
+    .description("On the device: makes its key, and enrolls it with the code.");
+  enroll
     .argument("<code>", "what attestry devices add shows")
     .option(...serverOption)
     .option("--data <dir>", "data folder for the key (default: $ATTESTRY_DATA or ~/.attestry)")
     .option("--passphrase-file <file>", "encrypt the key (or set ATTESTRY_PASSPHRASE); attestry record needs it too")
     .option("--json", "print one JSON object");
-  action<Options>(enrol, ({ output }, options, code) => enrolDevice(options, code as string, output));
+  action<Options>(enroll, ({ output }, options, code) => enrolDevice(options, code as string, output));
 }
 
 function common(command: Command): Command {
@@ -95,7 +98,7 @@ async function addDevice(options: Options, name: string, output: Output): Promis
   const made = await createDeviceClient(place).invite(name).catch(refusedValue("devices add"));
   output.value(made);
   output.line(`On ${plain(name)}, until ${plain(toMinute(made.expiresAt))}, type:\n`);
-  output.line(`  attestry devices enrol ${quoted(plain(made.code))} --server ${quoted(place.url)}\n`);
+  output.line(`  attestry devices enroll ${quoted(plain(made.code))} --server ${quoted(place.url)}\n`);
   output.line("The code works once.");
   return 0;
 }
@@ -104,7 +107,7 @@ async function enrolDevice(options: Options, code: string, output: Output): Prom
   const [url, data] = [serverUrl(options.server), dataFolder(options.data)];
   const tokenPath = deviceTokenPath(data);
   if (existsSync(tokenPath)) {
-    const message = `This device was enrolled before: ${tokenPath}. To enrol it anew, remove that file and ${issuerKeyPath(data)}.`;
+    const message = `This device was enrolled before: ${tokenPath}. To enroll it anew, remove that file and ${issuerKeyPath(data)}.`;
     throw new AttestryError("CONFLICT_EXISTS", message, { data: { path: tokenPath } });
   }
   const { status } = await contactNotary(url, data);

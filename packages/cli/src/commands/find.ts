@@ -50,7 +50,7 @@ export function configure(command: Command): void {
     .addHelpText(
       "after",
       `${examples(
-        ["attestry find deed.pdf", "has this content been notarised, by whom, and when?"],
+        ["attestry find deed.pdf", "has this content been notarized, by whom, and when?"],
         ["attestry find deed.pdf --save deed.pdf.proof", "get a lost proof again"],
         [
           "attestry find --issuer https://clerk.example.gov --from 2026-11-01 --to 2026-11-30",

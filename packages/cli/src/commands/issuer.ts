@@ -37,15 +37,15 @@ export function configure(command: Command): void {
     examples(
       [
         "attestry issuer add --key clerk.pem --name https://clerk.example.gov",
-        "enrols a key (its file, or its text from key list)",
+        "enrolls a key (its file, or its text from key list)",
       ],
-      ["attestry issuer add --root agency-ca.pem", "enrols everybody with a certificate under that root"],
+      ["attestry issuer add --root agency-ca.pem", "enrolls everybody with a certificate under that root"],
       ["attestry issuer list", "shows all issuers, including revoked ones"],
-      ["attestry issuer revoke ID --reason 'left the agency'", "ends an enrolment; registered statements remain"],
+      ["attestry issuer revoke ID --reason 'left the agency'", "ends an enrollment; registered statements remain"],
     ),
   );
   const add = common(
-    command.command("add").description("Enrols a key, or everybody with a certificate under a root."),
+    command.command("add").description("Enrolls a key, or everybody with a certificate under a root."),
     true,
   );
   add.option("--key <key>", "the public key: a PEM file, or its text from `attestry key list`");
@@ -56,7 +56,7 @@ export function configure(command: Command): void {
     common(command.command("list").description("Lists the enrolled issuers."), false),
     ({ output }, options) => listIssuers(options, output),
   );
-  const revoke = common(command.command("revoke").description("Ends an enrolment."), true);
+  const revoke = common(command.command("revoke").description("Ends an enrollment."), true);
   revoke.argument("<id>", "the id from `attestry issuer list`, or the key's thumbprint");
   revoke.requiredOption("--reason <text>", "why");
   revoke.option(...sinceOption);
@@ -71,7 +71,7 @@ function common(command: Command, withToken: boolean): Command {
 
 async function addIssuer(options: Options, output: Output): Promise<ExitCode> {
   if ((options.key === undefined) === (options.root === undefined)) {
-    throw new AttestryError("USAGE", "Specify what to enrol: either --key or --root.");
+    throw new AttestryError("USAGE", "Specify what to enroll: either --key or --root.");
   }
   const { key, root, name } = options;
   checkText("--name", name);

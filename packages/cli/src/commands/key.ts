@@ -44,7 +44,7 @@ export function configure(command: Command): void {
       ["attestry key new", "creates your key for notarize; asks for a passphrase"],
       ["attestry key new --no-passphrase --out device.pem", "a key for a machine that starts without a user"],
       ["attestry key import old-key.pem", "imports a key, e.g. from openssl"],
-      ["attestry key list", "the keys in the data folder, each with the command to enrol it"],
+      ["attestry key list", "the keys in the data folder, each with the command to enroll it"],
       ["attestry key replace log --data /srv/notary", "gives a stopped notary's log new keys"],
     ),
   );
@@ -173,5 +173,5 @@ function printKey(key: PublicKey, output: Output): void {
   output.line(`  algorithm   ${key.algorithm}`);
   if (key.algorithm === "ML-DSA-44") return;
   output.line(`  thumbprint  ${thumbprintUri(keyThumbprint(key))}`);
-  output.line(`  to enrol    attestry issuer add --key ${encodeBase64Url(encodeCoseKey(key))}`);
+  output.line(`  to enroll   attestry issuer add --key ${encodeBase64Url(encodeCoseKey(key))}`);
 }

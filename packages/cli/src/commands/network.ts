@@ -1,4 +1,4 @@
-/** `attestry network`: a ledger network of several organisations. */
+/** `attestry network`: a ledger network of several organizations. */
 import { join, resolve } from "node:path";
 import type { NodeStatus } from "@attestry/network";
 import type { Command } from "commander";

@@ -57,7 +57,7 @@ export function configure(command: Command): void {
         "vault, encrypted.\n\n" +
         "Folders are searched recursively; symbolic links in them, proof files, .git, and temporary files of systems and office programs " +
         "are skipped. So are files that already have a proof. A file that changed since its proof, " +
-        "or whose proof differs from your options, is reported and not notarised: --force notarises it again and " +
+        "or whose proof differs from your options, is reported and not notarized: --force notarizes it again and " +
         "keeps the earlier proof as FILE.proof.1, FILE.proof.2, …",
     )
     .argument("[path...]", 'files, folders, quoted globs, or "-" for standard input')
@@ -70,13 +70,13 @@ export function configure(command: Command): void {
       tidyText,
     )
     .option(...excludeOption)
-    .option("--list <file>", 'notarise the files of this table (CSV), with its columns "file" and "record"')
+    .option("--list <file>", 'notarize the files of this table (CSV), with its columns "file" and "record"')
     .option("--columns <file,record>", "the names of those two columns, if the table has others")
     .option("--encoding <name>", "code page of a table that is not in Unicode, such as windows-1250")
     .option("--type <media-type>", "media type of the file (default: by its extension)")
     .option("--supersedes <proof>", "declare that this file replaces the one of an earlier proof")
     .option("--reason <text>", "the reason, shown to everybody who verifies the earlier one")
-    .option("--force", "notarise again files that have a proof, even if they changed")
+    .option("--force", "notarize again files that have a proof, even if they changed")
     .option("--store", "also store the files in the notary's vault; resumes interrupted uploads")
     .option("--record-class <name>", "record class, which sets the retention in the vault (attestry vault classes)")
     .option("--purpose <text>", "purpose for the custody record (default: storing)")
@@ -141,7 +141,7 @@ async function notarize(context: Context, options: Options, paths: readonly stri
   const what = whatToState(options, connection, relation);
   if (paths[0] === standardInput) return fromStandardInput(context, options, what);
 
-  const progress = createProgress(options.store ? "Storing" : "Notarising", !output.json);
+  const progress = createProgress(options.store ? "Storing" : "Notarizing", !output.json);
   const summary = createRunSummary(output, progress, () => ({ server, origin }));
   async function* walk(events: WalkEvents): AsyncGenerator<FoundFile> {
     yield* listed ?? walkFiles(paths, events, options.out, options.exclude);
@@ -165,7 +165,7 @@ function checkUse(options: Options, paths: readonly string[], json: boolean): vo
     throw new AttestryError("USAGE", message);
   };
   if (options.list === undefined) {
-    if (paths.length === 0) usage("Name the files or folders to notarise, or a table of them with --list.");
+    if (paths.length === 0) usage("Name the files or folders to notarize, or a table of them with --list.");
     if ((options.columns ?? options.encoding) !== undefined) usage("--columns and --encoding require --list.");
   } else if ((paths[0] ?? options.subject ?? options.exclude) !== undefined)
     usage("--list names the files and their record numbers, so it excludes paths, --subject and --exclude.");

@@ -133,7 +133,7 @@ async function refreshOne(path: string, notary: NotaryClient, options: Options):
   const report = await verify({ proof: bytes, trust: trustIn([before], options).trust });
   const indexes = placesOf(before, report);
   if (indexes.length === 0)
-    throw new AttestryError("NOT_FOUND", `${path} has no receipt, so its entry is unknown. Notarise the file again.`);
+    throw new AttestryError("NOT_FOUND", `${path} has no receipt, so its entry is unknown. Notarize the file again.`);
   const fetched = await askFor(notary, before, indexes);
   if (fetched === undefined)
     throw new AttestryError(

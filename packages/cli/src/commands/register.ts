@@ -151,7 +151,7 @@ function addApplications(command: Command): void {
     "ends these entries, by the ids that show names; ENTRY@RECORD: only on that part of a split",
   );
   apply.option("--set <name=value...>", "sets particulars; they are kept encrypted");
-  apply.option("--parcel <number:area...>", "the land of a new record, with its square metres");
+  apply.option("--parcel <number:area...>", "the land of a new record, with its square meters");
   apply.option("--into <record=parcels...>", "opens these when it is split or merged: 4711a=P1:400,P2:60");
   apply.option("--with <record...>", "merges these with it");
   apply.option("--holds <record=key...>", "who holds one of --into (default: who holds it now)");

@@ -43,7 +43,7 @@ export function configure(command: Command): void {
       ["attestry token link", "a link that signs you in to the portal: valid once, for ten minutes"],
     ),
   );
-  const add = common(command.command("add").description("Creates a token, or enrols a client certificate."));
+  const add = common(command.command("add").description("Creates a token, or enrolls a client certificate."));
   add.argument("<name>", "its owner: a person, a device, a program");
   add.requiredOption("--role <role...>", roles.join(", "));
   add.option("--days <n>", "its lifetime", "365");

@@ -50,7 +50,7 @@ export function configure(command: Command): void {
     .addOption(
       new Option("--policy <file>", "take witnesses and quorum from this C2SP policy file").conflicts("quorum"),
     )
-    .option("--issuers", "trust only the keys that are enrolled now (default: whomever the notary enrols)")
+    .option("--issuers", "trust only the keys that are enrolled now (default: whomever the notary enrolls)")
     .option("--issuer-root <file...>", "trust issuers with a certificate under this root")
     .option("--revoker <issuer...>", "this issuer may revoke the records of others, as a court does")
     .option("--ledger-file <file...>", "trust the ledger that this JSON file describes")
@@ -142,7 +142,7 @@ function summaryOf(trust: Trust): Record<string, readonly string[]> {
     logs: trust.logs.map(describeLog),
     witnesses: [...new Set(trust.witnesses.map(({ name }) => name))],
     quorum: [describeGroup(groupOf(trust))],
-    issuers: trust.acceptEnrolled ? ["everybody whom the log enrols"] : trust.issuers.map(({ issuer }) => issuer),
+    issuers: trust.acceptEnrolled ? ["everybody whom the log enrolls"] : trust.issuers.map(({ issuer }) => issuer),
     issuerRoots: subjects(trust.issuerRoots),
     revokers: trust.revokers,
     ledgers: ledgers(trust.ledgers),

@@ -53,7 +53,7 @@ const portal = fileURLToPath(new URL("../../../portal/dist/", import.meta.url));
 export function configure(command: Command): void {
   command.description(
     "Starts a notary on this machine, over a data folder that is created at the first start. Ctrl-C stops it; starting it again " +
-      "continues. On a loopback address your own key is enrolled automatically; elsewhere enrol issuers with attestry issuer add.",
+      "continues. On a loopback address your own key is enrolled automatically; elsewhere enroll issuers with attestry issuer add.",
   );
   addAnchoringOptions(addServingOptions(command, "8080"))
     .option(
@@ -64,7 +64,7 @@ export function configure(command: Command): void {
     .option("--witness <vkey=url...>", "request this witness's cosignatures; repeat it for each of its keys")
     .option("--quorum <n>", "how many witnesses must cosign a checkpoint (default: more than half)")
     .option("--witness-policy <file>", "C2SP policy file with the witnesses, their addresses and groups")
-    .option("--client-ca <file>", "PEM authorities of accepted client certificates (enrol each: attestry token add)")
+    .option("--client-ca <file>", "PEM authorities of accepted client certificates (enroll each: attestry token add)")
     .option("--security-log <file>", "sign-ins and refusals; - is standard error (default: DIR/security.log)")
     .option("--audit-every <hours>", "audit everything that is stored at this interval; off: only on request", "24")
     .option(
@@ -235,7 +235,7 @@ function welcome(
     trouble !== undefined
       ? ""
       : `
-Notarise something, in another terminal:
+Notarize something, in another terminal:
   echo "my first record" > record.txt
   ${attestry} notarize record.txt${server}${folder}
   ${attestry} verify record.txt${server}${folder}

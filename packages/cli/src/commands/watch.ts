@@ -1,4 +1,4 @@
-/** `attestry watch`: notarises new files in a folder. */
+/** `attestry watch`: notarizes new files in a folder. */
 import { statSync } from "node:fs";
 import { AttestryError } from "@attestry/core";
 import { checkClock } from "@attestry/core/client";
@@ -28,9 +28,9 @@ interface Options extends IdentityOptions {
 export function configure(command: Command): void {
   command
     .description(
-      "Notarises new files in a folder, each once, across restarts. A file is notarised when nothing has written to it for " +
+      "Notarizes new files in a folder, each once, across restarts. A file is notarized when nothing has written to it for " +
         "a while. If the notary cannot be reached, the command keeps trying. Ctrl-C stops after the current batch.\n\n" +
-        "Files whose names begin with a dot are ignored. A changed file is notarised again, and its earlier " +
+        "Files whose names begin with a dot are ignored. A changed file is notarized again, and its earlier " +
         "proof is kept as FILE.proof.1, FILE.proof.2, …",
     )
     .argument("<folder>", "the folder, including its subfolders")
@@ -38,7 +38,7 @@ export function configure(command: Command): void {
     .option("--data <dir>", "data folder with your key (default: $ATTESTRY_DATA or ~/.attestry)")
     .option("--out <dir>", "write the proofs into this folder instead, laid out like the files")
     .option(...excludeOption)
-    .option("--settle <seconds>", "how long a file must be unchanged before it is notarised", "2")
+    .option("--settle <seconds>", "how long a file must be unchanged before it is notarized", "2")
     .option("--once", "stop when every present file has its proof")
     .option("--json", "print one JSON object per file, each on its own line");
   addIdentityOptions(command).addHelpText(

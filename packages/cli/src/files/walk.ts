@@ -175,7 +175,7 @@ async function* walkFolder(root: string, below: string, events: Search): AsyncGe
 }
 
 function sharedFixture(path: string): AttestryError {
-  const message = `${path} has the same name, and folder name, as another file, so both proofs would get the same path. Notarise it separately, with another --out.`;
+  const message = `${path} has the same name, and folder name, as another file, so both proofs would get the same path. Notarize it separately, with another --out.`;
   return new AttestryError("USAGE_FILE", message, { data: { path } });
 }
 

@@ -107,7 +107,7 @@ async function replaceCustody({ output }: Context, options: Options): Promise<Ex
   output.value({ replaced });
   output.line(`Deleted the key ${replaced}`);
   output.line("Start the notary: it creates the next one, and registers the replacement. Then back up its keys.");
-  output.line("If the key was stolen, end its enrolment too: attestry issuer list, attestry issuer revoke.");
+  output.line("If the key was stolen, end its enrollment too: attestry issuer list, attestry issuer revoke.");
   return 0;
 }
 

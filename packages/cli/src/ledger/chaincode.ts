@@ -1,4 +1,4 @@
-/** `attestry ledger chaincode`: what an organisation installs on its peers of a Hyperledger Fabric channel. */
+/** `attestry ledger chaincode`: what an organization installs on its peers of a Hyperledger Fabric channel. */
 import { AttestryError } from "@attestry/core";
 import type { Command } from "commander";
 import { action, type Context, type ExitCode } from "../command.ts";
@@ -14,7 +14,7 @@ export function addChaincode(ledger: Command): void {
     .command("chaincode")
     .summary("Writes the chaincode that stores anchors on a Hyperledger Fabric channel.")
     .description(
-      "Writes the chaincode that stores anchors on a Hyperledger Fabric channel: a package for your organisation's peers, and the " +
+      "Writes the chaincode that stores anchors on a Hyperledger Fabric channel: a package for your organization's peers, and the " +
         "program that runs beside them. More in docs/fabric.md.",
     )
     .argument("<dir>", "folder for both")
@@ -37,7 +37,7 @@ async function write({ output }: Context, { address }: Options, dir: string): Pr
   output.line(`2. Beside them:             cd ${quoted(plain(written.program))} && npm ci`);
   output.line(`                            npm start -- --chaincode-address ${address} --chaincode-id ${written.id}`);
   output.line(
-    `3. For your organisation:   peer lifecycle chaincode approveformyorg … --name attestry-anchors --package-id ${written.id}`,
+    `3. For your organization:   peer lifecycle chaincode approveformyorg … --name attestry-anchors --package-id ${written.id}`,
   );
   return 0;
 }

@@ -19,7 +19,7 @@ interface JoinOptions extends FileOptions {
 }
 
 export function addMembership(command: Command): void {
-  const invite = onFolder(command, "invite", "Writes the file that lets another organisation join.").option(
+  const invite = onFolder(command, "invite", "Writes the file that lets another organization join.").option(
     "--out <file>",
     "where to write it (default: invitation.json in the network's folder)",
   );
@@ -33,7 +33,7 @@ export function addMembership(command: Command): void {
     )
     .argument("<invitation>", "the file that a member gave you")
     .argument("<dir>", "a new folder")
-    .requiredOption("--member <name>", "your organisation")
+    .requiredOption("--member <name>", "your organization")
     .option("--nodes <n>", "your nodes", "1")
     .option("--region <name>", "where they are (default: on this machine)")
     .option("--host <names>", "where the others reach each of them, with commas; not for trials on one machine")
@@ -53,7 +53,7 @@ export function addMembership(command: Command): void {
     replaceNode(context, options, dir as string, node as string),
   );
   const renew = onFolder(command, "renew", "Issues your certificates anew, and makes a request for the members.")
-    .argument("<member>", "your organisation")
+    .argument("<member>", "your organization")
     .option("--out <file>", "where to write the request (default: request.json in the network's folder)");
   action<FileOptions>(renew, (context, options, dir, member) =>
     renewMember(context, options, dir as string, member as string),

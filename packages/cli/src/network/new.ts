@@ -21,7 +21,7 @@ export function addNew(network: Command): void {
     )
     .argument("<dir>", "a new folder")
     .option("--kind <kind>", "ethereum (a trial with geth), quorum (Besu), fabric or corda")
-    .option("--members <names>", "whose keys are made here: your organisation; for a trial several, with commas")
+    .option("--members <names>", "whose keys are made here: your organization; for a trial several, with commas")
     .option("--nodes <n>", "nodes of each member (default: 1)")
     .option("--regions <names>", "where the nodes are, with commas: they are spread evenly (default: on this machine)")
     .option("--domain <name>", "for real machines: each node is reached at NODE.DOMAIN")
@@ -56,7 +56,7 @@ function planOptions({ kind = "", members = "", nodes = "1", regions, mayJoin, d
 
 const questions = [
   ["kind", "Which kind: ethereum (a trial), quorum (Besu), fabric or corda?", "quorum"],
-  ["members", "Which organisation is yours? For a trial, name several with commas.", ""],
+  ["members", "Which organization is yours? For a trial, name several with commas.", ""],
   ["nodes", "How many nodes has each?", "1"],
   ["regions", "In which regions, with commas?", "local"],
   ["mayJoin", "Who may be voted in later: anyone, nobody, or names with commas?", "anyone"],
@@ -93,7 +93,7 @@ async function newNetwork({ output }: Context, given: Options, dir: string): Pro
   else if (plan.members.length > 1) {
     output.note(
       "This is a trial: the keys of all these members are in this folder, so its holder can sign for them all. " +
-        "For real use, name only your own organisation in --members, and add each other one with attestry network invite.",
+        "For real use, name only your own organization in --members, and add each other one with attestry network invite.",
     );
   } else output.note(`Once it runs, add the other members: attestry network invite ${quoted(dir)}`);
   const runsElsewhere = plan.kind === "quorum" || plan.kind === "fabric" || options.domain !== undefined;

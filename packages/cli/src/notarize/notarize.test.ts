@@ -90,9 +90,9 @@ describe("notarize", { concurrency: 2 }, () => {
     assert.equal(code, 1);
     assert.match(
       stderr,
-      /✗ 7\.txt changed since its proof \(7\.txt\.proof\), and was not notarised again\. .*--force.*--supersedes.*\n$/,
+      /✗ 7\.txt changed since its proof \(7\.txt\.proof\), and was not notarized again\. .*--force.*--supersedes.*\n$/,
     );
-    assert.match(stdout, /\n1 file notarised at .*; 39 files had a proof already; 1 file changed since its proof\.\n$/);
+    assert.match(stdout, /\n1 file notarized at .*; 39 files had a proof already; 1 file changed since its proof\.\n$/);
     assert.deepEqual(readFileSync(join(at.home, "7.txt.proof")), earlier);
     const json = await runJson(["notarize", "7.txt", ...place], at);
     assert.deepEqual([json.code, json.values[0].status, json.values[0].error.code], [1, "changed", "VERIFY_DIGEST"]);
@@ -285,7 +285,7 @@ describe("notarize", { concurrency: 2 }, () => {
     const at = folder("many", Object.fromEntries(names.map((name) => [name, `many ${name}`])));
     const { code, stdout } = await run(["notarize", ".", "--out", join(home, "many-proofs"), ...place], at);
     assert.equal(code, 0);
-    assert.match(stdout, /\n {2}… and more like this\n1,000 files notarised at /);
+    assert.match(stdout, /\n {2}… and more like this\n1,000 files notarized at /);
     const verified = await run(
       ["verify", ".", "--proof", join(home, "many-proofs"), "--offline", "--data", notary.data],
       at,
@@ -293,7 +293,7 @@ describe("notarize", { concurrency: 2 }, () => {
     assert.deepEqual([verified.code, verified.stdout.split("\n").at(-2)], [0, "1,000 files: 1,000 verified."]);
   });
 
-  test("the error for a key that is not enrolled names the command that enrols it", async () => {
+  test("the error for a key that is not enrolled names the command that enrolls it", async () => {
     const at = folder("stranger", { "a.pdf": "stranger" });
     const server = ["--server", notary.url];
     const refused = await run(["notarize", "a.pdf", ...server], at);
@@ -301,7 +301,7 @@ describe("notarize", { concurrency: 2 }, () => {
     assert.match(refused.stderr, /Created a signing key: .*issuer\.pem \(not encrypted; mode 0600\)/);
     assert.match(
       refused.stderr,
-      /must enrol it; then run the same command again\. To enrol it: attestry issuer add [^.]*\n$/,
+      /must enroll it; then run the same command again\. To enroll it: attestry issuer add [^.]*\n$/,
     );
     assert.equal(refused.stderr.match(/run the same command again/gi)?.length, 1);
     const hint = /attestry issuer add --key ([\w-]+) --name (\S+)/.exec(refused.stderr);

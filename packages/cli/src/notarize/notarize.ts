@@ -1,5 +1,5 @@
 /**
- * Notarises files in a pipeline: hashed on all cores, signed, registered in batches, two at a time, and each proof
+ * Notarizes files in a pipeline: hashed on all cores, signed, registered in batches, two at a time, and each proof
  * written as soon as its batch is acknowledged. Stops only when continuing is useless, and then reports the files
  * without a proof.
  */

@@ -35,7 +35,7 @@ test("repeated lines are shortened, every file's error is shown, and the last li
   assert.equal(lines.length, 22);
   assert.equal(lines[0], "✓ f0 → f0.proof (entry 0)");
   assert.equal(lines[20], "  … and more like this");
-  assert.equal(lines[21], "50 files notarised at log.example/a (http://127.0.0.1:8080); 50 files without a proof.");
+  assert.equal(lines[21], "50 files notarized at log.example/a (http://127.0.0.1:8080); 50 files without a proof.");
   assert.equal(notes.length, 50);
   assert.match(notes[49] ?? "", /^✗ g49: A claim/);
   assert.equal(values.length, 100);
@@ -51,7 +51,7 @@ test("a run that was stopped says why once, and what to do", () => {
     "  … and more like this",
     "attestry: The notary cannot be reached. Run the same command again for the remaining files.",
   ]);
-  assert.deepEqual(lines, ["0 files notarised at log.example/a (http://127.0.0.1:8080); 500 files without a proof."]);
+  assert.deepEqual(lines, ["0 files notarized at log.example/a (http://127.0.0.1:8080); 500 files without a proof."]);
 });
 
 test("a retry is suggested only where it may help", () => {

@@ -99,8 +99,8 @@ function outcomeJson(file: string, outcome: Outcome): object {
 function closing(tally: Tally, where: string): string {
   const missing = tally.failed + tally.left;
   if (tally.notarized + tally.already + tally.changed + tally.differs + missing === 0)
-    return "There is no file to notarise.";
-  const parts = [`${files(tally.notarized)} notarised at ${where}`];
+    return "There is no file to notarize.";
+  const parts = [`${files(tally.notarized)} notarized at ${where}`];
   if (tally.already > 0) parts.push(`${files(tally.already)} had a proof already`);
   if (tally.changed > 0)
     parts.push(`${files(tally.changed)} changed since ${tally.changed === 1 ? "its proof" : "their proofs"}`);

@@ -8,7 +8,7 @@ import { enrolmentHint, type Identity } from "../settings/identity.ts";
 const patience = [0.25, 0.75, 2, 4] as const;
 const longestWait = 15;
 
-/** As `registerPatiently`; if the key is not enrolled, the error says how to enrol it. */
+/** As `registerPatiently`; if the key is not enrolled, the error says how to enroll it. */
 export async function registerAs(
   identity: Identity,
   notary: Pick<NotaryClient, "register">,
@@ -18,7 +18,7 @@ export async function registerAs(
   return results.map((result) => ("error" in result ? { error: explainRefusal(identity, result.error) } : result));
 }
 
-/** The error; if the key is not enrolled, with the command to enrol it. */
+/** The error; if the key is not enrolled, with the command to enroll it. */
 export function explainRefusal(identity: Identity, error: AttestryError): AttestryError {
   if (!isNotEnrolled(error)) return error;
   const { code, message } = error;

@@ -44,17 +44,17 @@ export function refusal(
   const path = quoted(file.path);
   if (standing === "changed" && resolve(dirname(proofPath)) !== resolve(dirname(file.path))) {
     const why = "it changed since, or the proof belongs to a file of the same name in another folder";
-    const next = "If it changed, notarise it alone with --force; otherwise use another --out for its folder";
-    const message = `${proofPath} is a proof of other content than ${file.path}, which was not notarised: ${why}. ${next}.`;
+    const next = "If it changed, notarize it alone with --force; otherwise use another --out for its folder";
+    const message = `${proofPath} is a proof of other content than ${file.path}, which was not notarized: ${why}. ${next}.`;
     return new AttestryError("VERIFY_DIGEST", message, { data });
   }
   if (standing === "changed") {
-    const message = `${file.path} changed since its proof (${proofPath}), and was not notarised again. If the change is intended: attestry notarize ${path} --force, or --supersedes ${quoted(proofPath)} --reason WHY.`;
+    const message = `${file.path} changed since its proof (${proofPath}), and was not notarized again. If the change is intended: attestry notarize ${path} --force, or --supersedes ${quoted(proofPath)} --reason WHY.`;
     return new AttestryError("VERIFY_DIGEST", message, { data });
   }
   const statement = statementAt(proofPath);
   const said = statement === undefined ? [] : differences(statement, wanted);
-  const message = `${file.path} already has a proof, with ${said.join(" and ")}. Add --force to notarise it again with your options; the earlier proof is kept.`;
+  const message = `${file.path} already has a proof, with ${said.join(" and ")}. Add --force to notarize it again with your options; the earlier proof is kept.`;
   return new AttestryError("CONFLICT_EXISTS", message, { data });
 }
 

@@ -102,7 +102,7 @@ describe("the vault from the command line", { concurrency: 1 }, () => {
   });
 
   test("stored content is not sent again; notarized files are stored under their first entry", async () => {
-    writeFileSync(join(home, "first.txt"), "notarised first");
+    writeFileSync(join(home, "first.txt"), "notarized first");
     const notarized = await runJson(["notarize", "first.txt", ...place], { home });
     const stored = await runJson(["notarize", "--store", "first.txt", ...place], { home });
     assert.deepEqual([stored.values[0].status, stored.values[0].index], ["notarized", notarized.values[0].index]);

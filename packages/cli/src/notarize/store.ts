@@ -1,5 +1,5 @@
 /**
- * Notarises files and stores them in the notary's vault, reading each once: hashed while it is uploaded, then signed,
+ * Notarizes files and stores them in the notary's vault, reading each once: hashed while it is uploaded, then signed,
  * committed, and its proof written. An upload resumes after a lost connection, and after a restart of either side (by
  * its id in the journal).
  */
@@ -168,7 +168,7 @@ async function upload(storing: Storing, known: JournalEntry | undefined): Promis
     const path = file.path;
     if (begun === undefined)
       throw new AttestryError("VERIFY_DIGEST", "The notary received other content than was sent.");
-    const message = `${path} changed since its upload started. The upload is cancelled; run the command again.`;
+    const message = `${path} changed since its upload started. The upload is canceled; run the command again.`;
     throw new AttestryError("CONFLICT_FILE_CHANGED", message, { data: { path } });
   } catch (error) {
     const isOver = !isAttestryError(error) || !mayPass(error);

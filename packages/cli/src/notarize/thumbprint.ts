@@ -20,7 +20,7 @@ export interface Stating {
   readonly after?: QuotedCheckpoint;
 }
 
-/** The claims besides the hash, and the files to notarise. */
+/** The claims besides the hash, and the files to notarize. */
 export interface StatementOptions {
   /** Folder for the proofs, with the same structure as the files; default: beside each file. */
   readonly out?: string;
@@ -28,9 +28,9 @@ export interface StatementOptions {
   readonly subject?: string;
   readonly contentType?: string;
   readonly relation?: Relation;
-  /** Also notarise files that have a proof; the earlier proof is kept. */
+  /** Also notarize files that have a proof; the earlier proof is kept. */
   readonly force?: boolean;
-  /** Also notarise files that changed since their proof. */
+  /** Also notarize files that changed since their proof. */
   readonly renewChanged?: boolean;
   /** The user chose the issuer: a proof by another one does not count. */
   readonly isIssuerNamed?: boolean;

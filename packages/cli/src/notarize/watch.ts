@@ -1,5 +1,5 @@
 /**
- * Notarises new files in a folder. Only the existing proofs record what is done, so a restart continues where the last
+ * Notarizes new files in a folder. Only the existing proofs record what is done, so a restart continues where the last
  * run stopped, however it ended.
  */
 import { readFileSync, watch as watchFolder } from "node:fs";
@@ -15,9 +15,9 @@ export interface WatchOptions {
   readonly folder: string;
   readonly out?: string;
   readonly exclude?: readonly string[] | undefined;
-  /** How long a file must be unchanged before it is notarised, in milliseconds; at least 1,000. */
+  /** How long a file must be unchanged before it is notarized, in milliseconds; at least 1,000. */
   readonly quiet: number;
-  /** Stop once every present file is complete and notarised. */
+  /** Stop once every present file is complete and notarized. */
   readonly once: boolean;
   connect(): Promise<Connection>;
   readonly stop: AbortSignal;

@@ -10,9 +10,9 @@ const { suite, home, notary } = await startSuite();
 const admin = ["--server", notary.url, "--data", notary.data];
 const device = ["--server", notary.url, "--data", join(home, "device")];
 
-test("a code enrols one device, which records, stores and says how it is, until it is revoked", async () => {
+test("a code enrolls one device, which records, stores and says how it is, until it is revoked", async () => {
   const { values } = await runJson(["devices", "add", "cam-7", ...admin], { home });
-  const enrolled = await run(["devices", "enrol", values[0].code, ...device], { home });
+  const enrolled = await run(["devices", "enroll", values[0].code, ...device], { home });
   assert.match(enrolled.stdout, /This device is cam-7 at /);
   assert.equal(statSync(join(home, "device/device.token")).mode & 0o777, 0o600);
   const other = ["--server", notary.url, "--data", join(home, "other")];

@@ -39,12 +39,12 @@ const units: readonly (readonly [name: RegExp, squareMetres: number])[] = [
   [/^(km2|km²)$/i, 1_000_000],
 ];
 
-/** Whole square metres of an area with or without its unit, or why there are none. */
+/** Whole square meters of an area with or without its unit, or why there are none. */
 export function parseArea(text: string, mark: DecimalMark | undefined): number | { readonly why: string } {
   const [, digits = "", unit = ""] = /^(\d[\d.,'’\s]*(?:E[+-]?\d+)?)(.*)$/i.exec(text.trim()) ?? [];
   const factor = units.find(([name]) => name.test(unit.trim()))?.[1];
   if (digits === "" || factor === undefined)
-    return { why: `its area "${text}" is no number of square metres, ares, hectares, acres or square feet` };
+    return { why: `its area "${text}" is no number of square meters, ares, hectares, acres or square feet` };
   if (mark === undefined && /[.,]/.test(digits))
     return {
       why: `its area "${text}" can be read in two ways: say with --decimal whether "." or "," begins the decimals`,

@@ -11,7 +11,7 @@ import { readTable } from "./table.ts";
 
 const tableOf = (text: string) => readTable(new TextEncoder().encode(text), { wanted: [] });
 
-test("an area is in square metres, whatever its unit, and however the column writes decimals", () => {
+test("an area is in square meters, whatever its unit, and however the column writes decimals", () => {
   const area = (text: string, column = [text]): unknown => {
     const read = parseArea(text, decimalMarkOf(column));
     return typeof read === "object" ? read.why.replace(/^its area /, "") : read;
@@ -33,11 +33,11 @@ test("an area is in square metres, whatever its unit, and however the column wri
   assert.equal(area("1.234", ["1.234", "12,5"]), 1234);
   assert.equal(area("1.234", ["1.234", "0.5"]), 1);
   assert.match(String(area("1.234")), /two ways: say with --decimal/);
-  assert.match(String(area("large")), /no number of square metres/);
-  assert.match(String(area("5 miles")), /no number of square metres/);
+  assert.match(String(area("large")), /no number of square meters/);
+  assert.match(String(area("5 miles")), /no number of square meters/);
 });
 
-test("an area is proposed with the column of its unit, and without one only where its name says square metres", () => {
+test("an area is proposed with the column of its unit, and without one only where its name says square meters", () => {
   const table = tableOf("PARCEL_NUM,DEED_AREA,DEED_AREA_UNIT,Shape_STArea\n02-022-003,0.72,AC,26636.07\n");
   assert.deepEqual(proposeMapping(table).area, ["DEED_AREA", "DEED_AREA_UNIT"]);
   assert.equal(proposeMapping(tableOf("PARCEL_NUM,Shape_STArea\n02-022-003,26636.07\n")).area, undefined);

@@ -114,7 +114,7 @@ describe("anchors on the command line", { concurrency: 2 }, () => {
     writeFileSync(join(home, "b.txt"), "no proof");
     const noProof = await run(["proof", "refresh", "b.txt", "--server", anchored.url], { home });
     const what =
-      "b.txt is not a proof file, and there is no b.txt.proof beside it. Notarise it (attestry notarize b.txt)";
+      "b.txt is not a proof file, and there is no b.txt.proof beside it. Notarize it (attestry notarize b.txt)";
     const find = "or get its proof again: attestry find b.txt --save b.txt.proof";
     assert.equal(noProof.stderr, `attestry: ${what}, ${find}\n`);
     const refresh = async (url: string): Promise<string> =>

@@ -1,4 +1,4 @@
-/** From `attestry up --fabric` to a verdict that names the organisations, with the real client and chaincode. */
+/** From `attestry up --fabric` to a verdict that names the organizations, with the real client and chaincode. */
 import assert from "node:assert/strict";
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
@@ -9,7 +9,7 @@ import { run, runJson, startNotary, temporaryHome } from "../../test-kit/program
 import { configureLedgers } from "./anchoring.ts";
 import { readChannelFile } from "./fabric.ts";
 
-test("a notary anchors on a Fabric channel, and a court sees offline which organisations vouch", {
+test("a notary anchors on a Fabric channel, and a court sees offline which organizations vouch", {
   skip: lacksFabric,
 }, async (t) => {
   const home = temporaryHome(t);

@@ -75,13 +75,13 @@ export async function openIdentity(
   return { signer, issuer: options.issuer ?? (await enrolledName(signer, place.notary)) };
 }
 
-/** How an administrator enrols this key. */
+/** How an administrator enrolls this key. */
 export function enrolmentHint(identity: Identity): string {
-  const then = "then run the same command again. To enrol it";
+  const then = "then run the same command again. To enroll it";
   if (identity.chain !== undefined)
-    return `An administrator must enrol its root; ${then}: attestry issuer add --root ROOT.pem`;
+    return `An administrator must enroll its root; ${then}: attestry issuer add --root ROOT.pem`;
   const key = encodeBase64Url(encodeCoseKey(identity.signer.publicKey));
-  return `An administrator of the notary must enrol it; ${then}: attestry issuer add --key ${key} --name ${identity.issuer}`;
+  return `An administrator of the notary must enroll it; ${then}: attestry issuer add --key ${key} --name ${identity.issuer}`;
 }
 
 async function makeKey(path: string, passphrase: string | undefined, server: string, output: Output): Promise<void> {
@@ -123,7 +123,7 @@ async function certified(signer: Signer, path: string, issuer: string | undefine
     const message = `--chain ${path}: the certificate of ${expired.subject} expired on ${since}. Get a new one from its issuer.`;
     throw new AttestryError("USAGE", message);
   }
-  // any other refusal by the notary is a matter of enrolment
+  // any other refusal by the notary is a matter of enrollment
   const ders = chain.map(({ der }) => der);
   await checkChain({ chain: ders, roots: ders.slice(-1), at: Date.now() / 1000 });
   const name = issuer ?? preferredIssuerName(certificate);

@@ -6,12 +6,12 @@ import { count, duration, progressLine, size } from "./progress.ts";
 test("the line shows percentage, counts, rate and time left once the total is known", () => {
   const state = { files: 250, bytes: 500_000_000, totalFiles: 1000, seconds: 10 };
   assert.equal(
-    progressLine("Notarising", { ...state, share: 0.25 }),
-    "Notarising █████░░░░░░░░░░░░░░░ 25%  250 of 1,000 files, 500.0 MB (25 files/s, 50.0 MB/s), 30 s left",
+    progressLine("Notarizing", { ...state, share: 0.25 }),
+    "Notarizing █████░░░░░░░░░░░░░░░ 25%  250 of 1,000 files, 500.0 MB (25 files/s, 50.0 MB/s), 30 s left",
   );
   assert.equal(
-    progressLine("Notarising", { ...state, totalFiles: 0, share: undefined }),
-    "Notarising: 250 files, 500.0 MB (25 files/s, 50.0 MB/s)",
+    progressLine("Notarizing", { ...state, totalFiles: 0, share: undefined }),
+    "Notarizing: 250 files, 500.0 MB (25 files/s, 50.0 MB/s)",
   );
   assert.equal(
     progressLine("Auditing", { ...state, bytes: 0, share: 0.25 }, "entries"),

@@ -32,7 +32,7 @@ import {
 
 const content = (file: string): string => `content of ${file}`;
 
-/** Notarised, cosigned, anchored, stamped; every process that had to do with it has ended. */
+/** Notarized, cosigned, anchored, stamped; every process that had to do with it has ended. */
 async function dossier(t: TestContext): Promise<{ home: string; proof: Buffer; blockTime: number }> {
   const home = temporaryHome(t);
   const openssl = opensslFolder();

@@ -134,7 +134,7 @@ testBoth("what a signer registered after its key was lost is not relied on, with
 });
 
 testBoth(
-  "what a signer registered before its enrolment was withdrawn stays good, and that is told",
+  "what a signer registered before its enrollment was withdrawn stays good, and that is told",
   async (t, open) => {
     const server = await startPortal(t);
     const { file, proof } = await register(server);

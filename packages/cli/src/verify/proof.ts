@@ -70,7 +70,7 @@ function remedy(path: string): string {
   if (!path.endsWith(".proof")) {
     const given = quoted(path);
     const find = `attestry find ${given} --save ${quoted(`${path}.proof`)}`;
-    return `, and there is no ${path}.proof beside it. Notarise it (attestry notarize ${given}), or get its proof again: ${find}`;
+    return `, and there is no ${path}.proof beside it. Notarize it (attestry notarize ${given}), or get its proof again: ${find}`;
   }
   const file = path.slice(0, -".proof".length);
   const find = `attestry find ${isFile(file) ? quoted(file) : "FILE"} --save ${quoted(path)}`;

@@ -35,7 +35,7 @@ export interface VerifyMeans {
 /** A check of the report, or of the existence of a proof. */
 export type FileCheck = Omit<Check, "name"> & { readonly name: Check["name"] | "proof" };
 
-/** Core's verdicts, and `issuer_revoked`: proven, but the notary has revoked its signer's enrolment since. */
+/** Core's verdicts, and `issuer_revoked`: proven, but the notary has revoked its signer's enrollment since. */
 export type FileVerdict = Verdict | "issuer_revoked";
 
 export interface FileReport extends Omit<Report, "checks" | "verdict"> {
@@ -45,7 +45,7 @@ export interface FileReport extends Omit<Report, "checks" | "verdict"> {
   readonly hash?: Uint8Array | undefined;
   /** Source of the proof: its path, or the notary. */
   readonly proof?: string;
-  /** When and why the signer's enrolment was revoked. */
+  /** When and why the signer's enrollment was revoked. */
   readonly ended?: Withdrawal | undefined;
   /** The file's own entry, when the proof belongs to another file. */
   readonly ownEntry?: number | undefined;

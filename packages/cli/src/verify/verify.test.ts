@@ -12,7 +12,7 @@ import { type RunningNotary, run, runJson, startNotary, startSuite } from "../..
 // One notary serves all of these tests; each has a folder of its own below `home`.
 const { suite, home, notary, place } = await startSuite();
 
-/** A folder with one notarised file. */
+/** A folder with one notarized file. */
 async function notarized(name: string): Promise<{ home: string; file: string; proof: string }> {
   const folder = join(home, name);
   mkdirSync(folder);
@@ -341,7 +341,7 @@ describe("verify", { concurrency: 2 }, () => {
     assert.match(asked.stdout, /HAS ANOTHER PROOF\..*its own entry.*attestry find first\/0001\.txt --save FILE/);
   });
 
-  test("standard input is notarised and verified like a file", async () => {
+  test("standard input is notarized and verified like a file", async () => {
     const folder = join(home, "input");
     mkdirSync(folder);
     const input = Buffer.alloc(3_000_000, "piped");
@@ -514,9 +514,9 @@ describe("verify", { concurrency: 2 }, () => {
     const garbage = await run(["inspect", proof], { home });
     assert.equal(garbage.code, 1);
     assert.match(garbage.stderr, /^attestry: .*deed\.pdf\.proof is not a proof file: [^\x1b]*\n$/);
-    for (const name of ["plain.txt", "the clerk's.txt"]) writeFileSync(join(home, name), "never notarised");
+    for (const name of ["plain.txt", "the clerk's.txt"]) writeFileSync(join(home, name), "never notarized");
     const again = new RegExp(`Get the proof again: attestry find ${file} --save ${proof}\n$`);
-    const none = /^attestry: plain\.txt is not a proof file, and there is no plain\.txt\.proof beside it\. Notarise it/;
+    const none = /^attestry: plain\.txt is not a proof file, and there is no plain\.txt\.proof beside it\. Notarize it/;
     for (const [name, words] of [
       [file, again],
       [proof, again],

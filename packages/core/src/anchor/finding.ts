@@ -20,6 +20,6 @@ export interface AnchorFinding {
   readonly finality: "sealed" | "pinned" | "unproven";
   /** The entry of the trust that it held for. */
   readonly ledger: TrustedLedger;
-  /** The organisations that signed, by what they did, where the ledger names them: `{ orderers: ["County", "Court"] }`. */
+  /** The organizations that signed, by what they did, where the ledger names them: `{ orderers: ["County", "Court"] }`. */
   readonly signers?: Readonly<Record<string, readonly string[]>> | undefined;
 }

@@ -25,7 +25,7 @@ export interface NewAccessToken {
   readonly name: string;
   readonly roles: readonly string[];
   readonly expiresAt?: Date;
-  /** Enrols this certificate instead of making a token. */
+  /** Enrolls this certificate instead of making a token. */
   readonly certificate?: string;
 }
 

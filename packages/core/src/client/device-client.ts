@@ -7,7 +7,7 @@ import { getJson, postJson } from "./notary-client.ts";
 
 export interface DeviceCode {
   readonly name: string;
-  /** Enrols one device, once. */
+  /** Enrolls one device, once. */
   readonly code: string;
   /** ISO 8601. */
   readonly expiresAt: string;
@@ -53,7 +53,7 @@ export interface DeviceState {
 export interface DeviceClient {
   /** Makes a code for a new device (role administrator). @throws CONFLICT_EXISTS when the name is in use */
   invite(name: string): Promise<DeviceCode>;
-  /** Enrols this device's key. It takes no token. @throws POLICY_UNAUTHORISED when the code was used or has run out */
+  /** Enrolls this device's key. It takes no token. @throws POLICY_UNAUTHORISED when the code was used or has run out */
   enrol(code: string, key: PublicKey): Promise<EnrolledDevice>;
   /** With the device's own token. */
   report(report: DeviceReport): Promise<void>;

@@ -57,7 +57,7 @@ export interface JudgeMeans {
  * The verdicts of `verify()`, and the outcomes that need a notary:
  * - `registered`: all but the content is proven, and there is no file to compare yet
  * - `other_file`: the proof does not fit the file, and the file has an entry of its own
- * - `issuer_revoked`: proven, but only as of a time when its issuer's enrolment had been withdrawn. What was registered before that stays
+ * - `issuer_revoked`: proven, but only as of a time when its issuer's enrollment had been withdrawn. What was registered before that stays
  *   `verified`, with `ended`
  * - `unreachable`: there is no proof, and the notary that might have one cannot be reached
  */

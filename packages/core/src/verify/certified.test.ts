@@ -140,7 +140,7 @@ test("without roots of our own, the chain must hold together and the log have en
   const enrolled = { trust: (trust: Trust) => trust };
   const report = await judge(enrolled);
   assert.equal(report.verdict, "verified");
-  assert.match(report.checks.find((check) => check.name === "issuer")?.trust ?? "", /enrolment/);
+  assert.match(report.checks.find((check) => check.name === "issuer")?.trust ?? "", /enrollment/);
   assert.equal((await judge({ ...enrolled, issuer: "https://court.kent.gov" })).verdict, "untrusted");
   assert.equal((await judge({ ...enrolled, chain: [leaf.der, stranger.der] })).verdict, "untrusted");
   assert.equal(

@@ -119,7 +119,7 @@ async function checkCertified(
   if (last === undefined) return missing("No certificate is attached.");
   if (notAfter === undefined) return missing("Certificates are checked as of the proven time, which is not known yet.");
   const rooted = trust.issuerRoots.length > 0;
-  // Without trusted roots the chain must still be valid as of that time; the trust is then the log's enrolment.
+  // Without trusted roots the chain must still be valid as of that time; the trust is then the log's enrollment.
   const { leaf, root } = await checkChain({ chain, roots: rooted ? trust.issuerRoots : [last], at: notAfter.time });
   checkCertificateNames(leaf, statement.issuer);
   // A certificate that signed itself says no more than its key does.
@@ -156,7 +156,7 @@ function checkEnrolled(
       authority === undefined
         ? `${issuer} was enrolled at the log; nobody else says whose key it is.`
         : `${issuer} is certified by ${authority}, which the log accepts.`,
-    trust: `the enrolment at the log ${tree.origin}`,
+    trust: `the enrollment at the log ${tree.origin}`,
     facts,
   };
 }

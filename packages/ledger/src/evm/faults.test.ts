@@ -354,7 +354,7 @@ test("a nonce gap below a transaction is filled, and the transaction does no har
   assert.equal(await setting.countAnchors(), 1);
 });
 
-test("a reorganisation that takes the anchor away: it is submitted again, and final once", async (t) => {
+test("a reorganization that takes the anchor away: it is submitted again, and final once", async (t) => {
   const { setting, chain, notary } = await begin(t, { finality: 3 });
   await chain.mine(5);
   notary.size = 5;

@@ -34,7 +34,7 @@ export function createProver(name: string): Prover {
     const early = held.get(keyOf(target));
     if (early !== undefined && early.place.block <= final) {
       if ((await readBlockPosition(rpc, toQuantity(early.place.block))).id === early.place.id) return early;
-      held.delete(keyOf(target)); // a reorganisation replaced its block
+      held.delete(keyOf(target)); // a reorganization replaced its block
     }
     // Where the head is final there is nothing to wait for, and a chain at rest makes no further block.
     if (finality === 0) return collectAt(connection, name, target, final);

@@ -86,7 +86,7 @@ export async function submitAnchor(
   });
 }
 
-/** Blocks. After a deeper reorganisation, an anchor can be in a block before the searched ones. */
+/** Blocks. After a deeper reorganization, an anchor can be in a block before the searched ones. */
 const deepestReorganisation = 100;
 
 /**

@@ -14,9 +14,9 @@ export interface ChannelOptions {
   readonly tlsRoots?: string | undefined;
   readonly channel: string;
   readonly chaincode: string;
-  /** MSP ID of the notary's organisation. */
+  /** MSP ID of the notary's organization. */
   readonly organisation: string;
-  /** PEM; one of the organisation's clients, and its key. */
+  /** PEM; one of the organization's clients, and its key. */
   readonly certificate: string;
   readonly key: string;
 }

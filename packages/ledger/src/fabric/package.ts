@@ -1,5 +1,5 @@
 /**
- * The chaincode as an organisation installs it: a package that tells its peers where the chaincode listens (Fabric's
+ * The chaincode as an organization installs it: a package that tells its peers where the chaincode listens (Fabric's
  * "chaincode as a service"), and the program itself, as source.
  */
 import { createHash } from "node:crypto";

@@ -31,7 +31,7 @@ export interface FabricNetwork {
 
 /**
  * `orderers-away`: nothing is ordered. `answer-lost`: a transaction is ordered, and the client never hears of it. `peers-refuse`:
- * too few organisations endorse. `invalid`: transactions get into blocks and do not take effect.
+ * too few organizations endorse. `invalid`: transactions get into blocks and do not take effect.
  */
 export type Fault = "none" | "orderers-away" | "answer-lost" | "peers-refuse" | "invalid";
 

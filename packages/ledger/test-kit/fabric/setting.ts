@@ -1,4 +1,4 @@
-/** For tests: a log, and a channel of four organisations that it anchors on. */
+/** For tests: a log, and a channel of four organizations that it anchors on. */
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import type { PublicKey, Signer } from "@attestry/core";
@@ -26,7 +26,7 @@ export interface FabricSetting {
   readonly members: readonly TestMember[];
   readonly signer: Signer;
   readonly libraries: FabricLibraries;
-  /** What a notary of the first organisation is configured with. */
+  /** What a notary of the first organization is configured with. */
   readonly options: FabricLedgerOptions;
   ledger(more?: Partial<FabricLedgerOptions>): FabricLedgerDriver;
   close(): Promise<void>;

@@ -16,7 +16,7 @@ cd "$(dirname "$0")"
 fail() { echo "$*" >&2; exit 1; }
 
 for tool in curl nft ss; do command -v $tool >/dev/null || fail "$tool is missing. Install curl, nftables and iproute2."; done
-[ "$(timedatectl show --property NTPSynchronized --value)" = yes ] || fail "The clock is not synchronised. Install and start chrony."
+[ "$(timedatectl show --property NTPSynchronized --value)" = yes ] || fail "The clock is not synchronized. Install and start chrony."
 free=$(df -Pk /var/lib | awk 'NR == 2 { print int($4 / 1048576) }')
 [ "$free" -ge 2 ] || fail "/var/lib has less than 2 GiB free. Give it ${disk} GiB."
 check_ports() {

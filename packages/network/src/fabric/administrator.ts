@@ -61,7 +61,7 @@ export function signUpdate({ identity, sign }: Administrator, update: Uint8Array
   return encodeProto({ 1: header, 2: sign(concatBytes(header, update)) });
 }
 
-/** The organisation of the channel whose administrator signed this update; undefined for anything else. */
+/** The organization of the channel whose administrator signed this update; undefined for anything else. */
 export function signerOf(
   signature: Uint8Array,
   update: Uint8Array,

@@ -14,7 +14,7 @@ export interface Chaincode {
   readonly files: Readonly<Record<string, string>>;
 }
 
-/** An organisation approves one package for all its peers, so each peer fills in the address itself. */
+/** An organization approves one package for all its peers, so each peer fills in the address itself. */
 export async function readChaincode(): Promise<Chaincode> {
   const folder = await mkdtemp(join(tmpdir(), "attestry-chaincode-"));
   try {

@@ -12,7 +12,7 @@ export interface Change {
   readonly on: string;
   /** `common.ConfigUpdate` */
   readonly update: Uint8Array;
-  /** More than half of these organisations have to sign it. */
+  /** More than half of these organizations have to sign it. */
   readonly voters: readonly string[];
   /** The node that has to follow the channel first: an orderer that is voted in and absent weakens the others. */
   readonly awaits?: FabricNodeCard;
@@ -56,7 +56,7 @@ function withConsenters(tree: Group, consenters: readonly Consenter[]): Group {
   return withParts(tree, { groups: { Orderer: withParts(ordering(tree), orderingParts(consenters)) } });
 }
 
-/** An organisation has one group among those that order, and one among those that endorse. */
+/** An organization has one group among those that order, and one among those that endorse. */
 function withOrganisation(
   tree: Group,
   name: string,

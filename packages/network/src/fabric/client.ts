@@ -69,7 +69,7 @@ export async function ask({ peer, administrator }: Client, channel: string, call
   throw refusal(peer, response.text(2));
 }
 
-/** Resolves when the call has taken effect on the channel (`gateway/gateway.proto`). @param endorsers organisations */
+/** Resolves when the call has taken effect on the channel (`gateway/gateway.proto`). @param endorsers organizations */
 export async function transact(
   { peer, administrator, channel }: Client,
   call: Call,

@@ -27,7 +27,7 @@ export function makeFirstBlock(channel: string, members: readonly FabricCard[]):
 /** `common.Capabilities` with one of them: the oldest version of Fabric that may take part. */
 const capability = (name: string): Uint8Array => encodeProto({ 1: [encodeProto({ 1: name, 2: [new Uint8Array()] })] });
 
-/** `common.ImplicitMetaPolicy`: how many of the organisations' own policies of that name have to hold. */
+/** `common.ImplicitMetaPolicy`: how many of the organizations' own policies of that name have to hold. */
 const among = (rule: "any" | "majority", name: string): Uint8Array =>
   encodeProto({ 1: 3, 2: encodeProto({ 1: name, 2: rule === "any" ? 0 : 2 }) });
 
@@ -147,7 +147,7 @@ export function organisationGroup(member: FabricCard, isOrdering: boolean): Grou
     outOf(1, roles.map((one) => principal(0, encodeProto({ 1: organisation, 2: one })))); // biome-ignore format: one line
   const { admin, client, peer, member: anyone } = role;
   const endpoints = encodeProto({ 1: nodes.map((node) => addressOf("orderer", node).join(":")) });
-  // Through them other organisations' peers find this one's, and have it endorse.
+  // Through them other organizations' peers find this one's, and have it endorse.
   const anchors = encodeProto({
     1: nodes.map((node) => addressOf("peer", node)).map(([host, port]) => encodeProto({ 1: host, 2: port })),
   });

@@ -12,11 +12,11 @@ import { encodeName, type Issued, issueCertificate, revokeCertificates, type Sub
 /** Certificates in PEM, no secrets. */
 export interface FabricCard {
   readonly name: string;
-  /** MSP ID: how the channel calls the organisation. */
+  /** MSP ID: how the channel calls the organization. */
   readonly organisation: string;
   readonly authority: string;
   readonly tlsAuthority: string;
-  /** Administers the organisation's nodes, and votes on the channel's configuration. */
+  /** Administers the organization's nodes, and votes on the channel's configuration. */
   readonly admin: string;
   /** The notary's client. */
   readonly notary: string;

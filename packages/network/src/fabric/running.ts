@@ -45,7 +45,7 @@ export async function start(folder: NetworkFolder): Promise<StartedNetwork> {
     nodes: clients.map(({ node, peer }) => ({ name: node.name, url: grpcs(peer.url) })),
   };
   if (first === undefined)
-    return { ...started, next: "The channel has yet to accept your organisation. Run this again when it has." };
+    return { ...started, next: "The channel has yet to accept your organization. Run this again when it has." };
   // A peer that has just joined needs a while to find those that endorse with it.
   await waitFor(async () => (await readPeers(others.at(-1) ?? first)).count >= clients.length, 60_000);
   return { ...started, next: await approveChaincode([first, ...others], chaincode) };

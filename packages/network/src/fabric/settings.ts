@@ -65,7 +65,7 @@ export function peerSettings(
     CORE_PEER_FILESYSTEMPATH: data,
     CORE_LEDGER_SNAPSHOTS_ROOTDIR: `${data}/snapshots`,
     CORE_PEER_GOSSIP_BOOTSTRAP: addressOf("peer", other).join(":"),
-    CORE_PEER_GOSSIP_EXTERNALENDPOINT: address, // without it other organisations do not find the peer
+    CORE_PEER_GOSSIP_EXTERNALENDPOINT: address, // without it other organizations do not find the peer
     CORE_PEER_TLS_ENABLED: "true",
     CORE_PEER_TLS_CERT_FILE: `${config}/tls/server.crt`,
     CORE_PEER_TLS_KEY_FILE: `${config}/tls/server.key`,

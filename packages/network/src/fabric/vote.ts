@@ -66,7 +66,7 @@ export async function vote(
 
 interface Tally extends Change {
   readonly id: string;
-  /** One of each organisation that has signed. */
+  /** One of each organization that has signed. */
   readonly signatures: readonly Uint8Array[];
   readonly needed: number;
 }

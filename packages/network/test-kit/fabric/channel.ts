@@ -55,7 +55,7 @@ function assemble(parts: Map<string, Message>, path = ""): Message {
 
 export class Channel {
   readonly blocks: Uint8Array[];
-  /** Of the chaincode: each organisation's package. */
+  /** Of the chaincode: each organization's package. */
   readonly approvals: Map<string, string> = new Map();
   isCommitted = false;
   #parts: Map<string, Message>;

@@ -17,7 +17,7 @@ export interface NewCredential {
   readonly roles: readonly Role[];
   /** Whole seconds of Unix time. */
   readonly expiresAt?: number;
-  /** Enrols this subject (RFC 4514) or alternative name (`DNS:`, `URI:`, `email:`) instead of creating a token. */
+  /** Enrolls this subject (RFC 4514) or alternative name (`DNS:`, `URI:`, `email:`) instead of creating a token. */
   readonly certificate?: string;
 }
 

@@ -1,5 +1,5 @@
 /**
- * Authentication and authorisation of every request: sets `request.principal`, and enforces the permission in a route's
+ * Authentication and authorization of every request: sets `request.principal`, and enforces the permission in a route's
  * config. The refusal comes before the body is read and before any search, so it does not reveal what exists.
  */
 import type { TLSSocket } from "node:tls";

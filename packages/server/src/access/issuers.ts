@@ -30,12 +30,12 @@ export interface Issuers {
   findKey(thumbprint: Uint8Array): Extract<EnrolledIssuer, { kind: "key" }> | undefined;
 
   /**
-   * Enrols a raw key; `issuer` defaults to its thumbprint URI. Repeating it with the same issuer is not an error.
+   * Enrolls a raw key; `issuer` defaults to its thumbprint URI. Repeating it with the same issuer is not an error.
    * @throws CONFLICT_EXISTS when it is enrolled for another issuer, or was revoked
    */
   addKey(key: PublicKey, issuer?: string): Promise<EnrolledIssuer>;
 
-  /** Enrols the certificates under an X.509 root (DER). @throws MALFORMED_CERTIFICATE, CONFLICT_EXISTS as `addKey` */
+  /** Enrolls the certificates under an X.509 root (DER). @throws MALFORMED_CERTIFICATE, CONFLICT_EXISTS as `addKey` */
   addRoot(certificate: Uint8Array, issuer?: string): Promise<EnrolledIssuer>;
 
   /**

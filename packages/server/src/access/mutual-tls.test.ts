@@ -162,7 +162,7 @@ test("a certificate does not replace a wrong token, and another site's page cann
   assert.equal(await status({}), 200);
 });
 
-test("a revoked enrolment is refused from the next request on, and its name can be reused", {
+test("a revoked enrollment is refused from the next request on, and its name can be reused", {
   skip: noOpenssl,
 }, async (t) => {
   const server = await start(t);

@@ -26,7 +26,7 @@ test("an event's hash is in the log under the notary's own key, and its proof ve
   assert.equal((await verify({ proof, digest: sha256(event), trust: trustIn(server.notary) })).verdict, "verified");
 });
 
-test("the first event enrols the key, and simultaneous ones enrol it once", async (t) => {
+test("the first event enrolls the key, and simultaneous ones enroll it once", async (t) => {
   const server = await startTestServer(t);
   const issuer = await openIn(server);
   assert.ok(!server.notary.issuers.list().some(({ issuer: name }) => name === issuer.name));

@@ -146,7 +146,7 @@ export const storageChecks: Checks<Storage> = {
     const store = await storage.openIssuers(true);
     const roots = (await store.list().finally(store.close)).filter(({ kind, revoked }) => kind === "root" && !revoked);
     const results = roots.map(({ id, material }) => {
-      const cure = "Enrol its successor, and revoke it when it has expired: attestry issuer.";
+      const cure = "Enroll its successor, and revoke it when it has expired: attestry issuer.";
       return checkExpiry(
         `The root certificate ${id}`,
         new X509Certificate(material).validToDate.getTime() / 1000,

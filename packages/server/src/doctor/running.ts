@@ -49,7 +49,7 @@ export const runningChecks: Checks<RunningNotary> = {
     const seconds = Math.round(Math.max(before - time, time - Date.now()) / 1000);
     // No pass: on one machine it is the same clock.
     return seconds > 30
-      ? warn(`The notary's clock and this machine's differ by ${seconds} seconds.`, "Synchronise both by NTP.")
+      ? warn(`The notary's clock and this machine's differ by ${seconds} seconds.`, "Synchronize both by NTP.")
       : [];
   },
 

@@ -60,7 +60,7 @@ function addTokens(app: FastifyInstance, { credentials }: Access): void {
     config,
     schema: {
       tags,
-      summary: "Create a token, or enrol a client certificate",
+      summary: "Create a token, or enroll a client certificate",
       description: "The answer contains the token's secret, which is not shown again.",
       security,
       body: tokenBody,

@@ -23,7 +23,7 @@ export const tokenBody: TSchema = Type.Object(
     certificate: Type.Optional(
       Type.String({
         maxLength: 512,
-        description: "Enrols a client certificate by its subject or DNS:, URI:, email: name",
+        description: "Enrolls a client certificate by its subject or DNS:, URI:, email: name",
       }),
     ),
   },

@@ -1,4 +1,4 @@
-/** Devices that record: codes that enrol them, what they say of themselves, and the list of all. */
+/** Devices that record: codes that enroll them, what they say of themselves, and the list of all. */
 import { decodeBase64Url, parseCoseKey } from "@attestry/core";
 import { type DeviceReport, type DeviceState, tokenName } from "@attestry/core/client";
 import type { FastifyInstance } from "fastify";
@@ -51,7 +51,7 @@ export async function deviceRoutes(app: FastifyInstance, { access, notary }: Rou
     config: { permission: "access:manage" },
     schema: {
       tags,
-      summary: "Make a code that enrols one device, once, within a day",
+      summary: "Make a code that enrolls one device, once, within a day",
       security,
       body: Type.Object({ name }, strict),
       response: { 200: Type.Object({ name, code: Type.String(), expiresAt: time }), ...failures },
@@ -65,7 +65,7 @@ export async function deviceRoutes(app: FastifyInstance, { access, notary }: Rou
   app.post<{ Body: { readonly code: string; readonly key: string } }>("/v1/devices", {
     schema: {
       tags,
-      summary: "Enrol a device's key with a code",
+      summary: "Enroll a device's key with a code",
       description: "The answer holds the device's token: it is shown this once.",
       body: Type.Object(
         {

@@ -58,7 +58,7 @@ function homePage(origin: string, size: number): string {
     `<h1>Attestry notary</h1>
 <p>This is the log <code>${escapeHtml(origin)}</code>. It has ${size.toLocaleString("en")} signed hashes of files, and proves to anyone
 who made each file, that it has not changed, and when it existed. The log does not contain the files.</p>
-<p>To notarise a file: <code>attestry notarize FILE --server URL</code><br>
+<p>To notarize a file: <code>attestry notarize FILE --server URL</code><br>
 To verify one: <code>attestry verify FILE</code></p>
 <ul><li><a href="/docs">The HTTP interface</a> (<a href="/openapi.json">OpenAPI</a>)</li>
 <li><a href="/v1/status">Status and keys</a></li>

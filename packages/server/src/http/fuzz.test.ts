@@ -171,7 +171,7 @@ test("nearly valid tile paths", async () => {
   await sendAll(path, (url) => ({ method: "GET", url }), 4_000);
 });
 
-test("enrolment and revocation with any JSON, as the administrator", async () => {
+test("enrollment and revocation with any JSON, as the administrator", async () => {
   const value = fc.oneof(
     text,
     fc.integer(),

@@ -1,4 +1,4 @@
-/** Enrolment: everybody may read the list of issuers, administrators change it. */
+/** Enrollment: everybody may read the list of issuers, administrators change it. */
 import {
   AttestryError,
   decodeBase64Url,
@@ -53,7 +53,7 @@ export async function issuerRoutes(app: FastifyInstance, { notary, access }: Rou
     config: { permission: "issuer:manage" },
     schema: {
       tags: ["issuers"],
-      summary: "Enrol an issuer",
+      summary: "Enroll an issuer",
       security,
       body: issuerBody,
       response: { 200: issuerSchema, ...failures },
@@ -79,7 +79,7 @@ export async function issuerRoutes(app: FastifyInstance, { notary, access }: Rou
     config: { permission: "issuer:manage" },
     schema: {
       tags: ["issuers"],
-      summary: "Revoke an issuer's enrolment",
+      summary: "Revoke an issuer's enrollment",
       description: "It can no longer register. What it registered before that time remains valid.",
       security,
       params: issuerParams,
@@ -117,7 +117,7 @@ function pastTime(text: string): number {
 async function readRoot(pem: string): Promise<Uint8Array> {
   const [root, ...more] = parsePemCertificates(pem);
   if (root === undefined || more.length > 0)
-    throw new AttestryError("MALFORMED_REQUEST", "Enrol one certificate at a time.");
+    throw new AttestryError("MALFORMED_REQUEST", "Enroll one certificate at a time.");
   const { parseCertificate } = await import("@attestry/core/x509");
   parseCertificate(root);
   return root;

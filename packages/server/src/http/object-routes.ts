@@ -254,7 +254,7 @@ async function storingRoute(app: FastifyInstance, { vault, notary }: StoringPart
   async function statementAbout(digest: Uint8Array): Promise<number> {
     const entry = await findNewest(notary, { digest });
     if (entry !== undefined) return entry.index;
-    throw new AttestryError("NOT_FOUND", "No statement about this content is in the log. Notarise it first.");
+    throw new AttestryError("NOT_FOUND", "No statement about this content is in the log. Notarize it first.");
   }
 }
 

@@ -259,7 +259,7 @@ test("tlog-tiles: the checkpoint is signed, tiles and bundles are exact, full on
   for (const path of missing) assert.equal((await server.fetch(`/log/${path}`)).status, 404, path);
 });
 
-test("only administrators enrol and revoke, and everyone can see who is enrolled", async (t) => {
+test("only administrators enroll and revoke, and everyone can see who is enrolled", async (t) => {
   const server = await startTestServer(t);
   const issuer = createIssuer();
   const key = encodeBase64Url(encodeCoseKey(issuer.signer.publicKey));
@@ -301,7 +301,7 @@ test("only administrators enrol and revoke, and everyone can see who is enrolled
   assert.ok(!text.includes(server.token));
 });
 
-test("an invalid enrolment has its own error code", async (t) => {
+test("an invalid enrollment has its own error code", async (t) => {
   const server = await startTestServer(t);
   const expected: [unknown, number, string][] = [
     [{}, 400, "MALFORMED_REQUEST"],

@@ -1,4 +1,4 @@
-/** Keyboards and systems encode the same passphrase differently; it is normalised as NIST SP 800-63B §5.1.1.2 says. */
+/** Keyboards and systems encode the same passphrase differently; it is normalized as NIST SP 800-63B §5.1.1.2 says. */
 
 /** The form that new keys are encrypted with. */
 export function normalPassphrase(passphrase: string): string {

@@ -1,5 +1,5 @@
 /**
- * Recognises a data folder on a network share. SQLite's write-ahead log needs memory that all its users share, and a
+ * Recognizes a data folder on a network share. SQLite's write-ahead log needs memory that all its users share, and a
  * share's locks may not reach other machines (https://sqlite.org/useovernet.html).
  */
 import fs from "node:fs";

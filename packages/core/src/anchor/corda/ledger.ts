@@ -1,6 +1,6 @@
 /** A Corda network as a verifier trusts it. */
 
-/** An organisation, or the notary service. */
+/** An organization, or the notary service. */
 export interface CordaParty {
   /** As nodes show it: "O=County, L=Albany, C=US". */
   readonly name: string;

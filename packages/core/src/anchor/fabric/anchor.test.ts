@@ -91,7 +91,7 @@ test("two transactions run together into one have the same hash, and are refused
   await refuses(check({ block: glued, transaction: 0 }), "VERIFY_ANCHOR_TRANSACTION");
 });
 
-test("more than half of the organisations must have endorsed, with certificates of their peers", async () => {
+test("more than half of the organizations must have endorsed, with certificates of their peers", async () => {
   const by = (...at: readonly number[]) => ({ endorsers: at.flatMap((one) => members[one] ?? []) });
   const judge = async (call: Parameters<typeof channel.anchor>[2]) =>
     checkFabricAnchor(await channel.anchor(checkpoint, time, call), checkpoint, [trusted]);
@@ -120,7 +120,7 @@ test("a certificate is revoked by its own issuer's list, and not by its serial n
   assert.deepEqual(await endorsers(second), ["Clerk", "County", "Court", "Recorder"]);
 });
 
-test("an organisation with more authorities than are worth trying is refused", () => {
+test("an organization with more authorities than are worth trying is refused", () => {
   const configure = (count: number) => {
     const further = (der: Uint8Array) => new Array<Uint8Array>(count).fill(der);
     const crowded = members.map((member) => ({ ...member, authorities: further(member.authority.der) }));

@@ -17,7 +17,7 @@ export interface ChannelConfiguration {
 }
 
 export interface Consenter {
-  /** MSP ID of its organisation. */
+  /** MSP ID of its organization. */
   readonly organisation: string;
   /** DER. */
   readonly certificate: Uint8Array;
@@ -28,7 +28,7 @@ export interface Organisation {
   readonly authorities: readonly Uint8Array[];
   /** DER. */
   readonly revocationLists: readonly Uint8Array[];
-  /** What a peer's certificate has as its organisational unit, where the organisation tells peers from clients so. */
+  /** What a peer's certificate has as its organizational unit, where the organization tells peers from clients so. */
   readonly peerUnit: string | undefined;
 }
 
@@ -52,7 +52,7 @@ export function parseConfiguration(block: FabricBlock): ChannelConfiguration {
   const orderer = groups.get("Orderer");
   const application = groups.get("Application");
   if (orderer === undefined || application === undefined)
-    throw new AttestryError(code, `Block ${block.number} does not name the channel's orderers and organisations.`);
+    throw new AttestryError(code, `Block ${block.number} does not name the channel's orderers and organizations.`);
   const values = readValues(orderer);
   const consensus = parseProto(values.get("ConsensusType") ?? new Uint8Array(), code).text(1);
   const consenters = parseProto(values.get("Orderers") ?? new Uint8Array(), code)
@@ -93,7 +93,7 @@ function readConsenter(bytes: Uint8Array): [number, Consenter] {
   return [consenter.number(1), { organisation: consenter.text(4), certificate }];
 }
 
-/** Far above what organisations have: each may have to be tried for each signature. */
+/** Far above what organizations have: each may have to be tried for each signature. */
 const mostAuthorities = 50;
 
 function readOrganisations(group: ProtoMessage): Map<string, Organisation> {

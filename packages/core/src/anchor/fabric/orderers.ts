@@ -14,7 +14,7 @@ const code = "VERIFY_ANCHOR_ORDERERS";
 
 /**
  * Checks that the channel's orderers signed the block. @param at when it was made, in seconds since the epoch
- * @returns their organisations, by their MSP IDs
+ * @returns their organizations, by their MSP IDs
  * @throws VERIFY_ANCHOR_HEADER when no signature is theirs: they signed another block; VERIFY_ANCHOR_ORDERERS when some are
  *   missing, or do not belong there
  */

@@ -17,7 +17,7 @@ const code = "MALFORMED_ANCHOR";
 
 const read = (path: string): Uint8Array => new Uint8Array(readFileSync(join(source ?? "", path)));
 
-test("the first block of a channel with BFT ordering names its orderers and organisations", { skip }, () => {
+test("the first block of a channel with BFT ordering names its orderers and organizations", { skip }, () => {
   const block = parseFabricBlock(read("orderer/consensus/smartbft/testdata/mychannel.block"), code);
   const { channel, consensus, consenters, ordering, endorsing } = parseConfiguration(block);
   assert.deepEqual([channel, consensus, [...consenters.keys()]], ["mychannel", "BFT", [1, 2, 3, 4]]);
@@ -25,7 +25,7 @@ test("the first block of a channel with BFT ordering names its orderers and orga
   assert.equal(endorsing.get("Org1MSP")?.peerUnit, "peer");
 });
 
-test("an organisation with anonymous credentials is in the channel, and vouches for nothing", { skip }, () => {
+test("an organization with anonymous credentials is in the channel, and vouches for nothing", { skip }, () => {
   const block = parseFabricBlock(read("orderer/consensus/etcdraft/testdata/mychannel.block"), code);
   const counts = [...parseConfiguration(block).endorsing.values()].map(({ authorities }) => authorities.length);
   assert.deepEqual(counts, [1, 1, 0]);

@@ -122,8 +122,8 @@ function parseTime(value: Uint8Array): number {
 const mostEndorsements = 100;
 
 /**
- * Checks that a member of the channel sent the call, and that the peers of more than half of its organisations signed the
- * result: Fabric's own default. @returns those organisations, by their MSP IDs
+ * Checks that a member of the channel sent the call, and that the peers of more than half of its organizations signed the
+ * result: Fabric's own default. @returns those organizations, by their MSP IDs
  * @throws VERIFY_ANCHOR_TRANSACTION, VERIFY_ANCHOR_ENDORSEMENTS
  */
 export async function checkEndorsements(
@@ -134,7 +134,7 @@ export async function checkEndorsements(
   if (call.endorsements.length > mostEndorsements)
     throw refuse(`The transaction has more than ${mostEndorsements} endorsements.`);
   const home = endorsing.get(creator.organisation) ?? ordering.get(creator.organisation);
-  const fault = home === undefined ? "Its organisation is not in the channel." : await findFault(creator, home, time);
+  const fault = home === undefined ? "Its organization is not in the channel." : await findFault(creator, home, time);
   if (fault !== undefined) throw refuse(`The sender is no member of the channel: ${fault}`);
   if (!(await isSignedByMember(creator.certificate, payload, signature)))
     throw refuse("The sender's signature is not valid.");
@@ -153,7 +153,7 @@ export async function checkEndorsements(
   );
   const good = [...new Set(endorsers.filter((one) => one !== undefined))].sort();
   if (good.length * 2 > endorsing.size) return good;
-  const message = `Peers of ${good.length} of the channel's ${endorsing.size} organisations signed the result; more than half are required.`;
+  const message = `Peers of ${good.length} of the channel's ${endorsing.size} organizations signed the result; more than half are required.`;
   throw new AttestryError("VERIFY_ANCHOR_ENDORSEMENTS", message, { data: { endorsers: good } });
 }
 

@@ -40,7 +40,7 @@ async function judge(...ledgers: readonly object[]): Promise<{ check: Check | un
   return { check: report.checks.find(({ name }) => name === "anchors"), time: report.notAfter?.time };
 }
 
-test("under a trust file that names the channel, the verdict says which organisations vouch for the time", async () => {
+test("under a trust file that names the channel, the verdict says which organizations vouch for the time", async () => {
   const { check, time: proven } = await judge({ ...entry, ...pins });
   assert.equal(proven, time + 60);
   assert.equal(

@@ -71,7 +71,7 @@ async function actions(server: TestServer, count: number): Promise<string[]> {
   return (await clientOf(server).listActions(count)).map(({ action }) => action);
 }
 
-test("an administrator enrols a clerk's key and revokes it; each action links to its entry", async (t) => {
+test("an administrator enrolls a clerk's key and revokes it; each action links to its entry", async (t) => {
   if ((await openBrowser(t)) === undefined) return;
   const { server, page } = await enter(t, { at: "" });
   await page.getByRole("link", { name: "Issuers" }).and(page.locator("[aria-current=page]")).waitFor();

@@ -44,8 +44,8 @@ test("a code lets a recorder in, the one with a problem comes first, and a lost 
   await page.getByLabel("Name of the recorder").fill("cam-7");
   await page.getByRole("button", { name: "Make a code" }).click();
   const command = (await page.locator(".secret .key").textContent()) ?? "";
-  const [, code = "", url = ""] = /^attestry devices enrol (atd_[\w-]+) --server (\S+)$/.exec(command) ?? [];
-  await page.locator(".secret .key").evaluate((key) => key.replaceChildren("attestry devices enrol atd_…")); // pictures are kept
+  const [, code = "", url = ""] = /^attestry devices enroll (atd_[\w-]+) --server (\S+)$/.exec(command) ?? [];
+  await page.locator(".secret .key").evaluate((key) => key.replaceChildren("attestry devices enroll atd_…")); // pictures are kept
   await look(page, "admin-devices-code");
 
   const enrol = async (given: string, report: Partial<DeviceReport>) => {

@@ -28,7 +28,7 @@ export function NewDevice({ context }: { readonly context: AdminContext }): VNod
             copied: words.copied,
           }}
           name={made.name}
-          token={`attestry devices enrol ${made.code} --server ${location.origin}`}
+          token={`attestry devices enroll ${made.code} --server ${location.origin}`}
           onClose={() => setMade(undefined)}
         />
       )}

@@ -337,7 +337,7 @@ test("in Spanish, on a phone, by keyboard alone", async (t) => {
   assert.equal(parseProofFile(new Uint8Array(readFileSync(await download.path()))).statement.subject, "Acta 17");
 });
 
-test("without a sign-in or enrolment the page says what to do", async (t) => {
+test("without a sign-in or enrollment the page says what to do", async (t) => {
   if ((await openBrowser(t)) === undefined) return;
   const server = await startPortal(t);
   const page = await openPage(t, `${server.url}/notarize`);

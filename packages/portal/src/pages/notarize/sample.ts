@@ -1,4 +1,4 @@
-/** Recognises a file that is dropped again without reading all of it. */
+/** Recognizes a file that is dropped again without reading all of it. */
 import { encodeHex } from "@attestry/core";
 
 const sliceLength = 16 * 1024;

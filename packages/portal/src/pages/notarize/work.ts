@@ -50,7 +50,7 @@ let current: { readonly id: string; readonly work: Running } | undefined;
 /** Depends on the user: signing in again in another tab changes it without ending anything. */
 let session: Session | undefined;
 
-/** The tab's work, started if there is none yet; another user, or another enrolment, ends the previous one's. */
+/** The tab's work, started if there is none yet; another user, or another enrollment, ends the previous one's. */
 export function workFor(place: WorkContext): Work {
   const isNewSession = session !== place.session;
   session = place.session;
@@ -111,7 +111,7 @@ function startWork({ key, issuer, journal, session: own }: WorkContext): Running
   return {
     vault,
     async add(files, subjectOf, keep) {
-      await begun; // the missing files must be known to recognise them
+      await begun; // the missing files must be known to recognize them
       listed = [];
       list.setListed(listed);
       notarizer?.add(files, subjectOf, keep);

@@ -6,7 +6,7 @@ import type { RecordedAction } from "../../access/action-event.ts";
 type Entry = number | undefined;
 
 export interface ExpectedIssuer {
-  /** As `Issuer.issuer`; also undefined when nothing records the enrolment. */
+  /** As `Issuer.issuer`; also undefined when nothing records the enrollment. */
   readonly issuer: string | undefined;
   readonly addedBy: Entry;
   readonly revoked:

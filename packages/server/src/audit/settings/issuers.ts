@@ -1,4 +1,4 @@
-/** Audits the enrolled issuers against the actions in the log, and against the notary's own enrolments. */
+/** Audits the enrolled issuers against the actions in the log, and against the notary's own enrollments. */
 import { encodeBase64Url, keyThumbprint, parseCoseKey, sha256 } from "@attestry/core";
 import type { Issuer } from "../../access/issuer-store.ts";
 import type { NotaryMark } from "../../access/notary-mark.ts";
@@ -10,11 +10,11 @@ export interface IssuerAuditParts {
   readonly stored: readonly Issuer[];
   readonly acts: ReadonlyMap<string, ExpectedIssuer>;
   readonly mark: NotaryMark | undefined;
-  /** Ids of the keys in the notary's own folder, which it enrols itself. */
+  /** Ids of the keys in the notary's own folder, which it enrolls itself. */
   readonly ownIds: ReadonlySet<string>;
   /** Its name for the local user's key, unless it used the thumbprint. */
   readonly ownName: string;
-  /** Whether actions and mark cover every legitimate enrolment and revocation; not when notaries share a database. */
+  /** Whether actions and mark cover every legitimate enrollment and revocation; not when notaries share a database. */
   readonly isWhole: boolean;
   /** The name of the issuers' store in messages. */
   readonly place: string;
@@ -40,7 +40,7 @@ export function checkIssuers(parts: IssuerAuditParts, found: Finding[]): string[
     if (ids.has(id)) continue;
     const { issuer, addedBy } = expectedOf(id, parts) ?? {};
     const by = addedBy === undefined ? "was enrolled" : `was enrolled by entry ${addedBy}`;
-    const message = `Issuer ${issuer ?? id} ${by}, but is missing from ${place}. ${restore(place)}, or enrol it again: attestry issuer add.`;
+    const message = `Issuer ${issuer ?? id} ${by}, but is missing from ${place}. ${restore(place)}, or enroll it again: attestry issuer add.`;
     found.push({
       record: "issuer",
       problem: "missing",

@@ -134,7 +134,7 @@ async function openIssuers({ storage, log }: SettingsAuditOptions, found: Findin
   return undefined;
 }
 
-/** The ids of the keys that the notary enrols itself: the local user's, and its own. */
+/** The ids of the keys that the notary enrolls itself: the local user's, and its own. */
 async function readKeyIds({ keys }: DataFolder): Promise<Set<string>> {
   const files = (await listKeyFiles(keys)).filter(({ path }) => /^(issuer|custody)/.test(basename(path)));
   return new Set(files.flatMap(({ publicKey }) => (publicKey ? [encodeBase64Url(keyThumbprint(publicKey))] : [])));
@@ -143,7 +143,7 @@ async function readKeyIds({ keys }: DataFolder): Promise<Set<string>> {
 function untoldIssuers(untold: readonly string[], isShared: boolean): string {
   const why = isShared
     ? "another notary of this database may have, whose actions are in its own data folder"
-    : "an earlier version did not record enrolments by programs";
+    : "an earlier version did not record enrollments by programs";
   return `Whether an administrator enrolled these issuers (${why}): ${names(untold)}. Revoke the unknown ones.`;
 }
 

@@ -62,7 +62,7 @@ export async function checkContent(audit: VaultAudit, object: DerivedObject, dam
   const digest = new Uint8Array(hash.digest());
   if (equalBytes(digest, facts.contentHash)) return;
   const hashes = { expected: encodeHex(facts.contentHash), found: encodeHex(digest) };
-  report({ record: "object", problem: "changed", ...hashes, message: `${name} has other content than was notarised.` });
+  report({ record: "object", problem: "changed", ...hashes, message: `${name} has other content than was notarized.` });
 }
 
 /** Its id in the store, if known. */

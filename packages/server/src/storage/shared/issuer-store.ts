@@ -1,4 +1,4 @@
-/** The `IssuerStore` driver for databases: an enrolment or revocation applies to all notaries that share it. */
+/** The `IssuerStore` driver for databases: an enrollment or revocation applies to all notaries that share it. */
 import { AttestryError, decodeCbor, encodeCbor } from "@attestry/core";
 import { type Issuer, type IssuerStore, notEnrolled, type Revocation } from "../../access/issuer-store.ts";
 import { toBytes } from "../rows.ts";
@@ -12,7 +12,7 @@ export interface IssuerSql {
    * FATAL_VERSION, USAGE
    */
   openTables(database: Database, readOnly: boolean): Promise<void>;
-  /** Id, kind, issuer, material, added at, revoked at, reason; in the order of enrolment. */
+  /** Id, kind, issuer, material, added at, revoked at, reason; in the order of enrollment. */
   readonly list: string;
   /** Id, kind, issuer, material, added at. */
   readonly add: string;
@@ -27,7 +27,7 @@ export interface IssuerSql {
   readonly readState: string;
 }
 
-/** Milliseconds until a process sees another's enrolment or revocation. */
+/** Milliseconds until a process sees another's enrollment or revocation. */
 const interval = 300;
 
 /** A store on a database, which it closes. @throws FATAL_VERSION, USAGE, UNAVAILABLE_STORAGE */
