@@ -49,11 +49,11 @@ export async function* auditRegisters(
     return { records: 0, steps: 0, erased: 0 };
   }
   try {
-    const { steps, erased } = yield* auditEntries(store, options);
+    const { steps, erased, altered } = yield* auditEntries(store, options);
     const registers = new Set((await store.listRules()).map(({ register }) => register));
     yield* auditAmendments(store, registers);
     const records = yield* checkRecords({ place: options.place, store }, registers);
-    yield* auditSteps(store);
+    yield* auditSteps(store, altered);
     return steps === 0 && records === 0 ? undefined : { records, steps, erased };
   } finally {
     await store.close();
@@ -73,15 +73,21 @@ async function* auditWithout(
   return undefined;
 }
 
-/** Holds what the log has the hash of against what is kept, and gives how many steps there are, and how many values were erased. */
+interface Compared extends Pick<RegistersAuditSummary, "steps" | "erased"> {
+  /** Entries of which something else is kept than the log has the hash of. */
+  readonly altered: ReadonlySet<number>;
+}
+
+/** Holds what the log has the hash of against what is kept. */
 async function* auditEntries(
   store: RegisterStore,
   { log, issuers }: RegistersAuditOptions,
-): AsyncGenerator<Finding, Pick<RegistersAuditSummary, "steps" | "erased">> {
+): AsyncGenerator<Finding, Compared> {
   const ends = await log.replaced(issuers);
   const kept = entriesOf(store);
   let row = await kept.next();
   let [steps, erased] = [0, 0];
+  const altered = new Set<number>();
   for await (const { index, statement } of log.registered(issuers)) {
     if (index >= (ends.get(statement.issuer) ?? Number.POSITIVE_INFINITY)) continue; // whoever has an old key adds nothing
     for (; row.done !== true && row.value.entry < index; row = await kept.next())
@@ -95,6 +101,7 @@ async function* auditEntries(
       const at = { entry: index, subject: statement.subject };
       const hashes = { expected: encodeHex(statement.digest), found: encodeHex(digest) };
       const message = `What ${store.place} has of ${statement.subject} is not what entry ${index} of the log is the hash of. ${cure(store.place)}`;
+      altered.add(index);
       yield { record: "step", problem: "changed", at, ...hashes, message };
     }
     if (statement.contentType === erasureContentType) erased += yield* checkErased(store, index, row.value.bytes);
@@ -102,7 +109,7 @@ async function* auditEntries(
     row = await kept.next();
   }
   for (; row.done !== true; row = await kept.next()) yield* checkExtra(log, row.value, store.place);
-  return { steps, erased };
+  return { steps, erased, altered };
 }
 
 /** What was erased must not have come back, as it does with an old backup. */

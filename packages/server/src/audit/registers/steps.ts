@@ -16,11 +16,13 @@ interface Changed {
   readonly entry: number;
 }
 
-export async function* auditSteps(store: RegisterStore): AsyncGenerator<Finding, void> {
+/** @param altered entries whose steps were found altered: what they say of a record is no evidence against it */
+export async function* auditSteps(store: RegisterStore, altered: ReadonlySet<number>): AsyncGenerator<Finding, void> {
   const registers = new Set<string>();
   for (let after: number | undefined = -1; after !== undefined; ) {
     const page: LoggedStep[] = await store.scanSteps(after, pageSize);
-    for (const [register, changes] of Map.groupBy(page.flatMap(changedBy), (one) => one.register)) {
+    const changed = page.filter(({ entry }) => !altered.has(entry)).flatMap(changedBy);
+    for (const [register, changes] of Map.groupBy(changed, (one) => one.register)) {
       registers.add(register);
       yield* checkHistories(store, register, changes);
     }
