@@ -2,7 +2,7 @@
 import { AttestryError } from "@attestry/core";
 import { scriptUrl } from "../trusted-url.ts";
 import type { Answer, Question } from "./question.ts";
-import type { VerifyMessage, VerifyRequest } from "./worker.ts";
+import type { ReadTrustFile, VerifyMessage, VerifyRequest } from "./worker.ts";
 import workerUrl from "./worker.ts?worker&url";
 
 let worker: Worker | undefined;
@@ -35,10 +35,10 @@ export async function ask(question: Question, options: AskOptions = {}): Promise
   throw failure(message);
 }
 
-/** The origins of the logs that a trust file names. @throws MALFORMED_TRUST_FILE with what is wrong with it */
-export async function readTrustFile(trustFile: string): Promise<readonly string[]> {
+/** Reads it in the worker, since its keys need the cryptography. @throws MALFORMED_TRUST_FILE with what is wrong with it */
+export async function readTrustFile(trustFile: Uint8Array): Promise<ReadTrustFile> {
   const message = await send({ trustFile });
-  if ("logs" in message) return message.logs;
+  if ("read" in message) return message.read;
   throw failure(message);
 }
 
@@ -46,7 +46,7 @@ function failure(message: VerifyMessage): AttestryError {
   return "failed" in message ? new AttestryError(message.failed, message.detail) : new AttestryError("FATAL_INTERNAL");
 }
 
-type Body = { readonly question: Question } | { readonly trustFile: string };
+type Body = { readonly question: Question } | { readonly trustFile: Uint8Array };
 
 function send(body: Body, { onBytes, signal }: AskOptions = {}): Promise<VerifyMessage> {
   requests += 1;

@@ -1,11 +1,17 @@
 /** The verifier's worker: core and its cryptography are loaded here, and only when there is something to verify. */
-import { AttestryError, type ErrorCode, isAttestryError, parseTrustFile } from "@attestry/core";
+import { AttestryError, decodeTrustFile, type ErrorCode, isAttestryError, parseTrustFile } from "@attestry/core";
 import { judge } from "./judge.ts";
 import type { Answer, Question } from "./question.ts";
 
+/** A trust file's text, and the origins of the logs that it names. */
+export interface ReadTrustFile {
+  readonly text: string;
+  readonly logs: readonly string[];
+}
+
 export type VerifyRequest =
   | { readonly id: number; readonly question: Question }
-  | { readonly id: number; readonly trustFile: string }
+  | { readonly id: number; readonly trustFile: Uint8Array }
   /** Nobody waits for the answer any more. */
   | { readonly id: number; readonly isOver: true };
 export type VerifyMessage =
@@ -13,7 +19,7 @@ export type VerifyMessage =
   /** A recording is compared with the file, and has been up to there. */
   | { readonly id: number; readonly bytes: number }
   /** Confirms that the trust file can be used. */
-  | { readonly id: number; readonly logs: readonly string[] }
+  | { readonly id: number; readonly read: ReadTrustFile }
   | { readonly id: number; readonly failed: ErrorCode; readonly detail: string };
 
 /** Questions that are being answered. */
@@ -36,7 +42,8 @@ addEventListener("message", ({ data }: MessageEvent<VerifyRequest>) => {
 async function answer(request: Exclude<VerifyRequest, { isOver: true }>): Promise<VerifyMessage> {
   const { id } = request;
   if ("question" in request) return { id, answer: await judge(request.question, undefined, follow(id)) };
-  return { id, logs: parseTrustFile(request.trustFile).logs.map(({ origin }) => origin) };
+  const text = decodeTrustFile(request.trustFile);
+  return { id, read: { text, logs: parseTrustFile(text).logs.map(({ origin }) => origin) } };
 }
 
 /** Tells how far the reading is, some times a second, and ends it when nobody waits any more. */

@@ -1,5 +1,4 @@
 /** The page's trust, and how the user changes it: pinned keys, or a trust file. */
-import { decodeTrustFile } from "@attestry/core";
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import { FileDrop } from "../../parts/file-drop.tsx";
@@ -30,8 +29,7 @@ export function TrustPanel({ words, answer, onChange }: TrustPanelProps): VNode 
   const install = async ([chosen]: readonly File[]): Promise<void> => {
     if (chosen === undefined) return;
     try {
-      const text = decodeTrustFile(new Uint8Array(await chosen.arrayBuffer()));
-      installTrustFile({ name: chosen.name, text, logs: await readTrustFile(text) });
+      installTrustFile({ name: chosen.name, ...(await readTrustFile(new Uint8Array(await chosen.arrayBuffer()))) });
       changed("installed");
     } catch (error) {
       setNotice({ kind: "refused", detail: error instanceof Error ? error.message : "" });

@@ -21,7 +21,9 @@ test("the first load of the verify page is at most 120 kB of script and style, t
   if (page === undefined) return;
   const ready = await page.evaluate(() => Math.round(performance.now()));
   const painted = await page.evaluate(() => performance.getEntriesByName("first-contentful-paint")[0]?.startTime);
-  await page.waitForLoadState("networkidle"); // what is fetched ahead counts as well
+  // The workers are fetched when the browser is idle. After a verdict they have been, however busy the machine is.
+  await page.locator(".file-drop input").first().setInputFiles(sparseFile(t, 1).path);
+  await page.locator(".verdict").waitFor();
   const weighed = wire.transfers.filter(({ type }) => /javascript|css/.test(type));
   const sum = weighed.reduce((bytes, transfer) => bytes + transfer.bytes, 0);
   assert.ok(weighed.some(({ path }) => path.endsWith(".css")) && weighed.length > 4, "scripts and style were seen");
