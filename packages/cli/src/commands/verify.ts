@@ -18,13 +18,14 @@ import { openRecordingNote } from "../recording/open.ts";
 import { createRows } from "../recording/rows.ts";
 import { findSegments } from "../recording/segments.ts";
 import { rehasher } from "../renew/rehash.ts";
-import { dataFolder, nodeUrl, serverUrl } from "../settings/settings.ts";
+import { dataFolder, nodeUrl, serverUrl, wholeNumber } from "../settings/settings.ts";
 import { type Output, plain, printError, quoted } from "../terminal/output.ts";
 import { createProgress, followTotals } from "../terminal/progress.ts";
 import { trustFrom } from "../trust/read.ts";
 import { readCredentialFile, withCredential } from "../verify/credential.ts";
 import { createInventory } from "../verify/missing.ts";
 import { withOwnProof } from "../verify/own-proof.ts";
+import { patientFetch } from "../verify/patience.ts";
 import { openPins } from "../verify/pins.ts";
 import { orExported, readProofBytes } from "../verify/proof.ts";
 import { detailLines, hashLines, reportJson, verdictLine } from "../verify/report-text.ts";
@@ -36,6 +37,7 @@ interface Options {
   readonly exclude?: readonly string[];
   readonly server?: string;
   readonly offline?: boolean;
+  readonly timeout: string;
   readonly trust?: string;
   readonly policy?: string;
   readonly ledger?: readonly string[];
@@ -56,6 +58,7 @@ export function configure(command: Command): void {
     .option(...excludeOption)
     .option("--server <url>", "the notary to ask (default: $ATTESTRY_SERVER or http://127.0.0.1:8080)")
     .option("--offline", "use no network at all")
+    .option("--timeout <seconds>", "how long to wait for each answer of the notary", "30")
     .option("--trust <file>", "trust file: the logs, witnesses and issuers that you trust")
     .option("--policy <file>", "C2SP policy file: its witnesses and quorum replace the trust file's")
     .option(
@@ -83,7 +86,7 @@ async function verifyPaths({ output }: Context, options: Options, paths: readonl
   if (paths.includes(standardInput) && paths.length > 1)
     throw new AttestryError("USAGE", 'Standard input ("-") cannot be combined with other paths.');
   const placeOf = proofLocations(paths, options.proof);
-  const means = await openMeans(options, isOneFile(paths) ? reachNotary : reachNotaryForMany);
+  const means = await openMeans(options, isOneFile(paths) ? reachNotary : reachNotaryForMany, output);
   means.reach?.(); // while the first file is hashed
   if (paths[0] !== standardInput) return verifyFiles(paths, options, placeOf, means, output);
   const { digest } = await hashStandardInput();
@@ -124,15 +127,19 @@ function isOneFile(paths: readonly string[]): boolean {
   return paths.length === 1 && (paths[0] === standardInput || isKind(paths[0], "file"));
 }
 
-async function openMeans(options: Options, reach: typeof reachNotary): Promise<VerifyMeans> {
+async function openMeans(options: Options, reach: typeof reachNotary, output: Output): Promise<VerifyMeans> {
   const pins = openPins(dataFolder(options.data));
   const trust = await trustFrom(options);
   if (options.offline) return { pins, trust };
   const urls = options.ledger?.map(nodeUrl);
   const ledgers = urls && (await import("../verify/ledger-node.ts")).openLedgerNodes(urls);
   const url = serverUrl(options.server);
+  const seconds = wholeNumber(options.timeout, "--timeout", 1, 3600);
+  const send = patientFetch(() => {
+    if (process.stderr.isTTY) output.note(`\r\x1b[2KWaiting up to ${seconds} s for the notary at ${url} …`);
+  });
   let reached: Promise<Reached> | undefined;
-  return { pins, trust, ledgers, reach: () => (reached ??= reach({ url, timeout: 5000 })) };
+  return { pins, trust, ledgers, reach: () => (reached ??= reach({ url, timeout: seconds * 1000, fetch: send })) };
 }
 
 async function verifyFiles(

@@ -34,14 +34,17 @@ function gradeText({ signer, time }: VouchedBy): string {
   return `${signers[signer]}, ${times[time]}.`.replace(/^./, (first) => first.toUpperCase());
 }
 
-function wordsFor({ verdict, ownEntry, ownProof }: FileReport): string {
+export const notChecked = "REVOCATION NOT CHECKED";
+
+function wordsFor({ verdict, ownEntry, ownProof, unanswered }: FileReport): string {
+  if (verdict === "verified" && unanswered) return `${words.verified}, ${notChecked}`;
   return ownEntry === undefined && ownProof === undefined ? words[verdict] : "HAS ANOTHER PROOF";
 }
 
 /** The verdict, its sentence and its basis, in one line. */
 export function verdictLine(file: string, report: FileReport, output: Output): string {
-  const { verdict, vouchedBy } = report;
-  const isOpen = verdict === "incomplete" || (verdict === "verified" && vouchedBy?.signer === "nobody");
+  const { verdict, vouchedBy, unanswered } = report;
+  const isOpen = verdict === "incomplete" || (verdict === "verified" && (unanswered || vouchedBy?.signer === "nobody"));
   const colour = isOpen ? "yellow" : verdict === "verified" ? "green" : "red";
   const symbol = verdict === "verified" ? "✓" : verdict === "incomplete" ? "?" : "✗";
   const grade = verdict === "verified" && vouchedBy !== undefined ? ` ${gradeText(vouchedBy)}` : "";
@@ -110,6 +113,7 @@ export function reportJson(file: string, report: FileReport): object {
     hash: report.hash && encodeHex(report.hash),
     verdict,
     summary,
+    unanswered: report.unanswered,
     vouchedBy,
     ended,
     ownEntry,

@@ -1,7 +1,7 @@
 /** The last lines about many files. They are what gets copied into a case file, so they repeat the caveats. */
 import type { ExitCode } from "../command.ts";
 import { count } from "../terminal/progress.ts";
-import { when } from "./report-text.ts";
+import { notChecked, when } from "./report-text.ts";
 import type { FileReport } from "./verification.ts";
 
 export interface Summary {
@@ -19,18 +19,21 @@ const results = ["verified", "with a negative verdict", "that could not be read"
 export function createSummary(hasTrustFile: boolean): Summary {
   const tally: Record<ExitCode, number> = { 0: 0, 1: 0, 2: 0, 3: 0 };
   const caveats = new Map<string, number>();
+  let unanswered = 0;
   const files = (): number => Object.values(tally).reduce((sum, number) => sum + number);
   return {
     add(exit, report) {
       tally[exit]++;
       if (report?.verdict !== "verified") return;
+      if (report.unanswered) unanswered++;
       for (const caveat of caveatsOf(report, hasTrustFile)) caveats.set(caveat, (caveats.get(caveat) ?? 0) + 1);
     },
     files,
     exit: () => ([1, 2, 3] as const).find((exit) => tally[exit] > 0) ?? 0,
     lines() {
+      const open = unanswered === 0 ? "" : ` (${notChecked} for ${count(unanswered)})`;
       const parts = Object.values(tally).flatMap((number, exit) =>
-        number === 0 ? [] : `${count(number)} ${results[exit]}`,
+        number === 0 ? [] : `${count(number)} ${results[exit]}${exit === 0 ? open : ""}`,
       );
       return [
         `Checked at ${when(Math.floor(Date.now() / 1000))}.`,

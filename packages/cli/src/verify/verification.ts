@@ -59,6 +59,8 @@ export interface FileReport extends Omit<Report, "checks" | "verdict"> {
   readonly camera?: CameraSignature | undefined;
   /** Path of the file's own proof, when the expected path has another file's. */
   readonly ownProof?: string | undefined;
+  /** Verified, but the notary that was to be asked did not say whether it was revoked or replaced. */
+  readonly unanswered?: true | undefined;
   /** Shown to the user whatever the verdict. */
   readonly warnings: readonly string[];
 }
@@ -113,7 +115,14 @@ async function reportOn(
   const verdict = answer.outcome === "issuer_revoked" ? "issuer_revoked" : report.verdict;
   const { segments } = question;
   const summary = withPlaces(summaryOf(answer, report, who), verdict, segments, report);
-  return { ...report, verdict, summary, checks, proof: source ?? who, ended, ownEntry, segments, warnings };
+  const told = { ...report, verdict, summary, checks, proof: source ?? who, ended, ownEntry, segments, warnings };
+  if (verdict !== "verified" || !isUnanswered(answer, report)) return told;
+  const caveat = `It may have been revoked or replaced since. ${answer.why ?? ""}`.trimEnd();
+  return { ...told, summary: `${summary} ${caveat}`, unanswered: true };
+}
+
+function isUnanswered({ contact }: Answer, { checks }: Report): boolean {
+  return contact !== "not_asked" && checks.some(({ name, status }) => name === "later" && status === "unknown");
 }
 
 /** The sentence about a recording, with the positions concerned. */

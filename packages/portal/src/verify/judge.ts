@@ -12,9 +12,6 @@ import type { Answer, Link, Pin, Question, Warning } from "./question.ts";
 import { findRecording } from "./recording.ts";
 import { rehashBlob } from "./rehash.ts";
 
-/** Time-out of each answer of the notary in milliseconds: the user waits for it. */
-const patience = 10_000;
-
 /** Never throws for what a file, a proof or a notary holds. @throws MALFORMED_TRUST_FILE; USAGE_FILE when the file cannot be read any more */
 export async function judge(
   { notary, hash, file: content, proof: saved, link, trust }: Question,
@@ -23,7 +20,7 @@ export async function judge(
 ): Promise<Answer> {
   const proof = saved && decodeSavedProof(saved);
   const file = trust.file === undefined ? undefined : parseTrustFile(trust.file);
-  const reaching = reachNotary({ url: notary, timeout: patience, ...(send && { fetch: send }) });
+  const reaching = reachNotary({ url: notary, ...(send && { fetch: send }) });
   let pins: readonly Pin[] = trust.pins;
   let firstContact: LogKeys | undefined;
   const add = (keys: LogKeys): void => {

@@ -1,0 +1,38 @@
+/** Waiting for a notary: a slow one gets its time for each request, and a silent one gets it once, not once a file. */
+import { AttestryError } from "@attestry/core";
+
+/** Milliseconds after which the user is told what the program waits for. */
+const noticeable = 3000;
+
+/**
+ * A `fetch` that refuses at once after a request ran out of time without any other answer arriving meanwhile.
+ * @param onSlow called once, when an answer first takes noticeably long
+ */
+export function patientFetch(onSlow: () => void, send: typeof fetch = fetch): typeof fetch {
+  let answers = 0;
+  let isTold = false;
+  let silence: AttestryError | undefined;
+  const tell = (): void => {
+    if (!isTold) onSlow();
+    isTold = true;
+  };
+  return async (url, init) => {
+    if (silence !== undefined) throw silence;
+    const before = answers;
+    const timer = setTimeout(tell, noticeable);
+    try {
+      const response = await send(url, init);
+      answers++;
+      return response;
+    } catch (cause) {
+      if (!init?.signal?.aborted) throw cause;
+      const server = new URL(String(url)).origin;
+      const message = `The notary at ${server} did not answer in time. Try again, or wait longer with --timeout.`;
+      const error = new AttestryError("UNAVAILABLE_TIMEOUT", message, { data: { server }, cause });
+      if (answers === before) silence = error;
+      throw error;
+    } finally {
+      clearTimeout(timer);
+    }
+  };
+}
