@@ -28,9 +28,12 @@ import {
   withTreeEvidence,
 } from "@attestry/core";
 import { parseCertificate } from "@attestry/core/x509";
+import { encodeFabricAnchor } from "../../../core/src/anchor/fabric/index.ts";
 import { encodeImprint } from "../../../core/src/timestamp/request.ts";
 import { issueAuthority, makeToken, stampedAt } from "../../../core/src/timestamp/test-tokens.ts";
 import { issue, noon } from "../../../core/src/x509/test-certificates.ts";
+import { cordaAnchor, cordaLog } from "../../../core/test-kit/corda-stand-in.ts";
+import { testFabric } from "../../../core/test-kit/fabric.ts";
 import { testLedger } from "../../../core/test-kit/ledger.ts";
 import { type TestLog, testLog, testSigner, testWitness } from "../../../core/test-kit/log.ts";
 import { bytesOf, refusal, startTestServer, temporaryFolder } from "../../test-kit/notary.ts";
@@ -182,6 +185,22 @@ async function withEvidence(proof: Uint8Array): Promise<Uint8Array> {
   const token = await makeToken({ authority: await issueAuthority(), imprint: encodeImprint(imprint) });
   return encodeProofFile({ ...parts, receipts: [withTreeEvidence(receipt, { anchors, timeStamps: [token] })] });
 }
+
+test("anchors on Fabric and Corda are listed with who signed them", { skip: noPoppler }, async () => {
+  const log = testLog(cordaLog.origin, time);
+  for (let size = 0; size < cordaLog.size; size++) await registered(log);
+  const { receipts, ...parts } = parseProofFile(await log.proof(0));
+  const checkpoint = parseCheckpoint(parseNote(await log.checkpoint()).text);
+  const onFabric = await (await testFabric("etcdraft", ["County"])).anchor(checkpoint, 1_790_000_000);
+  const anchors = [encodeFabricAnchor(onFabric), cordaAnchor(checkpoint.rootHash, time + 60).anchor];
+  const proof = encodeProofFile({ ...parts, receipts: receipts.map((one) => withTreeEvidence(one, { anchors })) });
+  assertInOrder(textOf(await certify(proof, log.trust)), [
+    "Channel records, chaincode attestry-anchors, block 7 of September 21, 2026",
+    "Signed by one orderer, of County, and by the peers of County",
+    "Corda, notary O=notary, L=Attestry, C=ZZ, no later than June 1, 2026 at 12:01:00",
+    "Transaction ",
+  ]);
+});
 
 test("a revocation or a replacement comes first", { skip: noPoppler }, async () => {
   const log = testLog("log.example.gov/1", time);
