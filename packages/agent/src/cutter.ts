@@ -40,7 +40,7 @@ export interface Cutter {
   skipTo(at: number): void;
 }
 
-/** A second's worth of the fastest cameras; with it a segment in which something changed still names a narrow place. */
+/** A second's worth of the fastest cameras; with it a segment in which something changed still names a narrow span. */
 const longest = 4 * 1024 * 1024;
 const fingerprinted = 1024;
 

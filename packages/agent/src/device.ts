@@ -94,20 +94,20 @@ export function openDevice(options: DeviceOptions): Device {
   const onMark = (mark: Mark): void => tally.onMark(mark);
 
   function conclude(head: Head, proof: Uint8Array | undefined): void {
-    const place = `${join(folder, head.path.split(/[\\/]/).at(-1) ?? head.path)}.proof`;
+    const proofPath = `${join(folder, head.path.split(/[\\/]/).at(-1) ?? head.path)}.proof`;
     const marks = spool.marks(head.id);
     if (marks.length === 0) return; // the file was recorded once more meanwhile
     const whole = recordingProof(head.statement, marks, proof, notes.get(head.id), evidence.find(marks[0]));
     try {
-      options.writeProof(place, whole);
+      options.writeProof(proofPath, whole);
     } catch (error) {
       if (!isAttestryError(error) || error.code !== "UNAVAILABLE_STORAGE") throw error;
       spool.freeRoom();
-      options.writeProof(place, whole);
+      options.writeProof(proofPath, whole);
     }
     for (const { id, path } of spool.list()) if (path === head.path && id < head.id) forget(id);
-    if (proof !== undefined) forget(head.id, options.stores ? { path: head.path, proof: place } : undefined);
-    options.onProof({ path: head.path, proof: place, isRegistered: proof !== undefined });
+    if (proof !== undefined) forget(head.id, options.stores ? { path: head.path, proof: proofPath } : undefined);
+    options.onProof({ path: head.path, proof: proofPath, isRegistered: proof !== undefined });
   }
 
   function forget(id: number, upload?: Upload): void {

@@ -96,11 +96,11 @@ async function open(language: Language): Promise<Shown> {
   const url = new URL(location.href);
   const found = findPage(url) ?? {
     page: missingPage,
-    place: { path: url.pathname, query: url.searchParams, parts: {} },
+    route: { path: url.pathname, query: url.searchParams, parts: {} },
   };
   const [{ words: common }, page] = await Promise.all([
     commonWords[language](),
-    found.page.open(language, found.place),
+    found.page.open(language, found.route),
   ]);
   return { ...page, language, common, name: found.page.name };
 }

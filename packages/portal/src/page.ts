@@ -1,7 +1,7 @@
 /** The props of a page. */
 
 /** The current address. */
-export interface Place {
+export interface Route {
   readonly path: string;
   readonly query: URLSearchParams;
   /** The named parts of the page's path. */
@@ -10,5 +10,5 @@ export interface Place {
 
 export interface PageProps<Words> {
   readonly words: Words;
-  readonly place: Place;
+  readonly route: Route;
 }

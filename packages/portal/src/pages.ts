@@ -4,7 +4,7 @@
  */
 import { type ComponentChildren, h, type VNode } from "preact";
 import type { Language } from "./language.ts";
-import type { PageProps, Place } from "./page.ts";
+import type { PageProps, Route } from "./page.ts";
 
 interface PageWords {
   /** The title of the browser's tab. */
@@ -19,7 +19,7 @@ export interface OpenPage {
 export interface PageEntry {
   readonly name: string;
   readonly path: RegExp;
-  open(language: Language, place: Place): Promise<OpenPage>;
+  open(language: Language, route: Route): Promise<OpenPage>;
 }
 
 function page<Words extends PageWords>(
@@ -31,9 +31,9 @@ function page<Words extends PageWords>(
   return {
     name,
     path,
-    async open(language, place) {
+    async open(language, route) {
       const [{ Page }, { words }] = await Promise.all([load(), dictionaries[language]()]);
-      return { title: words.title, content: h(Page, { words, place }) };
+      return { title: words.title, content: h(Page, { words, route }) };
     },
   };
 }
@@ -106,11 +106,11 @@ export const missingPage: PageEntry = page("missing", /^/, () => import("./pages
 });
 
 /** The page at an address, with its parameters; undefined when there is none. */
-export function findPage(url: URL): { readonly page: PageEntry; readonly place: Place } | undefined {
+export function findPage(url: URL): { readonly page: PageEntry; readonly route: Route } | undefined {
   for (const entry of pages) {
     const match = entry.path.exec(url.pathname);
     if (match !== null)
-      return { page: entry, place: { path: url.pathname, query: url.searchParams, parts: { ...match.groups } } };
+      return { page: entry, route: { path: url.pathname, query: url.searchParams, parts: { ...match.groups } } };
   }
   return undefined;
 }

@@ -48,14 +48,14 @@ export async function createZip(files: readonly ZipFile[], options: ZipOptions =
       short(size),
       [2, path.length],
     ];
-    const [sizes, place] = [long(size, size), long(size, size, offset)];
+    const [sizes, extra] = [long(size, size), long(size, size, offset)];
     const local = fields([4, 0x04034b50], ...common, [2, sizes.length]); // §4.3.7
     parts.push(local, path, sizes, blob);
     // §4.3.12: no comment, disk 0, no attributes
     directory.push(
-      fields([4, 0x02014b50], [2, version], ...common, [2, place.length], [2, 0], [8, 0], short(offset)),
+      fields([4, 0x02014b50], [2, version], ...common, [2, extra.length], [2, 0], [8, 0], short(offset)),
       path,
-      place,
+      extra,
     );
     offset += local.length + path.length + sizes.length + size;
   }

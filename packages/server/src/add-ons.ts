@@ -32,9 +32,9 @@ export const addOns: Readonly<Record<AddOnName, AddOn>> = {
  * @param user another library that depends on it
  */
 export function findAddOn(name: AddOnName, library: string, user?: string): string | undefined {
-  for (const place of [import.meta.url, addOns[name].folder]) {
+  for (const base of [import.meta.url, addOns[name].folder]) {
     try {
-      const require = createRequire(place);
+      const require = createRequire(base);
       return (user === undefined ? require : createRequire(require.resolve(user))).resolve(library);
     } catch (error) {
       if ((error as NodeJS.ErrnoException).code !== "MODULE_NOT_FOUND") throw error;

@@ -8,7 +8,7 @@ export const attesterKinds = ["none", "sgx", "tdx", "sev-snp", "azure-vm", "azur
 export type AttesterKind = (typeof attesterKinds)[number];
 
 export interface AttesterOptions {
-  /** Where the platform's interface is, if not in its usual place: a folder, a TPM key's handle; of azure-token the service's address. */
+  /** Where the platform's interface is, if not in its usual location: a folder, a TPM key's handle; of azure-token the service's address. */
   readonly from?: string | undefined;
   /** A cache of the manufacturers' collateral (PCCS) in the place of their own services. */
   readonly collateral?: string | undefined;

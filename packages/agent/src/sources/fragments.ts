@@ -131,12 +131,12 @@ function startOf(fragment: Uint8Array, tracks: ReadonlyMap<number, number>): num
   return undefined;
 }
 
-/** The place of a fragment's track among all; undefined when it has several, or there is one. */
+/** The position of a fragment's track among all; undefined when it has several, or there is one. */
 function channelOf(fragment: Uint8Array, tracks: readonly number[]): number | undefined {
   const [own, ...others] = boxesIn(fragment).filter(({ type }) => type === "traf");
   const header = own && boxAt(own.body, "tfhd");
-  const place = header === undefined || others.length > 0 ? -1 : tracks.indexOf(number(header, 4));
-  return tracks.length < 2 || place < 0 ? undefined : place + 1;
+  const position = header === undefined || others.length > 0 ? -1 : tracks.indexOf(number(header, 4));
+  return tracks.length < 2 || position < 0 ? undefined : position + 1;
 }
 
 /** Milliseconds that a fragment of one track lasts (§8.8.7, §8.8.8). Each sample says it, or all have the same. */

@@ -1,6 +1,6 @@
 /**
  * Logs of packets that tell their own time, made before: flight logs (MAVLink), and the positions of drones' videos (KLV). Their segments are made
- * of whole packets, and places in them are told in seconds.
+ * of whole packets, and positions in them are told in seconds.
  */
 import type { Piece } from "../cutter.ts";
 import { klv } from "./klv.ts";

@@ -92,7 +92,7 @@ export function configure(command: Command): void {
 
 async function clip(context: Context, options: Options, path: string): Promise<ExitCode> {
   const { output } = context;
-  const [from, to] = [placeOf("--from", options.from), placeOf("--to", options.to)];
+  const [from, to] = [positionOf("--from", options.from), positionOf("--to", options.to)];
   const without = (options.without ?? []).map(rangeOf);
   const channels = channelsOf("--channels", options.channels);
   if (options.changed !== undefined && options.redacted === undefined)
@@ -223,7 +223,7 @@ function apartOf(
 }
 
 /** @throws USAGE */
-function placeOf(option: string, text: string | undefined): Position | undefined {
+function positionOf(option: string, text: string | undefined): Position | undefined {
   if (text === undefined) return undefined;
   const position = parsePosition(text);
   if (position !== undefined) return position;

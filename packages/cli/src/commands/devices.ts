@@ -94,11 +94,11 @@ async function listDevices(options: Options, output: Output): Promise<ExitCode> 
 
 async function addDevice(options: Options, name: string, output: Output): Promise<ExitCode> {
   checkForm("<name>", name, tokenName);
-  const place = asAdministrator(options);
-  const made = await createDeviceClient(place).invite(name).catch(refusedValue("devices add"));
+  const connection = asAdministrator(options);
+  const made = await createDeviceClient(connection).invite(name).catch(refusedValue("devices add"));
   output.value(made);
   output.line(`On ${plain(name)}, until ${plain(toMinute(made.expiresAt))}, type:\n`);
-  output.line(`  attestry devices enroll ${quoted(plain(made.code))} --server ${quoted(place.url)}\n`);
+  output.line(`  attestry devices enroll ${quoted(plain(made.code))} --server ${quoted(connection.url)}\n`);
   output.line("The code works once.");
   return 0;
 }
@@ -131,9 +131,9 @@ async function revokeDevice(options: Options, name: string, output: Output): Pro
   const { reason = "" } = options;
   const since = pastTime(options.since);
   checkText("--reason", reason);
-  const place = asAdministrator(options);
-  const access = createAccessClient(place);
-  const notary = createNotaryClient(place);
+  const connection = asAdministrator(options);
+  const access = createAccessClient(connection);
+  const notary = createNotaryClient(connection);
   const tokens = (await access.listTokens()).filter((one) => one.name === name && one.roles.includes("device"));
   if (tokens.length === 0) throw new AttestryError("NOT_FOUND", `There is no device "${name}". See: attestry devices`);
   const keys = (await notary.listIssuers()).filter(({ issuer }) => issuer === name);

@@ -90,18 +90,18 @@ const tokenFor = "a token with the role creator, or a device that was enrolled (
 async function record(context: Context, options: Options, source: string | undefined): Promise<ExitCode> {
   const { output } = context;
   const settings = options.config === undefined ? typedSettings(options, source) : fileSettings(options, source);
-  const place = { server: serverUrl(settings.server), data: dataFolder(settings.data) };
+  const target = { server: serverUrl(settings.server), data: dataFolder(settings.data) };
   const stores = settings.sources.some(({ store }) => store);
   if (!stores && options.tokenFile !== undefined) throw new AttestryError("USAGE", "--token-file goes with --store.");
   const out = openFolder(settings.out);
-  const own = deviceToken(place.data);
+  const own = deviceToken(target.data);
   const given = options.tokenFile === undefined ? own : undefined;
-  const token = stores ? (given ?? bearerToken({ ...options, data: place.data }, tokenFor)) : undefined;
+  const token = stores ? (given ?? bearerToken({ ...options, data: target.data }, tokenFor)) : undefined;
   const stop = new AbortController();
   context.untilInterrupted().then(() => stop.abort());
-  const attester = await openEvidence(options, place.data, output);
-  const line = await openLine(options, place, output);
-  return runRecorder({ ...settings, out }, { ...place, token, own, attester }, line, stop.signal, output);
+  const attester = await openEvidence(options, target.data, output);
+  const line = await openLine(options, target, output);
+  return runRecorder({ ...settings, out }, { ...target, token, own, attester }, line, stop.signal, output);
 }
 
 function typedSettings(options: Options, source: string | undefined): RecorderSettings {

@@ -85,12 +85,12 @@ async function verifyPaths({ output }: Context, options: Options, paths: readonl
     throw new AttestryError("USAGE", "--offline uses no network, so it excludes --server and --ledger.");
   if (paths.includes(standardInput) && paths.length > 1)
     throw new AttestryError("USAGE", 'Standard input ("-") cannot be combined with other paths.');
-  const placeOf = proofLocations(paths, options.proof);
+  const locateProof = proofLocations(paths, options.proof);
   const means = await openMeans(options, isOneFile(paths) ? reachNotary : reachNotaryForMany, output);
   means.reach?.(); // while the first file is hashed
-  if (paths[0] !== standardInput) return verifyFiles(paths, options, placeOf, means, output);
+  if (paths[0] !== standardInput) return verifyFiles(paths, options, locateProof, means, output);
   const { digest } = await hashStandardInput();
-  return show(standardInput, await judge(undefined, digest, placeOf(undefined), means), output, true);
+  return show(standardInput, await judge(undefined, digest, locateProof(undefined), means), output, true);
 }
 
 /** The expected path of a file's proof; `required` when the user named it, so that its absence is an error. */
@@ -145,7 +145,7 @@ async function openMeans(options: Options, reach: typeof reachNotary, output: Ou
 async function verifyFiles(
   paths: readonly string[],
   { proof, exclude }: Options,
-  placeOf: (file: FoundFile) => ProofLocation | undefined,
+  locateProof: (file: FoundFile) => ProofLocation | undefined,
   means: VerifyMeans,
   output: Output,
 ): Promise<ExitCode> {
@@ -175,9 +175,9 @@ async function verifyFiles(
   for await (const outcomes of gathered(hashFiles(walkFiles(paths, events, proofs, exclude), progress.addBytes))) {
     for (const { file, digest } of outcomes) {
       inventory.addFile(proofPathFor(file), digest);
-      if (!inDetail) rows.add(file.path, placeOf(file)?.path);
+      if (!inDetail) rows.add(file.path, locateProof(file)?.path);
     }
-    for (const [{ path }, report] of await judgeAll(outcomes, placeOf, means)) {
+    for (const [{ path }, report] of await judgeAll(outcomes, locateProof, means)) {
       progress.addFiles(1);
       progress.clear();
       if (isAttestryError(report)) fail(path, report);
@@ -208,7 +208,7 @@ async function* gathered(groups: AsyncIterable<readonly HashOutcome[]>): AsyncGe
 /** Verifies a group's files, several at a time, and returns the reports in the files' order. */
 async function judgeAll(
   outcomes: readonly HashOutcome[],
-  placeOf: (file: FoundFile) => ProofLocation | undefined,
+  locateProof: (file: FoundFile) => ProofLocation | undefined,
   means: VerifyMeans,
 ): Promise<readonly (readonly [FoundFile, FileReport | AttestryError])[]> {
   const results: (readonly [FoundFile, FileReport | AttestryError])[] = [];
@@ -216,7 +216,7 @@ async function judgeAll(
   for (let at = 0; at < outcomes.length; at += atOnce) {
     const some = outcomes.slice(at, at + atOnce).map(async ({ file, digest, error }) => {
       if (digest === undefined) return [file, asAttestryError(error)] as const;
-      return [file, await judge(file.path, digest, placeOf(file), means).catch(asAttestryError)] as const;
+      return [file, await judge(file.path, digest, locateProof(file), means).catch(asAttestryError)] as const;
     });
     results.push(...(await Promise.all(some)));
   }
@@ -227,24 +227,24 @@ async function judgeAll(
 async function judge(
   path: string | undefined,
   whole: Uint8Array,
-  place: ProofLocation | undefined,
+  location: ProofLocation | undefined,
   given: VerifyMeans,
 ): Promise<FileReport> {
   const means = { ...given, rehash: path === undefined ? undefined : rehasher(path, whole) };
   const credential = await readCredentialFile(path);
   const digest = credential?.digest ?? whole;
-  if (place === undefined || !(place.required || existsSync(place.path))) {
-    const found = await verifyByLookUp(digest, means, place?.folder === undefined ? undefined : place.path);
+  if (location === undefined || !(location.required || existsSync(location.path))) {
+    const found = await verifyByLookUp(digest, means, location?.folder === undefined ? undefined : location.path);
     const note = path !== undefined && found.verdict === "not_found" ? openRecordingNote(path) : undefined;
     const told = note === undefined ? found : { ...found, warnings: [...found.warnings, note] };
     return withCredential({ ...told, hash: whole }, credential);
   }
-  const proof = readProofBytes(place.path);
-  const report = await verifyWithProof(proof, place.path, digest, means, await findSegments(proof, path, digest));
+  const proof = readProofBytes(location.path);
+  const report = await verifyWithProof(proof, location.path, digest, means, await findSegments(proof, path, digest));
   const at = report.statement?.issuedAt ?? Date.now() / 1000;
   const camera = path && (await cameraSignature(path, means.trust, at));
   const told = { ...report, hash: whole, ...(camera && { camera }) };
-  return withCredential(withOwnProof(told, path ?? standardInput, place.path, digest), credential);
+  return withCredential(withOwnProof(told, path ?? standardInput, location.path, digest), credential);
 }
 
 function show(file: string, report: FileReport, output: Output, inDetail: boolean): ExitCode {

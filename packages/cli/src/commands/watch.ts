@@ -59,15 +59,15 @@ async function watch(context: Context, options: Options, folder: string): Promis
   const data = dataFolder(options.data);
   const stop = new AbortController();
   context.untilInterrupted().then(() => stop.abort());
-  let place = { server, origin: "the notary" };
+  let target = { server, origin: "the notary" };
   const connect = async (): Promise<Connection> => {
     const { notary, status } = await contactNotary(server, data);
     await checkClock({ url: server });
     const identity = await openIdentity(options, { data, server, notary }, output);
-    place = { server, origin: status.origin };
+    target = { server, origin: status.origin };
     return { notary, identity };
   };
-  const summary = createRunSummary(output, createProgress("", false), () => place, Number.POSITIVE_INFINITY);
+  const summary = createRunSummary(output, createProgress("", false), () => target, Number.POSITIVE_INFINITY);
   output.note(`Watching ${plain(folder)}. ${options.once ? "" : "Ctrl-C stops."}`);
   const { out, exclude } = options;
   await watchAndNotarize(

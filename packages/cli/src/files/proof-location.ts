@@ -5,7 +5,7 @@
 import { existsSync } from "node:fs";
 import { basename, dirname, join, resolve } from "node:path";
 
-interface Placed {
+interface NamedFile {
   readonly path: string;
   readonly relative: string;
 }
@@ -15,7 +15,7 @@ interface Placed {
  * @param out the folder of proofs; undefined: beside each file
  * @param isOneFolder all files come from one folder, so no paths collide
  */
-export function proofLocations(out: string | undefined, isOneFolder: boolean): (file: Placed) => string | undefined {
+export function proofLocations(out: string | undefined, isOneFolder: boolean): (file: NamedFile) => string | undefined {
   if (out === undefined) return besideFile;
   const taken = new Set<string>();
   return ({ path, relative }) => {
@@ -25,13 +25,13 @@ export function proofLocations(out: string | undefined, isOneFolder: boolean): (
       string,
       string,
     ];
-    const place = [existsSync(own) ? own : usual, own].find((one) => !taken.has(one));
-    if (place !== undefined && !isOneFolder) taken.add(place);
-    return place;
+    const free = [existsSync(own) ? own : usual, own].find((one) => !taken.has(one));
+    if (free !== undefined && !isOneFolder) taken.add(free);
+    return free;
   };
 }
 
-export function besideFile({ path }: Pick<Placed, "path">): string {
+export function besideFile({ path }: Pick<NamedFile, "path">): string {
   const name = basename(path);
   return path.endsWith(name) ? asSpelt(path.slice(0, -name.length), `${name}.proof`) : `${path}.proof`;
 }

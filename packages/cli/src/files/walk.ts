@@ -58,13 +58,13 @@ export async function* walkFiles(
   const seen = paths.length > 1 ? new Set<string>() : undefined;
   const [first = ""] = paths;
   const isOneFolder = paths.length === 1 && (statSync(first, { throwIfNoEntry: false })?.isDirectory() ?? false);
-  const placeOf = proofLocations(proofs, isOneFolder);
+  const proofPathOf = proofLocations(proofs, isOneFolder);
   for (const path of paths) {
     for await (const file of walkArgument(path, { ...events, exclude })) {
       const absolute = resolve(file.path);
       if (seen?.has(absolute)) continue;
       seen?.add(absolute);
-      const proof = placeOf(file);
+      const proof = proofPathOf(file);
       if (proof === undefined) events.onProblem(file.path, sharedFixture(file.path));
       else yield { ...file, proof };
     }

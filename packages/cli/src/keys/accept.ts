@@ -69,18 +69,18 @@ function addTo(path: string, keys: KeyHistory): string {
   const { logs } = parseTrustFile(text);
   const file = JSON.parse(text) as { logs?: object[] };
   const generations = generationsOf(keys);
-  const places = logs.map((log) =>
+  const positions = logs.map((log) =>
     log.origin === keys.origin ? generations.findIndex((one) => namesKeys(log, one)) : -1,
   );
   const limited = logs.map((log, at) => {
-    const { lastSize, stolenSince } = withEnd(log, generations[places[at] ?? -1]);
+    const { lastSize, stolenSince } = withEnd(log, generations[positions[at] ?? -1]);
     return {
       ...file.logs?.[at],
       lastSize,
       stolenSince: stolenSince === undefined ? undefined : new Date(stolenSince * 1000),
     };
   });
-  const added = trustFileLogs(keys).slice(Math.max(-1, ...places) + 1);
+  const added = trustFileLogs(keys).slice(Math.max(-1, ...positions) + 1);
   const updated = `${JSON.stringify({ ...file, logs: [...limited, ...added] }, null, 2)}\n`;
   parseTrustFile(updated);
   writeFileWhole(path, encodeUtf8(updated), { durable: true });

@@ -32,7 +32,7 @@ export function readList(list: string, options: ListOptions): FoundFile[] {
   // A code page that is named for a table in Unicode would garble its numbers.
   const encoding = isLegacy ? (options.encoding ?? "windows-1252") : undefined;
   const { rows, fileColumn, subjectColumn, width } = readColumns(list, bytes, options.columns, encoding);
-  const placeOf = proofLocations(options.out, false);
+  const proofPathOf = proofLocations(options.out, false);
   const files = new Map<string, FoundFile>();
   const add = (cells: readonly string[]): void => {
     if (cells.slice(width).some((cell) => cell.trim() !== "")) refuse("It has more cells than there are columns.");
@@ -43,7 +43,7 @@ export function readList(list: string, options: ListOptions): FoundFile[] {
     const before = files.get(resolve(file.path));
     if (before?.subject === subject) return;
     if (before !== undefined) refuse(`An earlier row gives ${file.path} the record number ${before.subject}.`);
-    const proof = placeOf(file) ?? refuse(`The proof of ${file.path} would have the path of another's.`);
+    const proof = proofPathOf(file) ?? refuse(`The proof of ${file.path} would have the path of another's.`);
     files.set(resolve(file.path), { ...file, proof, subject });
   };
   const problems: string[] = [];

@@ -19,7 +19,7 @@ type Tally = Record<Outcome["status"] | "skipped", number>;
 export function createRunSummary(
   output: Output,
   progress: Progress,
-  place: () => { readonly server: string; readonly origin: string },
+  target: () => { readonly server: string; readonly origin: string },
   shown = 20,
 ): RunSummary {
   const tally: Tally = { notarized: 0, already: 0, changed: 0, differs: 0, failed: 0, left: 0, skipped: 0 };
@@ -58,7 +58,7 @@ export function createRunSummary(
         const again = stopped.facts.retry ? " Run the same command again for the remaining files." : "";
         output.note(`attestry: ${plain(stopped.message)}${again}`);
       }
-      const { origin, server } = place();
+      const { origin, server } = target();
       output.line(closing(tally, `${origin} (${server})`));
       return exit;
     },

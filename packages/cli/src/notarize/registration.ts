@@ -52,14 +52,14 @@ export async function registerPatiently(
   waits: readonly number[] = patience,
 ): Promise<Registration[]> {
   const results: Registration[] = [];
-  let open = statements.map((_, place) => place);
+  let open = statements.map((_, position) => position);
   for (let attempt = 0; ; attempt++) {
     const wait = waits[attempt];
     let retryAfter = 0;
     try {
-      const answers = await notary.register(open.map((place) => statements[place] as Uint8Array));
+      const answers = await notary.register(open.map((position) => statements[position] as Uint8Array));
       for (const [at, answer] of answers.entries()) results[open[at] as number] = answer;
-      open = open.filter((place) => isPutOff(results[place]));
+      open = open.filter((position) => isPutOff(results[position]));
       if (open.length === 0 || wait === undefined) return results;
     } catch (error) {
       if (!isAttestryError(error) || !error.facts.retry || wait === undefined) throw error;

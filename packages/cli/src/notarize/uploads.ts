@@ -32,27 +32,27 @@ export interface Journal {
 }
 
 export function openJournal(dataFolder: string, server: string): Journal {
-  const placeOf = (path: string): string => {
+  const entryFile = (path: string): string => {
     const name = createHash("sha256").update(`${server}\n${path}`).digest("hex").slice(0, 32);
     return join(dataFolder, "uploads", `${name}.json`);
   };
   return {
     find(path): JournalEntry | undefined {
-      const entry = readEntry(placeOf(resolve(path)));
+      const entry = readEntry(entryFile(resolve(path)));
       return entry?.server === server && entry.path === resolve(path) ? entry : undefined;
     },
     save(entry): void {
       const text = encodeUtf8(`${JSON.stringify(entry)}\n`);
-      writeFileWhole(placeOf(entry.path), text, { durable: true, mode: 0o600 });
+      writeFileWhole(entryFile(entry.path), text, { durable: true, mode: 0o600 });
     },
-    remove: (path) => rmSync(placeOf(resolve(path)), { force: true }),
+    remove: (path) => rmSync(entryFile(resolve(path)), { force: true }),
   };
 }
 
 /** If the journal cannot be read, the file is sent again. */
-function readEntry(place: string): JournalEntry | undefined {
+function readEntry(file: string): JournalEntry | undefined {
   try {
-    const entry = JSON.parse(readFileSync(place, "utf8")) as JournalEntry;
+    const entry = JSON.parse(readFileSync(file, "utf8")) as JournalEntry;
     return /^[a-z2-7]{26}$/.test(entry.id) ? entry : undefined;
   } catch {
     return undefined;

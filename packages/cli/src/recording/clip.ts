@@ -39,13 +39,13 @@ export interface Choice {
   readonly header: SegmentMark | undefined;
 }
 
-/** @throws USAGE when there is nothing between the places */
+/** @throws USAGE when there is nothing between the positions */
 export function chooseSegments(recording: Recording, { from, to, without, channels, header }: Choice): ChosenPart {
   const segments = segmentsOf(recording);
   const positions = [from, to, ...without.flat()].filter((position) => position !== undefined);
   const unit = positions[0]?.unit ?? startOf(recording).unit;
   if (positions.some((position) => position.unit !== unit))
-    throw new AttestryError("USAGE", "Places are all times, or all bytes.");
+    throw new AttestryError("USAGE", "Give all positions as times, or all as bytes.");
   const known = new Set(segments.map(({ channel }) => channel));
   const unknown = channels?.find((channel) => !known.has(channel));
   if (unknown !== undefined)
@@ -91,7 +91,7 @@ function nothingThere(
   const [first, last] = [segments[0], segments.at(-1)];
   if (first === undefined || last === undefined) return new AttestryError("USAGE", "The recording is empty.");
   const whole = spanText({ from: spanOf(first).from, to: spanOf(last).to }, unit);
-  return new AttestryError("USAGE", `There is nothing between these places: the recording is from ${whole}.`);
+  return new AttestryError("USAGE", `There is nothing between these positions: the recording is from ${whole}.`);
 }
 
 /**

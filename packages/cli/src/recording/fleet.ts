@@ -7,11 +7,11 @@ const every = 60_000;
 
 /** Ends when `stop` does. Nothing depends on whether it arrives. */
 export async function reportHealth(
-  place: { readonly url: string; readonly token: string },
+  connection: { readonly url: string; readonly token: string },
   look: () => RecorderHealth,
   stop: AbortSignal,
 ): Promise<void> {
-  const devices = createDeviceClient(place);
+  const devices = createDeviceClient(connection);
   while (!stop.aborted) {
     await devices.report(summaryOf(look())).catch(() => {});
     await sleep(every, undefined, { signal: stop }).catch(() => {});

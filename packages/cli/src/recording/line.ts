@@ -37,10 +37,10 @@ const firstWait = 3000;
 /** @throws what is wrong with the key, and VERIFY_UNTRUSTED when the notary's keys are not the noted ones */
 export async function openLine(
   options: IdentityOptions,
-  place: { readonly server: string; readonly data: string },
+  target: { readonly server: string; readonly data: string },
   output: Output,
 ): Promise<RecorderLine> {
-  const { server, data } = place;
+  const { server, data } = target;
   let connection: Promise<NotaryClient> | undefined;
   let identity: Identity | undefined;
   const isNamed = (options.issuer ?? options.chain) !== undefined;

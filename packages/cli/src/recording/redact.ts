@@ -8,7 +8,7 @@ import { copySegment } from "./clip.ts";
 import { withContent } from "./segments.ts";
 import { hashTracks, readTracks, type Tracks, type WantedTrack } from "./tracks.ts";
 
-/** Of each changed channel the place of its track in the redacted file, from 0 on. */
+/** Of each changed channel the position of its track in the redacted file, from 0 on. */
 export type Changed = ReadonlyMap<number, number>;
 
 /** Of a recording, by its header. @throws USAGE_FILE */
@@ -73,7 +73,7 @@ export async function composeRedacted(composition: Composition, out: string): Pr
     if (movie === undefined)
       throw new AttestryError("USAGE_FILE", `${path} is no video whose tracks can be told apart.`);
     const ids = [...movie.tracks.keys()];
-    const wanted = [...changed].map(([channel, place]): WantedTrack => ({ place, id: ids[channel - 1] ?? 0 }));
+    const wanted = [...changed].map(([channel, position]): WantedTrack => ({ position, id: ids[channel - 1] ?? 0 }));
     const tracks = await readTracks(redacted, wanted, timescaleOf(original));
     const began = await beginning(content, all, movie);
     let file: FileHandle | undefined;

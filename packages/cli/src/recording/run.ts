@@ -40,7 +40,7 @@ const behind = 5;
 
 export async function runRecorder(
   settings: RecorderSettings,
-  place: RecorderTarget,
+  target: RecorderTarget,
   line: RecorderLine,
   stop: AbortSignal,
   output: Output,
@@ -60,19 +60,19 @@ export async function runRecorder(
   };
   try {
     for (const source of settings.sources) {
-      const openIt = (): Device => open(source, settings.out, line, place.attester, report, makeRoom);
+      const openIt = (): Device => open(source, settings.out, line, target.attester, report, makeRoom);
       running.push({
         ...source,
         trouble: undefined,
         device: settings.isService ? openAnyhow(openIt, output) : openIt(),
       });
     }
-    const { token } = place;
-    if (token !== undefined) uploads = openStore(settings, { ...place, token }, line, running, stop, output);
+    const { token } = target;
+    if (token !== undefined) uploads = openStore(settings, { ...target, token }, line, running, stop, output);
     const look = (): RecorderHealth => lookAtHealth({ folder: settings.out, running, uploads, ...line });
     if (settings.health !== undefined) page = await serveHealth(settings.health, look);
     if (page !== undefined) output.note(`How the recorder is: ${page.url}`);
-    if (place.own !== undefined) void reportHealth({ url: place.server, token: place.own }, look, stop);
+    if (target.own !== undefined) void reportHealth({ url: target.server, token: target.own }, look, stop);
     const wake = setInterval(() => uploads?.wake(), 1000);
     try {
       await Promise.all(

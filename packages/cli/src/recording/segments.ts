@@ -99,14 +99,14 @@ const gapReasons: Readonly<Record<string, string>> = {
 /** What a good verdict on a recording is of: from where in which one, and where the device itself says that nothing was recorded. */
 export function describeExtent({ unit, isIntact, parts = [], gaps }: SegmentsReport, name: string): string {
   if (isIntact && parts.length === 0 && gaps.length === 0) return "All that was recorded is here.";
-  const places = parts.map((part) => spanText(part, unit)).join(", ");
-  const from = places === "" ? [] : [`It is ${places} of ${name}.`];
+  const spans = parts.map((part) => spanText(part, unit)).join(", ");
+  const from = spans === "" ? [] : [`It is ${spans} of ${name}.`];
   const [named, more] = [gaps.slice(0, 3), gaps.length - 3];
   const silent = named.map(({ at, lasted, reason }) => {
-    const place = spanText({ from: at, to: at }, unit);
+    const where = spanText({ from: at, to: at }, unit);
     // What was recorded last and not signed by then stands behind the gap.
     const time = reason === "interrupted" ? `up to ${lasted}` : lasted;
-    return `at ${place} for ${time} s (${gapReasons[reason] ?? reason})`;
+    return `at ${where} for ${time} s (${gapReasons[reason] ?? reason})`;
   });
   const rest = more > 0 ? ` and at ${more} more` : "";
   return [...from, ...(gaps.length === 0 ? [] : [`Nothing was recorded ${silent.join(", ")}${rest}.`])].join(" ");
@@ -129,8 +129,8 @@ export function describeRedacted(
 /** 0:10 to 0:12.5, or bytes. */
 export function spanText({ from, to, channel }: Span, unit: SegmentsReport["unit"]): string {
   const text = (value: number): string => (unit === "bytes" ? `byte ${value}` : timeText(value));
-  const place = from === to ? text(from) : `${text(from)} to ${text(to)}`;
-  return channel === undefined ? place : `channel ${channel} ${place}`;
+  const where = from === to ? text(from) : `${text(from)} to ${text(to)}`;
+  return channel === undefined ? where : `channel ${channel} ${where}`;
 }
 
 /** 1:02:03.5 */

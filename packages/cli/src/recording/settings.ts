@@ -119,7 +119,7 @@ const sourceMembers = {
 
 /**
  * Reads a configuration file. Paths in it are from its own folder.
- * @throws USAGE_FILE when it cannot be read, USAGE naming the place that is wrong
+ * @throws USAGE_FILE when it cannot be read, USAGE naming the setting that is wrong
  */
 export function readSettings(path: string): RecorderSettings {
   const wrong = (what: string): AttestryError => new AttestryError("USAGE", `${path}: ${what}`, { data: { path } });
@@ -142,7 +142,7 @@ export function readSettings(path: string): RecorderSettings {
     return value as Record<string, unknown>;
   };
   const file = check(parsed, "the file", fileMembers) as Partial<Record<string, string>> & { sources?: unknown };
-  const from = (place: string): string => resolve(dirname(path), place);
+  const from = (location: string): string => resolve(dirname(path), location);
   const { out, server, data, sources } = file;
   if (out === undefined) throw wrong('"out" is missing: the folder for recordings and their proofs.');
   if (!Array.isArray(sources) || sources.length === 0)
@@ -155,9 +155,9 @@ export function readSettings(path: string): RecorderSettings {
     if (source === standardInput) throw wrong(`${where}: standard input cannot be a source here.`);
     if (!Object.values(typed.headers ?? {}).every((one) => typeof one === "string"))
       throw wrong(`"headers" of ${where} are texts.`);
-    const place = isAddress(source) ? source : from(source);
+    const location = isAddress(source) ? source : from(source);
     try {
-      return sourceSettings({ length: "1h", ...typed, name, source: place }, (member) => `"${member}"`);
+      return sourceSettings({ length: "1h", ...typed, name, source: location }, (member) => `"${member}"`);
     } catch (error) {
       throw wrong(`${where}: ${(error as Error).message}`);
     }

@@ -1,4 +1,4 @@
-/** Sizes and places of recordings as people type them: `2s`, `64k`, `1:30`. */
+/** Sizes of recordings and positions in them as people type them: `2s`, `64k`, `1:30`. */
 import type { SegmentSize } from "@attestry/agent";
 import { AttestryError } from "@attestry/core";
 
@@ -42,7 +42,7 @@ export function bytesFrom(text: string | undefined, option: string): number | un
   throw new AttestryError("USAGE", `${option} takes bytes, such as 500k, 2M or 50G, not "${text}".`);
 }
 
-/** A place in a recording: `10s`, `1:30`, `1:02:03.5`, or bytes as `64k`. */
+/** A position in a recording: `10s`, `1:30`, `1:02:03.5`, or bytes as `64k`. */
 export interface Position {
   readonly unit: "seconds" | "bytes";
   readonly value: number;

@@ -18,8 +18,8 @@ export async function hashTracks(path: string): Promise<readonly string[]> {
 }
 
 export interface WantedTrack {
-  /** Its place among the file's tracks, from 0 on. */
-  readonly place: number;
+  /** Its position among the file's tracks, from 0 on. */
+  readonly position: number;
   /** The number that it gets. */
   readonly id: number;
 }
@@ -39,7 +39,7 @@ export interface Tracks {
 
 /** @param timescale ticks a second of the header that the tracks will stand in @throws USAGE, USAGE_FILE */
 export async function readTracks(path: string, tracks: readonly WantedTrack[], timescale: number): Promise<Tracks> {
-  const chosen = tracks.flatMap(({ place }) => ["-map", `0:${place}`]);
+  const chosen = tracks.flatMap(({ position }) => ["-map", `0:${position}`]);
   const numbers = tracks.flatMap(({ id }, at) => ["-streamid", `${at}:${id}`]);
   const flags = "+frag_keyframe+empty_moov+delay_moov+default_base_moof+separate_moof";
   const form = ["-use_stream_ids_as_track_ids", "1", "-movie_timescale", `${timescale}`, "-movflags", flags];

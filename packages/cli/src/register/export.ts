@@ -22,14 +22,14 @@ export async function exportTable(register: string, options: ExportOptions, outp
   const { out } = options;
   const write = /\.(geo)?json$/i.test(out) ? writeFeatures : /\.csv$/i.test(out) ? writeTable : undefined;
   if (write === undefined) throw new AttestryError("USAGE", "--out takes a file that ends in .csv or .geojson.");
-  const place = { url: serverUrl(options.server), token: bearerToken(options, "a token with the role registrar") };
-  const { text } = await createRegisterClient(place).rules(register);
+  const connection = { url: serverUrl(options.server), token: bearerToken(options, "a token with the role registrar") };
+  const { text } = await createRegisterClient(connection).rules(register);
   const inForce = parseRules(text).steps["take-over"]?.to;
   const progress = createProgress("Exporting", !output.json, "records");
   const records: OldRecord[] = [];
   let leftOut = 0;
   try {
-    const client = createRegisterDataClient(place);
+    const client = createRegisterDataClient(connection);
     for (let after: string | undefined; ; ) {
       const page = await client.exportRecords(register, after);
       const wanted = options.all ? page.records : page.records.filter(({ state }) => state === inForce);

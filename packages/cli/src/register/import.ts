@@ -132,8 +132,8 @@ async function send(
       const answer = await client.importRecords(register, { ...given, records: batch.map(({ record }) => record) });
       done.imported += answer.imported;
       done.unchanged += answer.unchanged;
-      for (const { at: place, number, why } of answer.refused)
-        for (const row of batch[place]?.rows ?? []) done.refused.push({ row, number, why });
+      for (const { at: position, number, why } of answer.refused)
+        for (const row of batch[position]?.rows ?? []) done.refused.push({ row, number, why });
       progress.addFiles(batch.length);
     }
   } finally {

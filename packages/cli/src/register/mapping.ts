@@ -121,24 +121,24 @@ export function readerOf(table: Table, source: Source | undefined): ((cells: rea
   if ("text" in source) return () => source.text;
   if ("date" in source) return dayReader(table, source);
   const { columns } = table;
-  const places = source.map((name) => placeOf(columns, name));
+  const positions = source.map((name) => columnIndex(columns, name));
   const plain = table.separator === undefined ? (cell: string) => cell : decodeCell;
   return (cells) =>
-    places
+    positions
       .map((at) => plain(cells[at]?.trim() ?? ""))
       .filter((text) => text !== "")
       .join(" ");
 }
 
-function placeOf(columns: readonly string[], name: string): number {
+function columnIndex(columns: readonly string[], name: string): number {
   const at = columns.findIndex((column) => isSameName(column, name));
   if (at >= 0) return at;
   throw new AttestryError("USAGE", `The table has no column "${name}". It has ${columns.join(", ")}.`);
 }
 
 function dayReader({ columns, rows }: Table, { date, order }: DaySource): (cells: readonly string[]) => string {
-  const place = placeOf(columns, date);
-  const texts = rows.map(({ cells }) => cells[place]?.trim() ?? "");
+  const position = columnIndex(columns, date);
+  const texts = rows.map(({ cells }) => cells[position]?.trim() ?? "");
   const known = order ?? dayOrderOf(texts);
   if (known === undefined) {
     const like = texts.find((text) => text !== "");
@@ -146,7 +146,7 @@ function dayReader({ columns, rows }: Table, { date, order }: DaySource): (cells
     throw new AttestryError("USAGE", message);
   }
   return (cells) => {
-    const text = cells[place]?.trim() ?? "";
+    const text = cells[position]?.trim() ?? "";
     const day = text === "" ? "" : parseDay(text, known);
     if (day === undefined)
       throw new Unreadable(`its ${date} "${text}" is no day; write it like 2008-11-10 or 10.11.2008`);
@@ -227,8 +227,8 @@ export function fieldsOf(table: Table, columns: readonly string[], hasHolders: b
   const known = new Set<string>();
   return Object.fromEntries(
     columns.map((column) => {
-      const place = table.columns.indexOf(column);
-      const cells = table.rows.map(({ cells }) => cells[place]?.trim() ?? "");
+      const position = table.columns.indexOf(column);
+      const cells = table.rows.map(({ cells }) => cells[position]?.trim() ?? "");
       const usualName = column === "geometry" ? "outline" : hasHolders ? undefined : birthField(column);
       const name = usualName === undefined || known.has(usualName) ? column : usualName;
       known.add(name);

@@ -136,7 +136,7 @@ function isHead(cells: readonly string[], wanted: readonly string[]): boolean {
   return wanted.every((name) => cells.some((cell) => isSameName(cell, name)));
 }
 
-/** The place of the row of column names: the one that has those that are wanted, or the first that is as wide as most. */
+/** The position of the row of column names: the one that has those that are wanted, or the first that is as wide as most. */
 function headOf(lines: readonly Row[], wanted: readonly string[]): number {
   const named = hasHead(lines, wanted) ? lines.findIndex(({ cells }) => isHead(cells, wanted)) : -1;
   if (named >= 0) return named;

@@ -40,11 +40,11 @@ export function bearerToken({ tokenFile, data }: AdministratorOptions, what: str
   );
 }
 
-function tokenIn(text: string, place: string, what: string): string {
+function tokenIn(text: string, source: string, what: string): string {
   // All that `token add` printed may have been saved: as JSON, or with the token indented on a line of its own.
   const printed = [...text.matchAll(/"token": ?"([^"]+)"|^ {2}(\S+)[ \r]*$/gm)].map(([, json, line]) => json ?? line);
   const token = (printed.length === 1 && printed[0]) || text.trim();
   if (/^[\x21-\x7e]+$/.test(token)) return token;
-  const message = `${place} has no valid token. This requires ${what}: one word, as printed by "attestry token add".`;
+  const message = `${source} has no valid token. This requires ${what}: one word, as printed by "attestry token add".`;
   throw new AttestryError("POLICY_UNAUTHORISED", message);
 }

@@ -52,14 +52,14 @@ export function issuerKeyPath(dataFolder: string): string {
  */
 export async function openIdentity(
   options: IdentityOptions,
-  place: { readonly data: string; readonly server: string; readonly notary: NotaryClient },
+  target: { readonly data: string; readonly server: string; readonly notary: NotaryClient },
   output: Output,
 ): Promise<Identity> {
   checkText("--issuer", options.issuer);
-  const path = options.key ?? issuerKeyPath(place.data);
+  const path = options.key ?? issuerKeyPath(target.data);
   const { passphraseFile } = options;
   if (options.key === undefined && !existsSync(path))
-    await makeKey(path, newPassphraseFrom(passphraseFile), place.server, output);
+    await makeKey(path, newPassphraseFrom(passphraseFile), target.server, output);
   const { createFileSigner } = await loadKeys();
   const open = async (given: string | undefined): Promise<Signer> => {
     try {
@@ -72,7 +72,7 @@ export async function openIdentity(
   const opened = openWithPassphrase(passphraseFile, open);
   const signer = await (options.key === undefined ? opened : opened.catch(wrongValue(`--key ${path}`)));
   if (options.chain !== undefined) return certified(signer, options.chain, options.issuer);
-  return { signer, issuer: options.issuer ?? (await enrolledName(signer, place.notary)) };
+  return { signer, issuer: options.issuer ?? (await enrolledName(signer, target.notary)) };
 }
 
 /** How an administrator enrolls this key. */

@@ -5,17 +5,17 @@ import { parseEvmLedger } from "./evm/trusted.ts";
 import { parseFabricLedger } from "./fabric/trusted.ts";
 import type { TrustedLedger } from "./finding.ts";
 
-const parsers: Readonly<Record<TrustedLedger["kind"], (value: unknown, place: string) => TrustedLedger>> = {
+const parsers: Readonly<Record<TrustedLedger["kind"], (value: unknown, jsonPath: string) => TrustedLedger>> = {
   corda: parseCordaLedger,
   evm: parseEvmLedger,
   fabric: parseFabricLedger,
 };
 
 /** @throws MALFORMED_TRUST_FILE */
-export function parseTrustedLedger(value: unknown, place: string): TrustedLedger {
+export function parseTrustedLedger(value: unknown, jsonPath: string): TrustedLedger {
   const kind = typeof value === "object" && value !== null && "kind" in value ? value.kind : undefined;
   if (typeof kind === "string" && Object.hasOwn(parsers, kind))
-    return parsers[kind as TrustedLedger["kind"]](value, place);
+    return parsers[kind as TrustedLedger["kind"]](value, jsonPath);
   const known = Object.keys(parsers).map((name) => `"${name}"`);
-  return refuse(`${place}.kind`, `the kind of ledger is ${known.join(" or ")}`);
+  return refuse(`${jsonPath}.kind`, `the kind of ledger is ${known.join(" or ")}`);
 }

@@ -85,8 +85,8 @@ export function showsTrustedKeys(shown: KeyHistory, trust: Trust): boolean {
 /** The entry's proven indexes; when none is proven, those that the proof claims. In one log, or in any. */
 export function placesOf({ receipts }: ProofFile, report: Report, origin?: string): readonly number[] {
   const said = receipts.map(({ claims, index }) => ({ origin: claims.iss, index }));
-  const places = isInLog(report) && report.entry !== undefined ? [report.entry] : said;
-  const ofLog = places.filter((place) => origin === undefined || place.origin === origin);
+  const entries = isInLog(report) && report.entry !== undefined ? [report.entry] : said;
+  const ofLog = entries.filter((entry) => origin === undefined || entry.origin === origin);
   return [...new Set(ofLog.map(({ index }) => index))];
 }
 

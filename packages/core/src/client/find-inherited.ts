@@ -19,10 +19,10 @@ export async function findInherited(
   { statement: { entry, digest, issuer, subject }, receipts }: ProofFile,
 ): Promise<Uint8Array | undefined> {
   const keys = receipts.map((receipt) => keysBeside(receipt)?.receiptKey);
-  const places = generationsOf(shown).some(({ receiptKey }) => keys.includes(receiptKey))
+  const entries = generationsOf(shown).some(({ receiptKey }) => keys.includes(receiptKey))
     ? (await collectEntries(notary, { digest, issuer, subject }, mostSearched)).entries
     : [];
-  for (const index of new Set([...receipts, ...places].map((place) => place.index))) {
+  for (const index of new Set([...receipts, ...entries].map((one) => one.index))) {
     try {
       const bytes = await notary.proofFile(index);
       if (equalBytes(parseProofFile(bytes).statement.entry, entry)) return bytes;

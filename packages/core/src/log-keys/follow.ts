@@ -18,14 +18,14 @@ export function followKeys(given: Trust, history: KeyHistory): Trust {
   if (history.earlierKeys === undefined) return trust;
   const { origin } = history;
   const generations = generationsOf(history);
-  const placeOf = (log: TrustedLog): number =>
+  const generationOf = (log: TrustedLog): number =>
     log.origin === origin ? generations.findIndex((one) => namesKeys(log, one)) : -1;
-  const [start] = trust.logs.filter(isInUse).sort((a, b) => placeOf(b) - placeOf(a));
-  if (start === undefined || placeOf(start) < 0) return trust;
-  const [known, ...later] = generations.slice(placeOf(start));
-  const marked = trust.logs.map((log) => withEnd(log, generations[placeOf(log)]));
+  const [start] = trust.logs.filter(isInUse).sort((a, b) => generationOf(b) - generationOf(a));
+  if (start === undefined || generationOf(start) < 0) return trust;
+  const [known, ...later] = generations.slice(generationOf(start));
+  const marked = trust.logs.map((log) => withEnd(log, generations[generationOf(log)]));
   // What the trust says of a later generation stands, and nothing is followed out of one that it has ended.
-  const isOpen = known?.stolenSince === undefined && !trust.logs.some((log) => placeOf(log) > placeOf(start));
+  const isOpen = known?.stolenSince === undefined && !trust.logs.some((log) => generationOf(log) > generationOf(start));
   const basis = `${start.basis}, by way of the log's signed key changes`;
   const { isNamedByProof } = start;
   const added = isOpen ? later.map((one) => ({ ...trustedLog({ ...one, origin }, basis), isNamedByProof })) : [];

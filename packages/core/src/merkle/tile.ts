@@ -40,13 +40,13 @@ export function entriesPath(index: number, width: number): string {
 export function parseTilePath(path: string): TileAddress {
   const match = /^tile\/(entries|[0-9]{1,2})\/((?:x[0-9]{3}\/){0,5}[0-9]{3})(?:\.p\/([0-9]{1,3}))?$/.exec(path);
   check(match !== null, "The path is not that of a tile or entry bundle.");
-  const [, place, digits = "", partial] = match;
+  const [, folder, digits = "", partial] = match;
   const index = Number(digits.replace(/[x/]/g, ""));
   const width = partial === undefined ? fullWidth : Number(partial);
-  const level = place === "entries" ? 0 : Number(place);
-  const again = place === "entries" ? entriesPath(index, width) : tilePath(level, index, width);
+  const level = folder === "entries" ? 0 : Number(folder);
+  const again = folder === "entries" ? entriesPath(index, width) : tilePath(level, index, width);
   check(again === path, "The path is not in canonical form.");
-  return { kind: place === "entries" ? "entries" : "tile", level, index, width };
+  return { kind: folder === "entries" ? "entries" : "tile", level, index, width };
 }
 
 /** How many hashes the tile has in a tree of `size` leaves: 256, 1 to 255 for a partial one, 0 when there is no such tile. */

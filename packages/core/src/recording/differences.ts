@@ -77,11 +77,11 @@ export function nameDifferences(
     const strange = pieces.reduce((sum, { segment, length }) => sum + (segment === undefined ? length : 0), 0);
     const wanted = absent.reduce((sum, segment) => sum + (lengths[segment] ?? 0), 0);
     if (absent.length > 0) (strange >= wanted ? altered : missing).push(...absent);
-    else if (strange > 0) added.push(placeBetween(left, right, lengths.length, spanOf));
+    else if (strange > 0) added.push(positionBetween(left, right, lengths.length, spanOf));
   }
-  const places = placesInChannels(channels);
+  const positions = positionsInChannels(channels);
   const spans = (segments: readonly number[]): Span[] =>
-    places.flatMap(({ channel, numbers }) => {
+    positions.flatMap(({ channel, numbers }) => {
       const own = numbers === undefined ? segments : segments.flatMap((one) => numbers.get(one) ?? []);
       const order = numbers && [...numbers.keys()];
       return runsOf(own).map(([a, b]) => {
@@ -92,23 +92,23 @@ export function nameDifferences(
   return { missing: spans(missing), altered: spans(altered), moved: spans(moved), repeated: spans(repeated), added };
 }
 
-/** Of each channel, its segments with their places among its own, so that neighbours are known. One without numbers where there are none. */
-function placesInChannels(
+/** Of each channel, its segments with their positions among its own, so that neighbours are known. One without numbers where there are none. */
+function positionsInChannels(
   channels: readonly (number | undefined)[],
 ): { readonly channel: number | undefined; readonly numbers?: ReadonlyMap<number, number> }[] {
   const all = [...new Set(channels)].sort((a = 0, b = 0) => a - b);
   if (all.every((one) => one === undefined)) return [{ channel: undefined }];
   return all.map((channel) => {
     const own = channels.flatMap((one, segment) => (one === channel ? [segment] : []));
-    return { channel, numbers: new Map(own.map((segment, place) => [segment, place])) };
+    return { channel, numbers: new Map(own.map((segment, position) => [segment, position])) };
   });
 }
 
 /** Where something was put in: a stretch of no length. */
-function placeBetween(left: number, right: number, total: number, spanOf: (a: number, b: number) => Span): Span {
+function positionBetween(left: number, right: number, total: number, spanOf: (a: number, b: number) => Span): Span {
   if (total === 0) return { from: 0, to: 0 };
-  const place = right < total ? spanOf(right, right).from : spanOf(left, left).to;
-  return { from: place, to: place };
+  const position = right < total ? spanOf(right, right).from : spanOf(left, left).to;
+  return { from: position, to: position };
 }
 
 function range(from: number, to: number): number[] {
@@ -128,7 +128,7 @@ function runsOf(numbers: readonly number[]): [number, number][] {
 
 /** The longest part of a list of different numbers that rises (patience sorting). */
 function longestRise(numbers: readonly number[]): number[] {
-  const ends: number[] = []; // ends[n]: the place of the smallest number that a rise of n + 1 can end with
+  const ends: number[] = []; // ends[n]: the position of the smallest number that a rise of n + 1 can end with
   const before: number[] = [];
   for (const [at, one] of numbers.entries()) {
     let [low, high] = [0, ends.length];

@@ -17,7 +17,7 @@ export function fingerprintOf(head: Uint8Array, length: number): number {
   return sum >>> 0;
 }
 
-/** Gives the first place in `bytes` from `start` on whose window has a wanted fingerprint, with that; undefined when there is none. */
+/** Gives the first position in `bytes` from `start` on whose window has a wanted fingerprint, with that; undefined when there is none. */
 export type FindFingerprint = (
   bytes: Uint8Array,
   start: number,
@@ -25,7 +25,7 @@ export type FindFingerprint = (
 
 /** @param window bytes that the wanted fingerprints cover, at least 1 */
 export function fingerprintFinder(window: number, wanted: ReadonlySet<number>): FindFingerprint {
-  // Most places are told by this table at once, which is quicker than a look into the set.
+  // Most positions are told by this table at once, which is quicker than a look into the set.
   const table = new Uint8Array(65_536);
   for (const one of wanted) table[one >>> 16] = 1;
   let leaving = 1;

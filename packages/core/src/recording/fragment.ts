@@ -54,7 +54,7 @@ export function isSameTrack(a: Movie, b: Movie, id: number): boolean {
   return equalBytes(one.description, other.description) && equalBytes(a.common, b.common);
 }
 
-/** Undefined when it is of several tracks, or its samples are named by their place in the file. @param body of the `moof` box */
+/** Undefined when it is of several tracks, or its samples are named by their position in the file. @param body of the `moof` box */
 export function parseFragment(body: Uint8Array | undefined, { tracks }: Movie): Fragment | undefined {
   const [own, ...others] = boxesIn(body ?? new Uint8Array()).filter(({ type }) => type === "traf");
   const header = own && boxAt(own.body, "tfhd");

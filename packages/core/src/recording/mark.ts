@@ -1,6 +1,6 @@
 /**
  * The marks of a recording, which are the leaves of its tree: where it starts, each segment's thumbprint, each gap, and its end
- * (docs/format/recording.md). Times are milliseconds since the start by a clock that is never set; places are bytes of the content.
+ * (docs/format/recording.md). Times are milliseconds since the start by a clock that is never set; positions are bytes of the content.
  */
 import { asArray, asBytes, asInteger, asText, type CborValue, decodeCbor, encodeCbor } from "../cose/cbor.ts";
 import { AttestryError } from "../errors.ts";
@@ -11,7 +11,7 @@ export interface StartMark {
   readonly kind: "start";
   /** Milliseconds since 1970 by the device's clock: a claim. */
   readonly time: number;
-  /** In what places are told to people: as the segments were cut. */
+  /** In what positions are told to people: as the segments were cut. */
   readonly unit: "seconds" | "bytes";
   /** What hardware vouches for the key that signs; `none` says that none does. */
   readonly evidence: string;

@@ -105,17 +105,17 @@ export function recordingFromCbor(value: CborValue | undefined, head: RecordingH
 
 /** One start, first; an end, if any, last; and each mark where the one before it ends. */
 function checkOrder(size: number, marks: readonly PlacedMark[]): void {
-  let place = 0;
+  let position = 0;
   for (const [at, { index, mark }] of marks.entries()) {
     const offset = mark.kind === "start" ? 0 : mark.offset;
     const isNext = index === (marks[at - 1]?.index ?? -1) + 1;
     const isInOrder =
       (mark.kind === "start") === (index === 0) &&
-      (isNext ? offset === place : offset >= place) &&
+      (isNext ? offset === position : offset >= position) &&
       index < size &&
       (mark.kind !== "end" || index === size - 1);
-    place = offset + (mark.kind === "segment" ? mark.length : 0);
-    if (isInOrder && Number.isSafeInteger(place)) continue;
+    position = offset + (mark.kind === "segment" ? mark.length : 0);
+    if (isInOrder && Number.isSafeInteger(position)) continue;
     throw new AttestryError(code, "The recording's marks do not follow one another.");
   }
   if (marks[0]?.index !== 0) throw new AttestryError(code, "The recording lacks its start.");

@@ -63,7 +63,7 @@ async function headerAt(content: Content, at: number): Promise<(BoxHeader & { re
   return found === undefined || found.length === 0 ? undefined : { ...found, end: at + found.length };
 }
 
-interface Placed extends Fragment {
+interface TrackFragment extends Fragment {
   /** Undefined for what is not the recording's. */
   readonly segment: SegmentMark | undefined;
 }
@@ -73,8 +73,8 @@ async function readFragments(
   content: Content,
   { own, end: start }: Headers,
   segments: readonly SegmentMark[],
-): Promise<readonly Placed[] | undefined> {
-  const fragments: Placed[] = [];
+): Promise<readonly TrackFragment[] | undefined> {
+  const fragments: TrackFragment[] = [];
   const effort: Effort = { left: 4 * content.size };
   for (let [at, next] = [start, 0]; at < content.size; ) {
     const expected = segments[next];
@@ -127,7 +127,7 @@ async function fragmentsOf(
 
 function nameTracks(
   { own, original }: Headers,
-  fragments: readonly Placed[],
+  fragments: readonly TrackFragment[],
 ): Pick<SegmentsReport, "parts" | "altered" | "added"> {
   const known = [...original.tracks.keys()];
   const strange = [...own.tracks.keys()].filter((id) => !original.tracks.has(id));
@@ -153,11 +153,11 @@ function nameTracks(
     own.push({ ...place, channel: channels.get(track) ?? 0 });
     spans.set(track, own);
   }
-  const placesOf = (ids: readonly number[]): Span[] => ids.flatMap((id) => joinSpans(spans.get(id) ?? []));
+  const spansOf = (ids: readonly number[]): Span[] => ids.flatMap((id) => joinSpans(spans.get(id) ?? []));
   return {
-    parts: placesOf(known.filter(isOriginal)),
-    altered: placesOf(known.filter((id) => !isOriginal(id))),
-    added: placesOf(strange),
+    parts: spansOf(known.filter(isOriginal)),
+    altered: spansOf(known.filter((id) => !isOriginal(id))),
+    added: spansOf(strange),
   };
 }
 

@@ -101,11 +101,11 @@ async function findSegments(segments: readonly SegmentMark[], content: Content):
       take(next + 1);
       continue;
     }
-    const place = await search(at, next, effort);
-    const end = place?.at ?? content.size;
+    const match = await search(at, next, effort);
+    const end = match?.at ?? content.size;
     if (end > at) add(undefined, end - at);
     at = end;
-    if (place !== undefined) take(place.segment);
+    if (match !== undefined) take(match.segment);
   }
   return pieces;
 }
@@ -134,7 +134,7 @@ export async function isAt(segment: SegmentMark, at: number, content: Content, e
 
 type Search = (from: number, next: number, effort: Effort) => Promise<{ at: number; segment: number } | undefined>;
 
-/** Finds the first place from `from` on where a segment stands, whichever; where several could be meant, the first from `next` on. */
+/** Finds the first position from `from` on where a segment stands, whichever; where several could be meant, the first from `next` on. */
 function createSearch(segments: readonly SegmentMark[], content: Content): Search {
   const trackers = ([64, 1024] as const).flatMap((window) => {
     const known = new Map<number, number[]>();
@@ -167,7 +167,7 @@ interface Candidate {
   readonly segments: readonly number[];
 }
 
-/** Gives the first place from `start` on that has a known fingerprint; `start` never goes back. */
+/** Gives the first position from `start` on that has a known fingerprint; `start` never goes back. */
 function createTracker(
   content: Content,
   window: number,

@@ -21,8 +21,8 @@ export function missingForAmendment(before: Rules | undefined, next: Rules, sign
   const { amend, officials } = before;
   const inOffice = (offices: readonly string[]): Party[] => offices.flatMap((office) => officials[office] ?? []);
   if (amend.some((offices) => inOffice(offices).length === 0)) return []; // nobody could approve yet
-  const places = amend.map((offices) => inOffice(offices).filter((party) => signed.includes(party)));
-  const filled = new Set(fill(places).values());
+  const seats = amend.map((offices) => inOffice(offices).filter((party) => signed.includes(party)));
+  const filled = new Set(fill(seats).values());
   return amend.flatMap((offices, at) => (filled.has(at) ? [] : offices.map((as) => ({ as }))));
 }
 
@@ -52,7 +52,7 @@ export function checkContinuity(before: Rules, next: Rules): void {
   if (before.ledger !== undefined) checkPlaces(before, next);
 }
 
-/** A ledger knows states and kinds of entries by their places: with others, it would have every record otherwise than the log. */
+/** A ledger knows states and kinds of entries by their positions: with others, it would have every record otherwise than the log. */
 function checkPlaces(before: Rules, next: Rules): void {
   const kinds = Object.keys(next.entries);
   const moved = (names: readonly string[], now: readonly string[]): string | undefined =>

@@ -145,19 +145,19 @@ function wanted(signing: Signing, need: Need): Missing[] {
 }
 
 /** Gives each place a person of its own as far as they go round (augmenting paths). */
-export function fill(places: readonly (readonly Party[])[]): Map<Party, number> {
-  const placeOf = new Map<Party, number>();
+export function fill(seats: readonly (readonly Party[])[]): Map<Party, number> {
+  const seatOf = new Map<Party, number>();
   const seat = (place: number, tried: Set<Party>): boolean =>
-    (places[place] ?? []).some((party) => {
+    (seats[place] ?? []).some((party) => {
       if (tried.has(party)) return false;
       tried.add(party);
-      const other = placeOf.get(party);
+      const other = seatOf.get(party);
       if (other !== undefined && !seat(other, tried)) return false;
-      placeOf.set(party, place);
+      seatOf.set(party, place);
       return true;
     });
-  for (const place of places.keys()) seat(place, new Set());
-  return placeOf;
+  for (const place of seats.keys()) seat(place, new Set());
+  return seatOf;
 }
 
 function unique<T>(items: readonly T[]): T[] {

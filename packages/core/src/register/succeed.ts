@@ -60,6 +60,6 @@ export function succeed(
 
 /** Charges by their ranks, then the rest as it came. */
 export function inOrder<T extends Standing>(entries: readonly T[], ranks: readonly string[] = []): T[] {
-  const place = ({ id, rank }: Standing): number => (ranks.includes(id) ? ranks.indexOf(id) : (rank ?? Infinity));
-  return entries.toSorted((a, b) => (place(a) < place(b) ? -1 : place(a) > place(b) ? 1 : 0));
+  const position = ({ id, rank }: Standing): number => (ranks.includes(id) ? ranks.indexOf(id) : (rank ?? Infinity));
+  return entries.toSorted((a, b) => (position(a) < position(b) ? -1 : position(a) > position(b) ? 1 : 0));
 }

@@ -46,7 +46,7 @@ export function findEarlier(signing: Signing, earlier: readonly Step[]): Step | 
   const { rules, step, rule, outcome } = signing;
   if (rule.urgent) return undefined;
   const reserved = reservations(signing).filter((entry) => isFor(signing, entry));
-  const place = Math.min(step.at.number, ...reserved.map(arrivalOf));
+  const position = Math.min(step.at.number, ...reserved.map(arrivalOf));
   // What an application waits for must not wait for it.
   const isFreed = ({ name }: Step): boolean =>
     outcome.ended.some(({ kind }) => {
@@ -65,7 +65,7 @@ export function findEarlier(signing: Signing, earlier: readonly Step[]): Step | 
     );
   return earlier.find(
     (other) =>
-      other.at.number < place &&
+      other.at.number < position &&
       !isFreed(other) &&
       !isStopped(other) &&
       recordsOf(other).some((record) => recordsOf(step).includes(record)),

@@ -29,22 +29,22 @@ export function asRenewalHash(name: unknown): RenewalHash | undefined {
 
 /** @throws MALFORMED_TRUST_FILE */
 export function parseRenewalRule(value: unknown, at: number): RenewalRule {
-  const place = `renewals[${at}]`;
-  const rule = asObject(value, place, ["before", "keys", "timeStampRoots", "hash", "content", "weakRoots"]);
+  const jsonPath = `renewals[${at}]`;
+  const rule = asObject(value, jsonPath, ["before", "keys", "timeStampRoots", "hash", "content", "weakRoots"]);
   const roots = (name: string): Uint8Array[] =>
-    asTexts(rule[name], `${place}.${name}`).flatMap((pem) =>
-      attempt(`${place}.${name}`, () => parsePemCertificates(pem)),
+    asTexts(rule[name], `${jsonPath}.${name}`).flatMap((pem) =>
+      attempt(`${jsonPath}.${name}`, () => parsePemCertificates(pem)),
     );
-  const [keys, timeStampRoots] = [asTexts(rule["keys"], `${place}.keys`), roots("timeStampRoots")];
+  const [keys, timeStampRoots] = [asTexts(rule["keys"], `${jsonPath}.keys`), roots("timeStampRoots")];
   if (keys.some((key) => !/^ML-DSA-87:[\w-]{86}$/.test(key)))
-    refuse(`${place}.keys`, "a key is named as attestry renew prints it: ML-DSA-87:…");
-  if (keys.length + timeStampRoots.length === 0) refuse(place, "it names neither keys nor timeStampRoots");
+    refuse(`${jsonPath}.keys`, "a key is named as attestry renew prints it: ML-DSA-87:…");
+  if (keys.length + timeStampRoots.length === 0) refuse(jsonPath, "it names neither keys nor timeStampRoots");
   const hash = asRenewalHash(rule["hash"]);
-  if (hash !== rule["hash"]) refuse(`${place}.hash`, `it is ${renewalHashes.join(" or ")}`);
+  if (hash !== rule["hash"]) refuse(`${jsonPath}.hash`, `it is ${renewalHashes.join(" or ")}`);
   const { content = false } = rule;
-  if (typeof content !== "boolean") refuse(`${place}.content`, "it is true or false");
+  if (typeof content !== "boolean") refuse(`${jsonPath}.content`, "it is true or false");
   return {
-    before: asTime(rule["before"], `${place}.before`),
+    before: asTime(rule["before"], `${jsonPath}.before`),
     keys,
     timeStampRoots,
     hash,

@@ -53,6 +53,6 @@ export function renewalTree(hash: HashFunction, leaves: readonly Uint8Array[]): 
 }
 
 function parent(hash: HashFunction, a: Uint8Array, b: Uint8Array): Uint8Array {
-  const at = a.findIndex((byte, place) => byte !== b[place]);
+  const at = a.findIndex((byte, index) => byte !== b[index]);
   return hash(concatBytes(Uint8Array.of(1), ...((a[at] ?? 0) < (b[at] ?? 0) ? [a, b] : [b, a])));
 }

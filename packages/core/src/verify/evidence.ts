@@ -10,7 +10,7 @@ import type { Check, TimeBound } from "./report.ts";
 import { type Finding, step } from "./step.ts";
 import { missing } from "./tree.ts";
 
-const places: Readonly<Record<Platform, string>> = {
+const platforms: Readonly<Record<Platform, string>> = {
   sgx: "inside an SGX enclave",
   tdx: "inside a TDX machine",
   "sev-snp": "inside an SEV-SNP machine",
@@ -109,5 +109,5 @@ function factsOf({ platform, code, level, firmware }: Appraisal, name: string | 
 export function signedInside({ platform, code, name, level, firmware }: Facts): string {
   const state = firmware === undefined ? "" : `, with firmware ${firmware}`;
   const what = name ?? `code ${code}`;
-  return `Signed by ${what} ${places[platform as Platform]}${level === undefined ? state : `, ${states[level as Level]}`}.`;
+  return `Signed by ${what} ${platforms[platform as Platform]}${level === undefined ? state : `, ${states[level as Level]}`}.`;
 }

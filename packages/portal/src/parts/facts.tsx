@@ -59,9 +59,9 @@ function insideText(words: FactsProps["words"]["inside"], facts: NonNullable<Che
       : level !== undefined
         ? words.level(String(level))
         : firmware !== undefined && words.firmware(String(firmware));
-  const place = words.platforms[platform as keyof typeof words.platforms];
+  const hardware = words.platforms[platform as keyof typeof words.platforms];
   const what = name === undefined ? words.unnamed(String(code)) : String(name);
-  return `${words.by(what)} ${place}${state ? `, ${state}` : ""}`;
+  return `${words.by(what)} ${hardware}${state ? `, ${state}` : ""}`;
 }
 
 function When({ words, report: { statement, notAfter, notBefore } }: FactsProps): VNode {

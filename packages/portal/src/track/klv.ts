@@ -7,7 +7,7 @@ const [timeTag, latitudeTag, longitudeTag] = [2, 13, 14];
 export function* readKlv(content: Uint8Array): Generator<Sighting> {
   const view = new DataView(content.buffer, content.byteOffset, content.byteLength);
   for (let at = 0; at + key.length < content.length; ) {
-    if (!key.every((byte, place) => content[at + place] === byte)) {
+    if (!key.every((byte, index) => content[at + index] === byte)) {
       at += 1;
       continue;
     }

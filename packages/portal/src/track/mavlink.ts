@@ -21,7 +21,7 @@ export function readMavlink(content: Uint8Array): Iterable<Sighting> {
     if (position !== undefined && isWhole(content.subarray(at + 9, packet.end - 2), position.extra, packet.sum)) {
       const full = new Uint8Array(position.latitude + 8); // MAVLink 2 leaves zeros at the end out
       full.set(payload.subarray(0, full.length));
-      const degrees = (place: number): number => new DataView(full.buffer).getInt32(place, true) / 1e7;
+      const degrees = (field: number): number => new DataView(full.buffer).getInt32(field, true) / 1e7;
       const time = Number(view.getBigUint64(at) / 1000n);
       const [latitude, longitude] = [degrees(position.latitude), degrees(position.latitude + 4)];
       found.get(kind)?.push({ name: String(system), latitude, longitude, offset: at, time });
@@ -43,7 +43,7 @@ interface Packet {
 }
 
 function packetAt(content: Uint8Array, at: number): Packet | undefined {
-  const byte = (place: number): number => content[at + place] ?? 0;
+  const byte = (field: number): number => content[at + field] ?? 0;
   const isSecond = byte(0) === 0xfd;
   if (!isSecond && byte(0) !== 0xfe) return undefined;
   const head = isSecond ? 10 : 6;

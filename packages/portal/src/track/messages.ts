@@ -15,10 +15,10 @@ export function* readMessages(content: Uint8Array): Generator<Sighting> {
     const next = content.indexOf(10, at);
     const end = next < 0 ? content.length : next;
     const { topic, time, text } = (parse(decoder.decode(content.subarray(at, end))) ?? {}) as Record<string, unknown>;
-    const place = typeof text === "string" ? placeIn(parse(text), deepest) : undefined;
+    const position = typeof text === "string" ? positionIn(parse(text), deepest) : undefined;
     const came = Date.parse(String(time));
-    if (place !== undefined && typeof topic === "string")
-      yield { name: topic.slice(0, 100), ...place, offset: at, time: Number.isNaN(came) ? undefined : came };
+    if (position !== undefined && typeof topic === "string")
+      yield { name: topic.slice(0, 100), ...position, offset: at, time: Number.isNaN(came) ? undefined : came };
     at = end + 1;
   }
 }
@@ -31,7 +31,7 @@ function parse(text: string): unknown {
   }
 }
 
-function placeIn(value: unknown, depth: number): Pick<Sighting, "latitude" | "longitude"> | undefined {
+function positionIn(value: unknown, depth: number): Pick<Sighting, "latitude" | "longitude"> | undefined {
   if (typeof value !== "object" || value === null || depth === 0) return undefined;
   const numberOf = (names: readonly string[]): number | undefined => {
     const found = Object.entries(value).find(([name]) => names.includes(name.toLowerCase()))?.[1];
@@ -40,7 +40,7 @@ function placeIn(value: unknown, depth: number): Pick<Sighting, "latitude" | "lo
   const [latitude, longitude] = [numberOf(latitudes), numberOf(longitudes)];
   if (latitude !== undefined && longitude !== undefined) return { latitude, longitude };
   for (const part of Object.values(value)) {
-    const found = placeIn(part, depth - 1);
+    const found = positionIn(part, depth - 1);
     if (found !== undefined) return found;
   }
   return undefined;

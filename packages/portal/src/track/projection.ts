@@ -1,10 +1,10 @@
-/** Positions as places on a drawing, in metres with north up. It is true for a town, and good enough for a country. */
+/** Positions as points on a drawing, in metres with north up. It is true for a town, and good enough for a country. */
 import { degree, roundLength } from "../parts/map/metres.ts";
 import type { Position } from "./position.ts";
 
 export interface Projection {
   /** From the upper left corner. */
-  place(position: Position): readonly [x: number, y: number];
+  project(position: Position): readonly [x: number, y: number];
   /** Metres. */
   readonly width: number;
   readonly height: number;
@@ -26,7 +26,7 @@ export function projectionOf(positions: readonly Position[]): Projection {
   const [width, height] = [Math.max(size[0], side / 2), Math.max(size[1], side / 2)];
   const [left, top] = [(width - size[0]) / 2, (height - size[1]) / 2];
   return {
-    place: ({ latitude, longitude }) => [
+    project: ({ latitude, longitude }) => [
       round(left + (longitude - west) * perLongitude),
       round(top + (north - latitude) * degree),
     ],

@@ -29,7 +29,7 @@ export interface RecordingFound extends SegmentsReport {
   readonly name: string;
   /** When the device began to sign it, by its own clock: milliseconds of Unix time. */
   readonly began: number;
-  /** From its beginning to its end, in its unit; of a part, from its first place to its last. */
+  /** From its beginning to its end, in its unit; of a part, from its first position to its last. */
   readonly extent: Span;
   /** Where the segments stand in the file: `start` and `length` are bytes of it. Empty where it is not as it was signed. */
   readonly pieces: readonly (Span & { readonly start: number; readonly length: number })[];

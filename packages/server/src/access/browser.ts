@@ -41,17 +41,17 @@ export interface CookieJar {
  * refuse Secure cookies.
  */
 export function createCookie(name: string, address: PublicAddress): CookieJar {
-  const place = (request: FastifyRequest): { full: string; secure: string } =>
+  const addressOf = (request: FastifyRequest): { full: string; secure: string } =>
     originOf(request, address).startsWith("https:")
       ? { full: `__Host-${name}`, secure: "; Secure" }
       : { full: name, secure: "" };
   const write = (request: FastifyRequest, reply: FastifyReply, value: string, more: string): void => {
-    const { full, secure } = place(request);
+    const { full, secure } = addressOf(request);
     reply.header("set-cookie", `${full}=${value}; Path=/; HttpOnly; SameSite=Lax${secure}${more}`);
   };
   return {
     read(request: FastifyRequest): string | undefined {
-      const { full } = place(request);
+      const { full } = addressOf(request);
       const values = (request.headers.cookie ?? "").split(";").flatMap((pair) => {
         const [, key, value] = /^\s*([^=\s]+)=([A-Za-z0-9_-]{1,200})\s*$/.exec(pair) ?? [];
         return key === full && value !== undefined ? [value] : [];

@@ -104,9 +104,9 @@ function describe(path: string, method: string, operation: Operation): string {
     (type) => ` · body <code>${escapeHtml(type)}</code>`,
   );
   const token = operation.security === undefined ? "" : " · token";
-  const rows = (operation.parameters ?? []).map(({ name, in: place, required, schema }) => {
+  const rows = (operation.parameters ?? []).map(({ name, in: location, required, schema }) => {
     const about = schema?.description ?? schema?.type ?? "";
-    return `<tr><td><code>${escapeHtml(name)}</code></td><td>${escapeHtml(place)}${required ? ", required" : ""}</td><td>${escapeHtml(about)}</td></tr>`;
+    return `<tr><td><code>${escapeHtml(name)}</code></td><td>${escapeHtml(location)}${required ? ", required" : ""}</td><td>${escapeHtml(about)}</td></tr>`;
   });
   const parameters = rows.length > 0 ? `<table>${rows.join("")}</table>` : "";
   const text = escapeHtml(operation.description ?? "").replace(/`([^`]*)`/g, "<code>$1</code>");

@@ -23,7 +23,7 @@ interface Refusal extends FastifySchemaValidationError {
   readonly parentSchema?: Schema;
 }
 
-const places: Readonly<Record<string, string>> = {
+const partNames: Readonly<Record<string, string>> = {
   params: "address",
   querystring: "query",
   headers: "headers",
@@ -35,17 +35,17 @@ const places: Readonly<Record<string, string>> = {
  * part of the request
  */
 export function invalidRequest(refusals: readonly Refusal[], part: string): Error {
-  const place = places[part] ?? part;
+  const partName = partNames[part] ?? part;
   const refusal = refusals.at(-1);
-  if (refusal === undefined) return new Error(`The ${place} does not have the form that this route accepts.`);
+  if (refusal === undefined) return new Error(`The ${partName} does not have the form that this route accepts.`);
   // The error of a whole set of alternatives comes last; if one alternative fits except for a member, that one is
   // reported.
   const inner = refusals.findLast(({ instancePath }) => instancePath.length > refusal.instancePath.length);
-  return new Error(sentence(inner ?? refusal, place));
+  return new Error(sentence(inner ?? refusal, partName));
 }
 
-function sentence({ keyword, instancePath, params, parentSchema = {} }: Refusal, place: string): string {
-  const whole = instancePath === "" ? `The ${place}` : `"${instancePath.slice(1)}" in the ${place}`;
+function sentence({ keyword, instancePath, params, parentSchema = {} }: Refusal, partName: string): string {
+  const whole = instancePath === "" ? `The ${partName}` : `"${instancePath.slice(1)}" in the ${partName}`;
   if (keyword === "required") return `${whole} lacks "${params["missingProperty"]}".`;
   if (keyword !== "additionalProperties") return `${whole} takes ${taken(keyword, parentSchema)}.`;
   const extra = String(params["additionalProperty"]).slice(0, 64);

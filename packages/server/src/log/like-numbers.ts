@@ -16,14 +16,14 @@ export function likeNumbers(typed: string): string[] {
 /** Pads the last group of digits, then all groups alike, then each of the three before the last. */
 function paddings(text: string): string[] {
   const [last, ...earlier] = [...text.matchAll(/\d+/g)].map(({ index }) => index).reverse();
-  const pad = (place: number | undefined, width: number): string =>
+  const pad = (position: number | undefined, width: number): string =>
     text.replaceAll(/\d+/g, (digits, at) =>
-      place === undefined || place === at ? digits.replace(/^0+/, "").padStart(width, "0") : digits,
+      position === undefined || position === at ? digits.replace(/^0+/, "").padStart(width, "0") : digits,
     );
   const widths = Array.from({ length: maxDigits }, (_, at) => at + 1);
   return [
     text,
-    ...[last, undefined, ...earlier.slice(0, 3)].flatMap((place) => widths.map((width) => pad(place, width))),
+    ...[last, undefined, ...earlier.slice(0, 3)].flatMap((position) => widths.map((width) => pad(position, width))),
   ];
 }
 

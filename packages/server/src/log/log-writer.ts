@@ -99,10 +99,10 @@ export async function createLogWriter({
     const seen = await store.findSeen(entries);
     const covered = newest.value?.size ?? 0;
     if (seen.some((index) => index !== undefined && index >= covered)) loaded = undefined; // another process wrote first
-    const { fresh, places } = assignIndexes(entries, seen, (await current()).tree.size);
+    const { fresh, assigned } = assignIndexes(entries, seen, (await current()).tree.size);
     const head = fresh.length > 0 ? await publish(fresh) : (newest.value as CurrentHead);
     return entries.map(({ leafHash }, at) => {
-      const { index, isNew } = places[at] as Assigned;
+      const { index, isNew } = assigned[at] as Assigned;
       return { leafHash, index, isNew, head };
     });
   }
@@ -163,16 +163,16 @@ type Assigned = Pick<Sequenced, "index" | "isNew">;
 /** Gives each entry its index; a duplicate, in the log or in the batch, gets the first one's. */
 function assignIndexes(entries: readonly AdmittedEntry[], seen: readonly (number | undefined)[], size: number) {
   const fresh: AdmittedEntry[] = [];
-  const placed = new Map<string, number>();
-  const places = entries.map((entry, at): Assigned => {
+  const indexes = new Map<string, number>();
+  const assigned = entries.map((entry, at): Assigned => {
     const key = encodeHex(entry.leafHash);
-    const before = seen[at] ?? placed.get(key);
+    const before = seen[at] ?? indexes.get(key);
     if (before !== undefined) return { index: before, isNew: false };
     const index = size + fresh.push(entry) - 1;
-    placed.set(key, index);
+    indexes.set(key, index);
     return { index, isNew: true };
   });
-  return { fresh, places };
+  return { fresh, assigned };
 }
 
 /** Whole seconds, never before the last head. @throws FATAL_CLOCK when the clock is too far behind */

@@ -311,7 +311,7 @@ function gatherPaths(reader: LogReader): (index: number, size: number) => Promis
 
   return async (index, size) => {
     const { indexes, paths } = gatherings.get(size) ?? gather(size);
-    const place = indexes.push(index) - 1;
-    return (await paths)[place] ?? [];
+    const position = indexes.push(index) - 1;
+    return (await paths)[position] ?? [];
   };
 }

@@ -120,12 +120,12 @@ const newNodes = (): Nodes => ({ hashes: new Uint8Array(fullWidth * hashLength),
 
 function nodeOf(tile: HashedTile, height: number, at: number): Uint8Array {
   if (height === 0) return tile.hashes.subarray(at * hashLength, (at + 1) * hashLength);
-  const place = 2 ** (tileHeight - height) + at;
+  const position = 2 ** (tileHeight - height) + at;
   const { hashes, known } = tile.nodes;
-  const node = hashes.subarray(place * hashLength, (place + 1) * hashLength);
-  if (known[place] !== 1) {
+  const node = hashes.subarray(position * hashLength, (position + 1) * hashLength);
+  if (known[position] !== 1) {
     node.set(nodeHash(nodeOf(tile, height - 1, 2 * at), nodeOf(tile, height - 1, 2 * at + 1)));
-    known[place] = 1;
+    known[position] = 1;
   }
   return node;
 }

@@ -116,10 +116,10 @@ function parseJson(content: string, path: string): unknown {
   try {
     return JSON.parse(content);
   } catch (cause) {
-    const place = (cause as SyntaxError).message.replace(/\s+/g, " "); // the message quotes the text, including line breaks
+    const where = (cause as SyntaxError).message.replace(/\s+/g, " "); // the message quotes the text, including line breaks
     throw new AttestryError(
       "USAGE",
-      `${path} is not JSON: ${place}. Check for a surplus comma or a missing quotation mark.`,
+      `${path} is not JSON: ${where}. Check for a surplus comma or a missing quotation mark.`,
       {
         cause,
       },
@@ -136,13 +136,13 @@ function check(value: unknown, path: string): ConfigFile {
 
 function problemInParts({ recordClasses, keys, earlierKeys = [], objects }: ConfigFile): string | undefined {
   const classes = Object.fromEntries(Object.keys(Object(recordClasses)).map((name) => [name, days]));
-  const parts: readonly (readonly [place: string, value: unknown, forms: Forms])[] = [
+  const parts: readonly (readonly [where: string, value: unknown, forms: Forms])[] = [
     ['"recordClasses"', recordClasses, [Type.Object(classes, strict)]],
     ['"keys"', keys, keysForms],
     ...earlierKeys.map((one) => ['"earlierKeys"', one, keysForms] as const),
     ['"objects"', objects, azureObjectsForms],
   ];
   return parts
-    .map(([place, value, forms]) => (value === undefined ? undefined : problemIn(place, value, forms)))
+    .map(([where, value, forms]) => (value === undefined ? undefined : problemIn(where, value, forms)))
     .find((problem) => problem !== undefined);
 }

@@ -62,7 +62,7 @@ async function fetchChain(
 
 /** KDS names a chip's key by the chip's ID and its firmware. */
 function addressOf({ chipId, tcb }: SnpReport, product: Product): string {
-  const [names, places] =
+  const [names, positions] =
     product === "Turin"
       ? [
           ["fmc", "bl", "tee", "snp", "ucode"],
@@ -73,7 +73,7 @@ function addressOf({ chipId, tcb }: SnpReport, product: Product): string {
           [0, 1, 6, 7],
         ];
   const id = encodeHex(product === "Turin" ? chipId.subarray(0, 8) : chipId);
-  const versions = names.map((name, at) => `${name}SPL=${String(tcb[places[at] ?? 0]).padStart(2, "0")}`);
+  const versions = names.map((name, at) => `${name}SPL=${String(tcb[positions[at] ?? 0]).padStart(2, "0")}`);
   return `${id}?${versions.join("&")}`;
 }
 

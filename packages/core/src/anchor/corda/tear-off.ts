@@ -41,8 +41,8 @@ export function tearOff({ privacySalt, groups, signatures }: WholeTransaction): 
 }
 
 function withNonce(privacySalt: Uint8Array, group: number, at: number, bytes: Uint8Array): ShownComponent {
-  const place = new DataView(new ArrayBuffer(8));
-  place.setUint32(0, group);
-  place.setUint32(4, at);
-  return { nonce: sha256Twice(sha256Twice(privacySalt, new Uint8Array(place.buffer)), bytes), bytes };
+  const position = new DataView(new ArrayBuffer(8));
+  position.setUint32(0, group);
+  position.setUint32(4, at);
+  return { nonce: sha256Twice(sha256Twice(privacySalt, new Uint8Array(position.buffer)), bytes), bytes };
 }

@@ -5,7 +5,7 @@
 import { concatBytes } from "../../bytes.ts";
 import { sha256 } from "../../crypto/index.ts";
 
-/** Places of groups among a transaction's groups (`ComponentGroupEnum`). */
+/** Positions of groups among a transaction's groups (`ComponentGroupEnum`). */
 export const componentGroup = { outputs: 1, timeWindow: 5 } as const;
 
 /** The only component of its group, as it was serialised. */

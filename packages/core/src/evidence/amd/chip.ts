@@ -8,7 +8,7 @@ export interface Chip {
   /** Versions of the firmware's parts, in the order of `parts`. */
   readonly firmware: readonly number[];
   /** Where REPORTED_TCB has each of them. */
-  readonly places: readonly number[];
+  readonly positions: readonly number[];
   /** Undefined in a VLEK's certificate, which is a cloud provider's and not one chip's. */
   readonly id: Uint8Array | undefined;
 }
@@ -34,7 +34,7 @@ export function chipOf({ raw: { signed } }: Certificate): Chip {
   const firmware = fmc === undefined ? found : [fmc, ...found];
   if (!isComplete(firmware)) throw malformed("The certificate is not a VCEK or VLEK certificate.");
   const id = findExtension(signed, `${amd}.4`)?.value;
-  return { firmware, places: fmc === undefined ? [0, 1, 6, 7] : [0, 1, 2, 3, 7], id: id && octets(id) };
+  return { firmware, positions: fmc === undefined ? [0, 1, 6, 7] : [0, 1, 2, 3, 7], id: id && octets(id) };
 }
 
 function isComplete(versions: readonly (number | undefined)[]): versions is number[] {

@@ -50,8 +50,8 @@ export async function appraiseSnpReport(
 }
 
 /** A VCEK belongs to one chip at one firmware version: those in the report. */
-function checkChip({ tcb, chipId, signingKey }: SnpReport, { firmware, places, id }: Chip): void {
-  const isSameFirmware = places.every((place, at) => tcb[place] === firmware[at]);
+function checkChip({ tcb, chipId, signingKey }: SnpReport, { firmware, positions, id }: Chip): void {
+  const isSameFirmware = positions.every((position, at) => tcb[position] === firmware[at]);
   const isMasked = chipId.every((byte) => byte === 0);
   const isSameChip = signingKey === "VLEK" ? id === undefined : id !== undefined && (isMasked || isPadded(id, chipId));
   if (isSameFirmware && isSameChip) return;

@@ -27,14 +27,14 @@ const hashLength = 32;
 /** Undefined when the unit is another message, or makes no sense. @param header bytes of the unit's header */
 export function readMessage(unit: Uint8Array, header: number): Message | undefined {
   if (unit[header] !== 5) return undefined; // user data unregistered
-  const { plain, placeOf } = withoutEscapes(unit);
-  let place = header + 1;
-  while (plain[place] === 255) place += 1; // the message's length
-  place += 1;
-  if (!uuid.every((byte, at) => plain[place + at] === byte)) return undefined;
-  const flags = plain[place + uuid.length] ?? 0;
+  const { plain, positionOf } = withoutEscapes(unit);
+  let position = header + 1;
+  while (plain[position] === 255) position += 1; // the message's length
+  position += 1;
+  if (!uuid.every((byte, at) => plain[position + at] === byte)) return undefined;
+  const flags = plain[position + uuid.length] ?? 0;
   const fields = new Map<number, Uint8Array>();
-  let [at, end] = [place + uuid.length + 1, plain.length];
+  let [at, end] = [position + uuid.length + 1, plain.length];
   while (at + 3 <= plain.length) {
     const [name = 0, high = 0, low = 0] = plain.subarray(at, at + 3);
     if (name < 1 || name > tag.last) break;
@@ -47,7 +47,7 @@ export function readMessage(unit: Uint8Array, header: number): Message | undefin
   const list = fields.get(tag.hashes)?.subarray(1) ?? new Uint8Array(); // after a byte for the version
   if (signature === undefined && (flags & flag.certificate) !== 0) return undefined; // only certificates: nothing has its hash
   return {
-    covered: (flags & flag.escaped) === 0 ? plain.subarray(0, end) : unit.subarray(0, placeOf(end)),
+    covered: (flags & flag.escaped) === 0 ? plain.subarray(0, end) : unit.subarray(0, positionOf(end)),
     signature: signature?.subarray(3, 3 + (signature[1] ?? 0) * 256 + (signature[2] ?? 0)),
     hashes: Array.from({ length: Math.floor(list.length / hashLength) }, (_, i) =>
       list.subarray(hashLength * i, hashLength * (i + 1)),
@@ -71,13 +71,13 @@ function readGeneral(field: Uint8Array | undefined): GroupFacts | undefined {
 
 /**
  * Some cameras write the message without the escapes that H.264 §7.4.1 asks for: three zeros in a row tell.
- * @returns `placeOf` gives the place in the unit of one in `plain`
+ * @returns `positionOf` gives the position in the unit of one in `plain`
  */
-function withoutEscapes(unit: Uint8Array): { plain: Uint8Array; placeOf: (at: number) => number } {
+function withoutEscapes(unit: Uint8Array): { plain: Uint8Array; positionOf: (at: number) => number } {
   const escapes: number[] = [];
   let zeros = 0;
   for (const [at, byte] of unit.entries()) {
-    if (zeros >= 2 && byte === 0) return { plain: unit, placeOf: (same) => same };
+    if (zeros >= 2 && byte === 0) return { plain: unit, positionOf: (same) => same };
     const isEscape = zeros >= 2 && byte === 3;
     if (isEscape) escapes.push(at);
     zeros = byte === 0 ? zeros + 1 : 0;
@@ -85,6 +85,6 @@ function withoutEscapes(unit: Uint8Array): { plain: Uint8Array; placeOf: (at: nu
   const all = new Set(escapes);
   return {
     plain: escapes.length === 0 ? unit : unit.filter((_, at) => !all.has(at)),
-    placeOf: (at) => escapes.reduce((place, dropped) => (dropped < place ? place + 1 : place), at),
+    positionOf: (at) => escapes.reduce((position, dropped) => (dropped < position ? position + 1 : position), at),
   };
 }

@@ -13,7 +13,7 @@ import type { Video } from "./video.ts";
 
 /** Slices between two signatures; more are no camera's, and what is not signed by then never is. */
 const mostOpen = 20_000;
-/** Places where a group is looked for. */
+/** Positions where a group is looked for. */
 const mostTries = 1000;
 /** Hashes that are compared in vain, so that nobody can make a film that takes for ever. By then thousands of slices are missing. */
 const mostInVain = 10_000_000;
@@ -39,7 +39,7 @@ export interface OnvifResult {
 
 /** A slice or a message that no signature has covered yet. */
 interface Open {
-  /** Its place among all of them. */
+  /** Its position among all of them. */
   readonly at: number;
   readonly hash: Uint8Array;
   /** SHA-256 of the unit itself. */

@@ -64,8 +64,8 @@ function checkEntries(
       if (change.keeps && list === "rights" && (kept === undefined ? !isOver : kept.rank !== entry.rank))
         throw new NotTaken("CHANGE");
     }
-    for (const [place, entry] of next[list].entries()) {
-      if (next[list].slice(0, place).some((other) => isRepeated(other, entry))) throw new NotTaken("CHANGE");
+    for (const [position, entry] of next[list].entries()) {
+      if (next[list].slice(0, position).some((other) => isRepeated(other, entry))) throw new NotTaken("CHANGE");
       if (had.some(({ id }) => id === entry.id)) continue;
       if (at > 0 || (change.keeps && list === "rights")) throw new NotTaken("CHANGE");
       const kind = kinds[entry.kind];

@@ -1,5 +1,5 @@
 /** An entry's id as one number. */
 export function entryNumber(id: string): bigint {
-  const [application = 0, place = 0] = id.split(".").map(Number);
-  return BigInt(application) * 65_536n + BigInt(place);
+  const [application = 0, position = 0] = id.split(".").map(Number);
+  return BigInt(application) * 65_536n + BigInt(position);
 }

@@ -9,9 +9,9 @@ import { Progress } from "../../parts/progress.tsx";
 import { Rows } from "../../parts/rows.tsx";
 import { formatBytes } from "../../parts/size.ts";
 import { Time } from "../../parts/time.tsx";
+import { useCount } from "./anchoring.tsx";
 import type { AdminContext, AdminWords } from "./context.ts";
 import { Name, useReading } from "./parts.tsx";
-import { useCount } from "./places.tsx";
 
 type Words = AdminWords["audit"];
 

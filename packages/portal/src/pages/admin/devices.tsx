@@ -7,11 +7,11 @@ import { Icon, type IconName } from "../../parts/icons.tsx";
 import { formatBytes } from "../../parts/size.ts";
 import { Time } from "../../parts/time.tsx";
 import { useShell } from "../../shell.ts";
+import { useCount } from "./anchoring.tsx";
 import type { AdminContext, AdminWords } from "./context.ts";
 import { type Judged, judgeDevice } from "./device-state.ts";
 import { NewDevice } from "./new-device.tsx";
 import { Done, Maker, Name, useReading } from "./parts.tsx";
-import { useCount } from "./places.tsx";
 import { RevokeDevice } from "./revoke-device.tsx";
 
 type Words = AdminWords["devices"];

@@ -2,16 +2,16 @@
 import { createAccessClient, createDeviceClient, createNotaryClient, createVaultClient } from "@attestry/core/client";
 import type { VNode } from "preact";
 import { useMemo } from "preact/hooks";
-import type { PageProps, Place } from "../../page.ts";
+import type { PageProps, Route } from "../../page.ts";
 import { Forbidden, Staff } from "../../parts/staff.tsx";
 import { fetchAs, may, type Session } from "../../session.ts";
 import { Actions } from "./actions.tsx";
+import { Anchoring } from "./anchoring.tsx";
 import { AuditSection } from "./audit.tsx";
 import type { AdminContext, AdminWords } from "./context.ts";
 import { Devices } from "./devices.tsx";
 import { Issuers } from "./issuers.tsx";
 import { NetworkSection } from "./networks.tsx";
-import { Places } from "./places.tsx";
 import { Sessions } from "./sessions.tsx";
 import { Tokens } from "./tokens.tsx";
 import { VaultSection } from "./vault.tsx";
@@ -32,28 +32,28 @@ const sections: readonly Section[] = [
   { name: "tokens", needs: ["access:manage"], View: Tokens },
   { name: "sessions", needs: ["access:manage"], View: Sessions },
   { name: "devices", needs: ["device:read"], View: Devices },
-  { name: "places", needs: staff, View: Places },
+  { name: "places", needs: staff, View: Anchoring },
   { name: "networks", needs: ["access:manage"], View: NetworkSection },
   { name: "vault", needs: ["vault:manage", "audit:run"], View: VaultSection },
   { name: "audit", needs: ["audit:run"], View: AuditSection },
   { name: "actions", needs: ["action:read"], View: Actions },
 ];
 
-export function Page({ words, place }: PageProps<AdminWords>): VNode {
+export function Page({ words, route }: PageProps<AdminWords>): VNode {
   return (
     <Staff words={words} needs={staff} name="admin">
-      {(session) => <Rooms words={words} place={place} session={session} />}
+      {(session) => <Sections words={words} route={route} session={session} />}
     </Staff>
   );
 }
 
-interface RoomsProps {
+interface SectionsProps {
   readonly words: AdminWords;
-  readonly place: Place;
+  readonly route: Route;
   readonly session: Session;
 }
 
-function Rooms({ words, place, session }: RoomsProps): VNode {
+function Sections({ words, route, session }: SectionsProps): VNode {
   const clients = useMemo(() => {
     const options = { url: location.origin, fetch: fetchAs(session) };
     return {
@@ -64,7 +64,7 @@ function Rooms({ words, place, session }: RoomsProps): VNode {
     };
   }, [session]);
   const open = sections.filter(({ needs }) => may(session, ...needs));
-  const wanted = place.parts["section"] ?? open[0]?.name;
+  const wanted = route.parts["section"] ?? open[0]?.name;
   const shown = open.find(({ name }) => name === wanted);
   const context: AdminContext = { words, session, ...clients, may: (...permissions) => may(session, ...permissions) };
   return (

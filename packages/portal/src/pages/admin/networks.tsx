@@ -7,9 +7,9 @@ import { Failure } from "../../parts/failure.tsx";
 import { ChoiceField, TextField } from "../../parts/field.tsx";
 import { Icon } from "../../parts/icons.tsx";
 import { fetchAs, type Session } from "../../session.ts";
+import { useCount } from "./anchoring.tsx";
 import type { AdminContext, AdminWords } from "./context.ts";
 import { useReading } from "./parts.tsx";
-import { useCount } from "./places.tsx";
 
 interface Node {
   readonly name: string;

@@ -6,10 +6,10 @@ import { Failure } from "../../parts/failure.tsx";
 import { Progress } from "../../parts/progress.tsx";
 import { Key, Rows } from "../../parts/rows.tsx";
 import { useShell } from "../../shell.ts";
+import { useCount } from "./anchoring.tsx";
 import { ClassForm } from "./class-form.tsx";
 import type { AdminContext, AdminWords } from "./context.ts";
 import { Act, Done, Maker, Name, useReading } from "./parts.tsx";
-import { useCount } from "./places.tsx";
 
 export function VaultSection({ context }: { readonly context: AdminContext }): VNode {
   const [turn, setTurn] = useState(0);

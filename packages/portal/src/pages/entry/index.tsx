@@ -19,15 +19,15 @@ import type { EntryWords } from "./context.ts";
 import { type EntryState, useEntry } from "./use-entry.ts";
 import "../../style/entry.scss";
 
-export function Page({ words, place }: PageProps<EntryWords>): VNode {
-  const index = Number(place.parts["index"]);
+export function Page({ words, route }: PageProps<EntryWords>): VNode {
+  const index = Number(route.parts["index"]);
   const { state, compare, refresh } = useEntry(index);
   const proven = state.answer && isProven(state.answer) ? state.answer : undefined;
   const title = proven?.record ?? words.heading(index);
   const origin = proven?.report?.entry?.origin;
   useEffect(() => {
     document.title = `${title} | ${siteName}`;
-  }, [title, place]);
+  }, [title, route]);
   return (
     <div class="narrow entry">
       <h1>

@@ -32,7 +32,7 @@ export function Page({ words }: PageProps<NotarizeWords>): VNode {
       {!session && !problem && <p>{words.loading}</p>}
       {session &&
         (session.signedIn ? (
-          <Workplace words={words} session={session} />
+          <WithKey words={words} session={session} />
         ) : (
           <SignIn text={words.signIn} session={session} />
         ))}
@@ -45,10 +45,10 @@ interface Kept {
   readonly journal: Journal;
 }
 
-function Workplace({ words, session }: { readonly words: NotarizeWords; readonly session: Session }): VNode | null {
+function WithKey({ words, session }: { readonly words: NotarizeWords; readonly session: Session }): VNode | null {
   const kept = useKept();
   if (kept === undefined) return null;
-  if (kept !== "none") return <Desk words={words} session={session} kept={kept} />;
+  if (kept !== "none") return <Notarizing words={words} session={session} kept={kept} />;
   return (
     <div class="usa-alert usa-alert--error" role="alert">
       <div class="usa-alert__body">
@@ -58,13 +58,13 @@ function Workplace({ words, session }: { readonly words: NotarizeWords; readonly
   );
 }
 
-interface DeskProps {
+interface NotarizingProps {
   readonly words: NotarizeWords;
   readonly session: Session;
   readonly kept: Kept;
 }
 
-function Desk({ words, session, kept: { key, journal } }: DeskProps): VNode {
+function Notarizing({ words, session, kept: { key, journal } }: NotarizingProps): VNode {
   const [looks, setLooks] = useState(0);
   const { value, problem } = useRemote(() => findIssuer(encodeBase64Url(key.thumbprint)), `${looks}`);
   const last = useRef(value);

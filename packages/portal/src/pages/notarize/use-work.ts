@@ -5,8 +5,8 @@ import { type Work, type WorkContext, workFor } from "./work.ts";
 
 export interface WorkView extends ListState, Pick<Work, "vault" | "add" | "decide" | "clear" | "giveUp"> {}
 
-export function useWork(place: WorkContext): WorkView {
-  const work = workFor(place); // synchronous: a file that is dropped on the displayed list must find it
+export function useWork(context: WorkContext): WorkView {
+  const work = workFor(context); // synchronous: a file that is dropped on the displayed list must find it
   const [state, setState] = useState<ListState>({ items: [], listed: [] });
   useLayoutEffect(() => work.watch(setState), [work]);
   return { ...state, vault: work.vault, add: work.add, decide: work.decide, clear: work.clear, giveUp: work.giveUp };

@@ -51,16 +51,21 @@ let current: { readonly id: string; readonly work: Running } | undefined;
 let session: Session | undefined;
 
 /** The tab's work, started if there is none yet; another user, or another enrollment, ends the previous one's. */
-export function workFor(place: WorkContext): Work {
-  const isNewSession = session !== place.session;
-  session = place.session;
-  const id = JSON.stringify([encodeBase64Url(place.key.thumbprint), place.issuer, session.name, session.permissions]);
+export function workFor(context: WorkContext): Work {
+  const isNewSession = session !== context.session;
+  session = context.session;
+  const id = JSON.stringify([
+    encodeBase64Url(context.key.thumbprint),
+    context.issuer,
+    session.name,
+    session.permissions,
+  ]);
   if (current?.id === id) {
     if (isNewSession) current.work.goOn();
     return current.work;
   }
   current?.work.close();
-  current = { id, work: startWork(place) };
+  current = { id, work: startWork(context) };
   return current.work;
 }
 

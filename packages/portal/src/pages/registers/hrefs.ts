@@ -1,11 +1,11 @@
 /** Addresses of the registers' pages, and the names that a link carries. */
 import type { RegisterValue } from "@attestry/core/client";
-import type { Place } from "../../page.ts";
+import type { Route } from "../../page.ts";
 
 const at = (register: string, rest: string): string => `/registers/${encodeURIComponent(register)}/${rest}`;
 
 /** Which register a page is about, and which record or application in it. */
-export function readRoute({ parts }: Place): { readonly register: string; readonly number: string } {
+export function readRoute({ parts }: Route): { readonly register: string; readonly number: string } {
   const part = (name: string): string => {
     try {
       return decodeURIComponent(parts[name] ?? "");

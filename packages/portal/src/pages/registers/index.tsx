@@ -17,10 +17,10 @@ import "../../style/registers.scss";
 /** Records that the notary gives at most. */
 const most = 50;
 
-export function Page({ words, place }: PageProps<RegisterWords>): VNode {
+export function Page({ words, route }: PageProps<RegisterWords>): VNode {
   const { value: all, problem } = useRemote(() => registers.registers(), "registers");
   const { value: session } = useRemote(fetchSession, "session");
-  const { query } = place;
+  const { query } = route;
   const register = query.get("in") ?? all?.[0]?.name ?? "";
   const text = query.get("q") ?? "";
   return (

@@ -27,8 +27,8 @@ export function readOutline(geometry: unknown): Outline | undefined {
   const [perX, perY] = isGeographic ? [degree * Math.cos(((south + north) / 2) * (Math.PI / 180)), degree] : [1, 1];
   const [width, height] = [(east - west) * perX, (north - south) * perY];
   if (!(width > 0) || !(height > 0)) return undefined;
-  const place = ([x, y]: Point): string => `${round((x - west) * perX)} ${round((north - y) * perY)}`;
-  const path = rings.map((ring) => `M${ring.map(place).join("L")}Z`).join("");
+  const project = ([x, y]: Point): string => `${round((x - west) * perX)} ${round((north - y) * perY)}`;
+  const path = rings.map((ring) => `M${ring.map(project).join("L")}Z`).join("");
   return { path, width, height, scale: roundLength(Math.max(width, height) / 3) };
 }
 

@@ -10,9 +10,9 @@ import { readFields, searchHref, toQuery } from "./query.ts";
 import { Results } from "./results.tsx";
 import "../../style/search.scss";
 
-export function Page({ words, place }: PageProps<typeof en>): VNode {
-  const fields = readFields(place.query);
-  const cursor = place.query.get("cursor");
+export function Page({ words, route }: PageProps<typeof en>): VNode {
+  const fields = readFields(route.query);
+  const cursor = route.query.get("cursor");
   const key = searchHref(fields, cursor ?? undefined);
   const { value, problem } = useRemote(() => search(toQuery(fields, cursor)), key);
   return (

@@ -2,7 +2,7 @@
 import type { HistorySpan, StatusHistory } from "@attestry/core/client";
 import type { VNode } from "preact";
 import { notary } from "../../api.ts";
-import { placeName } from "../../parts/places.ts";
+import { ledgerName } from "../../parts/ledger-name.ts";
 import { Plot, type PlotProps } from "../../parts/plot.tsx";
 import { Problem } from "../../parts/problem.tsx";
 import { useRemote } from "../../remote.ts";
@@ -62,7 +62,7 @@ function Plots({ history, words }: { readonly history: StatusHistory; readonly w
   const fresh = grown.map((size, at) => size - (sizes[at] ?? 0));
   const sum = fresh.reduce((total, each) => total + each, 0);
   const lately = (values: readonly (number | null)[]): number => values.findLast((value) => value !== null) ?? 0;
-  const delays = anchors.map(({ place, delay }) => `${placeName(place)} ${seconds(lately(delay))}`).join(", ");
+  const delays = anchors.map(({ place, delay }) => `${ledgerName(place)} ${seconds(lately(delay))}`).join(", ");
   return (
     <>
       <Plot
@@ -98,7 +98,7 @@ function Plots({ history, words }: { readonly history: StatusHistory; readonly w
         title={said.delay}
         summary={said.delaySummary(delays)}
         kind="line"
-        series={anchors.map(({ place, delay }) => ({ label: placeName(place), values: delay }))}
+        series={anchors.map(({ place, delay }) => ({ label: ledgerName(place), values: delay }))}
         format={seconds}
       />
     </>

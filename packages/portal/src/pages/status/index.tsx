@@ -10,14 +10,14 @@ import { useShell } from "../../shell.ts";
 import { NewestCheckpoint } from "./checkpoint.tsx";
 import type { StatusWords } from "./context.ts";
 import { History } from "./history.tsx";
-import { Places } from "./places.tsx";
+import { Ledgers } from "./ledgers.tsx";
 import "../../style/marks.scss";
 import "../../style/status.scss";
 
 const statusEvery = 3000;
 const historyEvery = 15_000;
 
-export function Page({ words, place }: PageProps<StatusWords>): VNode {
+export function Page({ words, route }: PageProps<StatusWords>): VNode {
   const [isLive, setLive] = useState(true);
   const { value, problem, at } = useRemote(() => notary.status(), "status", isLive ? statusEvery : undefined);
   const { live } = words;
@@ -33,9 +33,9 @@ export function Page({ words, place }: PageProps<StatusWords>): VNode {
       </p>
       {problem && <Problem error={problem} since={at} />}
       {value ? <Figures status={value} words={words} /> : !problem && <p>{words.loading}</p>}
-      <History words={words} span={place.query.get("span")} every={isLive ? historyEvery : undefined} />
+      <History words={words} span={route.query.get("span")} every={isLive ? historyEvery : undefined} />
       {value && <NewestCheckpoint status={value} words={words} />}
-      {value && <Places status={value} words={words} />}
+      {value && <Ledgers status={value} words={words} />}
     </div>
   );
 }

@@ -20,8 +20,8 @@ import { TrustPanel } from "./trust-panel.tsx";
 import { type Stage, useVerification } from "./use-verification.ts";
 import "../../style/verify.scss";
 
-export function Page({ words, place }: PageProps<VerifyWords>): VNode {
-  const query = place.query.toString();
+export function Page({ words, route }: PageProps<VerifyWords>): VNode {
+  const query = route.query.toString();
   const link = useMemo(() => linkOf(new URLSearchParams(query)), [query]);
   const verification = useVerification(typeof link === "object" ? link : undefined);
   const { stage, drop, cancel, reset, repeat } = verification;

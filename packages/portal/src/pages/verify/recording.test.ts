@@ -129,7 +129,7 @@ test("a part of a flight log shows its track, and the place that is chosen", asy
   await drop(page, testFile("part.tlog", Buffer.concat(seconds.slice(5, 15))), clip(5, 15));
   const here = page.locator(".track-map__here");
   const first = await here.getAttribute("transform");
-  const strip = page.getByRole("slider", { name: "Place in the recording" });
+  const strip = page.getByRole("slider", { name: "Position in the recording" });
   assert.equal(await strip.getAttribute("aria-valuetext"), "0:05, As signed");
   await strip.press("End");
   await page.waitForFunction(

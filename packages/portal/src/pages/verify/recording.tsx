@@ -1,7 +1,7 @@
 /** A file that is a recording, or a part of one: piece by piece, and on a map where it has positions. */
 import type { VNode } from "preact";
 import { RecordingPieces } from "../../parts/recording/pieces.tsx";
-import type { RecordingWords } from "../../parts/recording/places.ts";
+import type { RecordingWords } from "../../parts/recording/positions.ts";
 import { useRemote } from "../../remote.ts";
 import type { RecordingFound } from "../../verify/recording.ts";
 

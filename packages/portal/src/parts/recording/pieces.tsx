@@ -1,4 +1,4 @@
-/** A recording piece by piece: the strip, and in words each place where something is missing, was changed, or was not recorded. */
+/** A recording piece by piece: the strip, and in words each position where something is missing, was changed, or was not recorded. */
 import type { VNode } from "preact";
 import { useShell } from "../../shell.ts";
 import type { RecordingFound } from "../../verify/recording.ts";
@@ -8,26 +8,26 @@ import {
   gapSpan,
   isStrange,
   type PositionFormat,
-  placeWriter,
+  positionFormat,
   type RecordingWords,
   timeText,
-} from "./places.ts";
+} from "./positions.ts";
 import { Strip, type StripPlayer } from "./strip.tsx";
 import "../../style/recording.scss";
 
 export interface RecordingPiecesProps {
   readonly words: RecordingWords;
   readonly recording: RecordingFound;
-  /** Each place can then be gone to. */
+  /** Each position can then be gone to. */
   readonly player?: StripPlayer | undefined;
 }
 
-/** So many places are named of each kind; the strip shows all. */
+/** So many positions are named of each kind; the strip shows all. */
 const named = 50;
 
 export function RecordingPieces({ words, recording, player }: RecordingPiecesProps): VNode {
   const { language } = useShell();
-  const write = placeWriter(recording, words, language);
+  const write = positionFormat(recording, words, language);
   const { isIntact, parts, name, extent, gaps, unit, redacted } = recording;
   if (redacted !== undefined) return <Redacted words={words} recording={recording} signers={redacted} write={write} />;
   const summary = !isIntact
@@ -52,7 +52,7 @@ export function RecordingPieces({ words, recording, player }: RecordingPiecesPro
           <ul class="recording__places">
             {gaps.slice(0, named).map((gap) => (
               <li key={gap.at} data-kind="gap">
-                <Place text={write.span(gapSpan(gap, unit))} at={gap.at} player={player} />
+                <Position text={write.span(gapSpan(gap, unit))} at={gap.at} player={player} />
                 {unit === "bytes" && `, ${words.lasted(timeText(gap.lasted, language))}`}.{" "}
                 {words.reasons[gap.reason as keyof RecordingWords["reasons"]] ?? gap.reason}
               </li>
@@ -121,7 +121,7 @@ function Differences({ words, recording, player, write }: DifferencesProps): VNo
             {spans.slice(0, named).map((span, at) => (
               <span key={`${span.channel} ${span.from}`}>
                 {at > 0 && ", "}
-                <Place text={write.span(span)} at={span.from} player={player} />
+                <Position text={write.span(span)} at={span.from} player={player} />
               </span>
             ))}
             {spans.length > named && `, ${words.more(String(spans.length - named))}`}. {words.meanings[kind]}
@@ -136,13 +136,13 @@ function More({ words, count }: { readonly words: RecordingWords; readonly count
   return count > 0 ? <li>{words.more(String(count))}</li> : null;
 }
 
-interface PlaceProps {
+interface PositionProps {
   readonly text: string;
   readonly at: number;
   readonly player: StripPlayer | undefined;
 }
 
-function Place({ text, at, player }: PlaceProps): VNode {
+function Position({ text, at, player }: PositionProps): VNode {
   if (player === undefined) return <span>{text}</span>;
   return (
     <button type="button" class="usa-button usa-button--unstyled" onClick={() => player.onSeek(at)}>

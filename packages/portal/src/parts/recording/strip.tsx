@@ -6,7 +6,7 @@ import type { Span } from "@attestry/core";
 import type { VNode } from "preact";
 import { useShell } from "../../shell.ts";
 import type { RecordingFound } from "../../verify/recording.ts";
-import { type Difference, differences, gapSpans, kindAt, placeWriter, type RecordingWords } from "./places.ts";
+import { type Difference, differences, gapSpans, kindAt, positionFormat, type RecordingWords } from "./positions.ts";
 
 export interface StripPlayer {
   /** What the slider is for. */
@@ -27,7 +27,7 @@ type Kind = Difference | "gap" | "signed";
 export function Strip({ words, recording, player }: StripProps): VNode {
   const { language } = useShell();
   const { extent } = recording;
-  const write = placeWriter(recording, words, language);
+  const write = positionFormat(recording, words, language);
   const drawn: readonly (readonly [Kind, readonly Span[]])[] = [
     ["signed", recording.parts ?? [extent]],
     ["gap", gapSpans(recording)],
@@ -47,8 +47,8 @@ export function Strip({ words, recording, player }: StripProps): VNode {
         {player !== undefined && <Slider {...player} recording={recording} words={words} />}
       </div>
       <div class="strip__ends">
-        <span>{write.place(extent.from)}</span>
-        <span>{write.place(extent.to)}</span>
+        <span>{write.position(extent.from)}</span>
+        <span>{write.position(extent.to)}</span>
       </div>
       <figcaption>
         <ul class="strip__legend">
@@ -85,11 +85,11 @@ function Piece({ kind, span, extent }: { readonly kind: Kind; readonly span: Spa
   const width = Math.max(least, share(span.to) - share(span.from));
   const x = `${Math.min(100 - width, share(span.from)).toFixed(3)}%`;
   const [y, height] = forms[kind];
-  const place = { x, width: `${width.toFixed(3)}%` };
+  const box = { x, width: `${width.toFixed(3)}%` };
   return (
     <g class={`strip__piece strip__piece--${kind}`}>
-      <rect {...place} y={y} height={height} />
-      {kind === "gap" && <rect class="strip__line" {...place} y={22} height={4} />}
+      <rect {...box} y={y} height={height} />
+      {kind === "gap" && <rect class="strip__line" {...box} y={22} height={4} />}
     </g>
   );
 }
@@ -111,13 +111,13 @@ function Slider({ label, at, onSeek, recording, words }: StripPlayer & Omit<Stri
   const { extent, unit } = recording;
   const length = extent.to - extent.from;
   const step = unit === "bytes" ? Math.max(1, Math.round(length / 200)) : length > 60 ? 1 : 0.1;
-  const place = placeWriter(recording, words, language).place(at);
+  const position = positionFormat(recording, words, language).position(at);
   return (
     <input
       type="range"
       class="strip__slider"
       aria-label={label}
-      aria-valuetext={`${place}, ${words.kinds[kindAt(recording, at)]}`}
+      aria-valuetext={`${position}, ${words.kinds[kindAt(recording, at)]}`}
       min={extent.from}
       max={extent.to}
       step={step}

@@ -1,9 +1,9 @@
-/** Where a recording was made: its tracks, drawn in the page with a scale and north up, and the place that is played. No map server is asked. */
+/** Where a recording was made: its tracks, drawn in the page with a scale and north up, and the position that is played. No map server is asked. */
 import type { VNode } from "preact";
 import type { Position, Track } from "../../track/position.ts";
 import { projectionOf, thinned } from "../../track/projection.ts";
 import { MapMarks } from "../map/marks.tsx";
-import type { RecordingWords } from "./places.ts";
+import type { RecordingWords } from "./positions.ts";
 
 export interface TrackMapProps {
   readonly words: RecordingWords["map"];
@@ -14,12 +14,12 @@ export interface TrackMapProps {
 
 export function TrackMap({ words, tracks, isPast }: TrackMapProps): VNode {
   const all = tracks.flatMap(({ positions }) => positions);
-  const { place, width, height, scale } = projectionOf(all);
+  const { project, width, height, scale } = projectionOf(all);
   // All that is not a place grows with the drawing, so that it is as large for a field as for a country.
   const unit = Math.max(width, height) / 100;
   const line = (positions: readonly Position[]): string =>
     `M${thinned(positions, 2000)
-      .map((position) => place(position).join(" "))
+      .map((position) => project(position).join(" "))
       .join("L")}`;
   const box = [-8 * unit, -8 * unit, width + 16 * unit, height + 30 * unit];
   return (
@@ -33,7 +33,7 @@ export function TrackMap({ words, tracks, isPast }: TrackMapProps): VNode {
             key={name}
             name={tracks.length > 1 ? name : ""}
             unit={unit}
-            place={place(positions.findLast(isPast) ?? (positions[0] as Position))}
+            point={project(positions.findLast(isPast) ?? (positions[0] as Position))}
           />
         ))}
         <MapMarks width={width} height={height} scale={scale} unit={unit} north={words.north} />
@@ -46,11 +46,11 @@ export function TrackMap({ words, tracks, isPast }: TrackMapProps): VNode {
 interface HereProps {
   readonly name: string;
   readonly unit: number;
-  readonly place: readonly [x: number, y: number];
+  readonly point: readonly [x: number, y: number];
 }
 
-/** Where it was at the place that is played. */
-function Here({ name, unit, place: [x, y] }: HereProps): VNode {
+/** Where it was at the position that is played. */
+function Here({ name, unit, point: [x, y] }: HereProps): VNode {
   return (
     <g class="track-map__here" transform={`translate(${x} ${y}) scale(${unit})`}>
       <circle r={2.2} stroke-width={0.8} />

@@ -4,7 +4,7 @@ import { useShell } from "../../shell.ts";
 import type { Track } from "../../track/position.ts";
 import { thinned } from "../../track/projection.ts";
 import { Time } from "../time.tsx";
-import type { RecordingWords } from "./places.ts";
+import type { RecordingWords } from "./positions.ts";
 
 /** Rows; of longer tracks some positions are left out. */
 const most = 300;

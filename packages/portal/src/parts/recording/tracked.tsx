@@ -4,7 +4,7 @@ import { useState } from "preact/hooks";
 import type { Position, Track } from "../../track/position.ts";
 import type { RecordingFound } from "../../verify/recording.ts";
 import { RecordingPieces } from "./pieces.tsx";
-import type { RecordingWords } from "./places.ts";
+import type { RecordingWords } from "./positions.ts";
 import { TrackMap } from "./track-map.tsx";
 import { TrackTable } from "./track-table.tsx";
 
@@ -19,13 +19,13 @@ export function TrackedRecording({ words, recording, tracks }: TrackedRecordingP
   const [at, setAt] = useState(recording.extent.from);
   const { isIntact } = recording;
   // In a file that was changed nobody can say which second a position belongs to.
-  const isPast = ({ offset }: Position): boolean => !isIntact || placeOf(recording, offset) <= at;
+  const isPast = ({ offset }: Position): boolean => !isIntact || positionOf(recording, offset) <= at;
   return (
     <>
       <RecordingPieces
         words={words}
         recording={recording}
-        player={isIntact ? { label: words.place, at, onSeek: setAt } : undefined}
+        player={isIntact ? { label: words.position, at, onSeek: setAt } : undefined}
       />
       <TrackMap words={words.map} tracks={tracks} isPast={isPast} />
       <TrackTable words={words.map} tracks={tracks} />
@@ -34,7 +34,7 @@ export function TrackedRecording({ words, recording, tracks }: TrackedRecordingP
 }
 
 /** Where a byte of the file is, in the recording's unit. */
-function placeOf({ pieces }: RecordingFound, offset: number): number {
+function positionOf({ pieces }: RecordingFound, offset: number): number {
   const piece = pieces.findLast(({ start }) => start <= offset);
   if (piece === undefined) return 0;
   return piece.from + ((piece.to - piece.from) * (offset - piece.start)) / piece.length;

@@ -7,9 +7,9 @@ export const recording = {
     part: "This is a part of a recording that was signed and registered. Nothing in the part has changed.",
     redacted: "This is a redacted recording, exactly as it was signed and registered.",
   },
-  whole: (place: string): string => `${place}: all that was recorded is here, as it was signed.`,
-  part: (places: string, name: string): string =>
-    `This is ${places} of the recording “${name}”. Nothing in it was changed.`,
+  whole: (span: string): string => `${span}: all that was recorded is here, as it was signed.`,
+  part: (spans: string, name: string): string =>
+    `This is ${spans} of the recording “${name}”. Nothing in it was changed.`,
   changed: "This is not the recording as it was signed. What is different:",
   nothing:
     "Nothing of the recording is in this file as it was signed: it was converted or changed throughout, or the proof belongs to another file.",
@@ -23,13 +23,13 @@ export const recording = {
   },
   gaps: "The device itself signed that it recorded nothing here:",
   range: (from: string, to: string): string => `${from} to ${to}`,
-  channel: (number: string, place: string): string => `${place} of channel ${number}`,
+  channel: (number: string, span: string): string => `${span} of channel ${number}`,
   byte: (number: string): string => `byte ${number}`,
   lasted: (time: string): string => `for ${time}`,
   more: (count: string): string => `and ${count} more`,
   began: "The device began to sign it on",
   ownClock: "by its own clock",
-  place: "Place in the recording",
+  position: "Position in the recording",
   kinds: {
     signed: "As signed",
     missing: "Missing",

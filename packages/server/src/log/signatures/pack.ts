@@ -41,9 +41,9 @@ export function packChecked(checked: readonly Checked[]): Uint8Array<ArrayBuffer
     if ("error" in one) return [one.error.code, one.error.message];
     const { entry, leafHash, issuedAt, keys, issuer, algorithm, key, chainId, isSigned = null } = one;
     const id = `${algorithm} ${key.kind} ${encodeHex(key.thumbprint)} ${issuer}`;
-    const signer = signers.get(id) ?? { place: signers.size, issuer, algorithm, key };
+    const signer = signers.get(id) ?? { position: signers.size, issuer, algorithm, key };
     signers.set(id, signer);
-    return [entry, leafHash, issuedAt, keys, signer.place, chainId, isSigned];
+    return [entry, leafHash, issuedAt, keys, signer.position, chainId, isSigned];
   });
   const named = [...signers.values()].map(({ issuer, algorithm, key }): CborValue => {
     return [issuer, algorithm, key.kind, key.thumbprint];
@@ -61,15 +61,15 @@ export function unpackChecked(message: Uint8Array): Checked[] {
   }));
   return rows.map((row): Checked => {
     if (row.length === 2) return { error: new AttestryError(row[0], row[1]) };
-    const [entry, leafHash, issuedAt, keys, place, chainId, isSigned] = row;
-    const { issuer, algorithm, key } = signers[place] as Omit<Signer, "place">;
+    const [entry, leafHash, issuedAt, keys, position, chainId, isSigned] = row;
+    const { issuer, algorithm, key } = signers[position] as Omit<Signer, "place">;
     return { entry, leafHash, issuedAt, keys, issuer, algorithm, key, chainId, isSigned: isSigned ?? undefined };
   });
 }
 
 /** The issuers of a message's statements: each is written once, since there are few. */
 interface Signer extends Pick<Statement, "issuer" | "algorithm" | "key"> {
-  readonly place: number;
+  readonly position: number;
 }
 
 type NamedFields = [

@@ -122,8 +122,8 @@ export const logSql: LogSql = {
   readLatestCosigned: "SELECT size, note FROM cosigned ORDER BY size DESC LIMIT 1",
   lookUp: { ascending: probe(""), descending: probe("DESC") },
   scan({ select, keyColumns }, key, limit) {
-    const places = key.map((_, at) => `$${at + 1}`);
-    const after = `(${keyColumns}) > (${places})`;
+    const parameters = key.map((_, at) => `$${at + 1}`);
+    const after = `(${keyColumns}) > (${parameters})`;
     return {
       text: `${select} WHERE ${after} ORDER BY ${keyColumns} LIMIT $${key.length + 1}`,
       values: [...key, limit],

@@ -166,12 +166,12 @@ async function checkFiles(root: string): Promise<string[]> {
       const facts = await whereThereIs(() => stat(join(root, shard, name)));
       if (facts === undefined) continue; // gone meanwhile
       const [, id = "", suffix] = fileName.exec(name) ?? [];
-      const place = `${shard}/${name}`;
+      const relative = `${shard}/${name}`;
       if (!isObjectId(id) || id.slice(0, 2) !== shard || !facts.isFile())
-        findings.push(`${place} is not an object's file`);
-      else if (suffix === undefined && facts.size === 0) findings.push(`${place} is empty`);
+        findings.push(`${relative} is not an object's file`);
+      else if (suffix === undefined && facts.size === 0) findings.push(`${relative} is empty`);
       if (process.platform !== "win32" && (facts.mode & 0o077) !== 0)
-        findings.push(`others can read or change ${place}`);
+        findings.push(`others can read or change ${relative}`);
     }
   }
   return findings;

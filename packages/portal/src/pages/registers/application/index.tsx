@@ -32,13 +32,13 @@ import { Sign } from "./sign.tsx";
 import { Standing } from "./standing.tsx";
 import "../../../style/registers.scss";
 
-export function Page({ words, place }: PageProps<ApplicationWords>): VNode {
-  return <Application key={place.path} words={words} place={place} />;
+export function Page({ words, route }: PageProps<ApplicationWords>): VNode {
+  return <Application key={route.path} words={words} route={route} />;
 }
 
-function Application({ words, place }: PageProps<ApplicationWords>): VNode {
-  const { register, number } = readRoute(place);
-  const { value, problem } = useRemote(() => loadApplication(register, Number(number)), place.path);
+function Application({ words, route }: PageProps<ApplicationWords>): VNode {
+  const { register, number } = readRoute(route);
+  const { value, problem } = useRemote(() => loadApplication(register, Number(number)), route.path);
   const [newer, setNewer] = useState<Loaded>();
   const heading = useRef<HTMLHeadingElement>(null);
   useEffect(() => {

@@ -112,7 +112,7 @@ export interface HolderFieldsProps {
 
 export function HolderFields({ words, id, holders, isWrong, onChange }: HolderFieldsProps): VNode {
   const put = (at: number, some: Partial<HolderTyped>): void =>
-    onChange(holders.map((one, place) => (place === at ? { ...one, ...some } : one)));
+    onChange(holders.map((one, index) => (index === at ? { ...one, ...some } : one)));
   return (
     <>
       {holders.map(({ person, share }, at) => (

@@ -25,16 +25,16 @@ async function load(register: string, number: string | undefined): Promise<Loade
   return { rules, record: found };
 }
 
-export function Page({ words, place }: PageProps<ApplicationWords>): VNode {
-  const { register } = readRoute(place);
-  const number = place.query.get("record") ?? undefined;
+export function Page({ words, route }: PageProps<ApplicationWords>): VNode {
+  const { register } = readRoute(route);
+  const number = route.query.get("record") ?? undefined;
   const key = `${register} ${number}`;
   const { value, problem } = useRemote(() => load(register, number), key);
   const [newer, setNewer] = useState<Loaded & { readonly key: string }>();
   const loaded = newer?.key === key ? newer : value;
   const { terms, apply } = words;
   const forms = loaded && findForms(loaded.rules, loaded.record);
-  const chosen = forms?.find(({ name }) => name === place.query.get("step"));
+  const chosen = forms?.find(({ name }) => name === route.query.get("step"));
   return (
     <div class="narrow registers">
       <p class="registers__up">
@@ -59,7 +59,7 @@ export function Page({ words, place }: PageProps<ApplicationWords>): VNode {
           form={chosen}
           rules={loaded.rules}
           record={loaded.record}
-          from={place.query.get("from")}
+          from={route.query.get("from")}
           renew={async () => {
             const now = await load(register, number);
             const form = findForms(now.rules, now.record).find(({ name }) => name === chosen.name);

@@ -29,10 +29,10 @@ async function load(register: string, number: string): Promise<Loaded> {
   return { record, rules };
 }
 
-export function Page({ words, place }: PageProps<Words>): VNode {
-  const { register, number } = readRoute(place);
-  const version = Number(place.query.get("version"));
-  const { value: loaded, problem, at } = useRemote(() => load(register, number), place.path);
+export function Page({ words, route }: PageProps<Words>): VNode {
+  const { register, number } = readRoute(route);
+  const version = Number(route.query.get("version"));
+  const { value: loaded, problem, at } = useRemote(() => load(register, number), route.path);
   return (
     <div class="narrow registers">
       <h1>{words.heading(number)}</h1>

@@ -26,9 +26,9 @@ import { Others } from "./others.tsx";
 import { Pending } from "./pending.tsx";
 import "../../../style/registers.scss";
 
-export function Page({ words, place }: PageProps<RegisterWords>): VNode {
-  const { register, number } = readRoute(place);
-  const { value: record, problem } = useRemote(() => registers.record(register, number), place.path);
+export function Page({ words, route }: PageProps<RegisterWords>): VNode {
+  const { register, number } = readRoute(route);
+  const { value: record, problem } = useRemote(() => registers.record(register, number), route.path);
   const { value: rules } = useRemote(() => fetchRules(register), register);
   const { value: session } = useRemote(fetchSession, "session");
   const isStaff = session !== undefined && may(session, "register:read");

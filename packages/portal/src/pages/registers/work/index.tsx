@@ -20,19 +20,19 @@ import "../../../style/registers.scss";
 
 type Words = typeof en;
 
-export function Page({ words, place }: PageProps<Words>): VNode {
+export function Page({ words, route }: PageProps<Words>): VNode {
   return (
     <Staff words={words} needs={["register:read", "register:decide"]} name="registers">
-      {() => <Work key={place.path} words={words} place={place} />}
+      {() => <Work key={route.path} words={words} route={route} />}
     </Staff>
   );
 }
 
-function Work({ words, place }: PageProps<Words>): VNode {
-  const { register } = readRoute(place);
+function Work({ words, route }: PageProps<Words>): VNode {
+  const { register } = readRoute(route);
   const [own] = ownPasskeys();
-  const isOwn = place.query.has("mine") && own !== undefined;
-  const before = Number(place.query.get("before") ?? Number.NaN);
+  const isOwn = route.query.has("mine") && own !== undefined;
+  const before = Number(route.query.get("before") ?? Number.NaN);
   const query = {
     ...(isOwn ? { party: own.party } : { state: "waiting" as const }),
     ...(Number.isSafeInteger(before) && { before }),

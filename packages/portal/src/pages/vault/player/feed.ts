@@ -15,7 +15,7 @@ export interface FeedSource {
   read(from: number, to: number, signal?: AbortSignal): Promise<Uint8Array>;
 }
 
-/** Seconds that are kept ready before the place that is watched, and behind it; less where these are more bytes than a browser has room for. */
+/** Seconds that are kept ready before the position that is watched, and behind it; less where these are more bytes than a browser has room for. */
 const readySeconds = 30;
 const readyBytes = 32 * 1024 * 1024;
 
@@ -69,7 +69,7 @@ export async function feed(video: HTMLMediaElement, source: FeedSource, stop: Ab
     }
   }
 
-  /** What lies far from the place that is watched makes room. */
+  /** What lies far from the position that is watched makes room. */
   async function tidy(at: number): Promise<void> {
     const isNear = (one: SegmentMark): boolean => endOf(one) > at - room && one.from / 1000 < at + 2 * room;
     const far = [...loaded].filter((index) => !isNear(segments[index] as SegmentMark));

@@ -80,7 +80,7 @@ function boxesOf(view: DataView): Box[] {
     const length = isLong ? Number(view.getBigUint64(at + 8)) : size || view.byteLength - at;
     const head = isLong ? 16 : 8;
     if (length < head) throw new RangeError("A box is shorter than its head.");
-    const name = String.fromCharCode(...[4, 5, 6, 7].map((place) => view.getUint8(at + place)));
+    const name = String.fromCharCode(...[4, 5, 6, 7].map((index) => view.getUint8(at + index)));
     boxes.push({ name, body: part(view, at + head, Math.min(at + length, view.byteLength)) });
     at += length;
   }

@@ -89,10 +89,10 @@ function Player({ context, object, purpose, kind, source, list, onUsed, onError 
           const { from, to } = recording.extent;
           // Where the player has no time of the recording's, both are taken to run evenly.
           const scale = source === "address" && time.length > 0 ? (to - from) / time.length : 1;
-          const onSeek = (place: number): void => {
-            if (element.current !== null) element.current.currentTime = (place - from) / scale;
+          const onSeek = (position: number): void => {
+            if (element.current !== null) element.current.currentTime = (position - from) / scale;
           };
-          const player = { label: context.words.recording.place, at: Math.min(to, from + time.at * scale), onSeek };
+          const player = { label: context.words.recording.position, at: Math.min(to, from + time.at * scale), onSeek };
           return (
             <RecordingPieces
               words={context.words.recording}

@@ -75,7 +75,7 @@ test("a recording plays as a whole, over a gap, from where its strip is pressed;
   await page.getByText("0:00 to 1:40: all that was recorded is here, as it was signed.").waitFor();
   await page.getByText("0:10 to 0:20. The recorder did not run").waitFor();
 
-  const strip = page.getByRole("slider", { name: "Place in the recording" });
+  const strip = page.getByRole("slider", { name: "Position in the recording" });
   const { width = 0, height = 0 } = (await strip.boundingBox()) ?? {};
   await strip.click({ position: { x: width * 0.8, y: height / 2 } });
   await page.waitForFunction(() => {
@@ -119,7 +119,7 @@ test("a flight log shows its strip, its track with the second that is chosen, an
   const here = page.locator(".track-map__here");
   const first = await here.getAttribute("transform");
   await page.getByText("0:30 to 0:35. Nothing came").waitFor();
-  const strip = page.getByRole("slider", { name: "Place in the recording" });
+  const strip = page.getByRole("slider", { name: "Position in the recording" });
   await strip.press("End");
   await page.waitForFunction(
     (was) => document.querySelector(".track-map__here")?.getAttribute("transform") !== was,

@@ -1,4 +1,4 @@
-/** Places in a recording: what is where, and how people write that. */
+/** Positions in a recording: what is where, and how people write that. */
 import type { Span } from "@attestry/core";
 import type { Language } from "../../language.ts";
 import type { RecordingFound } from "../../verify/recording.ts";
@@ -11,17 +11,17 @@ export const differences: readonly Difference[] = ["missing", "altered", "moved"
 
 export interface PositionFormat {
   /** 1:02:03.5, or "byte 65,536". */
-  place(value: number): string;
+  position(value: number): string;
   span(span: Span): string;
 }
 
-export function placeWriter({ unit }: RecordingFound, words: RecordingWords, language: Language): PositionFormat {
-  const place = (value: number): string =>
+export function positionFormat({ unit }: RecordingFound, words: RecordingWords, language: Language): PositionFormat {
+  const position = (value: number): string =>
     unit === "bytes" ? words.byte(value.toLocaleString(language)) : timeText(value, language);
   return {
-    place,
+    position,
     span({ from, to, channel }) {
-      const text = from === to ? place(from) : words.range(place(from), place(to));
+      const text = from === to ? position(from) : words.range(position(from), position(to));
       return channel === undefined ? text : words.channel(String(channel), text);
     },
   };
@@ -36,14 +36,14 @@ export function timeText(seconds: number, language: Language): string {
   return hours > 0 ? `${hours}:${minutes.toLocaleString(language, two)}:${rest}` : `${minutes}:${rest}`;
 }
 
-/** What is at a place, the worst first. */
+/** What is at a position, the worst first. */
 export function kindAt(recording: RecordingFound, at: number): Difference | "gap" | "signed" {
   const holds = ({ from, to }: Span): boolean => at >= from && at < to;
   const found = differences.find((kind) => recording[kind].some(holds));
   return found ?? (gapSpans(recording).some(holds) ? "gap" : "signed");
 }
 
-/** A gap as a stretch of the recording; where places are bytes it has no length. */
+/** A gap as a stretch of the recording; where positions are bytes it has no length. */
 export function gapSpan({ at, lasted }: RecordingFound["gaps"][number], unit: RecordingFound["unit"]): Span {
   return { from: at, to: unit === "seconds" ? at + lasted : at };
 }

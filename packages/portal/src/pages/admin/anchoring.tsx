@@ -3,7 +3,7 @@ import type { AnchorSummary, NotaryStatus } from "@attestry/core/client";
 import type { ComponentChildren, VNode } from "preact";
 import { Failure } from "../../parts/failure.tsx";
 import { Icon } from "../../parts/icons.tsx";
-import { placeName } from "../../parts/places.ts";
+import { ledgerName } from "../../parts/ledger-name.ts";
 import { Time } from "../../parts/time.tsx";
 import { useShell } from "../../shell.ts";
 import type { AdminContext, AdminWords } from "./context.ts";
@@ -16,7 +16,7 @@ interface Health {
 
 const every = 5000;
 
-export function Places({ context }: { readonly context: AdminContext }): VNode {
+export function Anchoring({ context }: { readonly context: AdminContext }): VNode {
   const words = context.words.places;
   const { notary } = context;
   const { value, problem } = useReading(
@@ -84,7 +84,7 @@ function Ledgers({ words, status }: { readonly words: Words; readonly status: No
         {places.map(({ name, kind, finalSize, finalTime, submitted, included, final, lost, problem }) => (
           <li key={name} class="listed__one">
             <div class="listed__words">
-              <h4>{placeName(name)}</h4>
+              <h4>{ledgerName(name)}</h4>
               <p>{words.kinds[kind]}</p>
               <p>
                 {words.covered(count(finalSize), count(treeSize))}
@@ -116,7 +116,7 @@ function Anchors({ words, anchors }: { readonly words: Words; readonly anchors: 
           <li key={`${place} ${size} ${submittedAt}`} class="listed__one">
             <div class="listed__words">
               <p>
-                <strong>{words.states[state]}</strong> {words.of(count(size))}, {placeName(place)}
+                <strong>{words.states[state]}</strong> {words.of(count(size))}, {ledgerName(place)}
               </p>
             </div>
             <p>

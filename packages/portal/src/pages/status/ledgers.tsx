@@ -2,12 +2,12 @@
 import type { NotaryStatus, PlaceSummary } from "@attestry/core/client";
 import type { VNode } from "preact";
 import { Icon } from "../../parts/icons.tsx";
-import { placeName } from "../../parts/places.ts";
+import { ledgerName } from "../../parts/ledger-name.ts";
 import { Time } from "../../parts/time.tsx";
 import { useShell } from "../../shell.ts";
 import type { StatusWords } from "./context.ts";
 
-export function Places({ status, words }: { readonly status: NotaryStatus; readonly words: StatusWords }): VNode {
+export function Ledgers({ status, words }: { readonly status: NotaryStatus; readonly words: StatusWords }): VNode {
   const { places: said } = words;
   const { places = [], problem } = status.anchoring ?? {};
   return (
@@ -16,8 +16,8 @@ export function Places({ status, words }: { readonly status: NotaryStatus; reado
       <p>{places.length === 0 ? (problem === undefined ? said.none : said.paused) : said.intro}</p>
       {places.length > 0 && (
         <ul class="cards">
-          {places.map((place) => (
-            <Place key={place.name} place={place} treeSize={status.treeSize} words={words} />
+          {places.map((ledger) => (
+            <Ledger key={ledger.name} ledger={ledger} treeSize={status.treeSize} words={words} />
           ))}
         </ul>
       )}
@@ -25,29 +25,29 @@ export function Places({ status, words }: { readonly status: NotaryStatus; reado
   );
 }
 
-interface PlaceProps {
-  readonly place: PlaceSummary;
+interface LedgerProps {
+  readonly ledger: PlaceSummary;
   readonly treeSize: number;
   readonly words: StatusWords;
 }
 
-function Place({ place, treeSize, words: { places: said } }: PlaceProps): VNode {
+function Ledger({ ledger, treeSize, words: { places: said } }: LedgerProps): VNode {
   const { language } = useShell();
   const count = (value: number): string => value.toLocaleString(language);
-  const behind = treeSize - place.finalSize;
-  const ok = place.problem === undefined;
+  const behind = treeSize - ledger.finalSize;
+  const ok = ledger.problem === undefined;
   return (
     <li class="card">
-      <p class="card__kind">{said.kinds[place.kind]}</p>
-      <h3>{placeName(place.name)}</h3>
+      <p class="card__kind">{said.kinds[ledger.kind]}</p>
+      <h3>{ledgerName(ledger.name)}</h3>
       <p class={ok ? "mark mark--good" : "mark mark--warn"}>
         <Icon name={ok ? "check" : "warning"} size={20} /> {ok ? said.ok : said.trouble}
       </p>
-      <p>{place.finalSize === 0 ? said.nothing : said.covered(count(place.finalSize))}</p>
+      <p>{ledger.finalSize === 0 ? said.nothing : said.covered(count(ledger.finalSize))}</p>
       <p>{behind > 0 ? said.behind(count(behind)) : said.upToDate}</p>
-      {place.finalTime !== undefined && (
+      {ledger.finalTime !== undefined && (
         <p class="card__note">
-          {said.since} <Time at={place.finalTime} />
+          {said.since} <Time at={ledger.finalTime} />
         </p>
       )}
     </li>
