@@ -112,7 +112,7 @@ async function reportOn(
     return { ...withoutProof(answer, who, treeSize, sought), warnings };
   }
   const checks = report.checks.map((check) => (check.name === "later" ? explainLater(check, answer.why) : check));
-  const verdict = answer.outcome === "issuer_revoked" ? "issuer_revoked" : report.verdict;
+  const verdict: FileVerdict = answer.outcome === "issuer_revoked" ? "issuer_revoked" : report.verdict;
   const { segments } = question;
   const summary = withPlaces(summaryOf(answer, report, who), verdict, segments, report);
   const told = { ...report, verdict, summary, checks, proof: source ?? who, ended, ownEntry, segments, warnings };
