@@ -22,6 +22,7 @@ import { publicKeyFrom } from "../settings/public-key.ts";
 import { wholeNumber } from "../settings/settings.ts";
 import { moneyProblems } from "./money.ts";
 import { parseShare, type Share } from "./share.ts";
+import { endOfEntry } from "./until.ts";
 
 export interface ChangeOptions {
   readonly from?: string;
@@ -179,9 +180,7 @@ function readMove({ from, to, share, add, name }: ChangeOptions, record: RecordN
 function readAdded(options: ChangeOptions, hashed: Hashed): Change[] {
   const { from, add, amount, until } = options;
   if (add === undefined) return [];
-  const time = until === undefined ? undefined : Date.parse(until) / 1000;
-  if (time !== undefined && !Number.isSafeInteger(time))
-    throw new AttestryError("USAGE", `--until takes a day like 2030-12-31, not "${until}".`);
+  const time = until === undefined ? undefined : endOfEntry(until);
   // Beside a share that is given, --to and --name are about who receives it.
   const [to, name] = from === undefined ? [options.to, options.name] : [];
   const [key, whose] = [options.for ?? to, options.forName ?? name];

@@ -130,6 +130,14 @@ export function readerOf(table: Table, source: Source | undefined): ((cells: rea
       .join(" ");
 }
 
+/** The source as one of days, where it is one column that has nothing else. */
+export function asDays(table: Table, source: Source): Source {
+  if ("text" in source || "date" in source || source.length !== 1) return source;
+  const [date = ""] = source;
+  const position = columnIndex(table.columns, date);
+  return areDays(table.rows.map(({ cells }) => cells[position]?.trim() ?? "")) ? { date } : source;
+}
+
 function columnIndex(columns: readonly string[], name: string): number {
   const at = columns.findIndex((column) => isSameName(column, name));
   if (at >= 0) return at;

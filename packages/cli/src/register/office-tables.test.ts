@@ -69,6 +69,14 @@ test("days are kept in one way; where the month could be the day, the file is no
   );
 });
 
+test("the end of an entry is read as a day, also where the mapping only names its column", () => {
+  const mapping = { number: ["no"], holder: ["who"], entry: { text: "lease" }, until: ["ends"] };
+  const endOf = (cell: string) =>
+    gatherRecords(tableOf(`no;who;ends\n1;Ana;${cell}\n`), mapping).records[0]?.record.entries?.[0]?.until;
+  assert.deepEqual(["01.03.2030", "2030-03-01T10:00:00Z"].map(endOf), ["2030-03-01", "2030-03-01T10:00:00Z"]);
+  assert.throws(() => endOf("01/03/2030"), { message: /day or the month/ });
+});
+
 test("a table of births has a record in each row, with the fields that its rules know", () => {
   const table = tableOf(
     "Reg-Nr;Vorname;Name;Geburtsdatum;Geburtsort\nB1;Ana;Díaz;01.05.2007;Bern\nB1;Eva;Díaz;02.05.2007;Bern\nB2;Max;Roth;;Thun\n",

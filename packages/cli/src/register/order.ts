@@ -19,6 +19,7 @@ import { checkText } from "../settings/settings.ts";
 import { type Output, plain } from "../terminal/output.ts";
 import { openSigner, print, type SigningOptions } from "./apply.ts";
 import { addSigner, common, reader } from "./notary.ts";
+import { endOfOrder } from "./until.ts";
 
 interface Options extends SigningOptions {
   readonly freeze?: readonly string[];
@@ -70,7 +71,7 @@ async function run([register, number]: readonly [string, string], options: Optio
     records: [...changes.keys()],
     changes: [...new Set([...changes.values()].map(([, change]) => changeHash(change)))],
     lifts: [],
-    ...(options.until !== undefined && { until: endOfDay(options.until) }),
+    ...(options.until !== undefined && { until: endOfOrder(options.until) }),
   };
   const { hash } = await client.rules(register);
   const steps = [...changes].map(([record, [name, change]]) => {
@@ -103,13 +104,6 @@ async function endOrder(
   const signed = answerHash({ kind: "withdrawal", about: hash, reason });
   const approval = await signApproval(signed, await openSigner(options, output));
   return client.endOrder(register, number, { reason, approval });
-}
-
-/** A day counts to its end; a time is taken as it is. */
-function endOfDay(text: string): number {
-  const time = Date.parse(text) / 1000;
-  if (Number.isSafeInteger(time)) return text.includes(":") ? time : time + 86_399;
-  throw new AttestryError("USAGE", `--until takes a day like 2030-12-31, not "${text}".`);
 }
 
 function printOrder(order: CourtOrder, output: Output): ExitCode {

@@ -3,7 +3,7 @@ import { tidyText } from "@attestry/core";
 import type { OldEntry, OldHolder, OldRecord } from "@attestry/core/client";
 import { parseMoney } from "@attestry/core/register";
 import type { Row } from "./csv.ts";
-import { type Mapping, readerOf, type Source, Unreadable } from "./mapping.ts";
+import { asDays, type Mapping, readerOf, type Source, Unreadable } from "./mapping.ts";
 import { moneyProblems } from "./money.ts";
 import { type DecimalMark, decimalMarkOf, parseArea } from "./numbers.ts";
 import { parseShare } from "./share.ts";
@@ -96,7 +96,7 @@ function rowReader(
   const state = text(mapping.state);
   const holder = holderReader(text, mapping, hasHolders);
   const parcel = parcelReader(table, text, mapping, decimal);
-  const entry = entryReader(text, mapping);
+  const entry = entryReader(text, { ...mapping, ...(mapping.until && { until: asDays(table, mapping.until) }) });
   const fields = Object.entries(mapping.fields ?? {}).map(([name, source]) => [name, text(source)] as const);
   return ({ row, cells }) => {
     const named = number(cells);

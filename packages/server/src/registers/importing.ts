@@ -22,7 +22,7 @@ import {
 } from "@attestry/core/register";
 import type { RegisterContext } from "./context.ts";
 import { createDecider, type Decider } from "./decider.ts";
-import { isSameRecord, oldRecordOf } from "./old-record.ts";
+import { isSameRecord, oldRecordOf, parseEnd } from "./old-record.ts";
 import { openNames } from "./reading.ts";
 import type { NewEvent } from "./recording.ts";
 import type { Secrets } from "./secrets.ts";
@@ -164,8 +164,9 @@ function createOpener(
     if (people.includes(undefined)) return { reason: "PARTY", why: "one of its holders has neither a name nor a key" };
     for (const { kind, amount, currency, until, text, ...who } of entries) {
       const party = partyOf(who);
-      const end = until === undefined ? undefined : Date.parse(until) / 1000;
-      if (Number.isNaN(end)) return { reason: "CHANGE", why: `the ${kind} ends on "${until}", which is no day` };
+      const end = until === undefined ? undefined : parseEnd(until);
+      if (Number.isNaN(end))
+        return { reason: "CHANGE", why: `the ${kind} ends on "${until}", which is no day like 2030-12-31` };
       const digest = text === undefined ? undefined : keep("name", text); // as the command line asks for one
       change.push({
         verb: "add",

@@ -52,7 +52,7 @@ export function isSameRecord(given: OldRecord, known: OldRecord): boolean {
     a.toSorted().join("\n") === b.toSorted().join("\n");
   const holder = ({ share, joint, ...who }: OldHolder): string => `${share.join("/")} ${joint ?? ""} ${personOf(who)}`;
   const entry = ({ kind, amount, currency, until, text, ...who }: OldEntry): string =>
-    JSON.stringify([kind, amount, currency, until && Date.parse(until), text && tidyText(text), personOf(who)]);
+    JSON.stringify([kind, amount, currency, until && parseEnd(until), text && tidyText(text), personOf(who)]);
   const numbers = ({ parcels = [] }: OldRecord): string[] => parcels.map(({ number }) => number);
   return (
     isAlike(given.holders.map(holder), known.holders.map(holder)) &&
@@ -64,4 +64,10 @@ export function isSameRecord(given: OldRecord, known: OldRecord): boolean {
 
 function personOf({ name, key = "" }: Pick<OldHolder, "name" | "key">): string {
   return name === undefined ? key : tidyText(name);
+}
+
+/** When an entry ends, in seconds of Unix time. NaN unless it is ISO 8601: `Date` reads 01.03.2030 as January 3. */
+export function parseEnd(text: string): number {
+  const [, day = ""] = /^(\d{4}-\d\d-\d\d)(?:T[\d:.]+(?:Z|[+-]\d\d:\d\d))?$/.exec(text) ?? [];
+  return new Date(day).toJSON()?.startsWith(day) ? Math.floor(Date.parse(text) / 1000) : Number.NaN;
 }

@@ -183,4 +183,20 @@ test("a form that the record has overtaken keeps what was typed, and says who ca
   await phone.getByRole("button", { name: "Apply" }).click();
   await phone.getByRole("heading", { name: "Your approval is needed" }).waitFor();
   await phone.getByText("Cleo Okafor").first().waitFor();
+
+  // It stays, too, when its step has become impossible: the mortgage was discharged meanwhile.
+  const charged = {
+    holders: [{ name: "C. Diaz", share: [1, 1] }],
+    entries: [{ kind: "mortgage", key: owner.party }],
+  } as const;
+  await registrar.importRecords("land", { records: [{ number: "KT2", ...charged }] });
+  await phone.goto(`${site}/registers/land/apply?record=KT2&step=discharge`);
+  const mortgage = phone.getByRole("checkbox");
+  await mortgage.check();
+  const { entries } = await registrar.record("land", "KT2");
+  const ends = entries.map(({ id }) => ({ verb: "end", entry: id }) as const);
+  assert.equal((await apply({ record: "KT2", name: "discharge", change: ends }, owner, officer)).state, "registered");
+  await phone.getByRole("button", { name: "Apply" }).click();
+  await phone.getByText("The record has changed since this application was made.").waitFor();
+  assert.ok(await mortgage.isChecked());
 });

@@ -1,0 +1,12 @@
+/** The option `--until` of entries and orders. What is signed cannot be taken back, so 01/03/2027 is not guessed about. */
+import { parseTime } from "../settings/time.ts";
+
+/** When an entry ends, in seconds of Unix time: as the day begins (UTC), or at the time. @throws USAGE */
+export function endOfEntry(text: string): number {
+  return Math.floor(parseTime(text, "--until").getTime() / 1000);
+}
+
+/** When an order ends, in seconds of Unix time: with the day's last second (UTC), or at the time. @throws USAGE */
+export function endOfOrder(text: string): number {
+  return Math.floor(parseTime(text, "--until", 86_399).getTime() / 1000);
+}
