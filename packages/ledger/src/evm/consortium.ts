@@ -15,7 +15,7 @@ import {
   signForContract,
 } from "./contract.ts";
 import { notInRole, type Role, roleIds } from "./refusal.ts";
-import { transact } from "./transact.ts";
+import { type Receipt, transact } from "./transact.ts";
 
 /** The coordinates of a log's P-256 key, 32 bytes each. */
 export interface LogKey {
@@ -82,10 +82,15 @@ export interface Decision {
  * @throws POLICY_LEDGER with the reason `not-a-member`, or why the action cannot be carried out; UNAVAILABLE_LEDGER
  */
 export async function proposeAction(at: ContractAt, account: EvmAccount, action: ConsortiumAction): Promise<Decision> {
-  const { topics } = await call(at, account, encodeCall("propose", [encodeAction(action)]));
+  return readDecision(at, proposalIn(await call(at, account, encodeProposal(action))));
+}
+
+export const encodeProposal = (action: ConsortiumAction): Hex => encodeCall("propose", [encodeAction(action)]);
+
+/** The id of the proposal that a transaction made. */
+export function proposalIn({ topics }: Receipt): Hex {
   const [topic] = encodeEventTopics({ abi, eventName: "Proposed" });
-  const id = topics.find((event) => event[0] === topic)?.[1] as Hex;
-  return readDecision(at, id);
+  return topics.find((event) => event[0] === topic)?.[1] as Hex;
 }
 
 /**
@@ -141,7 +146,7 @@ function call(at: ContractAt, account: EvmAccount, data: Hex): ReturnType<typeof
   return transact({ ...at, account, to: at.contract, data: async () => data });
 }
 
-async function readDecision(at: ContractAt, id: Hex): Promise<Decision> {
+export async function readDecision(at: ContractAt, id: Hex): Promise<Decision> {
   const { deadline, approvals } = await readAnyProposal(at, id);
   const members = await readContract(at, "getMembers", []);
   return { id, executed: deadline === 0, approvals, members: members.length };

@@ -7,7 +7,7 @@ import { type Consortium, type LogKey, readConsortium } from "./consortium.ts";
 import { type Address, encodeDeployment, keyCoordinates } from "./contract.ts";
 import { refuse } from "./refusal.ts";
 import { openRpc } from "./rpc.ts";
-import { transact } from "./transact.ts";
+import { handTo, sendAhead, transact } from "./transact.ts";
 
 export interface DeployOptions {
   /** The node's JSON-RPC address, http or https. */
@@ -23,6 +23,8 @@ export interface DeployOptions {
   readonly logs?: readonly { readonly origin: string; readonly publicKey: PublicKey }[];
   /** The contract that this one replaces: its logs continue at their current size. */
   readonly replaces?: string;
+  /** For a chain that makes no blocks yet: these nodes get the transaction too, and `start` is called when they have it. */
+  readonly waiting?: { readonly urls: readonly string[]; start(): Promise<void> } | undefined;
 }
 
 export interface Deployment {
@@ -36,7 +38,7 @@ export interface Deployment {
  * @throws POLICY_LEDGER, UNAVAILABLE_LEDGER
  */
 export async function deployContract(options: DeployOptions): Promise<Deployment> {
-  const { url, chainId, account, replaces } = options;
+  const { url, chainId, account, replaces, waiting } = options;
   const before =
     replaces === undefined ? undefined : await readConsortium(await connect({ url, chainId, contract: replaces }));
   const members = options.members?.map(parseAddress) ?? before?.members ?? [account.address];
@@ -51,7 +53,10 @@ export async function deployContract(options: DeployOptions): Promise<Deployment
     logs: [...mergeLogs(before, options.logs)].map(([origin, { x, y }]) => ({ origin, keyX: x, keyY: y })),
     predecessor: replaces === undefined ? zeroAddress : parseAddress(replaces),
   });
-  const { block, gasUsed, created } = await transact({ rpc: openRpc(url), chainId, account, data: async () => data });
+  const sending = { rpc: openRpc(url), chainId, account, data: async () => data };
+  const previous = waiting && (await sendAhead(sending));
+  if (waiting && previous) await handTo(waiting.urls, previous).then(waiting.start);
+  const { block, gasUsed, created } = await transact({ ...sending, previous });
   if (created === undefined) throw refuse("refused", "The node created no contract.");
   return { contract: parseAddress(created), block, gasUsed };
 }

@@ -3,7 +3,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { isAttestryError } from "@attestry/core";
 import type { Address, Hex } from "./contract.ts";
 import { refuse } from "./refusal.ts";
-import { asRecord, parseQuantity, type Rpc } from "./rpc.ts";
+import { asRecord, openRpc, parseQuantity, type Rpc } from "./rpc.ts";
 import { type Sending, type SentTransaction, sendTransaction } from "./send.ts";
 
 export interface Receipt {
@@ -34,9 +34,19 @@ export async function readReceipt(rpc: Rpc, sent: SentTransaction): Promise<Rece
 /** Milliseconds for which a node that has the transaction may be unreachable or busy. */
 const longestAbsence = 60_000;
 
+/** Sends a transaction that `transact` then waits for, as its `previous`. @throws as `sendTransaction` */
+export function sendAhead(sending: Omit<Sending, "previous" | "save">): Promise<SentTransaction> {
+  return sendTransaction({ ...sending, save: async () => {} });
+}
+
+/** Gives a transaction to further nodes, which would otherwise hear of it later or not at all. Their failures do not count. */
+export async function handTo(urls: readonly string[], { raw }: SentTransaction): Promise<void> {
+  await Promise.allSettled(urls.map((url) => openRpc(url, 1000).ask("eth_sendRawTransaction", [raw])));
+}
+
 /** Sends a transaction and waits until it is included. @throws as `sendTransaction` and `readReceipt` */
-export async function transact(sending: Omit<Sending, "previous" | "save">, pollMs = 500): Promise<Receipt> {
-  let previous: SentTransaction | undefined;
+export async function transact(sending: Omit<Sending, "save">, pollMs = 500): Promise<Receipt> {
+  let { previous } = sending;
   let heard = Date.now();
   const save = async (sent: SentTransaction) => {
     previous = sent;

@@ -109,9 +109,11 @@ async function start(folder: NetworkFolder): Promise<StartedNetwork> {
     }),
   );
   await connectNodes(running, await knownPeers(network));
-  await Promise.all(running.map(startSigning));
   const urls = running.map(({ url }) => url);
-  await awaitBlocks(network.plan, urls);
-  const contract = await findContract(network, urls[0] ?? "");
+  const sign = async (): Promise<void> => {
+    await Promise.all(running.map(startSigning));
+    await awaitBlocks(network.plan, urls, 1);
+  };
+  const contract = await findContract(network, urls[0] ?? "", { urls: urls.slice(1), start: sign });
   return { contract, nodes: nodes.map(({ node }, at) => ({ name: node.name, url: urls[at] ?? "" })) };
 }

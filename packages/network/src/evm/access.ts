@@ -2,13 +2,12 @@
 import { existsSync } from "node:fs";
 import { AttestryError, isAttestryError, type PublicKey } from "@attestry/core";
 import {
-  approveProposal,
   connect,
   keyCoordinates,
   openAccountFile,
-  proposeAction,
   readChainId,
   readConsortium,
+  voteTogether,
 } from "@attestry/ledger/evm";
 import type { ChainAccess, Registration } from "../kind.ts";
 import { type EvmNetwork, evmPathsOf } from "./cards.ts";
@@ -55,7 +54,7 @@ export async function openAccess(network: EvmNetwork, name?: string, except?: st
     account: await openAccountFile(paths.account(card.name)),
     finality: undefined,
     network,
-    registerLog: (log) => askEach(urls, (at) => registerLog({ url: at, contract, network }, log)),
+    registerLog: (log) => askEach(urls, (at) => registerLog({ url: at, urls, contract, network }, log)),
   };
 }
 
@@ -75,7 +74,7 @@ async function askEach<T>(urls: readonly string[], ask: (url: string) => Promise
 
 /** Registers a notary's log with its key, by the votes of the members whose accounts are here. */
 async function registerLog(
-  { url, contract, network }: ContractAt,
+  { url, urls, contract, network }: ContractAt,
   log: { readonly origin: string; readonly publicKey: PublicKey },
 ): Promise<Registration> {
   const at = await connect({ url, chainId: await readChainId(url), contract });
@@ -87,14 +86,17 @@ async function registerLog(
   const [first, ...others] = await ownAccounts(network);
   if (first === undefined) return { registered: false };
   const open = proposals.find(({ action }) => action?.kind === "set-log-key" && isThis(action));
-  let decision =
-    open === undefined
-      ? await proposeAction(at, first, { kind: "set-log-key", origin: log.origin, key })
-      : { ...open, executed: false, members: network.cards.length };
-  for (const account of others) {
-    if (decision.executed) break;
-    decision = await approveProposal(at, account, decision.id);
-  }
+  const action = { kind: "set-log-key", origin: log.origin, key } as const;
+  // A notary asks again and again while it waits for the others, and its member has voted already.
+  const decision =
+    open !== undefined && others.length === 0
+      ? { ...open, executed: false, members: network.cards.length }
+      : await voteTogether(at, {
+          action,
+          accounts: [first, ...others],
+          open: open?.id,
+          others: urls.filter((one) => one !== url),
+        });
   if (decision.executed) return { registered: true };
   const { id, approvals, members } = decision;
   return { registered: false, proposal: { id, approvals, members } };

@@ -1,30 +1,41 @@
 /** The contract that anchors stand in, one for the whole network: deployed at its first start, governed by all members. */
 import { existsSync } from "node:fs";
 import {
-  approveProposal,
   type ConsortiumAction,
   connect,
-  type Decision,
+  type DeployOptions,
   deployContract,
   type EvmAccount,
   openAccountFile,
-  proposeAction,
   readChainId,
   readConsortium,
+  voteTogether,
 } from "@attestry/ledger/evm";
 import { readJson, writeJson } from "../folder.ts";
 import type { Ballot, VoteCount } from "../kind.ts";
 import { type EvmNetwork, evmPathsOf, type MemberCard } from "./cards.ts";
 
-/** The contract's address. @throws UNAVAILABLE_LEDGER, POLICY_LEDGER */
-export async function findContract(network: EvmNetwork, url: string): Promise<string> {
+/**
+ * The contract's address.
+ * @param waiting nodes that may make no blocks yet: they are started in any case, and a new contract is in their first block
+ * @throws UNAVAILABLE_LEDGER, POLICY_LEDGER
+ */
+export async function findContract(
+  network: EvmNetwork,
+  url: string,
+  waiting?: DeployOptions["waiting"],
+): Promise<string> {
   const file = evmPathsOf(network.path).contract;
-  if (existsSync(file)) return (await readJson<{ contract: string }>(file)).contract;
+  if (existsSync(file)) {
+    await waiting?.start();
+    return (await readJson<{ contract: string }>(file)).contract;
+  }
   const [account] = await ownAccounts(network);
   if (account === undefined) throw new Error("no member of this network has its keys here");
   const members = network.cards.map((card) => card.account);
   const writers = members.map((member) => ({ member, account: member }));
-  const { contract } = await deployContract({ url, chainId: await readChainId(url), account, members, writers });
+  const chainId = await readChainId(url);
+  const { contract } = await deployContract({ url, chainId, account, members, writers, waiting });
   await writeJson(file, { contract });
   return contract;
 }
@@ -38,6 +49,8 @@ export async function ownAccounts({ path, cards }: EvmNetwork): Promise<EvmAccou
 export interface ContractAt {
   readonly network: EvmNetwork;
   readonly url: string;
+  /** All nodes that this machine reaches. */
+  readonly urls: readonly string[];
   readonly contract: string;
 }
 
@@ -58,7 +71,7 @@ export function dismissAccount(at: ContractAt, { name, account }: MemberCard): P
 
 /** Each account votes on all of them at once: nobody has to come back for the next one. */
 async function decide(
-  { network, url, contract }: ContractAt,
+  { network, url, urls, contract }: ContractAt,
   wanted: readonly (readonly [what: string, action: ConsortiumAction])[],
 ): Promise<Ballot> {
   const at = await connect({ url, chainId: await readChainId(url), contract });
@@ -66,14 +79,10 @@ async function decide(
   for (const [on, action] of wanted) {
     const { members, writers, proposals } = await readConsortium(at);
     if (isDone(action, { members, writers: writers.map(({ account }) => account) })) continue;
-    const accounts = (await ownAccounts(network)).filter(({ address }) => members.includes(address));
-    let open = proposals.find((one) => JSON.stringify(one.action) === JSON.stringify(action))?.id;
-    let decision: Decision | undefined;
-    for (const account of accounts) {
-      decision = await (open === undefined ? proposeAction(at, account, action) : approveProposal(at, account, open));
-      open = decision.id;
-      if (decision.executed) break;
-    }
+    const [first, ...rest] = (await ownAccounts(network)).filter(({ address }) => members.includes(address));
+    const open = proposals.find((one) => JSON.stringify(one.action) === JSON.stringify(action))?.id;
+    const others = urls.filter((one) => one !== url);
+    const decision = first && (await voteTogether(at, { action, accounts: [first, ...rest], open, others }));
     if (decision?.executed === true) continue;
     votes.push({ on, given: decision?.approvals ?? 0, needed: Math.floor(members.length / 2) + 1 });
   }

@@ -81,13 +81,13 @@ async function readBlock(url: string, which = "latest"): Promise<Block> {
   return { hash: block["hash"], number: Number(block["number"]), time: Number(block["timestamp"]) };
 }
 
-/** Resolves when each node has blocks of several signers, and a new one. @throws UNAVAILABLE_LEDGER after a minute without */
-export async function awaitBlocks(plan: Plan, urls: readonly string[]): Promise<void> {
+/** Resolves when each node has so many blocks, and a new one. @throws UNAVAILABLE_LEDGER after a minute without */
+export async function awaitBlocks(plan: Plan, urls: readonly string[], height = 3): Promise<void> {
   const deadline = Date.now() + 60_000;
   for (;;) {
     const blocks = await Promise.all(urls.map((url) => readBlock(url)));
     const silence = blocks.map((block) => silenceOf(plan, block)).find((one) => one !== undefined);
-    if (silence === undefined && blocks.every(({ number }) => number > 2)) return;
+    if (silence === undefined && blocks.every(({ number }) => number >= height)) return;
     if (Date.now() > deadline) {
       const why = silence ?? "They make no block. See node.log in each node's folder.";
       throw new AttestryError("UNAVAILABLE_LEDGER", `The nodes run. ${why}`);

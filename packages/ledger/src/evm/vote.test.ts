@@ -1,0 +1,55 @@
+import assert from "node:assert/strict";
+import { after, test } from "node:test";
+import { eventually, fundedAccount, startChain } from "../../test-kit/chain.ts";
+import { connect } from "./connect.ts";
+import { encodeProposal, readConsortium } from "./consortium.ts";
+import { deployContract } from "./deploy.ts";
+import { sendAhead } from "./transact.ts";
+import { voteTogether } from "./vote.ts";
+
+const chain = await startChain(["--order", "fifo"]);
+after(() => chain.close());
+const { url, chainId } = chain;
+const named = (name: string) => fundedAccount(chain, name);
+const [a, b, c, d, e] = await Promise.all([named("a"), named("b"), named("c"), named("d"), named("e")]);
+await chain.control("evm_setAutomine", false);
+
+const awaitPending = (count: number) =>
+  eventually(
+    async () => Number(((await chain.control("txpool_status")) as { pending: string }).pending),
+    (pending) => pending === count,
+  );
+
+/** On a chain that makes a block only when it is told. */
+async function deploy() {
+  const members = [a, b, c, d].map(({ address }) => address);
+  const waiting = { urls: [], start: () => chain.mine() };
+  const { contract } = await deployContract({ url, chainId, account: a, members, waiting });
+  return connect({ url, chainId, contract });
+}
+
+const action = { kind: "add-member", member: e.address } as const;
+
+test("a majority that is at hand decides in one block", { timeout: 120_000 }, async () => {
+  const at = await deploy();
+  const voting = voteTogether(at, { action, accounts: [a, b, c, d] });
+  await awaitPending(3);
+  await chain.mine();
+  assert.equal((await voting).executed, true);
+  assert.ok((await readConsortium(at)).members.includes(e.address));
+});
+
+test("when another proposal comes first, it gets none of the votes, and they are sent again", {
+  timeout: 120_000,
+}, async () => {
+  const at = await deploy();
+  const other = { kind: "remove-member", member: a.address } as const;
+  await sendAhead({ ...at, account: d, to: at.contract, data: async () => encodeProposal(other) });
+  const voting = voteTogether(at, { action, accounts: [a, b, c] });
+  await awaitPending(4);
+  await chain.control("evm_setAutomine", true);
+  await chain.mine();
+  assert.equal((await voting).executed, true);
+  const { members, proposals } = await readConsortium(at);
+  assert.deepEqual([members.length, proposals.map((one) => [one.action, one.approvals])], [5, [[other, 1]]]);
+});

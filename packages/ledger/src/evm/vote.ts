@@ -1,0 +1,73 @@
+/** The votes of several members whose accounts are at hand, in one block where the nodes keep their order. */
+import { isAttestryError } from "@attestry/core";
+import type { EvmAccount } from "./account.ts";
+import {
+  approveProposal,
+  type ConsortiumAction,
+  type Decision,
+  encodeProposal,
+  proposalIn,
+  readDecision,
+} from "./consortium.ts";
+import { type ContractAt, encodeCall, type Hex, readContract } from "./contract.ts";
+import type { SentTransaction } from "./send.ts";
+import { handTo, sendAhead, transact } from "./transact.ts";
+
+export interface Vote {
+  readonly action: ConsortiumAction;
+  /** Members of the contract. No more of them vote than it takes. */
+  readonly accounts: readonly [EvmAccount, ...EvmAccount[]];
+  /** A proposal of this action that is open already. */
+  readonly open?: Hex | undefined;
+  /** The chain's other nodes: none is to see an approval before its proposal. */
+  readonly others?: readonly string[] | undefined;
+}
+
+/** The approval of a proposal that is in no block cannot be estimated. This counts 50 members and carries out the action. */
+const gasOfApproval = 1_500_000;
+
+const pollMs = 100;
+
+/** Proposes an action unless it is `open`, and approves it. @throws as `proposeAction` and `approveProposal` */
+export async function voteTogether(at: ContractAt, vote: Vote): Promise<Decision> {
+  let decision = vote.open === undefined ? await propose(at, vote) : await readDecision(at, vote.open);
+  if (vote.open === undefined && decision.approvals >= vote.accounts.length) return decision;
+  for (const account of vote.accounts.slice(vote.open === undefined ? 1 : 0)) {
+    if (decision.executed) break;
+    decision = await approveProposal(at, account, decision.id);
+  }
+  return decision;
+}
+
+async function propose(at: ContractAt, { action, accounts, others = [] }: Vote): Promise<Decision> {
+  const call = (account: EvmAccount, data: Hex) => ({ ...at, account, to: at.contract, data: async () => data });
+  const members = await readContract(at, "getMembers", []);
+  const [first, ...approving] = accounts;
+  const data = encodeProposal(action);
+  // An id follows from the action and the number of proposals so far: an approval sent ahead is for this action, or fails.
+  const answer = await at.rpc.ask("eth_call", [{ from: first.address, to: at.contract, data }, "latest"]);
+  const proposal = await sendAhead(call(first, data));
+  await handTo(others, proposal);
+  const ahead = new Map<EvmAccount, SentTransaction | undefined>();
+  if ("result" in answer) {
+    const approval = encodeCall("approve", [answer.result as Hex]);
+    for (const account of approving.slice(0, Math.floor(members.length / 2))) {
+      ahead.set(account, await sendAhead({ ...call(account, approval), gas: gasOfApproval }).catch(ignoreRefusal));
+    }
+    await Promise.all([...ahead.values()].map((sent) => sent && handTo(others, sent)));
+  }
+  const id = proposalIn(await transact({ ...call(first, data), previous: proposal }, pollMs));
+  const approval = encodeCall("approve", [id]);
+  await Promise.all(
+    [...ahead].map(([account, previous]) =>
+      transact({ ...call(account, approval), previous }, pollMs).catch(ignoreRefusal),
+    ),
+  );
+  return readDecision(at, id);
+}
+
+/** What is refused in a hurry is tried again in turn, and fails there with its reason. */
+function ignoreRefusal(error: unknown): undefined {
+  if (isAttestryError(error) && error.code === "POLICY_LEDGER") return undefined;
+  throw error;
+}
