@@ -1,7 +1,7 @@
 /** Runs a node of geth 1.13, the last version whose nodes agree on blocks by themselves: for trials on one machine. */
 import { execFile } from "node:child_process";
 import { existsSync } from "node:fs";
-import { mkdir, mkdtemp, readFile } from "node:fs/promises";
+import { mkdir, mkdtemp, readFile, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { delimiter, join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
@@ -12,6 +12,7 @@ import { type EvmNetwork, evmPathsOf, type NodeCard, settingsOf } from "../evm/c
 import { type NetworkFolder, pathsOf, writeWhole } from "../folder.ts";
 import { lastProcess, type ProcessRecord, startProcess } from "../process.ts";
 import { callIpc } from "./ipc.ts";
+import { formatKeystore, keystorePassword } from "./keystore.ts";
 
 const run = promisify(execFile);
 
@@ -55,10 +56,10 @@ export async function startNode(geth: string, { network, member, node }: NodeAt)
     await run(geth, ["init", "--datadir", folder, paths.genesis]);
   }
   if (!existsSync(password)) {
-    await mkdir(keystore, { recursive: true, mode: 0o700 });
-    await writeWhole(`${password}.new`, "none\n", 0o600); // the key beside it is not encrypted either: file modes guard both
-    await run(geth, ["account", "import", "--lightkdf", ...at, "--password", `${password}.new`, key]);
-    await writeWhole(password, "none\n", 0o600);
+    await rm(keystore, { recursive: true, force: true }); // of a start that was interrupted
+    const text = formatKeystore((await readFile(key, "utf8")).trim(), node.validator);
+    await writeWhole(join(keystore, "key.json"), text, 0o600);
+    await writeWhole(password, `${keystorePassword}\n`, 0o600);
   }
   const config = join(folder, "geth.toml");
   const { chainId } = settingsOf(network.plan);
