@@ -7,6 +7,7 @@ import {
   parseRules,
   parseStep,
   partyOf,
+  type Rules,
   type Step,
   signApproval,
 } from "@attestry/core/register";
@@ -81,7 +82,12 @@ export async function applyFor(
       "VERIFY_DIGEST",
       "The notary gave another step back than was asked for. Nothing was signed.",
     );
-  return print(await sign(client, register, lodged, signer), output, wordsFor(change, values, record, rule.needs));
+  const words = wordsFor(change, values, record, rule.needs, barredOffices(rules, step));
+  return print(await sign(client, register, lodged, signer), output, words);
+}
+
+function barredOffices({ apart, officials }: Rules, { applicant }: Step): string[] {
+  return apart.filter((office) => officials[office]?.includes(applicant));
 }
 
 /** The record, or one that the step is to open. */
@@ -115,9 +121,15 @@ export async function approveApplication(
   const client = reader(options); // some applications are shown to those in office alone
   const application = await client.application(register, number);
   const step = parseStep(decodeBase64Url(application.step));
-  const rule = parseRules((await client.rules(register)).text).steps[step.name];
+  const rules = parseRules((await client.rules(register)).text);
   const record = await findRecord(client, register, step.record);
-  const words = wordsFor(step.change, application.values, record, rule?.needs);
+  const words = wordsFor(
+    step.change,
+    application.values,
+    record,
+    rules.steps[step.name]?.needs,
+    barredOffices(rules, step),
+  );
   if (application.state === "received" || application.state === "waiting") {
     output.line(`You approve application ${number}: ${plain(step.name)} of ${plain(`${register} ${step.record}`)}`);
     for (const line of words.changes) output.line(`  ${plain(line)}`);

@@ -1,6 +1,7 @@
 /** Which column of a table says what: from a file, from the usual names, or as a proposal for a person to look at. */
 import { AttestryError } from "@attestry/core";
 import { decodeCell } from "./cell.ts";
+import { isLandAreaHead, isPercentHead } from "./column-units.ts";
 import { areDays, type DayOrder, dayOrderOf, dayOrders, parseDay } from "./dates.ts";
 import { isSameName, type Table } from "./table.ts";
 
@@ -197,9 +198,7 @@ export function proposeMapping(table: Table, hasHolders = true): Mapping {
   if (number !== undefined) taken.add(number);
   const wanted = hasHolders ? (["holder", "share", "area", "parcel"] as const) : [];
   const found = wanted.flatMap((part) => {
-    // Without its unit, an area of another name may be in acres or square feet.
-    const column =
-      find(part) ?? (part === "area" ? columns.find((one) => withUnit(one, columns).length > 1) : undefined);
+    const column = find(part) ?? columns.find((one) => !taken.has(one) && isByUnit(part, one, columns));
     const source = column === undefined ? [] : part === "area" ? withUnit(column, columns) : [column];
     for (const one of source) taken.add(one);
     return source.length === 0 ? [] : [[part, source] as const];
@@ -217,6 +216,12 @@ function firstCode({ columns, rows }: Table): string | undefined {
   const codes = rows.map(({ cells }) => cells[0]?.trim() ?? "");
   const isCode = codes.every((code) => /\d/.test(code)) && new Set(codes).size === codes.length;
   return isCode && codes.length > 0 ? columns[0] : undefined;
+}
+
+/** Without its unit, an area of another name may be in acres or square feet. */
+function isByUnit(part: Part, column: string, columns: readonly string[]): boolean {
+  if (part === "share") return isPercentHead(column) && /own|interest|eigent/i.test(column);
+  return part === "area" && (withUnit(column, columns).length > 1 || isLandAreaHead(column));
 }
 
 /** An area's unit often stands in a column of its own: DEED_AREA, DEED_AREA_UNIT. */

@@ -43,6 +43,20 @@ test("an area is proposed with the column of its unit, and without one only wher
   assert.equal(proposeMapping(tableOf("PARCEL_NUM,Shape_STArea\n02-022-003,26636.07\n")).area, undefined);
 });
 
+test("a unit in a column's head counts for its numbers", () => {
+  const read = (text: string, more: object = {}) => {
+    const table = tableOf(text);
+    const { records, refused } = gatherRecords(table, { ...proposeMapping(table), ...more });
+    assert.deepEqual(refused, []);
+    return records.map(({ record }) => [record.holders.map(({ share }) => share.join("/")), record.parcels?.[0]?.area]);
+  };
+  const county =
+    "Parcel ID;Owner Name;Ownership %;Price per acre;Acres\n1;Ana;99;9;0,72\n1;Ben;1;9;0,72\n2;Eva;100;9;50 m2\n";
+  assert.deepEqual(read(county), [[["99/100", "1/100"], 2914], [["1/1"], 50]]); // biome-ignore format: one line
+  assert.deepEqual(read("Nr;Name;Anteil %;Fläche (ha)\n1;Ana;0,5;1,5\n1;Ben;0,5;1,5\n"), [[["1/2", "1/2"], 15_000]]);
+  assert.deepEqual(read("no,owner,LotSqFt\n1,Ana,1000\n", { area: ["LotSqFt"] }), [[["1/1"], 93]]);
+});
+
 test("a title's own number goes before that of its land, and land before whatever only sounds like it", () => {
   const { number, parcel } = proposeMapping(
     tableOf("Hausnummer;Nummer;Eigentümer;Flurstück;Fläche\n3;4711;A;P1;600\n"),

@@ -2,6 +2,7 @@
 import { tidyText } from "@attestry/core";
 import type { OldEntry, OldHolder, OldRecord } from "@attestry/core/client";
 import { parseMoney } from "@attestry/core/register";
+import { areaUnitOf, isPercentHead, withOwnUnit } from "./column-units.ts";
 import type { Row } from "./csv.ts";
 import { asDays, type Mapping, readerOf, type Source, Unreadable } from "./mapping.ts";
 import { moneyProblems } from "./money.ts";
@@ -94,7 +95,7 @@ function rowReader(
   const number = text(mapping.number);
   const hasNumber = !Array.isArray(mapping.number) || mapping.number.length > 0;
   const state = text(mapping.state);
-  const holder = holderReader(text, mapping, hasHolders);
+  const holder = holderReader(table, text, mapping, hasHolders);
   const parcel = parcelReader(table, text, mapping, decimal);
   const entry = entryReader(text, { ...mapping, ...(mapping.until && { until: asDays(table, mapping.until) }) });
   const fields = Object.entries(mapping.fields ?? {}).map(([name, source]) => [name, text(source)] as const);
@@ -136,7 +137,13 @@ function withoutControls(text: string): string {
 
 type TextOf = (source: Source | undefined) => Read;
 
+/** The name of the source's column; empty where it has several, or none. */
+function headOf(source: Source | undefined): string {
+  return Array.isArray(source) && source.length === 1 ? source[0] : "";
+}
+
 function holderReader(
+  table: Table,
   text: TextOf,
   mapping: Mapping,
   hasHolders: boolean,
@@ -147,6 +154,9 @@ function holderReader(
     Read,
     Read,
   ];
+  // Under "%", spreadsheets also keep 0.5 for a half.
+  const isAboveOne = ({ cells }: Row): boolean => Number(share(cells).replace(",", ".")) > 1;
+  const unit = isPercentHead(headOf(mapping.share)) && table.rows.some(isAboveOne) ? "%" : undefined;
   const groups = new Map<string, number>();
   return (cells) => {
     const [person, thumbprint] = [name(cells).replace(/\s+/g, " "), key(cells)];
@@ -161,7 +171,7 @@ function holderReader(
     if (person.length > longest.holder) throw new Unreadable(`its holder is longer than ${longest.holder} characters`);
     if (thumbprint !== "" && !/^[0-9a-f]{64}$/.test(thumbprint))
       throw new Unreadable(`"${thumbprint}" is no thumbprint of a key: 64 hexadecimal digits`);
-    const part = mapping.share === undefined ? ([1, 1] as const) : parseShare(share(cells));
+    const part = mapping.share === undefined ? ([1, 1] as const) : parseShare(withOwnUnit(share(cells), unit));
     if (typeof part === "string") throw new Unreadable(part);
     const group = joint(cells);
     if (group !== "" && !groups.has(group))
@@ -184,8 +194,9 @@ function parcelReader(
   const [number, area] = [text(mapping.parcel), text(mapping.area)];
   const mark =
     decimal ?? (mapping.area === undefined ? "." : decimalMarkOf(table.rows.map(({ cells }) => area(cells))));
+  const unit = areaUnitOf(headOf(mapping.area));
   return (cells, record) => {
-    const written = area(cells);
+    const written = withOwnUnit(area(cells), unit);
     const size = written === "" ? 0 : parseArea(written, mark);
     if (typeof size === "object") throw new Unreadable(size.why);
     const land = number(cells) || (size > 0 && !mapping.isOwn ? record : "");

@@ -28,12 +28,14 @@ const reasons: Readonly<Record<string, string>> = {
  * @param values what hashes in the change stand for; one that does not fit its hash is not shown
  * @param record as it is now
  * @param needs who must approve, as the step's rule has it
+ * @param barred offices that the applicant holds, and may not approve in
  */
 export function wordsFor(
   change: readonly Change[],
   values: readonly RegisterValue[] = [],
   record?: Pick<RegisterRecord, "holders" | "entries"> | undefined,
   needs: readonly Need[] = [],
+  barred: readonly string[] = [],
 ): ApplicationWords {
   const { holders = [], entries = [] } = record ?? {};
   const texts = new Map(
@@ -80,6 +82,7 @@ export function wordsFor(
       if (party !== undefined && isByName(party))
         return `${person(party)}, ${why}, but has no key yet: withdraw this, have them identified, and apply again`;
       if (party !== undefined) return `${person(party)}, ${why}`;
+      if (barred.includes(as)) return `somebody else in office as ${as}: who applies cannot approve it as well`;
       return as === "order" ? "a court" : (reasons[as] ?? `somebody in office as ${as}`);
     },
   };

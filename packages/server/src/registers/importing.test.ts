@@ -20,3 +20,13 @@ test("the end of an imported entry is never guessed", async (t) => {
   for (const number of ["KT3", "KT4"])
     assert.match((await registrar.record("land", number)).entries[0]?.until ?? "", /^2090-03-01T00:00:00/);
 });
+
+test("an imported holder is found whether the family name comes first or last", async (t) => {
+  const { url, token } = await startTestServer(t);
+  const registrar = createRegisterClient({ url, token });
+  const names = ["Núñez, José Luis", "José Luis Núñez", "Núñez, Luis José"];
+  const records = names.map((name, at) => ({ number: `KT${at}`, holders: [{ name, share: [1, 1] as const }] }));
+  await registrar.importRecords("land", { records });
+  for (const holder of ["jose luis nunez", "NUNEZ,JOSE LUIS"])
+    assert.deepEqual(await registrar.find("land", { holder }), ["KT0", "KT1"], holder);
+});

@@ -46,13 +46,21 @@ export async function findByHolder(
   name: string,
   limit: number,
 ): Promise<string[]> {
-  const digests = await context.store.findSecrets((await context.secrets()).lookUpsOf(name));
+  const secrets = await context.secrets();
+  const digests = await context.store.findSecrets(ordersOf(name).flatMap((one) => secrets.lookUpsOf(one)));
   const keys = digests.map((party) => `party:${encodeHex(party)}`);
   const found = await Promise.all([
     context.store.findRecords(register, keys, limit),
     findByFields(context, register, digests, holdersNamesOf), // who is known by a key has their name in a field
   ]);
   return [...new Set(found.flat())].sort().slice(0, limit);
+}
+
+/** "Ana María Díaz" is "Díaz, Ana María" in many registers: the name from each of its words on. */
+function ordersOf(name: string): string[] {
+  const words = name.split(/[\s,]+/).filter((word) => word !== "");
+  if (words.length < 2 || words.length > 8) return [name];
+  return words.map((_, at) => [...words.slice(at), ...words.slice(0, at)].join(" "));
 }
 
 /** Most records that are looked at to see whether they still say so. */
