@@ -144,7 +144,7 @@ export async function openSigner(options: SigningOptions, output: Output): Promi
   return (await openIdentity(options, { data, server, notary }, output)).signer;
 }
 
-async function sign(
+export async function sign(
   client: RegisterClient,
   register: string,
   { application, step }: ApplicationState,

@@ -1,14 +1,19 @@
 /** `attestry register order`: a court's order about records, carried out at once. */
-import { AttestryError, encodeHex } from "@attestry/core";
-import type { CourtOrder, RegisterClient } from "@attestry/core/client";
+import { AttestryError, decodeBase64Url, encodeHex } from "@attestry/core";
+import { type ApplicationState, type CourtOrder, type RegisterClient, recordStateOf } from "@attestry/core/client";
 import {
   answerHash,
   type Change,
   changeHash,
   encodeStep,
+  isAsAsked,
   type Order,
   orderHash,
+  parseRules,
+  parseStep,
   partyOf,
+  type Rules,
+  type Step,
   signApproval,
 } from "@attestry/core/register";
 import type { Command } from "commander";
@@ -17,7 +22,7 @@ import { hashFile } from "../files/hash-file.ts";
 import { examples } from "../help.ts";
 import { checkText } from "../settings/settings.ts";
 import { type Output, plain } from "../terminal/output.ts";
-import { openSigner, print, type SigningOptions } from "./apply.ts";
+import { openSigner, print, type SigningOptions, sign } from "./apply.ts";
 import { addSigner, common, reader } from "./notary.ts";
 import { endOfOrder } from "./until.ts";
 
@@ -73,16 +78,35 @@ async function run([register, number]: readonly [string, string], options: Optio
     lifts: [],
     ...(options.until !== undefined && { until: endOfOrder(options.until) }),
   };
-  const { hash } = await client.rules(register);
-  const steps = [...changes].map(([record, [name, change]]) => {
-    const at = { number: 0, time: 0 };
-    const applicant = partyOf(signer.publicKey);
-    return {
-      step: encodeStep({ register, rules: hash, record, version: 0, name, change, instruments, applicant, at }),
-    };
-  });
+  const rules = parseRules((await client.rules(register)).text);
+  const shared = { register, rules: rules.hash, version: 0, instruments, applicant: partyOf(signer.publicKey) };
+  const drafts = [...changes].map(
+    ([record, [name, change]]): Step => ({ ...shared, record, name, change, at: { number: 0, time: 0 } }),
+  );
+  const steps = drafts.map((draft) => ({ step: encodeStep(draft) }));
   const approvals = [await signApproval(orderHash(about), signer)];
-  return printOrder(await client.order(register, { order: about, approvals, steps }), output);
+  const taken = await client.order(register, { order: about, approvals, steps });
+  const applications: ApplicationState[] = [];
+  for (const application of taken.applications) {
+    const isOwed = await isToBeSigned(client, application, rules, drafts);
+    applications.push(isOwed ? await sign(client, register, application, signer) : application);
+  }
+  return printOrder({ ...taken, applications }, output);
+}
+
+/** A ledger reads no orders: there the court signs each step as well, if it is the one that was asked for. */
+async function isToBeSigned(
+  client: RegisterClient,
+  { step, missing = [] }: ApplicationState,
+  rules: Rules,
+  drafts: readonly Step[],
+): Promise<boolean> {
+  const kept = parseStep(decodeBase64Url(step));
+  const asked = drafts.find(({ record }) => record === kept.record);
+  if (asked === undefined || kept.ledger === undefined || !missing.some(({ as }) => as === "order")) return false;
+  const record = recordStateOf(await client.record(asked.register, asked.record));
+  const draft = { ...asked, version: kept.version, applicant: kept.applicant }; // the notary applies, as the keeper
+  return isAsAsked(kept, { rules, record, others: [], draft });
 }
 
 async function endFreezes(client: RegisterClient, register: string, record: string): Promise<Change[]> {

@@ -19,13 +19,22 @@ const record: RegisterRecord = {
     { kind: "freeze", record: "land/4711", frozen: true },
     { kind: "freeze", record: "land/4712", frozen: false, application: 9 },
   ],
-  applications: [],
+  applications: [
+    {
+      application: 6,
+      record: "17/26",
+      name: "vary",
+      state: "waiting",
+      message: "Still to approve: judge.",
+      lodgedAt: "2026-12-02T10:00:00Z",
+    },
+  ],
   steps: [{ ...step, version: 1, name: "merge", closed: ["1", "2"] }],
   rules: "",
   decidedBy: "the rules engine",
 };
 
-test("a record is shown with what it freezes, what it came out of, and its amounts", () => {
+test("a record is shown with what it freezes, what it came out of, its amounts, and what is pending", () => {
   const lines: string[] = [];
   const output: Output = {
     json: false,
@@ -40,6 +49,7 @@ test("a record is shown with what it freezes, what it came out of, and its amoun
     "freezes     land 4711\n",
     "land 4712: not frozen yet, application 9",
     "out of 1, 2",
+    "pending     vary, application 6 of 2026-12-02. Still to approve: judge.",
     "amount EUR 250,000.00",
   ])
     assert.ok(text.includes(shown), `${shown} is not in\n${text}`);

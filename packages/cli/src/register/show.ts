@@ -28,6 +28,10 @@ export function printRecord(record: RegisterRecord, output: Output): void {
     if (opened !== undefined)
       output.line(`              ${isNew ? "together with" : "into"} ${plain(opened.join(", "))}`);
   }
+  for (const { application, name, lodgedAt, message } of record.applications)
+    output.line(
+      `  pending     ${plain(`${name}, application ${application} of ${lodgedAt.slice(0, 10)}. ${message}`)}`,
+    );
   output.line(`  Decided by ${plain(decidedBy)}.`);
 }
 
