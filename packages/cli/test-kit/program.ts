@@ -19,6 +19,8 @@ export interface Ran {
 export interface RunOptions {
   readonly home: string;
   readonly input?: string | Uint8Array;
+  /** Another version of the program. */
+  readonly program?: string;
   readonly env?: Readonly<Record<string, string>>;
 }
 
@@ -34,11 +36,11 @@ export function temporaryHome(t: Scope): string {
   return folder;
 }
 
-export function start(args: readonly string[], { home, env = {} }: RunOptions): ChildProcess {
+export function start(args: readonly string[], { home, env = {}, program = binary }: RunOptions): ChildProcess {
   // On a terminal, Node's test runner asks all below it for colours.
   const ours = /^(ATTESTRY_.*|FORCE_COLOR|COLUMNS)$/;
   const clean = Object.fromEntries(Object.entries(process.env).filter(([name]) => !ours.test(name)));
-  return spawn(binary, args, {
+  return spawn(program, args, {
     cwd: home,
     env: { ...clean, HOME: home, NODE_COMPILE_CACHE: codeCache, NO_COLOR: "1", ...env },
     stdio: ["pipe", "pipe", "pipe"],
