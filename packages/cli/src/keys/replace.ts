@@ -42,12 +42,17 @@ export function configureReplace(command: Command): void {
     "--passphrase-file <file>",
     "file with the keys' passphrase (or set ATTESTRY_PASSPHRASE)",
   ] as const;
+  const databaseOption = ["--database <url>", "the database with the log (or set ATTESTRY_DATABASE)"] as const;
   const log = add("log", "Gives the log new keys. The old ones sign them in; all entries stay.")
     .option("--stolen-since <time>", "the earliest time at which somebody else may have had the old keys")
-    .option("--database <url>", "the database with the log (or set ATTESTRY_DATABASE)")
+    .option(...databaseOption)
     .option(...passphraseOption);
   action<Options>(log, replaceLog);
   action<Options>(add("custody", "Replaces the key that signs custody events, actions and registers."), replaceCustody);
+  const registers = add("registers", "Encrypts the names and values in registers again, with a new key.")
+    .option(...databaseOption)
+    .option(...passphraseOption);
+  action<Options>(registers, replaceRegisters);
   action<Options>(add("time-stamp", "Replaces the keys of the built-in time stamp authority."), replaceTimeStamp);
   action<Options>(add("admin-token", "Replaces admin.token, and ends all sessions at the portal."), replaceToken);
   const passphrase = add("passphrase", "Encrypts the keys and keyrings with a new passphrase, or their first.")
@@ -108,6 +113,19 @@ async function replaceCustody({ output }: Context, options: Options): Promise<Ex
   output.line(`Deleted the key ${replaced}`);
   output.line("Start the notary: it creates the next one, and registers the replacement. Then back up its keys.");
   output.line("If the key was stolen, end its enrollment too: attestry issuer list, attestry issuer revoke.");
+  return 0;
+}
+
+async function replaceRegisters({ output }: Context, options: Options): Promise<ExitCode> {
+  const [data, database] = [dataFolder(options.data), databaseUrl(options.database)];
+  const { replaceRegistersKey } = await load();
+  const encrypted = await openWithPassphrase(options.passphraseFile, (passphrase) =>
+    replaceRegistersKey({ data, database, passphrase }),
+  );
+  output.value({ encrypted });
+  output.line(`The registers have a new key. Names and values that were encrypted again: ${encrypted}.`);
+  if (database !== undefined) output.line("Copy the folder keys/ to the other notaries of this database.");
+  output.line("Back up the notary, with its keys. Earlier copies and snapshots still open with the old key.");
   return 0;
 }
 

@@ -6,6 +6,7 @@ import { AttestryError, decodeHex, encodeHex } from "@attestry/core";
 import { dataFolder } from "../data-folder.ts";
 import { checkRestored, retire, retiredName, whyRetired } from "../folder-state.ts";
 import { createFileSigner, listKeyFiles } from "../keys/file-signer.ts";
+import { fitOfKeyring, lacksKey } from "../keys/registers-keyring.ts";
 import { noteBackup } from "../last-backup.ts";
 import { openKeysToRead } from "../vault/open-keys.ts";
 import { version } from "../version.ts";
@@ -21,6 +22,7 @@ import { isAddress } from "./repository/open-store.ts";
 import { type BackupPlace, openRepository } from "./repository/repository.ts";
 import { listSnapshots, readNewest, type Snapshot, writeSnapshot } from "./repository/snapshot.ts";
 import { openWriter, type Writer } from "./repository/writer.ts";
+import { rowsOf } from "./rows.ts";
 import { together } from "./together.ts";
 
 export interface BackupOptions extends BackupPlace {
@@ -169,8 +171,15 @@ async function checkCopy(copy: string, log: KeptLog): Promise<string[]> {
   const problems: string[] = [];
   for (const path of listFiles(copy).filter((one) => isDatabase(copy, one)))
     if (!isSound(join(copy, path))) problems.push(`${path} has damaged pages.`);
+  if (problems.length === 0 && !canReadNames(copy)) problems.push(lacksKey);
   if (!(await hasOwnEntries(log))) problems.push("The log's entries do not lead to the root hash that it signed.");
   return problems;
+}
+
+/** On a shared database the key may have been replaced at another notary. */
+function canReadNames(copy: string): boolean {
+  const keys = [...rowsOf<{ wrapped: Uint8Array }>(copy, "registers.db", "secrets_key")];
+  return keys.every(({ wrapped }) => ["fits", "unfinished"].includes(fitOfKeyring(dataFolder(copy), wrapped)));
 }
 
 function isSound(path: string): boolean {

@@ -6,7 +6,7 @@ import { createNotaryClient } from "@attestry/core/client";
 import { type DataFolder, dataFolder } from "../data-folder.ts";
 import { openStorage } from "../storage/open.ts";
 import { type Diagnosis, fail, pass, runChecks } from "./diagnosis.ts";
-import { folderChecks, storageChecks } from "./folder.ts";
+import { folderChecks, keyringChecks, storageChecks } from "./folder.ts";
 import { runningChecks } from "./running.ts";
 
 export type { Diagnosis };
@@ -48,7 +48,11 @@ async function examineStorage(
     const message = `The log ${log.origin} can be read; its size is ${(await log.readHead())?.size ?? 0}.`;
     return {
       origin: log.origin,
-      diagnoses: [{ check: "log", ...pass(message) }, ...(await runChecks(storageChecks, storage))],
+      diagnoses: [
+        { check: "log", ...pass(message) },
+        ...(await runChecks(storageChecks, storage)),
+        ...(await runChecks(keyringChecks, { folder, storage })),
+      ],
     };
   } catch (error) {
     const cure = "If the log is in a database, check --database. Otherwise see docs/restore.md.";

@@ -2,6 +2,7 @@
 import { X509Certificate } from "node:crypto";
 import fs from "node:fs";
 import { basename, join } from "node:path";
+import { isAttestryError } from "@attestry/core";
 import { readSignInConfig } from "../access/sign-in-config.ts";
 import { openSqliteAccessStore } from "../access/sqlite-store.ts";
 import { readAgency } from "../agency.ts";
@@ -10,6 +11,7 @@ import type { DataFolder } from "../data-folder.ts";
 import { whyRetired } from "../folder-state.ts";
 import { isoTime } from "../iso-time.ts";
 import { listKeyFiles } from "../keys/file-signer.ts";
+import { fitOfKeyring, lacksKey } from "../keys/registers-keyring.ts";
 import { readLastBackup } from "../last-backup.ts";
 import { networkShareOf } from "../storage/network-share.ts";
 import { writeAheadFiles } from "../storage/sqlite/write-ahead.ts";
@@ -154,6 +156,21 @@ export const storageChecks: Checks<Storage> = {
       );
     });
     return problemsOr(results, "No enrolled root certificate expires within two weeks.");
+  },
+};
+
+export const keyringChecks: Checks<{ readonly folder: DataFolder; readonly storage: Storage }> = {
+  async registers({ folder, storage }) {
+    const store = await storage.openRegisters(true).catch((error: unknown) => {
+      if (!isAttestryError(error) || error.code !== "NOT_FOUND") throw error;
+    });
+    const wrapped = await store?.readKey().finally(store.close);
+    if (wrapped === undefined) return [];
+    const fit = fitOfKeyring(folder, wrapped);
+    if (fit === "fits") return pass("The keyring has the key of the names in the registers.");
+    if (fit === "unfinished")
+      return warn("The replacement of the registers' key was not finished.", "Run attestry key replace registers.");
+    return fail(lacksKey, storage.isShared ? "Copy the newest folder keys/ here." : "Restore it from a backup.");
   },
 };
 

@@ -2,3 +2,4 @@
 export { type ReplacedLogKeys, readLogHistory, replaceLogKeys } from "../log/replace-keys.ts";
 export { changePassphrase } from "./change-passphrase.ts";
 export { replaceAdminToken, retireCustodyKey, retireTimeStampKeys } from "./replace.ts";
+export { replaceRegistersKey } from "./replace-registers-key.ts";

@@ -54,7 +54,7 @@ export function createAlerts({ context, own, base, logger }: AlertsMeans): Alert
   const underway = new Set<Promise<void>>();
 
   async function secretOf(id: string): Promise<Uint8Array> {
-    return (await context.secrets()).keyFor(`webhook ${id}`).subarray(0, 24);
+    return (await context.secrets()).followSecret(id);
   }
 
   async function post(url: string, follow: string, id: string, content: object): Promise<Posted> {

@@ -49,6 +49,8 @@ export interface NewsStore {
   /** Who follows the one title follows those that come out of it. */
   passOnFollows(register: string, from: readonly string[], to: readonly string[]): Promise<void>;
   readFollow(id: string): Promise<Follow | undefined>;
+  /** The ids of all. */
+  listFollows(): Promise<string[]>;
   countFollows(): Promise<number>;
   /** With all that was still to be told. */
   removeFollow(id: string): Promise<void>;

@@ -1,17 +1,14 @@
 /** Opens a notary's registers, in its data folder or its database, and the keys that names in them are encrypted with. */
-import { existsSync } from "node:fs";
 import { AttestryError, isAttestryError } from "@attestry/core";
 import { parseStep, partyOf, rulesSubject, shippedRules } from "@attestry/core/register";
 import type { Logger } from "pino";
 import type { EarlierIssuer } from "../access/hand-over.ts";
 import type { NotaryIssuer } from "../access/notary-issuer.ts";
-import type { DataFolder } from "../data-folder.ts";
 import { isLoopback } from "../http/listen.ts";
 import { findNewest } from "../log/search.ts";
 import type { Notary } from "../notary.ts";
 import { openStorage } from "../storage/open.ts";
 import { poll } from "../storage/shared/poll.ts";
-import { openLocalKeyring } from "../vault/open-keys.ts";
 import { createAlerts } from "./alerts.ts";
 import { type RegisterContext, turnOf } from "./context.ts";
 import { deriveRecords } from "./deriving.ts";
@@ -21,16 +18,10 @@ import { goOnLedger } from "./ledger-start.ts";
 import { createRegisterRecorder } from "./recording.ts";
 import { createRegisters, type Registers } from "./registers.ts";
 import { openRuleBook } from "./rule-book.ts";
-import { openSecrets, type Secrets } from "./secrets.ts";
+import { createSecretsKey, type RegistersLocation } from "./secrets-key.ts";
 import { reconsider, settle } from "./settling.ts";
 import type { RegisterStore } from "./store.ts";
 import { createTurns } from "./turns.ts";
-
-export interface RegistersLocation {
-  readonly folder: DataFolder;
-  /** Opens the keyring; without it one is made and kept beside it. */
-  readonly passphrase?: string | undefined;
-}
 
 export interface RegistersPartners extends RegistersLocation {
   /** Address of a database for them; default: the data folder. */
@@ -50,7 +41,7 @@ export interface RegistersPartners extends RegistersLocation {
 /** Milliseconds between two looks at applications whose time may be over. */
 const interval = 15 * 60_000;
 
-/** Milliseconds until another notary's rule files are known here. */
+/** Milliseconds until another notary's rule files, or a new key, are known here. */
 const rulesInterval = 500;
 
 /** Finishes what a crash left between the log and the registers. @throws USAGE when the notary can keep none, with why; FATAL_CORRUPT, FATAL_VERSION, UNAVAILABLE_STORAGE */
@@ -76,7 +67,7 @@ export async function openRegisters({
     throw error;
   };
   await checkThere(store, notary, names).catch(closing);
-  let opening: Promise<Secrets> | undefined;
+  const key = createSecretsKey(place, store);
   const [turns, numbering] = [createTurns(), createTurns()];
   const ledgers = createRegisterLedgers({
     issuer,
@@ -106,13 +97,7 @@ export async function openRegisters({
     earlierIssuers,
     keeper,
     now,
-    secrets() {
-      opening ??= openKeyed(place, store).catch((error: unknown) => {
-        opening = undefined;
-        throw error;
-      });
-      return opening;
-    },
+    secrets: key.secrets,
     inOrder: (register, give) => numbering.run(give, [register]),
     inTurn(change, about) {
       const settled = async (): ReturnType<typeof change> => {
@@ -128,7 +113,7 @@ export async function openRegisters({
   /** After a turn of another notary. */
   async function catchUp(): Promise<void> {
     recorder.lookAgain();
-    await rules.refresh();
+    await Promise.all([rules.refresh(), key.checkCurrent()]);
   }
   let base = publicUrl ?? "";
   const alerts = createAlerts({ context, own: alertNetworks, base: () => base, logger });
@@ -145,7 +130,7 @@ export async function openRegisters({
   });
   await lookAgain();
   const timer = setInterval(lookAgain, interval).unref();
-  const stopWatching = store.isShared ? poll(rulesInterval, rules.refresh) : () => {};
+  const stopWatching = store.isShared ? poll(rulesInterval, () => rules.refresh().then(key.checkCurrent)) : () => {};
   // Whoever runs another notary copies `keys/`, so the keyring is there from the start.
   if (store.isShared && (await store.readKey()) === undefined) await context.secrets();
   return {
@@ -214,16 +199,4 @@ function ownPage(url: string): string | undefined {
   const { hostname, protocol, port } = new URL(url);
   if (!isLoopback(hostname.replace(/^\[|\]$/g, ""))) return undefined;
   return new URL(`${protocol}//localhost:${port}`).origin;
-}
-
-/** A keyring of their own: that of the vault forgets keys that its records need no more. */
-async function openKeyed({ folder, passphrase }: RegistersLocation, store: RegisterStore): Promise<Secrets> {
-  const keyring = folder.registersKeyring;
-  if (!existsSync(keyring) && (await store.readKey()) !== undefined) {
-    const other = store.isShared ? "Copy it from the notary that has it" : "Restore it from a backup";
-    const message = `The registers' keyring ${keyring} is missing, and names are encrypted with it. ${other}, with registers.passphrase beside it.`;
-    throw new AttestryError("USAGE_FILE", message, { data: { path: keyring } });
-  }
-  const own = { ...folder, vaultKeyring: keyring, vaultPassphrase: folder.registersPassphrase };
-  return openSecrets(store, await openLocalKeyring(own, passphrase));
 }

@@ -3,10 +3,18 @@
  * erases a value here leaves a history that can still be proven, without the person.
  */
 import { createCipheriv, createDecipheriv, createHmac, hkdfSync, randomFillSync } from "node:crypto";
-import { AttestryError, type CborValue, concatBytes, decodeCbor, decodeHex, encodeCbor } from "@attestry/core";
+import {
+  AttestryError,
+  type CborValue,
+  concatBytes,
+  decodeCbor,
+  decodeHex,
+  encodeCbor,
+  encodeHex,
+  encodeUtf8,
+  sha256,
+} from "@attestry/core";
 import { type Hash, hashOfValue, isNameField } from "@attestry/core/register";
-import { newDataKey } from "../vault/format/stream.ts";
-import type { KeyWrapper } from "../vault/keys/key-wrapper.ts";
 import { isLikenessField } from "./likeness.ts";
 import { isPlaceField } from "./places.ts";
 import type { Application, RegisterStore, Secret } from "./store.ts";
@@ -31,21 +39,29 @@ export interface Secrets {
   sealName(party: Hash, name: string): Secret;
   /** Looks up what is known of these hashes. @param of an application whose values can be opened as well */
   open(digests: Iterable<Hash>, of?: Pick<Application, "register" | "number">): Promise<Openings>;
-  /** 32 bytes that only this notary can work out: nothing needs to be kept. */
-  keyFor(use: string): Uint8Array;
+  /** 24 bytes that sign the alerts to a follower. Derived from the key, and stored only once that was replaced. */
+  followSecret(id: string): Promise<Uint8Array>;
   /** What a name or place is found by, however it is written. */
   lookUpOf(name: string): Uint8Array;
   /** The same, and what earlier versions kept for it. */
   lookUpsOf(name: string): readonly Uint8Array[];
 }
 
-/** What wraps the key knows it by. */
-const context = "registers";
+/** What it takes to go from one key to the next. */
+export interface KeyedSecrets extends Secrets {
+  /** @throws FATAL_CORRUPT */
+  unseal(digest: Uint8Array, sealed: Uint8Array): Opening;
+  /** Under a digest that is taken as given. */
+  sealAs(digest: Uint8Array, opening: Opening): Secret;
+  sealFollowSecret(id: string, secret: Uint8Array): Secret;
+}
 
-/** @throws as the wrapper */
-export async function openSecrets(store: RegisterStore, keys: KeyWrapper): Promise<Secrets> {
-  const wrapped = (await store.readKey()) ?? (await store.putKey(await keys.wrap(newDataKey(), context)));
-  const dataKey = await keys.unwrap(wrapped, context);
+/** Shorter than a hash, so that no step can name it, and have the secret shown as a value. */
+const followDigest = (id: string): Uint8Array => sha256(encodeUtf8(`follow ${id}`)).subarray(0, 20);
+
+const noSalt = new Uint8Array();
+
+export function createSecrets(store: RegisterStore, dataKey: Uint8Array): KeyedSecrets {
   const derive = (use: string): Uint8Array => new Uint8Array(hkdfSync("sha256", dataKey, "", `attestry ${use}`, 32));
   const [sealing, finding] = [derive("register values"), derive("register names")];
   const keyed = (text: string): Uint8Array => createHmac("sha256", finding).update(text).digest();
@@ -53,13 +69,13 @@ export async function openSecrets(store: RegisterStore, keys: KeyWrapper): Promi
 
   const random = createRandom();
 
-  function secretOf(hash: Hash, { salt, field, value }: Opening): Secret {
-    const digest = decodeHex(hash);
+  function sealAs(digest: Uint8Array, { salt, field, value }: Opening): Secret {
     const nonce = random(12);
     const cipher = createCipheriv("aes-256-gcm", sealing, nonce).setAAD(digest);
     const text = cipher.update(encodeCbor([salt, field, value]));
     const sealed = concatBytes(nonce, text, cipher.final(), cipher.getAuthTag());
-    return { digest, sealed, lookUp: findableBy(field, value) };
+    const isPartysName = salt.length === 0 && field === "name";
+    return { digest, sealed, lookUp: isPartysName ? lookUpOf(value) : findableBy(field, value) };
   }
 
   /** Only these are ever looked for. */
@@ -70,26 +86,35 @@ export async function openSecrets(store: RegisterStore, keys: KeyWrapper): Promi
 
   const keep: Secrets["keep"] = (opening) => {
     const digest = hashOfValue(opening.salt, opening.field, opening.value);
-    return { digest, secret: secretOf(digest, opening) };
+    return { digest, secret: sealAs(decodeHex(digest), opening) };
+  };
+
+  const unseal: KeyedSecrets["unseal"] = (digest, sealed) => openSealed(sealing, digest, sealed, store.place);
+
+  const open: Secrets["open"] = async (digests, of) => {
+    const found = await store.readSecrets([...new Set(digests)], of);
+    return (hash) => {
+      const sealed = found.get(hash);
+      return sealed && unseal(decodeHex(hash), sealed);
+    };
   };
 
   return {
-    keyFor: derive,
     lookUpOf,
     lookUpsOf: (name) => [lookUpOf(name), keyed(plainName(name))],
     keep,
     seal: (field, value) => keep({ salt: random(16), field, value }),
-    sealName(party, name) {
-      const secret = secretOf(party, { salt: new Uint8Array(), field: "name", value: name });
-      return { ...secret, lookUp: lookUpOf(name) };
+    sealName: (party, name) => sealAs(decodeHex(party), { salt: noSalt, field: "name", value: name }),
+    open,
+    unseal,
+    sealAs,
+    async followSecret(id) {
+      const digest = encodeHex(followDigest(id));
+      const kept = (await open([digest]))(digest);
+      return kept === undefined ? derive(`webhook ${id}`).subarray(0, 24) : decodeHex(kept.value);
     },
-    async open(digests, of) {
-      const found = await store.readSecrets([...new Set(digests)], of);
-      return (hash) => {
-        const sealed = found.get(hash);
-        return sealed && openSealed(sealing, decodeHex(hash), sealed, store.place);
-      };
-    },
+    sealFollowSecret: (id, secret) =>
+      sealAs(followDigest(id), { salt: noSalt, field: "secret", value: encodeHex(secret) }),
   };
 }
 

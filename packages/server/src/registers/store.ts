@@ -4,6 +4,9 @@
  */
 import type { Hash, Party, RecordState, WrittenApproval } from "@attestry/core/register";
 import type { NewsStore } from "./news-store.ts";
+import type { Secret, SecretStore } from "./secret-store.ts";
+
+export type { Secret };
 
 /** A record as it is kept. */
 export interface KeptRecord {
@@ -65,15 +68,6 @@ export interface KeptRules {
   readonly register: string;
   readonly text: string;
   readonly entry: number;
-}
-
-/** A value that a salted hash stands for, encrypted. */
-export interface Secret {
-  /** The hash, 32 bytes. */
-  readonly digest: Uint8Array;
-  readonly sealed: Uint8Array;
-  /** What a name is found by; undefined of other values. */
-  readonly lookUp: Uint8Array | undefined;
 }
 
 export interface Application {
@@ -197,7 +191,7 @@ export function keysOf({ holders, parcels }: RecordState): string[] {
  * What is written can be read at once, and is kept for good when `durably` resolves. Several notaries may share it: then each changes records
  * and applications only within `inTurn`. All throw UNAVAILABLE_STORAGE, FATAL_CORRUPT.
  */
-export interface RegisterStore extends CaseworkStore {
+export interface RegisterStore extends CaseworkStore, SecretStore {
   /** Where it is, for messages: "registers.db". */
   readonly place: string;
   /** Whether other notaries may use it too. */
@@ -256,21 +250,6 @@ export interface RegisterStore extends CaseworkStore {
   listErasures(register: string, record: string): Promise<{ readonly body: Uint8Array; readonly entry: number }[]>;
   /** Leaves nothing of what was erased in a file or beside it; a database does that in its own time. */
   purge(): Promise<void>;
-
-  /**
-   * What is known of these hashes, by their hexadecimal digits.
-   * @param of also what came with this application, and is kept for good once it is registered
-   */
-  readSecrets(
-    digests: readonly Hash[],
-    of?: Pick<Application, "register" | "number">,
-  ): Promise<ReadonlyMap<Hash, Uint8Array>>;
-  /** The hashes that stand for a name, by any of its forms (`Secrets.lookUpsOf`). */
-  findSecrets(lookUps: readonly Uint8Array[]): Promise<Uint8Array[]>;
-  /** The key that secrets are encrypted with, encrypted itself. */
-  readKey(): Promise<Uint8Array | undefined>;
-  /** Keeps the first one for good, and gives that. */
-  putKey(wrapped: Uint8Array): Promise<Uint8Array>;
 
   readApplication(register: string, number: number): Promise<Application | undefined>;
   /**

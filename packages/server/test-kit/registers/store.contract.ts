@@ -1,7 +1,7 @@
 /** What every `RegisterStore` driver must do. A driver's test file calls `testRegisterStore` once. */
 import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
-import { encodeHex, encodeUtf8, sha256 } from "@attestry/core";
+import { AttestryError, encodeHex, encodeUtf8, sha256 } from "@attestry/core";
 import { encodeErasure, encodeStep, type Hash, type RecordState } from "@attestry/core/register";
 import type { Application, NewPending, Pending, RegisterStore, Secret } from "../../src/registers/store.ts";
 
@@ -239,6 +239,35 @@ export function testRegisterStore(
       [await store.readKey(), await store.putKey(key), await store.putKey(new Uint8Array(40))],
       [undefined, key, key],
     );
+  });
+
+  promise("a new key replaces every secret, or none", async (store) => {
+    const names = Array.from({ length: 1001 }, (_, at) => `name ${at}`);
+    const [old, wrapped] = [await store.putKey(new Uint8Array(40)), new Uint8Array(40).fill(1)];
+    const [of, follow] = [{ register, number: 1 }, { id: "f", url: "", time: 1 }]; // biome-ignore format: one line
+    await store.addPending([], names.map((name) => sampleSecret(name, "old"))); // biome-ignore format: one line
+    await store.putApplication(sampleApplication(1, "1"), [sampleSecret("applied")]);
+    await store.addFollow(follow, register);
+    assert.deepEqual(await store.listFollows(), ["f"]);
+    const stored = async (): Promise<unknown[]> => {
+      const found = await store.readSecrets([...names, "applied", "added"].map(hash), of);
+      const marks = new Set([...found.values()].map((sealed) => String.fromCharCode(...sealed.subarray(0, 2))));
+      const byOld = await store.findSecrets([sha256(encodeUtf8("old"))]);
+      return [encodeHex((await store.readKey()) ?? new Uint8Array()), found.size, [...marks], byOld.length];
+    };
+    const reseal = (digest: Uint8Array, sealed: Uint8Array): Secret => {
+      const again = Uint8Array.of(...encodeUtf8("+"), ...sealed);
+      return { digest, sealed: again, lookUp: undefined };
+    };
+    const added = [reseal(sampleSecret("added").digest, encodeUtf8("s"))];
+    const failing: typeof reseal = (digest, sealed) => {
+      if (encodeHex(digest) === hash("applied")) throw new AttestryError("FATAL_CORRUPT");
+      return reseal(digest, sealed);
+    };
+    await assert.rejects(store.replaceKey({ wrapped, reseal: failing, added }), { code: "FATAL_CORRUPT" });
+    assert.deepEqual(await stored(), [encodeHex(old), 1002, ["se"], 1001]);
+    assert.equal(await store.replaceKey({ wrapped, reseal, added }), 1002);
+    assert.deepEqual(await stored(), [encodeHex(wrapped), 1003, ["+s"], 0]);
   });
 
   promise(

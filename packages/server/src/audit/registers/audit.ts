@@ -4,6 +4,8 @@
  */
 import { encodeHex, equalBytes, isAttestryError, type Statement, sha256 } from "@attestry/core";
 import { erasureContentType, parseErasure } from "@attestry/core/register";
+import { dataFolder } from "../../data-folder.ts";
+import { fitOfKeyring, lacksKey } from "../../keys/registers-keyring.ts";
 import type { KeptEntry, RegisterStore } from "../../registers/store.ts";
 import type { Storage } from "../../storage/storage.ts";
 import type { Finding } from "../finding.ts";
@@ -54,10 +56,19 @@ export async function* auditRegisters(
     yield* auditAmendments(store, registers);
     const records = yield* checkRecords({ place: options.place, store }, registers);
     yield* auditSteps(store, altered);
+    yield* auditKey(store, options.place.data);
     return steps === 0 && records === 0 ? undefined : { records, steps, erased };
   } finally {
     await store.close();
   }
+}
+
+/** An auditor's copy may be without the keyring. */
+async function* auditKey(store: RegisterStore, data: string): AsyncGenerator<Finding> {
+  const wrapped = await store.readKey();
+  if (wrapped === undefined || fitOfKeyring(dataFolder(data), wrapped) !== "other") return;
+  const message = `${lacksKey} It is from before a replacement of that key, or one of the two was changed.`;
+  yield { record: "storage", problem: "changed", at: { file: "keys/registers.keyring" }, message };
 }
 
 async function* auditWithout(

@@ -107,6 +107,7 @@ export function newsMethods({ db, kind, write, writeAnytime }: Parts): NewsStore
         await insertAll(tables, kind, "register_followed", rows);
       }),
     readFollow: async (id) => (await db.selectFrom("register_follow").selectAll().where("id", "=", id).execute())[0],
+    listFollows: async () => (await db.selectFrom("register_follow").select("id").execute()).map(({ id }) => id),
     async countFollows() {
       const query = db.selectFrom("register_follow").select((one) => one.fn.countAll<number>().as("count"));
       return Number((await query.executeTakeFirstOrThrow()).count);

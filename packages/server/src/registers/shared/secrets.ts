@@ -1,14 +1,13 @@
 /** Names and values, encrypted, in a shared database. */
 import { decodeHex, encodeHex } from "@attestry/core";
 import type { Hash } from "@attestry/core/register";
+import { take } from "../../vault/catalogue/flavours.ts";
+import type { NewKey, SecretStore } from "../secret-store.ts";
 import type { RegisterStore, Secret } from "../store.ts";
 import { inPieces, insertAll, nothing, type Parts, toBytes } from "./rows.ts";
 import type { RegisterKind, Tables, Writing } from "./tables.ts";
 
-type SecretMethods = Pick<
-  RegisterStore,
-  "readSecrets" | "findSecrets" | "readKey" | "putKey" | "listErasures" | "purge"
->;
+type SecretMethods = SecretStore & Pick<RegisterStore, "listErasures" | "purge">;
 
 type SecretRow = Tables["register_secret"];
 
@@ -35,7 +34,7 @@ export async function putSecrets(tables: Writing, kind: RegisterKind, rows: read
   await insertAll(tables, kind, "register_secret", last);
 }
 
-export function secretMethods({ db, kind, writeAnytime }: Parts): SecretMethods {
+export function secretMethods({ db, kind, write, writeAnytime }: Parts): SecretMethods {
   const readKey = async (tables: Parts["db"]): Promise<Uint8Array | undefined> =>
     (await tables.selectFrom("register_secrets_key").select("wrapped").execute())[0]?.wrapped;
   return {
@@ -74,6 +73,16 @@ export function secretMethods({ db, kind, writeAnytime }: Parts): SecretMethods 
           .execute();
         return wrapped;
       }),
+    replaceKey: (key) =>
+      write(async (tables) => {
+        await tables
+          .updateTable("register_secrets_key")
+          .set({ wrapped: toBytes(key.wrapped) })
+          .execute();
+        const count = (await resealKept(tables, kind, key)) + (await resealApplied(tables, kind, key));
+        await putSecrets(tables, kind, key.added.map(toSecretRow));
+        return count;
+      }),
     listErasures: (register, record) =>
       db
         .selectFrom("register_erasure")
@@ -84,4 +93,34 @@ export function secretMethods({ db, kind, writeAnytime }: Parts): SecretMethods 
         .execute(),
     async purge() {}, // docs/databases.md says what becomes of overwritten data
   };
+}
+
+const pageSize = 1000;
+
+async function resealKept(tables: Writing, kind: RegisterKind, { reseal }: NewKey): Promise<number> {
+  const all = tables.selectFrom("register_secret").select(["digest", "sealed"]).orderBy("digest");
+  let [count, page] = [0, [] as SecretRow[]];
+  do {
+    const last = page.at(-1)?.digest;
+    const rows = await take(kind, last ? all.where("digest", ">", last) : all, pageSize).execute();
+    page = rows.map(({ digest, sealed }) => toSecretRow(reseal(digest, sealed)));
+    await putSecrets(tables, kind, page);
+    count += page.length;
+  } while (page.length === pageSize);
+  return count;
+}
+
+async function resealApplied(tables: Writing, kind: RegisterKind, { reseal }: NewKey): Promise<number> {
+  const all = tables.selectFrom("register_applied_secret");
+  let count = 0;
+  for (const { register, number } of await all.select(["register", "number"]).distinct().execute()) {
+    const own = all.select(["digest", "sealed"]).where("register", "=", register).where("number", "=", number);
+    const rows = await own.execute();
+    const old = tables.deleteFrom("register_applied_secret").where("register", "=", register);
+    await old.where("number", "=", number).execute();
+    const resealed = rows.map(({ digest, sealed }) => ({ register, number, ...toSecretRow(reseal(digest, sealed)) }));
+    await insertAll(tables, kind, "register_applied_secret", resealed);
+    count += rows.length;
+  }
+  return count;
 }

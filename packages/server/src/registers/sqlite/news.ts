@@ -49,6 +49,7 @@ export function newsMethods({ get, all, run, together }: Queries): AtOnce<NewsSt
     `INSERT OR IGNORE INTO followed SELECT register, ?3, follow FROM followed WHERE register = ?1 AND record = ?2`,
   );
   const readFollow = get("SELECT * FROM follows WHERE id = ?");
+  const ids = all("SELECT id FROM follows");
   const count = get("SELECT count(*) AS count FROM follows");
   const forget = ["follows WHERE id", "followed WHERE follow", "deliveries WHERE follow"].map((from) =>
     run(`DELETE FROM ${from} = ?`),
@@ -81,6 +82,7 @@ export function newsMethods({ get, all, run, together }: Queries): AtOnce<NewsSt
         for (const old of from) for (const successor of to) pass(register, old, successor);
       }),
     readFollow: (id) => readFollow(id) as unknown as Follow | undefined,
+    listFollows: () => ids().map((row) => row["id"] as string),
     countFollows: () => count()?.["count"] as number,
     removeFollow: (id) =>
       together(() => {

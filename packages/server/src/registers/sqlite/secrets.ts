@@ -1,9 +1,10 @@
 /** Names and values, encrypted, in `registers.db`. */
 import { decodeHex } from "@attestry/core";
 import type { Hash } from "@attestry/core/register";
+import type { NewKey, SecretStore } from "../secret-store.ts";
 import type { RegisterStore, Secret } from "../store.ts";
 import type { AtOnce } from "./at-once.ts";
-import type { Queries } from "./queries.ts";
+import type { Queries, Row } from "./queries.ts";
 
 export function secretWriter({ run }: Queries): (secrets: readonly Secret[]) => void {
   const put = run("INSERT OR REPLACE INTO secrets (digest, sealed, look_up) VALUES (?, ?, ?)");
@@ -12,11 +13,10 @@ export function secretWriter({ run }: Queries): (secrets: readonly Secret[]) => 
   };
 }
 
-type SecretMethods = AtOnce<
-  Pick<RegisterStore, "readSecrets" | "findSecrets" | "readKey" | "putKey" | "listErasures" | "purge">
->;
+type SecretMethods = AtOnce<SecretStore & Pick<RegisterStore, "listErasures" | "purge">>;
 
-export function secretMethods({ get, all, run }: Queries): SecretMethods {
+export function secretMethods(queries: Queries): SecretMethods {
+  const { get, all, run } = queries;
   const read = get("SELECT sealed FROM secrets WHERE digest = ?");
   const readApplied = get("SELECT sealed FROM applied_secrets WHERE register = ? AND number = ? AND digest = ?");
   const find = all("SELECT digest FROM secrets WHERE look_up = ?");
@@ -40,7 +40,33 @@ export function secretMethods({ get, all, run }: Queries): SecretMethods {
       putKey(wrapped);
       return readKey()?.["wrapped"] as Uint8Array;
     },
+    replaceKey: (key) => queries.together(() => replaceKey(queries, key)),
     listErasures: (register, record) => erasures(register, record) as never[],
     purge: () => void purge(),
   };
+}
+
+function replaceKey(queries: Queries, { wrapped, reseal, added }: NewKey): number {
+  const { all, run } = queries;
+  run("UPDATE secrets_key SET wrapped = ?")(wrapped);
+  let count = 0;
+  for (const [table, columns] of [
+    ["secrets", ["digest"]],
+    ["applied_secrets", ["register", "number", "digest"]],
+  ] as const) {
+    const [key, given] = [`(${columns})`, `(${columns.map(() => "?")})`];
+    const select = (where: string) => all(`SELECT * FROM ${table} ${where} ORDER BY ${columns} LIMIT 1000`);
+    const [first, after] = [select(""), select(`WHERE ${key} > ${given}`)];
+    const update = run(`UPDATE ${table} SET sealed = ?, look_up = ? WHERE ${key} = ${given}`);
+    const keyOf = (row: Row | undefined) => columns.map((column) => row?.[column] ?? null);
+    for (let page = first(); page.length > 0; page = after(...keyOf(page.at(-1)))) {
+      for (const row of page) {
+        const { sealed, lookUp } = reseal(row["digest"] as Uint8Array, row["sealed"] as Uint8Array);
+        update(sealed, lookUp ?? null, ...keyOf(row));
+      }
+      count += page.length;
+    }
+  }
+  secretWriter(queries)(added);
+  return count;
 }

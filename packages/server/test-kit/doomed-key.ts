@@ -1,0 +1,13 @@
+/** Is killed while it replaces the registers' key, at the first statement that has the text: `node doomed-key.ts DATA TEXT`. */
+import { StatementSync } from "node:sqlite";
+import { replaceRegistersKey } from "../src/keys/replace-registers-key.ts";
+
+const [data = "", text = ""] = process.argv.slice(2);
+for (const method of ["run", "get"] as const) {
+  const real = StatementSync.prototype[method];
+  StatementSync.prototype[method] = function (this: StatementSync, ...values: unknown[]) {
+    if (this.sourceSQL.includes(text)) process.kill(process.pid, "SIGKILL");
+    return Reflect.apply(real, this, values);
+  };
+}
+await replaceRegistersKey({ data });
