@@ -87,6 +87,14 @@ export function createDataFolder(folder: string): DataFolder {
   return dataFolder(folder);
 }
 
+/** In a witness's `keys/`. */
+export const witnessKeyFiles = { ed25519: "witness-ed25519.pem", mlDsa44: "witness-mldsa44.pem" } as const;
+
+/** Also one that has lost its `witness.db`. */
+export function isWitnessFolder({ folder, keys, witness }: DataFolder): boolean {
+  return (existsSync(witness) || existsSync(join(keys, witnessKeyFiles.ed25519))) && !hasNotary({ folder, keys });
+}
+
 /** A witness that shares its notary's folder would be lost with it. @throws USAGE */
 export function checkNoNotary({ folder, keys }: DataFolder): void {
   if (!hasNotary({ folder, keys })) return;

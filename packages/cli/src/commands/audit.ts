@@ -24,9 +24,9 @@ export function configure(command: Command): void {
         "then every custody event, row and stored segment of the vault; replays registers by their rules; compares issuers, " +
         "tokens and record classes with the administrative actions in the log; and detects missing anchors and cosignatures. " +
         "Each inconsistency is reported with the expected value. Nothing is changed, and the notary may be running. A passphrase " +
-        "is only needed to decrypt the vault's content.",
+        "is only needed to decrypt the vault's content. In a witness's folder it checks the cosigned checkpoints.",
     )
-    .option("--data <dir>", "the notary's data folder (default: $ATTESTRY_DATA or ~/.attestry)")
+    .option("--data <dir>", "the data folder of a notary or a witness (default: $ATTESTRY_DATA or ~/.attestry)")
     .option("--database <url>", "the database with the log (or set ATTESTRY_DATABASE)")
     .option("--witness <vkey...>", "check the cosignatures of this witness key; repeat it for each key")
     .option("--passphrase-file <file>", "the passphrase of the vault's keyring (or set ATTESTRY_PASSPHRASE)")
@@ -96,11 +96,11 @@ function jsonReport(): Report {
       writeOut(separator + JSON.stringify(finding));
       separator = ",";
     },
-    end({ head, vault, registers, limits, unknown }, found) {
+    end({ head, vault, registers, witness, limits, unknown }, found) {
       const { size = 0, rootHash, time } = head ?? {};
       const newest = { ...(rootHash && { rootHash: encodeHex(rootHash) }), ...(time && { checkpointTime: iso(time) }) };
       writeOut(
-        `],${JSON.stringify({ ok: found === 0, treeSize: size, ...newest, ...(vault && { vault: totals(vault) }), ...(registers && { registers }), unknown, limits }).slice(1)}\n`,
+        `],${JSON.stringify({ ok: found === 0, treeSize: size, ...newest, ...(vault && { vault: totals(vault) }), registers, witness, unknown, limits }).slice(1)}\n`,
       );
     },
   };
@@ -116,17 +116,19 @@ function textReport(output: Output, data: string, clear: () => void): Report {
       if (expected !== undefined) output.line(`    expected  ${plain(expected)}`);
       if (found !== undefined) output.line(`    found     ${plain(found)}`);
     },
-    end({ head, vault, registers, limits, unknown }, found) {
+    end({ head, vault, registers, witness, limits, unknown }, found) {
       const kept =
         registers &&
         `; ${count(registers.records)} records of registers, ${count(registers.steps)} steps and rule files${registers.erased > 0 ? `, ${count(registers.erased)} values erased on lawful orders` : ""}`;
       const stored = vault && `; ${count(vault.objects)} stored objects, ${count(vault.events)} custody events`;
       const entries = `${count(head?.size ?? 0)} entries, every tile, root, checkpoint and index row`;
-      const what = `${entries}${stored ?? ""}${kept ?? ""} of ${plain(data)}`;
+      const cosigned = witness && `the checkpoints that the witness in ${plain(data)} cosigned last`;
+      const what = cosigned ?? `${entries}${stored ?? ""}${kept ?? ""} of ${plain(data)}`;
       const failed = found === 1 ? "1 inconsistency" : `${count(found)} inconsistencies`;
       const holds = unknown.length === 0 ? "✓ No inconsistencies" : "✓ No inconsistencies in what could be compared";
       if (found === 0) output.line(`${output.style(["green", "bold"], holds)}: ${what}.`);
       else output.line(`${output.style(["red", "bold"], `✗ ${failed}`)}, named above: ${what}.`);
+      for (const { origin, treeSize } of witness?.logs ?? []) output.line(`  ${plain(origin)}: size ${treeSize}`);
       for (const limit of limits) output.line(`  Not checked: ${plain(limit)}`);
     },
   };

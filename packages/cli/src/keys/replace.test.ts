@@ -3,17 +3,17 @@ import assert from "node:assert/strict";
 import { cpSync, existsSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { type TestContext, test } from "node:test";
-import { sha256, trustFileLogs, verify } from "@attestry/core";
+import { parseVerifierKey, sha256, trustFileLogs, verify } from "@attestry/core";
 import { createRegisterClient } from "@attestry/core/client";
 import { anvilAccountKey, fundOnAnvil, startAnvil } from "@attestry/ledger";
 import { createAccount, deployContract } from "@attestry/ledger/evm";
-import { auditData, evmLedger, localLedger } from "@attestry/server";
+import { auditData, evmLedger, localLedger, type WitnessOption } from "@attestry/server";
 import { eventually } from "../../../ledger/test-kit/chain.ts";
 import { randomDigest, refusal, startTestServer, type TestServer, trustIn } from "../../../server/test-kit/notary.ts";
 import { postgresForTests } from "../../../server/test-kit/postgres/server.ts";
 import { awaitLedger, sellTitle } from "../../../server/test-kit/register-sale.ts";
 import { covered, readStatus } from "../../test-kit/anchors.ts";
-import { runJson, temporaryHome } from "../../test-kit/program.ts";
+import { firstLine, runJson, start, temporaryHome } from "../../test-kit/program.ts";
 
 const postgres = postgresForTests();
 
@@ -210,4 +210,35 @@ test("custody key, time stamp keys, administrator's token, passphrase and the va
   await attestry(0, "vault", "rotate", "--forget", ...at(server));
   await attestry(0, "custody", "deed", ...at(server));
   assert.deepEqual(await Array.fromAsync(auditData({ data, passphrase: "two" })), []);
+});
+
+test("a witness's keys: the witness in a new folder takes over, and is audited while it runs", async (t) => {
+  const { home, data, attestry } = office(t);
+  const first = await startTestServer(t, { data });
+  await first.close();
+  const { origin, verifierKeys: logs } = first.notary;
+  async function startWitness(folder: string): Promise<WitnessOption> {
+    const child = start(["witness", "--data", folder, "--port", "0", "--json", "--log", ...logs], { home });
+    t.after(() => void child.kill("SIGKILL"));
+    const { url, verifierKeys } = JSON.parse(await firstLine(child));
+    return { url, verifierKeys };
+  }
+  const [old, next] = await Promise.all([startWitness("old"), startWitness("next")]);
+  const digest = randomDigest();
+  async function witnessedBy(...witnesses: WitnessOption[]): Promise<Uint8Array[]> {
+    const server = await startTestServer(t, { data, witnesses, witnessWait: 60_000 });
+    await server.batch([await server.issuer.statement({ digest })]);
+    const indexes = Array.from({ length: server.notary.status.head.size }, (_, index) => index);
+    return Promise.all(indexes.map((index) => server.notary.proofFile(index))).finally(server.close);
+  }
+  async function verdicts(proofs: readonly Uint8Array[], ...trusted: WitnessOption[]): Promise<string[]> {
+    const witnesses = trusted.flatMap(({ verifierKeys }) => verifierKeys.map(parseVerifierKey));
+    const trust = { ...trustIn(first.notary), witnesses, quorum: 1 };
+    return Promise.all(proofs.map(async (proof) => (await verify({ proof, digest, trust })).verdict));
+  }
+  const before = await witnessedBy(old);
+  const after = await witnessedBy(next);
+  assert.deepEqual(await verdicts([...before, ...after], old, next), ["verified", "verified", "verified"]);
+  assert.deepEqual(await verdicts([...before, ...after], next), ["incomplete", "verified", "verified"], "a theft");
+  assert.deepEqual((await attestry(0, "audit", "--data", "next")).witness, { logs: [{ origin, treeSize: 2 }] });
 });

@@ -8,6 +8,7 @@ import {
   equalBytes,
   sha256,
 } from "@attestry/core";
+import type { Imprint } from "@attestry/core/timestamp";
 import type { AnchorRecord } from "@attestry/ledger";
 
 /** The part of a record that is checked. */
@@ -37,15 +38,18 @@ async function checkLedgerAnchor(record: KeptProof, proof: Uint8Array): Promise<
     throw new AttestryError("VERIFY_ANCHOR_LEDGER", `The anchor is on ${ledger.name}, but recorded for ${name}.`);
 }
 
-/** The topmost certificates of the token serve as its roots. */
-async function checkToken({ origin, size, rootHash }: KeptProof, token: Uint8Array): Promise<void> {
-  const { checkTimeStamp, parseCertificate, parseTimeStampToken } = await import("@attestry/core/timestamp");
+function checkToken({ origin, size, rootHash }: KeptProof, token: Uint8Array): Promise<void> {
   const text = encodeCheckpoint({ origin, size, rootHash, extensions: [] });
+  return checkTokenByItself(token, { algorithm: "SHA-256", digest: sha256(encodeUtf8(text)) });
+}
+
+/** The topmost certificates of the token serve as its roots. @throws as `checkTimeStamp` */
+export async function checkTokenByItself(token: Uint8Array, imprint: Imprint): Promise<void> {
+  const { checkTimeStamp, parseCertificate, parseTimeStampToken } = await import("@attestry/core/timestamp");
   const certificates = parseTimeStampToken(token).certificates.map(parseCertificate);
   const uppermost = certificates.filter(
     ({ raw }) => !certificates.some((other) => other.raw !== raw && equalBytes(other.raw.subject, raw.issuer)),
   );
-  const imprint = { algorithm: "SHA-256", digest: sha256(encodeUtf8(text)) } as const;
   await checkTimeStamp({ token, imprint, roots: uppermost.map(({ der }) => der) });
 }
 

@@ -4,7 +4,7 @@
  */
 
 import { parseStatement, parseVerifierKey } from "@attestry/core";
-import { type DataFolder, dataFolder } from "../data-folder.ts";
+import { type DataFolder, dataFolder, isWitnessFolder } from "../data-folder.ts";
 import { namesOf, readOwnKeys } from "../keys/own-keys.ts";
 import { isCorrection } from "../log/clock-correction.ts";
 import { createHeadVerifier, readLogPublicKeys } from "../log/heads.ts";
@@ -21,14 +21,16 @@ import { type AuditSummary, auditLog } from "./log/audit.ts";
 import { auditKeyChanges } from "./log/key-changes.ts";
 import { createNoteChecker } from "./log/notes.ts";
 import { auditPart } from "./parts.ts";
+import { auditPredecessors } from "./predecessors.ts";
 import { auditedLog } from "./read-log.ts";
 import type { RegistersAuditSummary } from "./registers/audit.ts";
 import { auditRenewals } from "./renewals.ts";
 import { auditSettings } from "./settings/settings.ts";
 import type { VaultAuditSummary } from "./vault/audit.ts";
+import type { WitnessAuditSummary } from "./witness/audit.ts";
 
 export interface AuditDataOptions {
-  /** A notary's data folder: it has the log's keys, and the log unless that is in a database. */
+  /** A notary's data folder: it has the log's keys, and the log unless that is in a database. Or a witness's. */
   readonly data: string;
   /** Address of the database with the log, if it is in one. */
   readonly database?: string;
@@ -52,6 +54,8 @@ export interface DataAuditSummary extends AuditSummary {
   readonly vault: VaultAuditSummary | undefined;
   /** Undefined when there is no register. */
   readonly registers: RegistersAuditSummary | undefined;
+  /** Only of a witness's folder, which has none of the others. */
+  readonly witness?: WitnessAuditSummary;
 }
 
 /**
@@ -61,6 +65,12 @@ export interface DataAuditSummary extends AuditSummary {
  */
 export async function* auditData(options: AuditDataOptions): AsyncGenerator<Finding, DataAuditSummary> {
   const folder = dataFolder(options.data);
+  if (isWitnessFolder(folder)) {
+    const { found, logs, ...said } = await (await import("./witness/audit.ts")).auditWitness(folder);
+    yield* found;
+    const none = { head: undefined, vault: undefined, registers: undefined };
+    return { ...none, ...said, findings: found.length, witness: { logs } };
+  }
   await using opened = new AsyncDisposableStack();
   const storage = opened.adopt(await openStorage(folder, options.database), (one) => one.close());
   const store = opened.adopt(await storage.openLog({ readOnly: true }), (one) => one.close());
@@ -100,8 +110,11 @@ async function* auditAll(
     isCorrection: (entry, before, head) => isCorrection(verifier.keysAt(head.size), entry, before, head),
     ...(onProgress === undefined ? {} : { onProgress }),
   });
-  yield* auditRenewals(folder.folder, store);
-  const damage = checkFiles(folder.folder, storage.isShared);
+  const renewed = yield* auditRenewals(folder.folder, store);
+  const issuers = namesOf(await readOwnKeys(folder));
+  const { isShared } = storage;
+  const inherited = yield* auditPredecessors({ data: folder.folder, log: store, own: issuers, isShared });
+  const damage = checkFiles(folder.folder, isShared);
   yield* damage;
   const beside = (yield* auditPart(parts.beside, damage, auditBeside(folder, storage, store))) ?? {
     unknown: [],
@@ -111,7 +124,6 @@ async function* auditAll(
   const vaultSteps = auditVaultData({ folder, storage, passphrase, log: store, onProgress: onObjects });
   const vault = yield* auditPart(parts.vault, damage, vaultSteps);
   const { auditRegisters } = await import("./registers/audit.ts");
-  const issuers = namesOf(await readOwnKeys(folder));
   const registerSteps = auditRegisters({
     storage,
     place: { data: folder.folder, database },
@@ -121,6 +133,7 @@ async function* auditAll(
   const registers = yield* auditPart(parts.registers, damage, registerSteps);
   const limits = [...beside.unknown, ...notes.limits(), ...beside.limits, ...summary.limits, ...(vault?.limits ?? [])];
   if (registers !== undefined) limits.push(registersLimit);
+  limits.push(...renewed, ...inherited);
   return { ...summary, limits, unknown: beside.unknown, vault, registers };
 }
 

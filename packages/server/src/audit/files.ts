@@ -8,7 +8,7 @@ import { toStorageError } from "../storage/sqlite/database.ts";
 import { openReadOnly } from "../storage/sqlite/read-only.ts";
 import type { Finding } from "./finding.ts";
 
-interface DatabaseFile {
+export interface DatabaseFile {
   readonly file: string;
   /** Those that every version has. */
   readonly tables: readonly string[];
@@ -44,19 +44,22 @@ const files: readonly DatabaseFile[] = [
 /** A missing file is reported by the part of the audit that needs it. @throws UNAVAILABLE_STORAGE */
 export function checkFiles(folder: string, isShared: boolean): Finding[] {
   const used = files.filter(({ file, isLocal }) => (isLocal || !isShared) && existsSync(join(folder, file)));
-  return used.flatMap((one) => {
-    try {
-      using database = openReadOnly(join(folder, one.file));
-      return [...checkFile(database, one)];
-    } catch (cause) {
-      const error = toStorageError(cause, folder);
-      if (!isAttestryError(error) || error.code !== "FATAL_CORRUPT") throw error;
-      return [finding(one.file, "unreadable", `is damaged: ${(cause as Error).message}`)];
-    }
-  });
+  return used.flatMap((one) => checkFile(folder, one));
 }
 
-function* checkFile(database: DatabaseSync, { file, tables, hasOwnCheck }: DatabaseFile): Generator<Finding> {
+/** @throws UNAVAILABLE_STORAGE */
+export function checkFile(folder: string, one: DatabaseFile): Finding[] {
+  try {
+    using database = openReadOnly(join(folder, one.file));
+    return [...checkDatabase(database, one)];
+  } catch (cause) {
+    const error = toStorageError(cause, folder);
+    if (!isAttestryError(error) || error.code !== "FATAL_CORRUPT") throw error;
+    return [finding(one.file, "unreadable", `is damaged: ${(cause as Error).message}`)];
+  }
+}
+
+function* checkDatabase(database: DatabaseSync, { file, tables, hasOwnCheck }: DatabaseFile): Generator<Finding> {
   const schema = database.prepare("SELECT lower(type) AS type, name, sql FROM sqlite_schema").all();
   const missing = tables.filter((table) => !schema.some(({ type, name }) => type === "table" && name === table));
   if (missing.length > 0) yield finding(file, "missing", `lacks these tables: ${missing.join(", ")}`);

@@ -1,31 +1,42 @@
-/** Audits the renewal that the notary serves: each stored proof against the sealed root, and against the log's entry. */
+/** Audits the stored renewals: each proof against the sealed root and the log's entry, and each renewal against the next. */
 import { existsSync } from "node:fs";
-import { join } from "node:path";
-import { equalBytes, isAttestryError, parseStatement } from "@attestry/core";
+import { isAttestryError } from "@attestry/core";
 import { renewalsFolder } from "../renewal/folder.ts";
 import type { LogStore } from "../storage/log-store.ts";
+import { checkFile } from "./files.ts";
 import type { Finding } from "./finding.ts";
 
-/** One finding at most: the file is restored as a whole. */
-export async function* auditRenewals(data: string, store: LogStore): AsyncGenerator<Finding> {
+const cure = "Restore it from a backup.";
+
+/** A file is restored as a whole, so its first flaw is enough. @returns what was not checked, as sentences */
+export async function* auditRenewals(data: string, store: LogStore): AsyncGenerator<Finding, string[]> {
   const folder = renewalsFolder(data);
-  if (!existsSync(folder)) return;
-  const { blockLength, newestRenewal, readBlock } = await import("../renewal/stored.ts");
-  const newest = newestRenewal(folder);
-  if (newest === 0) return;
-  const path = join(folder, `${newest}.db`);
-  for (let from = 0; ; from += blockLength) {
-    let message = `The renewal ${path} has other entries than the log, from entry ${from} or after it.`;
+  if (!existsSync(folder)) return [];
+  const { listRenewals } = await import("../renewal/stored.ts");
+  const { checkRenewalFile } = await import("../renewal/check-file.ts");
+  const numbers = listRenewals(folder);
+  const limits: string[] = [];
+  let before: Uint8Array | undefined;
+  for (const [at, number] of numbers.entries()) {
+    const file = `renewals/${number}.db`;
+    if ((numbers[at - 1] ?? 0) !== number - 1) {
+      const lost = `renewals/${number - 1}.db`;
+      yield { record: "storage", problem: "missing", at: { file: lost }, message: `${lost} is missing. ${cure}` };
+      before = undefined;
+    }
+    const damage = checkFile(data, { file, tables: ["blocks", "paths", "renewal"] });
+    yield* damage;
+    const earlier = before;
+    before = undefined;
+    if (damage.length > 0) continue;
     try {
-      const renewed = readBlock(path, from / blockLength).map(({ proof }) => parseStatement(proof).entry);
-      if (renewed.length === 0) return;
-      const entries = await store.readEntries(from, from + renewed.length);
-      if (renewed.every((entry, at) => equalBytes(entry, entries[at] ?? new Uint8Array()))) continue;
+      const { seal, sealers } = await checkRenewalFile(`${folder}/${number}.db`, store, earlier);
+      before = seal;
+      limits.push(`Whether ${file} was sealed by whom it should be. It names ${sealers.join(" and ")}.`);
     } catch (error) {
       if (!isAttestryError(error)) throw error;
-      message = error.message;
+      yield { record: "storage", problem: "changed", at: { file }, message: error.message };
     }
-    yield { record: "storage", problem: "changed", at: { from }, message };
-    return;
   }
+  return limits;
 }

@@ -1,37 +1,10 @@
 // Each database file of a notary, changed in at least ten ways, one at a time: the audit names each.
 import assert from "node:assert/strict";
-import { cpSync, globSync, readFileSync, rmSync, statSync, truncateSync, writeFileSync } from "node:fs";
+import { globSync, rmSync } from "node:fs";
 import { join } from "node:path";
-import { DatabaseSync } from "node:sqlite";
 import { test } from "node:test";
-import { temporaryFolder } from "../../test-kit/notary.ts";
+import { deleted, ofFile, pageOverwritten, type Tampering, testTamperings, trigger } from "../../test-kit/tampering.ts";
 import { usedNotary } from "../../test-kit/used-notary.ts";
-import { auditData } from "./data-folder.ts";
-
-/** SQL, or a change of the file itself; and what the audit says. */
-type Tampering = readonly [change: string | ((path: string) => void), says: RegExp];
-
-const deleted = (path: string): void => rmSync(path);
-const emptied = (path: string): void => truncateSync(path);
-const cutShort = (path: string): void => truncateSync(path, statSync(path).size - 4096);
-const headerOverwritten = (path: string): void => writeFileSync(path, readFileSync(path).fill(7, 0, 100));
-const pageOverwritten = (path: string): void => writeFileSync(path, readFileSync(path).fill(7, 4096, 8192));
-
-function trigger(file: string, table: string): Tampering {
-  const sql = `CREATE TRIGGER quiet BEFORE INSERT ON ${table} BEGIN SELECT RAISE(IGNORE); END`;
-  return [sql, new RegExp(`${file} has the trigger "quiet"`)];
-}
-
-function ofFile(file: string, table: string): Tampering[] {
-  const [damaged, lacks] = [new RegExp(`${file} is damaged`), new RegExp(`${file} lacks these tables: .*${table}`)];
-  return [
-    trigger(file, table),
-    [`DROP TABLE ${table}`, lacks],
-    [emptied, lacks],
-    [cutShort, damaged],
-    [headerOverwritten, damaged],
-  ];
-}
 
 const tamperings: Readonly<Record<string, readonly Tampering[]>> = {
   "log.db": [
@@ -133,36 +106,16 @@ const tamperings: Readonly<Record<string, readonly Tampering[]>> = {
     ["UPDATE rules SET register = 'other'", /has steps of the register "land", but not its rules/],
     ["DELETE FROM touched WHERE record = 'T-1'", /T-1 .* has no steps/],
     ["DELETE FROM found_by WHERE record = 'T-1'", /T-1 .* is found by other holders/],
+    ["UPDATE secrets_key SET wrapped = x'00'", /registers\.keyring lacks the key/],
     [deleted, /No registers are in registers\.db/],
     [pageOverwritten, /registers\.db is damaged/],
     ...ofFile("registers.db", "records"),
   ],
 };
 
-function edit(path: string, sql: string): void {
-  using database = new DatabaseSync(path);
-  database.exec(sql);
-}
-
-async function audit(data: string): Promise<string> {
-  return (await Array.fromAsync(auditData({ data }), ({ message }) => message)).join("\n");
-}
-
 test("the audit names each kind of tampering in each database file", async (t) => {
   const data = await usedNotary(t);
-  assert.deepEqual(globSync("*.db", { cwd: data }).sort(), Object.keys(tamperings).sort());
+  assert.deepEqual(globSync("**/*.db", { cwd: data }).sort(), Object.keys(tamperings).sort());
   rmSync(join(data, "keys/vault.passphrase")); // an auditor needs no secret for any of these
-  rmSync(join(data, "reserve")); // not worth copying
-  assert.equal(await audit(data), "");
-  for (const [file, kinds] of Object.entries(tamperings)) {
-    for (const [change, says] of kinds) {
-      await t.test(`${file}: ${typeof change === "string" ? change : change.name}`, async (t) => {
-        const copy = temporaryFolder(t);
-        cpSync(data, copy, { recursive: true });
-        if (typeof change === "string") edit(join(copy, file), change);
-        else change(join(copy, file));
-        assert.match(await audit(copy), says);
-      });
-    }
-  }
+  await testTamperings(t, data, tamperings);
 });

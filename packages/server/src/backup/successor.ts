@@ -23,7 +23,7 @@ import { type DataFolder, dataFolder } from "../data-folder.ts";
 import { readOwnKeys } from "../keys/own-keys.ts";
 import { replacePrivateFile, writePrivateFile } from "../keys/private-file.ts";
 import { createHeadSigner, type LogKeys, openLogKeys } from "../log/heads.ts";
-import { successionKind } from "../log/succession.ts";
+import { hashHeads, successionKind } from "../log/succession.ts";
 import { headColumns, toHead } from "../storage/rows.ts";
 import { databasePath } from "../storage/sqlite/connection.ts";
 import { hasOwnEntries, type KeptLog, openKeptLog, type Seen } from "./kept-log.ts";
@@ -69,7 +69,7 @@ export async function beginSuccessor(
   const now = (): number => Math.floor(Date.now() / 1000);
   const issuer = await openNotaryIssuer({ notary, path: folder.custodyKey, passphrase, now });
   const last = lacked ?? old.head;
-  const content = announce(old, origin, last);
+  const content = announce(old, origin, last, await hashHeads(join(archive, "heads.db")));
   const after = { origin: old.store.origin, size: last.size, rootHash: last.rootHash };
   const claims = { ...successionKind, issuer: issuer.name, issuedAt: now(), digest: sha256(content) };
   const { index } = await issuer.submit(
@@ -126,7 +126,7 @@ async function signAgain(data: string, archive: string, old: KeptLog, origin: st
   db.exec("DELETE FROM cosigned; COMMIT");
 }
 
-function announce({ store, verifier, head }: KeptLog, successor: string, last: Seen): Uint8Array {
+function announce({ store, verifier, head }: KeptLog, successor: string, last: Seen, headsHash: string): Uint8Array {
   const describe = ({ size, rootHash, note }: Seen): object => ({
     treeSize: size,
     rootHash: encodeHex(rootHash),
@@ -138,6 +138,7 @@ function announce({ store, verifier, head }: KeptLog, successor: string, last: S
     predecessorKeys: verifier.verifierKeys.map(({ text }) => text),
     inherited: describe(head),
     lastKnown: describe(last),
+    headsHash,
   };
   return encodeUtf8(`${JSON.stringify(facts, undefined, 2)}\n`);
 }

@@ -1,4 +1,6 @@
 /** The entry with which a successor log names its predecessor (docs/format/backup.md). */
+import { createHash } from "node:crypto";
+import { createReadStream } from "node:fs";
 import type { LogStore } from "../storage/log-store.ts";
 import { findEntries } from "./search.ts";
 
@@ -9,15 +11,30 @@ export const successionKind = {
 
 /** How many of its entries the log took over from a predecessor. @param own names of the notary's own keys */
 export async function inheritedSize(store: LogStore, own: readonly string[]): Promise<number> {
+  return (await listSuccessions(store, own)).at(-1)?.index ?? 0;
+}
+
+/** The oldest first. @param own names of the notary's own keys */
+export async function listSuccessions(
+  store: LogStore,
+  own: readonly string[],
+): Promise<{ readonly index: number; readonly digest: Uint8Array }[]> {
   const size = (await store.readHead())?.size ?? 0;
   const { subject, contentType } = successionKind;
-  let inherited = 0;
+  const found = [];
   for (const issuer of own)
     for (let below: number | undefined = size; below !== undefined; ) {
       const { entries, next } = await findEntries(store, below, { subject, issuer, limit: 100 });
       for (const { index, statement } of entries)
-        if (statement.contentType === contentType) inherited = Math.max(inherited, index);
+        if (statement.contentType === contentType) found.push({ index, digest: statement.digest });
       below = next;
     }
-  return inherited;
+  return found.sort((one, other) => one.index - other.index);
+}
+
+/** SHA-256 of a predecessor's `heads.db`, in hexadecimal. @throws the system's errors */
+export async function hashHeads(path: string): Promise<string> {
+  const hash = createHash("sha256");
+  for await (const piece of createReadStream(path)) hash.update(piece);
+  return hash.digest("hex");
 }

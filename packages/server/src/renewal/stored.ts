@@ -44,10 +44,15 @@ export function blockTree(name: RenewalHash, block: readonly Covered[]): Renewal
   );
 }
 
+/** Their numbers, the oldest first. */
+export function listRenewals(folder: string): number[] {
+  const names = existsSync(folder) ? readdirSync(folder).filter((name) => /^[1-9]\d*\.db$/.test(name)) : [];
+  return names.map((name) => Number.parseInt(name, 10)).sort((one, other) => one - other);
+}
+
 /** 0 when there is none. */
 export function newestRenewal(folder: string): number {
-  const names = existsSync(folder) ? readdirSync(folder) : [];
-  return Math.max(0, ...names.map((name) => Number(/^([1-9]\d*)\.db$/.exec(name)?.[1] ?? 0)));
+  return listRenewals(folder).at(-1) ?? 0;
 }
 
 export interface StoredRenewals {

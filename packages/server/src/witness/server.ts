@@ -3,7 +3,7 @@ import { existsSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { AttestryError, encodeHex, type Signer, sha256 } from "@attestry/core";
 import { pino } from "pino";
-import { checkNoNotary, createDataFolder, type DataFolder } from "../data-folder.ts";
+import { checkNoNotary, createDataFolder, type DataFolder, witnessKeyFiles } from "../data-folder.ts";
 import type { HttpOptions } from "../http/fastify.ts";
 import { isLoopback, listen, stop } from "../http/listen.ts";
 import { replaceTls, type Tls } from "../http/tls.ts";
@@ -11,10 +11,9 @@ import { openOrCreateSigner } from "../keys/file-signer.ts";
 import { checkFipsProvider } from "../keys/fips.ts";
 import { warnOfNetworkShare } from "../storage/network-share.ts";
 import { createWitnessApp } from "./http.ts";
+import { openWitnessMark } from "./mark.ts";
 import { openWitnessState, type WitnessState } from "./state.ts";
 import { createWitness, type Witness, type WitnessOptions } from "./witness.ts";
-
-const keyFile = "witness-ed25519.pem";
 
 export interface WitnessServerOptions extends HttpOptions, Pick<WitnessOptions, "listed"> {
   /** Data folder; created if it does not exist. */
@@ -59,7 +58,7 @@ export async function startWitness(options: WitnessServerOptions): Promise<Runni
  * cosigned, and could cosign another history under the same name.
  */
 function checkMemory({ keys, witness }: DataFolder): void {
-  const hasKeys = existsSync(join(keys, keyFile));
+  const hasKeys = existsSync(join(keys, witnessKeyFiles.ed25519));
   if (!hasKeys || (statSync(witness, { throwIfNoEntry: false })?.size ?? 0) > 0) return;
   const message = `The witness has keys, but ${witness}, its record of cosigned checkpoints, is missing. Restore it from a backup, or start in another folder, with new keys.`;
   throw new AttestryError("FATAL_CORRUPT", message, { data: { path: witness } });
@@ -74,11 +73,12 @@ async function startWith(
   const open = (file: string, algorithm: "EdDSA" | "ML-DSA-44"): Promise<Signer> =>
     openOrCreateSigner(join(folder.keys, file), { algorithm, passphrase });
   const keys = {
-    ed25519: await open(keyFile, "EdDSA"),
-    mlDsa44: await open("witness-mldsa44.pem", "ML-DSA-44"),
+    ed25519: await open(witnessKeyFiles.ed25519, "EdDSA"),
+    mlDsa44: await open(witnessKeyFiles.mlDsa44, "ML-DSA-44"),
   };
   const name = options.name ?? `witness.localhost/${encodeHex(sha256(keys.ed25519.publicKey.bytes).subarray(0, 4))}`;
-  const witness = createWitness({ name, keys, logs: options.logs, listed: options.listed, state });
+  const mark = await openWitnessMark(folder.folder, keys.ed25519, state, logger);
+  const witness = createWitness({ name, keys, logs: options.logs, listed: options.listed, state, mark });
   const rateLimit = isLoopback(host) ? undefined : { perSecond: 50, burst: 200 };
   const app = await createWitnessApp({ ...options, witness, logger, ...(rateLimit && { rateLimit }) });
   const url = await listen(app, host, port);
@@ -89,7 +89,7 @@ async function startWith(
     witness,
     replaceTls: (tls) => replaceTls(app, tls),
     close(): Promise<void> {
-      closing ??= stop(app, 5000).then(() => state.close());
+      closing ??= stop(app, 5000).then(mark.close).then(state.close);
       return closing;
     },
   };

@@ -12,6 +12,8 @@ export interface WitnessedHead {
 }
 
 export interface WitnessState {
+  /** Of which it has a head or keys. */
+  origins(): string[];
   read(origin: string): WitnessedHead | undefined;
   /**
    * Replaces the log's head atomically if the stored size is `oldSize` (0: none yet). True: the new head is durable.
@@ -33,6 +35,7 @@ export function openWitnessState(path: string): WitnessState {
   const database = guarded(() => open(path), path);
   const statements = guarded(() => ({
     read: database.prepare("SELECT size, root_hash, note FROM heads WHERE origin = ?"),
+    origins: database.prepare("SELECT origin FROM heads UNION SELECT origin FROM log_keys"),
     readKeys: database.prepare("SELECT history FROM log_keys WHERE origin = ?"),
     putKeys: database.prepare("INSERT OR REPLACE INTO log_keys (origin, history) VALUES (?, ?)"),
     // One statement is one transaction, so comparison and write are atomic.
@@ -43,6 +46,8 @@ export function openWitnessState(path: string): WitnessState {
       ON CONFLICT (origin) DO UPDATE SET size = excluded.size, root_hash = excluded.root_hash, note = excluded.note`),
   }));
   return {
+    origins: () => guarded(() => statements.origins.all()).map((row) => row["origin"] as string),
+
     read(origin: string): WitnessedHead | undefined {
       const row = guarded(() => statements.read.get(origin));
       if (row === undefined) return undefined;

@@ -27,6 +27,7 @@ import {
   type VerifierKey,
 } from "@attestry/core";
 import { currentLogKeys, isSignedByOneOf } from "./log-keys.ts";
+import type { WitnessMark } from "./mark.ts";
 import type { WitnessedHead, WitnessState } from "./state.ts";
 
 /** The answers to `POST …/add-checkpoint`. `size`: the witness's own, for 409. */
@@ -60,13 +61,14 @@ export interface WitnessOptions {
   /** Further logs, whose origin need not be their key's name. */
   readonly listed?: readonly { readonly origin: string; readonly vkey: string }[] | undefined;
   readonly state: WitnessState;
+  readonly mark: WitnessMark;
   /** Whole seconds of Unix time. */
   readonly now?: () => number;
 }
 
 /** @throws MALFORMED_KEY for an invalid name or log key */
 export function createWitness(options: WitnessOptions): Witness {
-  const { name, keys, state, now = () => Math.floor(Date.now() / 1000) } = options;
+  const { name, keys, state, mark, now = () => Math.floor(Date.now() / 1000) } = options;
   const signers = [
     createNoteSigner(name, keys.ed25519, signatureType.ed25519Cosignature, now),
     createNoteSigner(name, keys.mlDsa44, signatureType.mlDsaCosignature, now),
@@ -86,9 +88,8 @@ export function createWitness(options: WitnessOptions): Witness {
 
     async addKeyChanges(changes: readonly Uint8Array[]): Promise<boolean> {
       const history = await readKeyHistory(changes);
-      if (history === undefined || !isSignedByOneOf(history, keysOf(history.origin) ?? [])) return false;
-      state.putKeys(history);
-      return true;
+      if (history === undefined) return false;
+      return mark.putKeys(history, () => isSignedByOneOf(history, keysOf(history.origin) ?? []));
     },
 
     async addCheckpoint(body: Uint8Array): Promise<AddCheckpointAnswer> {
@@ -114,8 +115,10 @@ export function createWitness(options: WitnessOptions): Witness {
       const { signatures } = await signNote(note.text, signers);
       const ownLines = note.signatures.filter((line) => logKeys.some((key) => isBy(line, key)));
       const cosigned = encodeNote({ text: note.text, signatures: [...ownLines, ...signatures] });
-      if (state.advance(origin, oldSize, { size, rootHash, note: cosigned })) return { status: 200, signatures };
-      return { status: 409, size: state.read(origin)?.size ?? 0 };
+      if (!state.advance(origin, oldSize, { size, rootHash, note: cosigned }))
+        return { status: 409, size: state.read(origin)?.size ?? 0 };
+      mark.cosigned(origin, size);
+      return { status: 200, signatures };
     },
   };
 }

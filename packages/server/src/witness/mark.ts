@@ -1,0 +1,135 @@
+/**
+ * `witness.mark`: how far the witness had come with each log, signed with its Ed25519 key. An older row of `witness.db` is
+ * as validly signed as the newest, so only this shows that one was put back or deleted. It is up to a second behind.
+ */
+import { existsSync, readFileSync, renameSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import {
+  AttestryError,
+  decodeBase64,
+  encodeBase64,
+  encodeUtf8,
+  type KeyHistory,
+  keysFingerprint,
+  type PublicKey,
+  type Signer,
+  verifySignature,
+} from "@attestry/core";
+import type { Logger } from "pino";
+import type { WitnessState } from "./state.ts";
+
+export interface LogMark {
+  /** Of the last checkpoint that was cosigned. */
+  readonly size: number;
+  /** The `fingerprintOf` the stored keys; two while they change. */
+  readonly keys: readonly string[];
+}
+
+export interface WitnessMark {
+  /** After the head is durable. */
+  cosigned(origin: string, size: number): void;
+  /**
+   * Stores a log's keys, so that the mark allows whichever a crash leaves.
+   * @param isAllowed asked once earlier calls have ended @returns its answer @throws UNAVAILABLE_STORAGE
+   */
+  putKeys(history: KeyHistory, isAllowed: () => boolean): Promise<boolean>;
+  close(): Promise<void>;
+}
+
+export const markName = "witness.mark";
+
+/** Of a log that the witness has not heard of. */
+export const unmarked: LogMark = { size: 0, keys: [""] };
+
+export const fingerprintOf = (history: KeyHistory | undefined): string => (history ? keysFingerprint(history) : "");
+
+/** No cosignature's message starts like this. */
+const toBeSigned = (text: string): Uint8Array => encodeUtf8(`attestry witness mark\n${text}`);
+
+/** By origin. Undefined where there is none: earlier versions wrote none. @throws FATAL_CORRUPT */
+export async function readWitnessMark(folder: string, key: PublicKey): Promise<Map<string, LogMark> | undefined> {
+  const path = join(folder, markName);
+  if (!existsSync(path)) return undefined;
+  try {
+    const [text = "", signature = ""] = readFileSync(path, "utf8").split("\n");
+    if (await verifySignature(key, toBeSigned(text), decodeBase64(signature, "FATAL_CORRUPT")))
+      return new Map(JSON.parse(text));
+    throw new Error("The signature is not valid.");
+  } catch (cause) {
+    const message = `${path} cannot be read, or is not signed by the witness. Delete it if witness.db is the newest.`;
+    throw new AttestryError("FATAL_CORRUPT", message, { cause });
+  }
+}
+
+export function forgotten(origin: string, marked: number, stored: number): string {
+  return `The witness had cosigned size ${marked} of ${origin}, and witness.db has ${stored === 0 ? "nothing of it" : `size ${stored}`}. Restore the newest copy, or start in another folder, with new keys.`;
+}
+
+/** @throws FATAL_CORRUPT when the state is behind it: the witness could cosign another history */
+export async function openWitnessMark(
+  folder: string,
+  signer: Signer,
+  state: WitnessState,
+  logger: Pick<Logger, "error">,
+): Promise<WitnessMark> {
+  const markOf = (origin: string): [string, LogMark] => [
+    origin,
+    { size: state.read(origin)?.size ?? 0, keys: [fingerprintOf(state.readKeys(origin))] },
+  ];
+  const logs = (await readWitnessMark(folder, signer.publicKey)) ?? new Map(state.origins().map(markOf));
+  for (const [origin, { size }] of logs) {
+    const stored = state.read(origin)?.size ?? 0;
+    if (stored < size) throw new AttestryError("FATAL_CORRUPT", forgotten(origin, size, stored));
+  }
+  const set = (origin: string, change: Partial<LogMark>): void =>
+    void logs.set(origin, { ...unmarked, ...logs.get(origin), ...change });
+
+  let timer: NodeJS.Timeout | undefined;
+  let last: Promise<unknown> = Promise.resolve();
+  function inTurn<T>(act: () => Promise<T>): Promise<T> {
+    const done = last.then(act);
+    last = done.catch(() => {});
+    return done;
+  }
+  async function write(): Promise<void> {
+    const [path, text] = [join(folder, markName), JSON.stringify([...logs])];
+    const signature = encodeBase64(await signer.sign(toBeSigned(text)));
+    try {
+      writeFileSync(`${path}.tmp`, `${text}\n${signature}\n`, { mode: 0o600, flush: true });
+      renameSync(`${path}.tmp`, path);
+    } catch (cause) {
+      throw new AttestryError("UNAVAILABLE_STORAGE", `${markName} cannot be written.`, { cause });
+    }
+  }
+  function flush(): Promise<void> {
+    clearTimeout(timer);
+    timer = undefined;
+    return inTurn(write).catch((err: unknown) => logger.error({ err }, "the witness's mark cannot be written"));
+  }
+  const writeSoon = (): void => {
+    timer ??= setTimeout(flush, 1000).unref();
+  };
+
+  await flush();
+  return {
+    cosigned(origin, size) {
+      set(origin, { size });
+      writeSoon();
+    },
+    putKeys: (history, isAllowed) =>
+      inTurn(async () => {
+        if (!isAllowed()) return false;
+        const [{ origin }, next] = [history, fingerprintOf(history)];
+        const { keys } = logs.get(origin) ?? unmarked;
+        if (keys.length > 1 || keys[0] !== next) {
+          set(origin, { keys: [...new Set([...keys, next])] });
+          await write();
+        }
+        state.putKeys(history);
+        set(origin, { keys: [next] });
+        writeSoon();
+        return true;
+      }),
+    close: async () => void (await last.then(() => timer && flush())),
+  };
+}
