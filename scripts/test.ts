@@ -7,14 +7,14 @@ import { join } from "node:path";
 process.chdir(join(import.meta.dirname, ".."));
 const named = process.argv.slice(2);
 const files = named.length > 0 ? named : globSync("packages/*/src/**/*.test.ts").sort();
-// As many files at once as there are cores: most tests spend half of their time waiting for other processes.
 const imports = join(import.meta.dirname, "../packages/cli/bin/imports.cjs");
 const options = [
   "--require",
   imports,
   "--test",
   "--test-timeout=600000",
-  `--test-concurrency=${availableParallelism()}`,
+  // More files at once than cores: most tests spend half of their time waiting for a disk, a block or a timer.
+  `--test-concurrency=${availableParallelism() + 2}`,
 ];
 // Without the program's compile cache, each test file and each of its threads would strip the types of all it imports again.
 const cache = join(process.env["XDG_CACHE_HOME"] || join(homedir(), ".cache"), "attestry");
