@@ -17,7 +17,7 @@ import { keepCopy, writeFileWhole } from "../files/write-file.ts";
 import { examples } from "../help.ts";
 import { checkText, serverUrl, wholeNumber } from "../settings/settings.ts";
 import { parseTime } from "../settings/time.ts";
-import { type Output, plain } from "../terminal/output.ts";
+import { type Output, plain, quoted } from "../terminal/output.ts";
 import { count } from "../terminal/progress.ts";
 
 interface Options {
@@ -64,7 +64,8 @@ export function configure(command: Command): void {
 async function find({ output }: Context, options: Options, what: string | undefined): Promise<ExitCode> {
   const limit = wholeNumber(options.limit, "--limit", 1, 1_000_000);
   const queries = await queriesOf(options, what);
-  const notary = createNotaryClient({ url: serverUrl(options.server) });
+  const url = serverUrl(options.server);
+  const notary = createNotaryClient({ url });
   const found = await Promise.all(queries.map((query) => collectEntries(notary, query, limit)));
   const all = found.flatMap(({ entries }) => entries).sort((a, b) => b.index - a.index);
   const entries = all.slice(0, limit);
@@ -74,6 +75,9 @@ async function find({ output }: Context, options: Options, what: string | undefi
   for (const entry of entries) printEntry(entry, output);
   if (more) output.note(`There are more. Use a --limit above ${count(limit)} to see them.`);
   if (entries.length === 0) output.line("The notary has no such entry.");
+  if (entries.length === 0 && options.subject && !output.json)
+    for (const number of await similarNumbers(url, options.subject))
+      output.line(`It has a similar record number: attestry find --subject ${plain(quoted(number))}`);
   if (saved !== undefined) output.note(saved);
   return entries.length === 0 ? 1 : 0;
 }
@@ -112,12 +116,24 @@ async function queriesOf(options: Options, what: string | undefined): Promise<En
   return subject === undefined ? [query] : spellingsOf(subject).map((spelt) => ({ ...query, subject: spelt }));
 }
 
+/** What the portal's search finds for it, which forgives leading zeros and case. None from a notary without that search. */
+async function similarNumbers(url: string, subject: string): Promise<string[]> {
+  try {
+    const address = `${url.replace(/\/$/, "")}/v1/search?${new URLSearchParams({ subject })}`;
+    const response = await fetch(address, { redirect: "error", signal: AbortSignal.timeout(30_000) });
+    const { entries } = (await response.json()) as { entries: readonly EntrySummary[] };
+    return [...new Set(entries.map((entry) => String(entry.subject)))].filter((one) => one !== subject).slice(0, 5);
+  } catch {
+    return [];
+  }
+}
+
 async function digestOf(what: string): Promise<Uint8Array> {
   const hash = what.toLowerCase().replace(/^sha256:/, "");
   const isThere = statSync(what, { throwIfNoEntry: false }) !== undefined;
   if (!isThere && /^[0-9a-f]{64}$/.test(hash)) return decodeHex(hash);
   if (isThere) return (await hashFile(what)).digest;
-  const message = `"${what}" is neither an existing file nor a SHA-256 hash (64 hexadecimal digits).`;
+  const message = `"${what}" is neither an existing file nor a SHA-256 hash (64 hexadecimal digits). For a record number, use --subject.`;
   throw new AttestryError("USAGE_FILE", message, { data: { path: what } });
 }
 
