@@ -42,7 +42,7 @@ export const terms = {
     free: "not frozen",
     notYet: "Not frozen yet.",
     still: "Still frozen.",
-    waits: "The court that signed has no office in that register. A court that has one must approve:",
+    waits: "A court with an office in that register has yet to approve it there:",
     application: (number: number): string => `Application ${number}`,
   },
   map: {

@@ -43,7 +43,7 @@ export const terms: typeof en = {
     free: "no está bloqueada",
     notYet: "Todavía no está bloqueada.",
     still: "Sigue bloqueada.",
-    waits: "El tribunal que firmó no tiene competencia en ese registro. Debe aprobarlo uno que la tenga:",
+    waits: "Falta que lo apruebe allí un tribunal con competencia en ese registro:",
     application: (number) => `Solicitud ${number}`,
   },
   map: {
