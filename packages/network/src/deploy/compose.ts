@@ -1,6 +1,9 @@
 /** Docker Compose: a project for each machine that the plan names; one for all nodes, a trial, where it names none. */
 import { isIP } from "node:net";
 import type { MadeFiles } from "../kind.ts";
+import { watchTimer } from "./backup/alerts.ts";
+import type { Copier } from "./backup/script.ts";
+import { timerFiles } from "./backup/timer.ts";
 import type { Deployment, Program } from "./deployment.ts";
 import {
   type Alias,
@@ -23,11 +26,8 @@ const subnet = "172.30.71";
 
 export function composeFiles(deployment: Deployment): MadeFiles {
   if (deployment.nodes.every(({ host }) => host === undefined)) {
-    return projectOf(
-      deployment,
-      placeNodes(deployment, (_, at) => `${subnet}.${at + 10}`),
-      undefined,
-    );
+    const all = placeNodes(deployment, (_, at) => `${subnet}.${at + 10}`);
+    return projectOf(deployment, all, all, undefined);
   }
   const machines = placeNodes(deployment);
   const projects = machines.map((own) => {
@@ -35,13 +35,18 @@ export function composeFiles(deployment: Deployment): MadeFiles {
       deployment,
       machines.filter((one) => one !== own),
     );
-    return inFolder(`${own.member}/${own.host}`, projectOf(deployment, [own], others));
+    return inFolder(`${own.member}/${own.host}`, projectOf(deployment, [own], machines, others));
   });
   return inFolder("", ...projects);
 }
 
 /** @param others on other machines; undefined in a trial */
-function projectOf(deployment: Deployment, own: readonly Machine[], others: readonly Alias[] | undefined): MadeFiles {
+function projectOf(
+  deployment: Deployment,
+  own: readonly Machine[],
+  all: readonly Machine[],
+  others: readonly Alias[] | undefined,
+): MadeFiles {
   const { portStep = 10, dialsNames = false } = deployment;
   const hasBridge = others === undefined && !dialsNames;
   const programs = own.flatMap((machine) => machine.programs);
@@ -67,10 +72,11 @@ function projectOf(deployment: Deployment, own: readonly Machine[], others: read
   const named = others?.filter(({ host }) => isIP(host) === 0) ?? [];
   return inFolder(
     "",
-    publicFiles({ "compose.yaml": yaml(project), "backup.sh": backupScript(programs) }),
+    publicFiles({ "compose.yaml": yaml(project) }),
+    timerFiles(copierOf(programs), own, all, true),
     named.length === 0 ? undefined : publicFiles({ "hosts.sh": hostsScript(named) }),
     ...programs.map((program) => inFolder(program.name, programFiles(program, containerPlace(program)))),
-    monitoringFiles(deployment.metrics, scraped),
+    monitoringFiles(deployment.metrics, scraped, watchTimer(own.map(({ name }) => name))),
     deployment.extras?.("compose", own),
   );
 }
@@ -142,24 +148,12 @@ ${printHosts(aliases.map(({ name, host }) => ({ name: variableOf(name), host }))
 `;
 }
 
-function backupScript(programs: readonly Program[]): string {
-  return `#!/bin/sh
-# Copies each program's data into a folder. It is stopped meanwhile: never back up two nodes at once.
-set -eu
-umask 077
-to=$(cd "\${1:?Name the folder for the backup.}" && pwd)
-cd "$(dirname "$0")"
-
-back_up() {
-  name=$1
-  file=$to/$name-$(date -u +%Y%m%dT%H%M%SZ).tar
-  trap 'docker compose start "$name"' EXIT
-  docker compose stop "$name"
-  docker compose cp "$name:$2" - > "$file.part"
-  mv "$file.part" "$file"
-  docker compose up --detach --no-recreate --wait "$name"
-}
-
-${programs.map(({ name, container }) => `back_up ${name} ${container.data}`).join("\n")}
-`;
+function copierOf(programs: readonly Program[]): Copier {
+  return {
+    parts: programs.map(({ name, container }) => ({ name, data: container.data })),
+    isRunning: '[ -n "$(docker compose ps --status running --quiet "$name")" ]',
+    stop: 'docker compose stop "$name"',
+    copy: 'docker compose cp "$name:$data" -',
+    start: 'docker compose up --detach --no-recreate --no-deps --wait "$name"',
+  };
 }

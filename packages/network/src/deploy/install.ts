@@ -9,7 +9,7 @@ export function installScript(programs: readonly Program[], aliases: readonly Al
   const units = programs.map(({ product }) => product).join(" ");
   const disk = programs.reduce((sum, { needs }) => sum + needs.disk, 0);
   return `#!/bin/sh
-# Checks this machine, installs the node and starts it. Run it as root, and again when these files change.
+# Checks this machine, installs the node, starts it and schedules its backups. Run it as root, and again when these files change.
 # A download is checked against $SHA256, or else against the checksum that its makers publish.
 set -eu
 cd "$(dirname "$0")"
@@ -37,6 +37,7 @@ cp ./*.service /etc/systemd/system/
 systemctl daemon-reload
 systemctl enable ledger-firewall ${units}
 systemctl restart ledger-firewall ${units}
+sh schedule.sh
 `;
 }
 

@@ -4,6 +4,8 @@
  */
 import { isIP } from "node:net";
 import type { MadeFiles } from "../kind.ts";
+import { watchCronJobs } from "./backup/alerts.ts";
+import { snapshotObjects } from "./backup/snapshots.ts";
 import type { Configuration, Deployment, Port, Program } from "./deployment.ts";
 import {
   type Alias,
@@ -31,6 +33,7 @@ export function kubernetesFiles(deployment: Deployment): MadeFiles {
         deployment,
         machines.filter((one) => !isTrial && one.member !== member),
       ).flatMap(nameFor),
+      ...snapshotObjects(member, own, machines),
     ];
     const keys = programs.flatMap((one) => one.keys.map(({ name, from }) => ({ node: name, from, path: undefined })));
     return inFolder(
@@ -40,6 +43,7 @@ export function kubernetesFiles(deployment: Deployment): MadeFiles {
       monitoringFiles(
         deployment.metrics,
         own.flatMap((one) => scrapedOf(one, (name, port) => `${name}:${port}`)),
+        watchCronJobs(own.map(({ name }) => name)),
       ),
       deployment.extras?.("kubernetes", own),
     );

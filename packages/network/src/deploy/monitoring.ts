@@ -1,5 +1,6 @@
 /** Prometheus: what to ask, and what to wake somebody for; a Grafana dashboard. */
 import type { MadeFiles } from "../kind.ts";
+import { backupAlerts, backupMetrics, type WatchedBackups } from "./backup/alerts.ts";
 import type { Alert, Metrics } from "./deployment.ts";
 import { json, type Machine, publicFiles, yaml } from "./machines.ts";
 
@@ -15,14 +16,23 @@ export function scrapedOf({ programs }: Machine, addressOf: (program: string, po
   );
 }
 
-export function monitoringFiles({ height, alerts = [] }: Metrics, nodes: readonly Scraped[]): MadeFiles {
+export function monitoringFiles(
+  { height, alerts = [] }: Metrics,
+  nodes: readonly Scraped[],
+  backups: WatchedBackups,
+): MadeFiles {
   const scrape = nodes.map(({ node, address }) => ({ targets: [address], labels: { node } }));
   const config = {
     global: { scrape_interval: "15s" },
     rule_files: ["rules.yml"],
-    scrape_configs: [{ job_name: "ledger", static_configs: scrape }],
+    scrape_configs: [{ job_name: "ledger", static_configs: scrape }, backups.scrape],
   };
-  const rules = [down, ...alerts, ...(height === undefined ? [] : [behind(height)])].map(ruleOf);
+  const rules = [
+    down(backups),
+    ...alerts,
+    ...(height === undefined ? [] : [behind(height)]),
+    ...backupAlerts(backups),
+  ].map(ruleOf);
   return publicFiles({
     "monitoring/prometheus.yml": yaml(config),
     "monitoring/rules.yml": yaml({ groups: [{ name: "ledger", rules }] }),
@@ -32,13 +42,13 @@ export function monitoringFiles({ height, alerts = [] }: Metrics, nodes: readonl
 
 const answering = 'up{job="ledger"}';
 
-const down: Alert = {
+const down = ({ pause }: WatchedBackups): Alert => ({
   name: "LedgerNodeDown",
-  when: `${answering} == 0`,
+  when: `${answering} == 0${pause === undefined ? "" : ` unless on () ${pause}`}`,
   lasting: "2m",
   severity: "warning",
   summary: "{{ $labels.node }} gives no metrics. See whether it runs.",
-};
+});
 
 const behind = (height: string): Alert => ({
   name: "LedgerNodeBehind",
@@ -52,10 +62,11 @@ function ruleOf({ name, when, lasting, severity, summary }: Alert): object {
   return { alert: name, expr: when, for: lasting, labels: { severity }, annotations: { summary } };
 }
 
-function dashboardOf(height: string | undefined): object {
+export function dashboardOf(height: string | undefined): object {
   const graphs = {
     ...(height !== undefined && { "Block height": height, "Blocks a minute": `rate(${height}[5m]) * 60` }),
     "Nodes that answer": answering,
+    "Hours since the last backup": `(time() - ${backupMetrics.succeeded}) / 3600`,
   };
   const panels = Object.entries(graphs).map(([title, expr], at) => ({
     id: at + 1,

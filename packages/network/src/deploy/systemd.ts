@@ -1,6 +1,9 @@
 /** systemd: a folder for each machine, with units, settings, the firewall's rules, and a script that installs them. */
 import { isIP } from "node:net";
 import type { MadeFiles } from "../kind.ts";
+import { watchTimer } from "./backup/alerts.ts";
+import { type Copier, unitCopier } from "./backup/script.ts";
+import { timerFiles } from "./backup/timer.ts";
 import type { Deployment, Place, Program } from "./deployment.ts";
 import { installScript } from "./install.ts";
 import {
@@ -27,11 +30,12 @@ export function systemdFiles(deployment: Deployment): MadeFiles {
         "firewall.nft": firewallOf(machine, machines),
         "ledger-firewall.service": firewallUnit,
         "install.sh": installScript(machine.programs, aliases),
-        "backup.sh": backupScript(machine),
       }),
+      timerFiles(copierOf(machine), [machine], machines),
       monitoringFiles(
         deployment.metrics,
         scrapedOf(machine, (_, port) => `127.0.0.1:${port}`),
+        watchTimer([machine.name]),
       ),
       deployment.extras?.("systemd", [machine]),
     ),
@@ -145,16 +149,7 @@ table inet ledger {
 `;
 }
 
-function backupScript({ name, programs }: Machine): string {
-  const products = programs.map(({ product }) => product).join(" ");
-  return `#!/bin/sh
-# Copies the node's data into a folder. It is stopped meanwhile: never back up two nodes at once.
-set -eu
-umask 077
-file=$(cd "\${1:?Name the folder for the backup.}" && pwd)/${name}-$(date -u +%Y%m%dT%H%M%SZ).tar
-trap 'systemctl start ${products}' EXIT
-systemctl stop ${products}
-tar --create --file "$file.part" --directory /var/lib ${products}
-mv "$file.part" "$file"
-`;
+function copierOf({ name, programs }: Machine): Copier {
+  const products = programs.map(({ product }) => product);
+  return unitCopier(name, products, "/var/lib", products);
 }

@@ -159,7 +159,7 @@ test("ShellCheck accepts all scripts, those inside Azure's templates too", { ski
 });
 
 test("systemd accepts the units, and finds them hardened", { skip: lacks("systemd-analyze") }, () => {
-  const units = find("{quorum,fabric}/systemd/court/*/*.service").map((file) => {
+  const units = find("{quorum,fabric}/systemd/court/*/*.{service,timer}").map((file) => {
     writeFileSync(join(home, basename(file)), read(file).replace(/^ExecStart=\S+/m, "ExecStart=/bin/true")); // the programs are not here
     return `./${basename(file)}`;
   });

@@ -4,7 +4,7 @@ import type { FileOptions, MadeFiles } from "../../kind.ts";
 import type { Plan, PlannedNode } from "../../plan.ts";
 import type { Deployment, Key } from "../deployment.ts";
 import { aliasesOf, inFolder, json, type Machine, placeNodes, publicFiles } from "../machines.ts";
-import { monitoringFiles } from "../monitoring.ts";
+import { dashboardOf } from "../monitoring.ts";
 import { makeForm } from "./form.ts";
 import { nodeScript } from "./node-machine.ts";
 import { makeTemplate } from "./template.ts";
@@ -17,7 +17,7 @@ export function azureFiles(deployment: Deployment, plan: Plan, { withNotary = fa
   if (onAzure.length === 0) {
     throw new AttestryError("USAGE", 'Every node has a "host" in network.yaml. Delete it for those that run on Azure.');
   }
-  const dashboard = monitoringFiles(metrics, []).files["monitoring/dashboard.json"] ?? "";
+  const dashboard = json(dashboardOf(metrics.height));
   const folders = plan.members.map(({ name, range }, place) => {
     const own = onAzure.filter(({ member }) => member === name);
     if (own.length === 0) return undefined;
@@ -33,7 +33,7 @@ export function azureFiles(deployment: Deployment, plan: Plan, { withNotary = fa
         all.filter((one) => one !== node),
       );
       const offered = privateAddress === undefined ? undefined : notary?.port;
-      return { ...node, privateAddress, script: nodeScript(node, { metrics, aliases, offered }) };
+      return { ...node, privateAddress, script: nodeScript(node, { metrics, aliases, offered, all }) };
     });
     const named = own.flatMap(({ programs }) => programs.flatMap((program) => program.keys));
     const keys = [...new Map(named.map((key) => [key.name, key])).values()];

@@ -20,6 +20,8 @@ export interface VirtualMachine {
   readonly identity: string;
   /** GiB */
   readonly disk: number;
+  /** GiB of a second disk, at `backupDevice`. */
+  readonly backupDisk?: number;
   /** An expression. */
   readonly script: string;
   /** Ids of what the script needs. */
@@ -83,19 +85,29 @@ export function machineResources(machine: VirtualMachine): object[] {
   ];
 }
 
-function profilesOf({ name, disk }: VirtualMachine): object {
+function profilesOf({ name, disk, backupDisk }: VirtualMachine): object {
   const managedDisk = { storageAccountType: "Premium_LRS" };
   const key = {
     path: "[format('/home/{0}/.ssh/authorized_keys', parameters('adminUsername'))]",
     keyData: "[parameters('adminPublicKey')]",
+  };
+  // They stay when the machine is deleted: a validator that comes back without its disk endangers the others.
+  const empty = { createOption: "Empty", deleteOption: "Detach" };
+  const forBackups = {
+    lun: 1,
+    ...empty,
+    diskSizeGB: backupDisk,
+    managedDisk: { storageAccountType: "StandardSSD_LRS" },
   };
   return {
     hardwareProfile: { vmSize: "[parameters('vmSize')]" },
     storageProfile: {
       imageReference: { publisher: "Canonical", offer: "ubuntu-24_04-lts", sku: "server", version: "latest" },
       osDisk: { createOption: "FromImage", managedDisk },
-      // It stays when the machine is deleted: a validator that comes back without its disk endangers the others.
-      dataDisks: [{ lun: 0, createOption: "Empty", diskSizeGB: disk, managedDisk, deleteOption: "Detach" }],
+      dataDisks: [
+        { lun: 0, ...empty, diskSizeGB: disk, managedDisk },
+        ...(backupDisk === undefined ? [] : [forBackups]),
+      ],
     },
     osProfile: {
       computerName: name,
@@ -107,6 +119,7 @@ function profilesOf({ name, disk }: VirtualMachine): object {
 }
 
 const device = "/dev/disk/azure/scsi1/lun0";
+export const backupDevice = "/dev/disk/azure/scsi1/lun1";
 
 export const firstStart: string = `#cloud-config\n${yaml({
   package_update: true,

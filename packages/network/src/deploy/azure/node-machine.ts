@@ -1,5 +1,8 @@
 /** What a node's machine does: gets its keys from the vault, runs its programs, and has Prometheus watch them. */
 import { dirname } from "node:path/posix";
+import { watchTimer } from "../backup/alerts.ts";
+import { unitCopier } from "../backup/script.ts";
+import { backupFolder, timerFiles } from "../backup/timer.ts";
 import type { Key, Metrics, Program } from "../deployment.ts";
 import {
   type Alias,
@@ -13,7 +16,7 @@ import {
   shellWord,
 } from "../machines.ts";
 import { monitoringFiles, scrapedOf } from "../monitoring.ts";
-import { configureScript, withSecrets } from "./machine.ts";
+import { backupDevice, configureScript, withSecrets } from "./machine.ts";
 
 export interface NodeSetting {
   readonly metrics: Metrics;
@@ -21,20 +24,27 @@ export interface NodeSetting {
   readonly aliases: readonly Alias[];
   /** The port that the member's notary reaches. */
   readonly offered: number | undefined;
+  /** The network's machines, this one too. */
+  readonly all: readonly Machine[];
 }
 
 /** It ends when the programs answer: only then does the deployment go on to the member's next machine. */
-export function nodeScript(machine: Machine, { metrics, aliases, offered }: NodeSetting): string {
+export function nodeScript(machine: Machine, { metrics, aliases, offered, all }: NodeSetting): string {
   const { programs } = machine;
   const own = programs.map((program) => inFolder(program.name, programFiles(program, containerPlace(program))));
   const monitoring = monitoringFiles(
     metrics,
     scrapedOf(machine, (_, port) => `127.0.0.1:${port}`),
+    watchTimer([machine.name]),
   );
+  const products = programs.map(({ product }) => product);
+  const units = products.map((product) => `ledger-${product}`);
+  const backups = timerFiles(unitCopier(machine.name, units, "/srv/ledger", products), [machine], all);
   const files = {
-    ...inFolder("/etc/ledger", ...own, monitoring).files,
+    ...inFolder("/etc/ledger", ...own, monitoring, backups).files,
     "/etc/default/prometheus":
       'ARGS="--config.file=/etc/ledger/monitoring/prometheus.yml --web.listen-address=127.0.0.1:9090"\n',
+    "/etc/default/prometheus-node-exporter": 'ARGS="--web.listen-address=127.0.0.1:9100"\n',
     "/etc/ledger/hosts.sh": hostsScript(aliases),
     "/etc/cron.d/ledger": "* * * * * root sh /etc/ledger/hosts.sh\n",
   };
@@ -42,8 +52,22 @@ export function nodeScript(machine: Machine, { metrics, aliases, offered }: Node
   const waiting = programs.map(
     (one) => `until docker exec ledger-${one.product} bash -c '${portTest(one)}' 2>/dev/null; do sleep 5; done\n`,
   );
-  return `${configureScript(files, Object.fromEntries(services))}systemctl restart prometheus\n${waiting.join("")}`;
+  return `${configureScript(files, Object.fromEntries(services))}${prepareBackups}systemctl restart prometheus prometheus-node-exporter\n${waiting.join("")}`;
 }
+
+/** A machine among `earlierMachines` has no disk for backups until it is given one; they go to its system disk. */
+const prepareBackups = `if ! command -v prometheus-node-exporter >/dev/null; then
+  apt-get update
+  DEBIAN_FRONTEND=noninteractive apt-get install --yes -o Dpkg::Options::=--force-confold prometheus-node-exporter
+fi
+if [ -e ${backupDevice} ] && ! mountpoint --quiet ${backupFolder}; then
+  blkid --probe ${backupDevice} >/dev/null || mkfs.ext4 -q -L ledger-backups ${backupDevice}
+  mkdir -p ${backupFolder}
+  grep -q ' ${backupFolder} ' /etc/fstab || echo 'LABEL=ledger-backups ${backupFolder} ext4 defaults,nofail 0 2' >> /etc/fstab
+  mount ${backupFolder}
+fi
+sh /etc/ledger/schedule.sh
+`;
 
 /** Other members' machines may come later. The file is written in place, so that running containers see it. */
 function hostsScript(aliases: readonly Alias[]): string {

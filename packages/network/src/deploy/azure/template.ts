@@ -75,12 +75,14 @@ export function makeTemplate(member: MemberOnAzure): object {
   const secrets = keys.map(({ name }) => idOf("Microsoft.KeyVault/vaults/secrets", vault, name));
   const machines = nodes.flatMap((node, at) => {
     const before = nodes[at - 1]; // one after the other, so that the network goes on
+    const disk = node.programs.reduce((sum, { needs }) => sum + needs.disk, 0);
     return machineResources({
       ...node,
       subnet: "nodes",
       label: node.host.split(".")[0] ?? "",
       identity,
-      disk: node.programs.reduce((sum, { needs }) => sum + needs.disk, 0),
+      disk,
+      backupDisk: 4 * disk,
       script: filled(node.name, { [vaultMark]: vaultUri(vault), [identityMark]: clientOf(identity) }),
       after: before === undefined ? [vaultId(vault), ...secrets] : [scriptId(before.name)],
     });

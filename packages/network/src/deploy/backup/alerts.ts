@@ -1,0 +1,93 @@
+/** How Prometheus learns of backups, and when it says that one is wanting. */
+import type { Alert } from "../deployment.ts";
+import { turnMinutes } from "./turns.ts";
+
+/** Seconds since 1970, with the label `node`. A backup that has started and not succeeded has failed, however it ended. */
+export const backupMetrics = {
+  started: "ledger_backup_started_timestamp_seconds",
+  succeeded: "ledger_backup_succeeded_timestamp_seconds",
+} as const;
+
+const { started, succeeded } = backupMetrics;
+
+export interface WatchedBackups {
+  readonly nodes: readonly string[];
+  /** Prometheus's `scrape_config` that gives `backupMetrics`. */
+  readonly scrape: object;
+  /** PromQL that has a value while a node may be stopped for its backup. */
+  readonly pause?: string;
+  /** What gives the metrics. */
+  readonly source: string;
+  /** The command that shows why one failed. */
+  readonly log: string;
+}
+
+const job_name = "ledger-backup";
+
+/** Where Debian's and Ubuntu's prometheus-node-exporter looks for files of metrics. */
+export const textfileFolder = "/var/lib/prometheus/node-exporter";
+
+export function watchTimer(nodes: readonly string[]): WatchedBackups {
+  return {
+    nodes,
+    scrape: { job_name, static_configs: [{ targets: ["127.0.0.1:9100"] }] },
+    pause: `time() - ${started} < ${60 * turnMinutes}`,
+    source: "prometheus-node-exporter",
+    log: "journalctl --unit ledger-backup",
+  };
+}
+
+export const cronJobOf = (node: string): string => `${node}-backup`;
+
+export function watchCronJobs(nodes: readonly string[]): WatchedBackups {
+  const rename = (regex: string, replacement: string) => ({
+    source_labels: ["__name__"],
+    regex,
+    target_label: "__name__",
+    replacement,
+  });
+  const own = { source_labels: ["cronjob"], regex: cronJobOf(`(${nodes.join("|")})`) };
+  const metric_relabel_configs = [
+    { ...own, action: "keep" },
+    { ...own, target_label: "node" },
+    rename("kube_cronjob_status_last_schedule_time", started),
+    rename("kube_cronjob_status_last_successful_time", succeeded),
+  ];
+  return {
+    nodes,
+    scrape: {
+      job_name,
+      static_configs: [{ targets: ["kube-state-metrics.kube-system:8080"] }],
+      metric_relabel_configs,
+    },
+    source: "kube-state-metrics",
+    log: "kubectl logs --selector ledger-backup={{ $labels.node }}",
+  };
+}
+
+export function backupAlerts({ nodes, source, log }: WatchedBackups): Alert[] {
+  const severity = "warning";
+  return [
+    {
+      name: "LedgerBackupFailed",
+      when: `${started} unless ${succeeded} >= ${started}`,
+      lasting: "1h",
+      severity,
+      summary: `The last backup of {{ $labels.node }} failed. See why: ${log}`,
+    },
+    {
+      name: "LedgerBackupStale",
+      when: `time() - ${succeeded} > 25 * 3600`,
+      lasting: "1h",
+      severity,
+      summary: `The newest backup of {{ $labels.node }} is {{ $value | humanizeDuration }} old. See why: ${log}`,
+    },
+    {
+      name: "LedgerBackupMissing",
+      when: nodes.map((node) => `absent(${succeeded}{node="${node}"})`).join(" or "),
+      lasting: "26h",
+      severity,
+      summary: `No backup of {{ $labels.node }} is known. See whether they are scheduled, and whether ${source} runs.`,
+    },
+  ];
+}

@@ -1,0 +1,107 @@
+/** Backups in a cluster: a CronJob for each node takes snapshots of its disks while it runs (snapshot.storage.k8s.io/v1). */
+import type { Machine } from "../machines.ts";
+import { cronJobOf } from "./alerts.ts";
+import { keptBackups, turnOf } from "./turns.ts";
+
+/** Kubernetes publishes kubectl without a shell, so the job speaks to the API itself. */
+const image = "node:26.10.0-slim";
+
+const account = "/var/run/secrets/kubernetes.io/serviceaccount";
+
+/** Its arguments are the programs' names. It deletes only snapshots that it took, and only when a new one can be used. */
+const script = `import { readFileSync } from "node:fs";
+import { setTimeout as sleep } from "node:timers/promises";
+
+const read = (file) => readFileSync("${account}/" + file, "utf8");
+const { KUBERNETES_SERVICE_HOST: host, KUBERNETES_SERVICE_PORT: port } = process.env;
+const server = "https://" + (host.includes(":") ? "[" + host + "]" : host) + ":" + port;
+const snapshots = server + "/apis/snapshot.storage.k8s.io/v1/namespaces/" + read("namespace") + "/volumesnapshots";
+
+async function call(method, path, body) {
+  const headers = { authorization: "Bearer " + read("token"), "content-type": "application/json" };
+  const answer = await fetch(snapshots + path, { method, headers, body: JSON.stringify(body) });
+  if (answer.ok) return answer.json();
+  throw new Error("The cluster answers " + answer.status + ". Does it take snapshots? " + (await answer.text()));
+}
+
+for (const program of process.argv.slice(2)) {
+  const name = program + "-daily-" + new Date().toISOString().slice(0, 19).replace(/\\D/g, "");
+  await call("POST", "", {
+    apiVersion: "snapshot.storage.k8s.io/v1",
+    kind: "VolumeSnapshot",
+    metadata: { name, labels: { "ledger-backup": program } },
+    spec: { source: { persistentVolumeClaimName: "data-" + program + "-0" } },
+  });
+  for (;;) {
+    const { status } = await call("GET", "/" + name);
+    if (status?.readyToUse) break;
+    if (status?.error) console.error(name + ": " + status.error.message); // the cluster tries again
+    await sleep(10_000);
+  }
+  const { items } = await call("GET", "?labelSelector=ledger-backup%3D" + program);
+  const kept = items.filter((one) => one.status?.readyToUse).map((one) => one.metadata.name).sort().slice(-${keptBackups});
+  for (const { metadata } of items) if (!kept.includes(metadata.name)) await call("DELETE", "/" + metadata.name);
+  console.log(name + " is ready.");
+}
+`;
+
+/** @param own the nodes of one member, among `all` */
+export function snapshotObjects(member: string, own: readonly Machine[], all: readonly Machine[]): object[] {
+  const metadata = { name: `${member}-snapshots` };
+  const group = "rbac.authorization.k8s.io";
+  const verbs = ["create", "get", "list", "delete"];
+  return [
+    { apiVersion: "v1", kind: "ConfigMap", metadata, data: { "snapshot.mjs": script } },
+    { apiVersion: "v1", kind: "ServiceAccount", metadata },
+    {
+      apiVersion: `${group}/v1`,
+      kind: "Role",
+      metadata,
+      rules: [{ apiGroups: ["snapshot.storage.k8s.io"], resources: ["volumesnapshots"], verbs }],
+    },
+    {
+      apiVersion: `${group}/v1`,
+      kind: "RoleBinding",
+      metadata,
+      roleRef: { apiGroup: group, kind: "Role", ...metadata },
+      subjects: [{ kind: "ServiceAccount", ...metadata }],
+    },
+    ...own.map((machine) => cronJob(machine, all, metadata.name)),
+  ];
+}
+
+/** @param shared names the account and the script */
+function cronJob({ name, programs }: Machine, all: readonly Machine[], shared: string): object {
+  const { hour, minute } = turnOf(all, name);
+  const container = {
+    name: "snapshot",
+    image,
+    command: ["node", "/config/snapshot.mjs"],
+    args: programs.map((program) => program.name),
+    env: [{ name: "NODE_EXTRA_CA_CERTS", value: `${account}/ca.crt` }],
+    resources: { requests: { cpu: "50m", memory: "128Mi" }, limits: { memory: "256Mi" } },
+    securityContext: { allowPrivilegeEscalation: false, capabilities: { drop: ["ALL"] } },
+    volumeMounts: [{ name: "script", mountPath: "/config", readOnly: true }],
+  };
+  const spec = {
+    serviceAccountName: shared,
+    restartPolicy: "Never",
+    activeDeadlineSeconds: 3300,
+    securityContext: { runAsUser: 1000, runAsGroup: 1000, runAsNonRoot: true },
+    containers: [container],
+    volumes: [{ name: "script", configMap: { name: shared } }],
+  };
+  const template = { metadata: { labels: { "ledger-backup": name } }, spec };
+  return {
+    apiVersion: "batch/v1",
+    kind: "CronJob",
+    metadata: { name: cronJobOf(name) },
+    spec: {
+      schedule: `${minute} ${hour} * * *`,
+      timeZone: "Etc/UTC",
+      concurrencyPolicy: "Forbid",
+      // A pod that its own deadline ends stays, with its log; one that the job's ends does not.
+      jobTemplate: { spec: { backoffLimit: 0, activeDeadlineSeconds: 7200, template } },
+    },
+  };
+}

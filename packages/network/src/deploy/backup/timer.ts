@@ -1,0 +1,63 @@
+/** The timer of systemd that runs a machine's backup script every day, also where the nodes are containers. */
+import type { MadeFiles } from "../../kind.ts";
+import { type Machine, publicFiles } from "../machines.ts";
+import { textfileFolder } from "./alerts.ts";
+import { backupScript, type Copier } from "./script.ts";
+import { copyMinutes, turnOf } from "./turns.ts";
+
+export const backupFolder = "/var/backups/ledger";
+
+const installed = "/usr/local/sbin/ledger-backup";
+
+/**
+ * `schedule.sh` installs the rest.
+ * @param own the nodes of this machine, among `all`
+ * @param staysHere whether the script needs the folder that it is in
+ */
+export function timerFiles(
+  copier: Copier,
+  own: readonly Machine[],
+  all: readonly Machine[],
+  staysHere = false,
+): MadeFiles {
+  const { hour, minute } = turnOf(all, own[0]?.name ?? "");
+  const time = [hour, minute].map((part) => String(part).padStart(2, "0")).join(":");
+  const others = all.filter((one) => !own.includes(one));
+  return publicFiles({
+    "backup.sh": backupScript(copier, own, others),
+    "ledger-backup.service": `[Unit]
+Description=Backs up the ledger's node
+RequiresMountsFor=${backupFolder}
+
+[Service]
+Type=oneshot
+ExecStart=/bin/sh ${installed} --daily ${backupFolder}
+# Then the copy is given up and the node started, before another node has its turn.
+TimeoutStartSec=${copyMinutes * own.length}min
+`,
+    "ledger-backup.timer": `[Unit]
+Description=Backs up the ledger's node every day
+
+[Timer]
+# No other node has this time. So one that was missed is not made up for.
+OnCalendar=*-*-* ${time}:00 UTC
+AccuracySec=1s
+
+[Install]
+WantedBy=timers.target
+`,
+    "schedule.sh": `#!/bin/sh
+# Has backup.sh run every day at ${time} UTC. Run it as root, and again when these files change.
+set -eu
+cd "$(dirname "$0")"
+install -d -m 0700 ${backupFolder}
+install -d -m 0755 ${textfileFolder}
+${staysHere ? 'ln -sf "$PWD/backup.sh"' : "install -m 0755 backup.sh"} ${installed}
+install -m 0644 ledger-backup.service ledger-backup.timer /etc/systemd/system/
+systemctl daemon-reload
+systemctl enable ledger-backup.timer
+systemctl restart ledger-backup.timer
+echo "Backups go to ${backupFolder} every day at ${time} UTC. Their alerts need prometheus-node-exporter."
+`,
+  });
+}

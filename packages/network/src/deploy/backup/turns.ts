@@ -1,0 +1,33 @@
+/** When each node is backed up: once a day, at a time that no other node of the network has. */
+import { encodeUtf8, sha256 } from "@attestry/core";
+
+/** Daily backups that a node keeps. */
+export const keptBackups = 7;
+
+/** A node is stopped for no longer than `copyMinutes`; the rest of its turn is for its start. */
+export const turnMinutes = 25;
+export const copyMinutes = 20;
+
+/** More than a plan has nodes. */
+const turns = Math.floor((24 * 60) / turnMinutes);
+
+/** UTC */
+export interface TimeOfDay {
+  readonly hour: number;
+  readonly minute: number;
+}
+
+/**
+ * Members write their files on different days, so a time follows from the node's name rather than from its place in the plan. Of
+ * two that come to the same time, the later one in the plan takes the next that is free.
+ */
+export function turnOf(nodes: readonly { readonly name: string }[], node: string): TimeOfDay {
+  const taken = new Set<number>();
+  for (const { name } of nodes) {
+    let turn = Buffer.from(sha256(encodeUtf8(name))).readUInt32BE() % turns;
+    while (taken.has(turn)) turn = (turn + 1) % turns;
+    if (name === node) return { hour: Math.floor((turn * turnMinutes) / 60), minute: (turn * turnMinutes) % 60 };
+    taken.add(turn);
+  }
+  throw new Error(`${node} is not in the plan`);
+}
