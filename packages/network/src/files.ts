@@ -5,7 +5,7 @@ import { basename, dirname, join, relative, sep } from "node:path";
 import { AttestryError } from "@attestry/core";
 import { writeWhole } from "./folder.ts";
 import { type FileOptions, type Target, targetNames } from "./kind.ts";
-import { kindOf } from "./kinds.ts";
+import { kindFor } from "./kinds.ts";
 import { openFolder } from "./network.ts";
 
 export interface WriteOptions extends FileOptions {
@@ -52,7 +52,7 @@ export async function writeFiles(
   }
   const network = await openFolder(path);
   const { kind } = network.plan;
-  const { targets } = kindOf(kind);
+  const { targets } = kindFor(network.plan);
   const make = targets[target as Target];
   if (make === undefined) {
     const others = Object.keys(targets);

@@ -4,7 +4,7 @@ import type { Ledger } from "@attestry/ledger";
 import type { EvmAccount } from "@attestry/ledger/evm";
 import type { ChannelOptions } from "@attestry/ledger/fabric";
 import type { NetworkFolder } from "./folder.ts";
-import type { Member, MemberNode } from "./plan.ts";
+import type { Member, MemberNode, Settings } from "./plan.ts";
 
 export interface NetworkKind extends Membership {
   /** What its plans say beside their members, by name. */
@@ -85,14 +85,14 @@ export interface RequestSigner {
 export type Fields = Readonly<Record<string, unknown>>;
 
 export interface Setting {
-  /** Of a new plan. */
-  initial(): number | string;
+  /** Of a new plan; undefined where the plan leaves it out. @param given those that its maker chose */
+  initial(given: Settings): number | string | undefined;
   /** For people: "a whole number from 1 to 3600". */
   readonly form: string;
   accepts(value: unknown): boolean;
 }
 
-export function wholeNumber(min: number, max: number, initial: () => number): Setting {
+export function wholeNumber(min: number, max: number, initial: (given: Settings) => number): Setting {
   const accepts = (value: unknown) => Number.isInteger(value) && Number(value) >= min && Number(value) <= max;
   return { initial, form: `a whole number from ${min} to ${max}`, accepts };
 }

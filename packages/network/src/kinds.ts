@@ -2,9 +2,11 @@
 import { AttestryError } from "@attestry/core";
 import { corda } from "./corda/corda.ts";
 import { ethereum } from "./ethereum/ethereum.ts";
+import { hasStake } from "./ethereum/settings.ts";
+import { stake } from "./ethereum/stake/stake.ts";
 import { fabric } from "./fabric/fabric.ts";
 import type { NetworkKind } from "./kind.ts";
-import type { NetworkKindName } from "./plan.ts";
+import type { NetworkKindName, Plan } from "./plan.ts";
 import { quorum } from "./quorum/quorum.ts";
 
 const kinds: Readonly<Partial<Record<NetworkKindName, NetworkKind>>> = {
@@ -28,4 +30,9 @@ export function kindOf(name: NetworkKindName): NetworkKind {
   if (kind !== undefined) return kind;
   const message = `Networks of kind ${name} cannot be made yet. Use ${Object.keys(kinds).join(" or ")}.`;
   throw new AttestryError("USAGE", message);
+}
+
+/** What runs this plan. @throws as `kindOf` */
+export function kindFor(plan: Plan): NetworkKind {
+  return plan.kind === "ethereum" && hasStake(plan) ? stake : kindOf(plan.kind);
 }

@@ -7,7 +7,7 @@ import { join } from "node:path";
 import { AttestryError } from "@attestry/core";
 import { type NetworkFolder, pathsOf, writeJson, writePlan } from "./folder.ts";
 import type { Ballot, Fields } from "./kind.ts";
-import { kindOf } from "./kinds.ts";
+import { kindFor } from "./kinds.ts";
 import { openFolder } from "./network.ts";
 import {
   findMember,
@@ -43,7 +43,7 @@ export async function writeInvitation(path: string, file: string): Promise<void>
     version: 1,
     plan: formatPlan(shared),
     requests,
-    ...(await kindOf(plan.kind).invite(network)),
+    ...(await kindFor(plan).invite(network)),
   });
 }
 
@@ -70,7 +70,7 @@ export async function joinNetwork(options: JoinOptions): Promise<string> {
   const member = makeMember(options);
   const network = { path, plan: checkPlan(withMember(plan, member)) };
   const fields = await naming(options.invitation, "an invitation", () =>
-    kindOf(plan.kind).join(network, member, invitation),
+    kindFor(plan).join(network, member, invitation),
   );
   await noteLatest(path, Object(invitation["requests"]));
   return writeRequest(network, member, fields, request);
@@ -81,7 +81,7 @@ export async function replaceNode(path: string, name: string, request: string): 
   const network = await openFolder(path);
   const { plan } = network;
   const node = findPlanned(plan, name);
-  const { replace } = kindOf(plan.kind);
+  const { replace } = kindFor(plan);
   if (replace === undefined) throw new AttestryError("USAGE", `Nodes of kind ${plan.kind} keep their keys.`);
   return writeRequest(network, ownMember(network, node.member), await replace(network, node), request);
 }
@@ -90,7 +90,7 @@ export async function replaceNode(path: string, name: string, request: string): 
 export async function renewMember(path: string, name: string, request: string): Promise<string> {
   const network = await openFolder(path);
   const { kind } = network.plan;
-  const { renew } = kindOf(kind);
+  const { renew } = kindFor(network.plan);
   if (renew === undefined) {
     const message = `Nodes of kind ${kind} have no certificates to renew. For a new key: attestry network replace`;
     throw new AttestryError("USAGE", message);
@@ -129,9 +129,7 @@ export async function acceptMember(path: string, file: string, fingerprint?: str
   const isMember = plan.members.length === network.plan.members.length;
   const note = () => noteLatest(path, isSigned ? { [member.name]: request.made } : {});
   if (isMember) await note(); // its earlier requests are void, even if the vote fails now
-  const ballot = await naming(file, "a request to join", () =>
-    kindOf(plan.kind).accept(network, member, fields, carried),
-  );
+  const ballot = await naming(file, "a request to join", () => kindFor(plan).accept(network, member, fields, carried));
   if (!isMember) await note();
   await writePlan(network, plan);
   return voteOf(path, member.name, ballot, fields);
@@ -164,7 +162,7 @@ export async function removeMember(path: string, name: string, file?: string): P
   findMember(plan, name);
   if (plan.members.length === 1)
     throw new AttestryError("USAGE", `${name} is the only member. Stop the network instead.`);
-  const vote = (carried?: unknown) => kindOf(plan.kind).remove(network, name, carried);
+  const vote = (carried?: unknown) => kindFor(plan).remove(network, name, carried);
   const voteWith = async (ballot: string): Promise<Ballot> => {
     const what = `a ballot for ${name} to leave`;
     const { leaving, votes } = await readFields(ballot, what);

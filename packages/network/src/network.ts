@@ -5,14 +5,14 @@ import { AttestryError, decodeSavedText } from "@attestry/core";
 import { checkClock, checkDisk } from "./checks.ts";
 import { createFolder, listNodeFolders, type NetworkFolder, pathsOf } from "./folder.ts";
 import type { MemberAccess, StartedNetwork } from "./kind.ts";
-import { kindOf } from "./kinds.ts";
+import { kindFor } from "./kinds.ts";
 import { type Plan, runsElsewhere } from "./plan.ts";
 import { stopProcess } from "./process.ts";
 import { parsePlan } from "./read-plan.ts";
 
 /** @throws CONFLICT_EXISTS where the folder is not empty */
 export async function createNetwork(path: string, plan: Plan): Promise<void> {
-  const kind = kindOf(plan.kind);
+  const kind = kindFor(plan);
   await kind.create(await createFolder(path, plan));
 }
 
@@ -23,7 +23,7 @@ export async function openFolder(path: string): Promise<NetworkFolder> {
     throw new AttestryError("NOT_FOUND", `${path} holds no network. Make one: attestry network new ${path} …`);
   }
   const network = { path, plan: parsePlan(decodeSavedText(await readFile(file), "replace"), file) };
-  await kindOf(network.plan.kind).check(network);
+  await kindFor(network.plan).check(network);
   return network;
 }
 
@@ -35,7 +35,7 @@ export async function startNetwork(path: string): Promise<StartedNetwork> {
   const network = await openFolder(path);
   if (!runsElsewhere(network.plan)) await checkDisk(network);
   await checkClock(network);
-  return kindOf(network.plan.kind).start(network);
+  return kindFor(network.plan).start(network);
 }
 
 /** Stops all that runs out of this folder, nodes of former members too. @returns their names */
@@ -52,5 +52,5 @@ export async function stopNetwork(path: string): Promise<string[]> {
  */
 export async function openMember(path: string, member?: string): Promise<MemberAccess> {
   const network = await openFolder(path);
-  return kindOf(network.plan.kind).openMember(network, member);
+  return kindFor(network.plan).openMember(network, member);
 }

@@ -85,14 +85,20 @@ export async function startProcess(options: StartOptions): Promise<ProcessRecord
     if (child.exitCode !== null || child.signalCode !== null || Date.now() > deadline) {
       child.kill("SIGKILL");
       await rm(startingFile(folder), { force: true });
-      const last = said.trim().split("\n").slice(-3).join("\n");
-      throw new AttestryError(
-        "UNAVAILABLE_LEDGER",
-        `${program} does not start. ${logFile(folder)} ends with:\n${last}`,
-      );
+      throw await failedStart(program, folder);
     }
     await sleep(25);
   }
+}
+
+/** With the last lines of its log, in one line. */
+export async function failedStart(program: string, folder: string): Promise<AttestryError> {
+  const last = (await readFile(logFile(folder), "utf8"))
+    .trim()
+    .split(/\s*\n\s*/)
+    .slice(-3)
+    .join(" | ");
+  return new AttestryError("UNAVAILABLE_LEDGER", `${program} does not start. ${logFile(folder)} ends with: ${last}`);
 }
 
 async function addressOnceOpen(ports: readonly number[]): Promise<string | undefined> {

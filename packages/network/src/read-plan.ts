@@ -48,10 +48,13 @@ export function makePlan(options: PlanOptions): Plan {
     })),
   }));
   const kind = parseKind(options.kind);
-  const initial = Object.entries(kindOf(kind).settings).map(([name, setting]) => [name, setting.initial()]);
+  const [known, given] = [kindOf(kind).settings, options.settings ?? {}];
+  const unknown = Object.keys(given).find((name) => !(name in known));
+  if (unknown !== undefined) throw usage(`A network of kind ${kind} has no choice of ${unknown}. Leave it out.`);
+  const initial = Object.entries(known).map(([name, setting]) => [name, setting.initial(given)]);
   return checkPlan({
     kind,
-    settings: { ...Object.fromEntries(initial), ...options.settings },
+    settings: { ...Object.fromEntries(initial.filter(([, value]) => value !== undefined)), ...given },
     members,
     ...readMayJoin(options.mayJoin),
   });

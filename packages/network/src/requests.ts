@@ -9,7 +9,7 @@ import { AttestryError, encodeHex, encodeUtf8, isAttestryError, sha256 } from "@
 import { asObject } from "./fields.ts";
 import { type NetworkFolder, pathsOf, readJson, writeJson } from "./folder.ts";
 import type { Fields } from "./kind.ts";
-import { kindOf } from "./kinds.ts";
+import { kindFor } from "./kinds.ts";
 import { type Member, shareMember } from "./plan.ts";
 import { readMember } from "./read-plan.ts";
 
@@ -50,7 +50,7 @@ export async function writeRequest(
 ): Promise<string> {
   const made = Math.max(Date.now(), ((await readLatest(network.path)).get(member.name) ?? 0) + 1);
   const fields = { version: 1, member: shareMember(member), made, ...content };
-  const signature = await kindOf(network.plan.kind).requests?.sign(network, member.name, signedPart(fields));
+  const signature = await kindFor(network.plan).requests?.sign(network, member.name, signedPart(fields));
   await writeJson(file, { ...fields, signature });
   await noteLatest(network.path, { [member.name]: made });
   return fingerprintOf(fields);
@@ -80,7 +80,7 @@ export async function checkRequest({ path, plan }: NetworkFolder, { member, fiel
   const isSigned = signature !== undefined;
   const isOwn = isSigned
     ? await Promise.try(() =>
-        kindOf(plan.kind).requests?.verify(asObject(known), signedPart(fields), String(signature)),
+        kindFor(plan).requests?.verify(asObject(known), signedPart(fields), String(signature)),
       ).catch(() => false)
     : canonical(known) === canonical(card);
   if (isOwn !== true) {

@@ -1,6 +1,6 @@
 /** What a plan survives: the loss of one node, and of one region; and the smallest plan that would survive it. */
 import type { Survival } from "./kind.ts";
-import { kindOf } from "./kinds.ts";
+import { kindFor } from "./kinds.ts";
 import { nodesOf, type Plan, regionsOf } from "./plan.ts";
 
 export interface Resilience {
@@ -14,7 +14,7 @@ export interface Resilience {
 
 export function assessPlan(plan: Plan): Resilience {
   const nodes = nodesOf(plan);
-  const needed = kindOf(plan.kind).survival.needed(nodes.length);
+  const needed = kindFor(plan).survival.needed(nodes.length);
   const spareNodes = nodes.length - needed;
   const regions = regionsOf(plan);
   const inLargest = Math.max(...regions.map((name) => nodes.filter(({ region }) => region === name).length));
@@ -27,7 +27,7 @@ function warningOf(
   found: { spareNodes: number; survivesRegion: boolean | undefined; needed: number; inLargest: number },
 ): string | undefined {
   const count = nodesOf(plan).length;
-  const { survival } = kindOf(plan.kind);
+  const { survival } = kindFor(plan);
   const { fewest, warning } = survival;
   if (warning !== undefined) return warning;
   if (count === 1)

@@ -3,7 +3,7 @@ import { readdir, stat } from "node:fs/promises";
 import { join } from "node:path";
 import { listNodeFolders, nodeOfFolder, pathsOf } from "./folder.ts";
 import type { Observation } from "./kind.ts";
-import { kindOf } from "./kinds.ts";
+import { kindFor } from "./kinds.ts";
 import { openFolder } from "./network.ts";
 import { nodesOf } from "./plan.ts";
 
@@ -26,7 +26,7 @@ export interface NodeStatus {
 /** @throws NOT_FOUND, USAGE_FILE */
 export async function readStatus(path: string): Promise<NodeStatus[]> {
   const network = await openFolder(path);
-  const kind = kindOf(network.plan.kind);
+  const kind = kindFor(network.plan);
   const nodes = nodesOf(network.plan);
   const seen = await Promise.all(nodes.map((node) => kind.observe(network, node)));
   const origin = commonest(seen.flatMap((one) => one.origin ?? []));

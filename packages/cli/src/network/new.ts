@@ -10,7 +10,9 @@ import { plain, quoted } from "../terminal/output.ts";
 import { canAsk, withQuestions } from "../terminal/questions.ts";
 import { load } from "./shared.ts";
 
-type Options = Readonly<Partial<Record<"kind" | "members" | "nodes" | "regions" | "mayJoin" | "domain", string>>>;
+type Options = Readonly<
+  Partial<Record<"kind" | "consensus" | "members" | "nodes" | "regions" | "mayJoin" | "domain", string>>
+>;
 
 export function addNew(network: Command): void {
   const command = network
@@ -21,6 +23,7 @@ export function addNew(network: Command): void {
     )
     .argument("<dir>", "a new folder")
     .option("--kind <kind>", "ethereum (a trial with geth), quorum (Besu), fabric or corda")
+    .option("--consensus <how>", "for ethereum: authority (default), or stake with a beacon chain of Lodestar")
     .option("--members <names>", "whose keys are made here: your organization; for a trial several, with commas")
     .option("--nodes <n>", "nodes of each member (default: 1)")
     .option("--regions <names>", "where the nodes are, with commas: they are spread evenly (default: on this machine)")
@@ -43,7 +46,15 @@ export function addNew(network: Command): void {
 
 const namesIn = (text: string): string[] => text.split(",").filter((name) => name.trim() !== "");
 
-function planOptions({ kind = "", members = "", nodes = "1", regions, mayJoin, domain }: Options): PlanOptions {
+function planOptions({
+  kind = "",
+  consensus,
+  members = "",
+  nodes = "1",
+  regions,
+  mayJoin,
+  domain,
+}: Options): PlanOptions {
   return {
     kind,
     members: namesIn(members),
@@ -51,6 +62,7 @@ function planOptions({ kind = "", members = "", nodes = "1", regions, mayJoin, d
     regions: regions === undefined ? undefined : namesIn(regions),
     mayJoin,
     domain,
+    settings: consensus === undefined ? undefined : { consensus },
   };
 }
 
@@ -66,7 +78,8 @@ const questions = [
 async function askForRest(given: Options, dir: string): Promise<Options> {
   if (!canAsk()) throw new AttestryError("USAGE", "Give --kind and --members. On a terminal they are asked for.");
   const { checkEmpty, makePlan } = await load();
-  const check = (options: Options) => makePlan(planOptions({ kind: "quorum", members: "first", ...options }));
+  const kind = given.consensus === undefined ? "quorum" : "ethereum";
+  const check = (options: Options) => makePlan(planOptions({ kind, members: "first", ...options }));
   check(given);
   await checkEmpty(resolve(dir));
   return withQuestions(async (ask) => {

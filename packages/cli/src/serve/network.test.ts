@@ -1,12 +1,13 @@
 /** `attestry network` and `attestry up --network`, as an operator types them. */
 import assert from "node:assert/strict";
-import { existsSync, readdirSync, readFileSync, readlinkSync, rmSync, statSync, writeFileSync } from "node:fs";
+import { readdirSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 import { eventually } from "../../../ledger/test-kit/chain.ts";
 import { noGeth } from "../../../ledger/test-kit/geth.ts";
 import { readPeers } from "../../../network/src/ethereum/geth.ts";
 import { callIpc } from "../../../network/src/ethereum/ipc.ts";
+import { listeningAt } from "../../../network/test-kit/sockets.ts";
 import { notarize } from "../../test-kit/anchors.ts";
 import { type Json, run, runJson, type Scope, startNotary, temporaryHome } from "../../test-kit/program.ts";
 
@@ -37,24 +38,6 @@ test("a plan is made, and each thing that keeps it from running is said with its
 function contentOf(folder: string): string {
   const names = readdirSync(folder, { recursive: true, encoding: "utf8" }).map((name) => join(folder, name));
   return names.filter((name) => statSync(name).isFile()).map((name) => readFileSync(name, "latin1")).join("\n"); // biome-ignore format: one line
-}
-
-/** The addresses of a process's sockets that wait for others, as proc_net(5) writes them. */
-function listeningAt(pid: number): string[] {
-  const own = readdirSync(`/proc/${pid}/fd`).flatMap((fd) => {
-    try {
-      return readlinkSync(`/proc/${pid}/fd/${fd}`);
-    } catch {
-      return []; // closed meanwhile
-    }
-  });
-  const rows = ["tcp", "tcp6", "udp", "udp6"]
-    .map((table) => `/proc/${pid}/net/${table}`)
-    .filter(existsSync)
-    .flatMap((file) => readFileSync(file, "utf8").split("\n"))
-    .map((row) => row.trim().split(/\s+/));
-  const waiting = rows.filter((row) => row[2]?.endsWith(":0000") && own.includes(`socket:[${row[9]}]`));
-  return [...new Set(waiting.map((row) => row[1]?.split(":")[0] ?? ""))];
 }
 
 test("a notary anchors while nodes die, a disk is lost, the network is split, a member joins and another leaves", {

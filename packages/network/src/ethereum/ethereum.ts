@@ -3,35 +3,32 @@ import { existsSync } from "node:fs";
 import { rm } from "node:fs/promises";
 import { AttestryError } from "@attestry/core";
 import { type EvmAccess, openAccess } from "../evm/access.ts";
-import { checkFixed, type EvmNetwork, evmPathsOf, type MemberCard, openCards, ownNodes } from "../evm/cards.ts";
+import { type EvmNetwork, evmPathsOf, type MemberCard, openCards, ownNodes } from "../evm/cards.ts";
 import { findContract } from "../evm/contract.ts";
 import { createMemberKeys } from "../evm/keys.ts";
 import { accept, join, remove, replace, requests } from "../evm/membership.ts";
 import { awaitBlocks, observeOther, observeProcess } from "../evm/observe.ts";
-import { evmSettings } from "../evm/settings.ts";
 import type { Voter } from "../evm/voter.ts";
 import { type NetworkFolder, pathsOf, writeJson } from "../folder.ts";
 import type { NetworkKind, Observation, StartedNetwork } from "../kind.ts";
 import { nodesOf, type PlannedNode } from "../plan.ts";
-import { type ProcessRecord, runningProcess, startAll, stopProcess } from "../process.ts";
+import { type ProcessRecord, runningProcess, stopProcess } from "../process.ts";
 import { targets } from "./for-real.ts";
 import { fund } from "./fund.ts";
-import { type CliqueGenesis, makeGenesis } from "./genesis.ts";
-import { connectNodes, findGeth, readPeers, startNode, startSigning } from "./geth.ts";
+import { checkGenesis, makeGenesis } from "./genesis.ts";
+import { findGeth, readPeers, startNodes, startSigning } from "./geth.ts";
 import { knownPeers, meetPeers, withAddresses } from "./peers.ts";
+import { settings } from "./settings.ts";
 import { cliqueVoter } from "./voter.ts";
 
 export const ethereum: NetworkKind = {
-  settings: evmSettings,
+  settings,
   survival: { needed: (count) => Math.floor(count / 2) + 1, fewest: 1 }, // signers wait for half of the others
   async create({ path, plan }) {
     const cards = await Promise.all(plan.members.map((member) => createMemberKeys(path, member)));
     await writeJson(evmPathsOf(path).genesis, makeGenesis(plan, cards));
   },
-  async check(network) {
-    const { config } = (await openCards(network)).genesis as CliqueGenesis;
-    checkFixed(network, { chainId: config.chainId, blockPeriod: config.clique.period });
-  },
+  check: async (folder) => checkGenesis(await openCards(folder)),
   start,
   observe,
   openMember: open,
@@ -99,16 +96,8 @@ async function votersOf(network: EvmNetwork): Promise<Voter[]> {
 
 async function start(folder: NetworkFolder): Promise<StartedNetwork> {
   const network = await openCards(folder);
-  const geth = await findGeth();
   const nodes = ownNodes(network);
-  const running = await startAll(
-    nodes.map(async ({ member, node }): Promise<ProcessRecord> => {
-      return (
-        (await runningProcess(pathsOf(network.path).node(node.name))) ?? startNode(geth, { network, member, node })
-      );
-    }),
-  );
-  await connectNodes(running, await knownPeers(network));
+  const running = await startNodes(await findGeth(), network, await knownPeers(network));
   const urls = running.map(({ url }) => url);
   const sign = async (): Promise<void> => {
     await Promise.all(running.map(startSigning));

@@ -1,31 +1,51 @@
-/** The first block of a Clique chain (EIP-225): who signs blocks, and who has money for fees. */
-import { type MemberCard, settingsOf } from "../evm/cards.ts";
+/** The first block of a trial: who has money for fees, and under Clique (EIP-225) who signs blocks. */
+import { AttestryError } from "@attestry/core";
+import { checkFixed, type EvmNetwork, type MemberCard, settingsOf } from "../evm/cards.ts";
+import { pathsOf } from "../folder.ts";
 import type { Plan } from "../plan.ts";
+import { hasStake } from "./settings.ts";
 
 const forks = "homestead eip150 eip155 eip158 byzantium constantinople petersburg istanbul berlin london".split(" ");
 
 /** The chain charges next to nothing; this lasts for ever. */
 const balance = `0x${(10n ** 27n).toString(16)}`;
 
-export interface CliqueGenesis {
-  readonly config: { readonly chainId: number; readonly clique: { readonly period: number } };
+interface Genesis {
+  readonly config: { readonly chainId: number; readonly clique?: { readonly period: number } };
 }
 
-export function makeGenesis(plan: Plan, cards: readonly MemberCard[]): CliqueGenesis {
-  const { chainId, blockPeriod } = settingsOf(plan);
+export function makeGenesis(plan: Plan, cards: readonly MemberCard[]): Genesis {
   const signers = cards.flatMap(({ nodes }) => nodes.map(({ validator }) => validator.toLowerCase().slice(2)));
+  // 32 bytes for anything, the signers in ascending order, 65 bytes for a signature that the first block has not
+  const extraData = `0x${"00".repeat(32)}${signers.sort().join("")}${"00".repeat(65)}`;
+  const clique = { period: settingsOf(plan).blockPeriod, epoch: 30_000 };
+  return genesisOf(plan, cards, { clique }, { extraData, difficulty: "0x1" });
+}
+
+/** After the merge (EIP-3675) from the start; Shanghai is the last fork that this Lodestar speaks. */
+export function makeStakeGenesis(plan: Plan, cards: readonly MemberCard[]): Genesis {
+  const merged = { mergeNetsplitBlock: 0, terminalTotalDifficulty: 0, terminalTotalDifficultyPassed: true };
+  return genesisOf(plan, cards, { ...merged, shanghaiTime: 0 }, { difficulty: "0x0" });
+}
+
+function genesisOf(plan: Plan, cards: readonly MemberCard[], rules: object, block: object): Genesis {
+  const { chainId } = settingsOf(plan);
   const genesis = {
-    config: {
-      chainId,
-      ...Object.fromEntries(forks.map((fork) => [`${fork}Block`, 0])),
-      clique: { period: blockPeriod, epoch: 30_000 },
-    },
-    // 32 bytes for anything, the signers in ascending order, 65 bytes for a signature that the first block has not
-    extraData: `0x${"00".repeat(32)}${signers.sort().join("")}${"00".repeat(65)}`,
-    difficulty: "0x1",
+    config: { chainId, ...Object.fromEntries(forks.map((fork) => [`${fork}Block`, 0])), ...rules },
+    ...block,
     gasLimit: "0x2fefd800",
     baseFeePerGas: "0x7",
     alloc: Object.fromEntries(cards.map(({ account }) => [account, { balance }])),
   };
   return genesis;
+}
+
+/** @throws USAGE_FILE where the plan says otherwise than the first block */
+export function checkGenesis(network: EvmNetwork): void {
+  const { chainId, clique } = (network.genesis as Genesis).config;
+  if (hasStake(network.plan) !== (clique === undefined)) {
+    const message = `${pathsOf(network.path).plan}: the consensus stays as it was when the network was made. Write consensus: ${clique === undefined ? "stake" : "authority"}`;
+    throw new AttestryError("USAGE_FILE", message);
+  }
+  checkFixed(network, { chainId, blockPeriod: clique?.period ?? settingsOf(network.plan).blockPeriod });
 }

@@ -8,9 +8,9 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { promisify } from "node:util";
 import { AttestryError } from "@attestry/core";
 import { findPorts } from "../checks.ts";
-import { type EvmNetwork, evmPathsOf, type NodeCard, settingsOf } from "../evm/cards.ts";
+import { type EvmNetwork, evmPathsOf, type NodeCard, ownNodes, settingsOf } from "../evm/cards.ts";
 import { type NetworkFolder, pathsOf, writeWhole } from "../folder.ts";
-import { lastProcess, type ProcessRecord, startProcess } from "../process.ts";
+import { lastProcess, type ProcessRecord, runningProcess, startAll, startProcess } from "../process.ts";
 import { callIpc } from "./ipc.ts";
 import { formatKeystore, keystorePassword } from "./keystore.ts";
 
@@ -39,13 +39,30 @@ export async function findGeth(): Promise<string> {
   throw new AttestryError("UNAVAILABLE_LEDGER", `${found} is geth ${version}. ${why} Use 1.13.15: ${how}.`);
 }
 
-export interface NodeAt {
+/** Starts those of this machine that do not run, and connects them to one another and to `others`. */
+export async function startNodes(
+  geth: string,
+  network: EvmNetwork,
+  others: readonly string[] = [],
+): Promise<ProcessRecord[]> {
+  const running = await startAll(
+    ownNodes(network).map(async ({ member, node }) => {
+      return (
+        (await runningProcess(pathsOf(network.path).node(node.name))) ?? startNode(geth, { network, member, node })
+      );
+    }),
+  );
+  await connectNodes(running, others);
+  return running;
+}
+
+interface NodeAt {
   readonly network: EvmNetwork;
   readonly member: string;
   readonly node: NodeCard;
 }
 
-export async function startNode(geth: string, { network, member, node }: NodeAt): Promise<ProcessRecord> {
+async function startNode(geth: string, { network, member, node }: NodeAt): Promise<ProcessRecord> {
   const paths = evmPathsOf(network.path);
   const [folder, key] = [pathsOf(network.path).node(node.name), paths.nodeKey(member, node.name)];
   const keystore = `${key}store`;
@@ -141,7 +158,7 @@ function argumentsOf({ config, ipc, key, password, httpPort, node }: Arguments):
 }
 
 /** Makes all nodes peers of one another, and of others' nodes; those that were stay so. */
-export async function connectNodes(running: readonly ProcessRecord[], others: readonly string[] = []): Promise<void> {
+async function connectNodes(running: readonly ProcessRecord[], others: readonly string[]): Promise<void> {
   const own = await Promise.all(running.map(async ({ ipc }) => (await readPeers(ipc)).self));
   const dial = (wanted: (from: number, to: number) => boolean): Promise<unknown> =>
     Promise.all(

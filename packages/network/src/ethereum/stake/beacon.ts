@@ -1,0 +1,38 @@
+/** Calls of a beacon node (https://ethereum.github.io/beacon-APIs/), and the one by which Lodestar is given a peer. */
+import { AttestryError } from "@attestry/core";
+
+/** @throws UNAVAILABLE_LEDGER */
+async function call<T>(url: string, path: string, method = "GET"): Promise<T> {
+  try {
+    const answer = await fetch(`${url}/eth/v1/${path}`, { method, signal: AbortSignal.timeout(20_000) });
+    const text = await answer.text();
+    if (!answer.ok) throw new Error(text);
+    return JSON.parse(text || "{}").data;
+  } catch (cause) {
+    throw new AttestryError("UNAVAILABLE_LEDGER", `The beacon node at ${url} does not answer ${path}.`, { cause });
+  }
+}
+
+/** Whether it has a block of the last eight slots. Without one it proposes none: when all are so, the chain has ended. */
+export async function isFollowing(url: string): Promise<boolean> {
+  return !(await call<{ is_syncing: boolean }>(url, "node/syncing")).is_syncing;
+}
+
+interface Identity {
+  readonly peer_id: string;
+  readonly p2p_addresses: readonly string[];
+}
+
+export const readIdentity = (url: string): Promise<Identity> => call(url, "node/identity");
+
+/** They do not look for one another. Those that were connected stay so. */
+export async function connectBeacons(urls: readonly string[]): Promise<void> {
+  const identities = await Promise.all(urls.map(readIdentity));
+  await Promise.all(
+    urls.flatMap((url, from) =>
+      identities.slice(from + 1).map(({ peer_id, p2p_addresses: [multiaddr = ""] }) => {
+        return call(url, `lodestar/connect_peer?${new URLSearchParams({ peerId: peer_id, multiaddr })}`, "POST");
+      }),
+    ),
+  );
+}

@@ -1,0 +1,108 @@
+/** Runs Lodestar 1.5.1 beside a node of geth: a beacon node with its validators, whose keys everybody knows. */
+import { existsSync } from "node:fs";
+import { readFile, rm } from "node:fs/promises";
+import { join, resolve } from "node:path";
+import { pathToFileURL } from "node:url";
+import { AttestryError } from "@attestry/core";
+import { readJson, writeJson, writeWhole } from "../../folder.ts";
+import { logFile, type ProcessRecord, startProcess } from "../../process.ts";
+
+/** Where scripts/get-lodestar.sh puts it, in a clone. */
+const installed = join(import.meta.dirname, "../../../../../.nodes/lodestar");
+
+const packageIn = (home: string): string => join(home, "node_modules/@chainsafe/lodestar");
+
+/** $ATTESTRY_LODESTAR_HOME, or the folder of this clone. @throws UNAVAILABLE_LEDGER with how to get one */
+export async function findLodestar(): Promise<string> {
+  const home = resolve(process.env["ATTESTRY_LODESTAR_HOME"] || installed);
+  const manifest = join(packageIn(home), "package.json");
+  const isThere = existsSync(manifest) && existsSync(join(home, "node"));
+  const version = isThere ? (await readJson<{ version: string }>(manifest)).version : undefined;
+  if (version === "1.5.1") return home;
+  const found = version === undefined ? `There is no Lodestar in ${home}.` : `${home} has Lodestar ${version}.`;
+  const how = "scripts/get-lodestar.sh gets it. Name another folder that it made in $ATTESTRY_LODESTAR_HOME.";
+  throw new AttestryError("UNAVAILABLE_LEDGER", `${found} A trial with proof of stake runs version 1.5.1: ${how}`);
+}
+
+/** What all beacon nodes of a chain must agree on. Their first state follows from it. */
+export interface BeaconChain {
+  /** Seconds since 1970. */
+  readonly time: number;
+  /** The block of geth that it builds on. */
+  readonly block: string;
+  readonly slotSeconds: number;
+  readonly validators: number;
+}
+
+export interface BeaconNode {
+  readonly folder: string;
+  /** Of its geth. */
+  readonly executionFolder: string;
+  readonly ports: { readonly rest: number; readonly peers: number };
+  /** The first and the last of its validators. */
+  readonly validators: readonly [number, number];
+  readonly feeRecipient: string;
+}
+
+const argumentsFile = (folder: string): string => join(folder, "arguments.json");
+
+/**
+ * A chain that misses its first eight slots never starts, and loading takes the longer the busier the machine is. So the program
+ * loads first, and waits for `runBeacon` to tell it the chain.
+ */
+export async function loadBeacon(home: string, { folder, ports }: BeaconNode): Promise<ProcessRecord> {
+  const module = (name: string): string => JSON.stringify(pathToFileURL(join(packageIn(home), "lib", name)));
+  await rm(argumentsFile(folder), { force: true });
+  await writeWhole(
+    join(folder, "start.mjs"),
+    `import { existsSync, readFileSync } from "node:fs";
+process.chdir(import.meta.dirname);
+await import(${module("cmds/index.js")});
+console.log("Loaded for 127.0.0.1:${ports.rest}.");
+while (!existsSync("arguments.json")) await new Promise((done) => setTimeout(done, 100));
+process.argv.push(...JSON.parse(readFileSync("arguments.json", "utf8")));
+await import(${module("index.js")});
+`,
+  );
+  return startProcess({
+    folder,
+    program: join(home, "node"),
+    arguments: [join(folder, "start.mjs")],
+    environment: { NODE_BACKEND: "js", LODESTAR_PRESET: "minimal", NODE_OPTIONS: "" },
+    listening: /Loaded for ([\d.:]+)\./,
+    timeoutMs: 600_000,
+  });
+}
+
+export async function runBeacon(node: BeaconNode, chain: BeaconChain): Promise<void> {
+  const { folder, executionFolder, ports, validators } = node;
+  const engine = /endpoint=([\d.:]+) +auth=true/.exec(await readFile(logFile(executionFolder), "utf8"))?.[1];
+  const options = {
+    genesisTime: chain.time,
+    genesisEth1Hash: chain.block,
+    genesisValidators: chain.validators,
+    startValidators: validators.join(".."),
+    dataDir: "data",
+    "rest.address": "127.0.0.1",
+    "rest.port": ports.rest,
+    "rest.namespace": "*",
+    "rest.cors": "http://127.0.0.1", // by default every web page in a browser of this machine could use it
+    beaconNodes: `http://127.0.0.1:${ports.rest}`,
+    listenAddress: "127.0.0.1",
+    port: ports.peers,
+    discv5: false,
+    mdns: false,
+    eth1: false,
+    "execution.urls": `http://${engine}`,
+    "jwt-secret": join(executionFolder, "geth/jwtsecret"),
+    suggestedFeeRecipient: node.feeRecipient,
+    "chain.blsVerifyAllMainThread": true, // a few validators need no threads, which take long to start
+    "params.ALTAIR_FORK_EPOCH": 0,
+    "params.BELLATRIX_FORK_EPOCH": 0,
+    "params.CAPELLA_FORK_EPOCH": 0,
+    "params.TERMINAL_TOTAL_DIFFICULTY": 0,
+    "params.SECONDS_PER_SLOT": chain.slotSeconds,
+  };
+  const words = Object.entries(options).flatMap(([name, value]) => [`--${name}`, String(value)]);
+  await writeJson(argumentsFile(folder), ["dev", ...words]);
+}

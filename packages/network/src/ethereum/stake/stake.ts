@@ -1,0 +1,60 @@
+/** The kind `ethereum` with `consensus: stake`: geth and Lodestar, whose beacon chain finalizes the blocks. For trials on one machine. */
+import { AttestryError } from "@attestry/core";
+import { openAccess } from "../../evm/access.ts";
+import { evmPathsOf, openCards } from "../../evm/cards.ts";
+import { createMemberKeys } from "../../evm/keys.ts";
+import { observeProcess } from "../../evm/observe.ts";
+import { type NetworkFolder, writeJson } from "../../folder.ts";
+import type { NetworkKind, Observation } from "../../kind.ts";
+import type { MemberNode } from "../../plan.ts";
+import { runningProcess } from "../../process.ts";
+import { targets } from "../for-real.ts";
+import { checkGenesis, makeStakeGenesis } from "../genesis.ts";
+import { settings } from "../settings.ts";
+import { isFollowing } from "./beacon.ts";
+import { beaconFolder, readBlock, slotsPerEpoch, start } from "./start.ts";
+
+async function refuse(): Promise<never> {
+  const message =
+    "A trial with proof of stake keeps its members and keys. To change them, make one without --consensus stake.";
+  throw new AttestryError("USAGE", message);
+}
+
+export const stake: NetworkKind = {
+  settings,
+  survival: { needed: (count) => Math.floor((2 * count) / 3) + 1, fewest: 4 }, // for finality
+  async create({ path, plan }) {
+    const cards = await Promise.all(plan.members.map((member) => createMemberKeys(path, member)));
+    await writeJson(evmPathsOf(path).genesis, makeStakeGenesis(plan, cards));
+  },
+  check: async (folder) => checkGenesis(await openCards(folder)),
+  start: async (folder) => start(await openCards(folder)),
+  observe,
+  openMember: async (folder, member) => openAccess(await openCards(folder), member),
+  invite: refuse,
+  join: refuse,
+  accept: refuse,
+  remove: refuse,
+  replace: refuse,
+  targets,
+};
+
+/** A new beacon chain takes four epochs, and the one before it may have left three. */
+const mostOpenBlocks = 8 * slotsPerEpoch;
+
+async function observe(network: NetworkFolder, node: MemberNode): Promise<Observation> {
+  const seen = await observeProcess(network, node);
+  if (seen.failure !== undefined || seen.url === null) return seen;
+  const up = `attestry network up ${network.path}`;
+  const beacon = await runningProcess(beaconFolder(network.path, node.name));
+  if (beacon === undefined) return { ...seen, failure: `Its beacon node does not run. Start it: ${up}` };
+  if (!(await isFollowing(beacon.url).catch(() => false))) {
+    return { ...seen, failure: `Its beacon node has no new block. If that stays so, run: ${up}` };
+  }
+  const open = (seen.height ?? 0) - ((await readBlock(seen.url, "finalized").catch(() => undefined))?.number ?? 0);
+  if (open <= mostOpenBlocks) return seen;
+  return {
+    ...seen,
+    silence: `The last ${open} blocks are not final: more than two thirds of the nodes must run. Run: ${up}`,
+  };
+}

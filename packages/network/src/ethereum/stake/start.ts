@@ -1,0 +1,104 @@
+/** Starts a beacon node beside each geth: on the beacon chain that runs, or else on a new one that builds on the blocks so far. */
+import { rm } from "node:fs/promises";
+import { join } from "node:path";
+import { AttestryError } from "@attestry/core";
+import { openRpc } from "@attestry/ledger/rpc";
+import { findPorts } from "../../checks.ts";
+import { type EvmNetwork, ownNodes, settingsOf } from "../../evm/cards.ts";
+import { findContract } from "../../evm/contract.ts";
+import { pathsOf, readJson, writeJson } from "../../folder.ts";
+import type { StartedNetwork } from "../../kind.ts";
+import { failedStart, runningProcess, startAll, stopProcess } from "../../process.ts";
+import { waitFor } from "../../wait.ts";
+import { findGeth, startNodes } from "../geth.ts";
+import { connectBeacons, isFollowing, readIdentity } from "./beacon.ts";
+import { type BeaconChain, type BeaconNode, findLodestar, loadBeacon, runBeacon } from "./lodestar.ts";
+
+export const beaconFolder = (path: string, node: string): string => pathsOf(path).node(`${node}-beacon`);
+
+/** Of Lodestar's preset `minimal`. */
+export const slotsPerEpoch = 8;
+
+/** From the loaded programs to the first slot. */
+const leadSeconds = 8;
+
+export async function start(network: EvmNetwork): Promise<StartedNetwork> {
+  const { path } = network;
+  const [geth, home] = [await findGeth(), await findLodestar()];
+  const nodes = await describeBeacons(network);
+  for (const { folder, executionFolder } of nodes) {
+    if ((await runningProcess(executionFolder)) === undefined) await stopProcess(folder); // geth gets another port for it
+  }
+  const urls = (await startNodes(geth, network)).map(({ url }) => url);
+  const file = join(path, "beacon.json");
+  const goesOn = (await Promise.all(nodes.map(follows))).includes(true);
+  if (!goesOn) await Promise.all(nodes.map(({ folder }) => stopProcess(folder)));
+  const before = await Promise.all(nodes.map(({ folder }) => runningProcess(folder)));
+  const running = await startAll(nodes.map(async (node, at) => before[at] ?? loadBeacon(home, node)));
+  if (!goesOn) {
+    for (const { folder } of nodes) await rm(join(folder, "data"), { recursive: true, force: true });
+    await writeJson(file, await newChain(network, urls, (nodes.at(-1)?.validators[1] ?? 0) + 1));
+  }
+  const chain = await readJson<BeaconChain>(file);
+  const height = Math.max(...(await Promise.all(urls.map(readHeight))));
+  await Promise.all(nodes.map((node) => runBeacon(node, chain)));
+  await Promise.all(nodes.map(awaitAnswer));
+  await connectBeacons(running.map(({ url }) => url));
+  const hasGrown = async () => (await Promise.all(urls.map(readHeight))).every((one) => one > height);
+  if (!(await waitFor(hasGrown, 1000 * (60 + 4 * slotsPerEpoch * chain.slotSeconds)))) {
+    const cure = `See node.log in each node's folder. On a slow machine raise blockPeriod in ${pathsOf(path).plan}.`;
+    throw new AttestryError("UNAVAILABLE_LEDGER", `The nodes run, and not all get new blocks. ${cure}`);
+  }
+  const contract = await findContract(network, urls[0] ?? "");
+  return { contract, nodes: ownNodes(network).map(({ node }, at) => ({ name: node.name, url: urls[at] ?? "" })) };
+}
+
+/** Each node has as many validators, and each slot at least one. */
+async function describeBeacons(network: EvmNetwork): Promise<BeaconNode[]> {
+  const own = ownNodes(network);
+  const ports = await findPorts(["rest", "peers"], own.length);
+  const each = Math.ceil(slotsPerEpoch / own.length);
+  return own.map(({ node }, at) => ({
+    folder: beaconFolder(network.path, node.name),
+    executionFolder: pathsOf(network.path).node(node.name),
+    ports: ports[at] as BeaconNode["ports"],
+    validators: [at * each, (at + 1) * each - 1],
+    feeRecipient: node.validator,
+  }));
+}
+
+async function follows({ folder }: BeaconNode): Promise<boolean> {
+  const running = await runningProcess(folder);
+  return running !== undefined && isFollowing(running.url).catch(() => false);
+}
+
+async function awaitAnswer({ folder }: BeaconNode): Promise<void> {
+  const answers = async (): Promise<boolean> => {
+    const running = await runningProcess(folder);
+    return running === undefined || readIdentity(running.url).then(Boolean, () => false);
+  };
+  if ((await waitFor(answers, 180_000)) && (await runningProcess(folder)) !== undefined) return;
+  throw await failedStart("Lodestar", folder);
+}
+
+const readHeight = async (url: string): Promise<number> => Number(await openRpc(url).call("eth_blockNumber", []));
+
+/** Undefined where the node has none. */
+export async function readBlock(url: string, tag: string): Promise<{ number: number; hash: string } | undefined> {
+  const answer = await openRpc(url).ask("eth_getBlockByNumber", [tag, false]);
+  const block = "result" in answer ? (answer.result as { number: string; hash: string } | null) : null;
+  return block === null ? undefined : { number: Number(block.number), hash: block.hash };
+}
+
+/** It builds on the head of the node that has finalized the most, so every block that was final stays. */
+async function newChain({ plan }: EvmNetwork, urls: readonly string[], validators: number): Promise<BeaconChain> {
+  const heads = await Promise.all(
+    urls.map(async (url) => {
+      const [final, head] = [await readBlock(url, "finalized"), await readBlock(url, "latest")];
+      return { final: final?.number ?? 0, number: head?.number ?? 0, hash: head?.hash ?? "" };
+    }),
+  );
+  const [best] = heads.sort((a, b) => b.final - a.final || b.number - a.number);
+  const time = Math.ceil(Date.now() / 1000) + leadSeconds;
+  return { time, block: best?.hash ?? "", slotSeconds: settingsOf(plan).blockPeriod, validators };
+}
