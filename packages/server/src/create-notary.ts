@@ -72,7 +72,7 @@ async function compose(
   const anchoring = await createAnchoring({
     origin: signer.origin,
     ledgers: options.anchoring ?? [],
-    folder: folder.folder,
+    folder: options.anchorsFolder ?? folder.folder,
     readHead: () => sequencer.head,
     signer: signer.receiptSigner,
     check: continuity.check,

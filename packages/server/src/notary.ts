@@ -46,6 +46,8 @@ export interface NotaryOptions {
   readonly witnessWait?: number;
   /** The ledgers and time stamp authorities to anchor the log on. An unreachable one affects nothing else. */
   readonly anchoring?: readonly LedgerConfig[];
+  /** Where `anchors.db` is. Default: the data folder. */
+  readonly anchorsFolder?: string;
   /** Milliseconds of Unix time. Default: this machine's clock, which is checked; a given clock is not. */
   readonly clock?: () => number;
   /**

@@ -1,10 +1,12 @@
 import assert from "node:assert/strict";
 import { join } from "node:path";
+import { DatabaseSync } from "node:sqlite";
 import { test } from "node:test";
 import { leafHash, parseProofFile, parseStatement, type Trust } from "@attestry/core";
 import { createNotaryClient, judge, reachNotary } from "@attestry/core/client";
 import { findingsOf, startCopy } from "../../test-kit/backup.ts";
 import { randomDigest, startTestServer, temporaryFolder, trustIn } from "../../test-kit/notary.ts";
+import { edit } from "../../test-kit/tampering.ts";
 import { replaceLogKeys } from "../log/replace-keys.ts";
 import type { RunningServer } from "../server.ts";
 import { backUp } from "./backup.ts";
@@ -102,4 +104,17 @@ test("an old proof at a successor that the verifier cannot link to its log", asy
   const logs = [...trustIn(old).logs.map((log) => ({ ...log, stolenSince: 0 })), ...trustIn(notary).logs];
   assert.equal((await outcomes({ trust: { ...trustIn(old), logs } }))[0], "untrusted", "stolen keys");
   assert.ok(parseProofFile(await notary.proofFile(2)).evidence.coseKey, "monitors get the key of the first change");
+});
+
+test("a successor of an earlier version's snapshot is not migrated, so that version can go on with it", async (t) => {
+  const { data, batch, issuer, close } = await startTestServer(t);
+  await batch([await issuer.statement()]);
+  await close();
+  edit(join(data, "anchors.db"), "ALTER TABLE anchor DROP COLUMN kind; PRAGMA user_version = 1");
+  const home = temporaryFolder(t);
+  const options = { place: join(home, "backup"), data: join(home, "new") };
+  await backUp({ ...options, data });
+  await restore({ ...options, successor: "log.example/2" });
+  using anchors = new DatabaseSync(join(options.data, "anchors.db"));
+  assert.equal(anchors.prepare("PRAGMA user_version").get()?.["user_version"], 1);
 });

@@ -20,6 +20,7 @@ import { type NotaryIssuer, openNotaryIssuer } from "../access/notary-issuer.ts"
 import { encodeMark, encodeMarkFile, markContentType, readNotaryMark } from "../access/notary-mark.ts";
 import { createNotary } from "../create-notary.ts";
 import { type DataFolder, dataFolder } from "../data-folder.ts";
+import { restoringName } from "../folder-state.ts";
 import { readOwnKeys } from "../keys/own-keys.ts";
 import { replacePrivateFile, writePrivateFile } from "../keys/private-file.ts";
 import { createHeadSigner, type LogKeys, openLogKeys } from "../log/heads.ts";
@@ -65,7 +66,9 @@ export async function beginSuccessor(
   await signAgain(data, archive, old, origin, await openLogKeys(folder.keys, { passphrase, create: false }));
 
   await using opened = new AsyncDisposableStack();
-  const notary = opened.adopt(await createNotary({ data, ...(passphrase && { passphrase }) }), (one) => one.close());
+  // Opening the copy's anchors would migrate them, and an earlier version may be the one to go on.
+  const options = { data, anchorsFolder: join(data, restoringName), ...(passphrase && { passphrase }) };
+  const notary = opened.adopt(await createNotary(options), (one) => one.close());
   const now = (): number => Math.floor(Date.now() / 1000);
   const issuer = await openNotaryIssuer({ notary, path: folder.custodyKey, passphrase, now });
   const last = lacked ?? old.head;

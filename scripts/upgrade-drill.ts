@@ -1,0 +1,104 @@
+/**
+ * The drill of a new version and each way back (docs/move.md), with the real earlier program and this clone's:
+ * `upgrade-drill.ts --old PROGRAM`. It prints whether each guarantee held.
+ */
+import { cpSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { join, resolve } from "node:path";
+import { parseArgs } from "node:util";
+import { firstLine, type Json, runJson, type Scope, start, temporaryHome } from "../packages/cli/test-kit/program.ts";
+
+const { values: given } = parseArgs({ options: { old: { type: "string" } } });
+if (given.old === undefined) throw new Error("Name the earlier version's program: --old PATH/attestry");
+const programs = { old: { program: resolve(given.old) }, new: {} };
+type Version = keyof typeof programs;
+
+await using cleanups = new AsyncDisposableStack();
+const scope: Scope = { after: (done) => cleanups.defer(done) };
+for (const signal of ["SIGINT", "SIGTERM"])
+  process.once(signal, () => cleanups.disposeAsync().then(() => process.exit(130)));
+const home = temporaryHome(scope);
+const attempt = (version: Version, ...args: string[]) => runJson(args, { home, ...programs[version] });
+const succeeds = async (version: Version, ...args: string[]) => (await attempt(version, ...args)).code === 0;
+
+async function attestry(version: Version, ...args: string[]): Promise<Json[]> {
+  const { code, values, stdout, stderr } = await attempt(version, ...args);
+  if (code !== 0) throw new Error(`The ${version} attestry ${args.join(" ")} ended with ${code}: ${stdout}${stderr}`);
+  return values;
+}
+
+function check(guarantee: string, holds: boolean): void {
+  console.log(`${holds ? "✓" : "✗"} ${guarantee}`);
+  if (!holds) process.exitCode = 1;
+}
+
+/** Runs a notary for as long as it is used. */
+async function serve(version: Version, data: string, use: (at: string[]) => Promise<unknown>): Promise<void> {
+  const child = start(["up", "--data", data, "--port", "0", "--json"], { home, ...programs[version] });
+  const ended = new Promise((done) => child.once("exit", done));
+  const stop = async (): Promise<void> => {
+    child.kill("SIGINT");
+    await ended;
+  };
+  scope.after(stop);
+  const { url, error } = JSON.parse(await firstLine(child));
+  if (url === undefined) throw new Error(`The ${version} version does not start: ${error?.message}`);
+  await use(["--server", url, "--data", data]);
+  await stop();
+}
+
+mkdirSync(join(home, "scans"));
+function newScan(name: string): string {
+  writeFileSync(join(home, "scans", name), crypto.randomUUID());
+  return join("scans", name);
+}
+
+/** The version serves the folder: proofs verify, the stored record can be read, it registers, and audits clean. */
+async function checkWorks(version: Version, data: string, files: readonly string[]): Promise<void> {
+  await serve(version, data, async (at) => {
+    check("The earlier proofs verify.", await succeeds("new", "verify", ...files, ...at));
+    const out = `${data}.read`;
+    await attestry(version, "vault", "get", stored, "--out", out, "--purpose", "drill", ...at);
+    check("A stored record can be read.", readFileSync(join(home, out)).equals(readFileSync(join(home, stored))));
+    check("It registers.", await succeeds(version, "notarize", newScan(data), ...at));
+  });
+  const { code, values } = await attempt(version, "audit", "--data", data);
+  check(`The ${version} version's audit passes.`, code === 0);
+  for (const { message } of values[0]?.findings ?? []) console.log(`    ${message}`);
+}
+
+console.log("The old version stores a record. It is stopped and backed up.");
+const stored = newScan("stored");
+await serve("old", "notary", (at) => attestry("old", "notarize", "--store", stored, ...at));
+const [before] = await attestry("new", "backup", "--data", "notary", "--to", "backup");
+
+console.log("\nThe new version starts, and registers nothing. The way back: the snapshot.");
+cpSync(join(home, "notary"), join(home, "unused"), { recursive: true });
+await serve("new", "unused", async () => {});
+await attestry("new", "backup", "--data", "unused", "--to", "backup");
+const restoring = ["restore", "--from", "backup", "--snapshot", String(before.snapshot)];
+const [plain] = await attestry("new", ...restoring, "--data", "restored");
+check("The restore finds nothing missing.", plain.registers);
+await checkWorks("old", "restored", [stored]);
+
+console.log("\nInstead, the new version goes on in the old one's folder.");
+await checkWorks("new", "notary", [stored]);
+const later = join("scans", "notary");
+
+console.log("\nThe way back: the old version on the same folder.");
+cpSync(join(home, "notary"), join(home, "same"), { recursive: true });
+const { code, values } = await attempt("old", "audit", "--data", "same");
+if (code === 0) await checkWorks("old", "same", [stored, later]);
+else {
+  const reason = (values[0]?.error ?? values[0]?.findings[0])?.message;
+  check(`This way is closed, and the old version's audit says so: ${reason}`, /version|newer/.test(reason));
+}
+
+console.log("\nThe way back: the snapshot as a successor.");
+await attestry("new", "backup", "--data", "notary", "--to", "backup");
+const [restored] = await attestry("new", ...restoring, "--data", "successor", "--successor", "drill.invalid/2");
+check("The restore names what the new version registered.", restored.missing?.from === before.treeSize);
+await serve("old", "successor", async (at) => {
+  const [again] = await attestry("new", "resubmit", later, ...at.slice(0, 2));
+  check("A client's proof registers it again.", again.isNew);
+});
+await checkWorks("old", "successor", [stored, later]);
