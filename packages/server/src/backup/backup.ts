@@ -6,7 +6,7 @@ import { AttestryError, decodeHex, encodeHex } from "@attestry/core";
 import { dataFolder } from "../data-folder.ts";
 import { checkRestored, retire, retiredName, whyRetired } from "../folder-state.ts";
 import { createFileSigner, listKeyFiles } from "../keys/file-signer.ts";
-import { fitOfKeyring, lacksKey } from "../keys/registers-keyring.ts";
+import { fitOfKeyring, lackedByVault, lacksKey, vaultLacksKey } from "../keys/keyring-fit.ts";
 import { noteBackup } from "../last-backup.ts";
 import { openKeysToRead } from "../vault/open-keys.ts";
 import { version } from "../version.ts";
@@ -171,15 +171,18 @@ async function checkCopy(copy: string, log: KeptLog): Promise<string[]> {
   const problems: string[] = [];
   for (const path of listFiles(copy).filter((one) => isDatabase(copy, one)))
     if (!isSound(join(copy, path))) problems.push(`${path} has damaged pages.`);
-  if (problems.length === 0 && !canReadNames(copy)) problems.push(lacksKey);
+  if (problems.length === 0) problems.push(...checkKeyrings(copy));
   if (!(await hasOwnEntries(log))) problems.push("The log's entries do not lead to the root hash that it signed.");
   return problems;
 }
 
-/** On a shared database the key may have been replaced at another notary. */
-function canReadNames(copy: string): boolean {
-  const keys = [...rowsOf<{ wrapped: Uint8Array }>(copy, "registers.db", "secrets_key")];
-  return keys.every(({ wrapped }) => ["fits", "unfinished"].includes(fitOfKeyring(dataFolder(copy), wrapped)));
+/** One may be lost, or on a shared database be older than a key that was replaced at another notary. */
+function* checkKeyrings(copy: string): Generator<string> {
+  const folder = dataFolder(copy);
+  for (const { wrapped } of rowsOf<{ wrapped: Uint8Array }>(copy, "registers.db", "secrets_key"))
+    if (["missing", "other"].includes(fitOfKeyring(folder, wrapped))) yield lacksKey;
+  const isLacked = lackedByVault(folder);
+  if (wholeRecords(copy).some((row) => isLacked(row.wrapper_id))) yield vaultLacksKey;
 }
 
 function isSound(path: string): boolean {

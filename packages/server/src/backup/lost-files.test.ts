@@ -2,9 +2,11 @@ import assert from "node:assert/strict";
 import { mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
+import { randomContent, startVaultServer } from "../../test-kit/http/vault.ts";
 import { startTestServer, temporaryFolder } from "../../test-kit/notary.ts";
+import { diagnose } from "../doctor/doctor.ts";
 import { backUp } from "./backup.ts";
-import { restore } from "./restore.ts";
+import { readSnapshots, restore } from "./restore.ts";
 
 test("the last snapshot of a lost database or renewal stays, however many backups follow", async (t) => {
   const { data, close } = await startTestServer(t);
@@ -22,4 +24,15 @@ test("the last snapshot of a lost database or renewal stays, however many backup
   assert.deepEqual([await problems(), await problems()], [lost, lost]);
   await restore({ ...options, data: join(home, "new"), snapshot: 1 });
   assert.equal(readFileSync(join(home, "new/renewals/2.db"), "utf8"), "sealed");
+});
+
+test("the last snapshot with the vault's keyring stays, though no new record needs to be decrypted", async (t) => {
+  const { data, url, store } = await startVaultServer(t);
+  await store(randomContent(100));
+  const options = { data, place: join(temporaryFolder(t), "backup"), keep: 1 };
+  await backUp(options);
+  rmSync(join(data, "keys/vault.keyring"));
+  assert.match(String((await backUp(options)).snapshot.problems), /vault\.keyring lacks a key/);
+  assert.equal((await Array.fromAsync(readSnapshots(options))).length, 2);
+  assert.equal((await diagnose({ data, url })).find(({ check }) => check === "vault")?.result, "fail");
 });

@@ -11,7 +11,7 @@ import type { DataFolder } from "../data-folder.ts";
 import { whyRetired } from "../folder-state.ts";
 import { isoTime } from "../iso-time.ts";
 import { listKeyFiles } from "../keys/file-signer.ts";
-import { fitOfKeyring, lacksKey } from "../keys/registers-keyring.ts";
+import { fitOfKeyring, lackedByVault, lacksKey, vaultLacksKey } from "../keys/keyring-fit.ts";
 import { readLastBackup } from "../last-backup.ts";
 import { networkShareOf } from "../storage/network-share.ts";
 import { writeAheadFiles } from "../storage/sqlite/write-ahead.ts";
@@ -160,6 +160,13 @@ export const storageChecks: Checks<Storage> = {
 };
 
 export const keyringChecks: Checks<{ readonly folder: DataFolder; readonly storage: Storage }> = {
+  async vault({ folder, storage }) {
+    const catalogue = await storage.openCatalogue(true);
+    if (!(await catalogue.listWrappers().finally(catalogue.close)).some(lackedByVault(folder))) return [];
+    const from = storage.isShared ? "the notary that has the key" : "a backup";
+    return fail(vaultLacksKey, `Take it from ${from}, and keep this file until an audit has passed.`);
+  },
+
   async registers({ folder, storage }) {
     const store = await storage.openRegisters(true).catch((error: unknown) => {
       if (!isAttestryError(error) || error.code !== "NOT_FOUND") throw error;

@@ -5,7 +5,7 @@
 import { encodeHex, equalBytes, isAttestryError, type Statement, sha256 } from "@attestry/core";
 import { erasureContentType, parseErasure } from "@attestry/core/register";
 import { dataFolder } from "../../data-folder.ts";
-import { fitOfKeyring, lacksKey } from "../../keys/registers-keyring.ts";
+import { fitOfKeyring, lacksKey } from "../../keys/keyring-fit.ts";
 import type { KeptEntry, RegisterStore } from "../../registers/store.ts";
 import type { Storage } from "../../storage/storage.ts";
 import type { Finding } from "../finding.ts";
