@@ -53,7 +53,7 @@ function* recordLines({ erased, erasuresUntil, snapshot, hasLeftObjectStore }: R
       : `  values of record ${one.record} in the register ${one.register}, by order ${one.order}`;
   if (snapshot.isFinal) return;
   yield `Whatever was erased after ${erasuresUntil} is back: erase it again.`;
-  yield "Repeat the holds, revocations and register steps from after the snapshot.";
+  yield "Repeat the replacements of keys, revocations, holds and register steps from after the snapshot.";
 }
 
 function* nextLines(result: RestoreResult, { data, database }: RestoreOptions): Generator<string> {

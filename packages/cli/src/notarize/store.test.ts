@@ -239,6 +239,7 @@ describe("the vault from the command line", { concurrency: 1 }, () => {
     await run(["vault", "release", "sealed.txt", "--order", "c", "--purpose", "p", ...place], { home });
     const erased = await run([...erase, "--yes"], { home });
     assert.match(erased.stdout, /erased\s+\d{4}-/);
+    assert.match(erased.stderr, /attestry backup now/);
     assert.equal((await run(["verify", "sealed.txt", ...place], { home })).code, 0);
     const { values } = await runJson(["custody", "sealed.txt.proof", ...place], { home });
     assert.deepEqual(

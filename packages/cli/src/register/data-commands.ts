@@ -92,5 +92,6 @@ async function eraseValues(
   const what = answer.erased === 1 ? "1 value" : `${answer.erased} values`;
   output.line(`Erased ${what} of ${plain(number)}. Entry ${answer.entryIndex} of the log says so.`);
   output.note("Backups and extracts that were handed out may still have them.");
+  output.note("Run attestry backup now: until then a restore brings them back.");
   return 0;
 }

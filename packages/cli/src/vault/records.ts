@@ -92,6 +92,7 @@ export async function changeRecord(
     throw new AttestryError(error.code, message, { data: { ids }, cause: error });
   });
   show(object, output);
+  if (change === eraseRecord) output.note("Run attestry backup now: until then a restore brings the content back.");
   if (object.keptByStorage)
     output.note(
       "Its key is destroyed. The encrypted content is kept until the storage's retention policy ends, and then removed.",
