@@ -17,8 +17,12 @@ import {
 } from "../packages/cli/test-kit/program.ts";
 
 const text = { type: "string" } as const;
-const { values: given } = parseArgs({ options: { from: text, keys: text, age: { ...text, default: "5" } } });
-if (!/^\d+$/.test(given.age)) throw new Error("--age takes a number of seconds.");
+const options = { from: text, keys: text, age: { ...text, default: "5" }, pause: text };
+const { values: given } = parseArgs({ options });
+if (![given.age, given.pause ?? "0"].every((value) => /^\d+$/.test(value)))
+  throw new Error("--age and --pause take a number of seconds.");
+const ageMs = Number(given.age) * 1000;
+const pauseMs = given.pause === undefined ? ageMs / 60 : Number(given.pause) * 1000;
 
 await using cleanups = new AsyncDisposableStack();
 const scope: Scope = { after: (done) => cleanups.defer(done) };
@@ -72,17 +76,27 @@ async function work(): Promise<void> {
 }
 await work();
 const early = [...acknowledged];
-const load = (async () => {
-  while (!old.process.killed) await work();
-})();
-const [backup] = await attestry("backup", "--data", "old", "--to", "backup");
-await Promise.all([work(), sleep(Number(given.age) * 1000)]);
-await old.kill();
-await load;
+async function underLoad<T>(event: Promise<T>): Promise<T> {
+  let isOver = false;
+  const load = async (): Promise<void> => {
+    while (!isOver) await work();
+  };
+  return (await Promise.all([event.finally(() => (isOver = true)), load()]))[0];
+}
+const [backup] = await underLoad(attestry("backup", "--data", "old", "--to", "backup"));
+const backedUp = performance.now();
+const leftMs = (): number => backedUp + ageMs - performance.now();
+while (leftMs() > 0) {
+  await work();
+  await sleep(Math.max(0, Math.min(pauseMs, leftMs())));
+}
+await underLoad(work().then(() => old.kill()));
 rmSync(join(home, "old"), { recursive: true });
 
-console.log("The machine is gone. A successor is restored.");
 const began = performance.now();
+console.log(
+  `The machine is gone, ${Math.round((began - backedUp) / 1000)} s after the backup. A successor is restored.`,
+);
 const restoring = ["restore", "--from", "backup", "--witness", witness.url, "--proofs", "scans"];
 const [restored] = await attestry(...restoring, "--data", "new", "--successor", `${origin}/2`);
 const next = ["--server", (await up("new")).url, "--data", "new"];
