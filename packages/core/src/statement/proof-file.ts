@@ -107,10 +107,18 @@ export function decodeSavedProof(bytes: Uint8Array): Uint8Array {
   const text = decodeSavedText(bytes, "replace").trimStart();
   try {
     if (text.startsWith(tlogProofHeader)) return fromTlogProof(parseTlogProof(text));
-    return text.startsWith("0o") ? decodeBase64(text.replace(/\s/g, "")) : bytes; // that octet, in base64
+    const body = withoutMimeHeaders(text);
+    return body.startsWith("0o") ? decodeBase64(body.replace(/\s/g, "")) : bytes; // that octet, in base64
   } catch {
     return bytes;
   }
+}
+
+/** An attachment that was copied from a mail's source: headers, an empty line, the body, perhaps a boundary (RFC 2045, 2046). */
+function withoutMimeHeaders(text: string): string {
+  const blank = text.search(/\n\r?\n/);
+  if (blank < 0 || !/^content-transfer-encoding: *base64/im.test(text.slice(0, blank))) return text;
+  return text.slice(blank).split("\n--", 1).join().trimStart();
 }
 
 /**

@@ -14,10 +14,10 @@ export function provenName({ name }: File): string | undefined {
 /** Whether it starts like a COSE_Sign1 (RFC 9052 §4.2: tag 18, an array of four), or like one that was mailed as base64 or exported as text. */
 export async function beginsLikeProof(file: File): Promise<boolean> {
   try {
-    const start = new Uint8Array(await file.slice(0, 128).arrayBuffer());
+    const start = new Uint8Array(await file.slice(0, 1024).arrayBuffer());
+    const text = decodeSavedText(start, "replace").replace(/^\s*(--\S+\s+)?content-.*?\n\r?\n/is, ""); // MIME headers
     return (
-      (start[0] === 0xd2 && start[1] === 0x84) ||
-      /^\s*(c2sp\.org\/tlog-proof@v1\s+extra )?0o[Q-T][\w+/]{20}/.test(decodeSavedText(start, "replace"))
+      (start[0] === 0xd2 && start[1] === 0x84) || /^\s*(c2sp\.org\/tlog-proof@v1\s+extra )?0o[Q-T][\w+/]{20}/.test(text)
     );
   } catch {
     return false; // it cannot be read; hashing it will report that

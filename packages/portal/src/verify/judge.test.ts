@@ -168,7 +168,9 @@ test("revokers in the trust file are asked for by name; if that fails, the check
 test("a proof verifies as a mail program leaves it, and as it is exported for other tools", async (t) => {
   const { server, record, hash } = await setUp(t);
   const { buffer } = record.proof;
-  for (const text of [buffer.toString("base64"), encodeTlogProof(toTlogProof(buffer))]) {
+  const lines = buffer.toString("base64").replace(/.{76}/g, "$&\r\n");
+  const attachment = `Content-Type: application/cose\r\nContent-Transfer-Encoding: BASE64\r\n\r\n${lines}\r\n--part--\r\n`;
+  for (const text of [buffer.toString("base64"), attachment, encodeTlogProof(toTlogProof(buffer))]) {
     assert.ok(await beginsLikeProof(new File([text], "ATT00001.txt")));
     assert.equal((await judge(question(server, { hash, proof: Buffer.from(text) }))).outcome, "verified");
   }
