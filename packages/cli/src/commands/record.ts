@@ -37,7 +37,7 @@ interface Options extends IdentityOptions, AttestOptions, Omit<TypedSource, "nam
 export function configure(command: Command): void {
   command
     .description(
-      "Records on a device: cuts what comes into segments, signs each one's thumbprint as it ends, and registers the newest at the " +
+      "Records on a device: cuts what comes into segments, signs each one's hash as it ends, and registers the newest at the " +
         "notary whenever there is a line. At the end the content is in DIR, with the proof of all its segments beside it; of a file " +
         "that is there already only the proof is written. attestry verify then names what is missing or was changed, and where.\n\n" +
         "Without a line it records all the same. After a power cut, or when the notary could not be reached, the next run with this " +

@@ -160,7 +160,7 @@ function addApplications(command: Command): void {
     "--link <kind=record...>",
     "names a record that it has to do with; where the law hides the link, it is kept encrypted",
   );
-  apply.option("--instrument <file...>", "the documents that it rests on: their thumbprints go into the log");
+  apply.option("--instrument <file...>", "the documents that it rests on: their hashes go into the log");
   apply.option("--token-file <file>", "as for show, to find --from by name");
   apply.addHelpText(
     "after",

@@ -25,12 +25,19 @@ const captions: { readonly [outcome in Outcome]?: "ofProof" | "claims" } = {
   invalid: "claims",
 };
 
+/** The record and version that an extract from a register shows, if its history holds. */
+export function extractOf(report: Answer["report"]): [register: string, record: string, version: string] | undefined {
+  const facts = report?.checks.find(({ name, status }) => name === "register" && status === "pass")?.facts;
+  return facts && [String(facts["register"]), String(facts["record"]), String(facts["version"])];
+}
+
 export function Summary({ words, answer, file, proofName }: SummaryProps): VNode {
   const { language } = useShell();
   const { report, record, outcome, contact, warnings, proof } = answer;
   const { facts, summary } = words;
   const checkedAt = useMemo(() => new Date().toISOString(), [answer]);
   const caption = captions[outcome];
+  const extract = extractOf(report);
   // Under the same number, another log or a rewritten one has another record.
   const isHere = caption === undefined && contact === "reached" && warnings.length === 0;
   return (
@@ -43,7 +50,7 @@ export function Summary({ words, answer, file, proofName }: SummaryProps): VNode
               <dt>{summary.signer}</dt>
               <dd>{isKeyName(report.statement.issuer) ? facts.namedByKey : report.statement.issuer}</dd>
               <dt>{summary.record}</dt>
-              <dd>{record ?? summary.noRecord}</dd>
+              <dd>{extract === undefined ? (record ?? summary.noRecord) : words.extract.of(...extract)}</dd>
               <dt>{facts.proven}</dt>
               <dd>{report.notAfter === undefined ? facts.noTime : <Time at={report.notAfter.time} />}</dd>
             </dl>

@@ -33,6 +33,7 @@ export interface VerdictProps {
   readonly outcome: Outcome;
   /** Of a file of which the usual sentence would say too much. */
   readonly sentence?: string | undefined;
+  readonly title?: string | undefined;
   /** The basis of the verdict; shown if nothing is wrong. */
   readonly vouchedBy?: VouchedBy | undefined;
   /** Receives the focus when the verdict is new. */
@@ -41,11 +42,11 @@ export interface VerdictProps {
   readonly children?: ComponentChildren;
 }
 
-export function Verdict({ words, outcome, sentence, vouchedBy, heading, children }: VerdictProps): VNode {
+export function Verdict({ words, outcome, title, sentence, vouchedBy, heading, children }: VerdictProps): VNode {
   const { tone: usual, icon } = looks[outcome];
   const grade = outcome === "verified" || outcome === "registered" ? vouchedBy : undefined;
   const tone = usual === "good" && grade?.independent === false ? "fair" : usual;
-  const { title, sentence: usualSentence } = words.outcomes[outcome];
+  const { title: usualTitle, sentence: usualSentence } = words.outcomes[outcome];
   return (
     <section class={`verdict verdict--${tone}`} data-outcome={outcome}>
       <div class="verdict__symbol">
@@ -53,7 +54,7 @@ export function Verdict({ words, outcome, sentence, vouchedBy, heading, children
       </div>
       <div class="verdict__words">
         <h2 tabIndex={-1} {...(heading && { ref: heading })}>
-          {title}
+          {title ?? usualTitle}
         </h2>
         <p>{sentence ?? usualSentence}</p>
         {grade !== undefined && (

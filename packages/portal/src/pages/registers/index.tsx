@@ -10,7 +10,7 @@ import { fetchSession, may } from "../../session.ts";
 import { useShell } from "../../shell.ts";
 import { registers } from "./api.ts";
 import type { RegisterWords } from "./context.ts";
-import { passkeyHref, recordHref, searchHref, workHref } from "./hrefs.ts";
+import { passkeyHref, readRoute, recordHref, searchHref, workHref } from "./hrefs.ts";
 import { say, titleOf } from "./terms.ts";
 import "../../style/registers.scss";
 
@@ -21,7 +21,7 @@ export function Page({ words, route }: PageProps<RegisterWords>): VNode {
   const { value: all, problem } = useRemote(() => registers.registers(), "registers");
   const { value: session } = useRemote(fetchSession, "session");
   const { query } = route;
-  const register = query.get("in") ?? all?.[0]?.name ?? "";
+  const register = query.get("in") ?? (readRoute(route).register || all?.[0]?.name) ?? "";
   const text = query.get("q") ?? "";
   return (
     <div class="narrow registers">

@@ -169,4 +169,8 @@ test("a title is sold by phones alone, frozen by a court, and its extract says w
   await sam.goto(site);
   await sam.locator(".file-drop input").first().setInputFiles(extract);
   await sam.locator('.verdict[data-outcome="superseded"]').waitFor();
+  assert.equal(await sam.locator(".verdict h2").innerText(), "No longer current");
+  assert.match(await sam.locator(".summary").innerText(), /KT4711 of the register “land”, version 3/);
+  await sam.goto(`${site}/registers/births`); // an address that people shorten by hand
+  assert.equal(await sam.locator("select").inputValue(), "births");
 });

@@ -8,7 +8,7 @@ import { FileDrop } from "../../parts/file-drop.tsx";
 import { Hash } from "../../parts/hash.tsx";
 import { Later } from "../../parts/later.tsx";
 import { formatBytes } from "../../parts/size.ts";
-import { Summary } from "../../parts/summary.tsx";
+import { extractOf, Summary } from "../../parts/summary.tsx";
 import { Time } from "../../parts/time.tsx";
 import { Verdict } from "../../parts/verdict.tsx";
 import type { Answer } from "../../verify/question.ts";
@@ -29,12 +29,15 @@ export function Result({ words, subject, answer, heading }: ResultProps): VNode 
   const { file, proof, link } = subject;
   const name = `${file?.name ?? (link !== undefined && "index" in link ? `entry-${link.index}` : "file")}.proof`;
   const verdictWords = words.verdicts;
+  const outdated =
+    outcome === "superseded" && extractOf(report) !== undefined ? verdictWords.extract.outdated : undefined;
   return (
     <>
       <Verdict
         words={verdictWords}
         outcome={outcome}
-        sentence={recordingSentence(words, answer)}
+        title={outdated?.title}
+        sentence={outdated?.sentence ?? recordingSentence(words, answer)}
         vouchedBy={report?.vouchedBy}
         heading={heading}
       >

@@ -185,6 +185,14 @@ export const verdicts = {
       nobody: "The proof file alone.",
     },
   },
+  extract: {
+    of: (register: string, record: string, version: string): string =>
+      `${record} of the register “${register}”, version ${version}`,
+    outdated: {
+      title: "No longer current",
+      sentence: "This extract was right when it was issued. The record has changed since: ask for a new extract.",
+    },
+  },
   summary: {
     signer: "Signed by",
     record: "Record number",

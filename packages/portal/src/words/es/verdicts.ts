@@ -190,6 +190,13 @@ export const verdicts: typeof en = {
       nobody: "Solo el archivo de prueba.",
     },
   },
+  extract: {
+    of: (register, record, version) => `${record} del registro «${register}», versión ${version}`,
+    outdated: {
+      title: "Ya no está al día",
+      sentence: "Este extracto era correcto cuando se expidió. Después hubo cambios: pida un extracto nuevo.",
+    },
+  },
   summary: {
     signer: "Firmado por",
     record: "Número del documento",
