@@ -2,9 +2,9 @@
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { closeSync, existsSync, openSync } from "node:fs";
-import { mkdir, readFile, realpath, rm } from "node:fs/promises";
+import { mkdir, readFile, realpath, rm, rmdir } from "node:fs/promises";
 import { connect } from "node:net";
-import { join } from "node:path";
+import { dirname, join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { AttestryError } from "@attestry/core";
 import { readJson, writeJson } from "./folder.ts";
@@ -125,7 +125,10 @@ export async function stopProcess(folder: string, patienceMs = 20_000): Promise<
   const record = await runningProcess(folder);
   if (record === undefined) return stopUnfinished(folder);
   await end(record, patienceMs);
-  if (record.ipc !== "") await rm(record.ipc, { force: true });
+  if (record.ipc !== "") {
+    await rm(record.ipc, { force: true });
+    await rmdir(dirname(record.ipc)).catch(() => {}); // it was made for the socket
+  }
   return true;
 }
 

@@ -76,7 +76,7 @@ async function status({ output }: Context, _options: object, dir: unknown): Prom
 function describe({ name, height, behind, peers, disk, problem }: NodeStatus): string {
   const figures = [
     height !== null && `block ${height}, ${behind} behind`,
-    peers !== null && `${peers} connections`,
+    peers !== null && `${peers} ${peers === 1 ? "connection" : "connections"}`,
     disk > 0 && size(disk),
   ].filter(Boolean);
   return plain(`${name}  ${figures.length === 0 ? "" : `${figures.join(", ")}: `}${problem ?? "well"}`);
@@ -108,6 +108,14 @@ async function upgrade({ output }: Context, { to }: { readonly to?: string }, di
   return 0;
 }
 
+const nextSteps: Readonly<Record<string, string>> = {
+  azure: "each member deploys its mainTemplate.json, with the parameters that keys.sh prints.",
+  compose:
+    "on one machine after the other: sh hosts.sh if there is one, docker compose up --detach, and as root sh schedule.sh for daily backups.",
+  kubernetes: "in each member's cluster: kubectl apply -f ledger.yaml.",
+  systemd: "on one machine after the other, as root: sh install.sh.",
+};
+
 async function writeFiles({ output }: Context, options: FilesOptions, dir: string): Promise<ExitCode> {
   const { withNotary = false, dryRun = false } = options;
   const say = (what: string, names: readonly string[]): void => {
@@ -136,5 +144,6 @@ async function writeFiles({ output }: Context, options: FilesOptions, dir: strin
   for (const { node, key } of made.secrets) {
     output.note(`Once: kubectl create secret generic ${node}-key --from-file=node.key=${quoted(key)}`);
   }
+  if (made.written.length > 0) output.note(`Next, ${nextSteps[options.for]} More in docs/network-machines.md.`);
   return 0;
 }

@@ -37,6 +37,16 @@ test("without a terminal, new names the options that it needs", async (t) => {
   assert.deepEqual([code, /Give --kind and --members/.test(stderr)], [2, true]);
 });
 
+test("new says which regions got a node, and files what to do with them", async (t) => {
+  const home = temporaryHome(t);
+  const made = await run(["network", "new", "n", "--kind", "quorum", "--members", "a,b", "--regions", "x,y,z"], {
+    home,
+  });
+  assert.match(made.stderr, /fewer nodes than regions: the plan has only x, y\./);
+  const written = await run(["network", "files", "n", "--for", "compose", "--out", "out"], { home });
+  assert.match(written.stderr, /docker compose up --detach, and as root sh schedule\.sh/);
+});
+
 test("the portal's form gives files for the targets that need addresses", async () => {
   for (const target of ["kubernetes", "systemd"]) {
     const archive = await planNetworks(undefined).make({

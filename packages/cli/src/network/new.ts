@@ -101,6 +101,12 @@ async function newNetwork({ output }: Context, given: Options, dir: string): Pro
   for (const { name, nodes } of plan.members) {
     output.line(`${name}: ${nodes.map((node) => `${node.name} (${node.region})`).join(", ")}`);
   }
+  const regions = new Set(plan.members.flatMap(({ nodes }) => nodes.map(({ region }) => region)));
+  if (regions.size < new Set(namesIn(options.regions ?? "")).size) {
+    output.note(
+      `There are fewer nodes than regions: the plan has only ${[...regions].join(", ")}. Use --nodes for more.`,
+    );
+  }
   if (warning !== undefined) output.note(warning);
   if (plan.kind === "ethereum") output.note("This kind is for trials. For a real consortium use --kind quorum (Besu).");
   else if (plan.members.length > 1) {
