@@ -43,7 +43,10 @@ function linesOf(status: NotaryStatus, output: Output): [string, string][] {
   const problem = anchoring?.problem;
   return [
     ["log", plain(origin)],
-    ["entries", `${count(treeSize)}${checkpointTime === undefined ? "" : `, the last at ${plain(checkpointTime)}`}`],
+    [
+      "entries",
+      `${count(treeSize)}${checkpointTime === undefined || treeSize === 0 ? "" : `, the last at ${plain(checkpointTime)}`}`,
+    ],
     ...(queue === undefined ? [] : ([["waiting", count(queue.entries)]] as [string, string][])),
     ...witnesses.map((one): [string, string] => [
       "witness",
