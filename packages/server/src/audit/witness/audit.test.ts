@@ -59,11 +59,12 @@ test("the audit names each kind of tampering in a witness's folder", async (t) =
   });
 
   await t.test("a witness with an older database does not start; one without a mark does, and writes it", async () => {
+    const startAndStop = async (): Promise<void> => (await startWitness(options)).close();
     putBack(join(data, "witness.db"));
-    await assert.rejects(startWitness(options), { code: "FATAL_CORRUPT", message: /had cosigned size 3/ });
+    await assert.rejects(startAndStop, { code: "FATAL_CORRUPT", message: /had cosigned size 3/ });
     rmSync(join(data, "witness.mark"));
     assert.match(String((await auditWitness(dataFolder(data))).unknown), /there is no witness\.mark/);
-    await (await startWitness(options)).close();
+    await startAndStop();
     const { found, unknown } = await auditWitness(dataFolder(data));
     assert.deepEqual([found, unknown], [[], []]);
   });
