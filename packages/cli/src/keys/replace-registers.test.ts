@@ -138,6 +138,14 @@ test("on a shared database, a notary that was not stopped stores no name", { ski
   const forgotten = await startOffice(t, other);
   await fill(forgotten);
   await assert.rejects(replaceRegistersKey({ data }), /--database/);
+  const { sql, password } = await postgres.server();
+  const restricted = Object.assign(new URL(database), { username: "notary" }).href;
+  await sql(
+    database,
+    `CREATE ROLE notary LOGIN PASSWORD '${password}'; GRANT USAGE ON SCHEMA attestry TO notary;
+    GRANT ALL ON ALL TABLES IN SCHEMA attestry TO notary; REVOKE UPDATE ON attestry.register_secrets_key FROM notary`,
+  );
+  await assert.rejects(replaceRegistersKey({ data, database: restricted }), /as the owner/);
   const { code } = await runJson(["key", "replace", "registers", "--data", data, "--database", database], { home });
   assert.equal(code, 0);
 

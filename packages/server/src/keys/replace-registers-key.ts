@@ -1,5 +1,5 @@
 /** Replaces the key that encrypts the names and values in a stopped notary's registers. */
-import { AttestryError } from "@attestry/core";
+import { AttestryError, isAttestryError } from "@attestry/core";
 import { dataFolder } from "../data-folder.ts";
 import { whyRetired } from "../folder-state.ts";
 import { replaceSecretsKey } from "../registers/secrets-key.ts";
@@ -31,5 +31,14 @@ export async function replaceRegistersKey({ data, database, passphrase }: Replac
   const store = opened.adopt(await storage.openRegisters(), (one) => one.close());
   if ((await store.readKey()) === undefined)
     throw new AttestryError("NOT_FOUND", "The registers have no key yet: no name was stored.");
-  return await replaceSecretsKey({ folder, passphrase }, store);
+  return await replaceSecretsKey({ folder, passphrase }, store).catch((error: unknown) => {
+    throw lacksPrivilege(error) ? new AttestryError("USAGE", asOwner, { cause: error }) : error;
+  });
+}
+
+const asOwner = "This database user may not replace the key, so the names have the old one. Run it as the owner.";
+
+/** By the codes of PostgreSQL and SQL Server. The role of a notary is not meant to have it. */
+function lacksPrivilege(error: unknown): boolean {
+  return isAttestryError(error) && (error.data["sqlState"] === "42501" || error.data["sqlError"] === 229);
 }
