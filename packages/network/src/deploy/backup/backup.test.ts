@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { execFile, execFileSync, spawnSync } from "node:child_process";
 import { once } from "node:events";
-import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { closeSync, mkdirSync, mkdtempSync, openSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { tmpdir } from "node:os";
@@ -20,6 +20,7 @@ import { kubernetesFiles } from "../kubernetes.ts";
 import { yaml } from "../machines.ts";
 import { systemdFiles } from "../systemd.ts";
 import { backupMetrics } from "./alerts.ts";
+import { stateFolder } from "./script.ts";
 import { copyMinutes, turnOf } from "./turns.ts";
 
 const home = mkdtempSync(join(tmpdir(), "attestry backups-"));
@@ -68,6 +69,7 @@ test("no two nodes have the same turn, and a node keeps its own when others come
   assert.equal(objects.find(({ kind }) => kind === "CronJob").spec.schedule, `${minute} ${hour} * * *`);
   for (const text of [systemd?.["court/court-1/install.sh"], template])
     assert.match(String(text), /sh \S*schedule\.sh/);
+  assert.match(String(systemd?.["court/court-1/ledger-backup.service"]), /^ExecStopPost=.* --resume$/m);
 });
 
 const snapshots = new Map<string, Schema>();
@@ -90,6 +92,7 @@ const { port } = server.address() as AddressInfo;
 const standIns = {
   systemctl: 'case $1 in is-active) [ -z "$STOPPED" ];; *) echo "$1" >> "$ROOT/calls";; esac',
   docker: `case $2 in ps) [ -n "$STOPPED" ] || echo 1;; cp) exec tar -c -C "$ROOT/lib" besu;; up) echo start >> "$ROOT/calls";; *) echo "$2" >> "$ROOT/calls";; esac`,
+  sync: '[ -z "$KILLED" ] || case $1 in *.part) kill -KILL "$PPID";; esac',
   df: 'printf "Filesystem\\ndisk 0 0 $FREE\\n"',
 };
 
@@ -97,6 +100,8 @@ const scripts = {
   systemd: systemd?.["court/court-1/backup.sh"],
   compose: compose?.["court/court-1.invalid/backup.sh"],
 };
+const manual = readFileSync(join(import.meta.dirname, "../../../../../docs/network-machines.md"), "utf8");
+const [, restoring = ""] = /### Restore a node.*?```sh\n(.*?)```/s.exec(manual) ?? [];
 const notLinux = process.platform !== "linux" && "the scripts are for Linux";
 
 for (const [target, script] of Object.entries(scripts)) {
@@ -106,7 +111,7 @@ for (const [target, script] of Object.entries(scripts)) {
     const root = join(home, target);
     for (const [name, text] of Object.entries(standIns)) write(join(root, "bin", name), `#!/bin/sh\n${text}\n`);
     write(join(root, "lib/besu/chain"), "blocks");
-    mkdirSync(join(root, "metrics"));
+    for (const folder of ["metrics", "state"]) mkdirSync(join(root, folder));
     const byHand = "court-1-20200101T000000Z.tar";
     const week = [1, 2, 3, 4, 5, 6, 7].map((day) => `court-1-daily-2020010${day}T000000Z.tar`);
     for (const name of [byHand, ...week]) write(join(root, "to", name), "");
@@ -114,6 +119,7 @@ for (const [target, script] of Object.entries(scripts)) {
     const run = async (words: string[], variables = {}, away = "nobody") => {
       const here = String(script)
         .replace("/var/lib/prometheus/node-exporter", "$ROOT/metrics")
+        .replace(stateFolder, "$ROOT/state")
         .replace("court-1 /var/lib\n", 'court-1 "$ROOT/lib"\n')
         .replace(/(\w+)-1\.invalid\/30303/g, (_, member) => `127.0.0.1/${member === away ? 0 : port}`);
       write(join(root, "backup.sh"), here);
@@ -129,12 +135,23 @@ for (const [target, script] of Object.entries(scripts)) {
     assert.match(await run(daily, { STOPPED: "yes" }), /^failed: .* does not run/);
     assert.match(await run(daily, { FREE: "1000" }), /^failed: .* less than 2 GiB/);
     assert.match(await run(daily, { FREE: String(2 * 2 ** 20 + 2) }), /^stop start failed: .*was not copied/s);
+    assert.equal(await run(daily, { KILLED: "yes" }), "stop failed: ");
+    assert.equal(await run(["--resume"]), "start ");
+    assert.equal(await run(["--resume"]), "", "it starts no node that the operator has stopped");
+    const lock = openSync(join(root, "state"), "r");
+    execFileSync("flock", ["0"], { stdio: [lock] });
+    assert.match(await run(["to"]), /^failed: .* another one runs/);
+    closeSync(lock);
     assert.deepEqual([list("to"), list("metrics")], [[byHand, ...week], [`${backupMetrics.started}.prom`]]); // biome-ignore format: one line
 
     assert.equal(await run(daily), "stop start ");
     assert.deepEqual(list("to").slice(0, -1), [byHand, ...week.slice(1)]);
     const newest = join(root, "to", list("to").at(-1) ?? "");
-    assert.equal(execFileSync("tar", ["-xOf", newest, "besu/chain"], { encoding: "utf8" }), "blocks");
+    write(join(root, "lib/besu/chain"), "damaged");
+    write(join(root, "lib/besu/newer"), "");
+    const env = { PATH: `${root}/bin:${process.env["PATH"]}`, ROOT: root, ARCHIVE: newest };
+    execFileSync("sh", ["-ec", restoring.replaceAll("/var/lib", '"$ROOT"/lib')], { env });
+    assert.deepEqual([list("lib/besu"), readFileSync(join(root, "lib/besu/chain"), "utf8")], [["chain"], "blocks"]);
     const told = readFileSync(join(root, "metrics", `${backupMetrics.succeeded}.prom`), "utf8");
     assert.match(told, new RegExp(`^${backupMetrics.succeeded}\\{node="court-1"\\} \\d{10}\\n$`));
 

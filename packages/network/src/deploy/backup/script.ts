@@ -18,12 +18,15 @@ export interface Copier {
 export function unitCopier(name: string, units: readonly string[], parent: string, folders: readonly string[]): Copier {
   return {
     parts: [{ name, data: parent }],
-    isRunning: `systemctl is-active --quiet ${units.join(" ")}`,
+    isRunning: units.map((unit) => `systemctl is-active --quiet ${unit}`).join(" && "),
     stop: `systemctl stop ${units.join(" ")}`,
     copy: `tar --create --directory "$data" ${folders.join(" ")}`,
     start: `systemctl start ${units.join(" ")}`,
   };
 }
+
+/** It is the lock of all backups, and its file `stopped` names the part that a daily one has yet to start again. */
+export const stateFolder = "/var/lib/ledger-backup";
 
 /** KiB that a daily backup leaves free: the node may have its data on the same disk. */
 const reserve = 2 * 2 ** 20;
@@ -41,8 +44,10 @@ export function backupScript(copier: Copier, own: readonly Machine[], others: re
   return `#!/bin/sh
 # Copies the node's data into a folder: backup.sh FOLDER. It is stopped meanwhile: never back up two nodes at once.
 # The timer runs backup.sh --daily FOLDER, which first looks at the other nodes, keeps ${keptBackups} copies, and tells Prometheus.
+# backup.sh --resume starts what that left stopped, if it was killed or the machine went down.
 set -eu
 umask 077
+state=${stateFolder}
 fail() { echo "$*" >&2; exit 1; }
 
 report() {
@@ -58,7 +63,17 @@ check_others() {
     fail "No backup: the network needs this node while others do not answer: $(echo "$away" | xargs)"
 }
 
-start() { ${copier.start}; }
+start() {
+  rm -f "$file.part" || true
+  ${copier.start}
+  [ -z "$daily" ] || rm -f "$state/stopped"
+}
+
+resume() {
+  [ -s "$state/stopped" ] || return 0
+  read -r name file < "$state/stopped"
+  start
+}
 
 back_up() {
   name=$1 data=$2 blocks=$(ulimit -f)
@@ -67,27 +82,37 @@ back_up() {
     ${copier.isRunning} || fail "No backup: $name does not run, and would be started."
     blocks=$(df -Pk "$to" | awk 'NR == 2 { printf "%.0f", 2 * ($4 - ${reserve}) }')
     [ "$blocks" -gt 0 ] || fail "No backup: $to has less than 2 GiB free."
+    echo "$name $file" > "$state/stopped"
+    sync "$state/stopped" "$state"
   fi
-  trap 'rm -f "$file.part"; start' EXIT
+  trap start EXIT
   ${copier.stop}
   (ulimit -f "$blocks" && ${copier.copy}) > "$file.part" || fail "$name was not copied. See whether $to has room."
+  sync "$file.part"
   mv "$file.part" "$file"
   trap - EXIT
   start
-  sync "$file"
+  sync "$to"
   [ -z "$daily" ] || printf '%s\\n' "$to/$name"-daily-*Z.tar | head -n -${keptBackups} | xargs -r -d '\\n' rm
 }
 
 trap 'exit 1' HUP INT TERM
+here=$(dirname "$(readlink -f "$0")")
 daily=
-if [ "\${1:-}" = --daily ]; then
-  daily=yes
-  shift
-  report ${backupMetrics.started}
-  ${["check_others", ...addresses].join(" ")}
+case \${1:-} in
+  --resume) daily=yes; cd "$here"; resume; exit ;;
+  --daily) daily=yes; shift; report ${backupMetrics.started} ;;
+esac
+if [ -d "$state" ]; then
+  exec 9< "$state"
+  flock --nonblock 9 || fail "No backup: another one runs."
 fi
 to=$(cd "\${1:?Name the folder for the backup.}" && pwd)
-cd "$(dirname "$(readlink -f "$0")")"
+cd "$here"
+if [ -n "$daily" ]; then
+  rm -f "$state/stopped" # of a start that failed: by now the operator decides
+  ${["check_others", ...addresses].join(" ")}
+fi
 ${copier.parts.map(({ name, data }) => `back_up ${name} ${data}`).join("\n")}
 [ -z "$daily" ] || report ${backupMetrics.succeeded}
 `;

@@ -2,7 +2,7 @@
 import type { MadeFiles } from "../../kind.ts";
 import { type Machine, publicFiles } from "../machines.ts";
 import { textfileFolder } from "./alerts.ts";
-import { backupScript, type Copier } from "./script.ts";
+import { backupScript, type Copier, stateFolder } from "./script.ts";
 import { copyMinutes, turnOf } from "./turns.ts";
 
 export const backupFolder = "/var/backups/ledger";
@@ -32,8 +32,21 @@ RequiresMountsFor=${backupFolder}
 [Service]
 Type=oneshot
 ExecStart=/bin/sh ${installed} --daily ${backupFolder}
+ExecStopPost=/bin/sh ${installed} --resume
 # Then the copy is given up and the node started, before another node has its turn.
 TimeoutStartSec=${copyMinutes * own.length}min
+`,
+    "ledger-backup-resume.service": `[Unit]
+Description=Starts the ledger's node if the machine went down during its backup
+ConditionPathExists=${stateFolder}/stopped
+After=docker.service
+
+[Service]
+Type=oneshot
+ExecStart=/bin/sh ${installed} --resume
+
+[Install]
+WantedBy=multi-user.target
 `,
     "ledger-backup.timer": `[Unit]
 Description=Backs up the ledger's node every day
@@ -51,11 +64,11 @@ WantedBy=timers.target
 set -eu
 cd "$(dirname "$0")"
 install -d -m 0700 ${backupFolder}
-install -d -m 0755 ${textfileFolder}
+install -d -m 0755 ${textfileFolder} ${stateFolder}
 ${staysHere ? 'ln -sf "$PWD/backup.sh"' : "install -m 0755 backup.sh"} ${installed}
-install -m 0644 ledger-backup.service ledger-backup.timer /etc/systemd/system/
+install -m 0644 ledger-backup.service ledger-backup-resume.service ledger-backup.timer /etc/systemd/system/
 systemctl daemon-reload
-systemctl enable ledger-backup.timer
+systemctl enable ledger-backup.timer ledger-backup-resume.service
 systemctl restart ledger-backup.timer
 echo "Backups go to ${backupFolder} every day at ${time} UTC. Their alerts need prometheus-node-exporter."
 `,
