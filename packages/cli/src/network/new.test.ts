@@ -47,6 +47,14 @@ test("new says which regions got a node, and files what to do with them", async 
   assert.match(written.stderr, /docker compose up --detach, and as root sh schedule\.sh/);
 });
 
+test("new says of every kind when one folder holds several members' keys, and how to do it for real", async (t) => {
+  const home = temporaryHome(t);
+  for (const kind of ["ethereum", "quorum", "fabric", "corda"]) {
+    const { stderr } = await run(["network", "new", kind, "--kind", kind, "--members", "a,b"], { home });
+    assert.match(stderr, /keys of all these members are in this folder.*only your own.*network invite/, kind);
+  }
+});
+
 test("the portal's form gives files for the targets that need addresses", async () => {
   for (const target of ["kubernetes", "systemd"]) {
     const archive = await planNetworks(undefined).make({

@@ -108,13 +108,14 @@ async function newNetwork({ output }: Context, given: Options, dir: string): Pro
     );
   }
   if (warning !== undefined) output.note(warning);
-  if (plan.kind === "ethereum") output.note("This kind is for trials. For a real consortium use --kind quorum (Besu).");
-  else if (plan.members.length > 1) {
+  const isForTrials = plan.kind === "ethereum";
+  if (isForTrials) output.note("This kind is for trials. For a real consortium use --kind quorum (Besu).");
+  if (plan.members.length > 1) {
     output.note(
       "This is a trial: the keys of all these members are in this folder, so its holder can sign for them all. " +
         "For real use, name only your own organization in --members, and add each other one with attestry network invite.",
     );
-  } else output.note(`Once it runs, add the other members: attestry network invite ${quoted(dir)}`);
+  } else if (!isForTrials) output.note(`Once it runs, add the other members: attestry network invite ${quoted(dir)}`);
   const runsElsewhere = plan.kind === "quorum" || plan.kind === "fabric" || options.domain !== undefined;
   const next = runsElsewhere
     ? `Write what runs the network: attestry network files ${quoted(dir)} --for compose --out machines`
