@@ -39,7 +39,9 @@ export async function observeOther(
 /** @returns what is wrong */
 export async function judgeByBlocks(voter: Voter, validator: string): Promise<string | undefined> {
   const validators = await voter.validators();
-  if (!validators.includes(validator)) return "It is no validator yet: the members vote with attestry network accept.";
+  if (!validators.includes(validator)) {
+    return "It is no validator yet, or no longer. If its member joins, run attestry network accept; if it has left, attestry network remove.";
+  }
   const turns = 2 * validators.length;
   const first = (await voter.newest()) - turns + 1;
   if (first < 1 || !(await voter.validators(first)).includes(validator)) return undefined; // it has had few turns yet
