@@ -112,6 +112,8 @@ export interface StartedNetwork {
   readonly nodes: readonly { readonly name: string; readonly url: string }[];
   /** What has to happen yet before it takes this member's anchors. */
   readonly next?: string | undefined;
+  /** What this start has changed about the blocks so far. */
+  readonly warning?: string | undefined;
 }
 
 export interface Observation {

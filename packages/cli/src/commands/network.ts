@@ -55,9 +55,10 @@ async function warnOfPlan(output: Context["output"], dir: string): Promise<void>
 
 async function up({ output }: Context, _options: object, dir: unknown): Promise<ExitCode> {
   await warnOfPlan(output, dir as string);
-  const { contract, nodes, next } = await (await load()).startNetwork(resolve(dir as string));
-  output.value({ contract, nodes, next });
+  const { contract, nodes, next, warning } = await (await load()).startNetwork(resolve(dir as string));
+  output.value({ contract, nodes, next, warning });
   for (const { name, url } of nodes) output.line(`${name}  ${url}`);
+  if (warning !== undefined) output.note(warning);
   output.note(
     next ?? `The network runs. Nodes of this machine stop with attestry network down ${quoted(dir as string)}.`,
   );

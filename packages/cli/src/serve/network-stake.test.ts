@@ -52,7 +52,8 @@ test("an anchor is final when the beacon chain has finalized it, and stays when 
   const get = async (url: string): Promise<Json> => (await fetch(url)).json();
   scope.after(() => run(["network", "down", "n"], { home }).then(() => {}));
   await network("new", "n", "--kind", "ethereum", "--consensus", "stake", "--members", "county,court");
-  const { contract } = await network("up", "n");
+  const { contract, warning } = await network("up", "n");
+  assert.equal(warning, undefined);
   const beacon = processOf("court-1-beacon");
   if (process.platform === "linux") assert.deepEqual(listeningAt(beacon.pid), ["0100007F"], "127.0.0.1 alone");
 
@@ -71,6 +72,7 @@ test("an anchor is final when the beacon chain has finalized it, and stays when 
   await network("down", "n");
   const again = await network("up", "n");
   assert.equal(again.contract, contract);
+  assert.match(again.warning, /Blocks after [1-9]\d* were not final/);
   const block = await readBlock(again.nodes[1].url, `0x${anchor.block.toString(16)}`);
   assert.equal(block?.hash, `0x${anchor.blockId}`);
 });

@@ -35,9 +35,14 @@ export async function start(network: EvmNetwork): Promise<StartedNetwork> {
   if (!goesOn) await Promise.all(nodes.map(({ folder }) => stopProcess(folder)));
   const before = await Promise.all(nodes.map(({ folder }) => runningProcess(folder)));
   const running = await startAll(nodes.map(async (node, at) => before[at] ?? loadBeacon(home, node)));
+  let warning: string | undefined;
   if (!goesOn) {
     for (const { folder } of nodes) await rm(join(folder, "data"), { recursive: true, force: true });
-    await writeJson(file, await newChain(network, urls, (nodes.at(-1)?.validators[1] ?? 0) + 1));
+    const { final, number, hash } = await findHead(urls);
+    await writeJson(file, newChain(network, hash, (nodes.at(-1)?.validators[1] ?? 0) + 1));
+    if (number > final) {
+      warning = `The beacon chain had ended, and a new one builds on block ${number}. Blocks after ${final} were not final: they and their anchors become so with the new chain.`;
+    }
   }
   const chain = await readJson<BeaconChain>(file);
   const height = Math.max(...(await Promise.all(urls.map(readHeight))));
@@ -50,7 +55,8 @@ export async function start(network: EvmNetwork): Promise<StartedNetwork> {
     throw new AttestryError("UNAVAILABLE_LEDGER", `The nodes run, and not all get new blocks. ${cure}`);
   }
   const contract = await findContract(network, urls[0] ?? "");
-  return { contract, nodes: ownNodes(network).map(({ node }, at) => ({ name: node.name, url: urls[at] ?? "" })) };
+  const started = ownNodes(network).map(({ node }, at) => ({ name: node.name, url: urls[at] ?? "" }));
+  return { contract, nodes: started, warning };
 }
 
 /** Each node has as many validators, and each slot at least one. */
@@ -90,15 +96,18 @@ export async function readBlock(url: string, tag: string): Promise<{ number: num
   return block === null ? undefined : { number: Number(block.number), hash: block.hash };
 }
 
-/** It builds on the head of the node that has finalized the most, so every block that was final stays. */
-async function newChain({ plan }: EvmNetwork, urls: readonly string[], validators: number): Promise<BeaconChain> {
+/** That of the node that has finalized the most, so every block that was final stays. */
+async function findHead(urls: readonly string[]): Promise<{ final: number; number: number; hash: string }> {
   const heads = await Promise.all(
     urls.map(async (url) => {
       const [final, head] = [await readBlock(url, "finalized"), await readBlock(url, "latest")];
       return { final: final?.number ?? 0, number: head?.number ?? 0, hash: head?.hash ?? "" };
     }),
   );
-  const [best] = heads.sort((a, b) => b.final - a.final || b.number - a.number);
+  return heads.sort((a, b) => b.final - a.final || b.number - a.number)[0] ?? { final: 0, number: 0, hash: "" };
+}
+
+function newChain({ plan }: EvmNetwork, block: string, validators: number): BeaconChain {
   const time = Math.ceil(Date.now() / 1000) + leadSeconds;
-  return { time, block: best?.hash ?? "", slotSeconds: settingsOf(plan).blockPeriod, validators };
+  return { time, block, slotSeconds: settingsOf(plan).blockPeriod, validators };
 }
