@@ -46,7 +46,7 @@ test("members join, leave, renew and replace a node while a notary anchors", {
   const onChain = ["--ledger", chain.url, "--contract", await deployFor(home, chain, plain), "--finality", "0"];
   await plain.stop();
   const others = ["--fabric", writeChannelFile(home, fabric.options), "--network", "founders", "--anchor-every", "1"];
-  const notary = await startNotary(t, home, [...onChain, ...others], env);
+  let notary = await startNotary(t, home, [...onChain, ...others], env);
 
   const deeds: string[] = [];
   const register = async (): Promise<string> => {
@@ -113,4 +113,15 @@ test("members join, leave, renew and replace a node while a notary anchors", {
   assert.doesNotMatch(await attestry(`anchors --server ${notary.url} --limit 500`), /^lost/m);
   await attestry(`proof refresh ${deeds.join(" ")} --server ${notary.url}`);
   await attestry(`verify ${deeds.join(" ")} --offline --trust trust.json`);
+
+  // A new key of the log begins a new chain of anchors, with no step on Corda.
+  await notary.stop();
+  const replaced = await run(["key", "replace", "log", "--data", notary.data], { home });
+  assert.equal(replaced.code, 0, replaced.stderr);
+  notary = await startNotary(t, home, ["--network", "founders", "--anchor-every", "1"], env);
+  const deed = await register();
+  await awaitAnchors();
+  await attestry(`proof refresh ${deed} --server ${notary.url}`);
+  const { notAfter } = JSON.parse(await attestry(`verify ${deed} --offline --trust trust.json --json`));
+  assert.match(notAfter.basis, /^the notary and 2 members of /);
 });
