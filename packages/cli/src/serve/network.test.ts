@@ -113,11 +113,24 @@ test("a notary anchors while nodes die, a disk is lost, the network is split, a 
     anchorOne(),
   ]);
   assert.deepEqual(accepted, { member: "health", decided: true });
-  const secret = readFileSync(join(home, "ours/keys/health/health-1.key"), "utf8").trim();
-  assert.ok(
-    !contentOf(join(home, "n")).includes(secret) &&
-      !readFileSync(join(home, "ours/request.json"), "utf8").includes(secret),
-  );
+  for (const [keys, other] of [
+    ["ours/keys/health", "n"],
+    ["n/keys/county", "ours"],
+  ] as const) {
+    const passedOn = ["invitation.json", "ours/request.json"].map((file) => readFileSync(join(home, file), "utf8"));
+    const seen = [contentOf(join(home, other)), ...passedOn].join();
+    const files = readdirSync(join(home, keys)).filter((name) => name.endsWith(".key"));
+    const secrets = files.map((name) =>
+      readFileSync(join(home, keys, name), "utf8")
+        .trim()
+        .replace(/^0x/, ""),
+    );
+    assert.deepEqual(
+      secrets.map((secret) => seen.includes(secret)),
+      [false, false],
+      `${keys}: node and account`,
+    );
+  }
 
   const [removed] = await Promise.all([network("remove", "n", "police"), anchorOne()]);
   assert.deepEqual(removed, { member: "police", decided: true });
