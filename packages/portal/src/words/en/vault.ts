@@ -199,7 +199,7 @@ export const words = {
       hold: "The hold is placed.",
       release: "The hold is lifted.",
       reclassify: "The record class is changed.",
-      erase: "It is erased.",
+      erase: "It is erased. Have the notary backed up now: until then a restore brings it back.",
     },
     confirm: {
       title: "Erase permanently?",

@@ -209,7 +209,7 @@ export const words: typeof en = {
       hold: "La retención está puesta.",
       release: "La retención está levantada.",
       reclassify: "La clase documental está cambiada.",
-      erase: "Está borrado.",
+      erase: "Está borrado. Pida ahora una copia de seguridad: hasta entonces, una restauración lo recupera.",
     },
     confirm: {
       title: "¿Borrar para siempre?",
