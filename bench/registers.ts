@@ -74,7 +74,7 @@ async function benchReplay(path: string): Promise<Figure> {
       begun = performance.now(); // asked for when a thread has nothing else to do
       yield* Array<string>(times).fill("land");
     };
-    const findings = await Array.fromAsync(checkRecords({ place: { data: dirname(path) }, store }, registers()));
+    const findings = await Array.fromAsync(checkRecords({ location: { data: dirname(path) }, store }, registers()));
     if (findings.length > 0) throw new Error(findings[0]?.message);
     const wall = (performance.now() - begun) / 1000;
     return {

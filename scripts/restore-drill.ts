@@ -55,9 +55,9 @@ function newScans(count: number): string {
 // An origin of its own: with real keys, the real origin would be a fork.
 const origin = `drill.invalid/${crypto.randomUUID()}`;
 if (given.from !== undefined) {
-  const place = (name: string): string => (name.includes("://") ? name : resolve(name));
-  const keys = given.keys === undefined ? [] : ["--keys", place(given.keys)];
-  await attestry("restore", "--from", place(given.from), ...keys, "--data", "old", "--successor", origin);
+  const location = (name: string): string => (name.includes("://") ? name : resolve(name));
+  const keys = given.keys === undefined ? [] : ["--keys", location(given.keys)];
+  await attestry("restore", "--from", location(given.from), ...keys, "--data", "old", "--successor", origin);
 }
 const first = await up("old", "--origin", origin);
 await first.stop();

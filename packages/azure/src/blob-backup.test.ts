@@ -22,10 +22,12 @@ test("a notary with its records in Blob Storage is backed up to another containe
   await server.store(randomContent(100));
   await server.close();
 
-  const place = `http://127.0.0.1:${emulator.port}/devstoreaccount1/backups/notary`;
-  const where = { place, connectionString, passphrase: "a long passphrase" };
+  const location = `http://127.0.0.1:${emulator.port}/devstoreaccount1/backups/notary`;
+  const where = { location, connectionString, passphrase: "a long passphrase" };
   await assert.rejects(backUp({ ...where, data, passphrase: undefined }), { code: "USAGE_PASSPHRASE" });
-  await assert.rejects(backUp({ ...where, data, place: place.replace("account1", "account2") }), { code: "USAGE" });
+  await assert.rejects(backUp({ ...where, data, location: location.replace("account1", "account2") }), {
+    code: "USAGE",
+  });
   await backUp({ ...where, data });
   assert.equal((await backUp({ ...where, data, keep: 1 })).bytesWritten, 0);
 
@@ -35,7 +37,7 @@ test("a notary with its records in Blob Storage is backed up to another containe
   assert.deepEqual(await findingsOf({ data: own }), []);
 
   const env = { AZURE_STORAGE_CONNECTION_STRING: connectionString, ATTESTRY_PASSPHRASE: where.passphrase };
-  const kept = await runJson(["restore", "--from", place, "--data", "kept", "--keep-object-store"], { home, env });
+  const kept = await runJson(["restore", "--from", location, "--data", "kept", "--keep-object-store"], { home, env });
   assert.deepEqual([kept.code, kept.values[0].records], [0, 1], kept.stdout);
   assert.ok(!existsSync(join(home, "kept", "objects")));
 });

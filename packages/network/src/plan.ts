@@ -22,7 +22,7 @@ export type MemberNode = PlannedNode & { readonly member: string };
 export interface Member {
   readonly name: string;
   readonly nodes: readonly PlannedNode[];
-  /** Its private addresses on Azure are 10.RANGE.0.0/16. Default: its place among the members, from 0. */
+  /** Its private addresses on Azure are 10.RANGE.0.0/16. Default: its position among the members, from 0. */
   readonly range?: number;
 }
 

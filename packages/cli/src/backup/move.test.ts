@@ -38,16 +38,16 @@ async function moveThereAndBack(t: TestContext, database: string): Promise<void>
   await server.notary.register(await Promise.all(Array.from({ length: 400 }, () => server.issuer.statement())));
   const receipt = await receiptOf(server.notary);
   const home = temporaryFolder(t);
-  const [place, there, back] = [join(home, "backup"), { data: join(home, "there"), database }, join(home, "back")];
+  const [location, there, back] = [join(home, "backup"), { data: join(home, "there"), database }, join(home, "back")];
   await server.close();
-  await backUp({ data: server.data, place, isFinal: true });
+  await backUp({ data: server.data, location, isFinal: true });
   const named = ["--data", there.data, "--database", database];
-  assert.equal((await run(["restore", "--from", place, ...named], { home })).code, 0);
+  assert.equal((await run(["restore", "--from", location, ...named], { home })).code, 0);
   assert.ok(!existsSync(join(there.data, "log.db")));
-  await assert.rejects(restore({ place, data: back, database }), /has a log already/);
+  await assert.rejects(restore({ location, data: back, database }), /has a log already/);
 
-  assert.equal((await run(["backup", "--to", place, ...named], { home })).code, 0);
-  await restore({ place, data: back });
+  assert.equal((await run(["backup", "--to", location, ...named], { home })).code, 0);
+  await restore({ location, data: back });
   const before = contentOf(server.data);
   assert.ok((before["log.db look_up"]?.length ?? 0) > mostRows, "more than one page");
   assert.deepEqual(contentOf(back), before);
@@ -60,7 +60,7 @@ async function moveThereAndBack(t: TestContext, database: string): Promise<void>
   await createRegisterClient(moved).importRecords("land", { records });
   assert.deepEqual(await findingsOf(there), []);
 
-  const again = { place: join(home, "second"), data: join(home, "again") };
+  const again = { location: join(home, "second"), data: join(home, "again") };
   await backUp({ ...again, ...there });
   await restore(again);
   assert.deepEqual(await findingsOf(again), []);

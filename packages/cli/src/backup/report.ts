@@ -1,7 +1,7 @@
 /** What a restore tells its operator: what is there, what is missing, and what to do next. */
 import type { RestoreOptions, RestoreResult } from "@attestry/server/backup";
 import { type Output, plain, quoted } from "../terminal/output.ts";
-import { describeSnapshot, entries, snapshotJson } from "./place.ts";
+import { describeSnapshot, entries, snapshotJson } from "./location.ts";
 
 /** The indexes of the entries that are known to be lost. */
 function lostRange({ snapshot, missing }: RestoreResult): { readonly from: number; readonly to: number } | undefined {

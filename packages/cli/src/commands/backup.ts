@@ -1,6 +1,6 @@
 /** `attestry backup`: adds a snapshot of everything that a notary stores to a folder or to Blob Storage. */
 import type { Command } from "commander";
-import { backupPlace, describeSnapshot, snapshotJson } from "../backup/place.ts";
+import { backupLocation, describeSnapshot, snapshotJson } from "../backup/location.ts";
 import { action, type Context, type ExitCode } from "../command.ts";
 import { examples } from "../help.ts";
 import { ownFilesOnly, passphraseOfFolder, withPassphrase } from "../serve/serving.ts";
@@ -29,7 +29,7 @@ export function configure(command: Command): void {
     .requiredOption("--to <position>", "a folder, or https://ACCOUNT.blob.core.windows.net/CONTAINER")
     .option("--data <dir>", "the notary's data folder (default: $ATTESTRY_DATA or ~/.attestry)")
     .option("--database <url>", "the notary's database, if it has one (or set ATTESTRY_DATABASE)")
-    .option("--keys <place>", "keep the keys in this other place")
+    .option("--keys <location>", "keep the keys in this other location")
     .option(
       "--passphrase-file <file>",
       "the notary's passphrase, which encrypts the backup (or set ATTESTRY_PASSPHRASE)",
@@ -54,7 +54,7 @@ async function backup({ output }: Context, options: Options): Promise<ExitCode> 
   const passphrase = await passphraseOfFolder(options);
   const progress = createProgress("Backing up", !output.json, "records");
   const settings = {
-    ...backupPlace(options.to, options.keys),
+    ...backupLocation(options.to, options.keys),
     ...(passphrase !== undefined && { passphrase }),
     data: dataFolder(options.data),
     database: databaseUrl(options.database),

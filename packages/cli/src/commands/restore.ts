@@ -3,7 +3,7 @@ import { AttestryError } from "@attestry/core";
 import type { AuditDataOptions, Finding } from "@attestry/server";
 import type { RestoreOptions, RestoreResult } from "@attestry/server/backup";
 import { Command, Option } from "commander";
-import { backupPlace, describeSnapshot, snapshotJson } from "../backup/place.ts";
+import { backupLocation, describeSnapshot, snapshotJson } from "../backup/location.ts";
 import { findProofs, readProofs } from "../backup/proofs.ts";
 import { printRestored, restoredJson } from "../backup/report.ts";
 import { action, type Context, type ExitCode } from "../command.ts";
@@ -42,7 +42,7 @@ export function configure(command: Command): void {
     .requiredOption("--from <position>", "the backup: a folder, or its address in Blob Storage")
     .option("--data <dir>", "the new data folder (default: $ATTESTRY_DATA or ~/.attestry)")
     .option("--database <url>", "restore into this empty PostgreSQL or SQL Server database (or set ATTESTRY_DATABASE)")
-    .option("--keys <place>", "the place of the backup's keys, if they are apart")
+    .option("--keys <location>", "the location of the backup's keys, if they are apart")
     .option("--passphrase-file <file>", "the backup's passphrase (or set ATTESTRY_PASSPHRASE)")
     .option("--list", "only list the snapshots")
     .option("--snapshot <n>", "restore this snapshot (default: the newest)")
@@ -77,7 +77,7 @@ export function configure(command: Command): void {
 async function list(output: Output, { from, keys }: Options, passphrase: string | undefined): Promise<ExitCode> {
   const { readSnapshots } = await import("@attestry/server/backup");
   let code: ExitCode = 0;
-  for await (const snapshot of readSnapshots({ ...backupPlace(from, keys), passphrase })) {
+  for await (const snapshot of readSnapshots({ ...backupLocation(from, keys), passphrase })) {
     if (typeof snapshot === "number") {
       code = 1;
       output.value({ snapshot, damaged: true });
@@ -96,7 +96,7 @@ async function restore(output: Output, options: Options, passphrase: string | un
   const unreadProofs: string[] = [];
   const progress = createProgress("Restoring", !output.json, "records");
   const settings: RestoreOptions = {
-    ...backupPlace(options.from, options.keys),
+    ...backupLocation(options.from, options.keys),
     passphrase,
     data,
     database,

@@ -76,14 +76,14 @@ function ciphertexts(data: string): Buffer[] {
 
 test("names, searches, followers, erasures and backups outlast the key; the old one opens nothing", async (t) => {
   const home = temporaryFolder(t);
-  const [data, place] = [join(home, "notary"), join(home, "backup")];
+  const [data, location] = [join(home, "notary"), join(home, "backup")];
   const first = await startOffice(t, { data });
   await fill(first);
   const follow = await first.follow("land", await follower(t), "1");
   const replace = () => runJson(["key", "replace", "registers", "--data", data], { home });
   await assert.rejects(replaceRegistersKey({ data }), /Stop it/);
   await first.server.close();
-  await backUp({ data, place });
+  await backUp({ data, location });
   const keyring = join(data, "keys/registers.keyring");
   const [oldKeyring, old] = [readFileSync(keyring), ciphertexts(data)];
 
@@ -96,18 +96,18 @@ test("names, searches, followers, erasures and backups outlast the key; the old 
   await next.unfollow("land", follow);
   await next.erase("land", "2", { order: "1".repeat(64), reason: "an order" });
   assert.equal(await doctorOn(next.server.url, data), "pass");
-  assert.deepEqual((await backUp({ data, place })).snapshot.problems, []);
+  assert.deepEqual((await backUp({ data, location })).snapshot.problems, []);
   assert.deepEqual(await findingsOf({ data }), []);
 
   const earlier = join(home, "earlier");
-  await restore({ place, data: earlier, snapshot: 1, successor: "log.example/2" });
+  await restore({ location, data: earlier, snapshot: 1, successor: "log.example/2" });
   const restored = await startOffice(t, { data: earlier });
   await checkNames(restored);
   assert.doesNotMatch(JSON.stringify(await restored.record("land", "2")), /Okafor/);
 
   writeFileSync(keyring, oldKeyring);
   assert.equal(await doctorOn(next.server.url, data), "fail");
-  assert.match(String((await backUp({ data, place })).snapshot.problems), /lacks the key/);
+  assert.match(String((await backUp({ data, location })).snapshot.problems), /lacks the key/);
   assert.match(String(await findingsOf({ data })), /lacks the key/);
 });
 

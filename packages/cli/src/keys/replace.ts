@@ -159,7 +159,7 @@ async function replacePassphrase({ output }: Context, options: Options): Promise
   for (const path of changed) output.line(plain(`✓ ${path}`));
   for (const path of left) output.line(plain(`= ${path}: left as it is, since it has another passphrase or none`));
   output.line("Start with the new passphrase. Copies and backups of these files still open with the old one.");
-  output.line("Give attestry backup a new place: one that was begun with another passphrase refuses this one.");
-  output.line("Delete the old place once the new one has a snapshot: later erasures do not reach it.");
+  output.line("Give attestry backup a new location: one that was begun with another passphrase refuses this one.");
+  output.line("Delete the old location once the new one has a snapshot: later erasures do not reach it.");
   return 0;
 }

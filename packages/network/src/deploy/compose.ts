@@ -8,7 +8,7 @@ import type { Deployment, Program } from "./deployment.ts";
 import {
   type Alias,
   aliasesOf,
-  containerPlace,
+  containerLayout,
   inFolder,
   type Machine,
   placeNodes,
@@ -75,7 +75,7 @@ function projectOf(
     publicFiles({ "compose.yaml": yaml(project) }),
     timerFiles(copierOf(programs), own, all, true),
     named.length === 0 ? undefined : publicFiles({ "hosts.sh": hostsScript(named) }),
-    ...programs.map((program) => inFolder(program.name, programFiles(program, containerPlace(program)))),
+    ...programs.map((program) => inFolder(program.name, programFiles(program, containerLayout(program)))),
     monitoringFiles(deployment.metrics, scraped, watchTimer(own.map(({ name }) => name))),
     deployment.extras?.("compose", own),
   );
@@ -88,8 +88,8 @@ const literal = (text: string): string => text.replaceAll("$", () => "$$");
 
 function serviceOf(program: Program): object {
   const { name, container } = program;
-  const place = containerPlace(program);
-  const { command, arguments: words, environment } = program.configure(place);
+  const layout = containerLayout(program);
+  const { command, arguments: words, environment } = program.configure(layout);
   const variables = Object.entries(environment ?? {}).map(([variable, value]) => [variable, literal(value)]);
   return {
     image: container.image,
@@ -104,8 +104,8 @@ function serviceOf(program: Program): object {
     stop_grace_period: "1m",
     logging: { driver: "local" }, // it rotates; the default one fills the disk
     volumes: [
-      `${hasOwnUser(program) ? `${name}-config` : `./${name}`}:${place.config}:ro`,
-      `${name}-data:${place.data}`,
+      `${hasOwnUser(program) ? `${name}-config` : `./${name}`}:${layout.config}:ro`,
+      `${name}-data:${layout.data}`,
     ],
     healthcheck: { test: ["CMD", "bash", "-c", portTest(program)], interval: "10s", start_period: "5m" },
   };

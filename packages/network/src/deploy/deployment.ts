@@ -45,7 +45,7 @@ export interface Program {
     readonly disk: number;
   };
   readonly keys: readonly Key[];
-  configure(place: Place): Configuration;
+  configure(layout: Layout): Configuration;
 }
 
 /** The makers' own download. A .tar.gz is unpacked into `folder`; any other file is put there as it is. */
@@ -79,7 +79,7 @@ export interface Key {
   readonly isHex?: boolean;
 }
 
-export interface Place {
+export interface Layout {
   /** The folder with the program's files and keys. It is read-only. */
   readonly config: string;
   /** The folder that stays. */

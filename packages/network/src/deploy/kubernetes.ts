@@ -10,7 +10,7 @@ import type { Configuration, Deployment, Port, Program } from "./deployment.ts";
 import {
   type Alias,
   aliasesOf,
-  containerPlace,
+  containerLayout,
   inFolder,
   openPorts,
   placeNodes,
@@ -88,7 +88,7 @@ function portsOf(ports: readonly Port[]): { name: string; port: number; protocol
 function objectsOf(program: Program, host: string | undefined): object[] {
   const { name, product } = program;
   const labels = { "app.kubernetes.io/name": product, "app.kubernetes.io/instance": name };
-  const configuration = program.configure(containerPlace(program));
+  const configuration = program.configure(containerLayout(program));
   const files = Object.entries(configuration.files);
   const texts = files.flatMap(([path, text]) => (typeof text === "string" ? [[keyOf(path), text]] : []));
   const others = files.flatMap(([path, bytes]) => (typeof bytes === "string" ? [] : [[keyOf(path), bytes.toBase64()]]));
@@ -163,7 +163,7 @@ function statefulSet(program: Program, configuration: Configuration, labels: obj
 
 function containerOf(program: Program, { command, arguments: words, environment }: Configuration): object {
   const { health, needs } = program;
-  const { config, data } = containerPlace(program);
+  const { config, data } = containerLayout(program);
   const probe = (path: string | undefined) => ({
     ...(path === undefined ? { tcpSocket: { port: health.port } } : { httpGet: { path, port: health.port } }),
     periodSeconds: 10,

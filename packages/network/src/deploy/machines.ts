@@ -4,7 +4,7 @@ import { AttestryError } from "@attestry/core";
 import { stringify } from "yaml";
 import type { Content, MadeFiles } from "../kind.ts";
 import type { MemberNode } from "../plan.ts";
-import type { Deployment, Place, PlacedNode, Port, Program } from "./deployment.ts";
+import type { Deployment, Layout, PlacedNode, Port, Program } from "./deployment.ts";
 
 export type Machine = PlacedNode & { readonly programs: readonly Program[] };
 
@@ -30,7 +30,7 @@ export function placeNodes(deployment: Deployment, hostOf?: (node: MemberNode, a
   return nodes.map((node) => ({ ...node, programs: deployment.programsOf(node, nodes) }));
 }
 
-export function containerPlace({ container }: Program): Place {
+export function containerLayout({ container }: Program): Layout {
   return { config: "/config", data: container.data, listen: "0.0.0.0", inContainer: true };
 }
 
@@ -61,9 +61,9 @@ export function printHosts(aliases: readonly Alias[]): string {
 }
 
 /** A program's files and keys. */
-export function programFiles(program: Program, place: Place): MadeFiles {
+export function programFiles(program: Program, layout: Layout): MadeFiles {
   const keys = program.keys.map(({ name, from, path }) => ({ node: name, from, path }));
-  return { files: program.configure(place).files, keys };
+  return { files: program.configure(layout).files, keys };
 }
 
 export const publicFiles = (files: Readonly<Record<string, Content>>): MadeFiles => ({ files, keys: [] });

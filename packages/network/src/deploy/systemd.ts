@@ -4,7 +4,7 @@ import type { MadeFiles } from "../kind.ts";
 import { watchTimer } from "./backup/alerts.ts";
 import { type Copier, unitCopier } from "./backup/script.ts";
 import { timerFiles } from "./backup/timer.ts";
-import type { Deployment, Place, Program } from "./deployment.ts";
+import type { Deployment, Layout, Program } from "./deployment.ts";
 import { installScript } from "./install.ts";
 import {
   aliasesOf,
@@ -45,13 +45,13 @@ export function systemdFiles(deployment: Deployment): MadeFiles {
 
 function filesOf(program: Program, machine: Machine): MadeFiles {
   const { product, installed } = program;
-  const place: Place = {
+  const layout: Layout = {
     config: installed.config,
     data: `/var/lib/${product}`,
     listen: "127.0.0.1",
     inContainer: false,
   };
-  const { command, arguments: words, environment = {} } = program.configure(place);
+  const { command, arguments: words, environment = {} } = program.configure(layout);
   if (command === undefined) throw new Error(`${product} has no command outside a container`);
   const variables = Object.entries(environment).map(([name, value]) => `${name}=${shellWord(value)}\n`);
   const folder = installed.config.slice(1);
@@ -59,7 +59,7 @@ function filesOf(program: Program, machine: Machine): MadeFiles {
     "",
     publicFiles({ [`${product}.service`]: unitOf(program, machine, [command, ...words]) }),
     variables.length === 0 ? undefined : publicFiles({ [`${folder}.env`]: variables.join("") }),
-    inFolder(folder, programFiles(program, place)),
+    inFolder(folder, programFiles(program, layout)),
   );
 }
 

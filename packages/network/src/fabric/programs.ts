@@ -44,14 +44,14 @@ function fabricProgram(role: Role, node: FabricNode, { members, home }: Setting)
     health: { port: ports[`${role}Health`], live: "/healthz" },
     needs: { cpus: 0.5, memory: 1, mostMemory: 4, disk: 64 },
     keys: [key(`${node.name}-${role}`, "msp/keystore/key.pem"), key(`${node.name}-${role}-tls`, "tls/server.key")],
-    configure(place) {
+    configure(layout) {
       const files = {
         ...mspFiles(member, node[role]),
         "tls/server.crt": node[`${role}Tls`],
         ...(!isPeer && { "tls/members.crt": members.map(({ tlsAuthority }) => tlsAuthority).join("") }),
       };
-      const environment = isPeer ? peerSettings(node, place, home) : ordererSettings(node, place);
-      if (place.inContainer) return { files, environment, arguments: [] };
+      const environment = isPeer ? peerSettings(node, layout, home) : ordererSettings(node, layout);
+      if (layout.inContainer) return { files, environment, arguments: [] };
       return {
         files,
         environment: { FABRIC_CFG_PATH: `${home}/config`, ...environment },

@@ -1,5 +1,5 @@
 /** The settings of orderer and peer, as environment variables, and the folder of certificates that these name. */
-import type { Place } from "../deploy/deployment.ts";
+import type { Layout } from "../deploy/deployment.ts";
 import { addressOf, nameOf, usualPorts } from "./addresses.ts";
 import type { FabricNode } from "./folder.ts";
 import type { FabricCard } from "./members.ts";
@@ -7,7 +7,7 @@ import type { FabricCard } from "./members.ts";
 /** Where the ports for other members listen: in a trial those are on the same machine. */
 const openAt = ({ ports }: FabricNode): string => (ports === undefined ? "0.0.0.0" : "127.0.0.1");
 
-export function ordererSettings(node: FabricNode, { config, data, listen }: Place): Record<string, string> {
+export function ordererSettings(node: FabricNode, { config, data, listen }: Layout): Record<string, string> {
   const { ports = usualPorts } = node;
   const [certificate, key, roots] = [
     `${config}/tls/server.crt`,
@@ -46,7 +46,7 @@ export function ordererSettings(node: FabricNode, { config, data, listen }: Plac
 /** @param home of Fabric's distribution */
 export function peerSettings(
   node: FabricNode,
-  { config, data, listen, inContainer }: Place,
+  { config, data, listen, inContainer }: Layout,
   home: string,
 ): Record<string, string> {
   const { ports = usualPorts } = node;

@@ -1,6 +1,6 @@
 /** What every node of a QBFT network needs, whatever runs it: Besu's genesis block, settings, peers and allow list. */
 import { isIP } from "node:net";
-import type { Place } from "../deploy/deployment.ts";
+import type { Layout } from "../deploy/deployment.ts";
 import { json } from "../deploy/machines.ts";
 
 export const besuVersion = "26.8.0";
@@ -25,7 +25,7 @@ export interface BesuNode {
 }
 
 /** The files in the node's folder `config`. What listens to administrators and notaries is for its own machine or cluster. */
-export function besuFiles(node: BesuNode, { config, data, listen, inContainer }: Place): Record<string, string> {
+export function besuFiles(node: BesuNode, { config, data, listen, inContainer }: Layout): Record<string, string> {
   const { host, ports, peers } = node;
   const isTrial = host === "127.0.0.1";
   const hasNames = peers.some((peer) => !/@(\[.*\]|[\d.]+):\d+$/.test(peer));

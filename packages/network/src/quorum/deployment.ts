@@ -54,10 +54,10 @@ function programOf(node: PlacedNode, genesis: object, peers: readonly string[]):
     health: { port: ports.rpc, live: "/liveness", ready: "/readiness?minPeers=1&maxBlocksBehind=10" },
     needs: { cpus: 1, memory: 6, mostMemory: 8, disk: 128 },
     keys: [{ name, from: `keys/${member}/${name}.key`, path: "node.key", isHex: true }],
-    configure: (place) => ({
-      files: besuFiles({ host, ports, key: `${place.config}/node.key`, genesis, peers }, place),
-      command: place.inContainer ? undefined : "/opt/besu/bin/besu",
-      arguments: [`--config-file=${place.config}/besu.toml`],
+    configure: (layout) => ({
+      files: besuFiles({ host, ports, key: `${layout.config}/node.key`, genesis, peers }, layout),
+      command: layout.inContainer ? undefined : "/opt/besu/bin/besu",
+      arguments: [`--config-file=${layout.config}/besu.toml`],
     }),
   };
 }

@@ -48,8 +48,8 @@ export async function startTrial(network: EvmNetwork): Promise<void> {
   await startAll(
     stopped.map(async ({ name, member, ports }) => {
       const folder = pathsOf(path).node(name);
-      const place = { config: folder, data: join(folder, "data"), listen: host, inContainer: false };
-      const files = besuFiles({ host, ports, key: evmPathsOf(path).nodeKey(member, name), genesis, peers }, place);
+      const layout = { config: folder, data: join(folder, "data"), listen: host, inContainer: false };
+      const files = besuFiles({ host, ports, key: evmPathsOf(path).nodeKey(member, name), genesis, peers }, layout);
       for (const [file, text] of Object.entries(files)) await writeWhole(join(folder, file), text);
       const environment = { BESU_OPTS: process.env["BESU_OPTS"] ?? "-Xmx1g" };
       await startProcess({

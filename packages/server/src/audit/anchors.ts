@@ -63,7 +63,7 @@ async function checkProof(record: AnchorRecord): Promise<Finding | undefined> {
     return undefined;
   } catch (error) {
     const message = `${describe(record)} is not valid: ${reasonOf(error)}`;
-    return { record: "anchor", problem: "changed", at: placeOf(record), message };
+    return { record: "anchor", problem: "changed", at: locate(record), message };
   }
 }
 
@@ -71,7 +71,7 @@ async function checkHead(record: AnchorRecord, log: AnchorAuditOptions["log"]): 
   const { size, rootHash } = record;
   const head = await log.readHeadOf(size - 1);
   if (head?.size === size && equalBytes(head.rootHash, rootHash)) return undefined;
-  const at = placeOf(record);
+  const at = locate(record);
   if (head?.size !== size) {
     return { record: "anchor", problem: "extra", at, message: `${describe(record)} matches no head of the log.` };
   }
@@ -80,7 +80,7 @@ async function checkHead(record: AnchorRecord, log: AnchorAuditOptions["log"]): 
   return { record: "anchor", problem: "changed", at, ...hashes, message };
 }
 
-function placeOf({ ledger, size }: AnchorRecord): Finding["at"] {
+function locate({ ledger, size }: AnchorRecord): Finding["at"] {
   return { ledger, size };
 }
 

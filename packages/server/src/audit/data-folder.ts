@@ -126,7 +126,7 @@ async function* auditAll(
   const { auditRegisters } = await import("./registers/audit.ts");
   const registerSteps = auditRegisters({
     storage,
-    place: { data: folder.folder, database },
+    location: { data: folder.folder, database },
     log: auditedLog(store),
     issuers,
   });

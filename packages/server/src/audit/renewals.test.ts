@@ -65,7 +65,7 @@ test("the audit names each kind of tampering in what a successor keeps of its pr
   const { data, batch, issuer } = await startTestServer(t);
   for (let count = 0; count < 2; count++) await batch([await issuer.statement()]);
   const home = temporaryFolder(t);
-  const options = { place: join(home, "backup"), data: join(home, "new") };
+  const options = { location: join(home, "backup"), data: join(home, "new") };
   await backUp({ ...options, data });
   assert.equal((await restore({ ...options, successor: "log.example/2" })).successor?.index, 2);
   const changes = [

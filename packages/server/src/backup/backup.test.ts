@@ -29,8 +29,8 @@ test("the backups of one notary", async (t) => {
   const { data } = server;
   const home = temporaryFolder(t);
   const at = (name: string): string => join(home, name);
-  const place = at("backup");
-  const segments = (id: string): string[] => globSync(`${place}/objects/*/${id}.*`);
+  const location = at("backup");
+  const segments = (id: string): string[] => globSync(`${location}/objects/*/${id}.*`);
 
   await t.test("one that is taken under load has what was acknowledged before, and audits clean", async () => {
     const acknowledged = server.notary.status.head.size;
@@ -42,12 +42,12 @@ test("the backups of one notary", async (t) => {
       repeat(() => store()),
       repeat((at) => registrar.importRecords("land", { records: [{ number: `L-${at}`, holders }] })),
     ];
-    const { snapshot } = await backUp({ data, place }).finally(() => {
+    const { snapshot } = await backUp({ data, location }).finally(() => {
       isBusy = false;
     });
     await Promise.all(load);
     assert.ok(snapshot.treeSize >= acknowledged);
-    assert.deepEqual((await restore({ place, data: at("busy") })).problems, []);
+    assert.deepEqual((await restore({ location, data: at("busy") })).problems, []);
     assert.deepEqual(await findingsOf({ data: at("busy") }), []);
   });
 
@@ -55,8 +55,8 @@ test("the backups of one notary", async (t) => {
     mkdirSync(join(data, "notes"));
     writeFileSync(join(data, "notes", "für später.txt"), "kept");
     const upload = await vault.beginUpload({ size: 10 });
-    await backUp({ data, place });
-    assert.equal((await restore({ place, data: at("whole") })).registers, true);
+    await backUp({ data, location });
+    assert.equal((await restore({ location, data: at("whole") })).registers, true);
     const copy = await startCopy(t, { data: at("whole") });
     assert.deepEqual(await copy.read(deed.id), deed.content);
     assert.match(await copy.title("T-1"), /Moreau/);
@@ -67,44 +67,44 @@ test("the backups of one notary", async (t) => {
 
   await t.test("the next one writes only what changed; the one that is kept is whole", async () => {
     await server.notary.register([await server.issuer.statement()]);
-    const before = globSync(`${place}/chunks/*/*`);
-    const { bytesWritten } = await backUp({ data, place, keep: 1 });
+    const before = globSync(`${location}/chunks/*/*`);
+    const { bytesWritten } = await backUp({ data, location, keep: 1 });
     assert.ok(bytesWritten > 0 && bytesWritten < deed.content.length, String(bytesWritten));
-    assert.deepEqual(readdirSync(join(place, "snapshots")), ["00000003"]);
+    assert.deepEqual(readdirSync(join(location, "snapshots")), ["00000003"]);
     assert.ok(before.some((path) => !existsSync(path)));
   });
 
   await t.test("an older copy cannot be backed up over a newer one, nor a folder restored over", async () => {
-    await assert.rejects(backUp({ data: at("busy"), place }), { code: "VERIFY_CONSISTENCY" });
-    await assert.rejects(restore({ place, data }), { code: "CONFLICT_EXISTS" });
-    await assert.rejects(backUp({ data, place: join(data, "backup") }), /is in the data folder/);
-    await assert.rejects(backUp({ data, place: at("other"), keysPlace: place }), /keys of another backup/);
-    await assert.rejects(backUp({ data, place, isFinal: true }), /The notary is running/);
+    await assert.rejects(backUp({ data: at("busy"), location }), { code: "VERIFY_CONSISTENCY" });
+    await assert.rejects(restore({ location, data }), { code: "CONFLICT_EXISTS" });
+    await assert.rejects(backUp({ data, location: join(data, "backup") }), /is in the data folder/);
+    await assert.rejects(backUp({ data, location: at("other"), keysLocation: location }), /keys of another backup/);
+    await assert.rejects(backUp({ data, location, isFinal: true }), /The notary is running/);
   });
 
   await t.test("damage in the backup is named, keeps a notary from starting, and is repaired", async () => {
-    const options = { place, data: at("damaged") };
+    const options = { location, data: at("damaged") };
     flipBit(segments(deed.id)[0] ?? "");
     assert.match(String((await restore({ ...options, prepare: true })).problems), new RegExp(deed.id));
-    const [first = "", second = ""] = globSync(`${place}/keys/chunks/*`);
+    const [first = "", second = ""] = globSync(`${location}/keys/chunks/*`);
     cpSync(first, second);
     await assert.rejects(restore(options), { code: "FATAL_CORRUPT" });
     await assert.rejects(startServer({ data: options.data, port: 0 }), /is not finished/);
-    assert.equal((await backUp({ data, place, reread: true })).repaired, 2);
+    assert.equal((await backUp({ data, location, reread: true })).repaired, 2);
     assert.deepEqual((await restore(options)).problems, []);
     assert.deepEqual(await findingsOf(options), []);
   });
 
   await t.test("what was erased leaves the backup, and does not come back with an earlier snapshot", async (t) => {
-    await restore({ place, data: at("earlier"), prepare: true });
+    await restore({ location, data: at("earlier"), prepare: true });
     await vault.erase(deed.id, "order 7", "expungement");
     await createRegisterDataClient({ url: server.url, token: server.token }).erase("land", "T-1", {
       order: "8".repeat(64),
       reason: "a court order",
     });
-    const { snapshot } = await backUp({ data, place });
+    const { snapshot } = await backUp({ data, location });
     assert.deepEqual(segments(deed.id), []);
-    const { erased, registers } = await restore({ place, data: at("earlier"), snapshot: snapshot.number - 1 });
+    const { erased, registers } = await restore({ location, data: at("earlier"), snapshot: snapshot.number - 1 });
     assert.deepEqual(erased, [
       { object: deed.id, subject: "record 17" },
       { register: "land", record: "T-1", order: "8".repeat(64) },
@@ -118,7 +118,7 @@ test("the backups of one notary", async (t) => {
   });
 
   await t.test("a successor of that snapshot records the erasure again, and keeps its registers", async (t) => {
-    const options = { place, data: at("successor"), snapshot: 4 };
+    const options = { location, data: at("successor"), snapshot: 4 };
     await assert.rejects(restore({ ...options, successor: server.notary.origin }), /never used/);
     await restore({ ...options, successor: "log.example/2" });
     const copy = await startCopy(t, { data: options.data });
@@ -126,7 +126,7 @@ test("the backups of one notary", async (t) => {
     await createRegisterClient(copy).importRecords("land", { records: [{ number: "T-2", holders }] });
     assert.equal((await copy.notary.entry(3)).registeredAt, (await server.notary.entry(3)).registeredAt);
     assert.deepEqual(await findingsOf(options), []);
-    await assert.rejects(backUp(options), /a place of its own/);
+    await assert.rejects(backUp(options), /a location of its own/);
   });
 
   await t.test("damage at the notary is named, and removes no earlier snapshot", async () => {
@@ -136,9 +136,9 @@ test("the backups of one notary", async (t) => {
     rmSync(join(data, "objects", lost.id.slice(0, 2), lost.id));
     using db = new DatabaseSync(join(data, "log.db"));
     db.exec("UPDATE entry SET entry = x'00' WHERE idx = 1");
-    const { problems } = (await backUp({ data, place, keep: 1 })).snapshot;
+    const { problems } = (await backUp({ data, location, keep: 1 })).snapshot;
     for (const part of [`${changed.id} is damaged`, `${lost.id} is missing`, "entries do not lead"])
       assert.ok(String(problems).includes(part), part);
-    assert.equal(readdirSync(join(place, "snapshots")).length, 4);
+    assert.equal(readdirSync(join(location, "snapshots")).length, 4);
   });
 });

@@ -19,13 +19,13 @@ import { lock } from "./lock.ts";
 import { findLostFiles } from "./lost-files.ts";
 import { erasedRecords, openObjects, placeOf, type RecordSource, storeRecord, wholeRecords } from "./records.ts";
 import { isAddress } from "./repository/open-store.ts";
-import { type BackupPlace, openRepository } from "./repository/repository.ts";
+import { type BackupLocation, openRepository } from "./repository/repository.ts";
 import { listSnapshots, readNewest, type Snapshot, writeSnapshot } from "./repository/snapshot.ts";
 import { openWriter, type Writer } from "./repository/writer.ts";
 import { rowsOf } from "./rows.ts";
 import { together } from "./together.ts";
 
-export interface BackupOptions extends BackupPlace {
+export interface BackupOptions extends BackupLocation {
   readonly data: string;
   readonly database?: string | undefined;
   /** A folder with room for a copy of the databases. Default: the data folder. */
@@ -53,7 +53,7 @@ const moved = "This notary was moved";
 
 /**
  * Damaged entries and records do not prevent it: the snapshot lists them, and no earlier snapshot is removed.
- * @throws CONFLICT_EXISTS when the place has another log's backup; VERIFY_CONSISTENCY when it has entries that this log
+ * @throws CONFLICT_EXISTS when the location has another log's backup; VERIFY_CONSISTENCY when it has entries that this log
  * lacks; CONFLICT_LOCKED, USAGE_*, UNAVAILABLE_*, FATAL_*
  */
 export async function backUp(options: BackupOptions): Promise<BackupResult> {
@@ -71,7 +71,7 @@ export async function backUp(options: BackupOptions): Promise<BackupResult> {
   const repository = await openRepository(options, "write");
   const numbers = await listSnapshots(repository);
   const previous = await readNewest(repository, numbers);
-  if (previous !== undefined) await checkContinues(live, previous, options.place);
+  if (previous !== undefined) await checkContinues(live, previous, options.location);
   const writer = await openWriter(repository, options.reread ?? false);
   const { time, records, damaged } = await copyWithRecords(options, copy, writer);
   // The copy of a retired folder is retired too, unless the final backup is being repeated.
@@ -108,26 +108,29 @@ export async function backUp(options: BackupOptions): Promise<BackupResult> {
   return { snapshot, bytesWritten, repaired, isProtected: repository.isProtected };
 }
 
-async function checkOptions({ data, place, keysPlace = place, passphrase }: BackupOptions): Promise<void> {
+async function checkOptions({ data, location, keysLocation = location, passphrase }: BackupOptions): Promise<void> {
   checkRestored(data);
   const real = (path: string): string =>
     existsSync(path) || path === dirname(path) ? realpathSync(path) : join(real(dirname(path)), basename(path));
-  for (const one of [place, keysPlace])
+  for (const one of [location, keysLocation])
     if (!isAddress(one) && (real(resolve(one)) + sep).startsWith(real(resolve(data)) + sep))
-      throw new AttestryError("USAGE", `${one} is in the data folder, and would be lost with it. Name another place.`);
+      throw new AttestryError(
+        "USAGE",
+        `${one} is in the data folder, and would be lost with it. Name another location.`,
+      );
   // A backup under a mistyped passphrase could never be read.
   const keys = await listKeyFiles(dataFolder(data).keys);
   const key = keys.find(({ path, encrypted }) => encrypted && basename(path).startsWith("log-"));
   if (key !== undefined) await createFileSigner(key.path, { passphrase });
 }
 
-async function checkContinues(log: KeptLog, { origin, treeSize, rootHash }: Snapshot, place: string): Promise<void> {
+async function checkContinues(log: KeptLog, { origin, treeSize, rootHash }: Snapshot, location: string): Promise<void> {
   if (origin !== log.store.origin) {
-    const message = `${place} has the backup of the log ${origin}. Give ${log.store.origin} a place of its own.`;
+    const message = `${location} has the backup of the log ${origin}. Give ${log.store.origin} a location of its own.`;
     throw new AttestryError("CONFLICT_EXISTS", message);
   }
   if (await log.has({ size: treeSize, rootHash: decodeHex(rootHash) })) return;
-  const message = `${place} has ${treeSize} entries of this log, and this notary lacks some of them: it is an older copy, or a fork. The backup was not changed. See docs/restore.md.`;
+  const message = `${location} has ${treeSize} entries of this log, and this notary lacks some of them: it is an older copy, or a fork. The backup was not changed. See docs/restore.md.`;
   throw new AttestryError("VERIFY_CONSISTENCY", message);
 }
 

@@ -1,6 +1,6 @@
 /** `@attestry/server/backup`: backups, restores and moves of a notary. */
 export { type BackupOptions, type BackupResult, backUp } from "./backup.ts";
-export type { BackupPlace } from "./repository/repository.ts";
+export type { BackupLocation } from "./repository/repository.ts";
 export type { Snapshot } from "./repository/snapshot.ts";
 export type { BackupStore, BlobPlace } from "./repository/store.ts";
 export { type RestoreOptions, type RestoreResult, readSnapshots, restore } from "./restore.ts";

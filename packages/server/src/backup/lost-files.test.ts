@@ -12,7 +12,7 @@ test("the last snapshot of a lost database or renewal stays, however many backup
   const { data, close } = await startTestServer(t);
   await close();
   const home = temporaryFolder(t);
-  const options = { data, place: join(home, "backup"), keep: 1 };
+  const options = { data, location: join(home, "backup"), keep: 1 };
   const problems = async () => (await backUp(options)).snapshot.problems.map((one) => one.split(". ")[0]);
   mkdirSync(join(data, "renewals"));
   for (const name of ["1.db", "2.db"]) writeFileSync(join(data, "renewals", name), "sealed");
@@ -29,7 +29,7 @@ test("the last snapshot of a lost database or renewal stays, however many backup
 test("the last snapshot with the vault's keyring stays, though no new record needs to be decrypted", async (t) => {
   const { data, url, store } = await startVaultServer(t);
   await store(randomContent(100));
-  const options = { data, place: join(temporaryFolder(t), "backup"), keep: 1 };
+  const options = { data, location: join(temporaryFolder(t), "backup"), keep: 1 };
   await backUp(options);
   rmSync(join(data, "keys/vault.keyring"));
   assert.match(String((await backUp(options)).snapshot.problems), /vault\.keyring lacks a key/);

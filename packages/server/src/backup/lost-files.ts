@@ -11,7 +11,7 @@ export async function findLostFiles(repository: Repository, files: Snapshot["fil
   const now = new Map(files.map(({ path, chunks }) => [path, String(chunks)]));
   return before.flatMap(({ path, chunks }) => {
     const isLost = unchanging.test(path) ? now.get(path) !== String(chunks) : lasting.test(path) && !now.has(path);
-    const cure = `Snapshot ${number} has it. If that was meant, back up to a new place.`;
+    const cure = `Snapshot ${number} has it. If that was meant, back up to a new location.`;
     return isLost ? `${path} ${now.has(path) ? "was changed" : "is gone"}. ${cure}` : [];
   });
 }

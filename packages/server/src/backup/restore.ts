@@ -17,12 +17,12 @@ import { openKeptLog } from "./kept-log.ts";
 import { lock } from "./lock.ts";
 import { findMissing, type Missing, type Sources } from "./missing.ts";
 import { dropUploads, erasedRecords, openObjects, placeOf, restoreRecord, wholeRecords } from "./records.ts";
-import { type BackupPlace, noBackup, openRepository, type Repository } from "./repository/repository.ts";
+import { type BackupLocation, noBackup, openRepository, type Repository } from "./repository/repository.ts";
 import { listSnapshots, readNewest, readSnapshot, type Snapshot } from "./repository/snapshot.ts";
 import { beginSuccessor, type Successor } from "./successor.ts";
 import { together } from "./together.ts";
 
-export interface RestoreOptions extends BackupPlace, Sources {
+export interface RestoreOptions extends BackupLocation, Sources {
   /** A new or empty folder, or that of an unfinished restore. */
   readonly data: string;
   /** An empty database. Default: files in the data folder. */
@@ -57,10 +57,10 @@ export interface RestoreResult {
 }
 
 /** The snapshots of a backup, the oldest first; of a damaged one only the number. @throws as `restore` */
-export async function* readSnapshots(where: BackupPlace): AsyncGenerator<Snapshot | number> {
+export async function* readSnapshots(where: BackupLocation): AsyncGenerator<Snapshot | number> {
   const repository = await openRepository(where, "read");
   const numbers = await listSnapshots(repository);
-  if (numbers.length === 0) throw noBackup(where.place);
+  if (numbers.length === 0) throw noBackup(where.location);
   for (const number of numbers.reverse()) yield (await readSnapshot(repository, number)) ?? number;
 }
 
@@ -114,7 +114,7 @@ interface Chosen {
 async function choose(repository: Repository, options: RestoreOptions): Promise<Chosen> {
   const numbers = await listSnapshots(repository);
   const newest = await readNewest(repository, numbers);
-  if (newest === undefined) throw noBackup(options.place);
+  if (newest === undefined) throw noBackup(options.location);
   const number = options.snapshot ?? numbers[0] ?? 0;
   if (!numbers.includes(number))
     throw new AttestryError("USAGE", `The backup has no snapshot ${number}. --list shows those that it has.`);

@@ -23,7 +23,7 @@ test("a log whose keys were replaced has a successor, and no other notary passes
   const { notary: old } = await startCopy(t, { data });
   const proof = await old.proofFile(0);
   const home = temporaryFolder(t);
-  const options = { place: join(home, "backup"), data: join(home, "new") };
+  const options = { location: join(home, "backup"), data: join(home, "new") };
   await backUp({ ...options, data });
   await restore({ ...options, successor: "log.example/2" });
   assert.deepEqual(await findingsOf(options), []);
@@ -49,18 +49,18 @@ test("proofs by keys that the log got after the snapshot show what is lost", asy
   const first = await startTestServer(t);
   const { data, issuer } = first;
   const home = temporaryFolder(t);
-  const place = join(home, "backup");
+  const location = join(home, "backup");
   await first.notary.register([await issuer.statement()]);
   const kept = { path: "kept", proof: parseProofFile(await first.notary.proofFile(0)) };
   await first.close();
-  await backUp({ data, place });
+  await backUp({ data, location });
   await replaceLogKeys({ data });
   const { notary } = await startCopy(t, { data });
   await notary.register([await issuer.statement()]);
   const proof = parseProofFile(await notary.proofFile(2));
 
   const { missing, registers } = await restore({
-    place,
+    location,
     data: join(home, "a"),
     proofs: [kept, { path: "lost", proof }],
   });
@@ -68,7 +68,7 @@ test("proofs by keys that the log got after the snapshot show what is lost", asy
   assert.deepEqual(missing?.lostProofs, [{ path: "lost", index: 2, subject: "record 17" }]);
 
   const bare = { ...proof, receipts: proof.receipts.map((receipt) => ({ ...receipt, evidence: {} })) };
-  const open = await restore({ place, data: join(home, "b"), proofs: [kept, { path: "bare", proof: bare }] });
+  const open = await restore({ location, data: join(home, "b"), proofs: [kept, { path: "bare", proof: bare }] });
   assert.deepEqual(
     [open.registers, open.missing?.lacked, open.missing?.answers.at(-1)?.who],
     [false, undefined, "bare"],
@@ -88,7 +88,7 @@ test("an old proof at a successor that the verifier cannot link to its log", asy
   await replaceLogKeys({ data });
   await replaceLogKeys({ data });
   const home = temporaryFolder(t);
-  const options = { place: join(home, "backup"), data: join(home, "new") };
+  const options = { location: join(home, "backup"), data: join(home, "new") };
   await backUp({ ...options, data });
   await restore({ ...options, successor: "log.example/2" });
   const { url, notary } = await startCopy(t, { data: options.data });
@@ -112,7 +112,7 @@ test("a successor of an earlier version's snapshot is not migrated, so that vers
   await close();
   edit(join(data, "anchors.db"), "ALTER TABLE anchor DROP COLUMN kind; PRAGMA user_version = 1");
   const home = temporaryFolder(t);
-  const options = { place: join(home, "backup"), data: join(home, "new") };
+  const options = { location: join(home, "backup"), data: join(home, "new") };
   await backUp({ ...options, data });
   await restore({ ...options, successor: "log.example/2" });
   using anchors = new DatabaseSync(join(options.data, "anchors.db"));

@@ -54,9 +54,9 @@ export async function openRegisters({
   alertNetworks = [],
   now,
   logger,
-  ...place
+  ...location
 }: RegistersPartners): Promise<Registers> {
-  const storage = await openStorage(place.folder, database);
+  const storage = await openStorage(location.folder, database);
   const store = await storage.openRegisters().finally(() => storage.close());
   const recorder = createRegisterRecorder({ store, issuer, notary, onRules: () => rules.refresh() });
   const keeper = partyOf(issuer.publicKey);
@@ -67,7 +67,7 @@ export async function openRegisters({
     throw error;
   };
   await checkThere(store, notary, names).catch(closing);
-  const key = createSecretsKey(place, store);
+  const key = createSecretsKey(location, store);
   const [turns, numbering] = [createTurns(), createTurns()];
   const ledgers = createRegisterLedgers({
     issuer,
@@ -172,7 +172,7 @@ async function checkThere(store: RegisterStore, notary: Notary, issuers: readonl
     for (const issuer of issuers) {
       const found = await findNewest(notary, { subject: rulesSubject(register), issuer });
       if (found === undefined) continue;
-      const message = `The log has had a register "${register}" since before entry ${found.index + 1}, and nothing of it is in ${store.place}. Restore that from a backup: the log has only its hashes.`;
+      const message = `The log has had a register "${register}" since before entry ${found.index + 1}, and nothing of it is in ${store.location}. Restore that from a backup: the log has only its hashes.`;
       throw new AttestryError("USAGE", message, { data: { register } });
     }
 }
@@ -183,7 +183,7 @@ async function derive(store: RegisterStore, logger: Logger): Promise<void> {
     await deriveRecords(store, logger);
   } catch (error) {
     if (!isAttestryError(error) || !/^(VERIFY|MALFORMED)_/.test(error.code)) throw error;
-    const message = `Records are missing in ${store.place}, and do not follow from their steps. ${error.message} Put it back from a backup.`;
+    const message = `Records are missing in ${store.location}, and do not follow from their steps. ${error.message} Put it back from a backup.`;
     throw new AttestryError("USAGE", message, { cause: error });
   }
 }

@@ -34,13 +34,13 @@ interface Opened {
 /** What wraps the key knows it by. */
 const context = "registers";
 
-export function createSecretsKey(place: RegistersLocation, store: RegisterStore): SecretsKey {
+export function createSecretsKey(location: RegistersLocation, store: RegisterStore): SecretsKey {
   let opening: Promise<Opened> | undefined;
   let replaced: AttestryError | undefined;
   return {
     async secrets() {
       if (replaced !== undefined) throw replaced;
-      opening ??= open(place, store).catch((error: unknown) => {
+      opening ??= open(location, store).catch((error: unknown) => {
         opening = undefined;
         throw error;
       });
@@ -62,9 +62,9 @@ export function createSecretsKey(place: RegistersLocation, store: RegisterStore)
  * wrapping key; so after an interruption the stored key opens, whichever it is.
  * @returns the number of secrets @throws as `SecretsKey.secrets` and the store
  */
-export async function replaceSecretsKey(place: RegistersLocation, store: RegisterStore): Promise<number> {
+export async function replaceSecretsKey(location: RegistersLocation, store: RegisterStore): Promise<number> {
   const replace = async (): Promise<{ keyring: Keyring; count: number }> => {
-    const { keyring, secrets: old } = await open(place, store);
+    const { keyring, secrets: old } = await open(location, store);
     const dataKey = newDataKey();
     const next = createSecrets(store, dataKey);
     const added = [];

@@ -89,7 +89,7 @@ export function createSecrets(store: RegisterStore, dataKey: Uint8Array): KeyedS
     return { digest, secret: sealAs(decodeHex(digest), opening) };
   };
 
-  const unseal: KeyedSecrets["unseal"] = (digest, sealed) => openSealed(sealing, digest, sealed, store.place);
+  const unseal: KeyedSecrets["unseal"] = (digest, sealed) => openSealed(sealing, digest, sealed, store.location);
 
   const open: Secrets["open"] = async (digests, of) => {
     const found = await store.readSecrets([...new Set(digests)], of);
@@ -132,8 +132,8 @@ function createRandom(): (length: number) => Uint8Array {
   };
 }
 
-/** @param place where it was kept */
-function openSealed(key: Uint8Array, digest: Uint8Array, sealed: Uint8Array, place: string): Opening {
+/** @param location where it was kept */
+function openSealed(key: Uint8Array, digest: Uint8Array, sealed: Uint8Array, location: string): Opening {
   try {
     const decipher = createDecipheriv("aes-256-gcm", key, sealed.subarray(0, 12), { authTagLength: 16 }).setAAD(digest);
     decipher.setAuthTag(sealed.subarray(-16));
@@ -141,7 +141,7 @@ function openSealed(key: Uint8Array, digest: Uint8Array, sealed: Uint8Array, pla
     const [salt, field, value] = decodeCbor(text) as [Uint8Array, string, string] & CborValue;
     return { salt, field, value };
   } catch (cause) {
-    const message = `A name or value of a register is not as it was stored. Put ${place} back from a backup.`;
+    const message = `A name or value of a register is not as it was stored. Put ${location} back from a backup.`;
     throw new AttestryError("FATAL_CORRUPT", message, { cause });
   }
 }

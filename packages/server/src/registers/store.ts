@@ -193,7 +193,7 @@ export function keysOf({ holders, parcels }: RecordState): string[] {
  */
 export interface RegisterStore extends CaseworkStore, SecretStore {
   /** Where it is, for messages: "registers.db". */
-  readonly place: string;
+  readonly location: string;
   /** Whether other notaries may use it too. */
   readonly isShared: boolean;
   /** Resolves once all that was written meanwhile is synced: writes that come together are synced together. */

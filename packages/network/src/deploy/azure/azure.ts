@@ -18,10 +18,10 @@ export function azureFiles(deployment: Deployment, plan: Plan, { withNotary = fa
     throw new AttestryError("USAGE", 'Every node has a "host" in network.yaml. Delete it for those that run on Azure.');
   }
   const dashboard = json(dashboardOf(metrics.height));
-  const folders = plan.members.map(({ name, range }, place) => {
+  const folders = plan.members.map(({ name, range }, position) => {
     const own = onAzure.filter(({ member }) => member === name);
     if (own.length === 0) return undefined;
-    const number = range ?? place;
+    const number = range ?? position;
     const near = own
       .filter(({ region }) => withNotary && region === own[0]?.region)
       .map((node, at) => ({ ...node, host: `10.${number}.0.${at + 4}` }));

@@ -6,7 +6,7 @@ import { backupFolder, timerFiles } from "../backup/timer.ts";
 import type { Key, Metrics, Program } from "../deployment.ts";
 import {
   type Alias,
-  containerPlace,
+  containerLayout,
   inFolder,
   type Machine,
   portTest,
@@ -31,7 +31,7 @@ export interface NodeSetting {
 /** It ends when the programs answer: only then does the deployment go on to the member's next machine. */
 export function nodeScript(machine: Machine, { metrics, aliases, offered, all }: NodeSetting): string {
   const { programs } = machine;
-  const own = programs.map((program) => inFolder(program.name, programFiles(program, containerPlace(program))));
+  const own = programs.map((program) => inFolder(program.name, programFiles(program, containerLayout(program))));
   const monitoring = monitoringFiles(
     metrics,
     scrapedOf(machine, (_, port) => `127.0.0.1:${port}`),
@@ -77,8 +77,8 @@ function hostsScript(aliases: readonly Alias[]): string {
 /** Keys are in memory alone, and asked for again at each start. */
 function startScript(program: Program, offered: number | undefined): string {
   const { name, product, container } = program;
-  const place = containerPlace(program);
-  const { command, arguments: words, environment = {} } = program.configure(place);
+  const layout = containerLayout(program);
+  const { command, arguments: words, environment = {} } = program.configure(layout);
   const [config, data] = [`/run/ledger/${name}`, `/srv/ledger/${product}`];
   const published = program.ports.flatMap((port) => {
     const at = port.reach === "members" || port.number === offered ? "" : "127.0.0.1:";
@@ -90,7 +90,7 @@ function startScript(program: Program, offered: number | undefined): string {
     ...["--name", `ledger-${product}`, "--network", "ledger", "--network-alias", name, "--log-driver", "local"],
     ...(container.user === undefined ? [] : ["--user", String(container.user)]),
     ...published.flatMap((port) => ["-p", port]),
-    ...["-v", `${config}:${place.config}:ro`, "-v", `${data}:${place.data}`, "-v", "/etc/ledger/hosts:/etc/hosts:ro"],
+    ...["-v", `${config}:${layout.config}:ro`, "-v", `${data}:${layout.data}`, "-v", "/etc/ledger/hosts:/etc/hosts:ro"],
     ...Object.entries(environment).flatMap(([variable, value]) => ["-e", `${variable}=${value}`]),
     ...(command === undefined ? [] : ["--entrypoint", command]),
   ];

@@ -18,7 +18,7 @@ export interface TimeOfDay {
 }
 
 /**
- * Members write their files on different days, so a time follows from the node's name rather than from its place in the plan. Of
+ * Members write their files on different days, so a time follows from the node's name rather than from its position in the plan. Of
  * two that come to the same time, the later one in the plan takes the next that is free.
  */
 export function turnOf(nodes: readonly { readonly name: string }[], node: string): TimeOfDay {

@@ -34,7 +34,7 @@ export async function* scanPages<T extends keyof LogRows>(
       found.push({
         record: recordOf[table],
         problem: "unreadable",
-        at: last === undefined ? {} : placeOf(last),
+        at: last === undefined ? {} : locate(last),
         message,
       });
       return false;
@@ -46,13 +46,13 @@ export async function* scanPages<T extends keyof LogRows>(
 }
 
 /** A row's values for a finding: numbers unchanged, bytes in hexadecimal unless they are long. */
-function placeOf(row: LogRows[keyof LogRows]): Record<string, number | string> {
-  const place: Record<string, number | string> = {};
+function locate(row: LogRows[keyof LogRows]): Record<string, number | string> {
+  const position: Record<string, number | string> = {};
   for (const [name, value] of Object.entries(row)) {
-    if (typeof value === "number") place[name] = value;
-    else if (value instanceof Uint8Array && value.length <= 32) place[name] = encodeHex(value);
+    if (typeof value === "number") position[name] = value;
+    else if (value instanceof Uint8Array && value.length <= 32) position[name] = encodeHex(value);
   }
-  return place;
+  return position;
 }
 
 /** Takes rows in order while a predicate is true; the rest waits for the next call. */

@@ -26,7 +26,7 @@ export interface RegistersAuditSummary {
 export interface RegistersAuditOptions {
   readonly storage: Pick<Storage, "openRegisters" | "isShared">;
   /** For threads of their own. */
-  readonly place: StorageLocation;
+  readonly location: StorageLocation;
   /** The log, which was audited before. */
   readonly log: AuditedLog;
   /** Names of the notary's own keys, past ones too. */
@@ -44,9 +44,9 @@ export async function* auditRegisters(
   try {
     store = await storage.openRegisters(true);
   } catch (error) {
-    const place = storage.isShared ? "the database" : "registers.db";
-    if (isAttestryError(error) && error.code === "NOT_FOUND") return yield* auditWithout(log, issuers, place);
-    const message = `The registers in ${place} cannot be read: ${reasonOf(error)} ${cure(place)}`;
+    const location = storage.isShared ? "the database" : "registers.db";
+    if (isAttestryError(error) && error.code === "NOT_FOUND") return yield* auditWithout(log, issuers, location);
+    const message = `The registers in ${location} cannot be read: ${reasonOf(error)} ${cure(location)}`;
     yield { record: "storage", problem: "unreadable", at: {}, message };
     return { records: 0, steps: 0, erased: 0 };
   }
@@ -54,9 +54,9 @@ export async function* auditRegisters(
     const { steps, erased, altered } = yield* auditEntries(store, options);
     const registers = new Set((await store.listRules()).map(({ register }) => register));
     yield* auditAmendments(store, registers);
-    const records = yield* checkRecords({ place: options.place, store }, registers);
+    const records = yield* checkRecords({ location: options.location, store }, registers);
     yield* auditSteps(store, altered);
-    yield* auditKey(store, options.place.data);
+    yield* auditKey(store, options.location.data);
     return steps === 0 && records === 0 ? undefined : { records, steps, erased };
   } finally {
     await store.close();
@@ -74,10 +74,10 @@ async function* auditKey(store: RegisterStore, data: string): AsyncGenerator<Fin
 async function* auditWithout(
   log: AuditedLog,
   issuers: readonly string[],
-  place: string,
+  location: string,
 ): AsyncGenerator<Finding, undefined> {
   for await (const { index } of log.registered(issuers)) {
-    const message = `No registers are in ${place}, and the log has steps of registers from entry ${index} on. ${cure(place)}`;
+    const message = `No registers are in ${location}, and the log has steps of registers from entry ${index} on. ${cure(location)}`;
     yield { record: "storage", problem: "missing", at: { entry: index }, message };
     return undefined;
   }
@@ -102,16 +102,16 @@ async function* auditEntries(
   for await (const { index, statement } of log.registered(issuers)) {
     if (index >= (ends.get(statement.issuer) ?? Number.POSITIVE_INFINITY)) continue; // whoever has an old key adds nothing
     for (; row.done !== true && row.value.entry < index; row = await kept.next())
-      yield* checkExtra(log, row.value, store.place);
+      yield* checkExtra(log, row.value, store.location);
     if (row.done === true || row.value.entry !== index) {
-      if (!(await isRecordedSince(store, index, statement))) yield missing(index, statement, store.place);
+      if (!(await isRecordedSince(store, index, statement))) yield missing(index, statement, store.location);
       continue;
     }
     const digest = sha256(row.value.bytes);
     if (!equalBytes(digest, statement.digest)) {
       const at = { entry: index, subject: statement.subject };
       const hashes = { expected: encodeHex(statement.digest), found: encodeHex(digest) };
-      const message = `What ${store.place} has of ${statement.subject} is not what entry ${index} of the log is the hash of. ${cure(store.place)}`;
+      const message = `What ${store.location} has of ${statement.subject} is not what entry ${index} of the log is the hash of. ${cure(store.location)}`;
       altered.add(index);
       yield { record: "step", problem: "changed", at, ...hashes, message };
     }
@@ -119,7 +119,7 @@ async function* auditEntries(
     else steps += 1;
     row = await kept.next();
   }
-  for (; row.done !== true; row = await kept.next()) yield* checkExtra(log, row.value, store.place);
+  for (; row.done !== true; row = await kept.next()) yield* checkExtra(log, row.value, store.location);
   return { steps, erased, altered };
 }
 
@@ -127,7 +127,7 @@ async function* auditEntries(
 async function* checkErased(store: RegisterStore, entry: number, body: Uint8Array): AsyncGenerator<Finding, number> {
   const { register, record, digests } = parseErasure(body);
   if ((await store.readSecrets(digests)).size > 0) {
-    const message = `What an order erased of record ${record} is in ${store.place} again. Erase it again: attestry register erase ${register}`;
+    const message = `What an order erased of record ${record} is in ${store.location} again. Erase it again: attestry register erase ${register}`;
     yield { record: "record", problem: "extra", at: { register, record, entry }, message };
   }
   return digests.length;
@@ -145,15 +145,15 @@ async function* entriesOf(store: RegisterStore): AsyncGenerator<KeptEntry, undef
 }
 
 /** Something that the log was not seen to have; it may have come since. */
-async function* checkExtra(log: AuditedLog, { entry, bytes }: KeptEntry, place: string): AsyncGenerator<Finding> {
+async function* checkExtra(log: AuditedLog, { entry, bytes }: KeptEntry, location: string): AsyncGenerator<Finding> {
   const statement = await log.entry(entry);
   if (statement !== undefined && equalBytes(statement.digest, sha256(bytes))) return;
-  const message = `Something in ${place} says to be entry ${entry} of the log, which is no step of a register. ${cure(place)}`;
+  const message = `Something in ${location} says to be entry ${entry} of the log, which is no step of a register. ${cure(location)}`;
   yield { record: "step", problem: "extra", at: { entry }, message };
 }
 
-function missing(entry: number, { subject }: Statement, place: string): Finding {
-  const message = `Entry ${entry} of the log is a step or rule file of ${subject}, which ${place} does not have. ${cure(place)}`;
+function missing(entry: number, { subject }: Statement, location: string): Finding {
+  const message = `Entry ${entry} of the log is a step or rule file of ${subject}, which ${location} does not have. ${cure(location)}`;
   return { record: "step", problem: "missing", at: { entry, subject }, message };
 }
 

@@ -20,9 +20,9 @@ export interface CheckedRange {
 
 /** Records that a thread is given at a time, and reads at once. */
 export const rangeLength = 20;
-/** @param place where the registers are: "registers.db" */
-export function cure(place: string): string {
-  return `Put ${place} back from a backup.`;
+/** @param location where the registers are: "registers.db" */
+export function cure(location: string): string {
+  return `Put ${location} back from a backup.`;
 }
 
 /** The rule files of a register, each with the entry from which on it was in force. */
@@ -74,13 +74,13 @@ export function createRangeCheck(store: RegisterStore): CheckRange {
   };
 }
 
-type Kept = Pick<RegisterStore, "readSteps" | "keysOf" | "place">;
+type Kept = Pick<RegisterStore, "readSteps" | "keysOf" | "location">;
 
 /** Of these records it answers at once: a database is not next door. */
 async function lookAhead(store: RegisterStore, register: string, records: readonly string[]): Promise<Kept> {
   const histories = await store.readHistories(register, records);
   return {
-    place: store.place,
+    location: store.location,
     readSteps: async (of, record) => [...(histories.get(record)?.steps ?? (await store.readSteps(of, record)))],
     keysOf: async (of, record) => [...(histories.get(record)?.keys ?? (await store.keysOf(of, record)))],
   };
@@ -112,18 +112,18 @@ async function checkRecord(
   }
   const derived = replay.records.get(of.number);
   if (derived === undefined)
-    return { problem: "extra", message: `${name} has no steps that opened it. ${cure(store.place)}` };
+    return { problem: "extra", message: `${name} has no steps that opened it. ${cure(store.location)}` };
   const text = JSON.stringify(derived);
   if (kept !== text && !isDeepStrictEqual(parseKept(kept), JSON.parse(text)))
     return {
       problem: "changed",
-      message: `${name} was edited: its steps come to something else. ${cure(store.place)}`,
+      message: `${name} was edited: its steps come to something else. ${cure(store.location)}`,
     };
   const found = await store.keysOf(of.register, of.number);
   if (inOrder(found) !== inOrder(keysOf(derived)))
     return {
       problem: "changed",
-      message: `${name} is found by other holders or parcels than it has. ${cure(store.place)}`,
+      message: `${name} is found by other holders or parcels than it has. ${cure(store.location)}`,
     };
   return undefined;
 }

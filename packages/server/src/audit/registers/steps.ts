@@ -71,6 +71,6 @@ async function findPresent(store: RegisterStore, register: string, records: read
   }
 }
 
-function missing({ place }: RegisterStore, at: Finding["at"], what: string): Finding {
-  return { record: "record", problem: "missing", at, message: `The storage ${what}. ${cure(place)}` };
+function missing({ location }: RegisterStore, at: Finding["at"], what: string): Finding {
+  return { record: "record", problem: "missing", at, message: `The storage ${what}. ${cure(location)}` };
 }

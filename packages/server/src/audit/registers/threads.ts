@@ -24,13 +24,13 @@ export interface StorageLocation {
 
 export interface AuditedRecords {
   /** Where `store` is. */
-  readonly place: StorageLocation;
+  readonly location: StorageLocation;
   readonly store: RegisterStore;
 }
 
 /** Yields what does not hold, and gives how many records there are. A few are checked on the calling thread. */
 export async function* checkRecords(
-  { place, store }: AuditedRecords,
+  { location, store }: AuditedRecords,
   registers: Iterable<string>,
   threads: number = availableParallelism(),
 ): AsyncGenerator<Finding, number> {
@@ -38,7 +38,7 @@ export async function* checkRecords(
   const [first, second] = [await ranges.next(), await ranges.next()];
   if (first.done === true) return 0;
   if (second.done === true) return yield* collect([createRangeCheck(store)], only(first.value));
-  const workers = Array.from({ length: threads }, () => startWorker(place));
+  const workers = Array.from({ length: threads }, () => startWorker(location));
   try {
     const all = (async function* () {
       yield first.value;
@@ -96,8 +96,8 @@ async function* collect(
   return records;
 }
 
-function startWorker(place: StorageLocation): { readonly worker: Worker; readonly check: CheckRange } {
-  const worker = new Worker(new URL("./worker.ts", import.meta.url), { execArgv: [], workerData: place });
+function startWorker(location: StorageLocation): { readonly worker: Worker; readonly check: CheckRange } {
+  const worker = new Worker(new URL("./worker.ts", import.meta.url), { execArgv: [], workerData: location });
   const asked = new Map<number, PromiseWithResolvers<CheckedRange>>();
   let last = 0;
   worker.on("message", ({ id, checked }: Answered) => {

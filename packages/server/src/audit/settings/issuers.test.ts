@@ -13,7 +13,7 @@ test("a revocation that was set to another time is named: what was registered be
       { id, kind: "root", issuer: "cam-7", material, addedAt: 10, revoked: { at, reason: "lost" } },
     ] as const;
     const acts = new Map([[id, { issuer: "cam-7", addedBy: 1, revoked: { by: 2, reason: "lost", at: 5000 } }]]);
-    const parts = { mark: undefined, ownIds: new Set<string>(), ownName: "own", isWhole: true, place: "issuers.db" };
+    const parts = { mark: undefined, ownIds: new Set<string>(), ownName: "own", isWhole: true, location: "issuers.db" };
     checkIssuers({ stored, acts, ...parts }, found);
     return found;
   };

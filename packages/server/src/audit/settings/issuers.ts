@@ -17,22 +17,22 @@ export interface IssuerAuditParts {
   /** Whether actions and mark cover every legitimate enrollment and revocation; not when notaries share a database. */
   readonly isWhole: boolean;
   /** The name of the issuers' store in messages. */
-  readonly place: string;
+  readonly location: string;
 }
 
 /** Seconds from the action to the row that it changes, at most. */
 const delay = 60;
 
-const restore = (place: string): string => `Restore ${place} from a backup`;
+const restore = (location: string): string => `Restore ${location} from a backup`;
 
 /** Adds inconsistencies to `found`, and returns the issuers that cannot be checked against anything. */
 export function checkIssuers(parts: IssuerAuditParts, found: Finding[]): string[] {
-  const { stored, acts, mark, place } = parts;
+  const { stored, acts, mark, location } = parts;
   const unknown: string[] = [];
   for (const issuer of stored) {
     const expected = expectedOf(issuer.id, parts, issuer.issuer);
     if (expected !== undefined) checkIssuer(issuer, expected, parts, found);
-    else if (parts.isWhole) found.push(extra(issuer, place));
+    else if (parts.isWhole) found.push(extra(issuer, location));
     else unknown.push(issuer.issuer ?? issuer.id);
   }
   const ids = new Set(stored.map(({ id }) => id));
@@ -40,7 +40,7 @@ export function checkIssuers(parts: IssuerAuditParts, found: Finding[]): string[
     if (ids.has(id)) continue;
     const { issuer, addedBy } = expectedOf(id, parts) ?? {};
     const by = addedBy === undefined ? "was enrolled" : `was enrolled by entry ${addedBy}`;
-    const message = `Issuer ${issuer ?? id} ${by}, but is missing from ${place}. ${restore(place)}, or enroll it again: attestry issuer add.`;
+    const message = `Issuer ${issuer ?? id} ${by}, but is missing from ${location}. ${restore(location)}, or enroll it again: attestry issuer add.`;
     found.push({
       record: "issuer",
       problem: "missing",
@@ -68,16 +68,16 @@ function expectedOf(
 
 function checkIssuer(stored: Issuer, expected: ExpectedIssuer, parts: IssuerAuditParts, found: Finding[]): void {
   const { id, issuer = "every name in its certificates", revoked } = stored;
-  const { place } = parts;
+  const { location } = parts;
   const name = expected.issuer ?? (stored.kind === "root" ? "every name in its certificates" : nameOfKey(id));
   const told = expected.addedBy === undefined ? "it was enrolled" : `entry ${expected.addedBy} enrolled it`;
   const at = { issuer: id, name: issuer, ...entryOf(expected.addedBy) };
   if (idOf(stored) !== id) {
-    const message = `Issuer ${issuer} (${id}) has another key in ${place} than the enrolled one. ${restore(place)}.`;
+    const message = `Issuer ${issuer} (${id}) has another key in ${location} than the enrolled one. ${restore(location)}.`;
     found.push({ record: "issuer", problem: "changed", at: { ...at, field: "key" }, message });
   }
   if (issuer !== name) {
-    const message = `Issuer ${id} was renamed in ${place}: ${told} for ${name}, but it registers for ${issuer}. ${restore(place)}.`;
+    const message = `Issuer ${id} was renamed in ${location}: ${told} for ${name}, but it registers for ${issuer}. ${restore(location)}.`;
     found.push({
       record: "issuer",
       problem: "changed",
@@ -91,7 +91,7 @@ function checkIssuer(stored: Issuer, expected: ExpectedIssuer, parts: IssuerAudi
     const { by } = expected.revoked;
     const who = by === undefined ? "" : ` by entry ${by}`;
     const message =
-      `Issuer ${issuer} was revoked${who}, but may register again: its revocation was removed from ${place}. ` +
+      `Issuer ${issuer} was revoked${who}, but may register again: its revocation was removed from ${location}. ` +
       `Revoke it again: attestry issuer revoke ${id} --reason TEXT; and check what it has registered since.`;
     const differing = { expected: "revoked", found: "enrolled" };
     found.push({
@@ -103,7 +103,7 @@ function checkIssuer(stored: Issuer, expected: ExpectedIssuer, parts: IssuerAudi
     });
   } else if (revoked !== undefined && Math.abs((expected.revoked?.at ?? revoked.at) - revoked.at) > delay) {
     const [wanted, stands] = [expected.revoked?.at ?? 0, revoked.at].map(isoTime);
-    const message = `Issuer ${issuer} is revoked as of ${stands} in ${place}, and as of ${wanted} by the log: what it registered in between is judged wrongly. ${restore(place)}.`;
+    const message = `Issuer ${issuer} is revoked as of ${stands} in ${location}, and as of ${wanted} by the log: what it registered in between is judged wrongly. ${restore(location)}.`;
     found.push({
       record: "issuer",
       problem: "changed",
@@ -113,7 +113,7 @@ function checkIssuer(stored: Issuer, expected: ExpectedIssuer, parts: IssuerAudi
       message,
     });
   } else if (expected.revoked === undefined && revoked !== undefined && parts.isWhole) {
-    const message = `Issuer ${issuer} is revoked in ${place}, but no administrator revoked it. ${restore(place)}.`;
+    const message = `Issuer ${issuer} is revoked in ${location}, but no administrator revoked it. ${restore(location)}.`;
     const differing = { expected: "enrolled", found: "revoked" };
     found.push({ record: "issuer", problem: "changed", at: { ...at, field: "revoked" }, ...differing, message });
   } else if (
@@ -121,15 +121,15 @@ function checkIssuer(stored: Issuer, expected: ExpectedIssuer, parts: IssuerAudi
     expected.revoked?.reason !== undefined &&
     expected.revoked.reason !== revoked.reason
   ) {
-    const message = `Issuer ${issuer} is revoked for another reason in ${place} than the log recorded. ${restore(place)}.`;
+    const message = `Issuer ${issuer} is revoked for another reason in ${location} than the log recorded. ${restore(location)}.`;
     const differing = { expected: expected.revoked.reason, found: revoked.reason };
     found.push({ record: "issuer", problem: "changed", at: { ...at, field: "reason" }, ...differing, message });
   }
 }
 
-function extra({ id, issuer }: Issuer, place: string): Finding {
+function extra({ id, issuer }: Issuer, location: string): Finding {
   const message =
-    `Issuer ${issuer ?? id} is enrolled, but no administrator enrolled it: it was inserted into ${place}. ` +
+    `Issuer ${issuer ?? id} is enrolled, but no administrator enrolled it: it was inserted into ${location}. ` +
     `Revoke it: attestry issuer revoke ${id} --reason TEXT; and check what it has registered.`;
   return { record: "issuer", problem: "extra", at: { issuer: id, name: issuer ?? id }, message };
 }

@@ -80,7 +80,7 @@ async function compare(options: SettingsAuditOptions): Promise<SettingsAudit> {
     const expected = expectedAfter(acts.list);
     if (issuers !== undefined) {
       const isWhole = !storage.isShared && acts.isWhole && mark?.isWhole === true;
-      const place = storage.isShared ? "the database" : "issuers.db";
+      const location = storage.isShared ? "the database" : "issuers.db";
       const ownIds = await readKeyIds(folder);
       const parts = {
         stored: await issuers.list(),
@@ -89,7 +89,7 @@ async function compare(options: SettingsAuditOptions): Promise<SettingsAudit> {
         ownIds,
         ownName: localUserName(options.origin),
         isWhole,
-        place,
+        location,
       };
       const untold = checkIssuers(parts, findings);
       if (untold.length > 0) unknown.push(untoldIssuers(untold, storage.isShared));

@@ -32,7 +32,7 @@ export async function readKey(store: BackupStore, given: string | undefined): Pr
   const message =
     given === undefined
       ? "The backup needs its passphrase: --passphrase-file FILE, or ATTESTRY_PASSPHRASE."
-      : "The backup has another passphrase: the one that it was begun with. After a change of passphrase, back up to a new place.";
+      : "The backup has another passphrase: the one that it was begun with. After a change of passphrase, back up to a new location.";
   throw new AttestryError("USAGE_PASSPHRASE", message);
 }
 

@@ -1,4 +1,4 @@
-/** Opens the place of a backup: a folder, or an address in Blob Storage, whose driver is loaded only then. */
+/** Opens the location of a backup: a folder, or an address in Blob Storage, whose driver is loaded only then. */
 import { mkdir, readdir, readFile, rm } from "node:fs/promises";
 import { dirname, join, relative, resolve, sep } from "node:path";
 import { AttestryError, isAttestryError } from "@attestry/core";
@@ -7,18 +7,18 @@ import { syncFolder } from "../../storage/sqlite/database.ts";
 import { systemReason } from "../../system-reason.ts";
 import type { BackupStore, BlobPlace } from "./store.ts";
 
-export function isAddress(place: string): boolean {
-  return /^[a-z][a-z0-9+.-]+:\/\//i.test(place);
+export function isAddress(location: string): boolean {
+  return /^[a-z][a-z0-9+.-]+:\/\//i.test(location);
 }
 
 /** Creates nothing. @throws USAGE for an address that cannot be used */
-export async function openStore(place: string, connectionString: string | undefined): Promise<BackupStore> {
-  if (!isAddress(place)) return folderStore(resolve(place));
+export async function openStore(location: string, connectionString: string | undefined): Promise<BackupStore> {
+  if (!isAddress(location)) return folderStore(resolve(location));
   // Resolved at run time, so that the type checker does not need the package.
   const azure = (await import(import.meta.resolve("@attestry/azure"))) as {
-    openBlobBackup(place: BlobPlace): BackupStore;
+    openBlobBackup(location: BlobPlace): BackupStore;
   };
-  return azure.openBlobBackup({ url: place, connectionString });
+  return azure.openBlobBackup({ url: location, connectionString });
 }
 
 function folderStore(root: string): BackupStore {

@@ -1,6 +1,6 @@
 /**
  * A backup's files, each encrypted and bound to its name (docs/format/backup.md; HKDF: RFC 5869, AES-GCM: NIST SP
- * 800-38D). Those below `keys/` may be in another place than the rest.
+ * 800-38D). Those below `keys/` may be in another location than the rest.
  */
 import { createCipheriv, createDecipheriv, createHmac, hkdfSync, randomBytes, randomUUID } from "node:crypto";
 import { AttestryError, encodeUtf8, equalBytes } from "@attestry/core";
@@ -8,11 +8,11 @@ import { type BackupKey, readKey, writeKey } from "./key.ts";
 import { isAddress, openStore } from "./open-store.ts";
 import type { BackupStore } from "./store.ts";
 
-export interface BackupPlace {
+export interface BackupLocation {
   /** A folder, or an address in Blob Storage. */
-  readonly place: string;
+  readonly location: string;
   /** The same for the keys. Default: with the rest. */
-  readonly keysPlace?: string | undefined;
+  readonly keysLocation?: string | undefined;
   readonly passphrase?: string | undefined;
   /** For Blob Storage. Default: Entra ID. */
   readonly connectionString?: string | undefined;
@@ -28,38 +28,41 @@ export interface Repository extends Pick<BackupStore, "list" | "remove">, Pick<B
 }
 
 /** @throws USAGE_FILE when there is no backup to read, or its keys are elsewhere; as `readKey` */
-export async function openRepository(where: BackupPlace, use: "read" | "write"): Promise<Repository> {
-  const { place, keysPlace = place, passphrase, connectionString } = where;
-  const data = await openStore(place, connectionString);
-  const keys = await openStore(keysPlace, connectionString);
-  if (use === "write" && passphrase === undefined && isAddress(keysPlace))
+export async function openRepository(where: BackupLocation, use: "read" | "write"): Promise<Repository> {
+  const { location, keysLocation = location, passphrase, connectionString } = where;
+  const data = await openStore(location, connectionString);
+  const keys = await openStore(keysLocation, connectionString);
+  if (use === "write" && passphrase === undefined && isAddress(keysLocation))
     throw new AttestryError("USAGE_PASSPHRASE", "Keys in Blob Storage need a passphrase: --passphrase-file FILE.");
   let key = await readKey(keys, passphrase);
   if (key === undefined && (await data.list("snapshots")).length > 0) {
-    const message = `${keysPlace} lacks keys/backup.keyring. Name the place of the backup's keys: --keys PLACE.`;
+    const message = `${keysLocation} lacks keys/backup.keyring. Name the location of the backup's keys: --keys LOCATION.`;
     throw new AttestryError("USAGE_FILE", message);
   }
-  if (use === "write") await checkPair(data, keys, keysPlace);
+  if (use === "write") await checkPair(data, keys, keysLocation);
   if (use === "write" && (key === undefined || (!key.isProtected && passphrase !== undefined)))
     key = await writeKey(keys, passphrase, key?.secret);
-  if (key === undefined) throw noBackup(place);
+  if (key === undefined) throw noBackup(location);
   return encrypted(key, (name) => (name.startsWith("keys") ? keys : data));
 }
 
-/** Two backups with one place for their keys would remove each other's. Both places have the same random name. */
-async function checkPair(data: BackupStore, keys: BackupStore, keysPlace: string): Promise<void> {
+/** Two backups with one location for their keys would remove each other's. Both locations have the same random name. */
+async function checkPair(data: BackupStore, keys: BackupStore, keysLocation: string): Promise<void> {
   const [own, paired] = [await data.get("backup.id"), await keys.get("keys/backup.id")];
   const id = own ?? encodeUtf8(`${randomUUID()}\n`);
   if (paired !== undefined && !equalBytes(paired, id))
-    throw new AttestryError("CONFLICT_EXISTS", `${keysPlace} has the keys of another backup. Give each its own place.`);
+    throw new AttestryError(
+      "CONFLICT_EXISTS",
+      `${keysLocation} has the keys of another backup. Give each its own location.`,
+    );
   if (own === undefined) await data.put("backup.id", id);
   if (paired === undefined) await keys.put("keys/backup.id", id);
 }
 
-export function noBackup(place: string): AttestryError {
+export function noBackup(location: string): AttestryError {
   return new AttestryError(
     "USAGE_FILE",
-    `${place} has no finished backup. Name the place that attestry backup wrote to.`,
+    `${location} has no finished backup. Name the location that attestry backup wrote to.`,
   );
 }
 

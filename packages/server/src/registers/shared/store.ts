@@ -24,7 +24,7 @@ export interface SharedRegistersOptions {
   translate(error: unknown): AttestryError;
 }
 
-type Methods = Omit<RegisterStore, "place" | "isShared" | "durably" | "inTurn">;
+type Methods = Omit<RegisterStore, "location" | "isShared" | "durably" | "inTurn">;
 
 /** Its tables are there. */
 export function sharedRegisters({ database, db, kind, translate }: SharedRegistersOptions): RegisterStore {
@@ -37,7 +37,7 @@ export function sharedRegisters({ database, db, kind, translate }: SharedRegiste
   );
   return {
     ...methods,
-    place: "the database",
+    location: "the database",
     isShared: true,
     durably: (act) => act(), // each write resolves once it is
     inTurn: turns.inTurn,

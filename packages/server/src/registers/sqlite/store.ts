@@ -64,7 +64,7 @@ export function openRegisterStore(path: string, options?: OpenOptions): Register
   const group = createWriteGroup(database, (write) => guard(registersFile, write));
   const queries = createQueries(database, registersFile, group);
   const hasErasures = hasTable(database, "erasures");
-  const methods = promised<Omit<RegisterStore, "place" | "isShared" | "durably" | "inTurn">>({
+  const methods = promised<Omit<RegisterStore, "location" | "isShared" | "durably" | "inTurn">>({
     ...recordMethods(queries, hasErasures),
     ...pendingMethods(queries),
     ...secretMethods(queries),
@@ -78,7 +78,7 @@ export function openRegisterStore(path: string, options?: OpenOptions): Register
   });
   return {
     ...methods,
-    place: registersFile.name,
+    location: registersFile.name,
     isShared: false,
     durably: group.durably,
     inTurn: (change) => change(),

@@ -1,12 +1,13 @@
 /** What `backup` and `restore` share: where a backup is, and how a snapshot is shown. */
 import { AttestryError } from "@attestry/core";
-import type { BackupPlace, Snapshot } from "@attestry/server/backup";
+import type { BackupLocation, Snapshot } from "@attestry/server/backup";
 import { count } from "../terminal/progress.ts";
 
 /** @throws USAGE for an empty name, as an unset variable gives: it would be the working folder */
-export function backupPlace(place: string, keysPlace: string | undefined): Omit<BackupPlace, "passphrase"> {
-  if (place === "" || keysPlace === "") throw new AttestryError("USAGE", "The name of the backup's place is empty.");
-  return { place, keysPlace, connectionString: process.env["AZURE_STORAGE_CONNECTION_STRING"] || undefined };
+export function backupLocation(location: string, keysLocation: string | undefined): Omit<BackupLocation, "passphrase"> {
+  if (location === "" || keysLocation === "")
+    throw new AttestryError("USAGE", "The name of the backup's location is empty.");
+  return { location, keysLocation, connectionString: process.env["AZURE_STORAGE_CONNECTION_STRING"] || undefined };
 }
 
 export function snapshotJson(snapshot: Snapshot): object {
