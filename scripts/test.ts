@@ -12,7 +12,7 @@ const options = [
   "--require",
   imports,
   "--test",
-  "--test-timeout=600000",
+  "--test-timeout=1200000", // ends what hangs; the longest files take eight minutes on a very busy machine
   // More files at once than cores: most tests spend half of their time waiting for a disk, a block or a timer.
   `--test-concurrency=${availableParallelism() + 2}`,
 ];
