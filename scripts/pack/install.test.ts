@@ -4,7 +4,7 @@ import { once } from "node:events";
 import { existsSync, readdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { createInterface } from "node:readline";
-import { suite, type TestContext, test } from "node:test";
+import { suite, test } from "node:test";
 import { pathToFileURL } from "node:url";
 import { emptyProject, npm, outsideNpm, pack, root, whyOffline } from "./installing.ts";
 
@@ -21,7 +21,7 @@ suite("attestry, installed in an empty folder", { skip: offline ?? false }, () =
       "@foundry-rs",
       "attestry",
     ]);
-    await works(t, folder);
+    await works(folder);
     checkTypes(folder);
     asksForAddOns(folder);
   });
@@ -29,7 +29,7 @@ suite("attestry, installed in an empty folder", { skip: offline ?? false }, () =
   test("from a Git URL", async (t) => {
     const folder = emptyProject(t);
     npm(folder, "install", `git+${pathToFileURL(root)}`);
-    await works(t, folder);
+    await works(folder);
   });
 });
 
@@ -44,8 +44,9 @@ function environment(folder: string): NodeJS.ProcessEnv {
   return { ...outsideNpm(), HOME: folder, XDG_CACHE_HOME: cache, ATTESTRY_DATA: join(folder, "data") };
 }
 
-async function works(t: TestContext, folder: string): Promise<void> {
-  const server = await startNotary(t, folder);
+async function works(folder: string): Promise<void> {
+  await using running = new AsyncDisposableStack(); // the notary stops before its folder is removed
+  const server = await startNotary(running, folder);
   const page = await (await fetch(server)).text();
   const [, script = ""] = /<script type="module" crossorigin src="([^"]+)"/.exec(page) ?? [];
   assert.equal((await fetch(`${server}${script}`)).status, 200);
@@ -66,13 +67,13 @@ async function works(t: TestContext, folder: string): Promise<void> {
   );
 }
 
-async function startNotary(t: TestContext, folder: string): Promise<string> {
+async function startNotary(running: AsyncDisposableStack, folder: string): Promise<string> {
   const binary = join(folder, "node_modules/.bin/attestry");
   const notary: ChildProcess = spawn(binary, ["up", "--port", "0"], {
     env: environment(folder),
     stdio: ["ignore", "pipe", "inherit"],
   });
-  t.after(async () => {
+  running.defer(async () => {
     notary.kill("SIGINT");
     if (notary.exitCode === null) await once(notary, "exit");
   });
