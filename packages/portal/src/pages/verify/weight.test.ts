@@ -64,6 +64,10 @@ async function noteProgress(page: Page): Promise<() => Promise<Told>> {
     });
 }
 
+/** Runs in a page or a worker. */
+const collectEvery = (milliseconds: number): unknown =>
+  setInterval(() => (globalThis as unknown as { gc(): void }).gc(), milliseconds);
+
 test("a large file is hashed with accessible progress and constant memory", async (t) => {
   const server = await startPortal(t);
   const page = await openPage(t, server.url);
@@ -80,6 +84,9 @@ test("a large file is hashed with accessible progress and constant memory", asyn
   await page.locator(".verdict").waitFor(); // what the page takes for any file, it has
   await page.getByRole("button", { name: "Start over" }).click();
   const told = await noteProgress(page);
+  // What is kept counts here. How long garbage waits depends on the machine's load; the bench measures that.
+  await page.evaluate(collectEvery, 500);
+  await Promise.all(page.workers().map((worker) => worker.evaluate(collectEvery, 500)));
   const peak = peakMemory(page, page.locator(".verdict").waitFor({ timeout: 600_000 }));
   await page.locator(".file-drop input").first().setInputFiles(path);
   const grown = await peak;
@@ -87,7 +94,6 @@ test("a large file is hashed with accessible progress and constant memory", asyn
   assert.match(shown.join("\n"), /4\.29 GB|4\.3 GB/);
   assert.match(heard.join("\n"), /(25|50|75) %/);
   t.diagnostic(`memory grew by ${Math.round((grown ?? 0) / mebibyte)} MiB`);
-  // Some 30 MiB as a rule. V8 may let up to 64 MiB of the pieces that were read wait for its collector.
   if (grown !== undefined) assert.ok(grown < 128 * mebibyte, `${grown} bytes more for a file of ${length}`);
   assert.equal(await page.locator(".compared .hash").textContent(), hash);
 });
@@ -96,9 +102,8 @@ test("garbage collection does not interrupt hashing", async (t) => {
   const server = await startPortal(t);
   const page = await openPage(t, server.url);
   if (page === undefined) return;
-  const collectOften = (): unknown => setInterval(() => (globalThis as unknown as { gc(): void }).gc(), 10);
-  page.on("worker", (worker) => worker.evaluate(collectOften));
-  await Promise.all(page.workers().map((worker) => worker.evaluate(collectOften)));
+  page.on("worker", (worker) => worker.evaluate(collectEvery, 10));
+  await Promise.all(page.workers().map((worker) => worker.evaluate(collectEvery, 10)));
   const { path, hash } = sparseFile(t, 512 * mebibyte);
   await page.locator(".file-drop input").first().setInputFiles(path);
   await page.locator(".verdict").waitFor();
