@@ -46,16 +46,8 @@ async function examineAnchor(
   trust: Trust,
   times: TimeBound[],
 ): Promise<Finding> {
-  const kind = laterAnchorKind(bytes);
-  if (kind !== undefined) {
-    return {
-      status: "unknown",
-      detail: `This version cannot check anchors of the kind "${kind}".`,
-      trust: "nothing",
-    };
-  }
   const checkpoint = { origin: receipt.claims.iss ?? "", size: receipt.size, rootHash: root };
-  const finding = await checkAnchor(bytes, checkpoint, trust.ledgers).catch(doubtAnchor);
+  const finding = await checkAnchor(bytes, checkpoint, trust.ledgers).catch((error) => doubtAnchor(error, bytes));
   if ("status" in finding) return finding;
   const { ledger, finality, time } = finding;
   const isNamed = trust.ledgers.includes(ledger);
@@ -77,7 +69,10 @@ async function examineAnchor(
 }
 
 /** The result for an anchor that may be good, and that this version or this runtime cannot check. @throws any other error */
-function doubtAnchor(error: unknown): Finding & { readonly status: "unknown" } {
+function doubtAnchor(error: unknown, bytes: Uint8Array): Finding & { readonly status: "unknown" } {
+  const kind = laterAnchorKind(bytes);
+  if (kind !== undefined)
+    return { status: "unknown", detail: `This version cannot check anchors of the kind "${kind}".`, trust: "nothing" };
   if (!isAttestryError(error) || error.data["reason"] !== "unsupported_algorithm") throw error;
   return { status: "unknown", detail: `The anchor cannot be checked here: ${error.message}`, trust: "nothing" };
 }

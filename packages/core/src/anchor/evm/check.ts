@@ -12,6 +12,8 @@ import type { EvmLedger } from "./ledger.ts";
 import { checkTrieProof } from "./mpt.ts";
 import { asRlpBytes, asRlpList, asRlpScalar, decodeRlp, encodeScalar } from "./rlp.ts";
 
+const storageBase: Uint8Array = namespaceSlot("attestry.anchors.v1");
+
 /**
  * Checks that the anchor is of that checkpoint, that its block is on a trusted ledger, and that both proofs lead from
  * the block to the root hash.
@@ -145,14 +147,13 @@ function checkStorage(anchor: EvmAnchor, storageRoot: Uint8Array): void {
 /** Where the contract stores the root hash of that origin and tree size: `roots[sha256(origin)][size]`, 32 bytes. */
 export function anchorStorageSlot(origin: string, size: number): Uint8Array {
   // Solidity, "Layout of State Variables in Storage": a mapping's value is at keccak256(key ‖ the mapping's own slot).
-  const ofOrigin = keccak_256(concatBytes(sha256(encodeUtf8(origin)), storageBase()));
+  const ofOrigin = keccak_256(concatBytes(sha256(encodeUtf8(origin)), storageBase));
   return keccak_256(concatBytes(padded(encodeScalar(size)), ofOrigin));
 }
 
 /** ERC-7201: keccak256(keccak256(id) − 1) with the last byte cleared. */
-function storageBase(): Uint8Array {
-  const id = keccak_256(encodeUtf8("attestry.anchors.v1"));
-  const less = BigInt(`0x${encodeHex(id)}`) - 1n;
+function namespaceSlot(id: string): Uint8Array {
+  const less = BigInt(`0x${encodeHex(keccak_256(encodeUtf8(id)))}`) - 1n;
   return keccak_256(Uint8Array.fromHex(less.toString(16).padStart(64, "0"))).fill(0, 31);
 }
 
