@@ -36,3 +36,8 @@ export async function spent(
   const { user, system } = process.cpuUsage(before);
   return { wall, processor: (user + system) / 1e6 };
 }
+
+/** A figure for a table: whole from 1,000 on, otherwise three digits. */
+export function format(value: number): string {
+  return value >= 1000 ? Math.round(value).toLocaleString("en") : String(Number(value.toPrecision(3)));
+}

@@ -5,7 +5,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { cpus, tmpdir, totalmem } from "node:os";
 import { join } from "node:path";
 import { benchAnchoring } from "./anchoring.ts";
-import type { Bench, Figure } from "./figure.ts";
+import { type Bench, type Figure, format } from "./figure.ts";
 import { benchGrowth } from "./growth.ts";
 import { benchHashing } from "./hashing.ts";
 import { benchCorda, benchFabric } from "./ledgers.ts";
@@ -91,10 +91,6 @@ console.table(
     met: met({ name, value, unit, ...(limit && { limit }), ...(target && { target }) }),
   })),
 );
-
-function format(value: number): string {
-  return value >= 1000 ? Math.round(value).toLocaleString("en") : String(Number(value.toPrecision(3)));
-}
 
 function met({ value, limit, target }: Figure): string {
   if (target === undefined) return "";

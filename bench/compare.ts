@@ -1,0 +1,60 @@
+// `npm run bench:compare -- CLONE PART… [--pairs 7] [--quick]`: runs parts of the benchmark in another clone and in this
+// one, in turn. Prints each figure's medians, and the ratios of this clone's figure to the other's within the pairs.
+import { spawnSync } from "node:child_process";
+import { existsSync, readFileSync } from "node:fs";
+import { join, resolve } from "node:path";
+import { parseArgs } from "node:util";
+import { type Figure, format, median } from "./figure.ts";
+
+const { values: options, positionals } = parseArgs({
+  allowPositionals: true,
+  options: { pairs: { type: "string", default: "7" }, quick: { type: "boolean", default: false } },
+});
+const [other, ...parts] = positionals;
+const pairs = Number(options.pairs);
+if (other === undefined || parts.length === 0 || !Number.isInteger(pairs) || pairs < 1)
+  fail("usage: npm run bench:compare -- CLONE PART… [--pairs 7] [--quick]");
+const clones = { other: resolve(process.env.INIT_CWD ?? ".", other), this: join(import.meta.dirname, "..") };
+if (!existsSync(join(clones.other, "bench/main.ts"))) fail(`${clones.other} is not a clone of Attestry.`);
+
+for (const part of parts) {
+  const runs = { other: [] as Figure[][], this: [] as Figure[][] };
+  for (let pair = 0; pair < pairs; pair++) {
+    console.error(`bench: ${part}, pair ${pair + 1} of ${pairs} …`);
+    // The order alternates, since a run leaves caches and unwritten blocks to the next.
+    for (const side of pair % 2 === 0 ? (["other", "this"] as const) : (["this", "other"] as const))
+      runs[side].push(measure(clones[side], part));
+  }
+  console.table((runs.this[0] ?? []).map((figure) => row(figure, runs.other, runs.this)));
+}
+
+function measure(clone: string, part: string): Figure[] {
+  const args = ["scripts/run.mjs", "bench/main.ts", part, ...(options.quick ? ["--quick"] : [])];
+  const { status, stderr } = spawnSync(process.execPath, args, { cwd: clone, encoding: "utf8" });
+  if (status !== 0) fail(`"${part}" failed in ${clone}:\n${stderr}`);
+  return JSON.parse(readFileSync(join(clone, "bench/out/bench.json"), "utf8")).figures;
+}
+
+function row(figure: Figure, others: readonly Figure[][], these: readonly Figure[][]): Record<string, string> {
+  const valueIn = (run: readonly Figure[]): number =>
+    run.find((found) => nameOf(found) === nameOf(figure))?.value ?? Number.NaN;
+  const [before, after] = [others.map(valueIn), these.map(valueIn)];
+  const ratios = after.map((value, pair) => value / (before[pair] ?? Number.NaN));
+  return {
+    figure: `${nameOf(figure)} (${figure.unit})`,
+    other: format(median(before)),
+    this: format(median(after)),
+    ratio: median(ratios).toFixed(2),
+    "all pairs": `${Math.min(...ratios).toFixed(2)} to ${Math.max(...ratios).toFixed(2)}`,
+  };
+}
+
+/** A latency is named after the rate at which it was measured, which differs from run to run. */
+function nameOf({ name }: Figure): string {
+  return name.replace(/^receipt latency at \d+\/s/, "receipt latency at half load");
+}
+
+function fail(message: string): never {
+  console.error(`bench: ${message}`);
+  process.exit(2);
+}
