@@ -66,9 +66,11 @@ function replaceDist(folder: string, stamp: string): void {
   }
 }
 
+/** What is loaded together is one file: shared modules would otherwise be twenty small ones, which compress badly. */
 async function bundle(outDir: string): Promise<void> {
   const { build: viteBuild } = await import("vite");
   const { styleSheets } = await import("./style-sheets.ts");
+  const frontPage = { name: "front-page", test: /pages[\\/]verify[\\/]index\.tsx$/ };
   const common = {
     configFile: false,
     root: import.meta.dirname,
@@ -82,9 +84,15 @@ async function bundle(outDir: string): Promise<void> {
       emptyOutDir: true,
       assetsInlineLimit: 0,
       modulePreload: { polyfill: false },
-      rolldownOptions: { checks: { pluginTimings: false } },
+      rolldownOptions: {
+        checks: { pluginTimings: false },
+        output: { codeSplitting: { groups: [{ name: "frame", tags: ["$initial"] }, frontPage] } },
+      },
     },
-    worker: { format: "es" },
+    worker: {
+      format: "es",
+      rolldownOptions: { output: { codeSplitting: { groups: [{ name: "start", tags: ["$initial"] }] } } },
+    },
     plugins: [styleSheets()],
   });
   const assets = globSync("**/*", { cwd: outDir, withFileTypes: true })
