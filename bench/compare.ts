@@ -12,8 +12,9 @@ const { values: options, positionals } = parseArgs({
 });
 const [other, ...parts] = positionals;
 const pairs = Number(options.pairs);
-if (other === undefined || parts.length === 0 || !Number.isInteger(pairs) || pairs < 1)
+if (other === undefined || parts.length === 0 || !Number.isInteger(pairs))
   fail("usage: npm run bench:compare -- CLONE PART… [--pairs 7] [--quick]");
+if (pairs % 2 !== 1) fail("--pairs takes an odd number, so that one pair is the median.");
 const clones = { other: resolve(process.env.INIT_CWD ?? ".", other), this: join(import.meta.dirname, "..") };
 if (!existsSync(join(clones.other, "bench/main.ts"))) fail(`${clones.other} is not a clone of Attestry.`);
 
