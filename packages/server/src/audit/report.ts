@@ -1,7 +1,7 @@
 /** The report of an audit that the notary ran, as stored in the data folder and returned over HTTP. */
 import { readFileSync } from "node:fs";
 import { type TSchema, Type } from "typebox";
-import { Value } from "typebox/value";
+import { Check } from "typebox/schema";
 import type { Finding } from "./finding.ts";
 import type { VaultAuditSummary } from "./vault/audit.ts";
 
@@ -78,7 +78,7 @@ export const reportSchema: TSchema = Type.Object({
 export function readReport(path: string): AuditReport | undefined {
   try {
     const value: unknown = JSON.parse(readFileSync(path, "utf8"));
-    return Value.Check(reportSchema, value) ? (value as AuditReport) : undefined;
+    return Check(reportSchema, value) ? (value as AuditReport) : undefined;
   } catch {
     return undefined;
   }

@@ -2,7 +2,7 @@
  * The keys of the search index: 8 bytes each for an entry's file hash, issuer, subject and related entry. Short keys
  * can collide, so a search reads each entry and compares the full value.
  */
-import { concatBytes, encodeUtf8, type StatementClaims, sha256 } from "@attestry/core";
+import { concatBytes, encodeUtf8, type StatementClaims, sha256 } from "@attestry/core/statement";
 import { keyLength } from "../storage/log-store.ts";
 
 /** All keys of an entry. The order is fixed, since the audit derives them again. */

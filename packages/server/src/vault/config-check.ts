@@ -2,14 +2,14 @@
  * Validates a part of `vault.json`, and describes what is wrong. Messages do not repeat values: one may be a secret.
  */
 import type { TObject, TSchema, TSchemaOptions } from "typebox";
-import { Value } from "typebox/value";
+import { Check } from "typebox/schema";
 
 /** The allowed forms: one object, or one of several, distinguished by `kind`. */
 export type Forms = readonly TObject[];
 
 /** The problem as a sentence that begins with the member's path; undefined when the value is valid. */
 export function problemIn(jsonPath: string, value: unknown, forms: Forms): string | undefined {
-  if (forms.some((form) => Value.Check(form, value))) return undefined;
+  if (forms.some((form) => Check(form, value))) return undefined;
   if (!isObject(value)) return `${jsonPath} must be an object: { … }.`;
   const likely = forms.filter((form) => hasKind(form, value["kind"]));
   if (likely.length === 0) {
@@ -29,7 +29,7 @@ function problemWith(
   const names = settings.map(([name]) => name);
   const unknown = Object.keys(value).filter((name) => !names.includes(name));
   const missing = (form.required ?? []).filter((name) => !Object.hasOwn(value, name));
-  const wrong = settings.filter(([name, schema]) => Object.hasOwn(value, name) && !Value.Check(schema, value[name]));
+  const wrong = settings.filter(([name, schema]) => Object.hasOwn(value, name) && !Check(schema, value[name]));
   const messages = [
     ...unknown.map(
       (name) => `${jsonPath} has the unknown member ${JSON.stringify(name)}. Allowed are ${names.join(", ")}.`,

@@ -1,7 +1,7 @@
 /** A snapshot: the list of what a notary stored at one moment. It is written last, so it lists only what is there. */
 import { AttestryError, encodeUtf8 } from "@attestry/core";
 import { Type } from "typebox";
-import { Value } from "typebox/value";
+import { Check } from "typebox/schema";
 import type { Repository } from "./repository.ts";
 
 export interface Snapshot {
@@ -73,7 +73,7 @@ export async function readSnapshot(repository: Repository, number: number): Prom
   const bytes = await repository.read(snapshotName(number));
   if (bytes === undefined) return undefined;
   const value: unknown = JSON.parse(new TextDecoder().decode(bytes));
-  if (Value.Check(form, value)) return value;
+  if (Check(form, value)) return value;
   const message = `Snapshot ${number} has a form that this version does not know. Use the version that made it.`;
   throw new AttestryError("FATAL_VERSION", message);
 }

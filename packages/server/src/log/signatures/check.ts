@@ -11,7 +11,7 @@ import {
   type Statement,
   sha256,
   verifySignature,
-} from "@attestry/core";
+} from "@attestry/core/statement";
 import type { AdmittedEntry } from "../../storage/log-store.ts";
 import { lookUpKeys } from "../look-up-keys.ts";
 

@@ -10,7 +10,7 @@ import {
   type PublicKey,
   publicKey,
   type Statement,
-} from "@attestry/core";
+} from "@attestry/core/statement";
 import type { CheckedStatement } from "./check.ts";
 
 export type LearntKey = readonly [thumbprint: Uint8Array, key: PublicKey];

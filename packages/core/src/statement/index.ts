@@ -1,0 +1,10 @@
+/**
+ * `@attestry/core/statement`: what reading a statement and checking its signature takes, without the verifier. A thread
+ * that does only this needs 7 MiB less.
+ */
+export { concatBytes, encodeHex, encodeUtf8 } from "../bytes.ts";
+export { type CborValue, decodeCbor, encodeCbor } from "../cose/cbor.ts";
+export { type PublicKey, publicKey, sha256, verifySignature } from "../crypto/index.ts";
+export { AttestryError, type ErrorCode, isAttestryError } from "../errors.ts";
+export { leafHash } from "../merkle/hash.ts";
+export { parseStatement, type Statement, type StatementClaims } from "./statement.ts";
