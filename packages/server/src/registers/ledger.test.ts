@@ -8,10 +8,12 @@ import { fileURLToPath } from "node:url";
 import { decodeBase64Url, type EvmLedger, encodeHex, sha256, verify } from "@attestry/core";
 import { createRegisterClient } from "@attestry/core/client";
 import { encodeStep, signApproval } from "@attestry/core/register";
+import type { RegisterLedger } from "@attestry/ledger";
 import { testSigner } from "../../../core/test-kit/log.ts";
 import { startTestServer, type TestServer, temporaryFolder, trustIn } from "../../test-kit/notary.ts";
 import { person, startRegister } from "../../test-kit/register.ts";
 import { awaitLedger, sellTitle } from "../../test-kit/register-sale.ts";
+import type { LedgerConfig } from "../anchoring/ledger-config.ts";
 import { localLedger } from "../anchoring/ledgers.ts";
 import { appliedContentType } from "./applied.ts";
 
@@ -23,6 +25,18 @@ async function start(t: TestContext, data: string): Promise<TestServer> {
   });
   await awaitLedger(server.url);
   return server;
+}
+
+/** The local ledger, with other behavior of its registers' contracts. */
+function localLedgerWith(data: string, change: (ledger: RegisterLedger) => Partial<RegisterLedger>): LedgerConfig[] {
+  const local = localLedger({ folder: join(data, "ledger") });
+  const registers = local.registers?.then((host) => ({
+    openRegister: async (...where: Parameters<typeof host.openRegister>) => {
+      const ledger = await host.openRegister(...where);
+      return { ...ledger, ...change(ledger) };
+    },
+  }));
+  return [{ ...local, ...(registers && { registers }) }];
 }
 
 test("a sale counts once the ledger has taken it, and its extract proves that offline", async (t) => {
@@ -62,25 +76,19 @@ test("a sale counts once the ledger has taken it, and its extract proves that of
 
 test("a sale on its way to the ledger can be refused no more, and is entered", async (t) => {
   const data = temporaryFolder(t);
-  const place = localLedger({ folder: join(data, "ledger") });
   const [sending, release] = [Promise.withResolvers<void>(), Promise.withResolvers<void>()];
   t.after(() => release.resolve());
   let sent = 0;
-  const registers = place.registers?.then((host) => ({
-    openRegister: async (...where: Parameters<typeof host.openRegister>) => {
-      const ledger = await host.openRegister(...where);
-      const send: typeof ledger.send = async (...steps) => {
-        sent += 1;
-        if (sent === 2) {
-          sending.resolve();
-          await release.promise;
-        }
-        await ledger.send(...steps);
-      };
-      return { ...ledger, send };
+  const anchoring = localLedgerWith(data, (ledger) => ({
+    async send(...steps) {
+      sent += 1;
+      if (sent === 2) {
+        sending.resolve();
+        await release.promise;
+      }
+      await ledger.send(...steps);
     },
   }));
-  const anchoring = [{ ...place, ...(registers && { registers }) }];
   const stage = await startRegister(t, { data, anchoring, ledgerRegisters: ["land"] });
   const { server, registrar, anybody, officer, apply, ownTitle } = stage;
   await awaitLedger(server.url);
@@ -100,6 +108,22 @@ test("a sale on its way to the ledger can be refused no more, and is entered", a
   const until = Date.now() + 30_000;
   while (state === "waiting" && Date.now() < until) ({ state } = await anybody.application("land", application));
   assert.equal(state, "registered");
+});
+
+// The notary looks at all that waits every quarter of an hour, so a sale that is left to that runs out of time here.
+test("a sale that came too early by the ledger's clock is sent again", { timeout: 300_000 }, async (t) => {
+  const data = temporaryFolder(t);
+  let sent = 0;
+  const anchoring = localLedgerWith(data, (ledger) => ({
+    async send(...steps) {
+      sent += 1;
+      if (sent !== 2 && sent !== 3) await ledger.send(...steps);
+    },
+    ask: async (...step) => (sent === 2 ? "NOTICE" : ledger.ask(...step)),
+  }));
+  const server = await startTestServer(t, { data, anchoring, ledgerRegisters: ["land"] });
+  await awaitLedger(server.url);
+  assert.equal((await sellTitle(server)).state, "registered");
 });
 
 for (const moment of ["before", "after"])

@@ -102,13 +102,18 @@ interface Waiting {
   readonly rules: Rules;
   readonly sent: SentStep;
   readonly after: LedgerRecord;
+  /** How often it was sent and came too early. */
+  misses: number;
 }
 
 /** Seconds after which nothing that was sent can be taken any more: a ledger's clock may differ by as much again. */
 const openFor = 2 * admissionSeconds;
 
-/** Milliseconds between two looks at a block that is not final yet, and after a failure. */
-const pause = { look: 200, failure: 5000 } as const;
+/** Milliseconds between two looks at a block that is not final yet, after a step came too early, and after a failure. */
+const pause = { look: 200, early: 1000, failure: 5000 } as const;
+
+/** The contract takes no step before the time at which it was lodged, and its clock may be some seconds behind. */
+const mostMisses = 10;
 
 export function createRegisterLedgers(parts: RegisterLedgersParts): RegisterLedgers {
   const { signer, logger, now, onTaken, renewRules } = parts;
@@ -189,20 +194,34 @@ export function createRegisterLedgers(parts: RegisterLedgersParts): RegisterLedg
         .send(rules, absent.map(({ sent }) => sent), signer) // biome-ignore format: one line
         .finally(() => noteSent(absent));
     }
+    let isAnyEarly = false;
     for (const [at, found] of (await find()).entries()) {
       const one = steps[at] as Waiting;
       const key = nameOf(rules.register, one.application);
       if (found?.state === "included" || waiting.get(key) !== one) continue;
+      if (found === undefined) {
+        if (await keepIfEarly(ledger, one)) isAnyEarly = true;
+        continue;
+      }
       waiting.delete(key);
       problems.delete(key);
-      if (found === undefined) {
-        const reason = await ledger.ask(rules, one.sent, signer);
-        noteSent([one]);
-        problems.set(key, `The ledger does not take the step: ${reason ?? "it will be sent again"}.`);
-        logger.error({ application: one.application, reason }, "the ledger refuses a step that the rules allow");
-      } else await onTaken(rules.register, one.application);
+      await onTaken(rules.register, one.application);
     }
-    if (steps.some(({ application }) => waiting.has(nameOf(rules.register, application)))) await rest(pause.look);
+    if (steps.some(({ application }) => waiting.has(nameOf(rules.register, application))))
+      await rest(isAnyEarly ? pause.early : pause.look);
+  }
+
+  /** Asks why the ledger has not taken a step. Only one that may have come too early is sent again at once. */
+  async function keepIfEarly(ledger: RegisterLedger, one: Waiting): Promise<boolean> {
+    const { application, rules, sent } = one;
+    const key = nameOf(rules.register, application);
+    const reason = await ledger.ask(rules, sent, signer).finally(() => noteSent([one]));
+    if (waiting.get(key) !== one) return false; // it was looked at anew meanwhile
+    if ((reason === undefined || reason === "NOTICE") && ++one.misses < mostMisses) return true;
+    waiting.delete(key);
+    problems.set(key, `The ledger does not take the step: ${reason ?? "it will be sent again"}.`);
+    logger.error({ application, reason }, "the ledger refuses a step that the rules allow");
+    return false;
   }
 
   function noteSent(steps: readonly Waiting[]): void {
@@ -270,7 +289,7 @@ export function createRegisterLedgers(parts: RegisterLedgersParts): RegisterLedg
         return "underway";
       }
       const sent: SentStep = { ...ledgerStep(question), step, approvals };
-      waiting.set(key, { application, rules, sent, after });
+      waiting.set(key, { application, rules, sent, after, misses: 0 });
       start();
       return "underway";
     },

@@ -76,8 +76,14 @@ async function isSent(sender: Sender, data: Hex, gas: number): Promise<boolean> 
   }
 }
 
-/** Gas that the call takes; undefined when the contract refuses it. */
+/**
+ * Gas that the call takes; undefined when the contract refuses it. A step may be newer than the newest block, as of whose
+ * time it is refused, so the next block is asked too. Not every node estimates for that one.
+ */
 async function estimate({ rpc, account, to }: Sender, data: Hex): Promise<number | undefined> {
-  const answer = await rpc.ask("eth_estimateGas", [{ from: account.address, to, data }, "latest"]);
-  return "result" in answer ? Number(parseQuantity(answer.result, "the gas estimate")) : undefined;
+  for (const block of ["latest", "pending"]) {
+    const answer = await rpc.ask("eth_estimateGas", [{ from: account.address, to, data }, block]);
+    if ("result" in answer) return Number(parseQuantity(answer.result, "the gas estimate"));
+  }
+  return undefined;
 }

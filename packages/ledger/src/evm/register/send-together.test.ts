@@ -1,0 +1,20 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { firstDay } from "../../../../core/test-kit/register-stage.ts";
+import { fundedAccount } from "../../../test-kit/chain.ts";
+import { startRegisterChain } from "../../../test-kit/register.ts";
+import { openSale } from "../../../test-kit/register-sale.ts";
+import { createSender } from "./send-together.ts";
+
+test("a step that was lodged after the newest block is taken in the next", async (t) => {
+  const started = await startRegisterChain(firstDay - 86_400);
+  const { chain } = started;
+  t.after(() => chain.close());
+  const account = await fundedAccount(chain, "sender");
+  const { contract, ledger, record, encode } = await openSale(started);
+  await chain.control("evm_setNextBlockTimestamp", firstDay);
+
+  await createSender({ rpc: chain.rpc, chainId: chain.chainId, account, to: `0x${contract}` })([await encode()]);
+
+  assert.notEqual(await ledger.headOf(record.name, record.version + 1), "0".repeat(64));
+});
