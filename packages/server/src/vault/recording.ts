@@ -27,11 +27,11 @@ export interface Recorder {
    * resolves, the event is in the log, and the catalogue has the returned state.
    */
   record(objectId: string, actor: Actor, decide: (object: ObjectFacts) => CustodyAct | undefined): Promise<ObjectFacts>;
-  /** Records the first event of an object, which turns its upload into the object. */
+  /** Records the first event of an object, which turns its upload into the object. `actAt` gets the event's time. */
   recordFirst(
     of: Pick<CustodyFacts, "objectId" | "contentHash" | "subject">,
     actor: Actor,
-    act: CustodyAct,
+    actAt: (time: number) => CustodyAct,
   ): Promise<ObjectFacts>;
   /** Continues events that a crash left between two steps. Returns the objects' new states. */
   recover(): Promise<ObjectFacts[]>;
@@ -100,9 +100,10 @@ export function createRecorder({ catalogue, issuer, now, logger }: RecorderParts
         }
       }),
 
-    recordFirst: (of, actor, act) =>
+    recordFirst: (of, actor, actAt) =>
       oneAtATime(of.objectId, async () => {
-        const after = await add({ ...of, sequence: 0, ...common(actor), ...act });
+        const event = common(actor);
+        const after = await add({ ...of, sequence: 0, ...event, ...actAt(event.time) });
         const object = after ?? (await catalogue.readObject(of.objectId));
         if (object === undefined) throw new AttestryError("FATAL_CORRUPT", "An object has events but no row.");
         return object;

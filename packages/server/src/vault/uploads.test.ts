@@ -383,3 +383,16 @@ test("an invalid upload is refused before anything is written", async (t) => {
   await assert.rejects(vault.object("no id"), refusal("MALFORMED_REQUEST"));
   await assert.rejects(vault.object("ab".repeat(32)), refusal("NOT_FOUND"));
 });
+
+test("retention counts from when a record is stored, however long its registration takes", async (t) => {
+  const vault = await openTestVault(t, { recordClasses: new Map([["deed", 1000]]) });
+  const { register } = vault.notary;
+  Object.assign(vault.notary, {
+    register(...statements: Parameters<typeof register>) {
+      vault.clock.now += 2000;
+      return register(...statements);
+    },
+  });
+  const { storedAt, retainUntil } = await vault.store(sampleContent(10), { recordClass: "deed" });
+  assert.equal(retainUntil - storedAt, 1000);
+});

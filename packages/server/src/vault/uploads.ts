@@ -110,8 +110,7 @@ export function createUploads(parts: UploadParts): Uploads {
     },
 
     async commit(id, statement, actor): Promise<VaultObject> {
-      const now = Math.floor(clock() / 1000);
-      return toVaultObject(await commit({ ...parts, locks, now }, id, statement, actor));
+      return toVaultObject(await commit({ ...parts, locks }, id, statement, actor));
     },
 
     wipe: locks.wipe,
@@ -188,8 +187,6 @@ async function remove({ catalogue, objects }: UploadParts, id: string): Promise<
 
 interface CommitParts extends UploadParts {
   readonly locks: Locks;
-  /** Whole seconds of Unix time. */
-  readonly now: number;
 }
 
 async function commit(
@@ -200,7 +197,7 @@ async function commit(
 ): Promise<ObjectFacts> {
   checkObjectId(id);
   checkActor(actor);
-  const { catalogue, locks, recorder, recordClasses, now } = parts;
+  const { catalogue, locks, recorder, recordClasses } = parts;
   const known = async (): Promise<ObjectFacts | undefined> => {
     const object = await catalogue.readObject(id);
     if (object !== undefined) await bind(parts, statement, object.contentHash);
@@ -211,11 +208,13 @@ async function commit(
       (await known()) ??
       (await locks.lock(id, async ({ content, recordClass, contentType }) => {
         if (content === undefined) throw new AttestryError("CONFLICT_UPLOAD", "The upload is not complete yet.");
-        const until = retainUntil(recordClasses, recordClass, now);
+        retainUntil(recordClasses, recordClass, 0); // a class that is gone is refused before anything is registered
         const { index: entryIndex, subject } = await bind(parts, statement, content.hash);
         const { hash: contentHash, size, segments } = content;
-        const facts = { size, segments, recordClass, contentType, retainUntil: until, entryIndex };
-        return recorder.recordFirst({ objectId: id, contentHash, subject }, actor, { action: "stored", ...facts });
+        return recorder.recordFirst({ objectId: id, contentHash, subject }, actor, (time) => {
+          const until = retainUntil(recordClasses, recordClass, time);
+          return { action: "stored", size, segments, recordClass, contentType, retainUntil: until, entryIndex };
+        });
       }))
     );
   } catch (error) {
