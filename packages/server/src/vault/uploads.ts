@@ -41,7 +41,7 @@ const maxMetadata = 16_384;
 export function createUploads(parts: UploadParts): Uploads {
   const { writesAtOnce, newMemory } = parts.objects;
   const locks = createLocks({ ...parts, memory: createSegmentMemory(writesAtOnce, newMemory) });
-  const { catalogue, clock } = parts;
+  const { catalogue } = parts;
 
   async function finish({ session, row, holder }: Writing): Promise<CompleteUpload> {
     const { declaredSize } = row;
