@@ -2,7 +2,6 @@
  * The process that runs one audit: the same as `attestry audit` beside the notary, controlled by messages. A process
  * instead of a thread, since it needs its own storage, keys and memory, and runs at a lower priority than the notary.
  */
-import { constants, setPriority } from "node:os";
 import { encodeHex, errorCatalogue, isAttestryError } from "@attestry/core";
 import { type AuditDataOptions, auditData, type DataAuditSummary } from "./data-folder.ts";
 import type { Finding } from "./finding.ts";
@@ -79,11 +78,6 @@ function toProblem(error: unknown): AuditMessage {
 
 process.once("disconnect", () => process.exit(1)); // the notary has ended
 process.once("message", (task: AuditTask) => {
-  try {
-    setPriority(constants.priority.PRIORITY_LOW);
-  } catch {
-    // the priority cannot be lowered: then it competes with the notary
-  }
   void audit(task)
     .catch(toProblem)
     .then((last) => process.send?.(last, () => process.exit(0)));

@@ -1,6 +1,9 @@
 // Audits that begin by themselves, over a real data folder and in a real process; the clock and the timers are the test's.
 import assert from "node:assert/strict";
+import type { ChildProcess } from "node:child_process";
+import { subscribe, unsubscribe } from "node:diagnostics_channel";
 import { writeFileSync } from "node:fs";
+import { getPriority } from "node:os";
 import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
 import { type TestContext, test } from "node:test";
@@ -109,4 +112,17 @@ test("a failed or incomplete audit is logged as an error and shown in the metric
   assert.match(await registry.metrics(), /^attestry_audit_ended_seconds\{result="fails"\} 1795392600$/m);
   const failed = told.find(({ msg }) => msg === "the audit found inconsistencies");
   assert.deepEqual([failed?.level, failed?.findings], [50, 1]);
+});
+
+test("an audit gives way to the notary, but not so far that a busy one starves it", async (t) => {
+  if (getPriority() > 8) return t.skip("the tests themselves run at a low priority");
+  const { open, ended } = await prepare(t);
+  const started: ChildProcess[] = [];
+  const note = (message: unknown): void => void started.push((message as { process: ChildProcess }).process);
+  subscribe("child_process", note);
+  t.after(() => unsubscribe("child_process", note));
+  await open().start({ name: "ana", kind: "local", roles: new Set(["auditor"]) });
+  assert.equal(started.length, 1);
+  assert.equal(getPriority(started[0]?.pid) - getPriority(), process.platform === "win32" ? 10 : 5);
+  await ended(1);
 });

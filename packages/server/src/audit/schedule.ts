@@ -3,6 +3,7 @@
  * administrative action at its start and end. The last report is stored in the data folder.
  */
 import { type ChildProcess, fork } from "node:child_process";
+import { constants, getPriority, setPriority } from "node:os";
 import { encodeHex, encodeUtf8, sha256 } from "@attestry/core";
 import type { Logger } from "pino";
 import type { ActionLog } from "../access/record-action.ts";
@@ -105,6 +106,7 @@ export function openAuditing({ task, path, actions, now, logger, every }: Auditi
       serialization: "advanced",
     });
     process.stderr?.on("data", (text: Buffer) => logger.error({ text: String(text) }, "audit"));
+    if (process.pid !== undefined) lowerPriority(process.pid);
     return process;
   }
 
@@ -170,4 +172,17 @@ export function openAuditing({ task, path, actions, now, logger, every }: Auditi
 function firstDue(last: AuditReport | undefined, every: number, now: number): number {
   const ended = last === undefined ? Number.NaN : Date.parse(last.endedAt) / 1000;
   return Math.max(now + patience, Number.isNaN(ended) ? 0 : Math.min(ended, now) + every);
+}
+
+/**
+ * Five steps of `nice` leave the audit a third of what a thread of the notary gets. At the lowest priority it gets a
+ * seventieth, so whoever keeps the notary busy could put off the audit's findings for days. Windows has steps of ten.
+ */
+function lowerPriority(pid: number): void {
+  const steps = process.platform === "win32" ? 10 : 5;
+  try {
+    setPriority(pid, Math.min(getPriority() + steps, constants.priority.PRIORITY_LOW));
+  } catch {
+    // the priority cannot be lowered: then it competes with the notary
+  }
 }
