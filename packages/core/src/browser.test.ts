@@ -1,4 +1,4 @@
-/** What must hold in a browser, told in Node: nothing of `node:` is imported, and verify() needs noble alone. */
+/** What must hold in a browser, told in Node: nothing of `node:` is imported, and verify() works with its provider. */
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { registerHooks } from "node:module";
@@ -6,7 +6,7 @@ import { test } from "node:test";
 import packageJson from "../package.json" with { type: "json" };
 
 const source = new URL("./", import.meta.url);
-const noble = new URL(packageJson.imports["#crypto"].default.replace("./src/", "./"), source).href;
+const web = new URL(packageJson.imports["#crypto"].default.replace("./src/", "./"), source).href;
 
 /** Every specifier that a module imports, exports from, or loads later; types alone are not loaded. */
 function importsOf(text: string): string[] {
@@ -25,7 +25,7 @@ function reachable(entry: string): Map<string, readonly string[]> {
     modules.set(url, specifiers);
     for (const specifier of specifiers) {
       if (specifier.startsWith("node:")) continue;
-      if (specifier === "#crypto") waiting.push(noble);
+      if (specifier === "#crypto") waiting.push(web);
       else waiting.push(specifier.startsWith(".") ? new URL(specifier, url).href : import.meta.resolve(specifier));
     }
   }
@@ -36,7 +36,7 @@ for (const [name, path] of Object.entries(packageJson.exports)) {
   test(`the entry "${name}" reaches no module of Node's in a browser, through dependencies either`, () => {
     const modules = reachable(new URL(path.replace("./src/", "./"), source).href);
     const importsAny = [...modules.values()].some((specifiers) => specifiers.length > 0);
-    assert.equal(modules.has(noble), importsAny, "the walk has followed imports to the provider");
+    assert.equal(modules.has(web), importsAny, "the walk has followed imports to the provider");
     for (const [url, specifiers] of modules) {
       assert.deepEqual(
         specifiers.filter((specifier) => specifier.startsWith("node:")),
@@ -58,7 +58,7 @@ registerHooks({
   resolve(specifier, context, next) {
     if (specifier !== "#crypto") return next(specifier, context);
     swapped += 1;
-    return { url: noble, shortCircuit: true };
+    return { url: web, shortCircuit: true };
   },
 });
 Reflect.deleteProperty(globalThis, "Buffer");
@@ -66,7 +66,7 @@ await import("./verify/verify.test.ts");
 await import("./verify/certified.test.ts");
 await import("./verify/adversaries.test.ts");
 
-test("these tests ran with noble for a provider, and without Buffer", () => {
+test("these tests ran with the browsers' provider, and without Buffer", () => {
   assert.equal(swapped, 1);
   assert.equal("Buffer" in globalThis, false);
 });

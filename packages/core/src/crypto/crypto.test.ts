@@ -12,8 +12,9 @@ import { publicKey, verifySignature } from "./index.ts";
 import { provider as noble } from "./noble.ts";
 import { provider as node } from "./node.ts";
 import { type Algorithm, type PublicKey, publicKeyLength, signatureLength } from "./port.ts";
+import { provider as web } from "./web.ts";
 
-const providers = { node, noble };
+const providers = { node, noble, web };
 const algorithms: readonly Algorithm[] = ["ES256", "ES384", "EdDSA", "ML-DSA-44"];
 
 interface TestKey {
@@ -56,16 +57,21 @@ function flipped(bytes: Uint8Array, at: number, mask: number): Uint8Array {
   return out;
 }
 
-/** What both providers answer; fails if they differ. */
+/** What all providers answer; fails if they differ. */
 async function answer(key: PublicKey, message: Uint8Array, signature: Uint8Array): Promise<boolean> {
-  const [a, b] = await Promise.all([node, noble].map((provider) => provider.verifySignature(key, message, signature)));
-  assert.equal(a, b, `node: ${a}, noble: ${b} for ${key.algorithm} ${key.bytes.toHex()} ${signature.toHex()}`);
+  const [a, b, c] = await Promise.all(
+    [node, noble, web].map((provider) => provider.verifySignature(key, message, signature)),
+  );
+  assert.ok(
+    a === b && a === c,
+    `node: ${a}, noble: ${b}, web: ${c} for ${key.algorithm} ${key.bytes.toHex()} ${signature.toHex()}`,
+  );
   return a === true;
 }
 
 function valid(algorithm: Algorithm, bytes: Uint8Array): boolean {
-  const [a, b] = [node, noble].map((provider) => provider.isValidPublicKey({ algorithm, bytes }));
-  assert.equal(a, b, `node: ${a}, noble: ${b} for ${algorithm} ${bytes.toHex()}`);
+  const [a, b, c] = [node, noble, web].map((provider) => provider.isValidPublicKey({ algorithm, bytes }));
+  assert.ok(a === b && a === c, `node: ${a}, noble: ${b}, web: ${c} for ${algorithm} ${bytes.toHex()}`);
   return a === true;
 }
 

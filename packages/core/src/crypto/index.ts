@@ -42,7 +42,7 @@ export function publicKey(algorithm: Algorithm, bytes: Uint8Array): PublicKey {
   return key;
 }
 
-/** True only when `signature` (raw, r ‖ s for ECDSA) is the key's signature over `data`. Never rejects. */
+/** True only when `signature` (raw, r ‖ s for ECDSA) is the key's signature over `data`. Never rejects for bad input. */
 export function verifySignature(key: PublicKey, data: Uint8Array, signature: Uint8Array): Promise<boolean> {
   return provider.verifySignature(key, data, signature);
 }

@@ -1,11 +1,11 @@
-/** noble behind the crypto port, for browsers: audited, no WebAssembly, the same answers as `node:crypto`. */
+/** noble behind the crypto port, for Deno and for browsers without Web Crypto: audited, no WebAssembly, the same answers as `node:crypto`. */
 import { ed25519 } from "@noble/curves/ed25519.js";
 import { p256, p384 } from "@noble/curves/nist.js";
 import { bytesToNumberLE } from "@noble/curves/utils.js";
-import { sha256, sha512 } from "@noble/hashes/sha2.js";
-import { ml_dsa44 } from "@noble/post-quantum/ml-dsa.js";
+import { sha512 } from "@noble/hashes/sha2.js";
 import { concatBytes, equalBytes } from "../bytes.ts";
-import type { CryptoProvider, Hasher, PublicKey } from "./port.ts";
+import { hashing, verifyMlDsa } from "./noble-common.ts";
+import type { CryptoProvider, PublicKey } from "./port.ts";
 import { strictProvider } from "./strict.ts";
 
 /**
@@ -23,11 +23,7 @@ function verifyEd25519(publicKey: Uint8Array, data: Uint8Array, signature: Uint8
 }
 
 export const provider: CryptoProvider = strictProvider({
-  sha256: (data: Uint8Array): Uint8Array => sha256(data),
-  createSha256: (): Hasher => {
-    const state = sha256.create();
-    return { update: (data: Uint8Array) => void state.update(data), digest: () => state.digest() };
-  },
+  ...hashing,
   async verifySignature(key: PublicKey, data: Uint8Array, signature: Uint8Array): Promise<boolean> {
     switch (key.algorithm) {
       case "ES256":
@@ -37,7 +33,7 @@ export const provider: CryptoProvider = strictProvider({
       case "EdDSA":
         return verifyEd25519(key.bytes, data, signature);
       case "ML-DSA-44":
-        return ml_dsa44.verify(signature, data, key.bytes);
+        return verifyMlDsa(key, data, signature);
     }
   },
   isValidPublicKey(key: PublicKey): boolean {
@@ -47,7 +43,7 @@ export const provider: CryptoProvider = strictProvider({
       case "ES384":
         return p384.utils.isValidPublicKey(key.bytes, false);
       default:
-        return true; // every 1,312 bytes are an ML-DSA-44 key; Ed25519 points are checked for both providers alike
+        return true; // every 1,312 bytes are an ML-DSA-44 key; Ed25519 points are checked for all providers alike
     }
   },
 });

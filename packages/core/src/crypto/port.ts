@@ -1,6 +1,6 @@
 /**
- * What the formats need of cryptography, behind one interface: `node:crypto` in Node, noble in browsers (`#crypto` in
- * package.json picks). Both must pass `crypto.test.ts`.
+ * What the formats need of cryptography, behind one interface: `node:crypto` in Node, Web Crypto or noble in browsers
+ * (`#crypto` in package.json picks). Each must pass `crypto.test.ts`.
  */
 
 /**
@@ -33,8 +33,9 @@ export interface CryptoProvider {
   sha256(data: Uint8Array): Uint8Array;
   createSha256(): Hasher;
   /**
-   * Whether `signature` (raw, r ‖ s for ECDSA; high s is accepted) is the key's over `data`. Never rejects: garbage in key or
-   * signature is false. Ed25519 is checked without the cofactor (RFC 8032 §5.1.7), and a nonce point of small order is refused.
+   * Whether `signature` (raw, r ‖ s for ECDSA; high s is accepted) is the key's over `data`. Garbage in key or
+   * signature is false; it rejects only when a browser cannot download the code.
+   * Ed25519 is checked without the cofactor (RFC 8032 §5.1.7), and a nonce point of small order is refused.
    */
   verifySignature(key: PublicKey, data: Uint8Array, signature: Uint8Array): Promise<boolean>;
   /**

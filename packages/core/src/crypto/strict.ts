@@ -1,4 +1,4 @@
-/** What both providers refuse alike, before their libraries see it: these differ in what they throw at and what they let pass. */
+/** What all providers refuse alike, before their libraries see it: these differ in what they throw at and what they let pass. */
 import { isOnEd25519, isStrongEd25519 } from "./ed25519.ts";
 import { type CryptoProvider, type PublicKey, publicKeyLength, signatureLength } from "./port.ts";
 

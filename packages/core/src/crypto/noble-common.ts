@@ -1,0 +1,16 @@
+/** What browsers get from noble in any case: Web Crypto hashes neither synchronously nor in pieces, and few have ML-DSA. */
+import { sha256 } from "@noble/hashes/sha2.js";
+import { ml_dsa44 } from "@noble/post-quantum/ml-dsa.js";
+import type { CryptoProvider, Hasher, PublicKey } from "./port.ts";
+
+export const hashing: Pick<CryptoProvider, "sha256" | "createSha256"> = {
+  sha256: (data: Uint8Array): Uint8Array => sha256(data),
+  createSha256: (): Hasher => {
+    const state = sha256.create();
+    return { update: (data: Uint8Array) => void state.update(data), digest: () => state.digest() };
+  },
+};
+
+export function verifyMlDsa(key: PublicKey, data: Uint8Array, signature: Uint8Array): boolean {
+  return ml_dsa44.verify(signature, data, key.bytes);
+}

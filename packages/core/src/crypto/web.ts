@@ -1,0 +1,61 @@
+/**
+ * The crypto port for browsers: ECDSA and Ed25519 by Web Crypto, which is faster than JavaScript and needs no download.
+ * noble's curves are loaded where it is missing (pages over plain HTTP) or answers otherwise than `node:crypto`.
+ */
+import { decodeHex } from "../bytes.ts";
+import { hashing, verifyMlDsa } from "./noble-common.ts";
+import type { CryptoProvider, PublicKey } from "./port.ts";
+import { strictProvider } from "./strict.ts";
+import { isOnCurve } from "./weierstrass.ts";
+
+const parameters = {
+  ES256: { name: "ECDSA", namedCurve: "P-256", hash: "SHA-256" },
+  ES384: { name: "ECDSA", namedCurve: "P-384", hash: "SHA-384" },
+  EdDSA: { name: "Ed25519" },
+};
+
+/** Where implementations of Ed25519 differ: signatures over no data, by a key with a component of small order. */
+const probe = {
+  key: "cdbc161be64c4302f56443ff29ccf36a2075be1a1fa67ff126b56315f5681c38",
+  valid:
+    "f47e49f9d07ad2c1606b4d94067c41f9777d4ffda709b71da1d88628fce34d854e49392a90a66bc0017edde8993f29a33be60683ec06f91c18884cd4aef40a05",
+  invalid: [
+    // holds only times the cofactor
+    "586666666666666666666666666666666666666666666666666666666666666621859bbe34c768befb0d74d4027961453375ca81ee6cc4cd06e69812c5e45f00",
+    // S + L
+    "f47e49f9d07ad2c1606b4d94067c41f9777d4ffda709b71da1d88628fce34d853b1d2f87aa097e18d81ad58b783908b83be60683ec06f91c18884cd4aef40a15",
+  ],
+};
+
+async function verify(key: PublicKey, data: Uint8Array, signature: Uint8Array): Promise<boolean> {
+  if (key.algorithm === "ML-DSA-44") return verifyMlDsa(key, data, signature);
+  const algorithm = parameters[key.algorithm];
+  // Copies, since Web Crypto refuses shared memory.
+  const imported = await crypto.subtle.importKey("raw", new Uint8Array(key.bytes), algorithm, false, ["verify"]);
+  return crypto.subtle.verify(algorithm, imported, new Uint8Array(signature), new Uint8Array(data));
+}
+
+const native = strictProvider({
+  ...hashing,
+  verifySignature: verify,
+  isValidPublicKey: ({ algorithm, bytes }: PublicKey): boolean =>
+    algorithm === "ES256" || algorithm === "ES384" ? isOnCurve(algorithm, bytes) : true,
+});
+
+async function choose(): Promise<CryptoProvider> {
+  const key: PublicKey = { algorithm: "EdDSA", bytes: decodeHex(probe.key) };
+  const holds = (signature: string): Promise<boolean> =>
+    native.verifySignature(key, new Uint8Array(), decodeHex(signature));
+  const [valid, ...invalid] = await Promise.all([probe.valid, ...probe.invalid].map(holds));
+  return valid === true && !invalid.includes(true) ? native : (await import("./noble.ts")).provider;
+}
+
+// At once, so that an open page works without the network. A failed download is the error of each check, never its answer.
+const chosen = choose();
+chosen.catch(() => {});
+
+export const provider: CryptoProvider = {
+  ...native,
+  verifySignature: async (key: PublicKey, data: Uint8Array, signature: Uint8Array): Promise<boolean> =>
+    (await chosen).verifySignature(key, data, signature),
+};
