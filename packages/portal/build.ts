@@ -70,6 +70,7 @@ function replaceDist(folder: string, stamp: string): void {
 async function bundle(outDir: string): Promise<void> {
   const { build: viteBuild } = await import("vite");
   const { styleSheets } = await import("./style-sheets.ts");
+  const { ownCopies } = await import("./own-copies.ts");
   const frontPage = { name: "front-page", test: /pages[\\/]verify[\\/]index\.tsx$/ };
   const common = {
     configFile: false,
@@ -91,7 +92,11 @@ async function bundle(outDir: string): Promise<void> {
     },
     worker: {
       format: "es",
-      rolldownOptions: { output: { codeSplitting: { groups: [{ name: "start", tags: ["$initial"] }] } } },
+      plugins: () => [ownCopies(/crypto[\\/]noble-common\.ts$/)],
+      rolldownOptions: {
+        checks: { pluginTimings: false },
+        output: { codeSplitting: { groups: [{ name: "start", tags: ["$initial"] }] } },
+      },
     },
     plugins: [styleSheets()],
   });

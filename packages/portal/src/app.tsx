@@ -6,6 +6,7 @@ import { chooseLanguage, currentLanguage, type Language } from "./language.ts";
 import { findPage, missingPage, type OpenPage } from "./pages.ts";
 import { Footer } from "./parts/footer.tsx";
 import { Header } from "./parts/header.tsx";
+import { Unloaded } from "./parts/unloaded.tsx";
 import { type CommonWords, ShellContext } from "./shell.ts";
 
 const commonWords: Readonly<Record<Language, () => Promise<{ readonly words: CommonWords }>>> = {
@@ -113,18 +114,4 @@ function linkOf(event: MouseEvent): string | undefined {
   const url = new URL(link.href);
   const isHere = url.pathname === location.pathname && url.search === location.search && url.hash !== "";
   return url.origin === location.origin && !isHere && findPage(url) !== undefined ? link.href : undefined;
-}
-
-/** A part of the portal could not be loaded, perhaps including its texts: so both languages. */
-function Unloaded(): VNode {
-  return (
-    <div class="usa-alert usa-alert--error" role="alert">
-      <div class="usa-alert__body">
-        <p class="usa-alert__text">This page could not be loaded. Check the connection and try again.</p>
-        <p class="usa-alert__text" lang="es">
-          No se pudo cargar esta página. Compruebe la conexión e inténtelo de nuevo.
-        </p>
-      </div>
-    </div>
-  );
 }

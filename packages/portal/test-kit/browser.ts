@@ -29,6 +29,9 @@ export interface OpenOptions extends BrowserContextOptions {
 /** Milliseconds until what is waited for counts as not coming; a busy machine takes its time. */
 const patience = 60_000;
 
+/** A name of this machine under which pages are not secure contexts, unlike `localhost`. */
+export const plainHost = "notary.test";
+
 let browser: Promise<Browser> | undefined;
 after(async () => (await browser)?.close());
 
@@ -43,7 +46,8 @@ export async function openBrowser(t: TestContext): Promise<Browser | undefined> 
     // Debian's Chromium cannot put up its sandbox as root, as tests in containers are.
     const sandbox = process.getuid?.() === 0 ? ["--no-sandbox"] : [];
     // A test may call for the collector of garbage, which otherwise comes when it likes.
-    browser = chromium.launch({ executablePath, args: [...sandbox, "--js-flags=--expose-gc"], timeout: patience });
+    const args = [...sandbox, "--js-flags=--expose-gc", `--host-resolver-rules=MAP ${plainHost} 127.0.0.1`];
+    browser = chromium.launch({ executablePath, args, timeout: patience });
   }
   return browser;
 }
@@ -87,7 +91,8 @@ function watchFaults(page: Page, origin: string): string[] {
   page.on("pageerror", (error) => faults.push(`script error: ${error.message}`));
   page.on("console", (message) => {
     const text = message.text();
-    if (message.type() === "error" && !/Failed to load resource|ERR_/.test(text)) faults.push(`console: ${text}`);
+    const isExpected = /Failed to load resource|ERR_|Opener-Policy header has been ignored/.test(text); // over plain HTTP
+    if (message.type() === "error" && !isExpected) faults.push(`console: ${text}`);
   });
   page.on("request", (request) => {
     const url = new URL(request.url());

@@ -1,49 +1,30 @@
 /** Hardware evidence of a recording: which code had the signing key, and where it ran. */
 import type { PublicKey } from "../crypto/index.ts";
 import { AttestryError, isAttestryError } from "../errors.ts";
-import type { Appraisal, Level, Platform } from "../evidence/appraisal.ts";
+import type { Appraisal } from "../evidence/appraisal.ts";
 import { evidenceData, isEvidenceData, parseEvidenceBundle } from "../evidence/bundle.ts";
 import { type Recording, startOf } from "../recording/recording.ts";
 import type { ProofFile } from "../statement/proof-file.ts";
 import type { Trust } from "../trust.ts";
 import type { Check, TimeBound } from "./report.ts";
+import { signedInside } from "./signed-inside.ts";
 import { type Finding, step } from "./step.ts";
 import { missing } from "./tree.ts";
-
-const platforms: Readonly<Record<Platform, string>> = {
-  sgx: "inside an SGX enclave",
-  tdx: "inside a TDX machine",
-  "sev-snp": "inside an SEV-SNP machine",
-  vbs: "inside a VBS enclave of Windows",
-  tpm: "on a machine whose TPM measured what it booted",
-};
-
-const states: Readonly<Record<Level, string>> = {
-  UpToDate: "up to date when it signed",
-  SWHardeningNeeded: "up to date when it signed if its code avoids known faults (SWHardeningNeeded)",
-  ConfigurationNeeded: "up to date when it signed but for the machine's settings (ConfigurationNeeded)",
-  ConfigurationAndSWHardeningNeeded:
-    "up to date when it signed but for the machine's settings, if its code avoids known faults (ConfigurationAndSWHardeningNeeded)",
-  OutOfDate: "out of date when it signed",
-  OutOfDateConfigurationNeeded: "out of date when it signed",
-  Revoked: "revoked by its maker",
-};
 
 const notExcluded = "A physical attack on the machine is not excluded.";
 
 /**
- * No check for statements that are not of recordings. Without `evidence` in the trust file, missing or expired evidence does not affect the
+ * Without `evidence` in the trust file, missing or expired evidence does not affect the
  * verdict: `facts.wanted` is 0.
  * @param at the proven time
  * @param key that signed
  */
 export async function examineEvidence(
-  { statement, recording, evidence: { hardware } }: ProofFile,
+  { recording, evidence: { hardware } }: ProofFile,
   trust: Trust,
   at: TimeBound | undefined,
   key: PublicKey | undefined,
 ): Promise<Check[]> {
-  if (statement.recording === undefined) return [];
   const wanted = trust.evidence?.length ?? 0;
   const examine = async (): Promise<Finding> => {
     if (recording === undefined) return missing("The proof lacks the recording's start, which names its evidence.");
@@ -103,11 +84,4 @@ function factsOf({ platform, code, level, firmware }: Appraisal, name: string | 
     ...(level !== undefined && { level }),
     ...(firmware !== undefined && { firmware: firmware.join(".") }),
   };
-}
-
-/** For people, from the check's facts: "Signed by code 5f1e… inside an SGX enclave, up to date when it signed." */
-export function signedInside({ platform, code, name, level, firmware }: Facts): string {
-  const state = firmware === undefined ? "" : `, with firmware ${firmware}`;
-  const what = name ?? `code ${code}`;
-  return `Signed by ${what} ${platforms[platform as Platform]}${level === undefined ? state : `, ${states[level as Level]}`}.`;
 }

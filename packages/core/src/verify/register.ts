@@ -4,7 +4,7 @@ import type { TrustedLedger } from "../anchor/finding.ts";
 import { equalBytes } from "../bytes.ts";
 import { AttestryError } from "../errors.ts";
 import type { Erasure } from "../register/erasure.ts";
-import type { ExpectedVersion, ProveEntry } from "../register/history.ts";
+import { checkHistory, type ExpectedVersion, type ProveEntry } from "../register/history.ts";
 import { type ProofFile, parseProofFile } from "../statement/proof-file.ts";
 import type { Standing } from "./later.ts";
 import type { Check } from "./report.ts";
@@ -51,7 +51,6 @@ export async function examineRegister(
       return missing(
         "It is an extract from a register, and the record's history did not come with the proof. Get a new extract.",
       );
-    const { checkHistory } = await import("../register/history.ts"); // most files are no extracts
     try {
       const { record, steps, erasures, nameOf, ledger } = await checkHistory(history, extract, issuer, prove);
       const inForce = ledger === undefined ? undefined : await checkLedger(ledger, ledgers);

@@ -2,8 +2,8 @@
 import type { AttestryError } from "../errors.ts";
 import { isWhole } from "../recording/recording.ts";
 import type { ProofFile } from "../statement/proof-file.ts";
-import { signedInside } from "./evidence.ts";
 import type { Check, LaterStatement, Verdict } from "./report.ts";
+import { signedInside } from "./signed-inside.ts";
 import type { Source } from "./source.ts";
 
 interface Facts {

@@ -11,11 +11,9 @@ import { type ProofFile, parseProofFile } from "../statement/proof-file.ts";
 import type { Relation } from "../statement/statement.ts";
 import type { Trust } from "../trust.ts";
 import { checkContent, checkKept } from "./content.ts";
-import { examineEvidence } from "./evidence.ts";
 import { examineIssuer, examineSignature } from "./issuer.ts";
 import { examineLater, type Standing } from "./later.ts";
 import { clocksDiffer, examineNotBefore } from "./not-before.ts";
-import { examineRegister } from "./register.ts";
 import type { ProofState, RenewalMeans } from "./renewal.ts";
 import type { Check, CheckName, LaterStatement, Report, TimeBound, Verdict } from "./report.ts";
 import { type Source, sourceCheck } from "./source.ts";
@@ -146,7 +144,11 @@ async function conclude(
   const standing = (candidate: ProofFile): Promise<Standing> => standingOf(candidate, trust);
   const { checks: since, later: own, isOpen } = await examineLater(earlier, candidates, standing);
   const later = [...own, ...(source?.report.later ?? [])];
-  const register = await examineRegister(proof, core.tree?.origin, standing, trust.registers);
+  // What few proofs need is loaded for those alone, here and below.
+  const register =
+    proof.statement.extract === undefined
+      ? []
+      : await (await import("./register.ts")).examineRegister(proof, core.tree?.origin, standing, trust.registers);
   const checks = [
     content,
     ...core.checks,
@@ -212,7 +214,10 @@ async function examineProof(proof: ProofFile, given: Trust): Promise<Examined> {
   });
   const anchors = trees.flatMap(({ anchorChecks }) => anchorChecks);
   // Each step comes after those that it depends on, since a summary shows the first problem.
-  const hardware = await examineEvidence(proof, trust, notAfter, key);
+  const hardware =
+    proof.statement.recording === undefined
+      ? []
+      : await (await import("./evidence.ts")).examineEvidence(proof, trust, notAfter, key);
   const checks = [issuerKey, signature, ...treeChecks, issuer, time, ...since, ...hardware, ...anchors];
   return { checks, tree, registered: ownTime(trees, tree), notAfter, notBefore };
 }

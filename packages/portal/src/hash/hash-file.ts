@@ -20,7 +20,16 @@ export function prepareHashing(): void {
 }
 
 function start(): Worker {
-  return new Worker(scriptUrl(workerUrl), { type: "module" });
+  const worker = new Worker(scriptUrl(workerUrl), { type: "module" });
+  worker.onerror = (event) => discard(worker, event);
+  return worker;
+}
+
+/** A worker that could not load its code never will; the next file gets a new one. */
+function discard(worker: Worker, error: ErrorEvent): void {
+  error.preventDefault(); // handled
+  worker.terminate();
+  if (spare === worker) spare = undefined;
 }
 
 /**
@@ -48,8 +57,8 @@ export function hashFile(file: Blob, { onBytes, signal }: HashOptions = {}): Pro
       else if ("hash" in data) end(() => resolve(data.hash));
       else end(() => reject(new AttestryError("USAGE_FILE", "The file cannot be read completely.")));
     };
-    worker.onerror = () => {
-      worker.terminate();
+    worker.onerror = (event) => {
+      discard(worker, event);
       reject(new AttestryError("FATAL_INTERNAL", "The hashing could not be started."));
     };
     worker.postMessage(file);

@@ -1,15 +1,31 @@
 /** Hashes files one by one in a worker, so that the page stays responsive. */
-import { hashBlob } from "./hash-blob.ts";
+import type { hashBlob } from "./hash-blob.ts";
 
 export type HashMessage = { readonly bytes: number } | { readonly hash: string } | { readonly failed: true };
 
 /** Milliseconds between two progress messages: more would only keep the page busy. */
 const patience = 50;
 
-addEventListener("message", ({ data }: MessageEvent<Blob>) => {
+/** Web Crypto is faster and needs no download, but wants the whole file in memory. Pages over plain HTTP lack it. */
+const longestAtOnce = isSecureContext ? 16 * 1024 * 1024 : -1;
+
+const loadHashInPieces = async (): Promise<typeof hashBlob> => (await import("./hash-blob.ts")).hashBlob;
+
+// Over plain HTTP there is no service worker either. Loaded now, an open page works without the network.
+if (!isSecureContext) loadHashInPieces().catch(reportError);
+
+async function hashAtOnce(blob: Blob): Promise<string> {
+  const bytes = await blob.arrayBuffer();
+  if (bytes.byteLength !== blob.size) throw new DOMException("The file changed while it was read.", "NotReadableError");
+  return new Uint8Array(await crypto.subtle.digest("SHA-256", bytes)).toHex();
+}
+
+/** @throws when the code cannot be loaded, which is not the file's fault */
+async function hash(blob: Blob): Promise<void> {
+  const hashOf = blob.size <= longestAtOnce ? hashAtOnce : await loadHashInPieces();
   let told = 0;
   const tell = (message: HashMessage): void => postMessage(message);
-  hashBlob(data, (bytes) => {
+  await hashOf(blob, (bytes: number) => {
     const now = performance.now();
     if (now - told < patience) return;
     told = now;
@@ -18,4 +34,6 @@ addEventListener("message", ({ data }: MessageEvent<Blob>) => {
     (hash) => tell({ hash }),
     () => tell({ failed: true }),
   );
-});
+}
+
+addEventListener("message", ({ data }: MessageEvent<Blob>) => void hash(data).catch(reportError));

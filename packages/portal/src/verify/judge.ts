@@ -1,5 +1,13 @@
 /** Runs core's `judge()` for the page, and returns its answer with further data for display. */
-import { decodeHex, decodeSavedProof, defaultSubject, parseTrustFile, type Report } from "@attestry/core";
+import {
+  decodeHex,
+  decodeSavedProof,
+  defaultSubject,
+  isAttestryError,
+  parseProofFile,
+  parseTrustFile,
+  type Report,
+} from "@attestry/core";
 import {
   followPin,
   judge as judgeWithNotary,
@@ -9,7 +17,6 @@ import {
 } from "@attestry/core/client";
 import { findCredential, isByRegistrant } from "./credential.ts";
 import type { Answer, Link, Pin, Question, Warning } from "./question.ts";
-import { findRecording } from "./recording.ts";
 import { rehashBlob } from "./rehash.ts";
 
 /** Never throws for what a file, a proof or a notary holds. @throws MALFORMED_TRUST_FILE; USAGE_FILE when the file cannot be read any more */
@@ -30,7 +37,10 @@ export async function judge(
       ? pins.map((pin) => followPin(pin, keys))
       : [...pins, { ...keys, firstSeen: new Date().toISOString() }];
   };
-  const segments = hash && proof ? await findRecording(proof, hash, content, onRead) : undefined;
+  const segments =
+    hash && proof && isOfRecording(proof)
+      ? await (await import("./recording.ts")).findRecording(proof, hash, content, onRead)
+      : undefined;
   const credential = await findCredential(content);
   const compared = credential?.hash ?? hash;
   const digest = compared === undefined ? undefined : decodeHex(compared);
@@ -55,6 +65,16 @@ export async function judge(
     firstContact,
     warnings: warnings.flatMap(warningOf),
   };
+}
+
+function isOfRecording(proof: Uint8Array): boolean {
+  try {
+    const { recording, source } = parseProofFile(proof);
+    return recording !== undefined || source !== undefined;
+  } catch (error) {
+    if (isAttestryError(error)) return false; // the verdict says what is wrong with it
+    throw error;
+  }
 }
 
 /** Nothing is shown as signed by a proof that does not hold, or that nobody vouches for. */

@@ -1,18 +1,29 @@
-/** A file that is a recording, or a part of one: piece by piece, and on a map where it has positions. */
+/**
+ * A file that is a recording, or a part of one: piece by piece, and on a map where it has positions. Few files are, and
+ * fewer have positions, so what draws either is loaded for those alone.
+ */
 import type { VNode } from "preact";
-import { RecordingPieces } from "../../parts/recording/pieces.tsx";
-import type { RecordingWords } from "../../parts/recording/positions.ts";
+import { Unloaded } from "../../parts/unloaded.tsx";
 import { useRemote } from "../../remote.ts";
+import { useShell } from "../../shell.ts";
 import type { RecordingFound } from "../../verify/recording.ts";
 
 export interface FileRecordingProps {
-  readonly words: RecordingWords;
   readonly recording: RecordingFound;
   readonly content: Blob;
 }
 
-export function FileRecording({ words, recording, content }: FileRecordingProps): VNode {
-  // Few files have positions: what draws them is loaded for those alone.
+const dictionaries = {
+  en: () => import("../../words/en/recording.ts"),
+  es: () => import("../../words/es/recording.ts"),
+};
+
+export function FileRecording({ recording, content }: FileRecordingProps): VNode | null {
+  const { language } = useShell();
+  const pieces = useRemote(
+    () => Promise.all([import("../../parts/recording/pieces.tsx"), dictionaries[language]()]),
+    language,
+  );
   const { value } = useRemote(async () => {
     const { findTracks } = await import("../../track/track.ts");
     const tracks = await findTracks(content);
@@ -20,6 +31,8 @@ export function FileRecording({ words, recording, content }: FileRecordingProps)
     const { TrackedRecording } = await import("../../parts/recording/tracked.tsx");
     return { tracks, TrackedRecording };
   }, recording.name);
+  if (pieces.value === undefined) return pieces.problem === undefined ? null : <Unloaded />;
+  const [{ RecordingPieces }, { recording: words }] = pieces.value;
   if (value === undefined) return <RecordingPieces words={words} recording={recording} />;
   return <value.TrackedRecording words={words} recording={recording} tracks={value.tracks} />;
 }

@@ -47,7 +47,7 @@ export function Result({ words, subject, answer, heading }: ResultProps): VNode 
       <Summary words={verdictWords} answer={answer} file={file} proofName={proof === undefined ? name : undefined} />
       {answer.credential !== undefined && <Shown words={words} credential={answer.credential} />}
       {answer.recording !== undefined && subject.file !== undefined && (
-        <FileRecording words={words.recording} recording={answer.recording} content={subject.file.content} />
+        <FileRecording recording={answer.recording} content={subject.file.content} />
       )}
     </>
   );
@@ -68,8 +68,8 @@ export function Details({ words, subject, answer }: Omit<ResultProps, "heading">
 
 function recordingSentence(words: VerifyWords, { outcome, recording }: Answer): string | undefined {
   if (outcome !== "verified" || recording === undefined) return undefined;
-  if (recording.redacted !== undefined) return words.recording.verified.redacted;
-  return recording.parts === undefined ? undefined : words.recording.verified.part;
+  if (recording.redacted !== undefined) return words.recordingVerified.redacted;
+  return recording.parts === undefined ? undefined : words.recordingVerified.part;
 }
 
 /** What the holder of a register's credential chose to show. */

@@ -2,11 +2,6 @@
 export const recording = {
   heading: "The recording from its beginning to its end",
   partHeading: "A part of a recording",
-  /** In the place of the verdict's usual sentence. */
-  verified: {
-    part: "This is a part of a recording that was signed and registered. Nothing in the part has changed.",
-    redacted: "This is a redacted recording, exactly as it was signed and registered.",
-  },
   whole: (span: string): string => `${span}: all that was recorded is here, as it was signed.`,
   part: (spans: string, name: string): string =>
     `This is ${spans} of the recording “${name}”. Nothing in it was changed.`,

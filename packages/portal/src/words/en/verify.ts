@@ -1,10 +1,13 @@
 /** English words of the verify page. */
-import { recording } from "./recording.ts";
 import { verdicts } from "./verdicts.ts";
 
 export const words = {
   verdicts: verdicts as typeof verdicts,
-  recording: recording as typeof recording,
+  /** In the place of the verdict's usual sentence. */
+  recordingVerified: {
+    part: "This is a part of a recording that was signed and registered. Nothing in the part has changed.",
+    redacted: "This is a redacted recording, exactly as it was signed and registered.",
+  },
   credential: {
     heading: (register: string, record: string, version: number): string =>
       `Shown of ${register} ${record}, version ${version}`,

@@ -4,10 +4,6 @@ import type { recording as en } from "../en/recording.ts";
 export const recording: typeof en = {
   heading: "La grabación de principio a fin",
   partHeading: "Una parte de una grabación",
-  verified: {
-    part: "Esta es una parte de una grabación que se firmó y se registró. Nada en la parte ha cambiado.",
-    redacted: "Esta es una grabación censurada, exactamente como se firmó y se registró.",
-  },
   whole: (span) => `${span}: todo lo que se grabó está aquí, tal como se firmó.`,
   part: (spans, name) => `Esto es ${spans} de la grabación «${name}». Nada en ello se cambió.`,
   changed: "Esta no es la grabación tal como se firmó. Lo que es distinto:",

@@ -1,11 +1,13 @@
 /** Spanish words of the verify page. */
 import type { words as en } from "../en/verify.ts";
-import { recording } from "./recording.ts";
 import { verdicts } from "./verdicts.ts";
 
 export const words: typeof en = {
   verdicts,
-  recording,
+  recordingVerified: {
+    part: "Esta es una parte de una grabación que se firmó y se registró. Nada en la parte ha cambiado.",
+    redacted: "Esta es una grabación censurada, exactamente como se firmó y se registró.",
+  },
   credential: {
     heading: (register, record, version) => `Lo que se muestra de ${register} ${record}, versión ${version}`,
     hidden: (count) => (count === 1 ? "Una parte está oculta." : `${count} partes están ocultas.`),

@@ -1,0 +1,29 @@
+/** What hardware evidence shows, in a sentence. */
+import type { Level, Platform } from "../evidence/appraisal.ts";
+import type { Check } from "./report.ts";
+
+const platforms: Readonly<Record<Platform, string>> = {
+  sgx: "inside an SGX enclave",
+  tdx: "inside a TDX machine",
+  "sev-snp": "inside an SEV-SNP machine",
+  vbs: "inside a VBS enclave of Windows",
+  tpm: "on a machine whose TPM measured what it booted",
+};
+
+const states: Readonly<Record<Level, string>> = {
+  UpToDate: "up to date when it signed",
+  SWHardeningNeeded: "up to date when it signed if its code avoids known faults (SWHardeningNeeded)",
+  ConfigurationNeeded: "up to date when it signed but for the machine's settings (ConfigurationNeeded)",
+  ConfigurationAndSWHardeningNeeded:
+    "up to date when it signed but for the machine's settings, if its code avoids known faults (ConfigurationAndSWHardeningNeeded)",
+  OutOfDate: "out of date when it signed",
+  OutOfDateConfigurationNeeded: "out of date when it signed",
+  Revoked: "revoked by its maker",
+};
+
+/** For people, from the check's facts: "Signed by code 5f1e… inside an SGX enclave, up to date when it signed." */
+export function signedInside({ platform, code, name, level, firmware }: NonNullable<Check["facts"]>): string {
+  const state = firmware === undefined ? "" : `, with firmware ${firmware}`;
+  const what = name ?? `code ${code}`;
+  return `Signed by ${what} ${platforms[platform as Platform]}${level === undefined ? state : `, ${states[level as Level]}`}.`;
+}
