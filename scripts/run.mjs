@@ -4,7 +4,7 @@
 import { spawn, spawnSync } from "node:child_process";
 import { createHash } from "node:crypto";
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
-import { homedir } from "node:os";
+import { cpus, homedir } from "node:os";
 import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
 
@@ -58,7 +58,9 @@ if (file === undefined) process.exit(0);
 const options = isNotary ? readFileSync(join(root, "packages/cli/bin/up.options"), "utf8").trim().split(" ") : [];
 // The IPC channel closes when this process ends, however it ends, and lets a server detect that.
 const cache = join(process.env.XDG_CACHE_HOME || join(homedir(), ".cache"), "attestry");
-const env = isNotary ? { NODE_COMPILE_CACHE: cache, ...process.env } : process.env;
+const env = isNotary
+  ? { NODE_COMPILE_CACHE: cache, MALLOC_ARENA_MAX: String(cpus().length), ...process.env }
+  : process.env;
 const stdio = ["inherit", "inherit", "inherit", "ipc"];
 const imports = join(root, "packages/cli/bin/imports.cjs");
 const child = spawn(pinnedNode(), [...options, "--require", imports, join(root, file), ...args], { env, stdio });

@@ -2,6 +2,7 @@ import assert from "node:assert/strict";
 import { type ChildProcess, execFileSync, spawn } from "node:child_process";
 import { once } from "node:events";
 import { chmodSync, existsSync, mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
+import { cpus } from "node:os";
 import { join } from "node:path";
 import { createInterface } from "node:readline";
 import { DatabaseSync } from "node:sqlite";
@@ -53,6 +54,8 @@ describe("up, witness, audit and key", { concurrency: 2 }, () => {
       const processes = [String(child.pid), ...below.filter((pid) => pid !== "")];
       const commands = processes.map((pid) => readFileSync(`/proc/${pid}/cmdline`, "utf8").split("\0"));
       const notary = commands.find(([, first]) => first === options[0]) ?? assert.fail(command);
+      const environment = readFileSync(`/proc/${processes[commands.indexOf(notary)]}/environ`, "utf8").split("\0");
+      assert.ok(environment.includes(`MALLOC_ARENA_MAX=${cpus().length}`), command);
       assert.deepEqual(notary.slice(1, 1 + options.length), options);
       child.kill("SIGTERM");
       await once(child, "exit");
