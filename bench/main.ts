@@ -4,43 +4,28 @@ import { execFileSync } from "node:child_process";
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { cpus, tmpdir, totalmem } from "node:os";
 import { join } from "node:path";
-import { benchAnchoring } from "./anchoring.ts";
 import { type Bench, type Figure, format } from "./figure.ts";
-import { benchGrowth } from "./growth.ts";
-import { benchHashing } from "./hashing.ts";
-import { benchCorda, benchFabric } from "./ledgers.ts";
-import { benchNetwork } from "./network.ts";
-import { benchPortal } from "./portal.ts";
-import { benchPostgres } from "./postgres.ts";
-import { benchAudit, benchQueries } from "./queries.ts";
-import { benchRecordings } from "./recordings.ts";
-import { benchRegisterLedger } from "./register-ledger.ts";
-import { benchRegisterSize } from "./register-size.ts";
-import { benchRegisters } from "./registers.ts";
-import { benchRegistration } from "./registration.ts";
-import { benchVault } from "./vault.ts";
-import { benchVerify } from "./verify.ts";
-import { benchVerifyMany } from "./verify-many.ts";
 
-const parts: Readonly<Record<string, Bench>> = {
-  registration: benchRegistration,
-  hashing: benchHashing,
-  verify: benchVerify,
-  "verify-many": benchVerifyMany,
-  anchoring: benchAnchoring,
-  fabric: benchFabric,
-  corda: benchCorda,
-  network: benchNetwork,
-  vault: benchVault,
-  registers: benchRegisters,
-  "register-ledger": benchRegisterLedger,
-  "register-size": benchRegisterSize,
-  recordings: benchRecordings,
-  postgres: benchPostgres,
-  growth: benchGrowth,
-  queries: benchQueries,
-  audit: benchAudit,
-  portal: benchPortal,
+/** Loaded in turn: this process shares the processors with what it measures, and a larger heap costs it more. */
+const parts: Readonly<Record<string, () => Promise<Bench>>> = {
+  registration: async () => (await import("./registration.ts")).benchRegistration,
+  hashing: async () => (await import("./hashing.ts")).benchHashing,
+  verify: async () => (await import("./verify.ts")).benchVerify,
+  "verify-many": async () => (await import("./verify-many.ts")).benchVerifyMany,
+  anchoring: async () => (await import("./anchoring.ts")).benchAnchoring,
+  fabric: async () => (await import("./ledgers.ts")).benchFabric,
+  corda: async () => (await import("./ledgers.ts")).benchCorda,
+  network: async () => (await import("./network.ts")).benchNetwork,
+  vault: async () => (await import("./vault.ts")).benchVault,
+  registers: async () => (await import("./registers.ts")).benchRegisters,
+  "register-ledger": async () => (await import("./register-ledger.ts")).benchRegisterLedger,
+  "register-size": async () => (await import("./register-size.ts")).benchRegisterSize,
+  recordings: async () => (await import("./recordings.ts")).benchRecordings,
+  postgres: async () => (await import("./postgres.ts")).benchPostgres,
+  growth: async () => (await import("./growth.ts")).benchGrowth,
+  queries: async () => (await import("./queries.ts")).benchQueries,
+  audit: async () => (await import("./queries.ts")).benchAudit,
+  portal: async () => (await import("./portal.ts")).benchPortal,
 };
 
 const quick = process.argv.includes("--quick");
@@ -57,7 +42,8 @@ const figures: Figure[] = [];
 try {
   for (const name of named.length > 0 ? named : Object.keys(parts)) {
     console.error(`bench: ${name} …`);
-    figures.push(...((await parts[name]?.({ folder, quick })) ?? []));
+    const bench = await parts[name]?.();
+    figures.push(...((await bench?.({ folder, quick })) ?? []));
   }
 } finally {
   rmSync(folder, { recursive: true, force: true });
