@@ -8,7 +8,7 @@ import {
   equalBytes,
   parseProofFile,
   type Statement,
-} from "@attestry/core";
+} from "@attestry/core/signing";
 import { quoted } from "../terminal/output.ts";
 
 /** The requested claims, besides the hash. */

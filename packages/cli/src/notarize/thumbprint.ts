@@ -6,7 +6,7 @@ import {
   type Relation,
   type StatementClaims,
   signStatement,
-} from "@attestry/core";
+} from "@attestry/core/signing";
 import { mediaType } from "../files/media-type.ts";
 import { besideFile } from "../files/proof-location.ts";
 import type { FoundFile } from "../files/walk.ts";

@@ -4,7 +4,7 @@
  */
 import { getFips, pbkdf2, scrypt } from "node:crypto";
 import { promisify } from "node:util";
-import { AttestryError } from "@attestry/core";
+import { AttestryError } from "@attestry/core/signing";
 
 export type ScryptCost = { readonly N: number; readonly r: number; readonly p: number };
 export type Cost = ScryptCost | { readonly iterations: number };

@@ -13,7 +13,14 @@ import {
   randomBytes,
 } from "node:crypto";
 import { promisify } from "node:util";
-import { type Algorithm, AttestryError, concatBytes, decodeBase64Url, type PublicKey, publicKey } from "@attestry/core";
+import {
+  type Algorithm,
+  AttestryError,
+  concatBytes,
+  decodeBase64Url,
+  type PublicKey,
+  publicKey,
+} from "@attestry/core/signing";
 import { checkScryptAllowed, deriveKey, newCost } from "./derivation.ts";
 import { normalPassphrase, passphraseForms } from "./passphrase-forms.ts";
 

@@ -2,7 +2,7 @@
 import { randomBytes } from "node:crypto";
 import { link, open, readFile, rename, stat, unlink } from "node:fs/promises";
 import { dirname } from "node:path";
-import { AttestryError, decodeSavedText } from "@attestry/core";
+import { AttestryError, decodeSavedText } from "@attestry/core/signing";
 import { makeFolder } from "../make-folder.ts";
 import { systemReason } from "../system-reason.ts";
 
