@@ -1,6 +1,7 @@
 // A credential shows what its holder chooses, and nothing else can be read from it or put into it.
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { provider } from "#crypto";
 import { signer } from "../../../test-kit/register-people.ts";
 import { decodeBase64Url, encodeBase64Url, encodeHex } from "../../bytes.ts";
 import { keyThumbprint } from "../../cose/key.ts";
@@ -51,4 +52,11 @@ test("what was changed, added or signed by somebody else is told", async () => {
   const other = [header, forge(body, '"17"', '"18"'), signature].join(".");
   await assert.rejects(readCredential([other, state, name, ...rest].join("~")), { code: "VERIFY_SIGNATURE" });
   await assert.rejects(readCredential("eyJ"), { code: "MALFORMED_CREDENTIAL" });
+});
+
+test("a signature that could not be checked is not called forged", async (t) => {
+  const whole = await issueCredential({ ...about, claims: claimsOf(birth) }, notary);
+  const failure = new TypeError("Failed to fetch dynamically imported module");
+  t.mock.method(provider, "verifySignature", () => Promise.reject(failure));
+  await assert.rejects(readCredential(whole), (error) => error === failure);
 });

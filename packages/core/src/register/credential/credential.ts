@@ -99,10 +99,12 @@ export async function readCredential(text: string): Promise<ShownCredential> {
   const key = keyOfJwk(jwk);
   if (alg !== key.algorithm) throw malformed("Its signature is of another kind than its key.");
   let isSigned = false;
+  let checking: Promise<boolean> | undefined;
   const instance = new SDJwtInstance<Payload>({
     hasher,
     async verifier(data, signature) {
-      isSigned = await verifySignature(key, encodeUtf8(data), decodeBase64Url(signature));
+      checking = verifySignature(key, encodeUtf8(data), decodeBase64Url(signature));
+      isSigned = await checking;
       return isSigned;
     },
   });
@@ -112,6 +114,7 @@ export async function readCredential(text: string): Promise<ShownCredential> {
     const [, body = ""] = text.split(".");
     return { ...contentOf(payload, parseJson(body)), signer: encodeHex(keyThumbprint(key)) };
   } catch (cause) {
+    await checking; // throws when the check could not run, which says nothing about the credential
     if (cause instanceof AttestryError) throw cause;
     const message = "The credential was changed: a part of it is not what its issuer signed.";
     throw isSigned
