@@ -212,6 +212,32 @@ test("custody key, time stamp keys, administrator's token, passphrase and the va
   assert.deepEqual(await Array.fromAsync(auditData({ data, passphrase: "two" })), []);
 });
 
+test("the vault's key on a shared database: a notary with the old one stores nothing", {
+  skip: postgres.skip,
+}, async (t) => {
+  const { home, data, attestry, write, at } = office(t);
+  const database = await (await postgres.server()).createDatabase();
+  const rotating = await startTestServer(t, { data, database });
+  const other = { data: join(home, "other"), database };
+  const copyKeys = (): void => cpSync(join(data, "keys"), join(other.data, "keys"), { recursive: true });
+  copyKeys();
+  const forgotten = await startTestServer(t, other);
+  for (const name of ["deed", "order"]) write(name, name);
+  const store = (name: string, { url }: TestServer) =>
+    attestry(0, "notarize", name, "--store", "--server", url, "--data", other.data);
+  await store("deed", forgotten);
+  await attestry(0, "vault", "rotate", "--forget", ...at(rotating));
+
+  const headers = { authorization: `Bearer ${forgotten.token}`, "tus-resumable": "1.0.0", "upload-length": "5" };
+  const refused = await forgotten.fetch("/v1/uploads", { method: "POST", headers });
+  assert.equal(refused.status, 503);
+  assert.match(await refused.text(), /Copy keys\/ from that notary/);
+  await forgotten.close();
+  copyKeys();
+  await store("order", await startTestServer(t, other));
+  assert.deepEqual(await Array.fromAsync(auditData(other)), []);
+});
+
 test("a witness's keys: the witness in a new folder takes over, and is audited while it runs", async (t) => {
   const { home, data, attestry } = office(t);
   const first = await startTestServer(t, { data });

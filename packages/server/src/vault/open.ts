@@ -46,7 +46,16 @@ export async function openVault({
   const { catalogue, objects } = await openVaultStorage(storage, location.folder).finally(() => storage.close());
   try {
     const wrapper = await openKeys(location, await catalogue.listWrappers(), logger);
-    const parts = { catalogue, objects, keys: wrapper, notary, issuer, recordClasses, logger };
+    const parts = {
+      catalogue,
+      objects,
+      keys: wrapper,
+      isShared: storage.isShared,
+      notary,
+      issuer,
+      recordClasses,
+      logger,
+    };
     const keepRecordClass = (name: string, retention: Retention): Promise<void> =>
       writeRecordClass(location.folder.vaultConfig, name, retention);
     const vault = await createVault({ ...parts, keepRecordClass, ...(clock && { clock }) });

@@ -10,13 +10,14 @@ import { wrapperIdOf } from "./keys/key-wrapper.ts";
 import { createLocks, type Locks, type Writing } from "./locks.ts";
 import { toVaultObject } from "./lookup.ts";
 import { checkObjectId, discard, newObjectId } from "./objects/object-store.ts";
+import { refuseOutdatedKeyring } from "./outdated-keyring.ts";
 import { checkActor, type Recorder } from "./recording.ts";
 import { defaultRecordClass, type RecordClasses, retainUntil } from "./retention.ts";
 import { endedAt } from "./session.ts";
 import type { Actor, BeginOptions, CompleteUpload, Upload, Vault, VaultObject, VaultOptions } from "./vault.ts";
 import { createSegmentMemory } from "./window.ts";
 
-export interface UploadParts extends Pick<VaultOptions, "catalogue" | "objects" | "keys" | "notary"> {
+export interface UploadParts extends Pick<VaultOptions, "catalogue" | "objects" | "keys" | "isShared" | "notary"> {
   readonly recorder: Recorder;
   readonly recordClasses: RecordClasses;
   /** Milliseconds of Unix time. */
@@ -149,6 +150,7 @@ async function begin(parts: UploadParts & { readonly locks: Locks }, options: Be
   if (metadata.length > maxMetadata) throw new AttestryError("POLICY_TOO_LARGE", "The upload's metadata is too long.");
   if (size !== undefined && (!Number.isSafeInteger(size) || size < 0)) throw new AttestryError("MALFORMED_REQUEST");
   if (size !== undefined && size > maxObjectSize) throw new AttestryError("POLICY_TOO_LARGE");
+  if (parts.isShared === true) await refuseOutdatedKeyring(catalogue, keys);
   const id = newObjectId();
   const dataKey = newDataKey();
   const { header } = createStream(dataKey, id);

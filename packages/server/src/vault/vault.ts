@@ -198,8 +198,8 @@ export interface Vault extends Labels {
   rewrap(onProgress?: (done: number, total: number) => void, signal?: AbortSignal): Promise<number>;
   /**
    * Creates a new key-encryption key, unless a rotation is unfinished, and re-wraps all data keys in the background, as
-   * `rewrap` does. With `forget`, keys that are no longer needed are deleted at its end; do not use that while other
-   * processes still wrap with them.
+   * `rewrap` does. With `forget`, keys that are no longer needed are deleted at its end. Other notaries of the
+   * database store nothing until they have the new keyring.
    */
   readonly rotate: Rotation["rotate"];
   readonly keyState: Rotation["keyState"];
@@ -215,6 +215,8 @@ export interface VaultOptions {
   readonly catalogue: Catalogue;
   readonly objects: ObjectStore;
   readonly keys: KeyWrapper;
+  /** Whether other notaries use the catalogue too, and may rotate the key. */
+  readonly isShared?: boolean;
   readonly notary: Pick<Notary, "register" | "entry">;
   /** Signs the custody events. */
   readonly issuer: NotaryIssuer;

@@ -121,7 +121,8 @@ export function unwrapWith(all: readonly UnwrappingKeys[]): KeyWrapper["unwrap"]
   };
 }
 
-function isMissing(error: unknown, id: string): error is AttestryError {
+/** Whether it is the error of `missingKey` for that key. */
+export function isMissing(error: unknown, id: string): error is AttestryError {
   return isAttestryError(error) && error.code === "UNAVAILABLE_KEYS" && error.data["key"] === id;
 }
 

@@ -1,0 +1,24 @@
+/**
+ * Notaries that share a database each have a copy of the keyring. After one of them has rotated the key, the others
+ * must not store records under the old one: it may be deleted, and their copies are about to be overwritten.
+ */
+import { AttestryError } from "@attestry/core";
+import type { Catalogue } from "./catalogue/catalogue.ts";
+import { isMissing, type KeyWrapper } from "./keys/key-wrapper.ts";
+
+/**
+ * Reads one row: a rotation re-wraps in the order of ids, so the first data key shows it from its beginning.
+ * @throws UNAVAILABLE_KEYS when the keyring lacks the key that wrapped it
+ */
+export async function refuseOutdatedKeyring(catalogue: Pick<Catalogue, "listKeys">, keys: KeyWrapper): Promise<void> {
+  if (!keys.id.startsWith("local:")) return; // other key stores are not copied
+  const [first] = await catalogue.listKeys("", undefined, 1);
+  if (first === undefined || first.wrapperId === keys.id) return;
+  try {
+    (await keys.unwrap(first.wrappedKey, first.id)).fill(0);
+  } catch (error) {
+    if (!isMissing(error, first.wrapperId)) return; // a damaged row says nothing about the keyring; the audit names it
+    const message = `Another notary has rotated the vault's key to ${first.wrapperId}, so this one cannot store records. Copy keys/ from that notary, and restart this one.`;
+    throw new AttestryError("UNAVAILABLE_KEYS", message, { data: { key: first.wrapperId } });
+  }
+}
