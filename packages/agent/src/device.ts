@@ -17,7 +17,7 @@ import { keepEvidence } from "./attest/keep.ts";
 import type { Attester } from "./attester.ts";
 import type { Piece, SegmentSize } from "./cutter.ts";
 import { type Clock, openRecorder, type Recorder, type RecorderOptions } from "./recorder.ts";
-import { createRegistrar, type Line } from "./registrar.ts";
+import { createRegistrar, type NotaryConnection } from "./registrar.ts";
 import { resume } from "./resume.ts";
 import { type Head, type Identity, quotedNote, recordingProof } from "./signing.ts";
 import { openSpool, type Spooled, type Upload } from "./spool.ts";
@@ -30,7 +30,7 @@ export interface DeviceOptions {
   /** Who signs; asked each time, since a device may learn its name late. */
   identity(): Identity;
   readonly attester: Attester;
-  readonly line: Line;
+  readonly line: NotaryConnection;
   readonly clock: Clock;
   /** A checkpoint for the start to quote; undefined where there is no line. */
   newestCheckpoint(): Promise<QuotedCheckpoint | undefined>;

@@ -5,7 +5,7 @@ export { type Attester, noAttester } from "./attester.ts";
 export type { Piece, SegmentSize } from "./cutter.ts";
 export { type Device, type DeviceOptions, openDevice, type Recorded, type Source } from "./device.ts";
 export { type Clock, systemClock } from "./recorder.ts";
-export type { Line } from "./registrar.ts";
+export type { NotaryConnection } from "./registrar.ts";
 export type { Identity } from "./signing.ts";
 export { type Feed, fetchFeed } from "./sources/feed.ts";
 export { hasFfmpeg, noFfmpeg, openStream, type Stream } from "./sources/ffmpeg.ts";

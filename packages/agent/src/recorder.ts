@@ -60,7 +60,7 @@ export interface Recorder {
 }
 
 /** Where a recorder begins: at the start, or after the marks that are in the spool. */
-export interface Standing {
+export interface ResumeState {
   readonly marks: readonly Mark[];
   /** The hash of the content up to there. */
   readonly running: Hash;
@@ -76,7 +76,7 @@ const longestRest = 100;
 const retryFull = 1000;
 
 /** @param standing a start that is not in the spool yet, or all that is in it */
-export async function openRecorder(options: RecorderOptions, standing: StartMark | Standing): Promise<Recorder> {
+export async function openRecorder(options: RecorderOptions, standing: StartMark | ResumeState): Promise<Recorder> {
   const isNew = "kind" in standing;
   const { marks, running } = isNew ? { marks: [], running: createHash("sha256") } : standing;
   const { spool, recording, clock, segment, identity } = options;

@@ -7,7 +7,7 @@ import { AttestryError, isAttestryError, parseStatement } from "@attestry/core";
 import { type Head, type Identity, signAgain } from "./signing.ts";
 
 /** The way to a notary. */
-export interface Line {
+export interface NotaryConnection {
   /**
    * Registers a signed statement and gives its proof file. @throws what it was refused for, or why nobody answers
    * @param isLast whether the recording's proof is made of it: it then needs the checkpoint that the start quotes
@@ -47,7 +47,7 @@ export interface Backlog {
 const pace = 800;
 const [firstWait, longestWait] = [250, 30_000];
 
-export function createRegistrar(line: Line, identity: () => Identity, events: RegistrarEvents): Registrar {
+export function createRegistrar(line: NotaryConnection, identity: () => Identity, events: RegistrarEvents): Registrar {
   const open = new Map<number, Head>();
   /** Of open recordings, how many marks are registered. */
   const done = new Map<number, number>();
@@ -153,7 +153,11 @@ export function createRegistrar(line: Line, identity: () => Identity, events: Re
  * A notary takes no statement from the future, nor under another name than it knows the key by. What a device signed while its clock was
  * ahead, or before it knew its name, is signed again.
  */
-async function registerHead(line: Line, identity: () => Identity, { statement, hasEnded }: Head): Promise<Uint8Array> {
+async function registerHead(
+  line: NotaryConnection,
+  identity: () => Identity,
+  { statement, hasEnded }: Head,
+): Promise<Uint8Array> {
   try {
     return await line.register(statement, hasEnded);
   } catch (error) {

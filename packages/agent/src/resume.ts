@@ -3,7 +3,7 @@ import { createHash, type Hash } from "node:crypto";
 import { createReadStream, rmSync, statSync } from "node:fs";
 import { dirname } from "node:path";
 import { equalBytes, parseMark, parseStatement, type StartMark } from "@attestry/core";
-import { endOf, openRecorder, type RecorderOptions, type Standing } from "./recorder.ts";
+import { endOf, openRecorder, type RecorderOptions, type ResumeState } from "./recorder.ts";
 import type { Head } from "./signing.ts";
 import type { Spooled } from "./spool.ts";
 
@@ -59,7 +59,7 @@ async function signed(
   marks: readonly Uint8Array[],
   path: string,
   statement: Uint8Array,
-): Promise<Standing | undefined> {
+): Promise<ResumeState | undefined> {
   const parsed = marks.map(parseMark);
   const running = await hashUpTo(path, endOf(parsed.at(-1)).offset);
   const isSame = running !== undefined && equalBytes(running.copy().digest(), parseStatement(statement).digest);

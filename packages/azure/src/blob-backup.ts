@@ -1,13 +1,13 @@
 /** The `BackupStore` in Azure Blob Storage: a block blob for each file. Put Blob is atomic and durable. */
 import { AttestryError } from "@attestry/core";
-import type { BackupStore, BlobPlace } from "@attestry/server/backup";
+import type { BackupStore, BlobLocation } from "@attestry/server/backup";
 import { checkAddress } from "./account.ts";
 import { createRequests } from "./blob-container.ts";
 import { connect, openContainer, whereThereIs } from "./blob-store.ts";
 import { createGuard } from "./guard.ts";
 
 /** The container is created with the first file. @throws USAGE for a wrong address, or when the library is not installed */
-export function openBlobBackup({ url, connectionString }: BlobPlace): BackupStore {
+export function openBlobBackup({ url, connectionString }: BlobLocation): BackupStore {
   const { endpoint, name, prefix } = parsePosition(url);
   const container = open(endpoint, name, connectionString);
   const { ask, blobs, remove } = createRequests(container, createGuard("Azure Blob Storage"));

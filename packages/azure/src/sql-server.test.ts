@@ -3,7 +3,7 @@ import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { type TestContext, test } from "node:test";
 import { inspect } from "node:util";
-import { issue, noon, pem } from "../../core/src/x509/test-certificates.ts";
+import { issue, noon, pem } from "../../core/test-kit/certificates.ts";
 import { type Database, openDatabase } from "../../server/src/storage/sqlserver/database.ts";
 import { temporaryFolder } from "../test-kit/emulators.ts";
 import { type Asked, type Reply, startTdsServer, type TdsOptions, type TdsServer } from "../test-kit/tds.ts";

@@ -9,7 +9,7 @@ import { createServer as createTlsServer } from "node:https";
 import { type AddressInfo, connect } from "node:net";
 import { text } from "node:stream/consumers";
 import { getCACertificates, setDefaultCACertificates } from "node:tls";
-import { issue, pem } from "../../core/src/x509/test-certificates.ts";
+import { issue, pem } from "../../core/test-kit/certificates.ts";
 import { type FakeVault, fakeToken } from "./key-vault.ts";
 
 /** What ends with a test file: Microsoft's library keeps the address of the identity that it has met first. */

@@ -3,10 +3,10 @@
 export {
   checkAnchor,
   describeLedger,
-  describePlace,
+  describePosition,
   laterAnchorKind,
   ledgerFacts,
-  placeFacts,
+  positionFacts,
   readAnchor,
 } from "./anchor/anchor.ts";
 export type { CordaAnchor } from "./anchor/corda/anchor.ts";
@@ -70,6 +70,7 @@ export {
   type ReadEvent,
   readCustody,
 } from "./custody/check.ts";
+export type { CustodyContext, CustodyContext as CustodyMeans } from "./custody/context.ts";
 export {
   type CustodyAct,
   type CustodyEvent,
@@ -81,7 +82,6 @@ export {
   parseCustodyEvent,
 } from "./custody/event.ts";
 export type { CustodyIssuers } from "./custody/hand-over.ts";
-export type { CustodyMeans } from "./custody/means.ts";
 export * from "./errors.ts";
 export {
   type EvidenceBundle,

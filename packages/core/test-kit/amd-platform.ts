@@ -1,7 +1,7 @@
 /** For tests: an SEV-SNP machine in software, with reports and certificates in AMD's formats under a test root of its own. */
 import { KeyObject, sign } from "node:crypto";
 import { derInteger, derOctets } from "../src/x509/der-writer.ts";
-import { extension, issue, pem } from "../src/x509/test-certificates.ts";
+import { extension, issue, pem } from "./certificates.ts";
 import { revocationList } from "./intel-platform.ts";
 
 export interface AmdPlatform {

@@ -2,7 +2,7 @@
 import { createHash, webcrypto } from "node:crypto";
 import { type CborMap, type CborValue, encodeCbor, Tagged } from "../src/cose/cbor.ts";
 import { encodeSign1, sigStructure } from "../src/cose/sign1.ts";
-import type { Issued } from "../src/x509/test-certificates.ts";
+import type { Issued } from "./certificates.ts";
 
 export interface CredentialParts {
   readonly signer: Issued;

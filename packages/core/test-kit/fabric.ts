@@ -6,7 +6,7 @@ import type { FabricLedger } from "../src/anchor/fabric/ledger.ts";
 import { encodeProto } from "../src/anchor/fabric/protobuf.ts";
 import type { AnchoredCheckpoint } from "../src/anchor/kind.ts";
 import { concatBytes, encodeHex, encodeUtf8, sha256 } from "../src/index.ts";
-import { type Issued, issue, pem } from "../src/x509/test-certificates.ts";
+import { type Issued, issue, pem } from "./certificates.ts";
 
 export interface TestMember {
   /** MSP ID. */

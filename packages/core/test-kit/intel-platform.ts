@@ -3,7 +3,7 @@ import "reflect-metadata";
 import { createHash, generateKeyPairSync, KeyObject, sign } from "node:crypto";
 import * as x509 from "@peculiar/x509";
 import type { IntelCollateral } from "../src/evidence/intel/collateral.ts";
-import { extension, type Issued, issue, pem } from "../src/x509/test-certificates.ts";
+import { extension, type Issued, issue, pem } from "./certificates.ts";
 
 export interface TestEnclave {
   /** What the hardware measures: 32 bytes of an SGX enclave, 48 of a TDX machine. */

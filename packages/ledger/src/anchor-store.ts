@@ -1,6 +1,6 @@
 /**
  * The `AnchorStore` port: the state of a notary's anchorers. Each anchor is stored before it is sent, so a crash in
- * between loses nothing. Every driver passes `anchor-store.contract.ts`.
+ * between loses nothing. `anchor-store.test.ts` tests every driver.
  */
 import type { AnchorPlace, AnchorTarget } from "./ledger.ts";
 

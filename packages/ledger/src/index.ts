@@ -7,7 +7,7 @@ export { awaitFinality, type Waiting } from "../test-kit/await-finality.ts";
 export { createMemoryAnchorStore } from "../test-kit/memory-anchor-store.ts";
 export type { AnchorRecord, AnchorState, AnchorStore, LedgerKind, ListOptions } from "./anchor-store.ts";
 export { type Anchorer, type AnchorerOptions, type AnchorerStatus, createAnchorer } from "./anchorer.ts";
-export { type Anvil, type AnvilOptions, anvilAccountKey, anvilChainId, fundOnAnvil, startAnvil } from "./anvil.ts";
+export { type Anvil, type AnvilOptions, anvilAccountKey, anvilChainId, fundOnAnvil, startAnvil } from "./evm/anvil.ts";
 export type {
   AnchorPlace,
   AnchorPosition,

@@ -3,8 +3,8 @@ import { createECDH, createPrivateKey, sign } from "node:crypto";
 import { setTimeout as sleep } from "node:timers/promises";
 import { inspect } from "node:util";
 import { encodeBase64Url, publicKey, type Signer, sha256 } from "@attestry/core";
-import { type Anvil, startAnvil } from "../src/anvil.ts";
 import { createAccount, type EvmAccount } from "../src/evm/account.ts";
+import { type Anvil, startAnvil } from "../src/evm/anvil.ts";
 import { openRpc, type Rpc } from "../src/evm/rpc.ts";
 
 export interface Chain extends Anvil {

@@ -9,7 +9,7 @@ import type { Member, MemberNode, Settings } from "./plan.ts";
 export interface NetworkKind extends Membership {
   /** What its plans say beside their members, by name. */
   readonly settings: Readonly<Record<string, Setting>>;
-  readonly survival: Survival;
+  readonly survival: FaultTolerance;
 
   /** Makes every member's keys, and the first block or what this kind has in its place. The folder has the plan alone. */
   create(network: NetworkFolder): Promise<void>;
@@ -97,7 +97,7 @@ export function wholeNumber(min: number, max: number, initial: (given: Settings)
   return { initial, form: `a whole number from ${min} to ${max}`, accepts };
 }
 
-export interface Survival {
+export interface FaultTolerance {
   /** How many of `count` nodes must be there for the network to go on. */
   needed(count: number): number;
   /** From how many nodes on the others outvote one that lies; 1 where they never do. */

@@ -1,5 +1,5 @@
 /** What a plan survives: the loss of one node, and of one region; and the smallest plan that would survive it. */
-import type { Survival } from "./kind.ts";
+import type { FaultTolerance } from "./kind.ts";
 import { kindFor } from "./kinds.ts";
 import { nodesOf, type Plan, regionsOf } from "./plan.ts";
 
@@ -49,7 +49,7 @@ function warningOf(
 }
 
 /** The fewest nodes, spread evenly, that go on without one region; with one region, without one node. */
-function smallestFor({ needed, fewest }: Survival, regions: number): number {
+function smallestFor({ needed, fewest }: FaultTolerance, regions: number): number {
   for (let count = Math.max(regions, fewest); ; count++) {
     const lost = regions === 1 ? 1 : Math.ceil(count / regions);
     if (count - lost >= needed(count)) return count;

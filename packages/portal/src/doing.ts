@@ -2,14 +2,14 @@
 import { AttestryError, isAttestryError } from "@attestry/core";
 import { useState } from "preact/hooks";
 
-export interface Doing {
+export interface ActionState {
   readonly busy: boolean;
   readonly error: AttestryError | undefined;
   /** Resolves to whether it succeeded. */
   run(act: () => Promise<unknown>): Promise<boolean>;
 }
 
-export function useDoing(): Doing {
+export function useDoing(): ActionState {
   const [busy, setBusy] = useState(false);
   const [error, setError] = useState<AttestryError>();
   return {

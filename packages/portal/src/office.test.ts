@@ -7,7 +7,7 @@ import { sha256 } from "@attestry/core";
 import { createNotaryClient, type NotaryClient } from "@attestry/core/client";
 import type { Locator, Page } from "playwright-core";
 import { firstLine, run, start, temporaryHome } from "../../cli/test-kit/program.ts";
-import { issue } from "../../core/src/x509/test-certificates.ts";
+import { issue } from "../../core/test-kit/certificates.ts";
 import { buildIfNeeded } from "../build.ts";
 import { checkAccessibility, look, openBrowser, openPage, screenshot, widths } from "../test-kit/browser.ts";
 import { deedPdf, seal } from "../test-kit/documents.ts";

@@ -3,7 +3,7 @@ import { KeyObject } from "node:crypto";
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { findCameraSignature } from "../../core/src/recording/camera/index.ts";
-import { extendedKeyUsage, issue, pem } from "../../core/src/x509/test-certificates.ts";
+import { extendedKeyUsage, issue, pem } from "../../core/test-kit/certificates.ts";
 import { printed, run } from "./processes.ts";
 import type { Report } from "./report.ts";
 import { pinned, type Toolset } from "./tools.ts";

@@ -1,5 +1,18 @@
 /** `@attestry/server`: the notary and the witness, to run or to embed. */
 
+export { cordaLedger } from "./anchoring/corda.ts";
+export {
+  type EvmLedgerSettings,
+  type EvmLedgerSettings as LedgerPlaceOptions,
+  evmLedger,
+  evmLedger as ledgerPlace,
+} from "./anchoring/evm/contract.ts";
+export {
+  type LocalLedgerSettings,
+  type LocalLedgerSettings as LocalPlaceOptions,
+  localLedger,
+  localLedger as localPlace,
+} from "./anchoring/evm/local.ts";
 export { type FabricLedgerSettings, fabricLedger } from "./anchoring/fabric.ts";
 export type {
   LedgerConfig,
@@ -8,22 +21,13 @@ export type {
   OpenLedger as OpenPlace,
   Schedule,
 } from "./anchoring/ledger-config.ts";
+export { defaultSchedule } from "./anchoring/settings.ts";
 export {
-  cordaLedger,
-  defaultSchedule,
-  type EvmLedgerSettings,
-  type EvmLedgerSettings as LedgerPlaceOptions,
-  evmLedger,
-  evmLedger as ledgerPlace,
-  type LocalLedgerSettings,
-  type LocalLedgerSettings as LocalPlaceOptions,
-  localLedger,
-  localLedger as localPlace,
   type TimeStampAuthoritySettings,
   type TimeStampAuthoritySettings as AuthorityPlaceOptions,
   timeStampAuthority,
   timeStampAuthority as authorityPlace,
-} from "./anchoring/ledgers.ts";
+} from "./anchoring/time-stamps.ts";
 export { type AuditDataOptions, auditData, type DataAuditSummary } from "./audit/data-folder.ts";
 export type { Finding, Finding as VaultFinding } from "./audit/finding.ts";
 export type { AuditSummary } from "./audit/log/audit.ts";
@@ -44,7 +48,7 @@ export {
 } from "./keys/file-signer.ts";
 export { publicKeyOf } from "./keys/pkcs8.ts";
 export type { Outcome, Registered } from "./log/registration.ts";
-export type { NetworkAdvice, NetworkNode, Networks, NetworkWish } from "./networks.ts";
+export type { NetworkAdvice, NetworkNode, NetworkRequest, Networks } from "./networks.ts";
 export type { Notary, NotaryOptions, NotaryStatus, WitnessOption } from "./notary.ts";
 export { defaultRateLimits, type RunningServer, type ServerOptions, startServer } from "./server.ts";
 export { version } from "./version.ts";

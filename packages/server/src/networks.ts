@@ -1,7 +1,7 @@
 /** Ledger networks as the portal plans and shows them. Whoever starts the server gives what does it: the server runs no ledger. */
 
 /** What the form asks for. */
-export interface NetworkWish {
+export interface NetworkRequest {
   readonly kind: string;
   readonly members: readonly string[];
   /** Of each member. */
@@ -39,7 +39,7 @@ export interface Networks {
   /** The nodes of the network that this notary anchors on; undefined where it anchors on none that it knows. */
   status(): Promise<readonly NetworkNode[] | undefined>;
   /** @throws USAGE for a plan that cannot be made */
-  advise(wish: NetworkWish): Promise<NetworkAdvice>;
+  advise(wish: NetworkRequest): Promise<NetworkAdvice>;
   /** A new network: plan, keys of all members, and what runs it, as a .tar.gz. Nothing of it stays here. @throws USAGE */
-  make(wish: NetworkWish): Promise<Uint8Array>;
+  make(wish: NetworkRequest): Promise<Uint8Array>;
 }

@@ -1,7 +1,7 @@
 /** A notary that is killed while it sends a sale to the ledger: `node doomed-register.ts DATA before|after`. */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { localLedger } from "../src/anchoring/ledgers.ts";
+import { localLedger } from "../src/anchoring/evm/local.ts";
 import { startServer } from "../src/server.ts";
 import { awaitLedger, sellTitle } from "./register-sale.ts";
 

@@ -6,7 +6,7 @@ import { join } from "node:path";
 import { type TestContext, test } from "node:test";
 import { decodeUtf8, evidenceData, parseEvidenceBundle, sha256, type TrustedCode } from "@attestry/core";
 import { appraise } from "../../../core/src/evidence/appraise.ts";
-import { issue } from "../../../core/src/x509/test-certificates.ts";
+import { issue } from "../../../core/test-kit/certificates.ts";
 import { testPlatform } from "../../../core/test-kit/intel-platform.ts";
 import { testSigner } from "../../../core/test-kit/log.ts";
 import { lacksEvidence, sample, tokenSample } from "../../../core/test-kit/shared-evidence.ts";

@@ -1,7 +1,7 @@
 /** Tokens of Azure Attestation for this machine's SGX enclave, TDX or SEV-SNP machine (API version 2022-08-01). */
 import { encodeBase64Url, encodePemCertificates, encodeUtf8, sha256 } from "@attestry/core";
 import { amdCollateral } from "./collateral/amd.ts";
-import { type Means, type Read, type Reading, unavailable } from "./reading.ts";
+import { type AttestContext, type Read, type Reading, unavailable } from "./reading.ts";
 
 const version = "2022-08-01";
 /** Milliseconds. */
@@ -19,8 +19,8 @@ export function readToken(service: string, hardware: Read): Read {
     return {
       kind: "azure-token",
       parts: [],
-      collateral: async (means) => {
-        const token = await requestToken(base, reading, data, means);
+      collateral: async (context) => {
+        const token = await requestToken(base, reading, data, context);
         return [
           ["token", encodeUtf8(token)],
           ["certificates", await certificatesOf(base, token)],
@@ -30,7 +30,7 @@ export function readToken(service: string, hardware: Read): Read {
   };
 }
 
-async function requestToken(base: string, reading: Reading, data: Uint8Array, means: Means): Promise<string> {
+async function requestToken(base: string, reading: Reading, data: Uint8Array, context: AttestContext): Promise<string> {
   const { kind, parts } = reading;
   const [first] = parts;
   const evidence = encodeBase64Url(first?.[1] ?? new Uint8Array());
@@ -38,7 +38,7 @@ async function requestToken(base: string, reading: Reading, data: Uint8Array, me
     if (kind === "sgx")
       return ["SgxEnclave", { quote: evidence, runtimeData: { data: encodeBase64Url(data), dataType: "Binary" } }];
     if (kind === "tdx") return ["TdxVm", { quote: evidence }];
-    const collateral = new Map(await amdCollateral(first?.[1] ?? new Uint8Array(), new Uint8Array(), means));
+    const collateral = new Map(await amdCollateral(first?.[1] ?? new Uint8Array(), new Uint8Array(), context));
     const chain = encodeBase64Url(collateral.get("certificates") ?? new Uint8Array());
     const report = encodeBase64Url(encodeUtf8(JSON.stringify({ SnpReport: evidence, VcekCertChain: chain })));
     return ["SevSnpVm", { report }];

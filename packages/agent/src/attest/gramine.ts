@@ -25,6 +25,6 @@ export function readGramine(folder: string): Read {
     const { reportData } = parseQuote(quote).body.report;
     // The files are shared by all threads of the enclave.
     if (!equalBytes(reportData, data)) throw unavailable("Gramine gave a quote with other report data.");
-    return { kind: "sgx", parts: [["quote", quote]], collateral: (means) => intelCollateral(quote, means) };
+    return { kind: "sgx", parts: [["quote", quote]], collateral: (context) => intelCollateral(quote, context) };
   };
 }

@@ -2,7 +2,7 @@
 import { AttestryError, encodeEvidenceBundle, evidenceData, isAttestryError } from "@attestry/core";
 import type { Attester } from "../attester.ts";
 import { noAttester } from "../attester.ts";
-import type { Means, Read, Sources } from "./reading.ts";
+import type { AttestContext, Read, Sources } from "./reading.ts";
 
 export const attesterKinds = ["none", "sgx", "tdx", "sev-snp", "azure-vm", "azure-token", "tpm"] as const;
 export type AttesterKind = (typeof attesterKinds)[number];
@@ -27,7 +27,7 @@ export async function openAttester(kind: AttesterKind, options: AttesterOptions)
   const read = await openDriver(kind, options);
   await read(new Uint8Array(64));
   const { onTrouble } = options;
-  const means: Means = {
+  const context: AttestContext = {
     fetch: openCollateralCache(options.folder),
     sources: sourcesOf(options.collateral),
     onTrouble,
@@ -39,7 +39,7 @@ export async function openAttester(kind: AttesterKind, options: AttesterOptions)
       const next = last.then(async () => {
         try {
           const { kind: name, parts, collateral } = await read(evidenceData(key, fresh));
-          return encodeEvidenceBundle({ kind: name, parts: new Map([...parts, ...(await collateral(means))]) });
+          return encodeEvidenceBundle({ kind: name, parts: new Map([...parts, ...(await collateral(context))]) });
         } catch (error) {
           onTrouble(
             isAttestryError(error) ? error : new AttestryError("UNAVAILABLE_EVIDENCE", undefined, { cause: error }),

@@ -8,7 +8,7 @@ export interface Reading {
   /** By the names in docs/format/evidence.md. */
   readonly parts: Parts;
   /** Fetches what is to be stored beside them. @throws UNAVAILABLE_EVIDENCE when the evidence is worthless without it */
-  collateral(means: Means): Promise<Parts>;
+  collateral(context: AttestContext): Promise<Parts>;
 }
 
 /** @param data 64 bytes for the hardware to sign @throws UNAVAILABLE_EVIDENCE saying what is missing */
@@ -23,7 +23,7 @@ export interface Fetched {
 /** @throws UNAVAILABLE_EVIDENCE when it was never fetched and cannot be now */
 export type Fetch = (url: string, header?: string) => Promise<Fetched>;
 
-export interface Means {
+export interface AttestContext {
   readonly fetch: Fetch;
   readonly sources: Sources;
   /** Told when evidence is incomplete: without collateral a verdict stays open. */

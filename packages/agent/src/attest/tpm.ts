@@ -3,7 +3,7 @@ import { decodeUtf8, encodeBase64Url } from "@attestry/core";
 import { parseHclReport } from "@attestry/core/evidence";
 import { amdCollateral } from "./collateral/amd.ts";
 import { intelCollateral } from "./collateral/intel.ts";
-import { type Means, type Parts, type Read, unavailable } from "./reading.ts";
+import { type AttestContext, type Parts, type Read, unavailable } from "./reading.ts";
 import { quoteTpm, readTpmIndex, readTpmKey } from "./tpm-tools.ts";
 
 /** Where docs/evidence.md has people make the attestation key. */
@@ -29,15 +29,17 @@ export function readAzureMachine(key: string): Read {
     return {
       kind: "azure-vm",
       parts: [["hcl-report", report], ...quoted],
-      collateral: (means) =>
-        platform === "tdx" ? tdxParts(hardwareReport, means) : amdCollateral(hardwareReport, new Uint8Array(), means),
+      collateral: (context) =>
+        platform === "tdx"
+          ? tdxParts(hardwareReport, context)
+          : amdCollateral(hardwareReport, new Uint8Array(), context),
     };
   };
 }
 
 /** Only Azure's host can have the report quoted. */
-async function tdxParts(report: Uint8Array, means: Means): Promise<Parts> {
-  const address = `${means.sources.metadata}/acc/tdquote`;
+async function tdxParts(report: Uint8Array, context: AttestContext): Promise<Parts> {
+  const address = `${context.sources.metadata}/acc/tdquote`;
   const body = JSON.stringify({ report: encodeBase64Url(report.subarray(0, tdReportLength)) });
   const headers = { "content-type": "application/json" };
   try {
@@ -46,7 +48,7 @@ async function tdxParts(report: Uint8Array, means: Means): Promise<Parts> {
     if (!response.ok) throw new Error(`status ${response.status}`);
     const { quote } = JSON.parse(answer) as { quote: string };
     const bytes = new Uint8Array(Buffer.from(quote, "base64"));
-    return [["quote", bytes], ...(await intelCollateral(bytes, means))];
+    return [["quote", bytes], ...(await intelCollateral(bytes, context))];
   } catch (cause) {
     throw unavailable(`Azure's metadata service gives no TDX quote: ${(cause as Error).message}.`, cause);
   }

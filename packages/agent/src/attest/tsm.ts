@@ -36,8 +36,8 @@ export function readTsm(kind: TsmKind, folder: string): Read {
 
 function readingOf(kind: TsmKind, report: Uint8Array, table: Uint8Array): Reading {
   return kind === "tdx"
-    ? { kind, parts: [["quote", report]], collateral: (means) => intelCollateral(report, means) }
-    : { kind, parts: [["report", report]], collateral: (means) => amdCollateral(report, table, means) };
+    ? { kind, parts: [["quote", report]], collateral: (context) => intelCollateral(report, context) }
+    : { kind, parts: [["report", report]], collateral: (context) => amdCollateral(report, table, context) };
 }
 
 /** An entry of ours may be there from before. */

@@ -3,7 +3,7 @@ import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 import { type CborMap, encodeCbor, encodeSign1, encodeUtf8, parseSign1, signStatement } from "@attestry/core";
-import { extension, issue, pem } from "../../../core/src/x509/test-certificates.ts";
+import { extension, issue, pem } from "../../../core/test-kit/certificates.ts";
 import { testSigner } from "../../../core/test-kit/log.ts";
 import { run, temporaryHome } from "../../test-kit/program.ts";
 

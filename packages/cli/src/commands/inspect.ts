@@ -11,7 +11,7 @@ import {
   type ProofFile,
   parseNote,
   parseProofFile,
-  placeFacts,
+  positionFacts,
   type Receipt,
   readAnchor,
   thumbprintUri,
@@ -99,8 +99,9 @@ async function describeAnchor(bytes: Uint8Array): Promise<Value> {
   try {
     const finding = await readAnchor(bytes);
     const { ledger, blockHash, time } = finding;
-    const hash = ledger.kind !== "corda" ? { blockHash: `0x${encodeHex(blockHash)}` } : {};
-    return { ...ledgerFacts(ledger), ...placeFacts(finding), ...hash, time: iso(time) };
+    const position = positionFacts(finding);
+    const hash = "block" in position ? { blockHash: `0x${encodeHex(blockHash)}` } : {};
+    return { ...ledgerFacts(ledger), ...position, ...hash, time: iso(time) };
   } catch (error) {
     return unreadable(error);
   }

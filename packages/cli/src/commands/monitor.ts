@@ -90,7 +90,7 @@ async function monitor(
   const trust = options.trust === undefined ? undefined : readTrust(options.trust);
   const policy = options.policy === undefined ? undefined : await readPolicy(options.policy);
   const ledgers =
-    options.ledger && (await import("../verify/ledger-node.ts")).openLedgerNodes(options.ledger.map(nodeUrl));
+    options.ledger && (await import("@attestry/ledger/evm-node")).openLedgerNodes(options.ledger.map(nodeUrl));
   const from = options.from === undefined ? undefined : readStart(options.from);
   readState(stateFile); // nothing is created beside a file that is something else
   checkWritable(stateFile);

@@ -1,6 +1,11 @@
 /** `attestry status`: a notary's log, its witnesses, and its anchors. */
 import { isAttestryError } from "@attestry/core";
-import { createNotaryClient, type NotaryStatus, type PlaceSummary, type WitnessSummary } from "@attestry/core/client";
+import {
+  type AnchorTargetSummary,
+  createNotaryClient,
+  type NotaryStatus,
+  type WitnessSummary,
+} from "@attestry/core/client";
 import type { Command } from "commander";
 import { action, type Context, type ExitCode } from "../command.ts";
 import { examples } from "../help.ts";
@@ -67,7 +72,16 @@ function whyNot({ healthy, code = "" }: WitnessSummary): string {
   return `. Its last cosignature failed (${plain(code)})`;
 }
 
-function describe({ name, submitted, included, final, lost, finalSize, finalTime, problem }: PlaceSummary): string {
+function describe({
+  name,
+  submitted,
+  included,
+  final,
+  lost,
+  finalSize,
+  finalTime,
+  problem,
+}: AnchorTargetSummary): string {
   const covered = finalTime === undefined ? "nothing final yet" : `${count(finalSize)} of them by ${finalTime}`;
   const states = [`${count(final)} final`, `${count(submitted + included)} pending`, `${count(lost)} lost`];
   return `${name}: ${covered} (${states.join(", ")})${problem === undefined ? "" : `. ${problem}`}`;

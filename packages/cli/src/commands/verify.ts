@@ -30,7 +30,13 @@ import { openPins } from "../verify/pins.ts";
 import { orExported, readProofBytes } from "../verify/proof.ts";
 import { detailLines, hashLines, reportJson, verdictLine } from "../verify/report-text.ts";
 import { createSummary } from "../verify/summary.ts";
-import { exitOf, type FileReport, type VerifyMeans, verifyByLookUp, verifyWithProof } from "../verify/verification.ts";
+import {
+  exitOf,
+  type FileReport,
+  type VerifyContext,
+  verifyByLookUp,
+  verifyWithProof,
+} from "../verify/verification.ts";
 
 interface Options {
   readonly proof?: string;
@@ -86,11 +92,11 @@ async function verifyPaths({ output }: Context, options: Options, paths: readonl
   if (paths.includes(standardInput) && paths.length > 1)
     throw new AttestryError("USAGE", 'Standard input ("-") cannot be combined with other paths.');
   const locateProof = proofLocations(paths, options.proof);
-  const means = await openMeans(options, isOneFile(paths) ? reachNotary : reachNotaryForMany, output);
-  means.reach?.(); // while the first file is hashed
-  if (paths[0] !== standardInput) return verifyFiles(paths, options, locateProof, means, output);
+  const verifying = await openVerifyContext(options, isOneFile(paths) ? reachNotary : reachNotaryForMany, output);
+  verifying.reach?.(); // while the first file is hashed
+  if (paths[0] !== standardInput) return verifyFiles(paths, options, locateProof, verifying, output);
   const { digest } = await hashStandardInput();
-  return show(standardInput, await judge(undefined, digest, locateProof(undefined), means), output, true);
+  return show(standardInput, await judge(undefined, digest, locateProof(undefined), verifying), output, true);
 }
 
 /** The expected path of a file's proof; `required` when the user named it, so that its absence is an error. */
@@ -127,12 +133,12 @@ function isOneFile(paths: readonly string[]): boolean {
   return paths.length === 1 && (paths[0] === standardInput || isKind(paths[0], "file"));
 }
 
-async function openMeans(options: Options, reach: typeof reachNotary, output: Output): Promise<VerifyMeans> {
+async function openVerifyContext(options: Options, reach: typeof reachNotary, output: Output): Promise<VerifyContext> {
   const pins = openPins(dataFolder(options.data));
   const trust = await trustFrom(options);
   if (options.offline) return { pins, trust };
   const urls = options.ledger?.map(nodeUrl);
-  const ledgers = urls && (await import("../verify/ledger-node.ts")).openLedgerNodes(urls);
+  const ledgers = urls && (await import("@attestry/ledger/evm-node")).openLedgerNodes(urls);
   const url = serverUrl(options.server);
   const seconds = wholeNumber(options.timeout, "--timeout", 1, 3600);
   const send = patientFetch(() => {
@@ -146,12 +152,12 @@ async function verifyFiles(
   paths: readonly string[],
   { proof, exclude }: Options,
   locateProof: (file: FoundFile) => ProofLocation | undefined,
-  means: VerifyMeans,
+  verifying: VerifyContext,
   output: Output,
 ): Promise<ExitCode> {
   const inDetail = isOneFile(paths);
   const progress = createProgress("Verifying", !output.json);
-  const summary = createSummary(means.trust !== undefined);
+  const summary = createSummary(verifying.trust !== undefined);
   const skipped: string[] = [];
   const fail = (path: string, error: AttestryError): void => {
     progress.clear();
@@ -177,7 +183,7 @@ async function verifyFiles(
       inventory.addFile(proofPathFor(file), digest);
       if (!inDetail) rows.add(file.path, locateProof(file)?.path);
     }
-    for (const [{ path }, report] of await judgeAll(outcomes, locateProof, means)) {
+    for (const [{ path }, report] of await judgeAll(outcomes, locateProof, verifying)) {
       progress.addFiles(1);
       progress.clear();
       if (isAttestryError(report)) fail(path, report);
@@ -209,14 +215,14 @@ async function* gathered(groups: AsyncIterable<readonly HashOutcome[]>): AsyncGe
 async function judgeAll(
   outcomes: readonly HashOutcome[],
   locateProof: (file: FoundFile) => ProofLocation | undefined,
-  means: VerifyMeans,
+  verifying: VerifyContext,
 ): Promise<readonly (readonly [FoundFile, FileReport | AttestryError])[]> {
   const results: (readonly [FoundFile, FileReport | AttestryError])[] = [];
-  const atOnce = means.reach !== undefined && means.ledgers === undefined ? maxEntryStates : 16; // nodes are asked for each file
+  const atOnce = verifying.reach !== undefined && verifying.ledgers === undefined ? maxEntryStates : 16; // nodes are asked for each file
   for (let at = 0; at < outcomes.length; at += atOnce) {
     const some = outcomes.slice(at, at + atOnce).map(async ({ file, digest, error }) => {
       if (digest === undefined) return [file, asAttestryError(error)] as const;
-      return [file, await judge(file.path, digest, locateProof(file), means).catch(asAttestryError)] as const;
+      return [file, await judge(file.path, digest, locateProof(file), verifying).catch(asAttestryError)] as const;
     });
     results.push(...(await Promise.all(some)));
   }
@@ -228,21 +234,27 @@ async function judge(
   path: string | undefined,
   whole: Uint8Array,
   location: ProofLocation | undefined,
-  given: VerifyMeans,
+  given: VerifyContext,
 ): Promise<FileReport> {
-  const means = { ...given, rehash: path === undefined ? undefined : rehasher(path, whole) };
+  const verifying = { ...given, rehash: path === undefined ? undefined : rehasher(path, whole) };
   const credential = await readCredentialFile(path);
   const digest = credential?.digest ?? whole;
   if (location === undefined || !(location.required || existsSync(location.path))) {
-    const found = await verifyByLookUp(digest, means, location?.folder === undefined ? undefined : location.path);
+    const found = await verifyByLookUp(digest, verifying, location?.folder === undefined ? undefined : location.path);
     const note = path !== undefined && found.verdict === "not_found" ? openRecordingNote(path) : undefined;
     const told = note === undefined ? found : { ...found, warnings: [...found.warnings, note] };
     return withCredential({ ...told, hash: whole }, credential);
   }
   const proof = readProofBytes(location.path);
-  const report = await verifyWithProof(proof, location.path, digest, means, await findSegments(proof, path, digest));
+  const report = await verifyWithProof(
+    proof,
+    location.path,
+    digest,
+    verifying,
+    await findSegments(proof, path, digest),
+  );
   const at = report.statement?.issuedAt ?? Date.now() / 1000;
-  const camera = path && (await cameraSignature(path, means.trust, at));
+  const camera = path && (await cameraSignature(path, verifying.trust, at));
   const told = { ...report, hash: whole, ...(camera && { camera }) };
   return withCredential(withOwnProof(told, path ?? standardInput, location.path, digest), credential);
 }

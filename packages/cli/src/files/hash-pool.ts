@@ -10,7 +10,7 @@ import { availableParallelism } from "node:os";
 import type { Worker } from "node:worker_threads";
 import type { AttestryError } from "@attestry/core";
 import { asAttestryError, fileError } from "../errors.ts";
-import type { Standing } from "../notarize/standing.ts";
+import type { ProofStatus } from "../notarize/standing.ts";
 import { hashFile } from "./hash-file.ts";
 import type { GroupResult, SigningContext, WorkerData, WorkerMessage } from "./hash-worker.ts";
 import type { FoundFile } from "./walk.ts";
@@ -22,7 +22,7 @@ export interface HashOutcome {
   readonly digest?: Uint8Array;
   readonly error?: AttestryError;
   /** Its statement, if a thread signed one; the state of its proof if it needs none. */
-  readonly statement?: Uint8Array | Exclude<Standing, "open">;
+  readonly statement?: Uint8Array | Exclude<ProofStatus, "open">;
 }
 
 const fewFiles = 32;

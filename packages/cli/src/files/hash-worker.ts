@@ -5,7 +5,7 @@
 import type { KeyObject } from "node:crypto";
 import { parentPort, workerData } from "node:worker_threads";
 import type { QuotedCheckpoint } from "@attestry/core";
-import type { Standing } from "../notarize/standing.ts";
+import type { ProofStatus } from "../notarize/standing.ts";
 import type { StatementOptions, stateFile } from "../notarize/thumbprint.ts";
 import { readAndHash } from "./read-and-hash.ts";
 import type { FoundFile } from "./walk.ts";
@@ -30,7 +30,7 @@ export interface GroupResult {
   /** Length of each file's statement; 0 if it needs none, or could not be hashed. */
   readonly statementLengths?: Uint32Array;
   /** For files without a statement: the state of their proofs. */
-  readonly standings?: readonly (Exclude<Standing, "open"> | undefined)[];
+  readonly standings?: readonly (Exclude<ProofStatus, "open"> | undefined)[];
   /** Milliseconds of work, without waiting for the signing key. */
   readonly took: number;
 }
@@ -111,7 +111,7 @@ async function stateGroup(
 ): Promise<Pick<GroupResult, "statements" | "statementLengths" | "standings">> {
   const failed = new Set(failures.map(({ slot }) => slot));
   const statementLengths = new Uint32Array(files.length);
-  const found: (Exclude<Standing, "open"> | undefined)[] = [];
+  const found: (Exclude<ProofStatus, "open"> | undefined)[] = [];
   const made: Uint8Array[] = [];
   for (const [slot, file] of files.entries()) {
     if (failed.has(slot)) continue;

@@ -2,11 +2,11 @@
 import type { Stats } from "node:fs";
 
 /** The metadata that shows whether a file was written to or replaced. */
-export type Look = Pick<Stats, "dev" | "ino" | "size" | "mtimeMs" | "ctimeMs">;
+export type FileStamp = Pick<Stats, "dev" | "ino" | "size" | "mtimeMs" | "ctimeMs">;
 
 export interface Settling {
   /** Records a file's metadata at `now` (milliseconds). True when it has not changed for the quiet period. */
-  hasSettled(path: string, look: Look, now: number): boolean;
+  hasSettled(path: string, look: FileStamp, now: number): boolean;
   /** Drops every file that is not among these. */
   keepOnly(paths: ReadonlySet<string>): void;
 }
@@ -29,6 +29,6 @@ export function createSettling(quiet: number): Settling {
 }
 
 /** Equal if the file was not changed in between. */
-export function lookKey(look: Look): string {
+export function lookKey(look: FileStamp): string {
   return `${look.dev} ${look.ino} ${look.size} ${look.mtimeMs} ${look.ctimeMs}`;
 }

@@ -14,10 +14,17 @@ import { keepCopy, writeFileWhole } from "../files/write-file.ts";
 import { loadKeys } from "../settings/load-keys.ts";
 import { endsTheRun, registerAs } from "./registration.ts";
 import { refusal, type Wanted } from "./standing.ts";
-import { optionsFor, proofPathFor, type StatementOptions, type Stating, stateFile, wantedOf } from "./thumbprint.ts";
+import {
+  optionsFor,
+  proofPathFor,
+  type StatementContext,
+  type StatementOptions,
+  stateFile,
+  wantedOf,
+} from "./thumbprint.ts";
 
 /** The notary and the issuer. */
-export interface Connection extends Stating {
+export interface Connection extends StatementContext {
   readonly notary: NotaryClient;
 }
 

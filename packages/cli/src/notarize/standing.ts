@@ -23,10 +23,10 @@ export interface Wanted {
  * `proven`: it has a proof of this content with the requested claims. `differs`: with other claims. `changed`: its
  * proof is of other content. `open`: there is no proof.
  */
-export type Standing = "proven" | "differs" | "changed" | "open";
+export type ProofStatus = "proven" | "differs" | "changed" | "open";
 
 /** According to the proof's content; its signatures are checked by `verify`. */
-export function standingOf(proofPath: string, digest: Uint8Array, wanted: Wanted): Standing {
+export function standingOf(proofPath: string, digest: Uint8Array, wanted: Wanted): ProofStatus {
   const statement = statementAt(proofPath);
   if (statement === undefined) return "open";
   if (!equalBytes(statement.digest, digest)) return "changed";

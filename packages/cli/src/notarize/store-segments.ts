@@ -7,7 +7,7 @@ import { resolve } from "node:path";
 import { encodeHex, isAttestryError, isWhole, type ProofFile, parseProofFile, sha256 } from "@attestry/core";
 import type { VaultClient } from "@attestry/core/client";
 import { readProofBytes } from "../verify/proof.ts";
-import { type Stating, signDigest } from "./thumbprint.ts";
+import { type StatementContext, signDigest } from "./thumbprint.ts";
 import type { Journal } from "./uploads.ts";
 
 export interface StoreSegmentsOptions {
@@ -22,7 +22,7 @@ const contentType = "application/cose";
 /** Does nothing for a proof of anything else, or one that is stored already. @throws as storing any file */
 export async function storeSegments(
   proofPath: string,
-  connection: Stating & { readonly vault: VaultClient },
+  connection: StatementContext & { readonly vault: VaultClient },
   { server, journal, recordClass, purpose }: StoreSegmentsOptions,
 ): Promise<void> {
   const proof = readProofBytes(proofPath);

@@ -11,10 +11,10 @@ import { mediaType } from "../files/media-type.ts";
 import { besideFile } from "../files/proof-location.ts";
 import type { FoundFile } from "../files/walk.ts";
 import type { Identity } from "../settings/identity.ts";
-import { type Standing, standingOf, type Wanted } from "./standing.ts";
+import { type ProofStatus, standingOf, type Wanted } from "./standing.ts";
 
 /** The issuer, and the checkpoint to quote. */
-export interface Stating {
+export interface StatementContext {
   readonly identity: Identity;
   /** The checkpoint that the statements quote, the same for a whole run. */
   readonly after?: QuotedCheckpoint;
@@ -40,9 +40,9 @@ export interface StatementOptions {
 export async function stateFile(
   file: FoundFile,
   digest: Uint8Array,
-  stating: Stating,
+  stating: StatementContext,
   common: StatementOptions,
-): Promise<Uint8Array | Exclude<Standing, "open">> {
+): Promise<Uint8Array | Exclude<ProofStatus, "open">> {
   const options = optionsFor(file, common);
   if (!options.force && options.relation === undefined) {
     const standing = standingOf(proofPathFor(file, options.out), digest, wantedOf(options, stating.identity));
@@ -57,7 +57,7 @@ export async function stateFile(
  */
 export function signDigest(
   digest: Uint8Array,
-  { identity: { signer, issuer, chain }, after }: Stating,
+  { identity: { signer, issuer, chain }, after }: StatementContext,
   options: Pick<StatementOptions, "subject" | "contentType" | "relation">,
 ): Promise<Uint8Array> {
   const claims: StatementClaims = {

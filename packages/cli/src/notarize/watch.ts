@@ -6,7 +6,7 @@ import { readFileSync, watch as watchFolder } from "node:fs";
 import { stat } from "node:fs/promises";
 import { basename } from "node:path";
 import { type AttestryError, decodeSavedProof, isAttestryError, parseProofFile } from "@attestry/core";
-import { createSettling, type Look, lookKey } from "../files/settle.ts";
+import { createSettling, type FileStamp, lookKey } from "../files/settle.ts";
 import { type FoundFile, type WalkEvents, walkFiles } from "../files/walk.ts";
 import { type Connection, type NotarizeEvents, notarizeFiles } from "./notarize.ts";
 import { proofPathFor } from "./thumbprint.ts";
@@ -91,7 +91,7 @@ function createScanner({ folder, out, quiet, exclude }: WatchOptions, walkEvents
   const finished = new Map<string, string>();
   const events = onceEach(walkEvents);
   let trouble: AttestryError | undefined;
-  const isNew = (file: FoundFile, look: Look): boolean => {
+  const isNew = (file: FoundFile, look: FileStamp): boolean => {
     const key = lookKey(look);
     looks.set(file.path, key);
     // only at the first search: later, the proof of a file that is changing may be newer than the change
@@ -141,7 +141,7 @@ function createScanner({ folder, out, quiet, exclude }: WatchOptions, walkEvents
  * Whether the existing proof was signed in a later second than the file's last change, and so is of its current
  * content.
  */
-function isProvenSince(proofPath: string, { mtimeMs, ctimeMs }: Look): boolean {
+function isProvenSince(proofPath: string, { mtimeMs, ctimeMs }: FileStamp): boolean {
   try {
     const { statement, receipts } = parseProofFile(decodeSavedProof(readFileSync(proofPath)));
     return receipts.length > 0 && Math.max(mtimeMs, ctimeMs) < (statement.issuedAt ?? 0) * 1000;

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { encodeHex, keyThumbprint, parseKeySet, thumbprintUri } from "@attestry/core";
 import { gramineFolder, intelService, lacksPipes } from "../../../agent/test-kit/platforms.ts";
-import { pem } from "../../../core/src/x509/test-certificates.ts";
+import { pem } from "../../../core/test-kit/certificates.ts";
 import { testPlatform } from "../../../core/test-kit/intel-platform.ts";
 import { noise } from "../../../core/test-kit/recording.ts";
 import { run, runJson, startSuite } from "../../test-kit/program.ts";

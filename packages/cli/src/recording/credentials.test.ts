@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
-import { issue, pem } from "../../../core/src/x509/test-certificates.ts";
+import { issue, pem } from "../../../core/test-kit/certificates.ts";
 import { signedPicture, signedVideo } from "../../../core/test-kit/credentials.ts";
 import { readStatus } from "../../test-kit/anchors.ts";
 import { run, runJson, startSuite } from "../../test-kit/program.ts";

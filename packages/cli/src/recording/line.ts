@@ -2,7 +2,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
-import type { Line } from "@attestry/agent";
+import type { NotaryConnection } from "@attestry/agent";
 import { AttestryError, encodeUtf8, isAttestryError, parseProofFile, type QuotedCheckpoint } from "@attestry/core";
 import { createNotaryClient, type NotaryClient, type NotaryStatus, type Registration } from "@attestry/core/client";
 import { writeFileWhole } from "../files/write-file.ts";
@@ -11,7 +11,7 @@ import { contactNotary } from "../settings/contact.ts";
 import { enrolledName, type Identity, type IdentityOptions, openIdentity } from "../settings/identity.ts";
 import type { Output } from "../terminal/output.ts";
 
-export interface RecorderLine extends Line {
+export interface RecorderConnection extends NotaryConnection {
   /** Who signs; the name may be learnt only once there is a line. */
   identity(): Identity;
   /** Undefined when there is no line, or it takes too long: the recording does not wait for it. */
@@ -39,7 +39,7 @@ export async function openLine(
   options: IdentityOptions,
   target: { readonly server: string; readonly data: string },
   output: Output,
-): Promise<RecorderLine> {
+): Promise<RecorderConnection> {
   const { server, data } = target;
   let connection: Promise<NotaryClient> | undefined;
   let identity: Identity | undefined;

@@ -10,7 +10,7 @@ import { type Output, plain } from "../terminal/output.ts";
 import { reportHealth } from "./fleet.ts";
 import { lookAtHealth, type RecorderHealth } from "./health/health.ts";
 import { type HealthServer, serveHealth } from "./health/serve.ts";
-import type { RecorderLine } from "./line.ts";
+import type { RecorderConnection } from "./line.ts";
 import { createReport, type Report, writeRecordingProof } from "./report.ts";
 import type { Running } from "./running.ts";
 import type { RecorderSettings, SourceSettings } from "./settings.ts";
@@ -41,7 +41,7 @@ const behind = 5;
 export async function runRecorder(
   settings: RecorderSettings,
   target: RecorderTarget,
-  line: RecorderLine,
+  line: RecorderConnection,
   stop: AbortSignal,
   output: Output,
 ): Promise<ExitCode> {
@@ -94,7 +94,7 @@ export async function runRecorder(
 function open(
   { name, store }: SourceSettings,
   folder: string,
-  line: RecorderLine,
+  line: RecorderConnection,
   attester: Attester,
   report: Report,
   makeRoom: () => Promise<boolean>,
@@ -176,7 +176,7 @@ async function finish(
 function openStore(
   { out, bandwidth, isService }: RecorderSettings,
   { server, data, token }: RecorderTarget & { readonly token: string },
-  line: RecorderLine,
+  line: RecorderConnection,
   running: readonly Running[],
   stop: AbortSignal,
   output: Output,

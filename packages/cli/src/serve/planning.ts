@@ -2,7 +2,7 @@
 import { mkdtemp, readdir, readFile, rm, stat } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join, relative, resolve } from "node:path";
-import type { Networks, NetworkWish } from "@attestry/server";
+import type { NetworkRequest, Networks } from "@attestry/server";
 import { createTarGz } from "../files/tar.ts";
 
 const load = (): Promise<typeof import("@attestry/network")> => import("@attestry/network"); // it loads slowly
@@ -22,7 +22,7 @@ export function planNetworks(folder: string | undefined): Networks {
   };
 }
 
-async function make(wish: NetworkWish): Promise<Uint8Array> {
+async function make(wish: NetworkRequest): Promise<Uint8Array> {
   const { createNetwork, makePlan, writeFiles } = await load();
   const made = await mkdtemp(join(tmpdir(), "attestry-network-"));
   try {

@@ -3,7 +3,7 @@ import { execFileSync } from "node:child_process";
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, test } from "node:test";
-import { noOpenssl } from "../../../core/src/timestamp/test-openssl.ts";
+import { noOpenssl } from "../../../core/test-kit/openssl.ts";
 import { firstLine, run, runJson, start, startSuite } from "../../test-kit/program.ts";
 
 const { home, notary, place } = await startSuite();

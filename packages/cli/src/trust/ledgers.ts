@@ -1,6 +1,6 @@
 /** The member `ledgers` of a new trust file. */
 import { AttestryError } from "@attestry/core";
-import type { NotaryStatus, PlaceSummary } from "@attestry/core/client";
+import type { AnchorTargetSummary, NotaryStatus } from "@attestry/core/client";
 import { readText } from "../settings/settings.ts";
 
 type Entry = Readonly<Record<string, unknown>>;
@@ -22,7 +22,7 @@ export function ledgersOf(status: NotaryStatus, files: readonly string[], earlie
   return entries;
 }
 
-function isOf(entry: Entry, { about }: PlaceSummary): boolean {
+function isOf(entry: Entry, { about }: AnchorTargetSummary): boolean {
   const has = (member: string): boolean =>
     member in about && `${entry[member]}`.toLowerCase() === `${about[member]}`.toLowerCase();
   return (has("chainId") && has("contract")) || has("channel") || (entry["kind"] === "corda" && "notary" in about);

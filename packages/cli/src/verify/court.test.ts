@@ -15,8 +15,8 @@ import {
 } from "@attestry/core";
 import { startAnvil } from "@attestry/ledger";
 import { parseHeader } from "../../../core/src/anchor/evm/header.ts";
-import { noOpenssl, opensslAuthority, opensslFolder } from "../../../core/src/timestamp/test-openssl.ts";
 import { addressOf, sealHeader, validatorKey } from "../../../core/test-kit/ledger.ts";
+import { noOpenssl, opensslAuthority, opensslFolder } from "../../../core/test-kit/openssl.ts";
 import { eventually } from "../../../ledger/test-kit/chain.ts";
 import { ask, covered, deployFor, notarize, readStatus, serveAuthority } from "../../test-kit/anchors.ts";
 import {

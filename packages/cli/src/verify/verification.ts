@@ -6,7 +6,7 @@ import type { Check, Report, SegmentsReport, Trust, Verdict } from "@attestry/co
 import type { CameraSignature } from "@attestry/core/camera";
 import {
   type Answer,
-  type JudgeMeans,
+  type JudgeContext,
   judge,
   type LedgerNode,
   maxLookedUp,
@@ -20,14 +20,14 @@ import type { ExitCode } from "../command.ts";
 import { describeExtent, describeRedacted, describeSegments } from "../recording/segments.ts";
 import { changedKeysWarning, type NotedLogs } from "./pins.ts";
 
-export interface VerifyMeans {
+export interface VerifyContext {
   /** The trust file's content; without one, logs are trusted by their pins. */
   readonly trust?: Trust | undefined;
   readonly pins: NotedLogs;
   /** Undefined when no notary is to be asked. */
   readonly reach?: (() => Promise<Reached>) | undefined;
   /** Hashes the file again, for a renewal. */
-  readonly rehash?: JudgeMeans["rehash"];
+  readonly rehash?: JudgeContext["rehash"];
   /** Nodes to check anchors with. */
   readonly ledgers?: readonly LedgerNode[] | undefined;
 }
@@ -85,27 +85,27 @@ export async function verifyWithProof(
   proof: Uint8Array,
   source: string,
   digest: Uint8Array,
-  means: VerifyMeans,
+  context: VerifyContext,
   segments?: SegmentsReport | undefined,
 ): Promise<FileReport> {
-  return reportOn({ proof, digest, segments }, means, { source });
+  return reportOn({ proof, digest, segments }, context, { source });
 }
 
 /** Verifies content without a given proof: the notary is asked for one. @param sought where the proof was expected, if not beside the file */
-export async function verifyByLookUp(digest: Uint8Array, means: VerifyMeans, sought?: string): Promise<FileReport> {
-  return reportOn({ digest }, means, { sought });
+export async function verifyByLookUp(digest: Uint8Array, context: VerifyContext, sought?: string): Promise<FileReport> {
+  return reportOn({ digest }, context, { sought });
 }
 
 async function reportOn(
   question: Question,
-  means: VerifyMeans,
+  context: VerifyContext,
   { source, sought }: { source?: string; sought?: string | undefined },
 ): Promise<FileReport> {
-  const reached = await means.reach?.();
+  const reached = await context.reach?.();
   // The user was given this proof, perhaps from a log that is not known here yet.
-  const answer = await judge(question, { ...means, takesKeysOfProofs: true });
+  const answer = await judge(question, { ...context, takesKeysOfProofs: true });
   const who = `the notary at ${reached?.url}`;
-  const warnings = [...answer.warnings.map((one) => warningText(one, means.pins)), ...besideWarnings(answer)];
+  const warnings = [...answer.warnings.map((one) => warningText(one, context.pins)), ...besideWarnings(answer)];
   const { report, ended, ownEntry } = answer;
   if (report === undefined) {
     const treeSize = reached !== undefined && "status" in reached ? reached.status.treeSize : 0;

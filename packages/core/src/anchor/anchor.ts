@@ -64,13 +64,13 @@ export function describeLedger(ledger: TrustedLedger): string {
 }
 
 /** Where on its ledger an anchor is, for programs: `{ block: 12 }`. */
-export function placeFacts(finding: AnchorFinding): Readonly<Record<string, string | number>> {
-  return kinds[finding.ledger.kind].placeFacts(finding);
+export function positionFacts(finding: AnchorFinding): Readonly<Record<string, string | number>> {
+  return kinds[finding.ledger.kind].positionFacts(finding);
 }
 
 /** The same for people: "block 12". */
-export function describePlace(finding: AnchorFinding): string {
-  return kinds[finding.ledger.kind].describePlace(finding);
+export function describePosition(finding: AnchorFinding): string {
+  return kinds[finding.ledger.kind].describePosition(finding);
 }
 
 /** Who shows that an anchor is on its ledger, for people: "the validators of the county's ledger". */

@@ -20,9 +20,9 @@ export interface LedgerKind<Anchor extends AnchoredCheckpoint, Ledger> {
   /** The same for people: "chain 31337, contract 0x…". */
   describe(ledger: Ledger): string;
   /** Where on the ledger, for programs: `{ block: 12 }`. */
-  placeFacts(finding: AnchorFinding): Readonly<Record<string, string | number>>;
+  positionFacts(finding: AnchorFinding): Readonly<Record<string, string | number>>;
   /** The same for people: "block 12". */
-  describePlace(finding: AnchorFinding): string;
+  describePosition(finding: AnchorFinding): string;
   /** Who shows that it is there, for people: "the validators of the county's ledger". */
   describeProof(finding: AnchorFinding): string;
   /** What a trust file must name, so that an anchor is known to be on the ledger. @param isNamed whether it names the ledger */

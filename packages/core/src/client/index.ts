@@ -75,12 +75,13 @@ export type {
 } from "./register-resources.ts";
 export type {
   AnchorSummary,
+  AnchorTargetSummary,
+  AnchorTargetSummary as PlaceSummary,
   EnrolledIssuer,
   EntryPage,
   EntrySummary,
   HistorySpan,
   NotaryStatus,
-  PlaceSummary,
   StatusHistory,
   WitnessSummary,
 } from "./resources.ts";

@@ -4,6 +4,7 @@
  * never weakens a given proof; it only leaves checks open.
  */
 
+import { askLedgers, type LedgerNode } from "../anchor/evm/nodes.ts";
 import { isAttestryError } from "../errors.ts";
 import { followKeys, readProofKeys } from "../log-keys/follow.ts";
 import type { SegmentsReport } from "../recording/differences.ts";
@@ -24,7 +25,6 @@ import {
   type Warning,
 } from "./check-notary.ts";
 import { keysBeside, type LogKeys, type Pins, proofItself } from "./known-logs.ts";
-import { askLedgers, type LedgerNode } from "./ledger-nodes.ts";
 import { type Judgement, lookUp } from "./look-up.ts";
 import { askRecordStatus, type NotaryContact, type Withdrawal } from "./record-status.ts";
 
@@ -39,7 +39,7 @@ export interface Question {
   readonly record?: number | Uint8Array | undefined;
 }
 
-export interface JudgeMeans {
+export interface JudgeContext {
   /** What a trust file says; without it logs are trusted by their pins. */
   readonly trust?: Trust | undefined;
   readonly pins: Pins;
@@ -95,22 +95,22 @@ export interface Answer {
 const nothingBeside = { others: [], withdrawn: [], warnings: [] };
 
 /** Never throws for what a file, a proof, a notary or a ledger holds. */
-export async function judge(question: Question, means: JudgeMeans): Promise<Answer> {
-  const notary = checkNotary(await means.reach?.(), means.pins, means.trust);
+export async function judge(question: Question, context: JudgeContext): Promise<Answer> {
+  const notary = checkNotary(await context.reach?.(), context.pins, context.trust);
   const answer =
     question.proof === undefined
-      ? await judgeRecord(question, means, notary)
-      : await judgeProof(question.proof, "file", question, means, notary);
+      ? await judgeRecord(question, context, notary)
+      : await judgeProof(question.proof, "file", question, context, notary);
   return { ...answer, warnings: [...notary.warnings, ...answer.warnings] };
 }
 
 /** Verifies by the notary's proof, when none is given. */
-async function judgeRecord(question: Question, means: JudgeMeans, notary: CheckedNotary): Promise<Answer> {
+async function judgeRecord(question: Question, context: JudgeContext, notary: CheckedNotary): Promise<Answer> {
   const { reached, isTrusted } = notary;
   const { record, digest } = question;
   if (reached === undefined) return obstructed("not_asked", "not_asked");
   if ("error" in reached) return unreachable(reached.error.message);
-  const judgeFound = (proof: Uint8Array): Promise<Answer> => judgeProof(proof, "notary", question, means, notary);
+  const judgeFound = (proof: Uint8Array): Promise<Answer> => judgeProof(proof, "notary", question, context, notary);
   // "Not found" counts only from a notary whose keys are trusted.
   const absent: Answer = isTrusted
     ? { outcome: "not_found", contact: "reached", ...nothingBeside }
@@ -155,12 +155,12 @@ async function judgeProof(
   bytes: Uint8Array,
   proofFrom: "file" | "notary",
   { digest, segments }: Question,
-  means: JudgeMeans,
+  context: JudgeContext,
   notary: CheckedNotary,
 ): Promise<Answer> {
   const proof = tryParse(bytes);
-  const { trust, newKeys, warnings } = await gatherTrust(proof, means, notary);
-  const given = { trust, segments, rehash: means.rehash, ...(digest && { digest }) };
+  const { trust, newKeys, warnings } = await gatherTrust(proof, context, notary);
+  const given = { trust, segments, rehash: context.rehash, ...(digest && { digest }) };
   const alone = await verify({ proof: bytes, ...given });
   const { contact, why, ended, lost, ...news } = await askRecordStatus(
     proof && { proof, report: alone, trust },
@@ -176,7 +176,7 @@ async function judgeProof(
   const isWholeFile = proof?.source === undefined && (proof?.recording === undefined || isWhole(proof.recording));
   if (news.inherited !== undefined && proofFrom === "file" && isWholeFile && isOfUnknownLog(proof, report, trust)) {
     // Whoever knows only the successor gets the verdict that the file would get without its proof.
-    const answer = await judgeProof(news.inherited, "notary", { digest, segments }, means, notary);
+    const answer = await judgeProof(news.inherited, "notary", { digest, segments }, context, notary);
     if (answer.report !== undefined && isSettled(answer.report)) return answer;
   }
   const isOutdated = report.verdict === "untrusted" && isByEarlierKeys(proof, notary);
@@ -186,7 +186,7 @@ async function judgeProof(
     if (isSettled(again)) [report, best] = [again, news.proof];
   }
   const held = isInLog(report) ? newKeys.filter(({ origin }) => origin === report.entry?.origin) : [];
-  warnings.push(...held.flatMap((keys) => pinKeys(means.pins, keys, proofItself)));
+  warnings.push(...held.flatMap((keys) => pinKeys(context.pins, keys, proofItself)));
   if (lost !== undefined) warnings.push({ kind: "entry_lost", index: lost, url: notary.reached?.url ?? "" });
   const ownEntry = await findOwn(report, digest, notary);
   const outcome = outcomeOf(report, { ownEntry, ended, hasFile: digest !== undefined });
@@ -235,7 +235,7 @@ interface GatheredTrust {
 
 async function gatherTrust(
   proof: ProofFile | undefined,
-  { pins, trust: file, ledgers: nodes, takesKeysOfProofs }: JudgeMeans,
+  { pins, trust: file, ledgers: nodes, takesKeysOfProofs }: JudgeContext,
   { trust, warnings: told }: CheckedNotary,
 ): Promise<GatheredTrust> {
   if (proof === undefined) return { trust, newKeys: [], warnings: [] };

@@ -1,4 +1,6 @@
 /** `@attestry/core/client/judge`: what verifying with a notary's help takes, without the clients of everything else that a notary does. */
+
+export type { LedgerNode } from "../anchor/evm/nodes.ts";
 export {
   askLater,
   findProof,
@@ -10,7 +12,7 @@ export {
 } from "./ask-later.ts";
 export { type Reached, type ReachedNotary, reachNotary, type Warning } from "./check-notary.ts";
 export { findInherited } from "./find-inherited.ts";
-export { type Answer, type JudgeMeans, judge, type Obstacle, type Outcome, type Question } from "./judge.ts";
+export { type Answer, type JudgeContext, judge, type Obstacle, type Outcome, type Question } from "./judge.ts";
 export {
   followPin,
   keysToPin,
@@ -23,7 +25,6 @@ export {
   showsPin,
   trustedLog,
 } from "./known-logs.ts";
-export type { LedgerNode } from "./ledger-nodes.ts";
 export { type Judgement, type LookUp, lookUp, maxLookedUp } from "./look-up.ts";
 export { type EntryState, maxEntryStates, reachNotaryForMany, withinRate } from "./many.ts";
 export type { NotaryContact, Withdrawal } from "./record-status.ts";

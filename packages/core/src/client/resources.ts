@@ -22,7 +22,7 @@ export interface NotaryStatus {
   readonly queue?: { readonly entries: number; readonly bytes: number };
   readonly witnesses?: readonly WitnessSummary[];
   /** `problem`: why no ledger or authority is listed although some are configured. */
-  readonly anchoring?: { readonly places: readonly PlaceSummary[]; readonly problem?: string };
+  readonly anchoring?: { readonly places: readonly AnchorTargetSummary[]; readonly problem?: string };
 }
 
 /** A witness that the notary asks to cosign. */
@@ -43,7 +43,7 @@ export interface WitnessSummary {
 }
 
 /** A ledger or time stamp authority that the log goes to, with the number of anchors in each state. */
-export interface PlaceSummary {
+export interface AnchorTargetSummary {
   readonly name: string;
   readonly kind: "ledger" | "authority";
   readonly about: Readonly<Record<string, string | number>>;

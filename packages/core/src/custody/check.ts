@@ -7,9 +7,9 @@ import type { Custody, CustodyEntry } from "../client/vault-client.ts";
 import { sha256 } from "../crypto/index.ts";
 import { AttestryError } from "../errors.ts";
 import { verify } from "../verify/verify.ts";
+import type { CustodyContext } from "./context.ts";
 import { type CustodyEvent, custodyContentType, parseCustodyEvent } from "./event.ts";
 import { type CustodyIssuers, isOwnSigner } from "./hand-over.ts";
-import type { CustodyMeans } from "./means.ts";
 
 /**
  * Why an event is not valid: its bytes cannot be parsed (`malformed`) or are about `another_object`; events before it
@@ -81,23 +81,23 @@ function checkPlace(ref: string, event: CustodyEvent, next: Map<string, number>)
 export async function checkCustodyEvent(
   read: ReadEvent,
   issuer: string | CustodyIssuers,
-  means: CustodyMeans,
+  context: CustodyContext,
 ): Promise<CheckedEvent> {
   const { given, event, problem: before } = read;
   if (event === undefined || before !== undefined) return { ...read, status: "broken" };
-  const proof = await means.notary.proofFile(given.entryIndex);
+  const proof = await context.notary.proofFile(given.entryIndex);
   const digest = sha256(decodeBase64(given.event, "FATAL_CORRUPT"));
-  const { verdict, checks, statement, entry, summary } = await verify({ proof, digest, trust: means.trust });
+  const { verdict, checks, statement, entry, summary } = await verify({ proof, digest, trust: context.trust });
   const broken = (problem: CustodyProblem): CheckedEvent => ({ ...read, status: "broken", problem });
   const isOther = checks.some(({ name, status }) => name === "content" && status === "fail");
   if (isOther && verdict !== "invalid") return broken("edited");
   // A trust file that does not name this log does not refute the proof.
   if (!["verified", "incomplete", "untrusted"].includes(verdict)) return { ...broken("proof"), summary };
-  if (entry?.origin !== means.origin || entry.index !== given.entryIndex) return broken("another_entry");
+  if (entry?.origin !== context.origin || entry.index !== given.entryIndex) return broken("another_entry");
   if (statement === undefined) return broken("another_statement");
   const issuers = typeof issuer === "string" ? { issuer } : issuer;
   const signed = { issuer: statement.issuer, entryIndex: given.entryIndex, time: event.time };
-  if (!(await isOwnSigner(issuers, signed, means))) return broken("another_signer");
+  if (!(await isOwnSigner(issuers, signed, context))) return broken("another_signer");
   if (statement.contentType !== custodyContentType || statement.subject !== event.subject)
     return broken("another_statement");
   if (verdict === "verified") return { ...read, status: "holds" };
@@ -105,8 +105,8 @@ export async function checkCustodyEvent(
 }
 
 /** Checks all events, in the order of the log. @throws as `checkCustodyEvent` */
-export async function checkCustody(ref: string, custody: Custody, means: CustodyMeans): Promise<CheckedEvent[]> {
+export async function checkCustody(ref: string, custody: Custody, context: CustodyContext): Promise<CheckedEvent[]> {
   const checked: CheckedEvent[] = [];
-  for (const read of readCustody(ref, custody)) checked.push(await checkCustodyEvent(read, custody, means));
+  for (const read of readCustody(ref, custody)) checked.push(await checkCustodyEvent(read, custody, context));
   return checked;
 }

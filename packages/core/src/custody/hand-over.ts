@@ -6,8 +6,8 @@
 import type { Custody } from "../client/vault-client.ts";
 import { parseThumbprintUri } from "../cose/key.ts";
 import { verify } from "../verify/verify.ts";
+import type { CustodyContext } from "./context.ts";
 import { handOverKind } from "./event.ts";
-import type { CustodyMeans } from "./means.ts";
 
 /** The keys that register custody events: the current one, and earlier ones with the entry that replaced each. */
 export type CustodyIssuers = Pick<Custody, "issuer" | "earlier">;
@@ -32,9 +32,9 @@ const known = new WeakMap<CustodyIssuers, Promise<HandOver[]>>();
 export async function isOwnSigner(
   issuers: CustodyIssuers,
   signed: { readonly issuer: string; readonly entryIndex: number; readonly time: number },
-  means: CustodyMeans,
+  context: CustodyContext,
 ): Promise<boolean> {
-  const reading = known.get(issuers) ?? readHandOvers(issuers, means);
+  const reading = known.get(issuers) ?? readHandOvers(issuers, context);
   known.set(issuers, reading);
   const handOvers = await reading.catch((error: unknown) => {
     known.delete(issuers);
@@ -54,17 +54,17 @@ function isOwn(name: string, at: number, present: string, handOvers: readonly Ha
 }
 
 /** The replacements that the log confirms. */
-async function readHandOvers({ earlier = [] }: CustodyIssuers, means: CustodyMeans): Promise<HandOver[]> {
+async function readHandOvers({ earlier = [] }: CustodyIssuers, context: CustodyContext): Promise<HandOver[]> {
   const found: HandOver[] = [];
   for (const { issuer, until } of earlier) {
     const digest = parseThumbprintUri(issuer);
     if (digest === undefined) continue;
     const { verdict, statement, entry } = await verify({
-      proof: await means.notary.proofFile(until),
+      proof: await context.notary.proofFile(until),
       digest,
-      trust: means.trust,
+      trust: context.trust,
     });
-    const isThere = entry?.origin === means.origin && entry.index === until;
+    const isThere = entry?.origin === context.origin && entry.index === until;
     if (!["verified", "incomplete", "untrusted"].includes(verdict) || !isThere || statement?.issuedAt === undefined)
       continue;
     if (statement.contentType !== handOverKind.contentType || statement.subject !== handOverKind.subject) continue;

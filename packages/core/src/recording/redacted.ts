@@ -10,7 +10,7 @@ import type { SegmentsReport, Span } from "./differences.ts";
 import { type Fragment, isSameTrack, type Movie, parseFragment, parseMovie } from "./fragment.ts";
 import type { SegmentMark } from "./mark.ts";
 import { type Recording, segmentsOf, startOf } from "./recording.ts";
-import { type Effort, isAt, joinSpans } from "./segments.ts";
+import { isAt, joinSpans, type WorkBudget } from "./segments.ts";
 
 /** A file's header, or a fragment's, has some kilobytes. */
 const mostHeader = 1024 * 1024;
@@ -75,7 +75,7 @@ async function readFragments(
   segments: readonly SegmentMark[],
 ): Promise<readonly TrackFragment[] | undefined> {
   const fragments: TrackFragment[] = [];
-  const effort: Effort = { left: 4 * content.size };
+  const effort: WorkBudget = { left: 4 * content.size };
   for (let [at, next] = [start, 0]; at < content.size; ) {
     const expected = segments[next];
     const segment = expected && (await isAt(expected, at, content, effort)) ? expected : undefined;

@@ -110,7 +110,7 @@ async function findSegments(segments: readonly SegmentMark[], content: Content):
   return pieces;
 }
 
-export interface Effort {
+export interface WorkBudget {
   /** Bytes. */
   left: number;
 }
@@ -119,7 +119,7 @@ export interface Effort {
 const perTry = 4096;
 
 /** Whether the segment stands there, by its hash. */
-export async function isAt(segment: SegmentMark, at: number, content: Content, effort: Effort): Promise<boolean> {
+export async function isAt(segment: SegmentMark, at: number, content: Content, effort: WorkBudget): Promise<boolean> {
   const { length, digest, fingerprint } = segment;
   if (at + length > content.size || effort.left <= 0) return false;
   const window = windowOf(length);
@@ -132,7 +132,7 @@ export async function isAt(segment: SegmentMark, at: number, content: Content, e
   return false;
 }
 
-type Search = (from: number, next: number, effort: Effort) => Promise<{ at: number; segment: number } | undefined>;
+type Search = (from: number, next: number, effort: WorkBudget) => Promise<{ at: number; segment: number } | undefined>;
 
 /** Finds the first position from `from` on where a segment stands, whichever; where several could be meant, the first from `next` on. */
 function createSearch(segments: readonly SegmentMark[], content: Content): Search {

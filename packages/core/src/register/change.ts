@@ -11,7 +11,7 @@ import { compare, fraction } from "./share.ts";
 import type { Change, Step, Verb } from "./step.ts";
 import { checkSuccession } from "./succession.ts";
 
-export interface Means {
+export interface StepContext {
   readonly rules: Rules;
   readonly rule: StepRule;
   readonly record: RecordState | undefined;
@@ -25,7 +25,7 @@ type Draft = { -readonly [K in keyof RecordState]: RecordState[K] };
 type Of<V extends Verb> = Extract<Change, { verb: V }>;
 
 /** What the verbs work on. */
-interface ChangeContext extends Means {
+interface ChangeContext extends StepContext {
   readonly own: Draft;
   isOpen: boolean;
   isClosed: boolean;
@@ -148,13 +148,13 @@ function rank(entries: readonly Entry[], order: readonly string[]): Entry[] {
 }
 
 /** @throws Refused */
-export function carryOut(means: Means): Outcome {
-  const { rules, rule, step, now } = means;
-  const record = means.record === undefined ? undefined : current(means.record, now);
-  const own: Draft = record === undefined ? blank(means) : { ...record, version: record.version + 1 };
+export function carryOut(input: StepContext): Outcome {
+  const { rules, rule, step, now } = input;
+  const record = input.record === undefined ? undefined : current(input.record, now);
+  const own: Draft = record === undefined ? blank(input) : { ...record, version: record.version + 1 };
   own.changed = step.at;
   const context: ChangeContext = {
-    ...means,
+    ...input,
     record,
     own,
     isOpen: false,
@@ -176,15 +176,15 @@ export function carryOut(means: Means): Outcome {
   if (!context.isClosed && rules.held.includes(own.state)) checkHoldings(context, record);
   const before = [...(record === undefined ? [] : [record]), ...context.closing];
   const ended = findEnded(context, before);
-  if (!isOnlyAboutStops(means, ended)) own.base = own.version;
+  if (!isOnlyAboutStops(input, ended)) own.base = own.version;
   const asks = rule.needs.flat().some((word) => word === "losers" || word === "order");
   if (!asks && findRenamed({ before, record: own }).length > 0)
     refuse("CHANGE", `The step "${step.name}" does not change the name of somebody who is on the record.`);
-  const { opened, closed } = checkSuccession({ ...means, before, opening: context.opening, ending: context.ending });
+  const { opened, closed } = checkSuccession({ ...input, before, opening: context.opening, ending: context.ending });
   return { before, record: own, closed, opened, ended };
 }
 
-function blank({ step, rule }: Means): Draft {
+function blank({ step, rule }: StepContext): Draft {
   return {
     register: step.register,
     number: step.record,
@@ -235,7 +235,7 @@ function checkHoldings({ own, rule, step }: ChangeContext, before: RecordState |
 }
 
 /** Approvals given before such a step still mean what they meant. */
-function isOnlyAboutStops({ rules, rule, step }: Means, ended: readonly Entry[]): boolean {
+function isOnlyAboutStops({ rules, rule, step }: StepContext, ended: readonly Entry[]): boolean {
   const added = step.change.flatMap((change) => (change.verb === "add" ? [change] : []));
   const isOther = step.change.some(({ verb }) => !["add", "end", "link"].includes(verb));
   return rule.to === undefined && !isOther && [...added, ...ended].every(({ kind }) => isStop(rules, kind));

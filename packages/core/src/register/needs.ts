@@ -34,18 +34,18 @@ export interface Signing {
 }
 
 export function readSigning(
-  means: Pick<Signing, "rules" | "rule" | "step" | "outcome">,
+  context: Pick<Signing, "rules" | "rule" | "step" | "outcome">,
   approvals: readonly Party[],
   orders: readonly SealedOrder[],
   now: number,
   lifts: ReadonlyMap<Party, readonly string[]> = new Map(),
 ): Signing {
-  const { rules, step, outcome } = means;
+  const { rules, step, outcome } = context;
   const reliances = outcome.before.flatMap((record) => record.reliances);
   const order = findOrder(orders, rules, step, now, reliances);
   const isOnLedger = step.ledger !== undefined;
   return {
-    ...means,
+    ...context,
     signed: new Set(approvals),
     losers: findLosers(outcome, rules),
     takers: findTakers(outcome),

@@ -3,7 +3,7 @@
  * Everything in it is text and numbers, so it can be kept as JSON. Names, addresses and prices are never in it.
  */
 import { fieldDigest } from "./field.ts";
-import type { LedgerPlace } from "./ledger/address.ts";
+import type { LedgerRecordState } from "./ledger/address.ts";
 import type { Share } from "./share.ts";
 
 /** SHA-256: 64 lower-case hexadecimal digits. */
@@ -123,7 +123,7 @@ export interface RecordState {
   /** The step that made this version. */
   readonly changed: Arrival;
   /** How far it has come on its ledger; undefined before its first step there. */
-  readonly ledger?: LedgerPlace | undefined;
+  readonly ledger?: LedgerRecordState | undefined;
 }
 
 /** The record's charges, first rank first. */

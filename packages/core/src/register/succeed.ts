@@ -13,11 +13,11 @@ export interface Successor {
   readonly released?: readonly string[] | undefined;
 }
 
-type Standing = Pick<Entry, "id" | "rank">;
+type RankedEntry = Pick<Entry, "id" | "rank">;
 
 /** What has to be known of a record that closes. */
 export interface Closing extends Pick<RecordState, "number" | "version" | "holders"> {
-  readonly entries: readonly Standing[];
+  readonly entries: readonly RankedEntry[];
 }
 
 /**
@@ -34,7 +34,7 @@ export function succeed(
     closed.flatMap((record) => record.entries),
     ranks,
   );
-  const isGone = ({ id }: Standing): boolean => successors.every(({ released }) => released?.includes(id));
+  const isGone = ({ id }: RankedEntry): boolean => successors.every(({ released }) => released?.includes(id));
   const ended = successors.length === 0 ? [] : entries.filter(isGone);
   return [
     { verb: "close" },
@@ -59,7 +59,7 @@ export function succeed(
 }
 
 /** Charges by their ranks, then the rest as it came. */
-export function inOrder<T extends Standing>(entries: readonly T[], ranks: readonly string[] = []): T[] {
-  const position = ({ id, rank }: Standing): number => (ranks.includes(id) ? ranks.indexOf(id) : (rank ?? Infinity));
+export function inOrder<T extends RankedEntry>(entries: readonly T[], ranks: readonly string[] = []): T[] {
+  const position = ({ id, rank }: RankedEntry): number => (ranks.includes(id) ? ranks.indexOf(id) : (rank ?? Infinity));
   return entries.toSorted((a, b) => (position(a) < position(b) ? -1 : position(a) > position(b) ? 1 : 0));
 }

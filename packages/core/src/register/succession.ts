@@ -21,15 +21,15 @@ interface Succession {
 }
 
 /** @throws Refused */
-export function checkSuccession(means: Succession): { opened: RecordState[]; closed: RecordState[] } {
-  const { rule, step, before, opening } = means;
+export function checkSuccession(context: Succession): { opened: RecordState[]; closed: RecordState[] } {
+  const { rule, step, before, opening } = context;
   const closing = before.filter(({ number }) => number !== step.record);
   if (rule.opens !== undefined && opening.length === 0)
     refuse("CHANGE", `The step "${step.name}" opens what follows the closed record, and this one opens nothing.`);
-  const opened = opening.map((change) => open(means, change));
+  const opened = opening.map((change) => open(context, change));
   const repeated = opened.find(({ number }, at) => opened.findIndex((one) => one.number === number) !== at);
   if (repeated !== undefined) refuse("NUMBER", `${repeated.number} would be opened twice.`);
-  checkLand(means, opened);
+  checkLand(context, opened);
   if (rule.checks.includes("same owners")) {
     const [first, ...rest] = [...before, ...opened].map(({ holders }) => holders);
     if (first !== undefined && rest.some((holders) => !isHeldAlike(first, holders)))

@@ -1,27 +1,8 @@
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 import fc from "fast-check";
-import { concatBytes, encodeUtf8 } from "../bytes.ts";
-import { isAttestryError } from "../errors.ts";
-import { parseCertificate } from "../x509/certificate.ts";
-import { DerReader } from "../x509/der.ts";
-import {
-  derContext,
-  derElement,
-  derInteger,
-  derNull,
-  derOctets,
-  derOid,
-  derSequence,
-  derSet,
-  derText,
-} from "../x509/der-writer.ts";
-import { extension, type Issued, issue, KeyUsageFlags, noon, pem } from "../x509/test-certificates.ts";
-import { type CheckTimeStampOptions, checkTimeStamp, type TimeStamp } from "./check.ts";
-import { digestOf, encodeDigestAlgorithm } from "./digest.ts";
-import type { TimeStampFault } from "./fault.ts";
-import { encodeImprint } from "./request.ts";
-import { noOpenssl, opensslFolder } from "./test-openssl.ts";
+import { extension, type Issued, issue, KeyUsageFlags, noon, pem } from "../../test-kit/certificates.ts";
+import { noOpenssl, opensslFolder } from "../../test-kit/openssl.ts";
 import {
   attributeType,
   certificateId,
@@ -38,7 +19,26 @@ import {
   sha1Imprint,
   signingCertificate,
   stampedAt,
-} from "./test-tokens.ts";
+} from "../../test-kit/time-stamps.ts";
+import { concatBytes, encodeUtf8 } from "../bytes.ts";
+import { isAttestryError } from "../errors.ts";
+import { parseCertificate } from "../x509/certificate.ts";
+import { DerReader } from "../x509/der.ts";
+import {
+  derContext,
+  derElement,
+  derInteger,
+  derNull,
+  derOctets,
+  derOid,
+  derSequence,
+  derSet,
+  derText,
+} from "../x509/der-writer.ts";
+import { type CheckTimeStampOptions, checkTimeStamp, type TimeStamp } from "./check.ts";
+import { digestOf, encodeDigestAlgorithm } from "./digest.ts";
+import type { TimeStampFault } from "./fault.ts";
+import { encodeImprint } from "./request.ts";
 import { parseTimeStampToken } from "./token.ts";
 
 const openssl = opensslFolder();

@@ -1,11 +1,11 @@
 import assert from "node:assert/strict";
 import { after, before, describe, test } from "node:test";
+import { noOpenssl, type OpensslAuthority, opensslAuthority, opensslFolder } from "../../test-kit/openssl.ts";
 import { isAttestryError } from "../errors.ts";
 import { checkTimeStamp } from "./check.ts";
 import { type DigestName, digestOf, type Imprint } from "./digest.ts";
 import { encodeTimeStampRequest } from "./request.ts";
 import { parseTimeStampResponse } from "./response.ts";
-import { noOpenssl, type OpensslAuthority, opensslAuthority, opensslFolder } from "./test-openssl.ts";
 import { parseTimeStampToken } from "./token.ts";
 
 const digests: readonly DigestName[] = ["SHA-256", "SHA-384", "SHA-512"];

@@ -1,7 +1,9 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { issue } from "../../test-kit/certificates.ts";
 import { testLedger } from "../../test-kit/ledger.ts";
 import { type TestLog, type TestSigner, testLog, testSigner, testWitness } from "../../test-kit/log.ts";
+import { issueAuthority, makeToken, stampedAt } from "../../test-kit/time-stamps.ts";
 import {
   type CborValue,
   createNoteSigner,
@@ -27,8 +29,6 @@ import {
   verify,
 } from "../index.ts";
 import { encodeImprint } from "../timestamp/request.ts";
-import { issueAuthority, makeToken, stampedAt } from "../timestamp/test-tokens.ts";
-import { issue } from "../x509/test-certificates.ts";
 
 const time = 1_790_000_000;
 const digest = sha256(encodeUtf8("deed 4711"));

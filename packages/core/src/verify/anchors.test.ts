@@ -1,8 +1,10 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import fc from "fast-check";
+import { issue } from "../../test-kit/certificates.ts";
 import { sealHeader, testLedger, validatorKey } from "../../test-kit/ledger.ts";
 import { type TestLog, testLog, testSigner, testWitness } from "../../test-kit/log.ts";
+import { issueAuthority, makeToken, stampedAt } from "../../test-kit/time-stamps.ts";
 import { blockHash } from "../anchor/evm/bft.ts";
 import { parseHeader } from "../anchor/evm/header.ts";
 import { decodeRlp, encodeRlp, type RlpItem } from "../anchor/evm/rlp.ts";
@@ -25,9 +27,7 @@ import {
   withTreeEvidence,
 } from "../index.ts";
 import { encodeImprint } from "../timestamp/request.ts";
-import { issueAuthority, makeToken, stampedAt } from "../timestamp/test-tokens.ts";
 import { derInteger, derSequence } from "../x509/der-writer.ts";
-import { issue } from "../x509/test-certificates.ts";
 
 const time = 1_790_000_000;
 const digest = sha256(encodeUtf8("deed 4711"));

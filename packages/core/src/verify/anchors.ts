@@ -6,12 +6,12 @@
 import {
   checkAnchor,
   describeLedger,
-  describePlace,
+  describePosition,
   describeProof,
   laterAnchorKind,
   ledgerFacts,
   neededTrust,
-  placeFacts,
+  positionFacts,
 } from "../anchor/anchor.ts";
 import type { TrustedLedger } from "../anchor/finding.ts";
 import { encodeUtf8 } from "../bytes.ts";
@@ -51,8 +51,13 @@ async function examineAnchor(
   if ("status" in finding) return finding;
   const { ledger, finality, time } = finding;
   const isNamed = trust.ledgers.includes(ledger);
-  const where = `Anchored on ${describeLedger(ledger)}, ${describePlace(finding)} of ${isoTime(time)}`;
-  const facts = { ...(isNamed ? { ledger: ledger.name } : {}), ...ledgerFacts(ledger), ...placeFacts(finding), time };
+  const where = `Anchored on ${describeLedger(ledger)}, ${describePosition(finding)} of ${isoTime(time)}`;
+  const facts = {
+    ...(isNamed ? { ledger: ledger.name } : {}),
+    ...ledgerFacts(ledger),
+    ...positionFacts(finding),
+    time,
+  };
   if (finality === "unproven") {
     const others = isNamed ? "" : describeLedgers(trust.ledgers);
     return {

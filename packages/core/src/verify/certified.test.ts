@@ -1,6 +1,7 @@
 import assert from "node:assert/strict";
 import { KeyObject, sign } from "node:crypto";
 import { test } from "node:test";
+import { type Issued, issue, noon } from "../../test-kit/certificates.ts";
 import { testLog, testSigner, testWitness } from "../../test-kit/log.ts";
 import {
   type Evidence,
@@ -16,7 +17,6 @@ import {
   verify,
 } from "../index.ts";
 import { parseCertificate } from "../x509/certificate.ts";
-import { type Issued, issue, noon } from "../x509/test-certificates.ts";
 
 const digest = sha256(encodeUtf8("deed 4711"));
 const name = "https://deeds.kent.gov";

@@ -1,5 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { pem } from "../../test-kit/certificates.ts";
 import { type TestPlatform, testPlatform } from "../../test-kit/intel-platform.ts";
 import { testLog, testSigner } from "../../test-kit/log.ts";
 import { noise, testRecording } from "../../test-kit/recording.ts";
@@ -17,7 +18,6 @@ import {
   verify,
   withTreeEvidence,
 } from "../index.ts";
-import { pem } from "../x509/test-certificates.ts";
 
 const now = Date.parse("2026-06-10") / 1000;
 const content = noise(1000);

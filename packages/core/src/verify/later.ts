@@ -21,7 +21,7 @@ export type AskedForLater = string | undefined;
  * The result of verifying a later statement's proof, without its file (`verify.ts`). `open`: it is in a trusted log,
  * and `detail` says what is missing; `unvouched`: its issuer's key is not trusted.
  */
-export interface Standing {
+export interface LaterStatus {
   readonly status: "proven" | "open" | "unvouched" | "refuted";
   readonly detail: string;
   /** The check that fails whatever is trusted, if any. */
@@ -49,7 +49,7 @@ interface Candidate {
   readonly statement: LaterStatement;
   /** Leaf hash of its entry, in hexadecimal. */
   readonly entry: string;
-  readonly standing: Standing;
+  readonly standing: LaterStatus;
 }
 
 /** The result for one of the proofs: a candidate, or why it does not count; and the failed check. */
@@ -67,7 +67,7 @@ type From = "carried" | "given" | "elsewhere";
 export async function examineLater(
   earlier: Earlier,
   { asked, ...proofs }: Record<From, readonly Uint8Array[]> & { asked: AskedForLater },
-  standingOf: (proof: ProofFile) => Promise<Standing>,
+  standingOf: (proof: ProofFile) => Promise<LaterStatus>,
 ): Promise<LaterFinding> {
   const examine = (from: From): Promise<Examined[]> =>
     Promise.all(proofs[from].map((bytes) => examineCandidate(bytes, { ...earlier, from }, standingOf)));
@@ -106,7 +106,7 @@ function damage({ code, detail }: NonNullable<Examined["broken"]>): Check {
 async function examineCandidate(
   bytes: Uint8Array,
   earlier: Earlier & { readonly from: From },
-  standingOf: (proof: ProofFile) => Promise<Standing>,
+  standingOf: (proof: ProofFile) => Promise<LaterStatus>,
 ): Promise<Examined> {
   let candidate: ProofFile;
   try {
@@ -121,7 +121,7 @@ async function examineCandidate(
 
 function weigh(
   candidate: Statement,
-  standing: Standing,
+  standing: LaterStatus,
   earlier: Earlier & { readonly from: From },
 ): Candidate | string {
   const { relation, issuer, issuedAt, entry } = candidate;
@@ -149,7 +149,7 @@ function weigh(
 }
 
 /** When only the log identifies an issuer, another log may have enrolled somebody else under that name. */
-function isSameIssuer({ issuer, key }: Statement, { origin, status }: Standing, earlier: Earlier): boolean {
+function isSameIssuer({ issuer, key }: Statement, { origin, status }: LaterStatus, earlier: Earlier): boolean {
   if (origin === earlier.origin || shareKeys(earlier.trust, origin, earlier.origin)) return true;
   const isNamedByKey = thumbprintUri(key.thumbprint) === issuer;
   return status !== "unvouched" && (isNamedByKey || !earlier.trust.acceptEnrolled);

@@ -1,12 +1,19 @@
 /** Of an extract from a register: did every step since the first registration obey the rules that were in force, and is it in the log? */
-import { checkAnchor, describeLedger, describePlace, ledgerFacts, neededTrust, placeFacts } from "../anchor/anchor.ts";
+import {
+  checkAnchor,
+  describeLedger,
+  describePosition,
+  ledgerFacts,
+  neededTrust,
+  positionFacts,
+} from "../anchor/anchor.ts";
 import type { TrustedLedger } from "../anchor/finding.ts";
 import { equalBytes } from "../bytes.ts";
 import { AttestryError } from "../errors.ts";
 import type { Erasure } from "../register/erasure.ts";
 import { checkHistory, type ExpectedVersion, type ProveEntry } from "../register/history.ts";
 import { type ProofFile, parseProofFile } from "../statement/proof-file.ts";
-import type { Standing } from "./later.ts";
+import type { LaterStatus } from "./later.ts";
 import type { Check } from "./report.ts";
 import { type Finding, isoTime, step } from "./step.ts";
 import { missing } from "./tree.ts";
@@ -27,7 +34,7 @@ function describeErasure({ record, digests, order, time }: Erasure): string {
 export async function examineRegister(
   proof: ProofFile,
   origin: string | undefined,
-  standingOf: (proof: ProofFile) => Promise<Standing>,
+  standingOf: (proof: ProofFile) => Promise<LaterStatus>,
   ledgers: readonly TrustedLedger[] = [],
 ): Promise<Check[]> {
   const { statement, evidence } = proof;
@@ -85,10 +92,10 @@ async function checkLedger(
   const finding = await checkAnchor(proof, checkpoint, ledgers);
   const { ledger, finality, time } = finding;
   const named = ledgerFacts(ledger);
-  const facts = { ...named, ...placeFacts(finding) };
+  const facts = { ...named, ...positionFacts(finding) };
   if (address !== undefined && (named["chainId"] !== address.chainId || named["contract"] !== `0x${address.contract}`))
     throw new AttestryError("VERIFY_REGISTER", "The extract's proof is of another ledger than the register is on.");
-  const where = `${describeLedger(ledger)}, ${describePlace(finding)} of ${isoTime(time)}`;
+  const where = `${describeLedger(ledger)}, ${describePosition(finding)} of ${isoTime(time)}`;
   if (finality !== "unproven")
     return {
       detail: `In force on the ledger ${ledger.name}: ${where}.`,

@@ -15,7 +15,7 @@ import type { Trust } from "../trust.ts";
 import type { Check } from "./report.ts";
 import { isoTime, mathematics } from "./step.ts";
 
-export interface RenewalMeans {
+export interface RenewalContext {
   readonly trust: Trust;
   readonly digest?: Uint8Array | undefined;
   readonly rehash?: ((hash: RenewalHash) => Promise<Uint8Array>) | undefined;
@@ -42,19 +42,19 @@ interface Dated {
  * The proof as it is now, then its states that renewals cover as the trust file asks.
  * @throws as `checkRenewals`
  */
-export async function examineRenewals(proof: ProofFile, means: RenewalMeans): Promise<ProofState[]> {
-  const { trust } = means;
+export async function examineRenewals(proof: ProofFile, context: RenewalContext): Promise<ProofState[]> {
+  const { trust } = context;
   const rules = (trust.renewals ?? []).toSorted((a, b) => b.before - a.before);
   const lines = checkRenewals(proof);
   const fits = ({ covered, hash, content }: CheckedRenewal, rule: RenewalRule): boolean =>
     (rule.hash ?? hash) === hash &&
     hasSame(proof, covered, [label.history, label.source]) &&
-    (!rule.content || (content !== undefined && isSamePart(proof, covered, means.digest)));
+    (!rule.content || (content !== undefined && isSamePart(proof, covered, context.digest)));
   const followed = await Promise.all(lines.map((line) => follow(line, rules, fits)));
   const best = followed.sort((a, b) => b.length - a.length);
   const enough = best.filter((met) => met.length > 0 && !unmet(rules, met).some(isForAll));
   const checks = [describePresent(unmet(rules, enough.length > 0 ? [] : (best[0] ?? [])), lines)];
-  const renewed = await Promise.all(enough.map((met) => coveredState(proof, met, means)));
+  const renewed = await Promise.all(enough.map((met) => coveredState(proof, met, context)));
   return [{ proof, trust: withoutWeakRoots(trust, rules), checks }, ...renewed];
 }
 
@@ -105,10 +105,10 @@ async function datesOf(renewal: CheckedRenewal, rule: RenewalRule, roots: readon
   return dates.filter(({ time }) => time < rule.before);
 }
 
-async function coveredState(proof: ProofFile, met: readonly Dated[], means: RenewalMeans): Promise<ProofState> {
+async function coveredState(proof: ProofFile, met: readonly Dated[], context: RenewalContext): Promise<ProofState> {
   const { renewal, time } = met.at(-1) as Dated;
   const { covered } = renewal;
-  const trust = withoutWeakRoots(means.trust, unmet(means.trust.renewals ?? [], met));
+  const trust = withoutWeakRoots(context.trust, unmet(context.trust.renewals ?? [], met));
   // What was renewed before a log's keys were stolen is not the thief's.
   const logs = trust.logs.map((log) => (time < (log.stolenSince ?? 0) ? { ...log, stolenSince: undefined } : log));
   // A later statement counts whenever it was made. Segments and hardware evidence are bound to the statement by hashes.
@@ -122,11 +122,11 @@ async function coveredState(proof: ProofFile, met: readonly Dated[], means: Rene
       later: proof.later.length > 0 ? proof.later : covered.later,
     },
     trust: { ...trust, logs },
-    checks: await Promise.all(met.toReversed().map((one) => describeMet(one, means))),
+    checks: await Promise.all(met.toReversed().map((one) => describeMet(one, context))),
   };
 }
 
-async function describeMet({ renewal, rule, who, time }: Dated, { rehash }: RenewalMeans): Promise<Check> {
+async function describeMet({ renewal, rule, who, time }: Dated, { rehash }: RenewalContext): Promise<Check> {
   const { hash, content = new Uint8Array() } = renewal;
   if (rule.content && rehash === undefined) {
     const detail = `The file's ${hash} hash cannot be compared with the renewal's: that takes the file itself.`;

@@ -1,8 +1,10 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import fc from "fast-check";
+import { issue } from "../../test-kit/certificates.ts";
 import { testLedger } from "../../test-kit/ledger.ts";
 import { testLog, testSigner, testWitness } from "../../test-kit/log.ts";
+import { issueAuthority, makeToken, stampedAt } from "../../test-kit/time-stamps.ts";
 import {
   encodeCheckpoint,
   encodeEvmAnchor,
@@ -19,8 +21,6 @@ import {
   withTreeEvidence,
 } from "../index.ts";
 import { encodeImprint } from "../timestamp/request.ts";
-import { issueAuthority, makeToken, stampedAt } from "../timestamp/test-tokens.ts";
-import { issue } from "../x509/test-certificates.ts";
 
 const digest = sha256(encodeUtf8("deed 4711"));
 

@@ -1,7 +1,9 @@
 /** What becomes of time stamps that may be good and cannot be checked, and of those that were made to cost much. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { generateKeys, type Issued, issue } from "../../test-kit/certificates.ts";
 import { testLog, testSigner } from "../../test-kit/log.ts";
+import { issueAuthority, makeToken, type Parts } from "../../test-kit/time-stamps.ts";
 import {
   encodeProofFile,
   encodeUtf8,
@@ -15,9 +17,7 @@ import {
 } from "../index.ts";
 import { mostSignatures } from "../timestamp/path.ts";
 import { encodeImprint } from "../timestamp/request.ts";
-import { issueAuthority, makeToken, type Parts } from "../timestamp/test-tokens.ts";
 import { derOid, derSequence } from "../x509/der-writer.ts";
-import { generateKeys, type Issued, issue } from "../x509/test-certificates.ts";
 
 const time = 1_790_000_000;
 const digest = sha256(encodeUtf8("deed 4711"));

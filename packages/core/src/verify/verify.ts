@@ -12,9 +12,9 @@ import type { Relation } from "../statement/statement.ts";
 import type { Trust } from "../trust.ts";
 import { checkContent, checkKept } from "./content.ts";
 import { examineIssuer, examineSignature } from "./issuer.ts";
-import { examineLater, type Standing } from "./later.ts";
+import { examineLater, type LaterStatus } from "./later.ts";
 import { clocksDiffer, examineNotBefore } from "./not-before.ts";
-import type { ProofState, RenewalMeans } from "./renewal.ts";
+import type { ProofState, RenewalContext } from "./renewal.ts";
 import type { Check, CheckName, LaterStatement, Report, TimeBound, Verdict } from "./report.ts";
 import { type Source, sourceCheck } from "./source.ts";
 import { isoTime, mathematics, step } from "./step.ts";
@@ -33,7 +33,7 @@ export interface VerifyOptions {
    */
   readonly segments?: SegmentsReport | undefined;
   /** Hashes the file again, where the trust asks for a renewal of its content. */
-  readonly rehash?: RenewalMeans["rehash"];
+  readonly rehash?: RenewalContext["rehash"];
   readonly trust: Trust;
   /** Proof files of later statements about the entry, in addition to those in the proof. */
   readonly later?: readonly Uint8Array[] | undefined;
@@ -141,7 +141,7 @@ async function conclude(
     asked: options.askedForLater,
   };
   const earlier = { statement: proof.statement, origin: core.tree?.origin, trust };
-  const standing = (candidate: ProofFile): Promise<Standing> => standingOf(candidate, trust);
+  const standing = (candidate: ProofFile): Promise<LaterStatus> => standingOf(candidate, trust);
   const { checks: since, later: own, isOpen } = await examineLater(earlier, candidates, standing);
   const later = [...own, ...(source?.report.later ?? [])];
   // What few proofs need is loaded for those alone, here and below.
@@ -223,7 +223,7 @@ async function examineProof(proof: ProofFile, given: Trust): Promise<Examined> {
 }
 
 /** What is optional for the verdict on a statement takes nothing from a later one either. */
-async function standingOf(later: ProofFile, trust: Trust): Promise<Standing> {
+async function standingOf(later: ProofFile, trust: Trust): Promise<LaterStatus> {
   const { checks, tree } = await examineProof(later, trust);
   const lacking = checks.filter(
     (check) => isOpen(check) || (check.status === "fail" && !optional.includes(check.name)),

@@ -3,11 +3,11 @@ import { spawnSync } from "node:child_process";
 import { X509Certificate } from "node:crypto";
 import { test } from "node:test";
 import fc from "fast-check";
+import { issue, type KeyKind, KeyUsageFlags, noon, pem } from "../../test-kit/certificates.ts";
 import { concatBytes, encodeUtf8 } from "../bytes.ts";
 import { isAttestryError } from "../errors.ts";
 import { type Certificate, parseCertificate } from "./certificate.ts";
 import { certificateThumbprint } from "./pem.ts";
-import { issue, type KeyKind, KeyUsageFlags, noon, pem } from "./test-certificates.ts";
 
 /** One DER element with these contents. */
 function tlv(tag: number, ...parts: readonly Uint8Array[]): Uint8Array {

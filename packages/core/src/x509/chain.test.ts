@@ -5,10 +5,6 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, before, test } from "node:test";
 import fc from "fast-check";
-import { encodeUtf8 } from "../bytes.ts";
-import { isAttestryError } from "../errors.ts";
-import { type ChainFault, checkChain, parseCertificate } from "./chain.ts";
-import { derContext, derElement, derOid, derSequence, derSet, derText } from "./der-writer.ts";
 import {
   extendedKeyUsage,
   extension,
@@ -20,7 +16,11 @@ import {
   KeyUsageFlags,
   noon,
   pem,
-} from "./test-certificates.ts";
+} from "../../test-kit/certificates.ts";
+import { encodeUtf8 } from "../bytes.ts";
+import { isAttestryError } from "../errors.ts";
+import { type ChainFault, checkChain, parseCertificate } from "./chain.ts";
+import { derContext, derElement, derOid, derSequence, derSet, derText } from "./der-writer.ts";
 
 const at = noon("2026-06-01");
 const folder = mkdtempSync(join(tmpdir(), "attestry-x509-"));

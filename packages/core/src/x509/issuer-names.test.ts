@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { issue } from "../../test-kit/certificates.ts";
 import { certificateNames, checkCertificateNames, parseCertificate, preferredIssuerName } from "./chain.ts";
-import { issue } from "./test-certificates.ts";
 
 const registrar = {
   subject: "CN=Registrar,O=Kent County",

@@ -2,9 +2,9 @@ import assert from "node:assert/strict";
 import { createHash } from "node:crypto";
 import { test } from "node:test";
 import fc from "fast-check";
+import { pem } from "../../test-kit/certificates.ts";
 import { isAttestryError } from "../errors.ts";
 import { certificateThumbprint, parsePemCertificates } from "./pem.ts";
-import { pem } from "./test-certificates.ts";
 
 const one = Uint8Array.of(0x30, 1, 2);
 const two = new Uint8Array(100).fill(7);

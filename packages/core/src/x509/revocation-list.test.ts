@@ -1,10 +1,10 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { issue } from "../../test-kit/certificates.ts";
 import { revocationList } from "../../test-kit/intel-platform.ts";
 import { codeOf, withChangedByte } from "../../test-kit/outcome.ts";
 import { parseCertificate } from "./certificate.ts";
 import { checkRevocationList, parseRevocationList } from "./revocation-list.ts";
-import { issue } from "./test-certificates.ts";
 
 const from = Date.parse("2026-06-01") / 1000;
 

@@ -1,5 +1,5 @@
 /**
- * The part of the `AttestryAnchors` contract's ABI that the driver uses, typed; `abi.test.ts` compares it with the
+ * The part of the `AttestryAnchors` contract's ABI that the driver uses, typed; `contract.test.ts` compares it with the
  * compiled one.
  */
 import { type ParseAbi, parseAbi } from "viem";

@@ -13,10 +13,10 @@ import {
   zeroHash,
 } from "viem";
 import { accountOf, type Chain, createLogSigner, fundedAccount, rootOf, startChain } from "../../test-kit/chain.ts";
-import { artifactPath } from "../compile.ts";
 import type { AnchorTarget } from "../ledger.ts";
 import { abi } from "./abi.ts";
 import type { EvmAccount } from "./account.ts";
+import { artifactPath } from "./compile.ts";
 import { connect } from "./connect.ts";
 import {
   approveProposal,

@@ -2,7 +2,7 @@
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import type { PublicKey, Signer } from "@attestry/core";
-import { pem } from "../../../core/src/x509/test-certificates.ts";
+import { pem } from "../../../core/test-kit/certificates.ts";
 import { createTestMember, type TestMember } from "../../../core/test-kit/fabric.ts";
 import { testSigner } from "../../../core/test-kit/log.ts";
 import {

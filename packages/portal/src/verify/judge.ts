@@ -46,8 +46,8 @@ export async function judge(
   const digest = compared === undefined ? undefined : decodeHex(compared);
   const question = { digest, segments, proof, record: recordOf(link) };
   const rehash = content instanceof Blob ? rehashBlob(content) : undefined;
-  const means = { trust: file, rehash, pins: { list: () => pins, add }, reach: () => reaching };
-  const { warnings, ...judged } = await judgeWithNotary(question, means);
+  const context = { trust: file, rehash, pins: { list: () => pins, add }, reach: () => reaching };
+  const { warnings, ...judged } = await judgeWithNotary(question, context);
   const isForeign = credential !== undefined && judged.report !== undefined && !isByRegistrant(credential, judged);
   const answer = isForeign ? { ...judged, outcome: "invalid" as const } : judged;
   const { report } = answer;

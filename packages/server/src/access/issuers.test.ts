@@ -15,7 +15,7 @@ import {
   signStatement,
   verify,
 } from "@attestry/core";
-import { type Issued, issue, noon, pem } from "../../../core/src/x509/test-certificates.ts";
+import { type Issued, issue, noon, pem } from "../../../core/test-kit/certificates.ts";
 import { testIssuerStore } from "../../test-kit/issuers/issuer-store.contract.ts";
 import {
   claimsOf,

@@ -6,7 +6,7 @@ import { request } from "node:https";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, before, type TestContext, test } from "node:test";
-import { noOpenssl } from "../../../core/src/timestamp/test-openssl.ts";
+import { noOpenssl } from "../../../core/test-kit/openssl.ts";
 import { refusal, startTestServer, type TestServer } from "../../test-kit/notary.ts";
 
 interface Pair {

@@ -10,7 +10,7 @@ import { hashSecret, newSecret } from "./secrets.ts";
 
 const limits = { lifetime: 10 * 60, most: 10_000 } as const;
 
-export interface WayBack {
+export interface SignInResult {
   readonly who: SignedIn & { readonly provider?: string };
   /** Path of the portal's page to return to. */
   readonly returnTo: string;
@@ -21,7 +21,7 @@ export interface SignIn {
   /** A code for `/auth/local?code=`. */
   makeLocalCode(): string;
   /** @throws POLICY_SIGN_IN when the code was used, has expired, or never existed */
-  useLocalCode(code: string): WayBack;
+  useLocalCode(code: string): SignInResult;
   /**
    * The address to redirect the browser to.
    * @param browser a secret in a cookie of that browser, which must return with it
@@ -32,12 +32,12 @@ export interface SignIn {
    * The user who returned.
    * @throws NOT_FOUND (provider), UNAVAILABLE_SIGN_IN, POLICY_SIGN_IN, POLICY_FORBIDDEN for users without a role here
    */
-  finish(provider: string, cameBackTo: URL, browser: string | undefined): Promise<WayBack>;
+  finish(provider: string, cameBackTo: URL, browser: string | undefined): Promise<SignInResult>;
   /** The address for signing out at the provider too. */
   endUrl(provider: string, returnTo: string): Promise<string | undefined>;
 }
 
-interface UnderWay {
+interface PendingSignIn {
   readonly provider: string;
   readonly browser: string;
   readonly nonce: string;
@@ -48,7 +48,7 @@ interface UnderWay {
 /** @param now whole seconds of Unix time */
 export function createSignIn(providers: readonly Provider[], now: () => number): SignIn {
   const links = createOnceStore<true>({ ...limits, most: 100 }, now);
-  const ways = createOnceStore<UnderWay>(limits, now);
+  const ways = createOnceStore<PendingSignIn>(limits, now);
   const find = (id: string): Provider => {
     const found = providers.find((provider) => provider.id === id);
     if (found === undefined) throw new AttestryError("NOT_FOUND");
@@ -59,7 +59,7 @@ export function createSignIn(providers: readonly Provider[], now: () => number):
     providers: providers.map(({ id, label }) => ({ id, label })),
     makeLocalCode: () => links.put(true),
 
-    useLocalCode(code: string): WayBack {
+    useLocalCode(code: string): SignInResult {
       if (links.take(code) === undefined) throw refused("the link was used, has expired, or never existed");
       return { who: { name: localPrincipal.name, roles: [...localPrincipal.roles] }, returnTo: "/" };
     },
@@ -71,7 +71,7 @@ export function createSignIn(providers: readonly Provider[], now: () => number):
       return provider.startUrl({ ...checks, state }, redirectUri);
     },
 
-    async finish(id: string, cameBackTo: URL, browser: string | undefined): Promise<WayBack> {
+    async finish(id: string, cameBackTo: URL, browser: string | undefined): Promise<SignInResult> {
       const provider = find(id);
       const [state = "", ...more] = cameBackTo.searchParams.getAll("state");
       const way = more.length === 0 ? ways.take(state) : undefined;

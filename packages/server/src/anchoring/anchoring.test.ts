@@ -21,15 +21,17 @@ import {
 import { type AnchorRecord, type Anvil, anvilAccountKey, openSqliteAnchorStore, startAnvil } from "@attestry/ledger";
 import { createAccount, deployContract } from "@attestry/ledger/evm";
 import { pino } from "pino";
-import { noOpenssl, opensslAuthority, opensslFolder } from "../../../core/src/timestamp/test-openssl.ts";
 import { testLedger } from "../../../core/test-kit/ledger.ts";
+import { noOpenssl, opensslAuthority, opensslFolder } from "../../../core/test-kit/openssl.ts";
 import { eventually } from "../../../ledger/test-kit/chain.ts";
 import { keptAnchor } from "../../test-kit/anchoring.ts";
 import { bytesOf, refusal, startTestServer, type TestServer, temporaryFolder, trustIn } from "../../test-kit/notary.ts";
 import { serve, serveAnswers, testAuthority } from "../../test-kit/tsa.ts";
 import { createLine } from "../../test-kit/vault/line.ts";
+import { evmLedger } from "./evm/contract.ts";
+import { localLedger } from "./evm/local.ts";
 import type { LedgerConfig } from "./ledger-config.ts";
-import { evmLedger, localLedger, timeStampAuthority } from "./ledgers.ts";
+import { timeStampAuthority } from "./time-stamps.ts";
 
 const account = createAccount(anvilAccountKey);
 const soon = { everyMs: 100, finality: 0 } as const;

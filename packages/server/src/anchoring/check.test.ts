@@ -2,8 +2,8 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { encodeCheckpoint, encodeUtf8, sha256 } from "@attestry/core";
 import { encodeImprint } from "../../../core/src/timestamp/request.ts";
-import { issueAuthority, makeToken } from "../../../core/src/timestamp/test-tokens.ts";
 import { testLedger } from "../../../core/test-kit/ledger.ts";
+import { issueAuthority, makeToken } from "../../../core/test-kit/time-stamps.ts";
 import { keptAnchor } from "../../test-kit/anchoring.ts";
 import { checkKeptProof, createProofCheck, type KeptProof } from "./check.ts";
 

@@ -10,6 +10,7 @@ import {
 } from "@attestry/core";
 import type { Imprint } from "@attestry/core/timestamp";
 import type { AnchorRecord } from "@attestry/ledger";
+import { namesOtherChain } from "./evm/name.ts";
 
 /** The part of a record that is checked. */
 export type KeptProof = Pick<AnchorRecord, "ledger" | "kind" | "origin" | "size" | "rootHash" | "place" | "proof">;
@@ -34,7 +35,7 @@ async function checkLedgerAnchor(record: KeptProof, proof: Uint8Array): Promise<
   const { ledger, blockHash, time } = await checkAnchor(proof, { origin, size, rootHash }, []);
   if (place?.id !== encodeHex(blockHash) || place.time !== time)
     throw new AttestryError("VERIFY_ANCHOR_HEADER", "The anchor's block is not the recorded one.");
-  if (name.startsWith("chain ") && !name.startsWith(`${ledger.name} `))
+  if (namesOtherChain(name, ledger))
     throw new AttestryError("VERIFY_ANCHOR_LEDGER", `The anchor is on ${ledger.name}, but recorded for ${name}.`);
 }
 

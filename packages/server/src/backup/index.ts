@@ -2,5 +2,5 @@
 export { type BackupOptions, type BackupResult, backUp } from "./backup.ts";
 export type { BackupLocation } from "./repository/repository.ts";
 export type { Snapshot } from "./repository/snapshot.ts";
-export type { BackupStore, BlobPlace } from "./repository/store.ts";
+export type { BackupStore, BlobLocation } from "./repository/store.ts";
 export { type RestoreOptions, type RestoreResult, readSnapshots, restore } from "./restore.ts";

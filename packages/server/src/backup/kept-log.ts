@@ -25,9 +25,8 @@ export async function openKeptLog(data: string, database?: string): Promise<Kept
   const folder = dataFolder(data);
   await using opening = new AsyncDisposableStack();
   const storage = opening.adopt(await openStorage(folder, database), (one) => one.close());
-  const store = await storage.openLog({ readOnly: true }).catch((error: unknown) => {
-    throw isAttestryError(error) && error.code === "NOT_FOUND" ? noLog(data) : error;
-  });
+  if (!(await storage.hasLog())) throw noLog(data);
+  const store = await storage.openLog({ readOnly: true });
   opening.defer(store.close);
   const head = await store.readHead();
   if (head === undefined) throw noLog(data);

@@ -35,8 +35,8 @@ test("a log whose keys were replaced has a successor, and no other notary passes
     const status = { ...(await notary.status()), receiptKey: receiptKeyUri };
     const logs = [old, { origin, verifierKeys, receiptKeyUri }].flatMap((log) => trustIn(log).logs);
     const reach = async () => ({ url, notary, status, issuers: notary.listIssuers });
-    const means = { trust: { ...trustIn(old), logs }, pins: { list: () => [], add() {} }, reach };
-    return (await judge({ proof, digest }, means)).report?.checks.find(({ name }) => name === "later")?.status;
+    const context = { trust: { ...trustIn(old), logs }, pins: { list: () => [], add() {} }, reach };
+    return (await judge({ proof, digest }, context)).report?.checks.find(({ name }) => name === "later")?.status;
   }
   assert.equal(await laterAt(await startCopy(t, { data: options.data })), "pass");
   const other = await startTestServer(t);
@@ -95,9 +95,9 @@ test("an old proof at a successor that the verifier cannot link to its log", asy
   const target = leafHash(parseStatement(statements[1]).entry);
   await notary.register([await issuer.statement({ relation: { kind: "revokes", target, reason: "a mistake" } })]);
 
-  const means = { pins: { list: () => [], add() {} }, reach: () => reachNotary({ url }) };
+  const context = { pins: { list: () => [], add() {} }, reach: () => reachNotary({ url }) };
   const outcomes = (more: { trust?: Trust; takesKeysOfProofs?: boolean }) =>
-    Promise.all(proofs.map(async (proof) => (await judge({ proof, digest }, { ...means, ...more })).outcome));
+    Promise.all(proofs.map(async (proof) => (await judge({ proof, digest }, { ...context, ...more })).outcome));
   assert.deepEqual(await outcomes({ trust: trustIn(old) }), ["verified", "incomplete"], "the old trust file");
   assert.deepEqual(await outcomes({ takesKeysOfProofs: true }), ["verified", "revoked"], "a first command");
   assert.deepEqual(await outcomes({}), ["verified", "revoked"], "a first visit to the portal");

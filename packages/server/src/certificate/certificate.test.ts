@@ -30,12 +30,12 @@ import {
 import { parseCertificate } from "@attestry/core/x509";
 import { encodeFabricAnchor } from "../../../core/src/anchor/fabric/index.ts";
 import { encodeImprint } from "../../../core/src/timestamp/request.ts";
-import { issueAuthority, makeToken, stampedAt } from "../../../core/src/timestamp/test-tokens.ts";
-import { issue, noon } from "../../../core/src/x509/test-certificates.ts";
+import { issue, noon } from "../../../core/test-kit/certificates.ts";
 import { cordaAnchor, cordaLog } from "../../../core/test-kit/corda-stand-in.ts";
 import { testFabric } from "../../../core/test-kit/fabric.ts";
 import { testLedger } from "../../../core/test-kit/ledger.ts";
 import { type TestLog, testLog, testSigner, testWitness } from "../../../core/test-kit/log.ts";
+import { issueAuthority, makeToken, stampedAt } from "../../../core/test-kit/time-stamps.ts";
 import { bytesOf, refusal, startTestServer, temporaryFolder } from "../../test-kit/notary.ts";
 import { createCertificate, printable } from "./certificate.ts";
 import { createPrinter } from "./printer.ts";

@@ -18,7 +18,7 @@ import {
   type ProofFile,
   parseNote,
   parseProofFile,
-  placeFacts,
+  positionFacts,
   type Receipt,
   readAnchor,
   receiptRoot,
@@ -148,7 +148,7 @@ async function readAnchorFact(bytes: Uint8Array): Promise<AnchorFact | undefined
   if (laterAnchorKind(bytes) !== undefined) return undefined;
   const found = await readAnchor(bytes);
   const { ledger, blockHash, time, checkpoint } = found;
-  return { place: { ...ledgerFacts(ledger), ...placeFacts(found) }, blockHash, time, size: checkpoint.size };
+  return { place: { ...ledgerFacts(ledger), ...positionFacts(found) }, blockHash, time, size: checkpoint.size };
 }
 
 /** As with anchors, the reader decides whether to trust the authority. */

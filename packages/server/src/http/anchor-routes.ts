@@ -1,6 +1,6 @@
 /** The log's anchors. */
 import { encodeHex } from "@attestry/core";
-import type { AnchorSummary as AnchorJson, PlaceSummary } from "@attestry/core/client";
+import type { AnchorSummary as AnchorJson, AnchorTargetSummary } from "@attestry/core/client";
 import type { FastifyInstance } from "fastify";
 import type { AnchorSummary } from "../anchoring/anchoring.ts";
 import type { LedgerStatus } from "../anchoring/ledger-worker.ts";
@@ -22,7 +22,7 @@ export async function anchorRoutes(app: FastifyInstance, { notary }: RouteContex
   });
 }
 
-export function toLedgerJson({ ledger, kind, about, counts, newestFinal, problem }: LedgerStatus): PlaceSummary {
+export function toLedgerJson({ ledger, kind, about, counts, newestFinal, problem }: LedgerStatus): AnchorTargetSummary {
   return {
     name: ledger,
     kind,

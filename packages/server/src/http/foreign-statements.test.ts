@@ -17,7 +17,7 @@ import {
   verify,
 } from "@attestry/core";
 import { fromTlogProof, toTlogProof } from "../../../core/src/tlog/convert.ts";
-import { issue, pem } from "../../../core/src/x509/test-certificates.ts";
+import { issue, pem } from "../../../core/test-kit/certificates.ts";
 import {
   bytesOf,
   createIssuer,

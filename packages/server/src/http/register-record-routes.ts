@@ -109,8 +109,8 @@ export function addRegisterRecords(app: FastifyInstance, registers: Registers, {
     },
     async handler(request) {
       const { register, number } = request.params;
-      const means = { language: request.body.language ?? "en", base: publicUrl ?? addressOf(request) };
-      const { pdf, proof } = await registers.extract(register, number, means);
+      const context = { language: request.body.language ?? "en", base: publicUrl ?? addressOf(request) };
+      const { pdf, proof } = await registers.extract(register, number, context);
       return { pdf: encodeBase64(pdf), proof: encodeBase64(proof) };
     },
   });

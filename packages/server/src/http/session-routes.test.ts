@@ -7,7 +7,7 @@ import * as http from "node:http";
 import * as https from "node:https";
 import { join } from "node:path";
 import { test } from "node:test";
-import { noOpenssl } from "../../../core/src/timestamp/test-openssl.ts";
+import { noOpenssl } from "../../../core/test-kit/openssl.ts";
 import { type Browser, createBrowser } from "../../test-kit/access/browser.ts";
 import { postJson, startTestServer, type TestServer, temporaryFolder } from "../../test-kit/notary.ts";
 import { permissions } from "../access/roles.ts";

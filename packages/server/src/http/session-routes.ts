@@ -7,7 +7,7 @@ import { sendProblemPage } from "../access/problem-page.ts";
 import { permissionsOf } from "../access/roles.ts";
 import { newSecret } from "../access/secrets.ts";
 import { logSecurity } from "../access/security-hook.ts";
-import type { WayBack } from "../access/sign-in.ts";
+import type { SignInResult } from "../access/sign-in.ts";
 import { isoTime } from "../iso-time.ts";
 import { type SessionJson, sessionSchema } from "./access-schemas.ts";
 import type { RouteContext } from "./context.ts";
@@ -88,7 +88,7 @@ function addSignInPages(pages: FastifyInstance, access: Access): void {
 async function enter(
   request: FastifyRequest,
   reply: FastifyReply,
-  way: WayBack,
+  way: SignInResult,
   access: Access,
 ): Promise<FastifyReply> {
   const { sessions, sessionCookie } = access;

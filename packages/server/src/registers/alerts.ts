@@ -27,7 +27,7 @@ export interface Alerts {
   close(): Promise<void>;
 }
 
-export interface AlertsMeans {
+export interface AlertsContext {
   readonly context: RegisterContext;
   /** Private networks that may be told, too. */
   readonly own: OwnNetworks;
@@ -45,7 +45,7 @@ const longestTry = 30;
 const atOnce = 256;
 const mostFollows = 100_000;
 
-export function createAlerts({ context, own, base, logger }: AlertsMeans): Alerts {
+export function createAlerts({ context, own, base, logger }: AlertsContext): Alerts {
   const { store, now } = context;
   const stopping = new AbortController();
   let timer: NodeJS.Timeout | undefined;

@@ -7,7 +7,7 @@ import type { RegisterContext } from "./context.ts";
 import { checkInForce } from "./extracting.ts";
 import { describeRecord } from "./reading.ts";
 
-export interface CredentialMeans {
+export interface IssueCredentialOptions {
   readonly notary: Pick<Notary, "proofFile">;
   /** Where people reach the notary. */
   readonly base: string;
@@ -26,7 +26,7 @@ export function issueRecordCredential(
   context: RegisterContext,
   register: string,
   number: string,
-  { notary, base, before, holderKey }: CredentialMeans,
+  { notary, base, before, holderKey }: IssueCredentialOptions,
 ): Promise<IssuedCredential> {
   return context.inTurn(async () => {
     const record = await describeRecord(context, register, number, true);

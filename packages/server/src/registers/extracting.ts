@@ -34,7 +34,7 @@ import { describeRecord } from "./reading.ts";
 import { relatedSteps } from "./related-steps.ts";
 import type { Secrets } from "./secrets.ts";
 
-export interface ExtractMeans {
+export interface IssueExtractOptions {
   readonly notary: Pick<Notary, "find" | "extract" | "proofFile" | "origin" | "issuers">;
   readonly language: CertificateLanguage;
   /** Where people reach the notary. */
@@ -54,15 +54,15 @@ export async function issueExtract(
   context: RegisterContext,
   register: string,
   number: string,
-  means: ExtractMeans,
+  options: IssueExtractOptions,
 ): Promise<IssuedExtract> {
   for (;;) {
     const record = await describeRecord(context, register, number, true);
-    const pdf = await print(context, record, means);
+    const pdf = await print(context, record, options);
     const issued = await context.inTurn(async () => {
       const kept = await context.store.readRecord(register, number);
       if (kept === undefined) throw noRecord(register, number);
-      return kept.version === record.version ? registerPages(context, kept, pdf, means.notary) : undefined;
+      return kept.version === record.version ? registerPages(context, kept, pdf, options.notary) : undefined;
     });
     if (issued !== undefined) return issued; // else the record has changed while the pages were set
   }
@@ -71,7 +71,7 @@ export async function issueExtract(
 /** @param file SHA-256 of the extract @throws NOT_FOUND when the notary has not issued it */
 export async function findExtract(
   { store, rules, issuer, earlierIssuers }: RegisterContext,
-  notary: ExtractMeans["notary"],
+  notary: IssueExtractOptions["notary"],
   file: string,
 ): Promise<Omit<ExtractStatus, "since">> {
   for (const name of [issuer.name, ...earlierIssuers.map((one) => one.issuer)]) {
@@ -90,7 +90,7 @@ export async function findExtract(
 function print(
   { rules, now }: RegisterContext,
   record: RegisterRecord,
-  { notary, language, base }: ExtractMeans,
+  { notary, language, base }: IssueExtractOptions,
 ): Promise<Uint8Array> {
   const current = rules.current(record.register).rules;
   const { title } = current;
@@ -119,7 +119,7 @@ async function registerPages(
   context: RegisterContext,
   record: RecordState,
   pdf: Uint8Array,
-  notary: ExtractMeans["notary"],
+  notary: IssueExtractOptions["notary"],
 ): Promise<IssuedExtract> {
   const { store, issuer } = context;
   const { register, number, version } = record;
@@ -144,7 +144,7 @@ async function registerPages(
 async function gatherHistory(
   context: RegisterContext,
   record: RecordState,
-  notary: ExtractMeans["notary"],
+  notary: IssueExtractOptions["notary"],
 ): Promise<History> {
   const steps = await relatedSteps(context.store, record, maxSteps);
   const parsed = steps.map(({ step }) => parseStep(parseRegisteredStep(step).step));
@@ -193,7 +193,7 @@ async function proveOnLedger(
 /** The keys that the notary had before, as far as it still knows them. */
 async function gatherKeys(
   { earlierIssuers }: RegisterContext,
-  notary: ExtractMeans["notary"],
+  notary: IssueExtractOptions["notary"],
 ): Promise<History["keys"]> {
   const keys = earlierIssuers.map(async ({ issuer, until }) => {
     const enrolled = notary.issuers.findKey(parseThumbprintUri(issuer) ?? new Uint8Array());

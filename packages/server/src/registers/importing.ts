@@ -120,7 +120,7 @@ async function lookUp(decider: Decider, secrets: Secrets, records: readonly OldR
 
 type Refusal = Omit<RefusedRecord, "at" | "number">;
 
-interface OpenerMeans {
+interface OpenerContext {
   readonly rules: Rules;
   readonly decider: Decider;
   readonly secrets: Secrets;
@@ -131,7 +131,7 @@ interface OpenerMeans {
 
 function createOpener(
   { keeper, now }: RegisterContext,
-  { rules, decider, secrets, source, last }: OpenerMeans,
+  { rules, decider, secrets, source, last }: OpenerContext,
 ): (record: OldRecord) => Promise<Opened | Refusal> {
   const { register } = rules;
   const opensAs = rules.steps[takeOver]?.to;

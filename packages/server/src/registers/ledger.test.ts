@@ -13,8 +13,8 @@ import { testSigner } from "../../../core/test-kit/log.ts";
 import { startTestServer, type TestServer, temporaryFolder, trustIn } from "../../test-kit/notary.ts";
 import { person, startRegister } from "../../test-kit/register.ts";
 import { awaitLedger, sellTitle } from "../../test-kit/register-sale.ts";
+import { localLedger } from "../anchoring/evm/local.ts";
 import type { LedgerConfig } from "../anchoring/ledger-config.ts";
-import { localLedger } from "../anchoring/ledgers.ts";
 import { appliedContentType } from "./applied.ts";
 
 async function start(t: TestContext, data: string): Promise<TestServer> {

@@ -44,7 +44,7 @@ export interface Asked {
 }
 
 /** `underway`: the ledger may still take it. `void`: it cannot any more, since the record or the rules have changed; decide the step anew. */
-export type Standing = Taken | "underway" | "void";
+export type SubmissionStatus = Taken | "underway" | "void";
 
 export interface Taken {
   readonly decision: Registering;
@@ -60,7 +60,7 @@ export interface RegisterLedgers {
   /** Goes on with an application once what was written of it is durable. */
   wake(register: string, application: number): void;
   /** What the ledger has taken for good, or how the step stands there; sends it where it has to. @throws as `NotaryIssuer.register` */
-  take(asked: Asked): Promise<Standing>;
+  take(asked: Asked): Promise<SubmissionStatus>;
   /** As `take`, once the ledger goes by newer rules: what it has not taken is void. @throws UNAVAILABLE_LEDGER */
   conclude(asked: Asked): Promise<Taken | "void">;
   /** Has the ledger take records over as they stand. @throws UNAVAILABLE_LEDGER, POLICY_LEDGER */

@@ -23,7 +23,7 @@ import { reconsider, settle } from "./settling.ts";
 import type { RegisterStore } from "./store.ts";
 import { createTurns } from "./turns.ts";
 
-export interface RegistersPartners extends RegistersLocation {
+export interface OpenRegistersOptions extends RegistersLocation {
   /** Address of a database for them; default: the data folder. */
   readonly database?: string | undefined;
   readonly notary: Notary;
@@ -55,18 +55,16 @@ export async function openRegisters({
   now,
   logger,
   ...location
-}: RegistersPartners): Promise<Registers> {
+}: OpenRegistersOptions): Promise<Registers> {
   const storage = await openStorage(location.folder, database);
+  await using opening = new AsyncDisposableStack();
   const store = await storage.openRegisters().finally(() => storage.close());
+  opening.defer(() => store.close());
   const recorder = createRegisterRecorder({ store, issuer, notary, onRules: () => rules.refresh() });
   const keeper = partyOf(issuer.publicKey);
   const rules = await openRuleBook({ store, recorder }, keeper, passkeyPage(publicUrl));
   const names = [issuer.name, ...earlierIssuers.map((one) => one.issuer)];
-  const closing = async (error: unknown): Promise<never> => {
-    await store.close();
-    throw error;
-  };
-  await checkThere(store, notary, names).catch(closing);
+  await checkThere(store, notary, names);
   const key = createSecretsKey(location, store);
   const [turns, numbering] = [createTurns(), createTurns()];
   const ledgers = createRegisterLedgers({
@@ -117,22 +115,28 @@ export async function openRegisters({
   }
   let base = publicUrl ?? "";
   const alerts = createAlerts({ context, own: alertNetworks, base: () => base, logger });
+  // Closed from the last to the first: what starts turns, the turns, then the alerts that a turn wakes.
+  opening.defer(() => alerts.close());
+  opening.defer(() => turns.idle());
+  opening.defer(() => ledgers.close());
+  opening.defer(() => renewals.close());
   const lookAgain = (): Promise<void> =>
     context
       .inTurn(async () => {
         for (const register of context.rules.registers) await reconsider(context, register);
       })
       .catch((error: unknown) => logger.error({ err: error }, "applications to the registers could not be looked at"));
-  await store.durably(() => store.inTurn(() => derive(store, logger), catchUp)).catch(closing);
+  await store.durably(() => store.inTurn(() => derive(store, logger), catchUp));
   // A log that takes nothing now must not keep the notary from starting.
   await context.inTurn(recorder.recover).catch((error: unknown) => {
     logger.error({ err: error }, "steps of registers are still on their way into the log");
   });
   await lookAgain();
-  const timer = setInterval(lookAgain, interval).unref();
-  const stopWatching = store.isShared ? poll(rulesInterval, () => rules.refresh().then(key.checkCurrent)) : () => {};
+  opening.adopt(setInterval(lookAgain, interval).unref(), clearInterval);
+  if (store.isShared) opening.defer(poll(rulesInterval, () => rules.refresh().then(key.checkCurrent)));
   // Whoever runs another notary copies `keys/`, so the keyring is there from the start.
   if (store.isShared && (await store.readKey()) === undefined) await context.secrets();
+  const opened = opening.move();
   return {
     ...createRegisters(context, notary, alerts),
     goOnLedger: (registers, host) =>
@@ -150,15 +154,7 @@ export async function openRegisters({
         logger.error({ err: error }, "the rules of the registers still name the address that the notary had before");
       });
     },
-    async close(): Promise<void> {
-      clearInterval(timer);
-      stopWatching();
-      await renewals.close();
-      await ledgers.close();
-      await turns.idle();
-      await alerts.close();
-      await store.close();
-    },
+    close: () => opened.disposeAsync(),
   };
 }
 

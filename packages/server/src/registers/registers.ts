@@ -22,12 +22,12 @@ import { approveRules, listProposals, proposeOfficials, proposeRules } from "./a
 import { object, refuseAsParty, type SignedAnswer, setAside, withdraw } from "./answering.ts";
 import { approve, lodge, refuse } from "./applications.ts";
 import type { RegisterContext } from "./context.ts";
-import { type CredentialMeans, type IssuedCredential, issueRecordCredential } from "./credentials.ts";
+import { type IssueCredentialOptions, type IssuedCredential, issueRecordCredential } from "./credentials.ts";
 import { deciderOf } from "./deciding.ts";
 import { publicFound, publicRecord } from "./discretion.ts";
 import { type Erase, eraseValues } from "./erasing.ts";
 import { exportRecords } from "./exporting.ts";
-import { type ExtractMeans, findExtract, type IssuedExtract, issueExtract } from "./extracting.ts";
+import { findExtract, type IssuedExtract, type IssueExtractOptions, issueExtract } from "./extracting.ts";
 import { type Imported, type ImportOptions, importRecords } from "./importing.ts";
 import { type ApplicationQuery, listApplications, readForAnybody, readForOfficers } from "./listing.ts";
 import { endOrder, type NewOrder, readOrder, takeOrder } from "./ordering.ts";
@@ -98,8 +98,12 @@ export interface Registers {
   approveRules(register: string, id: string, approval: KeptApproval): Promise<RulesChange>;
   /** @param file SHA-256 of an extract @throws NOT_FOUND when this notary has not issued it */
   extractStatus(file: string): Promise<ExtractStatus>;
-  extract(register: string, number: string, means: Omit<ExtractMeans, "notary">): Promise<IssuedExtract>;
-  credential(register: string, number: string, means: Omit<CredentialMeans, "notary">): Promise<IssuedCredential>;
+  extract(register: string, number: string, options: Omit<IssueExtractOptions, "notary">): Promise<IssuedExtract>;
+  credential(
+    register: string,
+    number: string,
+    options: Omit<IssueCredentialOptions, "notary">,
+  ): Promise<IssuedCredential>;
   /** @param after the number of the last record of the page before @throws NOT_FOUND */
   exportRecords(register: string, after?: string): Promise<ExportPage>;
   erase(register: string, number: string, request: Erase): Promise<ErasureAnswer>;
@@ -118,7 +122,7 @@ export interface Registers {
 
 export function createRegisters(
   context: RegisterContext,
-  notary: ExtractMeans["notary"],
+  notary: IssueExtractOptions["notary"],
   { follow, unfollow }: Alerts,
 ): Omit<Registers, "close" | "reachedAt" | "goOnLedger"> {
   const { store, rules: book } = context;
@@ -189,8 +193,8 @@ export function createRegisters(
         since: since.map(({ version, name, registeredAt }) => ({ version, name, registeredAt })),
       };
     },
-    extract: (register, number, means) => issueExtract(context, register, number, { ...means, notary }),
-    credential: (register, number, means) => issueRecordCredential(context, register, number, { ...means, notary }),
+    extract: (register, number, options) => issueExtract(context, register, number, { ...options, notary }),
+    credential: (register, number, options) => issueRecordCredential(context, register, number, { ...options, notary }),
     exportRecords: (register, after) => exportRecords(context, register, after),
     erase: (register, number, request) => eraseValues(context, register, number, request),
   };

@@ -18,8 +18,8 @@ import {
   parseTimeStampToken,
 } from "@attestry/core/timestamp";
 import fc from "fast-check";
-import { noOpenssl, opensslFolder } from "../../../core/src/timestamp/test-openssl.ts";
-import { pem } from "../../../core/src/x509/test-certificates.ts";
+import { pem } from "../../../core/test-kit/certificates.ts";
+import { noOpenssl, opensslFolder } from "../../../core/test-kit/openssl.ts";
 import { day, now, testAuthority, testSigner } from "../../test-kit/tsa.ts";
 import { createTimeStampAuthority } from "./authority.ts";
 import { createAuthorityCertificates } from "./certificates.ts";

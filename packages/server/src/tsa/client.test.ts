@@ -4,7 +4,7 @@ import { after, test } from "node:test";
 import { isAttestryError } from "@attestry/core";
 import { checkTimeStamp, digestOf, encodeTimeStampRequest, parseTimeStampResponse } from "@attestry/core/timestamp";
 import fastify from "fastify";
-import { noOpenssl, opensslAuthority, opensslFolder } from "../../../core/src/timestamp/test-openssl.ts";
+import { noOpenssl, opensslAuthority, opensslFolder } from "../../../core/test-kit/openssl.ts";
 import { now, serve, serveAnswers, testAuthority } from "../../test-kit/tsa.ts";
 import { createIntake } from "../http/body.ts";
 import { requestTimeStamp } from "./client.ts";

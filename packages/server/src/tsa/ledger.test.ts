@@ -3,7 +3,7 @@ import { after, test } from "node:test";
 import { encodeBase64, encodeCheckpoint, sha256 } from "@attestry/core";
 import { checkTimeStamp } from "@attestry/core/timestamp";
 import { type AnchorTarget, awaitFinality, type Ledger } from "@attestry/ledger";
-import { noOpenssl, opensslAuthority, opensslFolder } from "../../../core/src/timestamp/test-openssl.ts";
+import { noOpenssl, opensslAuthority, opensslFolder } from "../../../core/test-kit/openssl.ts";
 import { refusal } from "../../test-kit/notary.ts";
 import { now, serve, serveAnswers, type TestAuthority, testAuthority, testSigner } from "../../test-kit/tsa.ts";
 import { createTimeStampLedger } from "./ledger.ts";

@@ -24,8 +24,8 @@ import { createFileSigner } from "../keys/file-signer.ts";
 async function custodyOf(server: VaultServer, id: string): Promise<string[]> {
   const { url, token, notary } = server;
   const custody = await createVaultClient({ url, token }).custody(id);
-  const means = { notary: createNotaryClient({ url }), trust: trustIn(notary), origin: notary.origin };
-  return (await checkCustody(id, custody, means)).map(({ status, problem }) => problem ?? status);
+  const context = { notary: createNotaryClient({ url }), trust: trustIn(notary), origin: notary.origin };
+  return (await checkCustody(id, custody, context)).map(({ status, problem }) => problem ?? status);
 }
 
 const auditOf = async (data: string): Promise<string[]> =>

@@ -20,7 +20,7 @@ export interface VaultLocation {
   readonly passphrase?: string | undefined;
 }
 
-export interface VaultPartners extends VaultLocation {
+export interface OpenVaultOptions extends VaultLocation {
   /** Address of a database for catalogue and objects; default: the data folder. */
   readonly database?: string | undefined;
   readonly notary: Pick<Notary, "register" | "entry" | "issuers" | "find">;
@@ -40,43 +40,42 @@ export async function openVault({
   clock,
   logger,
   ...location
-}: VaultPartners): Promise<Vault> {
+}: OpenVaultOptions): Promise<Vault> {
   const { recordClasses } = readVaultConfig(location.folder.vaultConfig);
   const storage = await openStorage(location.folder, database);
+  await using opening = new AsyncDisposableStack();
   const { catalogue, objects } = await openVaultStorage(storage, location.folder).finally(() => storage.close());
-  try {
-    const wrapper = await openKeys(location, await catalogue.listWrappers(), logger);
-    const parts = {
-      catalogue,
-      objects,
-      keys: wrapper,
-      isShared: storage.isShared,
-      notary,
-      issuer,
-      recordClasses,
-      logger,
-    };
-    const keepRecordClass = (name: string, retention: Retention): Promise<void> =>
-      writeRecordClass(location.folder.vaultConfig, name, retention);
-    const vault = await createVault({ ...parts, keepRecordClass, ...(clock && { clock }) });
-    const findFirstSigner = async (): Promise<string | undefined> => {
-      const [first] = await catalogue.scanEvents(-1, 1);
-      return first && (await notary.entry(first.entryIndex)).statement.issuer;
-    };
-    const earlierIssuers = await handOver({ folder: location.folder, notary, issuer, findFirstSigner, logger });
-    const stopSweeping = sweepDaily(vault, logger);
-    return {
-      ...vault,
-      earlierIssuers,
-      close(): Promise<void> {
-        stopSweeping();
-        return vault.close();
-      },
-    };
-  } catch (error) {
-    await Promise.all([catalogue.close(), objects.close()]);
-    throw error;
-  }
+  opening.defer(() => catalogue.close());
+  opening.defer(() => objects.close());
+  const wrapper = await openKeys(location, await catalogue.listWrappers(), logger);
+  const parts = {
+    catalogue,
+    objects,
+    keys: wrapper,
+    isShared: storage.isShared,
+    notary,
+    issuer,
+    recordClasses,
+    logger,
+  };
+  const keepRecordClass = (name: string, retention: Retention): Promise<void> =>
+    writeRecordClass(location.folder.vaultConfig, name, retention);
+  const vault = await createVault({ ...parts, keepRecordClass, ...(clock && { clock }) });
+  const findFirstSigner = async (): Promise<string | undefined> => {
+    const [first] = await catalogue.scanEvents(-1, 1);
+    return first && (await notary.entry(first.entryIndex)).statement.issuer;
+  };
+  const earlierIssuers = await handOver({ folder: location.folder, notary, issuer, findFirstSigner, logger });
+  opening.move(); // the vault closes them from here on
+  const stopSweeping = sweepDaily(vault, logger);
+  return {
+    ...vault,
+    earlierIssuers,
+    close(): Promise<void> {
+      stopSweeping();
+      return vault.close();
+    },
+  };
 }
 
 function sweepDaily(vault: Vault, logger: Logger): () => void {

@@ -2,7 +2,7 @@
 import { encodeHex, encodePemCertificates, encodeUtf8, isAttestryError, parsePemCertificates } from "@attestry/core";
 import { parseSnpReport, type SnpReport } from "@attestry/core/evidence";
 import { parseCertificate } from "@attestry/core/x509";
-import { type Means, type Parts, unavailable } from "../reading.ts";
+import { type AttestContext, type Parts, unavailable } from "../reading.ts";
 
 const products = ["Milan", "Genoa", "Turin"] as const;
 type Product = (typeof products)[number];
@@ -19,21 +19,21 @@ const guids = {
  * @param table of certificates that the host has beside the report; empty where it has none
  * @throws UNAVAILABLE_EVIDENCE without the certificate of the signing key
  */
-export async function amdCollateral(bytes: Uint8Array, table: Uint8Array, means: Means): Promise<Parts> {
+export async function amdCollateral(bytes: Uint8Array, table: Uint8Array, context: AttestContext): Promise<Parts> {
   const report = parseSnpReport(bytes);
   const found = readTable(table);
   const [leaf, ask, ark] = [found.get(guids[report.signingKey]), found.get(guids.ASK), found.get(guids.ARK)];
   const given = leaf && ask && ark && [leaf, ask, ark];
   const [product, chain] = given
     ? [productOfRoot(given[2] as Uint8Array), given]
-    : await fetchChain(report, bytes, leaf, means);
+    : await fetchChain(report, bytes, leaf, context);
   const certificates = ["certificates", encodeUtf8(encodePemCertificates(chain))] as const;
   try {
-    const { bytes: list } = await means.fetch(`${means.sources.amd}/vcek/v1/${product}/crl`);
+    const { bytes: list } = await context.fetch(`${context.sources.amd}/vcek/v1/${product}/crl`);
     return [certificates, ["crl", list]];
   } catch (error) {
     if (!isAttestryError(error)) throw error;
-    means.onTrouble(error);
+    context.onTrouble(error);
     return [certificates];
   }
 }
@@ -42,7 +42,7 @@ async function fetchChain(
   report: SnpReport,
   bytes: Uint8Array,
   leaf: Uint8Array | undefined,
-  { fetch, sources }: Means,
+  { fetch, sources }: AttestContext,
 ): Promise<[Product, Uint8Array[]]> {
   if (leaf === undefined && report.signingKey === "VLEK")
     throw unavailable("The host provides no certificate of its VLEK, and AMD gives it to nobody else.");

@@ -1,21 +1,21 @@
 /** Intel's collateral for a quote, from its Provisioning Certification Service (version 4) or a cache of it (PCCS). */
 import { AttestryError, decodeUtf8, encodeUtf8, isAttestryError } from "@attestry/core";
 import { collateralParts, machineOf, parseMakerChain, parseQuote } from "@attestry/core/evidence";
-import { type Fetched, type Means, type Parts, unavailable } from "../reading.ts";
+import { type AttestContext, type Fetched, type Parts, unavailable } from "../reading.ts";
 
 /** Nothing, and `onTrouble` told, when it cannot be had: the quote itself can still be checked. */
-export async function intelCollateral(quote: Uint8Array, means: Means): Promise<Parts> {
+export async function intelCollateral(quote: Uint8Array, context: AttestContext): Promise<Parts> {
   try {
-    return await fetchAll(quote, means);
+    return await fetchAll(quote, context);
   } catch (error) {
-    means.onTrouble(
+    context.onTrouble(
       isAttestryError(error) ? error : new AttestryError("UNAVAILABLE_EVIDENCE", undefined, { cause: error }),
     );
     return [];
   }
 }
 
-async function fetchAll(quote: Uint8Array, { fetch, sources }: Means): Promise<Parts> {
+async function fetchAll(quote: Uint8Array, { fetch, sources }: AttestContext): Promise<Parts> {
   const { body, certificates } = parseQuote(quote);
   const [machine, issuer] = parseMakerChain(certificates);
   if (machine === undefined) throw unavailable("The quote has no certificate of the machine.");

@@ -28,11 +28,11 @@ export const corda: LedgerKind<CordaAnchor, CordaLedger> = {
   }),
   facts: ({ notary }) => ({ notary: notary.name }),
   describe: ({ notary }) => `Corda, notary ${notary.name}`,
-  placeFacts: ({ blockHash, signers }) => ({
+  positionFacts: ({ blockHash, signers }) => ({
     transaction: encodeHex(blockHash),
     ...(signers?.["members"] && { members: signers["members"].join("; ") }),
   }),
-  describePlace: ({ blockHash }) => `transaction ${encodeHex(blockHash)}`,
+  describePosition: ({ blockHash }) => `transaction ${encodeHex(blockHash)}`,
   describeProof: ({ ledger, signers }) => {
     const count = signers?.["members"]?.length;
     return `the notary and ${count} ${count === 1 ? "member" : "members"} of ${ledger.name}`;

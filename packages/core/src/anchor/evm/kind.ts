@@ -35,8 +35,8 @@ export const evm: LedgerKind<EvmAnchor, EvmLedger> = {
   }),
   facts: ({ chainId, contract }) => ({ chainId, contract: `0x${encodeHex(contract)}` }),
   describe: ({ chainId, contract }) => `chain ${chainId}, contract 0x${encodeHex(contract)}`,
-  placeFacts: ({ blockNumber }) => ({ block: blockNumber }),
-  describePlace: ({ blockNumber }) => `block ${blockNumber}`,
+  positionFacts: ({ blockNumber }) => ({ block: blockNumber }),
+  describePosition: ({ blockNumber }) => `block ${blockNumber}`,
   describeProof: ({ finality, ledger }) =>
     finality === "sealed" ? `the validators of ${ledger.name}` : `a pinned block of ${ledger.name}`,
   neededTrust: (isNamed) => `${isNamed ? "" : "the ledger, its contract, and "}its validators or the block's hash`,

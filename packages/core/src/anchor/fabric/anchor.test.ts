@@ -1,5 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { extendedKeyUsage, type Issued, issue } from "../../../test-kit/certificates.ts";
 import {
   callTransaction,
   configurationBlock,
@@ -10,7 +11,6 @@ import {
 import { revocationList } from "../../../test-kit/intel-platform.ts";
 import { sha256 } from "../../crypto/index.ts";
 import { isAttestryError } from "../../errors.ts";
-import { extendedKeyUsage, type Issued, issue } from "../../x509/test-certificates.ts";
 import type { AnchorFinding } from "../finding.ts";
 import { encodeFabricAnchor, type FabricAnchor, parseFabricAnchor } from "./anchor.ts";
 import { type FabricBlock, fabricBlockHash } from "./block.ts";

@@ -25,11 +25,11 @@ export const fabric: LedgerKind<FabricAnchor, FabricLedger> = {
   }),
   facts: ({ channel, chaincode }) => ({ channel, chaincode }),
   describe: ({ channel, chaincode }) => `channel ${channel}, chaincode ${chaincode}`,
-  placeFacts: ({ blockNumber, signers = {} }) => ({
+  positionFacts: ({ blockNumber, signers = {} }) => ({
     block: blockNumber,
     ...Object.fromEntries(Object.entries(signers).map(([what, names]) => [what, names.join(", ")])),
   }),
-  describePlace: ({ blockNumber }) => `block ${blockNumber}`,
+  describePosition: ({ blockNumber }) => `block ${blockNumber}`,
   describeProof: ({ ledger, signers = {} }) => {
     const { orderers, orderer = [], endorsers = [] } = signers;
     // Raft's orderers trust one another, so one of them signs for all.

@@ -1,10 +1,11 @@
 /** Are the anchors and time stamps that the notary lists real, and of the history that the monitor is shown? */
+
+import { askLedgers, type LedgerNode } from "../../anchor/evm/nodes.ts";
 import { decodeHex } from "../../bytes.ts";
 import { AttestryError } from "../../errors.ts";
 import type { Trust } from "../../trust.ts";
 import { examineAnchors } from "../../verify/anchors.ts";
 import type { Check } from "../../verify/report.ts";
-import { askLedgers, type LedgerNode } from "../ledger-nodes.ts";
 import { withinRate } from "../many.ts";
 import type { AnchorSummary } from "../resources.ts";
 import type { ServedLog, Source } from "./log.ts";
@@ -19,7 +20,7 @@ import {
 
 const mostListed = 100;
 
-interface Means {
+interface AnchorsContext {
   readonly trust: Trust;
   readonly ledgers: readonly LedgerNode[] | undefined;
 }
@@ -51,12 +52,12 @@ export async function listAnchors(
 export async function checkAnchors(
   log: ServedLog,
   listed: readonly AnchorSummary[],
-  means: Means,
+  context: AnchorsContext,
   observed: Observed,
 ): Promise<void> {
   for (const [place, anchors] of Map.groupBy(listed, ({ place }) => place)) {
     let newest: CheckedAnchor | undefined;
-    for (const anchor of anchors) newest = (await checkOne(log, anchor, means, observed)) ?? newest;
+    for (const anchor of anchors) newest = (await checkOne(log, anchor, context, observed)) ?? newest;
     if (newest === undefined) continue;
     observed.anchors.push(newest);
     if (!newest.isTrusted)
@@ -72,7 +73,7 @@ export async function checkAnchors(
 async function checkOne(
   log: ServedLog,
   anchor: AnchorSummary,
-  means: Means,
+  context: AnchorsContext,
   { findings }: Observed,
 ): Promise<CheckedAnchor | undefined> {
   const { place, size } = anchor;
@@ -82,7 +83,7 @@ async function checkOne(
     const rootHash = decodeHex(anchor.rootHash);
     if (!(await log.tree.startsWith({ size, rootHash })))
       return report("alarm", "is of another history than the notary serves.");
-    const checks = await examine(log, anchor, rootHash, means);
+    const checks = await examine(log, anchor, rootHash, context);
     const failed = checks.find(({ status }) => status === "fail");
     if (failed !== undefined) return report("alarm", `is not valid: ${failed.detail}`);
     // Several places may have anchored one tree; their times tell the proofs apart. In doubt the weakest counts.
@@ -101,7 +102,7 @@ async function examine(
   log: ServedLog,
   { size, kind }: AnchorSummary,
   root: Uint8Array,
-  { trust, ledgers }: Means,
+  { trust, ledgers }: AnchorsContext,
 ): Promise<Check[]> {
   const proof = await log.proofOf(size - 1);
   const receipts = proof.receipts.filter((one) => one.size === size && one.claims.iss === log.head.origin);

@@ -1,10 +1,10 @@
 import assert from "node:assert/strict";
 import { KeyObject, sign } from "node:crypto";
 import { test } from "node:test";
+import { type Issued, issue, pem } from "../../../test-kit/certificates.ts";
 import { codeOf, withChangedByte } from "../../../test-kit/outcome.ts";
 import { lacksEvidence, tokenSample } from "../../../test-kit/shared-evidence.ts";
 import { encodeBase64Url, encodeUtf8 } from "../../index.ts";
-import { type Issued, issue, pem } from "../../x509/test-certificates.ts";
 import { keyName, parseMakerChain } from "../chain.ts";
 import { appraiseToken } from "./token.ts";
 

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { createHash, KeyObject, sign } from "node:crypto";
 import { test } from "node:test";
-import { issue } from "../../x509/test-certificates.ts";
+import { issue } from "../../../test-kit/certificates.ts";
 import { checkOnvif, type OnvifResult } from "./onvif.ts";
 
 const sha256 = (...parts: readonly Uint8Array[]): Buffer => createHash("sha256").update(Buffer.concat(parts)).digest();

@@ -108,7 +108,7 @@ export async function checkOnvif({ codec, units }: Video, patience = 500): Promi
   return result.signatures === 0 ? undefined : { ...result, added, chain };
 }
 
-interface Effort {
+interface WorkBudget {
   left: number;
 }
 
@@ -119,7 +119,7 @@ interface Comparison {
 }
 
 /** Takes what a message lists out of `open`, in its order. */
-function findEach(hashes: readonly Uint8Array[], open: readonly Open[], effort: Effort): Comparison {
+function findEach(hashes: readonly Uint8Array[], open: readonly Open[], effort: WorkBudget): Comparison {
   if (effort.left <= 0) return { found: [], missing: hashes.length, left: [...open] };
   const found: Open[] = [];
   const left: Open[] = [];
@@ -144,7 +144,7 @@ function findEach(hashes: readonly Uint8Array[], open: readonly Open[], effort: 
 }
 
 /** The same for a camera that saves the list: then all of the group is there, or none of it counts. */
-function findGroup(general: Message["general"], open: readonly Open[], effort: Effort): Comparison {
+function findGroup(general: Message["general"], open: readonly Open[], effort: WorkBudget): Comparison {
   if (general === undefined) return { found: [], missing: 0, left: [...open] };
   const { count, hash } = general;
   const newest = open.length - count;

@@ -9,7 +9,7 @@ export interface LedgerAddress {
 }
 
 /** How far a record has come on its ledger. */
-export interface LedgerPlace extends LedgerAddress {
+export interface LedgerRecordState extends LedgerAddress {
   /** Counts the record's versions on this ledger, from 1 on. */
   readonly version: number;
   /** The step that made it what it is, but for entries that only stop steps. Approvals are good for what that step has left. */

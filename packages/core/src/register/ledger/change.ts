@@ -34,13 +34,13 @@ export interface LedgerChange {
 }
 
 /** @throws Refused where a ledger cannot have it */
-export function ledgerChange(means: {
+export function ledgerChange(context: {
   readonly rules: Rules;
   readonly rule: StepRule;
   readonly step: Step;
   readonly outcome: Outcome;
 }): LedgerChange {
-  const { rules, rule, step, outcome } = means;
+  const { rules, rule, step, outcome } = context;
   const { before, record, closed, opened, ended } = outcome;
   const own = before.find(({ number }) => number === record.number);
   const had = new Set(own?.entries.map(({ id }) => id));

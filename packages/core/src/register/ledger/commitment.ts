@@ -33,20 +33,20 @@ export function commitStep(lodged: {
 }
 
 /** @throws Refused where the step is for another ledger, or for another state of the record there */
-export function checkCommitment(means: {
+export function checkCommitment(context: {
   readonly rules: Rules;
   readonly rule: StepRule;
   readonly step: Step;
   readonly outcome: Outcome;
 }): void {
-  const { rules, rule, step } = means;
+  const { rules, rule, step } = context;
   if (step.ledger === undefined && (rules.ledger === undefined || isTakingOver(rule))) return;
   if (step.ledger === undefined || !isSameAddress(step.ledger, rules.ledger))
     refuse(
       "RULES",
       "The register's steps go over a ledger, and the application was made for another one, or for none.",
     );
-  if (step.ledger.change !== ledgerChangeHash(ledgerChange(means)))
+  if (step.ledger.change !== ledgerChangeHash(ledgerChange(context)))
     refuse("VERSION", "What the ledger has of the record is not what was signed. Make the application again.");
 }
 

@@ -1,5 +1,5 @@
 /** Registers on ledgers: what a ledger knows of a record, what a step does to it there, and what the ledger decides. */
-export { isSameAddress, type LedgerAddress, type LedgerPlace } from "./address.ts";
+export { isSameAddress, type LedgerAddress, type LedgerRecordState } from "./address.ts";
 export { encodeLedgerChange, type LedgerChange, ledgerChange, ledgerChangeHash } from "./change.ts";
 export { commitStep } from "./commitment.ts";
 export { entryNumber } from "./entry-number.ts";
@@ -16,4 +16,4 @@ export {
   nobody,
 } from "./record.ts";
 export { type LedgerStep, ledgerStep } from "./sending.ts";
-export { type Taking, takeStep } from "./take.ts";
+export { type LedgerStepContext, takeStep } from "./take.ts";

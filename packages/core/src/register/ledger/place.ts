@@ -5,13 +5,13 @@ import type { Hash, RecordState } from "../record.ts";
 import type { Rules } from "../rules.ts";
 import { type Step, stepHash } from "../step.ts";
 import { encodeWords } from "./abi.ts";
-import { isSameAddress, type LedgerPlace } from "./address.ts";
+import { isSameAddress, type LedgerRecordState } from "./address.ts";
 import { nobody } from "./record.ts";
 
 /** Approvals are good on a ledger for so many seconds after the time to collect them. */
 export const longestWait: number = 365 * 86_400;
 
-type Version = Pick<LedgerPlace, "version" | "made" | "steps">;
+type Version = Pick<LedgerRecordState, "version" | "made" | "steps">;
 
 /** @param old undefined: the step opens the record @param keeps as `LedgerChange.keeps` */
 export function nextPlace(old: Version | undefined, step: Hash, keeps: boolean): Version {
@@ -42,7 +42,7 @@ export function withPlaces(
     // It was taken over as it stood.
     const first = { version: 1, made: nobody, steps: nobody };
     const place = old && (old.ledger && isSameAddress(old.ledger, ledger) ? old.ledger : first);
-    const next: LedgerPlace = {
+    const next: LedgerRecordState = {
       ...ledger,
       ...nextPlace(place, hash, old !== undefined && record.base !== record.version),
     };

@@ -9,7 +9,7 @@ import type { Entry, Hash, Party, RecordState } from "../record.ts";
 import { isStop, type Rules } from "../rules.ts";
 import { recordSubject } from "../step.ts";
 import { arrayWords, encodeWords, offsets, type Word } from "./abi.ts";
-import { isSameAddress, type LedgerPlace } from "./address.ts";
+import { isSameAddress, type LedgerRecordState } from "./address.ts";
 import { entryNumber } from "./entry-number.ts";
 
 export interface LedgerHolder {
@@ -33,7 +33,7 @@ export interface LedgerEntry {
   readonly until: number;
 }
 
-export interface LedgerRecord extends Pick<LedgerPlace, "version" | "made" | "steps"> {
+export interface LedgerRecord extends Pick<LedgerRecordState, "version" | "made" | "steps"> {
   /** SHA-256 of the record's subject in the log. */
   readonly name: Hash;
   /** Its place among the rules' states, from 1 on. */

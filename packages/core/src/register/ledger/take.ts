@@ -14,7 +14,7 @@ import { ledgerOutcome } from "./outcome.ts";
 import { longestWait, nextPlace } from "./place.ts";
 import { type LedgerEntry, type LedgerRecord, maxWhole, nobody } from "./record.ts";
 
-export interface Taking {
+export interface LedgerStepContext {
   readonly rules: Rules;
   /** The log whose key lets steps in. */
   readonly log: Party;
@@ -38,7 +38,7 @@ export interface Taking {
 }
 
 /** The records' next versions; the first version of a record that the ledger has already is for the caller to refuse. @throws NotTaken */
-export function takeStep(taking: Taking): LedgerRecord[] {
+export function takeStep(taking: LedgerStepContext): LedgerRecord[] {
   const { rules, change, signed, now, log } = taking;
   const rule = Object.values(rules.steps)[change.step];
   if (change.rules !== rules.terms) throw new NotTaken("RULES");
@@ -62,7 +62,7 @@ export function takeStep(taking: Taking): LedgerRecord[] {
   return after;
 }
 
-function checkStates({ rules, before, change }: Taking, { from, to, opens }: StepRule): void {
+function checkStates({ rules, before, change }: LedgerStepContext, { from, to, opens }: StepRule): void {
   const { keeps, replaced } = change;
   const numberOf = (state: string | undefined): number => rules.states.indexOf(state ?? "") + 1;
   if (before.length === 0 && !from.includes("none")) throw new NotTaken("RECORD");
@@ -81,7 +81,7 @@ function checkStates({ rules, before, change }: Taking, { from, to, opens }: Ste
 }
 
 function describe(
-  { rules, before, change, now }: Taking,
+  { rules, before, change, now }: LedgerStepContext,
   after: readonly LedgerRecord[],
 ): Pick<Signing, "step" | "outcome"> {
   const outcome = ledgerOutcome(rules, before, after, now);
@@ -100,7 +100,7 @@ function describe(
 }
 
 /** Fills in what is the ledger's to say. */
-function settle({ rules, before, change, dropped, step, now }: Taking, at: number): LedgerRecord {
+function settle({ rules, before, change, dropped, step, now }: LedgerStepContext, at: number): LedgerRecord {
   const after = change.after[at] as LedgerRecord;
   const old = before[at];
   const place = nextPlace(old, step, change.keeps);

@@ -10,8 +10,8 @@ import { createAccessClient } from "@attestry/core/client";
 import { anvilAccountKey, startAnvil } from "@attestry/ledger";
 import { createAccount, deployContract } from "@attestry/ledger/evm";
 import type { Locator, Page } from "playwright-core";
-import { issue, pem } from "../../../../core/src/x509/test-certificates.ts";
-import { evmLedger } from "../../../../server/src/anchoring/ledgers.ts";
+import { issue, pem } from "../../../../core/test-kit/certificates.ts";
+import { evmLedger } from "../../../../server/src/anchoring/evm/contract.ts";
 import type { ServerOptions } from "../../../../server/src/server.ts";
 import { startWitness } from "../../../../server/src/witness/server.ts";
 import {

@@ -8,7 +8,7 @@ import {
   parseNote,
   parseProofFile,
   parseVerifierKey,
-  placeFacts,
+  positionFacts,
   type Receipt,
   readAnchor,
   receiptRoot,
@@ -114,7 +114,7 @@ async function timeOf(note: Note, name: string, status: NotaryStatus | undefined
 async function readAnchorContents(bytes: Uint8Array): Promise<AnchorContents | undefined> {
   try {
     const found = await readAnchor(bytes);
-    return { place: { ...ledgerFacts(found.ledger), ...placeFacts(found) }, time: found.time };
+    return { place: { ...ledgerFacts(found.ledger), ...positionFacts(found) }, time: found.time };
   } catch (error) {
     if (isAttestryError(error)) return undefined;
     throw error;

@@ -14,7 +14,7 @@ import {
 } from "@attestry/core";
 import { parseCertificate } from "@attestry/core/x509";
 import { openSqliteAnchorStore } from "@attestry/ledger";
-import { issue } from "../../../../core/src/x509/test-certificates.ts";
+import { issue } from "../../../../core/test-kit/certificates.ts";
 import { startWitness } from "../../../../server/src/witness/server.ts";
 import { keptAnchor } from "../../../../server/test-kit/anchoring.ts";
 import { now, type TestServer, temporaryFolder } from "../../../../server/test-kit/notary.ts";

@@ -6,11 +6,11 @@ import { FileDrop } from "../../parts/file-drop.tsx";
 import type { Session } from "../../session.ts";
 import type { NotarizeWords } from "./context.ts";
 import { Items } from "./items.tsx";
-import type { Journal, KeepWish } from "./journal.ts";
+import type { Journal, StoreRequest } from "./journal.ts";
 import { KeepFields } from "./keep.tsx";
 import type { OwnKey } from "./own-key.ts";
 import { lacksNumber, type RecordChoice, RecordFields, subjectOf } from "./record-fields.tsx";
-import { type SortedOut, sortOut } from "./sort-out.ts";
+import { type FilteredFiles, sortOut } from "./sort-out.ts";
 import { useWork } from "./use-work.ts";
 
 type Words = NotarizeWords["files"];
@@ -27,9 +27,9 @@ export interface FilesProps {
 export function Files({ words, ownKey, issuer, journal, session }: FilesProps): VNode | null {
   const view = useWork({ key: ownKey, issuer: issuer?.issuer, journal, session });
   const { vault } = view;
-  const [keep, setKeep] = useState<KeepWish>();
+  const [keep, setKeep] = useState<StoreRequest>();
   const [record, setRecord] = useState<RecordChoice>({ kind: "none", text: "" });
-  const [skipped, setSkipped] = useState<Omit<SortedOut, "files">>({ proofs: 0, litter: [] });
+  const [skipped, setSkipped] = useState<Omit<FilteredFiles, "files">>({ proofs: 0, litter: [] });
   const [waiting, setWaiting] = useState<readonly File[]>([]);
   const heading = useRef<HTMLHeadingElement>(null);
   const was = useRef(issuer);

@@ -12,10 +12,10 @@ export interface Pending {
 }
 
 /** `course`: the upload to the vault, until it is complete. */
-export type Item = Pending | (JournalEntry & { readonly course?: Course });
+export type Item = Pending | (JournalEntry & { readonly course?: UploadProgress });
 
 /** The state of a file's upload: progress from 0 to 1, or why it is paused. */
-export type Course = number | "no file" | "away" | "signed out";
+export type UploadProgress = number | "no file" | "away" | "signed out";
 
 /** Why nothing can be sent now: the notary is unreachable, or its answers are not signed with the known keys. */
-export type Trouble = "away" | "keys";
+export type SendBlocker = "away" | "keys";

@@ -9,7 +9,7 @@ import { createZip } from "../../zip.ts";
 import type { NotarizeWords } from "./context.ts";
 import type { Item } from "./item.ts";
 import { KeepLine } from "./keep.tsx";
-import { type Standing, standingOf } from "./standing.ts";
+import { type ItemStatus, standingOf } from "./standing.ts";
 import type { WorkView } from "./use-work.ts";
 
 type Words = NotarizeWords["files"];
@@ -125,7 +125,7 @@ export function Items({ words, view, session }: ItemsProps): VNode {
 
 const decisions = ["earlier", "again"] as const;
 
-const lookOf = (item: Item): Standing => (item.state === "registered" && !item.holds ? "refused" : standingOf(item));
+const lookOf = (item: Item): ItemStatus => (item.state === "registered" && !item.holds ? "refused" : standingOf(item));
 
 const isSignedOut = (item: Item): boolean => item.state === "registered" && item.course === "signed out";
 
@@ -156,7 +156,7 @@ function SignedOut({ words, session }: Pick<ItemsProps, "words" | "session">): V
   );
 }
 
-const icons: Readonly<Record<Standing, IconName>> = {
+const icons: Readonly<Record<ItemStatus, IconName>> = {
   "under way": "file",
   unfinished: "warning",
   undecided: "question",

@@ -8,13 +8,13 @@ import type { EntrySummary } from "@attestry/core/client";
 import type { Database } from "./database.ts";
 
 /** That a file is also stored in the vault. */
-export interface KeepWish {
+export interface StoreRequest {
   /** Default: the vault's own. */
   readonly recordClass?: string;
 }
 
 /** The progress. */
-export interface Keeping extends KeepWish {
+export interface StoreProgress extends StoreRequest {
   readonly statement: Uint8Array;
   /** SHA-256. */
   readonly digest: Uint8Array;
@@ -43,7 +43,7 @@ export interface Dropped extends Described {
   readonly sample: string;
   /** The record number; undefined for none. */
   readonly subject?: string | undefined;
-  readonly keep?: KeepWish | undefined;
+  readonly keep?: StoreRequest | undefined;
 }
 
 /** Signed, but not answered yet. Sending it again is safe: it keeps its first entry. */
@@ -52,7 +52,7 @@ export interface Signed extends Described {
   readonly statement: Uint8Array;
   /** SHA-256. */
   readonly digest: Uint8Array;
-  readonly keep?: KeepWish;
+  readonly keep?: StoreRequest;
   /** An entry of the same content. The statement is not sent unless the user says so. */
   readonly earlier?: EntrySummary;
   readonly decision?: Decision;
@@ -68,7 +68,7 @@ export interface Registered extends Described {
   readonly proof: Uint8Array;
   /** Whether `verify()` accepted the notary's receipt. */
   readonly holds: boolean;
-  readonly keep?: Keeping;
+  readonly keep?: StoreProgress;
 }
 
 export interface Refused extends Described {

@@ -5,7 +5,7 @@ import { ChoiceField } from "../../parts/field.tsx";
 import { useRemote } from "../../remote.ts";
 import type { NotarizeWords } from "./context.ts";
 import type { Item } from "./item.ts";
-import type { KeepWish } from "./journal.ts";
+import type { StoreRequest } from "./journal.ts";
 
 type Words = NotarizeWords["files"]["keep"];
 
@@ -13,8 +13,8 @@ export interface KeepFieldsProps {
   readonly words: Words;
   readonly vault: Pick<VaultClient, "recordClasses">;
   /** Undefined: files are not stored there. */
-  readonly keep: KeepWish | undefined;
-  onChange(keep: KeepWish | undefined): void;
+  readonly keep: StoreRequest | undefined;
+  onChange(keep: StoreRequest | undefined): void;
 }
 
 export function KeepFields({ words, vault, keep, onChange }: KeepFieldsProps): VNode {

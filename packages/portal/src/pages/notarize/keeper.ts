@@ -7,8 +7,8 @@ import { type ErrorCode, encodeHex, errorCatalogue, isAttestryError, parseStatem
 import type { VaultClient } from "@attestry/core/client";
 import { labelOf } from "../../label.ts";
 import { type Entered, statementOf } from "./content.ts";
-import type { Course } from "./item.ts";
-import type { Journal, Keeping, KeepWish, Registered } from "./journal.ts";
+import type { UploadProgress } from "./item.ts";
+import type { Journal, Registered, StoreProgress, StoreRequest } from "./journal.ts";
 import { thisTab } from "./tab.ts";
 
 export interface KeeperParts {
@@ -20,7 +20,7 @@ export interface KeeperParts {
   readonly mayFind: boolean;
   readonly journal: Journal;
   /** Called with each change of an entry, and with its progress. */
-  onItem(entry: Registered, course?: Course): void;
+  onItem(entry: Registered, course?: UploadProgress): void;
 }
 
 export interface Keeper {
@@ -33,7 +33,7 @@ export interface Keeper {
   /** Starts or resumes an entry's upload, at once or when its file is available. */
   keep(entry: Registered): void;
   /** Stores the file with its existing entry. @returns false when that entry is not known yet */
-  keepToo(earlier: Entered, wish: KeepWish, file: File): boolean;
+  keepToo(earlier: Entered, wish: StoreRequest, file: File): boolean;
   /** Resumes uploads that were paused because the session had ended. */
   goOn(): void;
   /** Stops storing these. */
@@ -45,7 +45,7 @@ export interface Keeper {
   close(): void;
 }
 
-type Wanted = Registered & { readonly keep: Keeping };
+type Wanted = Registered & { readonly keep: StoreProgress };
 
 /** Small files wait for the server's disk, not for the network. */
 const filesAtOnce = 3;
@@ -72,7 +72,7 @@ export function createKeeper(parts: KeeperParts): Keeper {
   /** Until it is done, or cannot be continued now. */
   async function run(entry: Wanted, file: File): Promise<void> {
     let current = entry;
-    const note = async (keep: Keeping): Promise<void> => {
+    const note = async (keep: StoreProgress): Promise<void> => {
       current = { ...current, keep };
       await parts.journal.write(current);
     };
@@ -183,7 +183,7 @@ async function send(
   { vault, mayFind, onItem }: KeeperParts,
   entry: () => Wanted,
   file: File,
-  note: (keep: Keeping) => Promise<void>,
+  note: (keep: StoreProgress) => Promise<void>,
   isClosed: () => boolean,
 ): Promise<void> {
   const { keep, index } = entry();

@@ -3,14 +3,14 @@
  * files.
  */
 import { setOpenFiles } from "../../work.ts";
-import type { Item, Trouble } from "./item.ts";
-import { type Standing, standingOf } from "./standing.ts";
+import type { Item, SendBlocker } from "./item.ts";
+import { type ItemStatus, standingOf } from "./standing.ts";
 
 /** What stands in the list. */
 export interface ListState {
   /** Oldest first. */
   readonly items: readonly Item[];
-  readonly trouble?: Trouble | undefined;
+  readonly trouble?: SendBlocker | undefined;
   /** Names of the most recently dropped files that were already in the list. */
   readonly listed: readonly string[];
 }
@@ -20,11 +20,11 @@ export interface List {
   begin(entries: readonly Item[]): void;
   /** Undefined for an item that was removed. */
   show(id: number, item: Item | undefined): void;
-  setTrouble(trouble: Trouble | undefined): void;
+  setTrouble(trouble: SendBlocker | undefined): void;
   setListed(names: readonly string[]): void;
   readonly items: readonly Item[];
   /** Removes the items in that state. @returns them */
-  take(...standings: readonly Standing[]): Item[];
+  take(...standings: readonly ItemStatus[]): Item[];
   /** Calls back with the state, now and after each change. @returns the function that ends this */
   watch(listen: (state: ListState) => void): () => void;
   close(): void;
@@ -32,7 +32,7 @@ export interface List {
 
 export function createList(): List {
   let items = new Map<number, Item>();
-  let trouble: Trouble | undefined;
+  let trouble: SendBlocker | undefined;
   let listed: readonly string[] = [];
   let timer: ReturnType<typeof setTimeout> | undefined;
   let closed = false;

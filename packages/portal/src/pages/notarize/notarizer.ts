@@ -6,7 +6,7 @@ import { decodeHex, defaultSubject, type QuotedCheckpoint, signStatement } from 
 import type { NotaryClient } from "@attestry/core/client";
 import type { Entered } from "./content.ts";
 import type { Pending } from "./item.ts";
-import type { Decision, Dropped, JournalEntry, KeepWish, Signed } from "./journal.ts";
+import type { Decision, Dropped, JournalEntry, Signed, StoreRequest } from "./journal.ts";
 import type { Keeper } from "./keeper.ts";
 import { createOutbox, type OutboxParts } from "./outbox.ts";
 import type { OwnKey } from "./own-key.ts";
@@ -31,7 +31,7 @@ export interface NotarizerParts extends OutboxParts {
 
 export interface Notarizer {
   /** @param subjectOf the record number of a file; undefined for none @param keep undefined: not in the vault */
-  add(files: readonly File[], subjectOf: (file: File) => string | undefined, keep: KeepWish | undefined): void;
+  add(files: readonly File[], subjectOf: (file: File) => string | undefined, keep: StoreRequest | undefined): void;
   /** Sends signed, unanswered statements, including those of earlier visits, and resumes uploads. */
   resume(entries: readonly JournalEntry[]): void;
   /** Goes on with statements that were held back. */

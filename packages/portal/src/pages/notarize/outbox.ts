@@ -14,7 +14,7 @@ import {
 } from "@attestry/core";
 import type { NotaryClient, Registration } from "@attestry/core/client";
 import { findEarlier } from "./earlier.ts";
-import type { Item, Trouble } from "./item.ts";
+import type { Item, SendBlocker } from "./item.ts";
 import type { Journal, Refused, Registered, Signed } from "./journal.ts";
 import type { Keeper } from "./keeper.ts";
 
@@ -31,7 +31,7 @@ export interface OutboxParts {
   /** Called with each change of an item. */
   onItem(item: Item): void;
   /** Called when sending fails, and with undefined when it works again. */
-  onTrouble(trouble: Trouble | undefined): void;
+  onTrouble(trouble: SendBlocker | undefined): void;
 }
 
 export interface Outbox {

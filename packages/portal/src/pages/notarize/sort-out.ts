@@ -1,7 +1,7 @@
 /** Picks the records among dropped files. */
 import { beginsLikeProof, isLitter, provenName } from "../../parts/kinds-of-files.ts";
 
-export interface SortedOut {
+export interface FilteredFiles {
   readonly files: readonly File[];
   /** How many proofs were skipped. */
   readonly proofs: number;
@@ -10,7 +10,7 @@ export interface SortedOut {
 }
 
 /** A proof has a proof's name, and its file beside it or a proof's first bytes: `brochure.proof` may be a record. */
-export async function sortOut(dropped: readonly File[]): Promise<SortedOut> {
+export async function sortOut(dropped: readonly File[]): Promise<FilteredFiles> {
   const kept = dropped.filter((file) => !isLitter(file));
   const names = new Set(kept.map(({ name }) => name.normalize("NFC")));
   const isProof = await Promise.all(

@@ -9,8 +9,8 @@ import { fetchAs, fetchSession, may, type Session } from "../../session.ts";
 import { checkKeys, trustFrom } from "../../verify/trust.ts";
 import { trustInput } from "../../verify/trust-store.ts";
 import { findContent } from "./content.ts";
-import type { Course, Item } from "./item.ts";
-import type { Decision, Journal, JournalEntry, KeepWish, Registered } from "./journal.ts";
+import type { Item, UploadProgress } from "./item.ts";
+import type { Decision, Journal, JournalEntry, Registered, StoreRequest } from "./journal.ts";
 import { createKeeper } from "./keeper.ts";
 import { createList, type List } from "./list.ts";
 import { createNotarizer, type NotarizerParts } from "./notarizer.ts";
@@ -30,7 +30,7 @@ export interface Work {
   /** Undefined for users who may not store objects. */
   readonly vault: VaultClient | undefined;
   /** @param subjectOf the record number of a file; undefined for none @param keep undefined: not in the vault */
-  add(files: readonly File[], subjectOf: (file: File) => string | undefined, keep: KeepWish | undefined): void;
+  add(files: readonly File[], subjectOf: (file: File) => string | undefined, keep: StoreRequest | undefined): void;
   /** Answers for files whose content is in the log already. */
   decide(ids: readonly number[], decision: Decision): void;
   /** Removes finished and refused items, and those whose content was registered before. */
@@ -73,7 +73,7 @@ function startWork({ key, issuer, journal, session: own }: WorkContext): Running
   const list = createList();
   let listed: readonly string[] = [];
   const vault = may(own, "object:store") ? vaultClient() : undefined;
-  const onItem = (entry: Registered, course?: Course): void => list.show(entry.id, withCourse(entry, course));
+  const onItem = (entry: Registered, course?: UploadProgress): void => list.show(entry.id, withCourse(entry, course));
   const keeper = vault && createKeeper({ vault, mayFind: may(own, "object:read"), journal, onItem });
   const trust = () => trustFrom(trustInput());
   const notarizer =
@@ -169,7 +169,7 @@ function vaultClient(): VaultClient {
   return createVaultClient({ url: location.origin, fetch: asNow, timeout: 600_000 });
 }
 
-function withCourse(entry: Registered, course: Course | undefined): Item {
+function withCourse(entry: Registered, course: UploadProgress | undefined): Item {
   return course === undefined ? entry : { ...entry, course };
 }
 

@@ -3,11 +3,11 @@ import { isByName, type Missing, type Need } from "@attestry/core/register";
 import type { VNode } from "preact";
 import { Icon } from "../../parts/icons.tsx";
 import { useShell } from "../../shell.ts";
-import type { Telling } from "./context.ts";
+import type { DisplayContext } from "./context.ts";
 import { say } from "./terms.ts";
 import { Who } from "./who.tsx";
 
-export interface ApprovalsProps extends Telling {
+export interface ApprovalsProps extends DisplayContext {
   readonly needed: readonly Missing[];
   /** As the step's rule has it: of several in one place, one is enough. */
   readonly choices: readonly Need[];

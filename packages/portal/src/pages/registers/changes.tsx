@@ -2,12 +2,12 @@
 import { type Change, isNameField, type RecordState } from "@attestry/core/register";
 import type { VNode } from "preact";
 import { useShell } from "../../shell.ts";
-import type { Telling } from "./context.ts";
+import type { DisplayContext } from "./context.ts";
 import { EntryLine, Holders, landText } from "./state.tsx";
 import { say } from "./terms.ts";
 import { Who } from "./who.tsx";
 
-export interface ChangesProps extends Telling {
+export interface ChangesProps extends DisplayContext {
   readonly changes: readonly Change[];
   /** As it is before; undefined when the step opens it. */
   readonly before: RecordState | undefined;

@@ -2,12 +2,12 @@
 import type { Preview, RecordState } from "@attestry/core/register";
 import type { VNode } from "preact";
 import { useShell } from "../../shell.ts";
-import type { Telling } from "./context.ts";
+import type { DisplayContext } from "./context.ts";
 import { ParcelMap } from "./map.tsx";
 import { Entries, Holders, landText } from "./state.tsx";
 import { say } from "./terms.ts";
 
-export interface ComparedProps extends Telling {
+export interface ComparedProps extends DisplayContext {
   /** Those that the step changes; none when it opens the first. */
   readonly before: readonly RecordState[];
   /** The same afterwards, or those that follow them. */
@@ -65,7 +65,7 @@ function together([first, ...more]: readonly RecordState[]): RecordState | undef
   };
 }
 
-interface ComparedStateProps extends Telling {
+interface ComparedStateProps extends DisplayContext {
   readonly state: RecordState;
   readonly other: RecordState | undefined;
   readonly mark: string;

@@ -8,7 +8,7 @@ export type RegisterWords = typeof words;
 export type ApplicationWords = typeof application;
 
 /** What it takes to speak of records: words for what rule files name, and who is who. */
-export interface Telling {
+export interface DisplayContext {
   readonly terms: Terms;
   readonly people: People;
 }

@@ -11,11 +11,11 @@ import {
 import type { VNode } from "preact";
 import { Time } from "../../parts/time.tsx";
 import { useShell } from "../../shell.ts";
-import type { Telling } from "./context.ts";
+import type { DisplayContext } from "./context.ts";
 import { say } from "./terms.ts";
 import { Who } from "./who.tsx";
 
-export interface StateProps extends Telling {
+export interface StateProps extends DisplayContext {
   readonly state: RecordState;
   /** The record before or after: what it does not have is marked. */
   readonly other?: RecordState | undefined;
@@ -82,7 +82,7 @@ export function landText(parcels: readonly Parcel[], language: string): string {
   return parcels.map(one).join(", ");
 }
 
-export interface EntryLineProps extends Telling {
+export interface EntryLineProps extends DisplayContext {
   readonly entry: Pick<Entry, "kind" | "party" | "amount" | "currency" | "until" | "rank" | "digest">;
 }
 

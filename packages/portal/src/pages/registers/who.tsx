@@ -1,9 +1,9 @@
 /** A person or body as the reader may know them: "you", by name, or by the beginning of their code. */
 import { isByName, type Party } from "@attestry/core/register";
 import type { VNode } from "preact";
-import type { Telling } from "./context.ts";
+import type { DisplayContext } from "./context.ts";
 
-export interface WhoProps extends Telling {
+export interface WhoProps extends DisplayContext {
   readonly party: Party;
 }
 

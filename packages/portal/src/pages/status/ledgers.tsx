@@ -1,5 +1,5 @@
 /** The ledgers and time stamp authorities of the log, with their state. */
-import type { NotaryStatus, PlaceSummary } from "@attestry/core/client";
+import type { AnchorTargetSummary, NotaryStatus } from "@attestry/core/client";
 import type { VNode } from "preact";
 import { Icon } from "../../parts/icons.tsx";
 import { ledgerName } from "../../parts/ledger-name.ts";
@@ -26,7 +26,7 @@ export function Ledgers({ status, words }: { readonly status: NotaryStatus; read
 }
 
 interface LedgerProps {
-  readonly ledger: PlaceSummary;
+  readonly ledger: AnchorTargetSummary;
   readonly treeSize: number;
   readonly words: StatusWords;
 }

@@ -1,8 +1,8 @@
 /** The state of checking custody: the displayed events, one by one, each once. */
 import {
   type CheckedEvent,
+  type CustodyContext,
   type CustodyIssuers,
-  type CustodyMeans,
   checkCustodyEvent,
   type ReadEvent,
 } from "@attestry/core";
@@ -32,11 +32,11 @@ export function useChecks(shown: readonly ReadEvent[], issuers: CustodyIssuers):
     const checkAll = async (): Promise<void> => {
       const open = shown.filter((read) => !done.current.has(keyOf(read)));
       if (open.length === 0) return;
-      const means = await findMeans().catch(() => undefined);
+      const context = await findMeans().catch(() => undefined);
       for (const read of open) {
         if (!wanted) return;
         const unknown: CheckedEvent = { ...read, status: "unknown" };
-        const checked = means && (await checkCustodyEvent(read, issuers, means).catch(() => undefined));
+        const checked = context && (await checkCustodyEvent(read, issuers, context).catch(() => undefined));
         if (!wanted) return;
         if (checked !== undefined) done.current.add(keyOf(read)); // failed requests are repeated
         setChecks((last) => new Map([...last, [keyOf(read), checked ?? unknown]]));
@@ -50,7 +50,7 @@ export function useChecks(shown: readonly ReadEvent[], issuers: CustodyIssuers):
   return checks;
 }
 
-export async function findMeans(): Promise<CustodyMeans> {
+export async function findMeans(): Promise<CustodyContext> {
   await meetNotary(); // its keys are pinned before they are used
   const { origin } = await notary.status();
   return { notary, origin, trust: trustFrom(trustInput()) };

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { encodeEvidenceBundle, encodeHex, evidenceData } from "@attestry/core";
 import { collateralParts } from "@attestry/core/evidence";
-import { pem } from "../../../../core/src/x509/test-certificates.ts";
+import { pem } from "../../../../core/test-kit/certificates.ts";
 import { testPlatform } from "../../../../core/test-kit/intel-platform.ts";
 import { checkAccessibility, openPage, screenshot, startPortal } from "../../../test-kit/browser.ts";
 import { registerRecording } from "../../../test-kit/recordings.ts";

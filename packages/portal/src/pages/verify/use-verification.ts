@@ -15,7 +15,7 @@ interface HashedFile {
   readonly content: File;
 }
 
-interface ProofAtHand {
+interface LoadedProof {
   readonly name: string;
   readonly bytes: Uint8Array;
 }
@@ -23,7 +23,7 @@ interface ProofAtHand {
 /** The current subject. A later drop adds what is missing, or starts a new one. */
 export interface Subject {
   readonly file?: HashedFile;
-  readonly proof?: ProofAtHand;
+  readonly proof?: LoadedProof;
   readonly link?: Link;
 }
 

@@ -63,54 +63,51 @@ async function compare(options: SettingsAuditOptions): Promise<SettingsAudit> {
   const { folder, storage, mark } = options;
   const findings: Finding[] = [];
   const unknown: string[] = [];
-  const access = await openAccessStore(options, findings);
-  const issuers = await openIssuers(options, findings);
-  try {
-    const acts = access
-      ? await checkActs(access, options.log, options.own, findings, storage.isShared)
-      : { list: [], isWhole: false, elsewhere: 0, foreign: 0 };
-    if (acts.foreign > 0)
-      unknown.push(
-        `Whether administrators created all tokens: access.db has ${acts.foreign} actions that no key of this notary signed. Review attestry token list.`,
-      );
-    if (acts.elsewhere > 0)
-      unknown.push(
-        `Administrative actions that are not in this data folder: ${acts.elsewhere}. Another notary of this database has them in its own: audit that, too.`,
-      );
-    const expected = expectedAfter(acts.list);
-    if (issuers !== undefined) {
-      const isWhole = !storage.isShared && acts.isWhole && mark?.isWhole === true;
-      const location = storage.isShared ? "the database" : "issuers.db";
-      const ownIds = await readKeyIds(folder);
-      const parts = {
-        stored: await issuers.list(),
-        acts: expected.issuers,
-        mark,
-        ownIds,
-        ownName: localUserName(options.origin),
-        isWhole,
-        location,
-      };
-      const untold = checkIssuers(parts, findings);
-      if (untold.length > 0) unknown.push(untoldIssuers(untold, storage.isShared));
-    }
-    if (access !== undefined) {
-      const parts = { stored: await access.listCredentials(), acts: expected.tokens, isWhole: acts.isWhole };
-      const untold = checkTokens(parts, findings);
-      if (untold.length > 0)
-        unknown.push(
-          `Whether these tokens still have their original secrets (an earlier version created them): ${names(untold)}.`,
-        );
-    }
-    const written = checkClasses(readVaultConfig(folder.vaultConfig).recordClasses, expected.classes, findings);
-    if (written.length > 0)
-      unknown.push(
-        `Whether these record classes are as the operator wrote them into vault.json, which no action records: ${names(written)}.`,
-      );
-    return { findings, unknown, acts: acts.list };
-  } finally {
-    await Promise.all([access?.close(), issuers?.close()]);
+  await using open = new AsyncDisposableStack();
+  const access = open.adopt(await openAccessStore(options, findings), (store) => store?.close());
+  const issuers = open.adopt(await openIssuers(options, findings), (store) => store?.close());
+  const acts = access
+    ? await checkActs(access, options.log, options.own, findings, storage.isShared)
+    : { list: [], isWhole: false, elsewhere: 0, foreign: 0 };
+  if (acts.foreign > 0)
+    unknown.push(
+      `Whether administrators created all tokens: access.db has ${acts.foreign} actions that no key of this notary signed. Review attestry token list.`,
+    );
+  if (acts.elsewhere > 0)
+    unknown.push(
+      `Administrative actions that are not in this data folder: ${acts.elsewhere}. Another notary of this database has them in its own: audit that, too.`,
+    );
+  const expected = expectedAfter(acts.list);
+  if (issuers !== undefined) {
+    const isWhole = !storage.isShared && acts.isWhole && mark?.isWhole === true;
+    const location = storage.isShared ? "the database" : "issuers.db";
+    const ownIds = await readKeyIds(folder);
+    const parts = {
+      stored: await issuers.list(),
+      acts: expected.issuers,
+      mark,
+      ownIds,
+      ownName: localUserName(options.origin),
+      isWhole,
+      location,
+    };
+    const untold = checkIssuers(parts, findings);
+    if (untold.length > 0) unknown.push(untoldIssuers(untold, storage.isShared));
   }
+  if (access !== undefined) {
+    const parts = { stored: await access.listCredentials(), acts: expected.tokens, isWhole: acts.isWhole };
+    const untold = checkTokens(parts, findings);
+    if (untold.length > 0)
+      unknown.push(
+        `Whether these tokens still have their original secrets (an earlier version created them): ${names(untold)}.`,
+      );
+  }
+  const written = checkClasses(readVaultConfig(folder.vaultConfig).recordClasses, expected.classes, findings);
+  if (written.length > 0)
+    unknown.push(
+      `Whether these record classes are as the operator wrote them into vault.json, which no action records: ${names(written)}.`,
+    );
+  return { findings, unknown, acts: acts.list };
 }
 
 async function openAccessStore(

@@ -31,22 +31,21 @@ export async function* auditVaultData({
   onProgress,
   ...location
 }: AuditVaultOptions): AsyncGenerator<Finding, VaultAuditSummary | undefined> {
+  await using open = new AsyncDisposableStack();
   const vault = await openExisting(() => openVaultStorage(storage, location.folder, true));
+  open.defer(() => vault?.catalogue.close());
+  open.defer(() => vault?.objects.close());
   const issuers = namesOf(await readOwnKeys(location.folder));
   if (vault === undefined) return yield* auditWithout(auditedLog(log), issuers);
-  try {
-    const keys = yield* keysOf(vault.catalogue, location);
-    return yield* auditVault({
-      ...vault,
-      keys,
-      log: auditedLog(log),
-      issuers,
-      replaced: await auditedLog(log).replaced(issuers),
-      ...(onProgress === undefined ? {} : { onProgress }),
-    });
-  } finally {
-    await Promise.all([vault.catalogue.close(), vault.objects.close()]);
-  }
+  const keys = yield* keysOf(vault.catalogue, location);
+  return yield* auditVault({
+    ...vault,
+    keys,
+    log: auditedLog(log),
+    issuers,
+    replaced: await auditedLog(log).replaced(issuers),
+    ...(onProgress === undefined ? {} : { onProgress }),
+  });
 }
 
 /** When the catalogue is missing, the log may show that there was one. */

@@ -5,7 +5,7 @@ import { AttestryError, isAttestryError } from "@attestry/core";
 import { replacePrivateFile } from "../../keys/private-file.ts";
 import { syncFolder } from "../../storage/sqlite/database.ts";
 import { systemReason } from "../../system-reason.ts";
-import type { BackupStore, BlobPlace } from "./store.ts";
+import type { BackupStore, BlobLocation } from "./store.ts";
 
 export function isAddress(location: string): boolean {
   return /^[a-z][a-z0-9+.-]+:\/\//i.test(location);
@@ -16,7 +16,7 @@ export async function openStore(location: string, connectionString: string | und
   if (!isAddress(location)) return folderStore(resolve(location));
   // Resolved at run time, so that the type checker does not need the package.
   const azure = (await import(import.meta.resolve("@attestry/azure"))) as {
-    openBlobBackup(location: BlobPlace): BackupStore;
+    openBlobBackup(location: BlobLocation): BackupStore;
   };
   return azure.openBlobBackup({ url: location, connectionString });
 }

@@ -13,7 +13,7 @@ export interface BackupStore {
 }
 
 /** A container of Blob Storage, and a folder in it. Without a connection string, Entra ID is used. */
-export interface BlobPlace {
+export interface BlobLocation {
   readonly url: string;
   readonly connectionString?: string | undefined;
 }

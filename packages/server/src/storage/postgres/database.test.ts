@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { inspect } from "node:util";
 import { pino } from "pino";
-import { issue, noon, pem } from "../../../../core/src/x509/test-certificates.ts";
+import { issue, noon, pem } from "../../../../core/test-kit/certificates.ts";
 import { refusal, temporaryFolder } from "../../../test-kit/notary.ts";
 import { postgresForTests } from "../../../test-kit/postgres/server.ts";
 import { until } from "../../../test-kit/postgres/until.ts";

@@ -3,7 +3,7 @@ import type { CompiledQuery, DatabaseConnection, Driver, QueryResult } from "kys
 import { begin, commit, type Database, rollback } from "./database.ts";
 import type { SqlServerConnection, SqlValue } from "./driver.ts";
 
-interface Lent extends DatabaseConnection {
+interface PooledConnection extends DatabaseConnection {
   readonly connection: SqlServerConnection;
   /** True after any error on it. */
   isBroken: boolean;
@@ -15,7 +15,7 @@ export function createKyselyDriver(database: Database): Driver {
     init: async () => {},
     acquireConnection: async () => lend(await database.connect()),
     releaseConnection: async (lent) => {
-      const { connection, isBroken } = lent as Lent;
+      const { connection, isBroken } = lent as PooledConnection;
       database.release(connection, !isBroken);
     },
     beginTransaction: (lent) => batch(lent, begin),
@@ -26,14 +26,14 @@ export function createKyselyDriver(database: Database): Driver {
 }
 
 async function batch(lent: DatabaseConnection, text: string): Promise<void> {
-  const { connection } = lent as Lent;
-  (lent as Lent).isBroken = true; // until the opposite is known
+  const { connection } = lent as PooledConnection;
+  (lent as PooledConnection).isBroken = true; // until the opposite is known
   await connection.batch(text);
-  (lent as Lent).isBroken = text === rollback;
+  (lent as PooledConnection).isBroken = text === rollback;
 }
 
-function lend(connection: SqlServerConnection): Lent {
-  const lent: Lent = {
+function lend(connection: SqlServerConnection): PooledConnection {
+  const lent: PooledConnection = {
     connection,
     isBroken: false,
     async executeQuery<R>({ sql, parameters }: CompiledQuery): Promise<QueryResult<R>> {

@@ -1,11 +1,11 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { extendedKeyUsage, issue, noon } from "../../../../test-kit/certificates.ts";
 import { assertion, box, type CredentialParts, signedPicture, signedVideo } from "../../../../test-kit/credentials.ts";
 import { contentOf } from "../../../../test-kit/recording.ts";
+import { issueAuthority, makeToken } from "../../../../test-kit/time-stamps.ts";
 import { type CborValue, encodeCbor } from "../../../cose/cbor.ts";
 import { digestOf, encodeImprint } from "../../../timestamp/index.ts";
-import { issueAuthority, makeToken } from "../../../timestamp/test-tokens.ts";
-import { extendedKeyUsage, issue, noon } from "../../../x509/test-certificates.ts";
 import { type CameraSignature, findCameraSignature } from "../index.ts";
 
 const maker = await issue({ subject: "CN=Maker", ca: {} });

@@ -6,11 +6,11 @@ import { Failure } from "../../../parts/failure.tsx";
 import { Time } from "../../../parts/time.tsx";
 import { may, type Session } from "../../../session.ts";
 import { registersAs } from "../api.ts";
-import type { ApplicationWords, Telling } from "../context.ts";
+import type { ApplicationWords, DisplayContext } from "../context.ts";
 import { Who } from "../who.tsx";
 import { ReasonForm } from "./reason-form.tsx";
 
-export interface ObjectionsProps extends Telling {
+export interface ObjectionsProps extends DisplayContext {
   readonly words: ApplicationWords;
   readonly register: string;
   readonly application: ApplicationState;

@@ -6,7 +6,7 @@ import { ChoiceField, TextField } from "../../../parts/field.tsx";
 import { useShell } from "../../../shell.ts";
 import { EntryLine } from "../state.tsx";
 import { say } from "../terms.ts";
-import type { PartProps, PeopledPartProps } from "./part.ts";
+import type { PartProps, PartWithPeopleProps } from "./part.ts";
 import { PersonFields } from "./person.tsx";
 
 export function EntryPart({ words, form, rules, draft, wrong, change }: PartProps): VNode {
@@ -86,7 +86,7 @@ function AmountFields({ words, draft, wrong, change }: Pick<PartProps, "words" |
   );
 }
 
-export function EndPart({ words, form, record, draft, change, people }: PeopledPartProps): VNode {
+export function EndPart({ words, form, record, draft, change, people }: PartWithPeopleProps): VNode {
   const { apply, terms } = words;
   const entries = record === undefined ? [] : recordStateOf(record).entries.filter(({ id }) => form.ends.includes(id));
   return (

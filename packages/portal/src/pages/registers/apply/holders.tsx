@@ -5,11 +5,11 @@ import type { ApplicationWords } from "../context.ts";
 import { shortCode } from "../who.tsx";
 import { type HolderTyped, nobody } from "./draft.ts";
 import { takerOf } from "./options.ts";
-import type { PartProps, PeopledPartProps } from "./part.ts";
+import type { PartProps, PartWithPeopleProps } from "./part.ts";
 import { PersonFields } from "./person.tsx";
 import { readParty, readShare } from "./typed.ts";
 
-export function MovePart({ words, form, people, draft, wrong, change }: PeopledPartProps): VNode {
+export function MovePart({ words, form, people, draft, wrong, change }: PartWithPeopleProps): VNode {
   const { apply, terms } = words;
   const taker = takerOf(form.rule);
   const giver = draft.from === "" ? undefined : form.givers[Number(draft.from)];

@@ -25,6 +25,6 @@ export interface PartProps extends ApplyFormProps {
   change(part: Partial<Draft>): void;
 }
 
-export interface PeopledPartProps extends PartProps {
+export interface PartWithPeopleProps extends PartProps {
   readonly people: People;
 }

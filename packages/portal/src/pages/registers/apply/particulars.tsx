@@ -6,7 +6,7 @@ import { TextField } from "../../../parts/field.tsx";
 import { Icon } from "../../../parts/icons.tsx";
 import { EntryLine } from "../state.tsx";
 import { say } from "../terms.ts";
-import type { PartProps, PeopledPartProps } from "./part.ts";
+import type { PartProps, PartWithPeopleProps } from "./part.ts";
 
 /** Where the step is about shares and entries as well, they stay behind their name. */
 export function ParticularsPart({ words, form, rules, record, draft, change }: PartProps): VNode {
@@ -58,7 +58,7 @@ export function LinksPart({ words, form, draft, wrong, change }: PartProps): VNo
   );
 }
 
-export function RanksPart({ words, record, draft, change, people }: PeopledPartProps): VNode | null {
+export function RanksPart({ words, record, draft, change, people }: PartWithPeopleProps): VNode | null {
   const { apply, terms } = words;
   if (record === undefined) return null;
   const ranked = charges(recordStateOf(record));

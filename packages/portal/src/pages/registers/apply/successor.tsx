@@ -4,10 +4,10 @@ import { ChoiceField, TextField } from "../../../parts/field.tsx";
 import { EntryLine } from "../state.tsx";
 import { nobody, type ParcelTyped, type PartTyped } from "./draft.ts";
 import { HolderFields } from "./holders.tsx";
-import type { PeopledPartProps } from "./part.ts";
+import type { PartWithPeopleProps } from "./part.ts";
 import { passingOn, readArea } from "./succession.ts";
 
-export interface SuccessorFieldsProps extends PeopledPartProps {
+export interface SuccessorFieldsProps extends PartWithPeopleProps {
   /** Its place among the records that follow. */
   readonly at: number;
   readonly part: PartTyped;

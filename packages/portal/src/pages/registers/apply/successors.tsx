@@ -9,11 +9,11 @@ import { useShell } from "../../../shell.ts";
 import { registers } from "../api.ts";
 import type { PartTyped } from "./draft.ts";
 import { findOutline, readFeatures } from "./outlines.ts";
-import type { PeopledPartProps } from "./part.ts";
+import type { PartWithPeopleProps } from "./part.ts";
 import { blankPart, parcelsTyped, readParcels } from "./succession.ts";
 import { SuccessorFields } from "./successor.tsx";
 
-export function SuccessionPart(props: PeopledPartProps): VNode {
+export function SuccessionPart(props: PartWithPeopleProps): VNode {
   const { words, form, draft, change } = props;
   const { succeed } = words.apply;
   const put = (at: number, part: Partial<PartTyped>): void =>
@@ -54,7 +54,7 @@ export function SuccessionPart(props: PeopledPartProps): VNode {
 }
 
 /** The records that become one with this one. */
-function Joined({ words, rules, record, draft, wrong, change }: PeopledPartProps): VNode {
+function Joined({ words, rules, record, draft, wrong, change }: PartWithPeopleProps): VNode {
   const { succeed, missing } = words.apply;
   const [number, setNumber] = useState("");
   const [problem, setProblem] = useState<string>();
@@ -118,7 +118,7 @@ function Joined({ words, rules, record, draft, wrong, change }: PeopledPartProps
 }
 
 /** How much of the land has been given a place; nothing where it was never measured. */
-function Areas({ words, record, draft }: PeopledPartProps): VNode | null {
+function Areas({ words, record, draft }: PartWithPeopleProps): VNode | null {
   const { language } = useShell();
   const had = [...(record === undefined ? [] : [record]), ...draft.joined].flatMap(({ parcels }) => parcels);
   if (had.length === 0 || had.some(({ area }) => area === undefined)) return null;
@@ -133,7 +133,7 @@ function Areas({ words, record, draft }: PeopledPartProps): VNode | null {
 }
 
 /** The survey's outlines: each is found by the parcel's number. */
-function Outlines({ words, draft, change }: PeopledPartProps): VNode {
+function Outlines({ words, draft, change }: PartWithPeopleProps): VNode {
   const { succeed } = words.apply;
   const [problem, setProblem] = useState<string>();
   const take = async ([file]: readonly File[]): Promise<void> => {

@@ -2,12 +2,12 @@
 import type { RegisterRecord } from "@attestry/core/client";
 import { isByName, type RecordState, type Rules } from "@attestry/core/register";
 import type { VNode } from "preact";
-import type { RegisterWords, Telling } from "../context.ts";
+import type { DisplayContext, RegisterWords } from "../context.ts";
 import { HandOver } from "../hand-over.tsx";
 import { applyHref } from "../hrefs.ts";
 import { Entries, Holders } from "../state.tsx";
 
-export interface HoldsProps extends Telling {
+export interface HoldsProps extends DisplayContext {
   readonly words: RegisterWords;
   readonly record: RegisterRecord;
   readonly rules: Rules | undefined;

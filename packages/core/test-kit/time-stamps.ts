@@ -1,7 +1,9 @@
 /** Makes tokens for the tests, right in every part or wrong in the parts that a test asks for. */
 import { webcrypto } from "node:crypto";
-import { concatBytes, encodeUtf8 } from "../bytes.ts";
-import { parseCertificate } from "../x509/certificate.ts";
+import { concatBytes, encodeUtf8 } from "../src/bytes.ts";
+import { type DigestName, digestOf, encodeDigestAlgorithm, type Imprint } from "../src/timestamp/digest.ts";
+import { encodeImprint } from "../src/timestamp/request.ts";
+import { parseCertificate } from "../src/x509/certificate.ts";
 import {
   derContext,
   derElement,
@@ -11,10 +13,8 @@ import {
   derSequence,
   derSet,
   derTrue,
-} from "../x509/der-writer.ts";
-import { extension, type Issued, issue, noon } from "../x509/test-certificates.ts";
-import { type DigestName, digestOf, encodeDigestAlgorithm, type Imprint } from "./digest.ts";
-import { encodeImprint } from "./request.ts";
+} from "../src/x509/der-writer.ts";
+import { extension, type Issued, issue, noon } from "./certificates.ts";
 
 export const purpose = {
   timeStamping: "1.3.6.1.5.5.7.3.8",

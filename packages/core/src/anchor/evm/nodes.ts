@@ -2,13 +2,14 @@
  * Asks ledger nodes for the blocks that a proof's anchors name. The result is trust in those nodes, and the verdict
  * says so; a trust file that names validators or block hashes needs no node.
  */
-import { type EvmAnchor, parseEvmAnchor } from "../anchor/evm/anchor.ts";
-import { checkEvmAnchor } from "../anchor/evm/kind.ts";
-import type { TrustedLedger } from "../anchor/finding.ts";
-import { isAttestryError } from "../errors.ts";
-import { leafHash } from "../merkle/hash.ts";
-import type { ProofFile } from "../statement/proof-file.ts";
-import { type Receipt, receiptRoot } from "../statement/receipt.ts";
+
+import { isAttestryError } from "../../errors.ts";
+import { leafHash } from "../../merkle/hash.ts";
+import type { ProofFile } from "../../statement/proof-file.ts";
+import { type Receipt, receiptRoot } from "../../statement/receipt.ts";
+import type { TrustedLedger } from "../finding.ts";
+import { type EvmAnchor, parseEvmAnchor } from "./anchor.ts";
+import { checkEvmAnchor } from "./kind.ts";
 
 /** A node of a ledger, however it is reached. */
 export interface LedgerNode {

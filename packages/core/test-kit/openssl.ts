@@ -3,7 +3,7 @@ import { spawnSync } from "node:child_process";
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { parsePemCertificates } from "../x509/pem.ts";
+import { parsePemCertificates } from "../src/x509/pem.ts";
 
 /** Why the tests that need openssl cannot run; `false` if they can. */
 export const noOpenssl: string | false = /^OpenSSL 3/.test(spawnSync("openssl", ["version"]).stdout?.toString() ?? "")

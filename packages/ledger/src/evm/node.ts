@@ -1,6 +1,6 @@
 /** Ledgers' nodes, reached by JSON-RPC, in the form that core uses to check anchors. */
 import type { LedgerNode } from "@attestry/core/client";
-import { openRpc, parseQuantity, toQuantity } from "@attestry/ledger/rpc";
+import { openRpc, parseQuantity, toQuantity } from "./rpc.ts";
 
 /** @throws USAGE for an invalid address */
 export function openLedgerNodes(urls: readonly string[]): readonly LedgerNode[] {

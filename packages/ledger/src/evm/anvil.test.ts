@@ -4,11 +4,11 @@ import { once } from "node:events";
 import { readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { after, test } from "node:test";
-import { eventually } from "../test-kit/chain.ts";
-import { newFolder } from "../test-kit/notary.ts";
+import { eventually } from "../../test-kit/chain.ts";
+import { newFolder } from "../../test-kit/notary.ts";
+import { createAccount } from "./account.ts";
 import { type Anvil, anvilAccountKey, anvilChainId, startAnvil } from "./anvil.ts";
-import { createAccount } from "./evm/account.ts";
-import { openRpc } from "./evm/rpc.ts";
+import { openRpc } from "./rpc.ts";
 
 const folder = newFolder();
 after(() => rmSync(folder, { recursive: true, force: true }));
@@ -60,7 +60,7 @@ test("the local chain survives a stop, and a crash at the same port", async (t) 
 
 test("the local chain ends with its parent process, and the next start continues it", async () => {
   const kept = join(folder, "orphan");
-  const parent = spawn(process.execPath, [join(import.meta.dirname, "../test-kit/anvil-parent.ts"), kept], {
+  const parent = spawn(process.execPath, [join(import.meta.dirname, "../../test-kit/anvil-parent.ts"), kept], {
     stdio: ["ignore", "pipe", "inherit"],
   });
   let said = "";

@@ -25,7 +25,7 @@ export interface ContractArtifact {
 export type ContractName = "AttestryAnchors" | "AttestryRegister";
 export const contractNames: readonly ContractName[] = ["AttestryAnchors", "AttestryRegister"];
 
-const contracts: string = join(import.meta.dirname, "../contracts");
+const contracts: string = join(import.meta.dirname, "../../contracts");
 
 export function artifactPath(contract: ContractName): string {
   return join(contracts, `${contract}.json`);

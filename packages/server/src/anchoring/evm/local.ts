@@ -1,0 +1,90 @@
+/** The local chain as a ledger: started with the notary, and stored in its data folder. */
+import { randomBytes } from "node:crypto";
+import { readFile, rm } from "node:fs/promises";
+import { join } from "node:path";
+import { isAttestryError } from "@attestry/core";
+import { type Anvil, anvilAccountKey, anvilChainId, fundOnAnvil, startAnvil } from "@attestry/ledger";
+import type { EvmAccount } from "@attestry/ledger/evm";
+import { writePrivateFile } from "../../keys/private-file.ts";
+import type { AnchoredLog, LedgerConfig, OpenLedger, RegisterHost } from "../ledger-config.ts";
+import { defaultSchedule } from "../settings.ts";
+import { type Evm, loadEvm, registerHost } from "./contract.ts";
+
+export interface LocalLedgerSettings {
+  /** Folder of the chain. */
+  readonly folder: string;
+  /**
+   * Default: 30,000. The first anchor is made at once; each later one takes some 3.5 kB of disk and memory permanently.
+   */
+  readonly everyMs?: number;
+}
+
+/**
+ * An Ethereum chain of one node on this machine, with the contract deployed. It shows how anchoring works; as evidence
+ * it is worth no more than this machine's own word.
+ */
+export function localLedger({ folder, everyMs = 30_000 }: LocalLedgerSettings): LedgerConfig {
+  const { everyEntries } = defaultSchedule;
+  const registers = Promise.withResolvers<RegisterHost>();
+  const open: LedgerConfig["open"] = (log) => openLocal(folder, log, registers.resolve);
+  return { name: "local", kind: "ledger", isLocal: true, everyMs, everyEntries, registers: registers.promise, open };
+}
+
+async function openLocal(folder: string, log: AnchoredLog, host: (host: RegisterHost) => void): Promise<OpenLedger> {
+  const anvil = await startAnvil({ folder });
+  try {
+    const evm = await loadEvm();
+    const contract = await localContract(evm, anvil, join(folder, "contract"), log);
+    const account = evm.createAccount(anvilAccountKey);
+    const { url } = anvil;
+    const at = { url, chainId: anvilChainId, contract };
+    await followLogKey(evm, await evm.connect(at), account, log);
+    // Each from an account of its own: on a chain that was lost and made anew, a register never finds another's address.
+    const deployer = async (): Promise<EvmAccount> => {
+      const fresh = evm.createAccount(randomBytes(32));
+      await fundOnAnvil(anvil, fresh.address);
+      return fresh;
+    };
+    host(registerHost(evm, { url, chainId: anvilChainId, account, finality: 0 }, contract, deployer));
+    const ledger = evm.createEvmLedger({ name: "local", ...at, account, finality: 0 });
+    return { ledger, about: { ...at, account: account.address }, close: () => anvil.close() };
+  } catch (error) {
+    await anvil.close();
+    throw error;
+  }
+}
+
+/** After the log's keys were replaced. The account is the contract's only member, so it decides alone. */
+async function followLogKey(
+  evm: Evm,
+  at: Awaited<ReturnType<Evm["connect"]>>,
+  account: EvmAccount,
+  { origin, receiptKey }: AnchoredLog,
+): Promise<void> {
+  const key = evm.keyCoordinates({ publicKey: receiptKey });
+  if (await evm.hasOtherLogKey(at, origin, key))
+    await evm.proposeAction(at, account, { kind: "set-log-key", origin, key });
+}
+
+/** The contract that was deployed before; a new one when there is none, or the chain was lost. */
+async function localContract(
+  evm: Evm,
+  anvil: Anvil,
+  path: string,
+  { origin, receiptKey }: AnchoredLog,
+): Promise<string> {
+  const at = { url: anvil.url, chainId: anvilChainId };
+  const known = await readFile(path, "utf8").then((text) => text.trim(), () => undefined); // biome-ignore format: one line
+  if (known !== undefined) {
+    try {
+      return (await evm.connect({ ...at, contract: known })).contract;
+    } catch (error) {
+      if (!isAttestryError(error) || error.code !== "POLICY_LEDGER") throw error;
+    }
+  }
+  await rm(path, { force: true });
+  const logs = [{ origin, publicKey: receiptKey }];
+  const { contract } = await evm.deployContract({ ...at, account: evm.createAccount(anvilAccountKey), logs });
+  await writePrivateFile(path, `${contract}\n`);
+  return contract;
+}
