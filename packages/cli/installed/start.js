@@ -35,7 +35,7 @@ function pinnedNode() {
   }
   if (existsSync(executable)) return executable;
   console.error(
-    `attestry: Node ${version} could not be got. Install Node ${oldest} or later, or check the network and try again.`,
+    `attestry: Node ${version} could not be downloaded. Install Node ${oldest} or later, or check the network and try again.`,
   );
   process.exit(3);
 }

@@ -247,7 +247,7 @@ test("audit says what it did not cover, in text and JSON", async (t) => {
   writeFileSync(join(home, "deed.txt"), "a deed");
   assert.equal((await run(["notarize", "deed.txt", "--server", notary.url, "--data", notary.data], { home })).code, 0);
   const { stdout } = await run(["audit", "--data", notary.data], { home });
-  assert.match(stdout, /^✓ No inconsistencies: 1 entries/);
+  assert.match(stdout, /^✓ No inconsistencies: 1 entry,/);
   assert.match(stdout, /Not checked: Witnesses: none was asked.*--witness VKEY/);
   assert.match(stdout, /Anchors: none are stored/);
   const { values } = await runJson(["audit", "--data", notary.data], { home });

@@ -3,7 +3,7 @@
  * verified, 1 a negative verdict, 2 usage, 3 unknown.
  */
 import { AttestryError } from "@attestry/core/errors";
-import { Command, CommanderError } from "commander";
+import { Command, CommanderError, Help } from "commander";
 import packageJson from "../package.json" with { type: "json" };
 import { type CommandModule, program as running } from "./command.ts";
 import { asAttestryError } from "./errors.ts";
@@ -32,7 +32,7 @@ export const commands: readonly Entry[] = [
   { name: "revoke", summary: "revoke a notarized file, with a reason", load: () => import("./commands/revoke.ts") },
   { name: "watch", summary: "notarize new files in a folder", load: () => import("./commands/watch.ts") },
   { name: "record", summary: "sign a recording as it is made", load: () => import("./commands/record.ts") },
-  { name: "devices", summary: "enroll recorders, and see how each is", load: () => import("./commands/devices.ts") },
+  { name: "devices", summary: "enroll recorders, and show their status", load: () => import("./commands/devices.ts") },
   { name: "clip", summary: "cut a part out of a recording, with its proof", load: () => import("./commands/clip.ts") },
   { name: "key", summary: "create, import, list and replace keys", load: () => import("./commands/key.ts") },
   { name: "issuer", summary: "manage who may register at a notary", load: () => import("./commands/issuer.ts") },
@@ -41,7 +41,7 @@ export const commands: readonly Entry[] = [
   { name: "trust", summary: "make the trust file that an agency publishes", load: () => import("./commands/trust.ts") },
   { name: "renew", summary: "renew proofs before their algorithms weaken", load: () => import("./commands/renew.ts") },
   { name: "status", summary: "show a notary's status", load: () => import("./commands/status.ts") },
-  { name: "doctor", summary: "examine a notary, and say what to mend", load: () => import("./commands/doctor.ts") },
+  { name: "doctor", summary: "examine a notary, and suggest fixes", load: () => import("./commands/doctor.ts") },
   { name: "anchors", summary: "show where the log was anchored", load: () => import("./commands/anchors.ts") },
   { name: "ledger", summary: "deploy and manage the ledger contract", load: () => import("./commands/ledger.ts") },
   { name: "network", summary: "run a ledger network of several members", load: () => import("./commands/network.ts") },
@@ -123,6 +123,10 @@ function createProgram(): Command {
     .version(packageJson.version, "-V, --version", "show the version")
     .helpOption("-h, --help", "show this help")
     .helpCommand(false)
+    .configureHelp({
+      minWidthToWrap: 20, // descriptions beside long usages are wrapped too
+      subcommandTerm: (command) => Help.prototype.subcommandTerm(command).replace(" [options]", ""),
+    })
     .exitOverride()
     .configureOutput({
       writeOut,

@@ -122,7 +122,7 @@ describe("a log restored from an older copy", { concurrency: 1 }, () => {
     const old = await startNotary(t, home, ["--no-ledger", "--serve-only"]);
     await assertStopped(home, old, 1, /started with --serve-only/);
     const status = await run(["status", "--server", old.url], { home });
-    assert.match(status.stdout, /^Nothing is registered now\. .*--serve-only/m);
+    assert.match(status.stdout, /^Registration is unavailable\. .*--serve-only/m);
     const place = ["--server", old.url, "--data", old.data];
     assert.equal((await run(["verify", "a.txt", ...place], { home })).code, 0);
     assert.match((await run(["verify", "b.txt", ...place], { home })).stderr, /no longer has it/);

@@ -1,8 +1,8 @@
-/** Reads the members of a trust file strictly; each error names the place. All throw MALFORMED_TRUST_FILE. */
+/** Reads the members of a trust file strictly; each error names the JSON path. All throw MALFORMED_TRUST_FILE. */
 import { AttestryError } from "./errors.ts";
 import { repeatedMember } from "./json.ts";
 
-/** Runs a parser of a part, whose error then names the place. */
+/** Runs a parser of a part, whose error then names the JSON path. */
 export function attempt<T>(jsonPath: string, parse: () => T): T {
   try {
     return parse();
@@ -12,7 +12,13 @@ export function attempt<T>(jsonPath: string, parse: () => T): T {
 }
 
 export function parseJson(text: string): unknown {
-  const value: unknown = attempt("the file", () => JSON.parse(text));
+  let value: unknown;
+  try {
+    value = JSON.parse(text);
+  } catch (cause) {
+    const position = /line \d+ column \d+/.exec(String(cause)); // the rest of the message quotes the file
+    refuse("the file", position === null ? "it is not JSON" : `it is not JSON at ${position[0]}`, cause);
+  }
   const repeated = repeatedMember(text);
   if (repeated !== undefined) refuse("the file", `an object in it has the member "${repeated}" twice`);
   return value;

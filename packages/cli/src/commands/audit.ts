@@ -7,7 +7,7 @@ import { examples } from "../help.ts";
 import { passphraseOfFolder } from "../serve/serving.ts";
 import { databaseUrl, dataFolder } from "../settings/settings.ts";
 import { type Output, plain, writeOut } from "../terminal/output.ts";
-import { count, createProgress } from "../terminal/progress.ts";
+import { count, counted, createProgress } from "../terminal/progress.ts";
 import { iso } from "../verify/report-text.ts";
 
 interface Options {
@@ -119,12 +119,12 @@ function textReport(output: Output, data: string, clear: () => void): Report {
     end({ head, vault, registers, witness, limits, unknown }, found) {
       const kept =
         registers &&
-        `; ${count(registers.records)} records of registers, ${count(registers.steps)} steps and rule files${registers.erased > 0 ? `, ${count(registers.erased)} values erased on lawful orders` : ""}`;
-      const stored = vault && `; ${count(vault.objects)} stored objects, ${count(vault.events)} custody events`;
-      const entries = `${count(head?.size ?? 0)} entries, every tile, root, checkpoint and index row`;
+        `; ${counted(registers.records, "record")} of registers, ${count(registers.steps)} steps and rule files${registers.erased > 0 ? `, ${counted(registers.erased, "value")} erased on lawful orders` : ""}`;
+      const stored = vault && `; ${counted(vault.objects, "stored object")}, ${counted(vault.events, "custody event")}`;
+      const entries = `${counted(head?.size ?? 0, "entry", "entries")}, every tile, root, checkpoint and index row`;
       const cosigned = witness && `the checkpoints that the witness in ${plain(data)} cosigned last`;
       const what = cosigned ?? `${entries}${stored ?? ""}${kept ?? ""} of ${plain(data)}`;
-      const failed = found === 1 ? "1 inconsistency" : `${count(found)} inconsistencies`;
+      const failed = counted(found, "inconsistency", "inconsistencies");
       const holds = unknown.length === 0 ? "✓ No inconsistencies" : "✓ No inconsistencies in what could be compared";
       if (found === 0) output.line(`${output.style(["green", "bold"], holds)}: ${what}.`);
       else output.line(`${output.style(["red", "bold"], `✗ ${failed}`)}, named above: ${what}.`);

@@ -44,7 +44,7 @@ export function configure(command: Command): void {
     .option("--from <file>", "first run only: start at this checkpoint, proof or report (default: the first entry)")
     .option("--trust <file>", "trust file: the log's keys, witnesses, issuers and ledgers")
     .option("--policy <file>", "C2SP policy file with the witnesses; those with an address are asked directly")
-    .option("--ledger <url>", "check anchors with this ledger node; may be repeated", repeated)
+    .option("--ledger <url>", "check EVM anchors with this JSON-RPC node; may be repeated", repeated)
     .option("--issuer <name>", "list each entry under this name; may be repeated, and is remembered", repeated)
     .option("--notify <url>", "post reports with findings or listed entries to this webhook (or set ATTESTRY_NOTIFY)")
     .option("--every <seconds>", "run as a service, with this pause between passes")

@@ -33,7 +33,7 @@ async function showStatus({ output }: Context, options: Options): Promise<ExitCo
   output.value({ ...status, problem });
   for (const [name, text] of linesOf(status, output)) output.line(`${name.padEnd(10)}${text}`);
   if (problem !== undefined)
-    output.line(`${output.style(["red", "bold"], "Nothing is registered now.")} ${plain(problem)}`);
+    output.line(`${output.style(["red", "bold"], "Registration is unavailable.")} ${plain(problem)}`);
   return 0;
 }
 

@@ -69,7 +69,7 @@ export function configure(command: Command): void {
     .option("--policy <file>", "C2SP policy file: its witnesses and quorum replace the trust file's")
     .option(
       "--ledger <url>",
-      "check anchors with this ledger node; may be repeated",
+      "check EVM anchors with this JSON-RPC node; may be repeated",
       (url: string, before: readonly string[] = []) => [...before, url],
     )
     .option("--data <dir>", "folder with the pinned keys of known logs (default: $ATTESTRY_DATA or ~/.attestry)")

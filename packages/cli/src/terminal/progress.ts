@@ -84,6 +84,11 @@ export function count(value: number): string {
   return String(value).replace(/\B(?=(\d{3})+$)/g, ","); // Intl takes a tenth of a second to load
 }
 
+/** "1 entry", "1,200 entries". */
+export function counted(value: number, one: string, several = `${one}s`): string {
+  return `${count(value)} ${value === 1 ? one : several}`;
+}
+
 /** 1.5 MB, in powers of 1,000. */
 export function size(bytes: number): string {
   const units = ["B", "kB", "MB", "GB", "TB"];

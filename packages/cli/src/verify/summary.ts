@@ -36,7 +36,7 @@ export function createSummary(hasTrustFile: boolean): Summary {
         number === 0 ? [] : `${count(number)} ${results[exit]}${exit === 0 ? open : ""}`,
       );
       return [
-        `Checked at ${when(Math.floor(Date.now() / 1000))}.`,
+        ...(files() > tally[2] ? [`Checked at ${when(Math.floor(Date.now() / 1000))}.`] : []),
         ...[...caveats].map(([caveat, number]) => `For ${count(number)} of the verified files, ${caveat}`),
         ...(files() > 1 ? [`${count(files())} files: ${parts.join(", ")}.`] : []),
       ];

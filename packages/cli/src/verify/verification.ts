@@ -184,7 +184,7 @@ function withoutProof(
     default:
   }
   if (outcome !== "not_found") return open(`${missing}, and none could be fetched: ${why} ${saysNothing}`);
-  const none = `${sought === undefined ? "" : `${missing}, and `}${who} has no entry of exactly this content, among ${treeSize}`;
+  const none = `${sought === undefined ? "" : `${missing}, and `}${who} has no entry with this hash (log size ${treeSize})`;
   const meaning =
     "Do not rely on it yet: it was never registered there, or was changed since, perhaps by a single letter";
   return noProof("not_found", "fail", `${none}. ${meaning}. ${nextStep}`, who);

@@ -174,5 +174,5 @@ const settingsLimit =
 function anchorLimit(anchors: KeptAnchors): string {
   const count = [...(anchors?.values() ?? [])].reduce((sum, one) => sum + one, 0);
   if (count === 0) return "Anchors: none are stored, so no ledger and no authority confirms the log's age.";
-  return `Ledgers and authorities were not asked: the ${count} stored anchors and time stamps were only checked by themselves.`;
+  return `Ledgers and authorities were not asked: stored anchors and time stamps (${count}) were checked offline only.`;
 }

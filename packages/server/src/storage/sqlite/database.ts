@@ -159,7 +159,7 @@ export function translate<T>(use: () => T, folder?: string): T {
 
 const messages = {
   UNAVAILABLE_STORAGE:
-    "The log's storage refused the operation (disk full, or no permission). Nothing was written in part.",
+    "The log's storage refused the operation (disk full, or no permission). No partial write occurred.",
   FATAL_CORRUPT: "The log's files are damaged. Run attestry audit, then restore a backup.",
   FATAL_INTERNAL: "The log's storage failed unexpectedly.",
 } as const;

@@ -6,7 +6,7 @@ import { AttestryError, type ErrorCode, isAttestryError } from "@attestry/core";
 import type { ConnectionError } from "./driver.ts";
 
 const messages = {
-  UNAVAILABLE_STORAGE: "The database cannot be reached, or refuses temporarily. Nothing was written in part.",
+  UNAVAILABLE_STORAGE: "The database cannot be reached, or refuses temporarily. No partial write occurred.",
   FATAL_CORRUPT: "The database's content is damaged. Run attestry audit, then restore a backup.",
   FATAL_INTERNAL: "The database failed unexpectedly.",
 } as const satisfies Partial<Record<ErrorCode, string>>;

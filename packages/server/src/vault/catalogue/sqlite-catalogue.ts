@@ -124,7 +124,7 @@ function translateError(error: unknown): AttestryError {
 
 const messages: Partial<Record<ErrorCode, string>> = {
   UNAVAILABLE_STORAGE:
-    "The vault's catalogue cannot be read or written (disk full, or no permission). Nothing was written in part.",
+    "The vault's catalogue cannot be read or written (disk full, or no permission). No partial write occurred.",
   FATAL_CORRUPT: "The vault's catalogue is damaged. Run attestry audit, then restore a backup.",
   FATAL_INTERNAL: "The vault's catalogue failed unexpectedly.",
 };
