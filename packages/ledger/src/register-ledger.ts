@@ -1,6 +1,6 @@
 /**
- * The port of a ledger that keeps a register's records: each step has to be taken there before it counts. A driver keeps nothing of its
- * own; what the ledger has says how far a step has come, so whatever is interrupted is simply asked for again.
+ * The port for a ledger that stores a register's records: the ledger must accept each step before it counts. A driver
+ * is stateless. The ledger shows a step's progress, so an interrupted operation is simply repeated.
  */
 import type { Signer } from "@attestry/core";
 import type {
@@ -21,15 +21,15 @@ export interface SentStep extends LedgerStep {
   readonly approvals: readonly Approval[];
 }
 
-/** What a ledger has of one version of a record. `final`: it stays, by the ledger's own rule. */
+/** One version of a record on a ledger. `final`: permanent, by the ledger's own rule. */
 export interface LedgerVersion {
   readonly head: Hash;
   readonly state: "included" | "final";
 }
 
 /**
- * The log lets a step in for so many seconds by the ledger's clock, for the rules and the versions of the records that it named: whoever sends
- * it later is refused, so what the log says of the step afterwards holds.
+ * Seconds, by the ledger's clock, for which the log admits a step, for the rules and record versions that it named. A
+ * step sent later is refused, so the log's later verdict on it is reliable.
  */
 export const admissionSeconds = 300;
 
@@ -37,26 +37,27 @@ export const admissionSeconds = 300;
 export interface RegisterLedger {
   readonly address: LedgerAddress;
   /**
-   * Has the ledger go by these rules, with these people in office. When it resolves they are there for good, and no step is taken any more that
-   * was sent by earlier ones. @throws POLICY_LEDGER `rules-unapproved` when other members must approve them, `other-rules` when the ledger has
-   * newer ones
+   * Installs these rules and officials on the ledger. When it resolves they are final, and steps sent under earlier
+   * rules are refused.
+   * @throws POLICY_LEDGER `rules-unapproved` when other members must approve them, `other-rules` when the ledger has
+   *   newer ones
    */
   follow(rules: Rules): Promise<void>;
   /**
-   * Takes the records over that are not there yet, and sends the steps. Resolves when they are in a block, whatever became of each. Sending
-   * one again changes nothing.
+   * Imports missing records and sends the steps. Resolves when they are in a block, whether or not each succeeded.
+   * Sending a step again changes nothing.
    */
   send(rules: Rules, steps: readonly SentStep[], log: Signer): Promise<void>;
-  /** Takes records over as they stand, those that are there already left out. */
+  /** Imports records unchanged, skipping existing ones. */
   adopt(rules: Rules, records: readonly LedgerRecord[], log: Signer): Promise<void>;
-  /** Says that a step is coming to which anybody may object first. */
+  /** Announces a step that has an objection period. */
   announce(record: Hash, step: Hash): Promise<void>;
-  /** Why the ledger would not take the step now; undefined when it would. */
+  /** Why the ledger would reject the step now; undefined if it would accept it. */
   ask(rules: Rules, step: SentStep, log: Signer): Promise<LedgerReason | undefined>;
   /** Whether the ledger can check such a signature at all. @param step its hash */
   canCheck(rules: Rules, step: Uint8Array, approval: Approval): boolean;
   read(record: Hash, version: number): Promise<LedgerVersion | undefined>;
-  /** The number of the block in which the ledger took a version; undefined where the node does not tell any more. */
+  /** The number of the block that recorded a version; undefined if the node no longer knows. */
   blockOf(record: Hash, version: number): Promise<number | undefined>;
   /** The proof of a version that is final, which `checkAnchor` takes. @param subject the record's in the log */
   prove(subject: string, version: number, head: Hash): Promise<ProvenAnchor>;

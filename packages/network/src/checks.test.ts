@@ -19,7 +19,7 @@ test("nothing starts on a clock that was set back, or on a full disk", async (t)
   await assert.rejects(startNetwork(path), /county-1 last ran at .* Set the clock/);
   t.mock.method(promises, "statfs", async () => ({ bavail: 25_600, bsize: 4096 }));
   syncBuiltinESMExports();
-  await assert.rejects(startNetwork(path), /has 100 MiB free, and the nodes need 512\. Make room/);
+  await assert.rejects(startNetwork(path), /has 100 MiB free, and the nodes need 512\. Free some space/);
 });
 
 test("status tells a split network and another chain from a node that catches up", () => {

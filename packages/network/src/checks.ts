@@ -1,4 +1,6 @@
-/** What is checked before a node starts on this machine: disk, clock, ports, versions. All throw UNAVAILABLE_LEDGER with the cure. */
+/**
+ * Checks before a node starts on this machine: disk, clock, ports, versions. All throw UNAVAILABLE_LEDGER with a fix.
+ */
 import { execFile } from "node:child_process";
 import { once } from "node:events";
 import { stat, statfs } from "node:fs/promises";
@@ -19,11 +21,11 @@ export async function checkDisk({ path }: NetworkFolder): Promise<void> {
   const free = Math.floor((bavail * bsize) / 2 ** 20);
   if (free < leastFree)
     throw refuse(
-      `The disk of ${path} has ${free} MiB free, and the nodes need ${leastFree}. Make room, or move the folder.`,
+      `The disk of ${path} has ${free} MiB free, and the nodes need ${leastFree}. Free some space, or move the folder.`,
     );
 }
 
-/** Nodes make no block before the time of their last one. */
+/** Nodes produce no block while the clock is behind their last one. */
 export async function checkClock({ path }: NetworkFolder): Promise<void> {
   for (const name of await listNodeFolders(path)) {
     const file = logFile(pathsOf(path).node(name));
@@ -44,7 +46,7 @@ export async function checkPorts(node: string, ports: readonly number[]): Promis
   for (const port of ports) {
     const server = await listen(port).catch((cause: unknown) => {
       throw refuse(
-        `Port ${port} of ${node} is taken, and the others know the node by it. Stop the program that listens there.`,
+        `Port ${port} of ${node} is taken, and the other nodes expect this port. Stop the program that listens there.`,
         cause,
       );
     });
@@ -52,7 +54,7 @@ export async function checkPorts(node: string, ports: readonly number[]): Promis
   }
 }
 
-/** For so many nodes, ports of these names that are free now. */
+/** Finds free ports with these names for each node. */
 export async function findPorts<Name extends string>(
   names: readonly Name[],
   nodes: number,

@@ -1,8 +1,8 @@
-/** Reads the parts of a file that came from somebody else. All throw USAGE_FILE, and the caller names the file. */
+/** Parses the fields of an untrusted file. All throw USAGE_FILE, and the caller names the file. */
 import { AttestryError } from "@attestry/core";
 import type { Fields } from "./kind.ts";
 
-export const wrong = (): AttestryError => new AttestryError("USAGE_FILE", "not of the expected form");
+export const wrong = (): AttestryError => new AttestryError("USAGE_FILE", "not in the expected format");
 
 export function asObject(value: unknown): Fields {
   if (typeof value === "object" && value !== null && !Array.isArray(value)) return value as Fields;

@@ -1,4 +1,4 @@
-/** Writes what runs a network on real machines: a folder for each member, with nothing of the others' but what is public. */
+/** Writes the deployment files for real machines: a folder for each member, with only public data of the others. */
 import { existsSync } from "node:fs";
 import { readdir, readFile } from "node:fs/promises";
 import { basename, dirname, join, relative, sep } from "node:path";
@@ -9,9 +9,9 @@ import { kindFor } from "./kinds.ts";
 import { openFolder } from "./network.ts";
 
 export interface WriteOptions extends FileOptions {
-  /** Told what will change before anything is written. */
+  /** Called with the changes before anything is written. */
   announce?(changes: Changes): void;
-  /** Only tells it. */
+  /** Only reports the changes. */
   readonly dryRun?: boolean;
 }
 
@@ -19,7 +19,7 @@ export interface WriteOptions extends FileOptions {
 export interface Changes {
   readonly added: readonly string[];
   readonly changed: readonly string[];
-  /** Files there that the plan gives no longer: of a member that left, say. They stay. */
+  /** Existing files that the plan no longer produces, such as those of a member that left. They are kept. */
   readonly left: readonly string[];
   /** Private keys there that the network's folder does not have. They may be the only copies, so they are not among `left`. */
   readonly keep: readonly string[];
@@ -27,14 +27,14 @@ export interface Changes {
 
 export interface WrittenFiles extends Changes {
   readonly note?: string | undefined;
-  /** New, or with another content than before. */
+  /** New or changed files. */
   readonly written: readonly string[];
   readonly unchanged: readonly string[];
   /** Nodes whose key has to be put into a secret of the cluster, and where that key is. */
   readonly secrets: readonly { readonly node: string; readonly key: string }[];
 }
 
-/** Files that are as they should be stay untouched. @throws USAGE, NOT_FOUND, USAGE_FILE */
+/** Up-to-date files are not touched. @throws USAGE, NOT_FOUND, USAGE_FILE */
 export async function writeFiles(
   path: string,
   target: string,
@@ -56,7 +56,8 @@ export async function writeFiles(
   const make = targets[target as Target];
   if (make === undefined) {
     const others = Object.keys(targets);
-    const instead = others.length === 0 ? "It runs on this machine alone." : `There are some for ${others.join(", ")}.`;
+    const instead =
+      others.length === 0 ? "It runs on this machine alone." : `Files are available for ${others.join(", ")}.`;
     throw new AttestryError("USAGE", `A network of kind ${kind} has no files for ${target}. ${instead}`);
   }
   const { files, keys, note } = await make(network, options);

@@ -14,11 +14,11 @@ export interface NetworkFolder {
 
 export interface Paths {
   readonly plan: string;
-  /** What the others know of a member: addresses or certificates, no secrets. */
+  /** A member's public data: addresses or certificates, no secrets. */
   card(member: string): string;
   /** Private, and a member's alone. */
   keys(member: string): string;
-  /** What the node itself keeps. */
+  /** The node's own data. */
   node(node: string): string;
 }
 
@@ -55,7 +55,7 @@ export async function createFolder(path: string, plan: Plan): Promise<NetworkFol
   return { path, plan };
 }
 
-/** The file stays as people wrote it where the plan is the same. */
+/** Leaves the file as users wrote it if the plan is unchanged. */
 export async function writePlan({ path, plan }: NetworkFolder, next: Plan): Promise<void> {
   if (formatPlan(next) !== formatPlan(plan)) await writeWhole(pathsOf(path).plan, formatPlan(next));
 }

@@ -1,4 +1,4 @@
-/** The port behind which each kind of network stands: one folder a kind, one line in kinds.ts. */
+/** The port that each kind of network implements: one folder and one line in kinds.ts per kind. */
 import type { PublicKey } from "@attestry/core";
 import type { Ledger } from "@attestry/ledger";
 import type { EvmAccount } from "@attestry/ledger/evm";
@@ -7,19 +7,19 @@ import type { NetworkFolder } from "./folder.ts";
 import type { Member, MemberNode, Settings } from "./plan.ts";
 
 export interface NetworkKind extends Membership {
-  /** What its plans say beside their members, by name. */
+  /** The settings that its plans have, by name. */
   readonly settings: Readonly<Record<string, Setting>>;
   readonly survival: FaultTolerance;
 
-  /** Makes every member's keys, and the first block or what this kind has in its place. The folder has the plan alone. */
+  /** Creates every member's keys, and the first block or this kind's equivalent. The folder contains only the plan. */
   create(network: NetworkFolder): Promise<void>;
 
   /** @throws USAGE_FILE where the plan disagrees with what cannot change any more, NOT_FOUND where a part is missing */
   check(network: NetworkFolder): Promise<void>;
 
   /**
-   * Starts the nodes that this machine has keys of and that do not run; resolves when the network takes anchors. Each process is
-   * one of `startProcess` in a folder below `nodes/`: so it is found, and stopped.
+   * Starts the nodes that this machine has keys of and that do not run; resolves when the network takes anchors. Each
+   * process is started by `startProcess` in a folder below `nodes/`, so that it can be found and stopped.
    * @throws UNAVAILABLE_LEDGER, USAGE where this kind runs on machines of its own alone
    */
   start(network: NetworkFolder): Promise<StartedNetwork>;
@@ -33,15 +33,15 @@ export interface NetworkKind extends Membership {
    */
   openMember(network: NetworkFolder, member?: string): Promise<MemberAccess>;
 
-  /** What runs it on real machines: `targetsOf` in deploy/ makes all from one description. */
+  /** Deployment targets for real machines: `targetsOf` in deploy/ builds all from one description. */
   readonly targets: Readonly<
     Partial<Record<Target, (network: NetworkFolder, options: FileOptions) => Promise<MadeFiles>>>
   >;
 }
 
 /**
- * Who joins and leaves. Files, their signatures and the plan are the business of membership.ts. A request has the member's card
- * as its field `card`, and `accept` keeps it in `members/`.
+ * Adds and removes members. membership.ts handles the files, their signatures and the plan. A request has the member's
+ * card as its field `card`, and `accept` keeps it in `members/`.
  */
 export interface Membership {
   /** What a newcomer needs beside the plan. No secrets. @throws UNAVAILABLE_LEDGER */
@@ -65,17 +65,17 @@ export interface Membership {
   /** Votes for a member of the plan to leave. */
   remove(network: NetworkFolder, member: string, carried?: unknown): Promise<Ballot>;
 
-  /** Makes a new key for a node whose own is lost or due. @returns a request that the members accept, as one of `join` */
+  /** Replaces a lost or expiring node key. @returns a request that the members accept, as one of `join` */
   replace?(network: NetworkFolder, node: MemberNode): Promise<Fields>;
 
-  /** Issues a member's certificates anew. @returns a request that the members accept */
+  /** Reissues a member's certificates. @returns a request that the members accept */
   renew?(network: NetworkFolder, member: string): Promise<Fields>;
 
   /** Without it, no request changes the card of a member. */
   readonly requests?: RequestSigner;
 }
 
-/** By the key that speaks for a member, which is none of its nodes'. */
+/** Signs with the member's own key, which is not a node key. */
 export interface RequestSigner {
   sign(network: NetworkFolder, member: string, content: Uint8Array): Promise<string>;
   /** @param card a member's as it is known here, or a newcomer's own, unchecked. It may throw for "no". */
@@ -98,19 +98,19 @@ export function wholeNumber(min: number, max: number, initial: (given: Settings)
 }
 
 export interface FaultTolerance {
-  /** How many of `count` nodes must be there for the network to go on. */
+  /** How many of `count` nodes the network needs to keep running. */
   needed(count: number): number;
-  /** From how many nodes on the others outvote one that lies; 1 where they never do. */
+  /** The fewest nodes that can outvote one dishonest node; 1 if no number can. */
   readonly fewest: number;
-  /** What is to be said of every plan. */
+  /** A warning that applies to every plan. */
   readonly warning?: string;
 }
 
 export interface StartedNetwork {
-  /** Where anchors stand: a contract's address, a channel, … */
+  /** Where anchors are stored: a contract's address, a channel, … */
   readonly contract: string;
   readonly nodes: readonly { readonly name: string; readonly url: string }[];
-  /** What has to happen yet before it takes this member's anchors. */
+  /** What must still happen before the network accepts this member's anchors. */
   readonly next?: string | undefined;
   /** What this start has changed about the blocks so far. */
   readonly warning?: string | undefined;
@@ -124,9 +124,9 @@ export interface Observation {
   readonly origin?: string | undefined;
   /** Other nodes that it is connected to. */
   readonly peers?: number | undefined;
-  /** What is wrong, with the cure: it does not run, it gives no answer. */
+  /** The problem and its fix: the node is not running, or does not answer. */
   readonly failure?: string | undefined;
-  /** What is wrong if nothing else is: no new block for a while. */
+  /** Reported if there is no other problem: no new block for a while. */
   readonly silence?: string | undefined;
 }
 
@@ -141,11 +141,11 @@ export interface ChannelAccess {
 export interface ChainAccess {
   /** JSON-RPC address of one of its nodes; another node's where none of its own runs. */
   readonly url: string;
-  /** All nodes that can take its place, the best first. */
+  /** All fallback nodes, the best first. */
   readonly urls: readonly string[];
   readonly contract: string;
   readonly account: EvmAccount;
-  /** Blocks after which no other history can win; undefined where the chain says itself what is final. */
+  /** Confirmations until final; undefined if the chain reports finality itself. */
   readonly finality: number | undefined;
   /** Lets a notary's log be anchored, by the votes of the members whose keys are here. */
   registerLog(log: { readonly origin: string; readonly publicKey: PublicKey }): Promise<Registration>;
@@ -153,12 +153,12 @@ export interface ChainAccess {
 
 export interface Registration {
   readonly registered: boolean;
-  /** Where it is not: the proposal that other members approve, and how many have. */
+  /** If it is not registered: the proposal for other members to approve, and how many have. */
   readonly proposal?: { readonly id: string; readonly approvals: number; readonly members: number };
 }
 
 export interface LedgerAccess {
-  /** Until it is open. */
+  /** The ledger's name until it is opened. */
   readonly name: string;
   /** @param log the notary's, which the members may have to accept first (POLICY_LEDGER) */
   open(log: { readonly origin: string; readonly receiptKey: PublicKey }): Promise<{
@@ -171,7 +171,7 @@ export interface LedgerAccess {
 export interface Ballot {
   /** Whether it is done; otherwise other members have to vote too. */
   readonly decided: boolean;
-  /** Where it is not: how far the vote has come. */
+  /** If undecided: the votes so far. */
   readonly votes?: readonly VoteCount[] | undefined;
   /** What has to be done before a vote makes sense. */
   readonly next?: string | undefined;
@@ -190,14 +190,14 @@ export const targetNames = ["azure", "compose", "kubernetes", "systemd"] as cons
 export type Target = (typeof targetNames)[number];
 
 export interface FileOptions {
-  /** Notary, portal, database and storage beside the nodes. */
+  /** Also deploys notary, portal, database and storage beside the nodes. */
   readonly withNotary?: boolean;
 }
 
 export type Content = string | Uint8Array;
 
 export interface MadeFiles {
-  /** What the operator has to know of them. */
+  /** A note for the operator. */
   readonly note?: string | undefined;
   /** Paths and contents. No secrets. */
   readonly files: Readonly<Record<string, Content>>;

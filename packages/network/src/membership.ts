@@ -1,6 +1,6 @@
 /**
- * Members come and go by the vote of the others. A newcomer makes its keys on its own machine and hands over a request that
- * holds none of them. Both files come from somebody else: each kind reads its part of them strictly.
+ * Members join and leave by a vote of the others. A newcomer makes its keys on its own machine and hands over a request
+ * that holds none of them. Both files are untrusted: each kind parses its part of them strictly.
  */
 import { existsSync } from "node:fs";
 import { join } from "node:path";
@@ -76,7 +76,11 @@ export async function joinNetwork(options: JoinOptions): Promise<string> {
   return writeRequest(network, member, fields, request);
 }
 
-/** Makes a new key for a node whose own is lost or due, and the request for the members. @returns its fingerprint @throws USAGE, NOT_FOUND */
+/**
+ * Replaces a lost or expiring node key, and writes the request for the members.
+ * @returns its fingerprint
+ * @throws USAGE, NOT_FOUND
+ */
 export async function replaceNode(path: string, name: string, request: string): Promise<string> {
   const network = await openFolder(path);
   const { plan } = network;
@@ -86,7 +90,11 @@ export async function replaceNode(path: string, name: string, request: string): 
   return writeRequest(network, ownMember(network, node.member), await replace(network, node), request);
 }
 
-/** Issues a member's certificates anew, and makes the request for the others. @returns its fingerprint @throws USAGE, NOT_FOUND */
+/**
+ * Reissues a member's certificates, and makes the request for the others.
+ * @returns its fingerprint
+ * @throws USAGE, NOT_FOUND
+ */
 export async function renewMember(path: string, name: string, request: string): Promise<string> {
   const network = await openFolder(path);
   const { kind } = network.plan;
@@ -101,7 +109,10 @@ export async function renewMember(path: string, name: string, request: string): 
 function ownMember({ path, plan }: NetworkFolder, name: string): Member {
   const member = findMember(plan, name);
   if (existsSync(pathsOf(path).keys(name))) return member;
-  throw new AttestryError("NOT_FOUND", `The keys of ${name} are not here. Run it where they are.`);
+  throw new AttestryError(
+    "NOT_FOUND",
+    `The keys of ${name} are not here. Run the command on the machine that has them.`,
+  );
 }
 
 export interface Vote extends Omit<Ballot, "carry"> {
@@ -135,7 +146,7 @@ export async function acceptMember(path: string, file: string, fingerprint?: str
   return voteOf(path, member.name, ballot, fields);
 }
 
-/** A member may move its nodes. It gets no more of them, since each has a vote. */
+/** A member may move its nodes but not add any, since each has a vote. */
 function planWith(plan: Plan, member: Member, isSigned: boolean): Plan {
   const known = plan.members.find(({ name }) => name === member.name);
   if (known === undefined) return withMember(plan, member);
@@ -152,7 +163,7 @@ function planWith(plan: Plan, member: Member, isSigned: boolean): Plan {
 }
 
 /**
- * Votes for a member to go.
+ * Votes to remove a member.
  * @param file the ballot of the member who voted before, where the kind has ballots
  * @throws USAGE where there is none of that name, UNAVAILABLE_LEDGER
  */

@@ -1,4 +1,4 @@
-/** What `attestry network` does with a network of any kind: makes it, starts it, stops it, lets members come and go. */
+/** What `attestry network` does for any kind of network: create, start, stop, and add or remove members. */
 import { existsSync } from "node:fs";
 import { readFile } from "node:fs/promises";
 import { AttestryError, decodeSavedText } from "@attestry/core";
@@ -38,7 +38,7 @@ export async function startNetwork(path: string): Promise<StartedNetwork> {
   return kindFor(network.plan).start(network);
 }
 
-/** Stops all that runs out of this folder, nodes of former members too. @returns their names */
+/** Stops everything that runs from this folder, nodes of former members too. @returns their names */
 export async function stopNetwork(path: string): Promise<string[]> {
   if (!existsSync(pathsOf(path).plan)) await openFolder(path); // a mistake in the plan keeps no node from stopping
   const names = await listNodeFolders(path);

@@ -11,9 +11,12 @@ export interface PlannedNode {
   readonly region: string;
   /** Where the other members reach it, for nodes on machines of their own: a host name or an IP address. */
   readonly host?: string | undefined;
-  /** Where this machine reaches what the node offers to its own member alone: Besu's JSON-RPC, Fabric's peer. Not passed on to others. */
+  /**
+   * The address of the node's member-only API, as reached from this machine: Besu's JSON-RPC, Fabric's peer. Not passed
+   * on to others.
+   */
   readonly rpc?: string | undefined;
-  /** Of its program on a machine of its own, where it is not the one that attestry proposes. */
+  /** The program's version on a dedicated machine, if it differs from attestry's default. */
   readonly version?: string | undefined;
 }
 
@@ -26,7 +29,7 @@ export interface Member {
   readonly range?: number;
 }
 
-/** What a kind's plans say beside their members. */
+/** The kind-specific settings of a plan. */
 export type Settings = Readonly<Record<string, number | string>>;
 
 export interface Plan {
@@ -67,7 +70,7 @@ export function checkHost(text: string): string {
   throw new AttestryError("USAGE", `"${text}" is not a host name or IP address.`);
 }
 
-/** Without what is this member's own business. */
+/** The member without its private settings. */
 export function shareMember({ name, nodes }: Member): Member {
   return { name, nodes: nodes.map(({ rpc: _, ...node }) => node) };
 }
@@ -79,7 +82,7 @@ export function withMember(plan: Plan, member: Member): Plan {
     throw new AttestryError("USAGE", message);
   }
   if (!plan.members.some(({ name }) => name === member.name)) return { ...plan, members: [...plan.members, member] };
-  throw new AttestryError("USAGE", `The network has a member "${member.name}" already. Choose another name.`);
+  throw new AttestryError("USAGE", `The network already has a member "${member.name}". Choose another name.`);
 }
 
 /** The others keep their addresses. */
@@ -103,10 +106,10 @@ export function nodesOf(plan: Plan): MemberNode[] {
   return plan.members.flatMap(({ name, nodes }) => nodes.map((node) => ({ ...node, member: name })));
 }
 
-/** @throws USAGE with the names that there are */
+/** @throws USAGE with the existing names */
 export const findMember = (plan: Plan, name: string): Member => findNamed(plan.members, name, "member");
 
-/** @throws USAGE with the names that there are */
+/** @throws USAGE with the existing names */
 export const findPlanned = (plan: Plan, name: string): MemberNode => findNamed(nodesOf(plan), name, "node");
 
 function findNamed<Named extends { readonly name: string }>(all: readonly Named[], name: string, what: string): Named {

@@ -1,4 +1,4 @@
-/** A node's program as a process of this machine, which goes on when the command that started it has ended. */
+/** Runs a node's program as a local process that outlives the command that started it. */
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { closeSync, existsSync, openSync } from "node:fs";
@@ -11,7 +11,7 @@ import { readJson, writeJson } from "./folder.ts";
 
 export interface ProcessRecord {
   readonly pid: number;
-  /** When the operating system says that it started: another process with its number later has another time. */
+  /** The start time according to the operating system, which tells it from a later process with the same id. */
   readonly started: string;
   /** Where it was started. */
   readonly folder?: string;
@@ -31,14 +31,14 @@ export async function lastProcess(folder: string): Promise<ProcessRecord | undef
   return existsSync(recordFile(folder)) ? readJson<ProcessRecord>(recordFile(folder)) : undefined;
 }
 
-/** @throws USAGE in a copy of the folder that the process runs out of; the folder itself may be moved */
+/** @throws USAGE in a copy of the folder that the process runs from; the folder itself may be moved */
 export async function runningProcess(folder: string): Promise<ProcessRecord | undefined> {
   const record = await lastProcess(folder);
   if (record === undefined || (await startOf(record.pid)) !== record.started) return undefined;
   const original = record.folder ?? folder;
   const isThere = (await lastProcess(original))?.pid === record.pid;
   if (!isThere || (await realpath(original)) === (await realpath(folder))) return record;
-  const message = `${folder} is a copy, and the node runs out of ${original}. Use the network's folder there, or stop its nodes first.`;
+  const message = `${folder} is a copy, and the node runs from ${original}. Use the network's folder there, or stop its nodes first.`;
   throw new AttestryError("USAGE", message);
 }
 
@@ -54,7 +54,10 @@ export interface StartOptions {
   readonly timeoutMs?: number;
 }
 
-/** Resolves when the program says where it listens. @throws UNAVAILABLE_LEDGER with its last words where it ends or stays silent */
+/**
+ * Resolves when the program says where it listens.
+ * @throws UNAVAILABLE_LEDGER with its last output if it exits or stays silent
+ */
 export async function startProcess(options: StartOptions): Promise<ProcessRecord> {
   const { folder, program, environment, ipc = "", listening, timeoutMs = 60_000 } = options;
   await mkdir(folder, { recursive: true });
@@ -114,13 +117,16 @@ async function addressOnceOpen(ports: readonly number[]): Promise<string | undef
   return `127.0.0.1:${ports[0]}`;
 }
 
-/** As `Promise.all`, but it fails only when all starts have ended: then each process that runs has its record, and can be stopped. */
+/**
+ * As `Promise.all`, but rejects only after all starts have settled, so that every running process is recorded and can
+ * be stopped.
+ */
 export async function startAll<T>(starts: readonly Promise<T>[]): Promise<T[]> {
   await Promise.allSettled(starts);
   return Promise.all(starts);
 }
 
-/** Resolves when the process has ended; after `patienceMs` it is not asked any more. */
+/** Resolves when the process has ended; after `patienceMs` it is killed. */
 export async function stopProcess(folder: string, patienceMs = 20_000): Promise<boolean> {
   const record = await runningProcess(folder);
   if (record === undefined) return stopUnfinished(folder);
@@ -152,7 +158,7 @@ async function end({ pid, started }: Pick<ProcessRecord, "pid" | "started">, pat
   }
 }
 
-/** When a process started, as the system says it; undefined when there is none with that number. */
+/** A process's start time according to the system; undefined if there is no process with that id. */
 async function startOf(pid: number): Promise<string | undefined> {
   if (process.platform === "linux") {
     const stat = await readFile(`/proc/${pid}/stat`, "utf8").catch(() => undefined);

@@ -27,7 +27,7 @@ export interface PlanOptions {
   readonly domain?: string | undefined;
   /** "anyone", "nobody", or names with commas. */
   readonly mayJoin?: string | undefined;
-  /** Those that are to be other than the kind's own. */
+  /** Overrides of the kind's defaults. */
   readonly settings?: Settings | undefined;
 }
 

@@ -1,6 +1,7 @@
 /**
- * The files that go from one organization to another: invitations, requests, and ballots with the signatures so far. A request
- * is signed by its member and says when it was made, so that nobody else changes a member's nodes, and no old request comes back.
+ * The files that go from one organization to another: invitations, requests, and ballots with the signatures so far. A
+ * request is signed by its member and says when it was made, so that nobody else changes a member's nodes, and no old
+ * request is replayed.
  */
 import { existsSync } from "node:fs";
 import { readFile, stat } from "node:fs/promises";
@@ -21,11 +22,11 @@ export interface Request {
   readonly carried: unknown;
   /** Milliseconds since 1970; 0 where it does not say. */
   readonly made: number;
-  /** For people to compare over another line than the file came by. */
+  /** For people to compare over a different channel than the one the file came by. */
   readonly fingerprint: string;
 }
 
-/** The same text for the same value, however a program on the way has ordered its names. */
+/** The same text for the same value, even if a program reordered its keys in transit. */
 const canonical = (value: unknown): string =>
   JSON.stringify(value, (_, part: unknown) =>
     typeof part !== "object" || part === null || Array.isArray(part)
@@ -68,9 +69,10 @@ export async function readRequest(file: string): Promise<Request> {
 }
 
 /**
- * A member's request is checked with the card that is known here. One without a signature can bring in a newcomer, whom only its
- * fingerprint tells from an impostor anyway; it changes nothing of a member.
- * @returns whether it is signed @throws USAGE
+ * A member's request is checked with the card that is known here. An unsigned request can add a newcomer, which only
+ * its fingerprint authenticates anyway; it cannot change a member.
+ * @returns whether it is signed
+ * @throws USAGE
  */
 export async function checkRequest({ path, plan }: NetworkFolder, { member, fields, made }: Request): Promise<boolean> {
   const { name } = member;
@@ -84,7 +86,7 @@ export async function checkRequest({ path, plan }: NetworkFolder, { member, fiel
       ).catch(() => false)
     : canonical(known) === canonical(card);
   if (isOwn !== true) {
-    const message = `This request is not signed by ${isMember ? "the member " : ""}${name}, or was changed on its way. Nothing was voted. Ask ${name} for its own.`;
+    const message = `This request is not signed by ${isMember ? "the member " : ""}${name}, or was changed in transit. Nothing was voted. Ask ${name} for its own.`;
     throw new AttestryError("USAGE", message);
   }
   if (made >= ((await readLatest(path)).get(name) ?? 0)) return isSigned;
@@ -107,7 +109,7 @@ export async function noteLatest(folder: string, times: Fields): Promise<void> {
   await writeJson(latestFile(folder), Object.fromEntries([...(await readLatest(folder)), ...given]));
 }
 
-/** MiB. The invitation to a Fabric network of 50 members has some 3. */
+/** MiB. The invitation to a Fabric network of 50 members takes about 3. */
 const longest = 32;
 
 /** @throws USAGE_FILE */
@@ -123,7 +125,7 @@ export async function readFields(file: string, what: string): Promise<Fields> {
   throw new AttestryError("USAGE_FILE", `${file} was written by another version of attestry. Use the same one.`);
 }
 
-/** What cannot be read in a file is said with the file's name; what else goes wrong, as it is. */
+/** Adds the file's name to parse errors; other errors pass through unchanged. */
 export async function naming<T>(file: string, what: string, read: () => Promise<T>): Promise<T> {
   try {
     return await read();

@@ -4,9 +4,9 @@ import { kindFor } from "./kinds.ts";
 import { nodesOf, type Plan, regionsOf } from "./plan.ts";
 
 export interface Resilience {
-  /** How many nodes can be lost at once while the network goes on. */
+  /** How many nodes can be lost at once while the network keeps running. */
   readonly spareNodes: number;
-  /** Whether it goes on without its largest region. Undefined where all is in one. */
+  /** Whether it survives the loss of its largest region. Undefined if there is only one. */
   readonly survivesRegion: boolean | undefined;
   /** What is missing, and the smallest plan that has it; undefined where nothing is. */
   readonly warning: string | undefined;
@@ -33,7 +33,7 @@ function warningOf(
   if (count === 1)
     return `This network stops when its only node is lost. Use at least ${Math.max(fewest, smallestFor(survival, 1))} nodes.`;
   if (count < fewest) {
-    return `With ${count} nodes, one that lies can stop or mislead the others. Use at least ${fewest} nodes.`;
+    return `With ${count} nodes, one dishonest node can stop or mislead the others. Use at least ${fewest} nodes.`;
   }
   if (found.spareNodes === 0) {
     const enough = smallestFor(survival, 1);
@@ -48,7 +48,7 @@ function warningOf(
   );
 }
 
-/** The fewest nodes, spread evenly, that go on without one region; with one region, without one node. */
+/** The fewest nodes, spread evenly, that survive the loss of one region or, with a single region, of one node. */
 function smallestFor({ needed, fewest }: FaultTolerance, regions: number): number {
   for (let count = Math.max(regions, fewest); ; count++) {
     const lost = regions === 1 ? 1 : Math.ceil(count / regions);

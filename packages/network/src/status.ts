@@ -1,4 +1,4 @@
-/** How a network is: each node's height, connections and disk, and what is wrong with it in words. */
+/** A network's status: each node's height, connections and disk use, and a description of any problem. */
 import { readdir, stat } from "node:fs/promises";
 import { join } from "node:path";
 import { listNodeFolders, nodeOfFolder, pathsOf } from "./folder.ts";
@@ -62,7 +62,7 @@ export interface Whole {
   /** The first block of most nodes. */
   readonly origin: string | undefined;
   readonly count: number;
-  /** For a block. */
+  /** The nodes needed to produce a block. */
   readonly needed: number;
 }
 
@@ -74,7 +74,7 @@ export function problemOf(
   const { count, needed } = whole;
   if (failure !== undefined) return failure;
   if (origin !== undefined && origin !== whole.origin) {
-    return "It is on another chain: its first block is not that of the others. Stop it, empty its disk, and start it with the members' genesis.json.";
+    return "It is on another chain: its first block differs from the other nodes'. Stop it, empty its disk, and start it with the members' genesis.json.";
   }
   if (count > 1 && peers === 0) return "It has no connection to any other node.";
   const isBehind = behind !== null && behind > 10;

@@ -1,4 +1,4 @@
-/** A new version, node by node: the next one goes only while all others are well. */
+/** Rolling upgrade: the next node is upgraded only while all others are healthy. */
 import { existsSync } from "node:fs";
 import { AttestryError } from "@attestry/core";
 import { listNodeFolders, nodeOfFolder, pathsOf, writePlan } from "./folder.ts";
@@ -15,14 +15,15 @@ async function checkWell(path: string): Promise<NodeStatus[]> {
   if (ill === undefined) return nodes;
   throw new AttestryError(
     "CONFLICT_INCOMPLETE",
-    `No further node is changed while ${ill.name} is not well. ${ill.problem}`,
+    `No further node is changed while ${ill.name} is unhealthy. ${ill.problem}`,
   );
 }
 
 /**
  * Restarts the nodes of this machine one after the other, with the programs and certificates that are there now.
- * @param tell is given each node that is well again
- * @returns their names @throws USAGE where none runs here, CONFLICT_INCOMPLETE, UNAVAILABLE_LEDGER
+ * @param tell is given each node that is healthy again
+ * @returns their names
+ * @throws USAGE where none runs here, CONFLICT_INCOMPLETE, UNAVAILABLE_LEDGER
  */
 export async function restartNodes(path: string, tell?: (node: string) => void): Promise<string[]> {
   const { plan } = await openFolder(path);
@@ -71,7 +72,7 @@ export async function upgradeNext(path: string, wanted: string): Promise<Upgrade
   const own = nodesOf(network.plan).filter(({ member }) => existsSync(pathsOf(path).keys(member)));
   const [node = null, ...left] = own.filter((one) => one.version !== version).map(({ name }) => name);
   if (node !== null && (await runningProcess(pathsOf(path).node(node))) !== undefined) {
-    throw new AttestryError("USAGE", `${node} runs on this machine. Put the new program in place, and leave out --to.`);
+    throw new AttestryError("USAGE", `${node} runs on this machine. Install the new program, and leave out --to.`);
   }
   await checkWell(path);
   await writePlan(

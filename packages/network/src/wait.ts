@@ -1,4 +1,4 @@
-/** Waits for something that only asking tells. */
+/** Polls until a condition holds. */
 import { setTimeout as sleep } from "node:timers/promises";
 
 /** @returns whether it came true in time */

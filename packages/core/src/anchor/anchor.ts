@@ -63,7 +63,7 @@ export function describeLedger(ledger: TrustedLedger): string {
   return kinds[ledger.kind].describe(ledger);
 }
 
-/** Where on its ledger an anchor is, for programs: `{ block: 12 }`. */
+/** An anchor's position on its ledger, for programs: `{ block: 12 }`. */
 export function positionFacts(finding: AnchorFinding): Readonly<Record<string, string | number>> {
   return kinds[finding.ledger.kind].positionFacts(finding);
 }
@@ -73,7 +73,7 @@ export function describePosition(finding: AnchorFinding): string {
   return kinds[finding.ledger.kind].describePosition(finding);
 }
 
-/** Who shows that an anchor is on its ledger, for people: "the validators of the county's ledger". */
+/** Who attests that an anchor is on its ledger, for people: "the validators of the county's ledger". */
 export function describeProof(finding: AnchorFinding): string {
   return kinds[finding.ledger.kind].describeProof(finding);
 }
@@ -90,5 +90,5 @@ function kindOf(bytes: Uint8Array): CborValue {
 function knownKind(bytes: Uint8Array): Kind {
   const name = kindOf(bytes);
   if (typeof name === "string" && Object.hasOwn(kinds, name)) return kinds[name as TrustedLedger["kind"]];
-  throw new AttestryError("MALFORMED_ANCHOR", "The anchor is of a kind of ledger that this version does not know.");
+  throw new AttestryError("MALFORMED_ANCHOR", "The anchor has a ledger kind that this version does not support.");
 }

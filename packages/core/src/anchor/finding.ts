@@ -14,11 +14,11 @@ export interface AnchorFinding {
   /** As the chain's own nodes give it: 32 bytes. */
   readonly blockHash: Uint8Array;
   /**
-   * What shows that the block is on the chain: the `ledger`'s validators sealed it; or the `ledger` names its hash; or nothing.
-   * `unproven` says that the proof is whole, and nothing else: anyone can make up such a block.
+   * What shows that the block is on the chain: the `ledger`'s validators sealed it; or the `ledger` names its hash; or
+   * nothing. `unproven` means only that the proof is self-consistent: anyone can make up such a block.
    */
   readonly finality: "sealed" | "pinned" | "unproven";
-  /** The entry of the trust that it held for. */
+  /** The trusted ledger that the anchor passed for. */
   readonly ledger: TrustedLedger;
   /** The organizations that signed, by what they did, where the ledger names them: `{ orderers: ["County", "Court"] }`. */
   readonly signers?: Readonly<Record<string, readonly string[]>> | undefined;

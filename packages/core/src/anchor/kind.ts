@@ -6,14 +6,14 @@ import type { AnchorFinding } from "./finding.ts";
 export type AnchoredCheckpoint = Pick<Checkpoint, "origin" | "size" | "rootHash">;
 
 export interface LedgerKind<Anchor extends AnchoredCheckpoint, Ledger> {
-  /** Reads an anchor strictly; checks nothing of what it proves. @throws MALFORMED_ANCHOR */
+  /** Reads an anchor strictly; does not verify it. @throws MALFORMED_ANCHOR */
   parse(bytes: Uint8Array): Promise<Anchor>;
   /**
    * @throws VERIFY_ANCHOR_CHECKPOINT, VERIFY_ANCHOR_LEDGER when it is on none of the ledgers, or the code of the check
    * that fails
    */
   check(anchor: Anchor, checkpoint: AnchoredCheckpoint, ledgers: readonly Ledger[]): Promise<AnchorFinding>;
-  /** The ledger that the anchor says it is on, with no trust in it. */
+  /** The ledger that the anchor claims to be on; not trusted. */
   ownLedger(anchor: Anchor): Ledger;
   /** What identifies the ledger, for programs. */
   facts(ledger: Ledger): Readonly<Record<string, string | number>>;
@@ -23,7 +23,7 @@ export interface LedgerKind<Anchor extends AnchoredCheckpoint, Ledger> {
   positionFacts(finding: AnchorFinding): Readonly<Record<string, string | number>>;
   /** The same for people: "block 12". */
   describePosition(finding: AnchorFinding): string;
-  /** Who shows that it is there, for people: "the validators of the county's ledger". */
+  /** Who attests that it is there, for people: "the validators of the county's ledger". */
   describeProof(finding: AnchorFinding): string;
   /** What a trust file must name, so that an anchor is known to be on the ledger. @param isNamed whether it names the ledger */
   neededTrust(isNamed: boolean): string;

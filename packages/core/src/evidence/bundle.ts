@@ -18,7 +18,7 @@ export interface EvidenceBundle {
   readonly parts: ReadonlyMap<string, Uint8Array>;
 }
 
-/** Bytes; evidence with its collateral has some 20 to 40 KiB. */
+/** Bytes; evidence with its collateral takes about 20 to 40 KiB. */
 export const maxEvidenceLength: number = 256 * 1024;
 
 const code = "MALFORMED_EVIDENCE";

@@ -1,22 +1,22 @@
-/** What a trust file says of the code that may sign recordings: the entries of its member `evidence` (docs/format/evidence.md). */
+/** The trust file's `evidence` entries: the code that may sign recordings (docs/format/evidence.md). */
 import { asList, asObject, asString, asTexts, attempt, refuse } from "../trust-members.ts";
 import { parsePemBlocks, parsePemCertificates } from "../x509/pem.ts";
 import { isBootRegister, type Level, levels, type Platform, platforms } from "./appraisal.ts";
 
 export interface TrustedCode {
-  /** What people call it: "Attestry agent 0.1.0". */
+  /** A display name: "Attestry agent 0.1.0". */
   readonly name: string;
   readonly platform: Platform;
-  /** The attestation service whose word counts: the issuer of its tokens. Undefined: the hardware's own evidence. */
+  /** The trusted attestation service: the issuer of its tokens. Undefined: the hardware's own evidence. */
   readonly service?: string | undefined;
-  /** Measurements, any of which will do; hexadecimal. Empty: all that one of `signers` signed. */
+  /** Accepted measurements, hexadecimal. Empty: any code that one of `signers` signed. */
   readonly code: readonly string[];
   readonly signers: readonly string[];
   /** What else must have been measured, by name; hexadecimal. */
   readonly registers: Readonly<Record<string, string>>;
   /** Levels that are accepted besides `UpToDate`. */
   readonly levels: readonly Level[];
-  /** For platforms whose maker ranks no levels: the least version of each part of the firmware. */
+  /** For platforms whose maker ranks no levels: the minimum version of each part of the firmware. */
   readonly firmware?: readonly number[] | undefined;
   /** Root keys that count for this platform besides the makers': certificates or SubjectPublicKeyInfos, DER. */
   readonly roots: readonly Uint8Array[];
@@ -61,9 +61,9 @@ function lackOf({ platform, service, code, signers, registers, firmware, roots }
   if (platform === "tdx" && !hasBoot)
     return "code is the firmware's measurement; registers must name what was started, such as rtmr1 and rtmr2";
   if (platform === "sev-snp" && firmware === undefined)
-    return "AMD does not say which firmware is up to date; it needs firmware, the least versions";
+    return "AMD does not say which firmware is up to date; it needs firmware, the minimum versions";
   if (platform === "vbs" && service === undefined)
-    return "VBS is accepted by the word of a service only; it needs service";
+    return "VBS is accepted only through an attestation service; it needs service";
   if (roots.length === 0 && (service !== undefined || platform === "tpm"))
     return "no hardware maker certifies that key; it needs roots";
   return undefined;

@@ -1,10 +1,10 @@
-/** What became of a recording's segments, told from the pieces that its content was found to be made of. */
+/** Derives the changes to a recording's segments from the pieces found in the content. */
 
-/** A stretch of the recording, in its unit. */
+/** A range of the recording, in its unit. */
 export interface Span {
   readonly from: number;
   readonly to: number;
-  /** Of a video whose tracks are signed apart: which of them, from 1 on. */
+  /** For a video whose tracks are signed separately: the track, starting at 1. */
   readonly channel?: number | undefined;
 }
 
@@ -16,17 +16,17 @@ export interface SegmentsReport {
   /** Whether the content is all of these, in order, and nothing else. */
   readonly isIntact: boolean;
   readonly missing: readonly Span[];
-  /** Something else stands in their place. */
+  /** Replaced by other content. */
   readonly altered: readonly Span[];
-  /** They stand somewhere else than they should. */
+  /** In the wrong position. */
   readonly moved: readonly Span[];
-  /** They are there again. */
+  /** Present more than once. */
   readonly repeated: readonly Span[];
-  /** Before these, something stands that is not of the recording. */
+  /** Foreign content was inserted before these. */
   readonly added: readonly Span[];
-  /** Where nothing was recorded, as was signed at the time. `lasted`: seconds. */
+  /** Signed gaps, in which nothing was recorded. `lasted`: seconds. */
   readonly gaps: readonly { readonly at: number; readonly lasted: number; readonly reason: string }[];
-  /** For a part of a recording: from where in it, without what a player needs first. */
+  /** For an excerpt: its ranges in the recording, without the initialization segment. */
   readonly parts?: readonly Span[] | undefined;
 }
 
@@ -67,7 +67,8 @@ export function nameDifferences(
   const isInPlace = new Set(inPlace);
   const moved = [...first.keys()].filter((segment) => !isInPlace.has(segment));
   const [missing, altered, added]: [number[], number[], Span[]] = [[], [], []];
-  // Between two segments that stand in place, and before the first and after the last: what should be there, and what is there instead.
+  // Compares expected and actual content between segments that are in position, and before the first and after the
+  // last.
   const corners = [-1, ...inPlace, lengths.length];
   for (const [at, right] of corners.entries()) {
     const left = corners[at - 1];
@@ -104,7 +105,7 @@ function positionsInChannels(
   });
 }
 
-/** Where something was put in: a stretch of no length. */
+/** The position of an insertion: an empty range. */
 function positionBetween(left: number, right: number, total: number, spanOf: (a: number, b: number) => Span): Span {
   if (total === 0) return { from: 0, to: 0 };
   const position = right < total ? spanOf(right, right).from : spanOf(left, left).to;
@@ -126,7 +127,7 @@ function runsOf(numbers: readonly number[]): [number, number][] {
   return runs;
 }
 
-/** The longest part of a list of different numbers that rises (patience sorting). */
+/** The longest increasing subsequence of distinct numbers (patience sorting). */
 function longestRise(numbers: readonly number[]): number[] {
   const ends: number[] = []; // ends[n]: the position of the smallest number that a rise of n + 1 can end with
   const before: number[] = [];

@@ -1,6 +1,6 @@
 /**
- * Fingerprints of a segment's first bytes, which can be rolled along a file: they tell where a segment may begin in content that was cut.
- * The segment's hash then says whether it is there. Σ byte · base^(window − 1 − i) mod 2^32 over the window's bytes.
+ * Rolling hashes of a segment's first bytes: they show where a segment may begin in content that was cut. The segment's
+ * hash then says whether it is there. Σ byte · base^(window − 1 − i) mod 2^32 over the window's bytes.
  */
 
 const fingerprintBase = 0x01000193;
@@ -25,7 +25,7 @@ export type FindFingerprint = (
 
 /** @param window bytes that the wanted fingerprints cover, at least 1 */
 export function fingerprintFinder(window: number, wanted: ReadonlySet<number>): FindFingerprint {
-  // Most positions are told by this table at once, which is quicker than a look into the set.
+  // This table rules out most positions faster than a lookup in the set.
   const table = new Uint8Array(65_536);
   for (const one of wanted) table[one >>> 16] = 1;
   let leaving = 1;

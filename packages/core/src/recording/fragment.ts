@@ -14,7 +14,7 @@ export interface Track {
 export interface Movie {
   /** By their numbers (§8.3.2), in their order. */
   readonly tracks: ReadonlyMap<number, Track>;
-  /** What the header says of all tracks, such as how a picture is turned. */
+  /** What the header says of all tracks, such as the picture's rotation. */
   readonly common: Uint8Array;
 }
 
@@ -47,14 +47,17 @@ export function parseMovie(body: Uint8Array | undefined): Movie | undefined {
   return { tracks, common: concatBytes(...common.map((box) => box.body)) };
 }
 
-/** Whether a player takes the same from both headers for that track. */
+/** Whether a player reads that track the same way from both headers. */
 export function isSameTrack(a: Movie, b: Movie, id: number): boolean {
   const [one, other] = [a.tracks.get(id), b.tracks.get(id)];
   if (one === undefined || other === undefined) return false;
   return equalBytes(one.description, other.description) && equalBytes(a.common, b.common);
 }
 
-/** Undefined when it is of several tracks, or its samples are named by their position in the file. @param body of the `moof` box */
+/**
+ * Undefined when it has several tracks, or its samples are named by their position in the file.
+ * @param body of the `moof` box
+ */
 export function parseFragment(body: Uint8Array | undefined, { tracks }: Movie): Fragment | undefined {
   const [own, ...others] = boxesIn(body ?? new Uint8Array()).filter(({ type }) => type === "traf");
   const header = own && boxAt(own.body, "tfhd");

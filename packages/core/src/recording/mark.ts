@@ -1,6 +1,7 @@
 /**
- * The marks of a recording, which are the leaves of its tree: where it starts, each segment's thumbprint, each gap, and its end
- * (docs/format/recording.md). Times are milliseconds since the start by a clock that is never set; positions are bytes of the content.
+ * The marks of a recording, which are the leaves of its tree: where it starts, each segment's thumbprint, each gap, and
+ * its end (docs/format/recording.md). Times are milliseconds since the start by a monotonic clock; positions are bytes
+ * of the content.
  */
 import { asArray, asBytes, asInteger, asText, type CborValue, decodeCbor, encodeCbor } from "../cose/cbor.ts";
 import { AttestryError } from "../errors.ts";
@@ -11,7 +12,7 @@ export interface StartMark {
   readonly kind: "start";
   /** Milliseconds since 1970 by the device's clock: a claim. */
   readonly time: number;
-  /** In what positions are told to people: as the segments were cut. */
+  /** The unit in which positions are shown: the one by which the segments were cut. */
   readonly unit: "seconds" | "bytes";
   /** What hardware vouches for the key that signs; `none` says that none does. */
   readonly evidence: string;
@@ -32,11 +33,13 @@ export interface SegmentMark {
   readonly fingerprint: number;
   /** SHA-256: 32 bytes. */
   readonly digest: Uint8Array;
-  /** Of a video whose tracks are signed apart: which of them this is, from 1 on. */
+  /** For a video whose tracks are signed separately: the track, starting at 1. */
   readonly channel?: number | undefined;
 }
 
-/** `silence`: nothing came; `interrupted`: the recorder did not run; `disk-full`: what came could not be kept. */
+/**
+ * `silence`: no input arrived; `interrupted`: the recorder was not running; `disk-full`: the input could not be stored.
+ */
 export type GapReason = "silence" | "interrupted" | "disk-full";
 
 export interface GapMark {
@@ -47,7 +50,10 @@ export interface GapMark {
   readonly reason: GapReason;
 }
 
-/** `input`: there was no more; `stopped`: by a person; `continued`: the next recording goes on; `interrupted`: told after a restart. */
+/**
+ * `input`: the input ended; `stopped`: by a person; `continued`: in the next recording; `interrupted`: recorded after a
+ * restart.
+ */
 export type EndReason = "input" | "stopped" | "continued" | "interrupted";
 
 export interface EndMark {
@@ -118,14 +124,14 @@ export function parseMark(bytes: Uint8Array): Mark {
       checkLength(3);
       return { kind: "end", from: number(0), offset: number(1), reason: oneOf(endReasons, fields[2]) };
     default:
-      throw new AttestryError(code, "The recording has a mark of no known kind.");
+      throw new AttestryError(code, "The recording has a mark of an unknown kind.");
   }
 }
 
 function parseStart([time, unit, evidence, previous = null, after = null]: readonly CborValue[]): StartMark {
   const text = asText(evidence, "The start's evidence", code);
   if (text.length < 1 || text.length > 64 || !isAllSeen(text))
-    throw new AttestryError(code, "The start's evidence has 1 to 64 characters that can be seen.");
+    throw new AttestryError(code, "The start's evidence must have 1 to 64 visible characters.");
   return {
     kind: "start",
     time: asInteger(time, "The start's time", code),
@@ -138,7 +144,7 @@ function parseStart([time, unit, evidence, previous = null, after = null]: reado
 
 function oneOf<T>(values: readonly T[], value: CborValue | undefined): T {
   const found = typeof value === "number" ? values[value] : undefined;
-  if (found === undefined) throw new AttestryError(code, "A mark has a value of no known meaning.");
+  if (found === undefined) throw new AttestryError(code, "A mark has an unknown value.");
   return found;
 }
 

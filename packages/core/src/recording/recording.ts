@@ -1,6 +1,7 @@
 /**
- * What a proof file holds of a recording: all of its marks, or some with what it takes to see that they are of the same tree. The
- * statement signs the tree's size and root hash (RFC 9162 §2.1.1), so nothing here is believed that the issuer did not sign.
+ * A recording in a proof file: all of its marks, or some with the hashes that prove they belong to the same tree. The
+ * statement signs the tree's size and root hash (RFC 9162 §2.1.1), so nothing here is believed that the issuer did not
+ * sign.
  */
 import { equalBytes } from "../bytes.ts";
 import { asArray, asBytes, asInteger, type CborValue } from "../cose/cbor.ts";
@@ -31,7 +32,7 @@ export interface Recording {
   readonly others: readonly Uint8Array[];
 }
 
-/** So many fit into a proof file: a day of segments of two seconds. */
+/** The most marks that fit in a proof file: a day of two-second segments. */
 export const maxMarks = 50_000;
 
 const code = "MALFORMED_PROOF_FILE";
@@ -79,8 +80,8 @@ export function recordingToCbor({ size, marks, others }: Recording): CborValue {
 }
 
 /**
- * Reads what a proof holds of the recording that `head` is of.
- * @throws MALFORMED_PROOF_FILE, also when it is of another tree
+ * Reads a proof's marks of the recording with that `head`.
+ * @throws MALFORMED_PROOF_FILE, also if they belong to another tree
  */
 export function recordingFromCbor(value: CborValue | undefined, head: RecordingHead): Recording {
   const parts = asArray(value, "The recording", code);
@@ -116,7 +117,7 @@ function checkOrder(size: number, marks: readonly PlacedMark[]): void {
       (mark.kind !== "end" || index === size - 1);
     position = offset + (mark.kind === "segment" ? mark.length : 0);
     if (isInOrder && Number.isSafeInteger(position)) continue;
-    throw new AttestryError(code, "The recording's marks do not follow one another.");
+    throw new AttestryError(code, "The recording's marks are not consecutive.");
   }
   if (marks[0]?.index !== 0) throw new AttestryError(code, "The recording lacks its start.");
 }
@@ -129,8 +130,9 @@ export function selectMarks(recording: Recording, isChosen: (placed: PlacedMark)
 }
 
 /**
- * The root hash of the tree, and the hashes of its largest subtrees that hold none of the `chosen` marks, left to right.
- * @throws MALFORMED_PROOF_FILE when the recording has not the hashes that its marks call for
+ * The root hash of the tree, and the hashes of its largest subtrees that hold none of the `chosen` marks, left to
+ * right.
+ * @throws MALFORMED_PROOF_FILE when the recording lacks the hashes that its marks need
  */
 function walk(
   { size, marks, others: given }: Recording,
@@ -160,7 +162,7 @@ function walk(
 }
 
 function refuse(): never {
-  throw new AttestryError(code, "The recording has not as many hashes as its marks call for.");
+  throw new AttestryError(code, "The recording has the wrong number of hashes for its marks.");
 }
 
 function hasBetween(sorted: readonly number[], start: number, end: number): boolean {

@@ -1,6 +1,7 @@
 /**
- * A redacted file (docs/format/recording.md): an MP4 in which some tracks are a recording's, byte for byte, and others were put in their place by
- * whoever signs the file. A track is original only if nothing that a player takes for it comes from elsewhere.
+ * A redacted file (docs/format/recording.md): an MP4 in which some tracks are a recording's, byte for byte, and others
+ * were replaced by the file's signer. A track is original only if nothing that a player uses for it comes from
+ * elsewhere.
  */
 import { equalBytes } from "../bytes.ts";
 import { sha256 } from "../crypto/index.ts";
@@ -34,7 +35,7 @@ interface Headers {
   readonly end: number;
 }
 
-/** The file's header, and the recording's in a box that players pass over. */
+/** The file's header, and the recording's in a box that players skip. */
 async function readHeaders(content: Content, { length, digest }: SegmentMark): Promise<Headers | undefined> {
   const type = await readBox(content, 0, "ftyp");
   const movie = type && (await readBox(content, type.end, "moov"));
@@ -44,7 +45,7 @@ async function readHeaders(content: Content, { length, digest }: SegmentMark): P
   return own && original && { own, original, end: kept.end };
 }
 
-/** Undefined when another box stands there, or a part of one. */
+/** Undefined if another box, or an incomplete one, is at that position. */
 async function readBox(
   content: Content,
   at: number,

@@ -1,4 +1,4 @@
-/** Finds the segments of a recording in content, wherever they stand in it. */
+/** Finds a recording's segments at any position in the content. */
 import { equalBytes } from "../bytes.ts";
 import { createSha256 } from "../crypto/index.ts";
 import type { Content } from "./content.ts";
@@ -33,17 +33,20 @@ export async function compareSegments(recording: Recording, content: Content | u
   return { unit, total: segments.length, isIntact, ...differences, gaps, parts };
 }
 
-/** Of a video whose tracks are signed apart each channel's parts are told by their times, since others stand between its segments. */
+/**
+ * For a video whose tracks are signed separately, each channel's parts are given by time, since the channels' segments
+ * are interleaved.
+ */
 function partsOf(segments: readonly SegmentMark[], spanOf: (first: number, last: number) => Span): Span[] {
   if (segments.every(({ channel }) => channel === undefined))
     return runsOf(segments).map(([first, last]) => spanOf(first, last));
-  // What a player needs first has no channel.
+  // The initialization segment has no channel.
   return joinSpans(
     segments.flatMap(({ channel }, at) => (channel === undefined ? [] : [{ ...spanOf(at, at), channel }])),
   );
 }
 
-/** Channel by channel, with those that follow one another as one. @param spans in seconds, those of each channel rising */
+/** Merges consecutive spans of each channel. @param spans in seconds, those of each channel rising */
 export function joinSpans(spans: readonly (Span & { readonly channel: number })[]): Span[] {
   const parts = new Map<number, { from: number; to: number; channel: number }[]>();
   for (const span of spans) {
@@ -59,7 +62,7 @@ export function joinSpans(spans: readonly (Span & { readonly channel: number })[
 /** Seconds between two segments of a channel that follow one another: its fragments end when the last of all does. */
 const apart = 0.25;
 
-/** The first and last of each row of segments that follow one another; a header, which takes no time, is none of them. */
+/** The first and last of each run of consecutive segments; a header has no duration and is left out. */
 function runsOf(segments: readonly SegmentMark[]): [number, number][] {
   const runs: [number, number][] = [];
   for (const [at, { offset }] of segments.entries()) {
@@ -73,10 +76,10 @@ function runsOf(segments: readonly SegmentMark[]): [number, number][] {
   return hasHeader ? runs.slice(1) : runs;
 }
 
-/** The content from its beginning to its end as pieces: segments that are there, and what is none. */
+/** Splits the whole content into pieces: known segments, and other data. */
 async function findSegments(segments: readonly SegmentMark[], content: Content): Promise<Found[]> {
   const pieces: Found[] = [];
-  // What is compared in vain is bounded, so that nobody can make a proof that takes for ever.
+  // Failed comparisons are bounded, so that a crafted proof cannot take forever.
   const effort = { left: 4 * content.size + 64 * block };
   const search = createSearch(segments, content);
   const add = (segment: number | undefined, length: number): void => void pieces.push({ segment, length });
@@ -115,10 +118,10 @@ export interface WorkBudget {
   left: number;
 }
 
-/** What a try costs beside the bytes that are hashed, in bytes: else many small segments would take long. */
+/** The fixed cost of an attempt, in bytes; without it, many small segments would take long. */
 const perTry = 4096;
 
-/** Whether the segment stands there, by its hash. */
+/** Whether the segment is at that position, by its hash. */
 export async function isAt(segment: SegmentMark, at: number, content: Content, effort: WorkBudget): Promise<boolean> {
   const { length, digest, fingerprint } = segment;
   if (at + length > content.size || effort.left <= 0) return false;
@@ -134,7 +137,10 @@ export async function isAt(segment: SegmentMark, at: number, content: Content, e
 
 type Search = (from: number, next: number, effort: WorkBudget) => Promise<{ at: number; segment: number } | undefined>;
 
-/** Finds the first position from `from` on where a segment stands, whichever; where several could be meant, the first from `next` on. */
+/**
+ * Finds the first position from `from` on at which any segment begins. If several match, takes the first from `next`
+ * on.
+ */
 function createSearch(segments: readonly SegmentMark[], content: Content): Search {
   const trackers = ([64, 1024] as const).flatMap((window) => {
     const known = new Map<number, number[]>();

@@ -28,7 +28,7 @@ test("states and kinds of entries keep their places once a ledger knows them by 
   const changes: [where: RegExp, (file: RuleFile) => void][] = [
     [/states: "open" has another position/, (file) => file.states.reverse()],
     [/entries: "mortgage" has another position/, (file) => (file.entries = { caution: {}, ...file.entries })],
-    [/entries\.notice: .* nothing but stop steps/, (file) => (file.entries["notice"] = { stops: ["transfer"] })],
+    [/entries\.notice: .* only blocks steps/, (file) => (file.entries["notice"] = { stops: ["transfer"] })],
   ];
   for (const [where, change] of changes) {
     assert.match(refusal(true, change), where);

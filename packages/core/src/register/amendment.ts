@@ -1,6 +1,6 @@
 /**
- * New versions of a rule file. Once the offices are filled that its member `amend` names, a new version counts only when people in them have
- * signed it: nobody who runs the notary changes the rules, or who is in office, alone.
+ * New versions of a rule file. Once the offices in its `amend` member are filled, a new version needs their officials'
+ * signatures, so that the notary's operator cannot change the rules or the officials alone.
  */
 import { AttestryError } from "../errors.ts";
 import { checkApprovals } from "./approval.ts";
@@ -12,9 +12,9 @@ import { refuseRules } from "./rules-json.ts";
 import { readApproval, type WrittenApproval } from "./written-approval.ts";
 
 /**
- * Whose approval is still missing before `next` may follow `before`. What is the notary's own needs none: its key, its address, and its
- * first ledger.
- * @param signed whose approvals of `next.draft` hold
+ * Whose approval is still missing before `next` may follow `before`. The notary's own settings need none: its key, its
+ * address, and its first ledger.
+ * @param signed the parties with valid approvals of `next.draft`
  */
 export function missingForAmendment(before: Rules | undefined, next: Rules, signed: readonly Party[]): Missing[] {
   if (before === undefined || isOwnAffair(before, next)) return [];
@@ -41,7 +41,10 @@ export async function checkAmendment(before: Rules, next: Rules): Promise<void> 
   if (missing.length > 0) refuse(`lacks the approval of: ${missing.map(({ as }) => as).join(", ")}`);
 }
 
-/** Records are kept by the new version as they are, so it must know all that may be on them. @throws MALFORMED_RULES */
+/**
+ * Records carry over to the new version unchanged, so it must define everything that they may contain.
+ * @throws MALFORMED_RULES
+ */
 export function checkContinuity(before: Rules, next: Rules): void {
   const lost = before.states.find((state) => !next.states.includes(state));
   if (lost !== undefined) refuseRules("states", `"${lost}" is missing, and records may be in that state`);
@@ -52,7 +55,10 @@ export function checkContinuity(before: Rules, next: Rules): void {
   if (before.ledger !== undefined) checkPlaces(before, next);
 }
 
-/** A ledger knows states and kinds of entries by their positions: with others, it would have every record otherwise than the log. */
+/**
+ * A ledger identifies states and entry kinds by position, so reordering them would make its records differ from the
+ * log's.
+ */
 function checkPlaces(before: Rules, next: Rules): void {
   const kinds = Object.keys(next.entries);
   const moved = (names: readonly string[], now: readonly string[]): string | undefined =>
@@ -65,7 +71,7 @@ function checkPlaces(before: Rules, next: Rules): void {
     refuseRules("entries", `"${kind}" has another position than on the ledger; add new ones at the end`);
   const turned = Object.keys(before.entries).find((name) => isStop(before, name) !== isStop(next, name));
   if (turned !== undefined)
-    refuseRules(`entries.${turned}`, "on a ledger it cannot change whether it does nothing but stop steps");
+    refuseRules(`entries.${turned}`, "on a ledger it cannot change whether it only blocks steps");
 }
 
 /** The rule file with the approvals of those in office, who signed its `draft`. @throws MALFORMED_RULES */
@@ -76,8 +82,8 @@ export function withApprovals(text: string, approvals: readonly WrittenApproval[
 }
 
 /**
- * The rules by which a step is decided that names `named`: those in force, as long as nothing but the people in office has changed since.
- * Undefined when the step has to be made anew.
+ * The rules that decide a step which names `named`: those in force, if only the officials have changed since. Undefined
+ * if the step must be made again.
  */
 export function rulesFor(named: Rules, inForce: Rules): Rules | undefined {
   if (named.hash === inForce.hash) return inForce;

@@ -1,6 +1,7 @@
 /**
- * What people say of an application or an order besides approving it: an objection, a refusal, or that they take back what they asked for
- * (docs/format/register.md). It is signed like an approval, over a hash of its own, so that neither passes for the other.
+ * An answer to an application or order other than approval: an objection, a refusal, or a withdrawal
+ * (docs/format/register.md). It is signed like an approval, but over a different hash, so that neither can pass for the
+ * other.
  */
 import { encodeHex } from "../bytes.ts";
 import { type CborValue, encodeCbor } from "../cose/cbor.ts";
@@ -25,7 +26,7 @@ const kind: Form<AnswerKind> = {
   read: (value, what) => {
     const found = answerKinds.find((one) => one === value);
     if (found !== undefined) return found;
-    throw new AttestryError(code, `${what} is none of these: ${answerKinds.join(", ")}.`);
+    throw new AttestryError(code, `${what} must be one of: ${answerKinds.join(", ")}.`);
   },
 };
 

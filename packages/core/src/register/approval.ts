@@ -18,7 +18,7 @@ export interface KeyApproval {
   readonly key: PublicKey;
   /** Raw: r ‖ s for ECDSA. */
   readonly signature: Uint8Array;
-  /** Ids of entries that stop the step and that a court lets it pass: then the signature is over `liftingHash`. */
+  /** Ids of blocking entries that a court lifts for the step. If set, the signature is over `liftingHash`. */
   readonly lifts?: readonly string[] | undefined;
 }
 
@@ -40,7 +40,7 @@ export async function signApproval(hash: Hash, signer: Signer, lifts?: readonly 
   };
 }
 
-/** Who lets the step pass which entries. Only a court's word counts. */
+/** The entries that each signer lifts for the step. Only a court's count. */
 export function liftsOf(approvals: readonly Approval[]): Map<Party, readonly string[]> {
   return new Map(
     approvals.flatMap((one): [Party, readonly string[]][] =>
@@ -80,7 +80,7 @@ export async function checkApprovals(
   const parties = approvals.map(({ key }) => partyOf(key));
   const forged = parties[checked.indexOf(false)];
   if (forged !== undefined)
-    throw new AttestryError("VERIFY_SIGNATURE", "An approval is not of this step. Its signer must approve again.", {
+    throw new AttestryError("VERIFY_SIGNATURE", "An approval is not for this step. Its signer must approve again.", {
       data: { party: forged },
     });
   return [...new Set(parties)];

@@ -1,4 +1,4 @@
-/** Whether a notary gives back just what was asked for, before anybody signs it. */
+/** Checks, before anybody signs, that a notary returned exactly the requested step. */
 import { commitStep } from "./ledger/commitment.ts";
 import type { RecordState } from "./record.ts";
 import type { Rules } from "./rules.ts";
@@ -12,7 +12,7 @@ export interface AskedFor {
   readonly draft: Step;
 }
 
-/** The notary fills in when the step came in, and what the register's ledger is to make of it. That is worked out here again. */
+/** The notary adds the arrival and the ledger commitment. They are recomputed here. */
 export function isAsAsked(kept: Step, { draft, ...known }: AskedFor): boolean {
   const step: Step = { ...kept, ledger: undefined };
   if (stepHash({ ...step, at: draft.at }) !== stepHash(draft)) return false;

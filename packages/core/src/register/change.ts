@@ -1,4 +1,6 @@
-/** Carries out a step's change on copies of the records. What cannot be is refused here; who must agree is told elsewhere. */
+/**
+ * Applies a step's change to copies of the records. Invalid changes are refused here; approvals are checked elsewhere.
+ */
 import { current } from "./current.ts";
 import { deadline } from "./days.ts";
 import { checkHolders, held, isBrokenUp, moveShare, replaceHolder } from "./holders.ts";
@@ -31,7 +33,7 @@ interface ChangeContext extends StepContext {
   isClosed: boolean;
   readonly closing: RecordState[];
   readonly opening: Of<"open">[];
-  /** What ends, and where it ends when it lives on elsewhere. */
+  /** The entries that end, and in which record if they carry over to others. */
   readonly ending: Of<"end">[];
 }
 
@@ -44,7 +46,7 @@ const verbs: { readonly [V in Verb]: (context: ChangeContext, change: Of<V>, at:
     }
     if (record !== undefined || context.isOpen) refuse("CHANGE", "The record is open already.");
     if (change.entries !== undefined)
-      refuse("ENTRY", "A new record takes over no entries. Add what is on it with the same step.");
+      refuse("ENTRY", "A new record cannot inherit entries. Add its entries in the same step.");
     if (change.fields !== undefined)
       refuse(
         "CHANGE",
@@ -62,13 +64,14 @@ const verbs: { readonly [V in Verb]: (context: ChangeContext, change: Of<V>, at:
       context.isClosed = true;
       return;
     }
-    if (context.rule.opens === undefined) refuse("CHANGE", `The step "${context.step.name}" closes no other record.`);
+    if (context.rule.opens === undefined)
+      refuse("CHANGE", `The step "${context.step.name}" cannot close other records.`);
     const other = context.others.find(({ number }) => number === record);
-    if (other === undefined) refuse("RECORD", `The step closes ${record} too, and there is no such record.`);
+    if (other === undefined) refuse("RECORD", `The step closes ${record} too, but that record does not exist.`);
     if (other.version !== version)
       refuse("VERSION", `${record} has changed since: it is at version ${other.version}. Make the application again.`);
     if (!context.rule.from.includes(other.state))
-      refuse("STATE", `${record} is ${other.state}; nothing can be done to it.`);
+      refuse("STATE", `${record} is ${other.state}; this step cannot close it.`);
     if (context.closing.some(({ number }) => number === record)) refuse("CHANGE", `${record} would be closed twice.`);
     context.closing.push(current(other, context.now));
   },
@@ -78,33 +81,30 @@ const verbs: { readonly [V in Verb]: (context: ChangeContext, change: Of<V>, at:
       own.holders = moveShare(own.holders, from, to, share);
       return;
     }
-    if (to.party !== step.applicant)
-      refuse("PARTY", "Who is to take the place of another party applies for it with their own key.");
+    if (to.party !== step.applicant) refuse("PARTY", "A party that replaces another must apply with their own key.");
     if (rule.checks.includes("by name") && !isByName(from.party))
       refuse("PARTY", "That party has a key already. To give them another, use the step for lost keys.");
     const hasAny = [...own.holders, ...own.entries].some(({ party }) => party === from.party);
     if (!hasAny) refuse("PARTY", "The party to be replaced has no part in this record.");
-    // What is signed says what happens: all that the party has goes over.
+    // The signed step must state the real effect: the party's whole share is transferred.
     const all = held(own.holders, from.party);
     if (from.joint !== undefined || to.joint !== undefined || (all[0] > 0n && compare(fraction(share), all) !== 0))
-      refuse("SHARES", `Whoever takes a party's place takes all that they hold: ${all.join("/")}.`);
+      refuse("SHARES", `Replacing a party transfers their whole share: ${all.join("/")}.`);
     own.holders = replaceHolder(own.holders, from.party, to.party);
     own.entries = own.entries.map((e) => (e.party === from.party ? { ...e, party: to.party } : e));
   },
 
   add({ own, rules, step, now }, { verb: _, ...added }, at) {
     const kind = rules.entries[added.kind];
-    if (kind === undefined) refuse("CHANGE", `This register knows no entry of the kind "${added.kind}".`);
+    if (kind === undefined) refuse("CHANGE", `This register has no entry kind "${added.kind}".`);
     const isOfSomebody = kind.ranked || kind.unless === "holder" || kind.reserves !== undefined;
-    if (kind.own && added.party !== step.applicant)
-      refuse("PARTY", `The ${added.kind} is of who applies for it, and of nobody else.`);
-    if (isOfSomebody && added.party === undefined) refuse("PARTY", `It must be said whose ${added.kind} it is.`);
+    if (kind.own && added.party !== step.applicant) refuse("PARTY", `The ${added.kind} must belong to the applicant.`);
+    if (isOfSomebody && added.party === undefined) refuse("PARTY", `The ${added.kind} must name its holder.`);
     if (added.amount !== undefined && !kind.ranked) refuse("CHANGE", `An entry "${added.kind}" has no amount.`);
     if (added.currency !== undefined && added.amount === undefined)
       refuse("CHANGE", `The ${added.kind} has a currency and no amount.`);
     const until = kind.reserves === undefined ? added.until : deadline(step.at.time, kind.reserves, rules.holidays);
-    if (until !== undefined && until <= now)
-      refuse("LAPSED", `The ${added.kind} would have ended before it is entered.`);
+    if (until !== undefined && until <= now) refuse("LAPSED", `The ${added.kind} would expire before it is entered.`);
     const entry: Entry = {
       id: `${step.at.number}.${at}`,
       ...added,
@@ -116,7 +116,7 @@ const verbs: { readonly [V in Verb]: (context: ChangeContext, change: Of<V>, at:
 
   end(context, change) {
     context.ending.push(change);
-    // Where the record closes, what lives on is settled with its successors.
+    // If the record closes, the entries that carry over are checked with its successors.
     if (change.record === undefined) context.own.entries = context.own.entries.filter(({ id }) => id !== change.entry);
   },
 
@@ -125,7 +125,7 @@ const verbs: { readonly [V in Verb]: (context: ChangeContext, change: Of<V>, at:
       own.entries = rank(own.entries, ranks);
       return;
     }
-    if (field === undefined || digest === undefined) refuse("CHANGE", "Nothing is said that could be set.");
+    if (field === undefined || digest === undefined) refuse("CHANGE", "The change must name a field and its value.");
     own.fields = [...own.fields.filter(({ name }) => name !== field), { name: field, digest }];
   },
 
@@ -136,7 +136,7 @@ const verbs: { readonly [V in Verb]: (context: ChangeContext, change: Of<V>, at:
   },
 };
 
-/** The charges' own ranks, given out in another order. */
+/** Reassigns the charges' existing ranks in a new order. */
 function rank(entries: readonly Entry[], order: readonly string[]): Entry[] {
   const ranked = entries.filter((entry) => entry.rank !== undefined);
   const isOrder = order.length === ranked.length && ranked.every(({ id }) => order.includes(id));
@@ -210,16 +210,19 @@ function checkAllowed(rule: StepRule, change: Change, name: string): void {
       : change.verb === "set"
         ? (change.field ?? (change.ranks && "ranks"))
         : undefined;
-  // Whether an entry of that kind may end is told once the entry is found.
+  // Whether an entry of that kind may end is checked once the entry is found.
   if (verb === "end" ? !rule.change.some((allowed) => /^end\b/.test(allowed)) : !allows(rule, verb, about))
-    refuse("CHANGE", `The step "${name}" is not for this: ${verb}${about === undefined ? "" : ` ${about}`}.`);
+    refuse(
+      "CHANGE",
+      `The step "${name}" does not allow this change: ${verb}${about === undefined ? "" : ` ${about}`}.`,
+    );
 }
 
 function checkHoldings({ own, rule, step }: ChangeContext, before: RecordState | undefined): void {
   const moves = step.change.filter((change) => change.verb === "move");
   const has = (check: StepRule["checks"][number]): boolean => rule.checks.includes(check);
   if (has("not joint") && moves.some(({ from }) => from.joint !== undefined))
-    refuse("JOINT", "The share was held jointly, so it goes to those who held it too, and to nobody else.");
+    refuse("JOINT", "The share was held jointly, so it goes only to the other joint holders.");
   if (has("survivors") && moves.some(({ from, to }) => from.joint === undefined || from.joint !== to.joint))
     refuse("JOINT", "Only what was held jointly goes to the survivors. This share goes to the estate.");
   const isOwn = (party: Party): boolean => party === step.applicant;
@@ -227,14 +230,14 @@ function checkHoldings({ own, rule, step }: ChangeContext, before: RecordState |
     has("leaves joint") &&
     !moves.every(({ from, to }) => isOwn(from.party) && isOwn(to.party) && to.joint === undefined)
   )
-    refuse("JOINT", "Each can leave a joint holding for themselves alone, and keeps their own share.");
+    refuse("JOINT", "A member can remove only themselves from a joint holding, and keeps their own share.");
   const mayBreakUp = rule.replaces || has("survivors") || has("leaves joint");
   if (!mayBreakUp && before !== undefined && isBrokenUp(before.holders, own.holders))
-    refuse("JOINT", "A member of a joint holding cannot give their share alone. Leave the joint holding first.");
+    refuse("JOINT", "A member of a joint holding cannot transfer their share alone. Leave the joint holding first.");
   own.holders = checkHolders(own.holders);
 }
 
-/** Approvals given before such a step still mean what they meant. */
+/** Approvals given before such a step stay valid. */
 function isOnlyAboutStops({ rules, rule, step }: StepContext, ended: readonly Entry[]): boolean {
   const added = step.change.flatMap((change) => (change.verb === "add" ? [change] : []));
   const isOther = step.change.some(({ verb }) => !["add", "end", "link"].includes(verb));
@@ -245,7 +248,7 @@ function findEnded({ ending, rule, step }: ChangeContext, before: readonly Recor
   const entries = before.flatMap((record) => record.entries);
   return ending.map(({ entry: id }) => {
     const entry = entries.find((one) => one.id === id);
-    if (entry === undefined) refuse("ENTRY", `There is no entry ${id} to end. Look at what is on the record now.`);
+    if (entry === undefined) refuse("ENTRY", `There is no entry ${id} to end. Check the record's current entries.`);
     if (!allows(rule, "end", entry.kind)) refuse("CHANGE", `The step "${step.name}" does not end a ${entry.kind}.`);
     return entry;
   });

@@ -1,6 +1,6 @@
 /**
- * A court that keeps its orders in a register of its own: what its steps there mean for records of other registers. What the court has signed
- * there is its order, so nobody signs twice.
+ * For a court that keeps its orders in its own register: the effect of its steps on records of other registers. The
+ * step that the court signed there is its order, so nobody signs twice.
  */
 import { encodeHex, encodeUtf8 } from "../bytes.ts";
 import { sha256 } from "../crypto/index.ts";
@@ -21,7 +21,7 @@ export interface OrderedStep {
   /** As that register's rules name it. */
   readonly name: "freeze" | "unfreeze";
   readonly change: readonly Change[];
-  /** What the court's signatures on its own step stand for. */
+  /** The order that the court's signatures on its own step represent. */
   readonly order: Order;
 }
 
@@ -33,7 +33,7 @@ export function frozenBy(links: readonly Link[]): { register: string; number: st
   });
 }
 
-/** The freezes on the record that come from the order, and no other's. */
+/** The freezes on the record that come from this order alone. */
 export function freezesBy(order: Pick<RecordState, "register" | "number">, record: RecordState): readonly Entry[] {
   const mark = markOf(order.register, order.number);
   return record.entries.filter(({ kind, digest }) => kind === freeze && digest === mark);
@@ -54,7 +54,7 @@ export function isAboutFreeze(
   );
 }
 
-/** Whether the step may have to do with other registers' records. */
+/** Whether the step may affect other registers' records. */
 export function isForOthers({ register, name, change }: Step): boolean {
   return register === courtRegister && (endings.includes(name) || linksOf(change).length > 0);
 }
@@ -78,7 +78,7 @@ function ordered(step: Step, { register, number }: RecordState, what: Omit<Order
   return { ...what, order: { number: step.record, register, records: [number], changes, lifts: [] } };
 }
 
-/** By which a freeze names the order that it comes from. */
+/** The mark by which a freeze names its order. */
 function markOf(register: string, number: string): Hash {
   return encodeHex(sha256(encodeUtf8(recordSubject(register, number))));
 }

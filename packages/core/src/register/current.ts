@@ -1,4 +1,4 @@
-/** What holds at a moment: entries end by themselves when their time is over. */
+/** A record at a given time, without its expired entries. */
 import type { Arrival, Entry, RecordState } from "./record.ts";
 import type { Rules } from "./rules.ts";
 
@@ -14,8 +14,8 @@ export function arrivalOf({ id }: Entry): Arrival["number"] {
 }
 
 /**
- * What an extract of that version is worth today. A closed record's reads like any other that is outdated, so that nobody learns from it
- * that there is a new record.
+ * The current status of an extract of that version. An extract of a closed record reads like any outdated one, so that
+ * it does not reveal that there is a new record.
  */
 export function standing(record: RecordState, version: number, rules: Rules): "current" | "outdated" | "revoked" {
   if (rules.revoked.includes(record.state)) return "revoked";

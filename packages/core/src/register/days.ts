@@ -1,4 +1,4 @@
-/** Time limits count working days: no time runs on Saturdays, on Sundays and on the rule file's holidays, by UTC. */
+/** Deadlines count working days in UTC: Saturdays, Sundays and the rule file's holidays are skipped. */
 
 const day = 86_400;
 

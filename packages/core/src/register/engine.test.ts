@@ -95,7 +95,7 @@ test("what a step would do is known before anybody signs, and so is whose approv
 
 test("a step that opens a record asks for another number where there is one", () => {
   const again = apply(title, "register", [{ verb: "open", holders: [{ party: anna, share: [1, 1] }] }], [officer]);
-  assert.match(refused(again), /^STATE: There is a record \S+ already, .* Take another number/);
+  assert.match(refused(again), /^STATE: There is a record \S+ already, .* Choose another number/);
 });
 
 test("where one of several approvals is enough, the answer says so", () => {
@@ -132,10 +132,13 @@ test("each wrong application is refused with its own reason and what to do", () 
     { verb: "open", holders: shares.map((share, at) => ({ party: [anna, ben][at] ?? bank, share })) },
   ];
   assert.match(refused(apply(undefined, "take-over", open([1, 2], [1, 3]), [keeper])), /^SHARES: .* add up to 5\/6/);
-  assert.match(refused(apply(title, "take-over", open([1, 1]), [keeper], { version: 0 })), /^NUMBER: .*Take another/);
+  assert.match(refused(apply(title, "take-over", open([1, 1]), [keeper], { version: 0 })), /^NUMBER: .*Choose another/);
   assert.match(refused(apply(undefined, "transfer", sale, [anna], { version: 1 })), /^RECORD: There is no record 4711/);
   assert.match(refused(apply(title, "sell", sale, [anna])), /^STEP: .* no step "sell"\. It has take-over/);
-  assert.match(refused(apply(title, "charge", sale, [anna])), /^CHANGE: The step "charge" is not for this: move/);
+  assert.match(
+    refused(apply(title, "charge", sale, [anna])),
+    /^CHANGE: The step "charge" does not allow this change: move/,
+  );
   assert.match(
     refused(apply(title, "transfer", sale, [anna], { instruments: [] })),
     /^INSTRUMENT: .*Add its thumbprint/,
@@ -242,7 +245,7 @@ test("thousands of holders with odd shares are refused at once", () => {
   const start = performance.now();
   assert.match(
     refused(apply(undefined, "take-over", [{ verb: "open", holders }], [keeper])),
-    /^SHARES: .*Write them with one/,
+    /^SHARES: .*Use a common denominator/,
   );
   assert.ok(performance.now() - start < 2000);
 });

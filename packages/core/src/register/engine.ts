@@ -17,7 +17,7 @@ import { findEarlier, findReservation, findStops, withoutUsed } from "./turn.ts"
 export interface Question {
   /** The rules in force; the step must name them. */
   readonly rules: Rules;
-  /** What the register has under the step's number. */
+  /** The record with the step's number. */
   readonly record: RecordState | undefined;
   /**
    * Other records of the register: those that the step closes, those that have a number it would give, and those that have a parcel which
@@ -25,16 +25,16 @@ export interface Question {
    */
   readonly others?: readonly RecordState[] | undefined;
   readonly step: Step;
-  /** Whose approvals of this step hold (`checkApprovals`). */
+  /** The parties with valid approvals of this step (`checkApprovals`). */
   readonly approvals: readonly Party[];
-  /** Entries that stop the step and that signers let it pass (`liftsOf`). */
+  /** Blocking entries that signers lift for the step (`liftsOf`). */
   readonly lifts?: ReadonlyMap<Party, readonly string[]> | undefined;
   /** Seconds of Unix time. */
   readonly now: number;
   /** Applications of the same register that `decide` has answered with "wait", and nobody has withdrawn. */
   readonly earlier?: readonly Step[] | undefined;
   readonly orders?: readonly SealedOrder[] | undefined;
-  /** Who objects to the step and has not been heard yet. */
+  /** Parties with an open objection to the step. */
   readonly objections?: readonly Party[] | undefined;
 }
 
@@ -59,7 +59,7 @@ export type Decision =
 
 type Refusal = Extract<Decision, { decision: "refuse" }>;
 
-/** Never throws for what people ask. */
+/** Never throws for an invalid application. */
 export function decide(question: Question): Decision {
   return orRefusal(() => answer(question));
 }
@@ -75,7 +75,7 @@ export interface Preview {
   readonly missing: readonly Missing[];
 }
 
-/** What the step would do once all had approved it, or why nothing will come of it. Never throws for what people ask. */
+/** The step's effect once everybody has approved, or why it cannot succeed. Never throws for an invalid application. */
 export function preview(question: Question): Preview | Refusal {
   return orRefusal(() => {
     const signing = examine(question);
@@ -116,9 +116,9 @@ function answer(question: Question): Decision {
   const isOpposed = objections.length > 0 && !signing.isOrdered;
   const lapse = deadline(step.at.time, Math.max(rule.days, rule.notice), rules.holidays);
   if (missing.length > 0 && !isOpposed && now > lapse)
-    refuse("LAPSED", `Approvals were missing when the time for them was over. Make the application again.`);
+    refuse("LAPSED", `The approval period ended with approvals missing. Make the application again.`);
   if (step.ledger !== undefined && now > lapse + longestWait)
-    refuse("LAPSED", "The ledger takes approvals for a year and no longer. Make the application again.");
+    refuse("LAPSED", "The ledger accepts approvals for at most a year. Make the application again.");
   const wait = (reason: WaitReason, message: string, until?: number): Decision => ({
     decision: "wait",
     reason,
@@ -132,8 +132,7 @@ function answer(question: Question): Decision {
   const reservation = findReservation(signing);
   if (reservation !== undefined)
     return wait("RESERVED", "Somebody has reserved the next turn on this record.", reservation.until);
-  if (isOpposed)
-    return wait("OBJECTION", "Somebody objects. Come to an agreement with them, or bring a court's order.");
+  if (isOpposed) return wait("OBJECTION", "Somebody objects. Settle it with the objector, or get a court order.");
   if (stops.length > 0)
     return wait(
       "RESTRICTED",
@@ -163,31 +162,31 @@ function findRule(rules: Rules, step: Step): StepRule {
 
 function checkVersion(rule: StepRule, record: RecordState | undefined, step: Step): void {
   if (record === undefined) {
-    if (step.version > 0) refuse("RECORD", `There is no record ${step.record} in this register. Look at the number.`);
+    if (step.version > 0) refuse("RECORD", `There is no record ${step.record} in this register. Check the number.`);
     if (!rule.from.includes("none"))
       refuse("RECORD", `There is no record ${step.record} yet, and the step "${step.name}" does not open one.`);
     return;
   }
-  if (step.version === 0) refuse("NUMBER", `The number ${step.record} was given before. Take another.`);
+  if (step.version === 0) refuse("NUMBER", `The number ${step.record} was already used. Choose another.`);
   if (rule.from.every((state) => state === "none"))
-    refuse("STATE", `There is a record ${step.record} already, and "${step.name}" opens one. Take another number.`);
+    refuse("STATE", `There is a record ${step.record} already, and "${step.name}" opens one. Choose another number.`);
   if (!rule.from.includes(record.state))
     refuse("STATE", `The record is ${record.state}; "${step.name}" starts from ${rule.from.join(" or ")}.`);
   if (step.version < record.base || step.version > record.version)
     refuse(
       "VERSION",
-      `The record is at version ${record.version}, and the application was made for version ${step.version}. Look at what holds now, and make it again.`,
+      `The record is at version ${record.version}, and the application was made for version ${step.version}. Check the current record, and make it again.`,
     );
 }
 
-/** What nobody in `needs` has signed is refused at once, so that no stranger can hold up a record. */
+/** A step that nobody in `needs` has signed is refused at once, so that an outsider cannot block a record. */
 function refuseStranger({ rules, rule, step, signed }: Signing): never {
   const isOfficer = rule.needs
     .flat()
     .some((word) => rules.apart.includes(word) && rules.officials[word]?.includes(step.applicant));
   if (isOfficer && signed.has(step.applicant))
-    refuse("OWN_REQUEST", "Who asks for a step cannot approve it as an officer. Another officer must.");
-  refuse("STRANGER", "Nobody has signed whose approval is needed. Ask one of them to apply, or to approve first.");
+    refuse("OWN_REQUEST", "The applicant for a step cannot approve it as an officer. Another officer must.");
+  refuse("STRANGER", "No required approver has signed. Ask one of them to apply, or to approve first.");
 }
 
 function withReliance({ order, step, losers, takers }: Signing, record: RecordState): RecordState {

@@ -1,6 +1,6 @@
 /**
- * What a lawful order has erased: salted hashes in steps stay, and the values that they stood for are gone. The log has the SHA-256 of this
- * document, so the history can still be proven, and says itself why names are missing in it.
+ * An erasure by lawful order: the salted hashes in steps are kept, and their values are deleted. The log has the
+ * SHA-256 of this document, so the history can still be proven and shows why names are missing.
  */
 import { type CborValue, decodeCbor, encodeCbor } from "../cose/cbor.ts";
 import { code, type Form, hash, list, map, text, time } from "./form.ts";
@@ -11,7 +11,7 @@ export interface Erasure {
   readonly record: string;
   /** The hashes whose values are gone: of fields, and of names. */
   readonly digests: readonly Hash[];
-  /** SHA-256 of the order that it rests on. */
+  /** SHA-256 of the order that requires it. */
   readonly order: Hash;
   /** Seconds of Unix time. */
   readonly time: number;

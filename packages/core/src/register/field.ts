@@ -1,4 +1,4 @@
-/** What stands for a value that is kept elsewhere: a salted hash, so that nobody can find the value by trying likely ones. */
+/** A salted hash that represents a value stored elsewhere. The salt prevents guessing the value. */
 import { encodeHex } from "../bytes.ts";
 import { encodeCbor } from "../cose/cbor.ts";
 import { sha256 } from "../crypto/index.ts";

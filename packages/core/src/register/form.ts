@@ -1,4 +1,4 @@
-/** Forms of CBOR values: each says once how a value is written and how it is read, strictly. For the documents of registers. */
+/** CBOR codecs for register documents: each form defines once how a value is written and strictly parsed. */
 import { decodeHex, encodeHex } from "../bytes.ts";
 import { asArray, asBytes, asInteger, asMap, asText, type CborMap, type CborValue } from "../cose/cbor.ts";
 import { AttestryError } from "../errors.ts";
@@ -55,14 +55,14 @@ export const currency: Form<string> = {
   },
 };
 
-/** 1 to `most` characters, none of them unseen. */
+/** 1 to `most` visible characters. */
 export function text(most = 128): Form<string> {
   return {
     write: (value) => value,
     read: (value, what) => {
       const read = asText(value, what, code);
       if (read.length > 0 && read.length <= most && isAllSeen(read)) return read;
-      throw new AttestryError(code, `${what} must have 1 to ${most} characters, none of them one that nobody sees.`);
+      throw new AttestryError(code, `${what} must have 1 to ${most} characters, all of them visible.`);
     },
   };
 }
@@ -109,12 +109,12 @@ export function map<T extends object>(forms: { readonly [K in keyof T]-?: Form<T
       }
       if (count === given.size) return read as T;
       const unknown = [...given.keys()].find((key) => typeof key !== "string" || !Object.hasOwn(forms, key));
-      throw new AttestryError(code, `${what} has "${unknown}", which it does not take.`);
+      throw new AttestryError(code, `${what} has the unknown member "${unknown}".`);
     },
   };
 }
 
-/** One of several maps, told apart by the text that stands under `key`. */
+/** One of several maps, told apart by the text under `key`. */
 export function choice<T extends object, K extends string & keyof T>(
   key: K,
   forms: { readonly [N in T[K] & string]: Form<Extract<T, { readonly [key in K]: N }>> },
@@ -122,7 +122,7 @@ export function choice<T extends object, K extends string & keyof T>(
   const formOf = (name: unknown, what: string): Form<T> => {
     if (typeof name === "string" && Object.hasOwn(forms, name))
       return forms[name as T[K] & string] as unknown as Form<T>;
-    throw new AttestryError(code, `${what} has none of these for its ${key}: ${Object.keys(forms).join(", ")}.`);
+    throw new AttestryError(code, `${what} must have one of these as its ${key}: ${Object.keys(forms).join(", ")}.`);
   };
   return {
     write: (value) => formOf(value[key], "The value").write(value),

@@ -1,6 +1,6 @@
 /**
- * The history that an extract brings along: the rule files, and every step back to the first registration, each with the proof that it
- * is in the log. Whoever checks the extract replays them, and needs nobody for that.
+ * The history that an extract includes: the rule files, and every step back to the first registration, each with the
+ * proof that it is in the log. Whoever checks the extract replays them, and needs nobody for that.
  */
 import { decodeHex, encodeHex, encodeUtf8 } from "../bytes.ts";
 import { asText, type CborValue, decodeCbor, encodeCbor } from "../cose/cbor.ts";
@@ -23,13 +23,13 @@ import type { Rules } from "./rules.ts";
 import { parseStep, recordSubject, type Step, stepContentType } from "./step.ts";
 
 export interface History {
-  /** Keys that the notary had before: each with the proof of the entry by which the next one took its place. */
+  /** The notary's earlier keys, each with the proof of the entry that replaced it. */
   readonly keys: readonly { readonly key: Uint8Array; readonly proof: Uint8Array }[];
   /** Those that the steps name or were registered under, the oldest first, each with its proof file. */
   readonly rules: readonly { readonly text: string; readonly proof: Uint8Array }[];
-  /** Registered steps in the order of the log's entries: of the record, and of those that it came out of. */
+  /** Registered steps in the order of the log's entries: of the record, and of its predecessors. */
   readonly steps: readonly { readonly step: Uint8Array; readonly proof: Uint8Array }[];
-  /** What hashes in the steps stand for, as far as the reader of the extract may know. */
+  /** The values behind the steps' hashes, as far as the extract's reader may see them. */
   readonly values: readonly { readonly salt: Uint8Array; readonly field: string; readonly value: string }[];
   /** What lawful orders have erased of them, each with the proof of its entry. */
   readonly erasures?: readonly { readonly erasure: Uint8Array; readonly proof: Uint8Array }[] | undefined;
@@ -76,7 +76,7 @@ export interface ProvenEntry {
   readonly contentType?: string | undefined;
 }
 
-/** Holds a proof file against the content that it is for. @throws an AttestryError when it does not prove that */
+/** Verifies a proof file against its content. @throws an AttestryError when it does not prove that */
 export type ProveEntry = (proof: Uint8Array, digest: Uint8Array) => Promise<ProvenEntry>;
 
 export interface CheckedHistory {
@@ -91,10 +91,10 @@ export interface CheckedHistory {
 }
 
 export interface ExpectedVersion {
-  /** Undefined when the record came onto a ledger as it stood, and has had no step there. */
+  /** Undefined if the record was imported to a ledger and has had no step there. */
   readonly address: LedgerAddress | undefined;
   readonly checkpoint: Pick<Checkpoint, "origin" | "size" | "rootHash">;
-  /** Undefined when it did not come along. */
+  /** Undefined if the extract does not include it. */
   readonly proof: Uint8Array | undefined;
 }
 
@@ -123,7 +123,7 @@ export async function checkHistory(
   const begins: { readonly entry: number; readonly file: Rules }[] = [];
   for (const [at, { text, proof }] of rules.entries()) {
     const entry = await proven(proof, encodeUtf8(text), rulesSubject(register), rulesContentType);
-    if (entry <= (begins.at(-1)?.entry ?? -1)) throw broken("The rule files come out of their order in the log.");
+    if (entry <= (begins.at(-1)?.entry ?? -1)) throw broken("The rule files are not in log order.");
     begins.push({ file: files[at] as Rules, entry });
   }
   const replay = createReplay(files);
@@ -138,8 +138,8 @@ export async function checkHistory(
     const inForce = begins.findLast(({ entry }) => entry < index);
     if (inForce === undefined) throw broken(`A step of ${record} is older than its rules.`);
     const step = await replay.add(bytes, inForce.file);
-    if (step.register !== register) throw broken(`A step is of the register "${step.register}".`);
-    if (index <= before) throw broken(`Step ${step.at.number} comes out of its order in the log.`);
+    if (step.register !== register) throw broken(`A step belongs to the register "${step.register}".`);
+    if (index <= before) throw broken(`Step ${step.at.number} is not in log order.`);
     before = index;
     if (replay.records.get(number) !== old) last = encodeHex(sha256(bytes));
     noteReplaced(step, files, replaced);
@@ -177,7 +177,9 @@ function expectedVersion(
   };
 }
 
-/** Tells whose entries are the notary's own: those of its present key, and of earlier ones up to where the next took their place. */
+/**
+ * Identifies the notary's own entries: those signed by its current key, and by each earlier key until it was replaced.
+ */
 async function readKeys(
   keys: History["keys"],
   present: string,
@@ -197,7 +199,7 @@ async function readKeys(
   return isOwn;
 }
 
-/** Where a key took the place of a name, the name is still known by its hash. */
+/** When a key replaces a name, the name is still known by its hash. */
 function noteReplaced({ name, change }: Step, files: readonly Rules[], replaced: Map<Party, Party>): void {
   if (!files.some(({ steps }) => steps[name]?.replaces === true)) return;
   for (const one of change) if (one.verb === "move") replaced.set(one.to.party, one.from.party);

@@ -1,4 +1,4 @@
-/** Who holds what share, and how it moves. Every function gives a new list. */
+/** Holders and transfers of shares. Every function returns a new list. */
 
 import { refuse } from "./reasons.ts";
 import type { Holder, Holding, Party } from "./record.ts";
@@ -11,13 +11,12 @@ function isSame(a: Holding, b: Holding): boolean {
 /** Takes a share from one holder and gives it to another. */
 export function moveShare(holders: readonly Holder[], from: Holding, to: Holding, moved: Share): Holder[] {
   const giver = holders.find((holder) => isSame(holder, from));
-  if (giver === undefined)
-    refuse("PARTY", "Somebody would give a share who has none in this record. Look at who holds it now.");
+  if (giver === undefined) refuse("PARTY", "The transferor has no share in this record. Check its current holders.");
   const left = subtract(fraction(giver.share), fraction(moved));
   if (left[0] < 0n)
     refuse(
       "SHARES",
-      `Somebody would give ${moved.join("/")} and has ${giver.share.join("/")}. Give no more than that.`,
+      `A holder would transfer ${moved.join("/")} but has ${giver.share.join("/")}. Transfer no more than that.`,
     );
   const rest = holders.flatMap((holder) => {
     if (holder !== giver) return [holder];
@@ -37,7 +36,7 @@ function named({ party, joint }: Holding): Holding {
   return joint === undefined ? { party } : { party, joint };
 }
 
-/** Puts one party in the place of another. */
+/** Replaces one party with another. */
 export function replaceHolder(holders: readonly Holder[], from: Party, to: Party): Holder[] {
   let replaced: Holder[] = [];
   for (const holder of holders) {
@@ -47,7 +46,7 @@ export function replaceHolder(holders: readonly Holder[], from: Party, to: Party
   return replaced;
 }
 
-/** All that somebody has, alone and jointly. */
+/** A party's total share, sole and joint. */
 export function held(holders: readonly Holder[], party: Party): Fraction {
   return sum(holders.filter((holder) => holder.party === party).map((holder) => holder.share));
 }
@@ -61,7 +60,8 @@ export function isHeldAlike(a: readonly Holder[], b: readonly Holder[]): boolean
 }
 
 /**
- * Shares add up to one, nobody stands twice, and the members of a joint holding have equal shares. Who is left alone in one holds alone.
+ * Checks that shares add up to one, no holder is listed twice, and joint holders have equal shares. The last member of
+ * a joint holding becomes a sole holder.
  */
 export function checkHolders(holders: readonly Holder[]): Holder[] {
   const total = sum(holders.map((holder) => holder.share));
@@ -74,10 +74,7 @@ export function checkHolders(holders: readonly Holder[]): Holder[] {
       refuse("PARTY", "Somebody is listed twice among the holders. Add their shares together.");
     const group = joint === undefined ? [] : (members.get(joint) ?? []);
     if (group.some((member) => compare(fraction(member.share), fraction(holder.share)) !== 0))
-      refuse(
-        "JOINT",
-        "Those who hold jointly have equal shares. Leave the joint holding first, then give your own share.",
-      );
+      refuse("JOINT", "Joint holders have equal shares. Leave the joint holding first, then transfer your own share.");
     checked = give(checked, group.length === 1 ? { party } : holder, fraction(holder.share));
   }
   return checked;

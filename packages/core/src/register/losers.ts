@@ -17,8 +17,8 @@ function successions({ before, record, opened }: Outcome): [RecordState, readonl
 }
 
 /**
- * Everybody with a smaller share, an ended right or a new duty, and each chargee with more money to be paid before them; in a merge every
- * chargee, since their security is no longer the same.
+ * Everybody with a smaller share, an ended right or a new duty, and each chargee with more debt ranking ahead of them.
+ * In a merge, every chargee, since their security changes.
  */
 export function findLosers(outcome: Outcome, rules: Rules): Set<Party> {
   const losers = new Set<Party>();
@@ -44,7 +44,7 @@ export function findLosers(outcome: Outcome, rules: Rules): Set<Party> {
 const nameDigest = ({ fields }: RecordState, party: Party): string | undefined =>
   fields.find(({ name }) => name === nameFieldOf(party))?.digest;
 
-/** Those who would stand under another name in what follows from a closed record. */
+/** Parties whose name would differ in a successor of a closed record. */
 function findRenamedLater({ before, opened }: Outcome): Party[] {
   return before.flatMap((old) =>
     [...partiesOf(old)].filter((party) =>
@@ -56,7 +56,7 @@ function findRenamedLater({ before, opened }: Outcome): Party[] {
   );
 }
 
-/** Under another name, somebody's right looks like another's. */
+/** Renaming a party makes their right look like somebody else's. */
 export function findRenamed({ before, record }: Pick<Outcome, "before" | "record">): Party[] {
   const own = before.find(({ number }) => number === record.number);
   if (own === undefined || own.fields === record.fields) return [];
@@ -75,7 +75,7 @@ function hasMoreAhead(entry: Entry, before: RecordState, after: RecordState): bo
   const [old, now] = [ahead(entry, before), ahead(entry, after)];
   const isNoNewOne = now.every(({ id }) => old.some((one) => one.id === id));
   if (isNoNewOne) return false;
-  // Of a sum that is not public, nobody can say that it is the smaller one.
+  // An amount that is not public cannot be shown to be smaller.
   if ([...old, ...now].some(({ amount }) => amount === undefined)) return true;
   if (new Set([...old, ...now].map(({ currency }) => currency)).size > 1) return true; // nor of sums in two currencies
   return total(now) > total(old);
@@ -91,7 +91,7 @@ function total(entries: readonly Entry[]): number {
   return entries.reduce((sum, { amount = 0 }) => sum + amount, 0);
 }
 
-/** Everybody whose share grows in a record that was there before, or follows from one. */
+/** Everybody whose share grows in an existing record or its successor. */
 export function findTakers(outcome: Outcome): Set<Party> {
   const takers = new Set<Party>();
   for (const [before, after] of successions(outcome)) {

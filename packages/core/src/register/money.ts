@@ -1,9 +1,9 @@
-/** Amounts of money: kept in the smallest unit of their currency (ISO 4217), written and read as people write them. */
+/** Amounts of money: stored in the currency's minor unit (ISO 4217), parsed and formatted as people write them. */
 
 export interface Money {
-  /** In the smallest unit: cents. */
+  /** In the minor unit, such as cents. */
   readonly amount: number;
-  /** ISO 4217: "EUR". Undefined where the amount came without one. */
+  /** ISO 4217 code, such as "EUR". Undefined if the amount has no currency. */
   readonly currency?: string | undefined;
 }
 
@@ -11,13 +11,16 @@ export interface MoneyWithCurrency extends Money {
   readonly currency: string;
 }
 
-/** Why a text is no amount: what is missing or wrong in it. */
+/** Why a text is not a valid amount. */
 export type MoneyProblem = "unreadable" | "currency" | "unclear" | "decimals" | "large";
 
-/** Digits of amounts that every program handles exactly. */
+/** The most digits that every program handles exactly. */
 const mostDigits = 15;
 
-/** Currencies whose smallest unit is no hundredth, by the digits behind the mark. Browsers' own tables differ from ISO 4217. */
+/**
+ * Currencies whose minor unit is not a hundredth, by number of decimal places. Browsers' own tables differ from ISO
+ * 4217.
+ */
 const otherDigits: Readonly<Record<string, number>> = {
   ...digits(0, "BIF CLP DJF GNF ISK JPY KMF KRW PYG RWF UGX UYI VND VUV XAF XOF XPF"),
   ...digits(3, "BHD IQD JOD KWD LYD OMR TND"),
@@ -28,7 +31,7 @@ function digits(count: number, currencies: string): Record<string, number> {
   return Object.fromEntries(currencies.split(" ").map((currency) => [currency, count]));
 }
 
-/** Digits behind the mark. */
+/** The number of decimal places. */
 function digitsOf(currency: string): number {
   return Object.hasOwn(otherDigits, currency) ? (otherDigits[currency] as number) : 2;
 }
@@ -38,7 +41,7 @@ export function currencies(): readonly string[] {
   return Intl.supportedValuesOf("currency");
 }
 
-/** Signs that stand for one currency alone; "$" and "kr" stand for many. */
+/** Symbols of a single currency; "$" and "kr" are ambiguous. */
 const signs: Readonly<Record<string, string>> = {
   "€": "EUR",
   "£": "GBP",
@@ -63,7 +66,7 @@ const signs: Readonly<Record<string, string>> = {
   KČ: "CZK",
 };
 
-/** Signs of several currencies: they say nothing against the one that is chosen beside them. */
+/** Symbols shared by several currencies: they never contradict the chosen currency. */
 const sharedSigns: Readonly<Record<string, RegExp>> = {
   $: /^(USD|CAD|AUD|NZD|MXN|ARS|CLP|COP|UYU|DOP|SGD|HKD|TWD|[A-Z]{2}D|CUP|PHP)$/,
   "¥": /^(JPY|CNY)$/,
@@ -72,7 +75,7 @@ const sharedSigns: Readonly<Record<string, RegExp>> = {
 };
 
 /**
- * "250 000,00", "250,000.00", "€250.000", "1'234.50 CHF": exact, or why not.
+ * "250 000,00", "250,000.00", "€250.000", "1'234.50 CHF": returns the exact amount, or the problem.
  * @param chosen the currency where the text names none
  */
 export function parseMoney(text: string, chosen?: string): MoneyWithCurrency | MoneyProblem {
@@ -103,7 +106,7 @@ interface Digits {
   readonly decimals: string;
 }
 
-/** @param places behind the mark, at most */
+/** @param places the most decimal places allowed */
 function readNumber(text: string, places: number): Digits | MoneyProblem {
   const marks: string[] = text.match(/[^\d]/gu) ?? [];
   const last = marks.at(-1);
@@ -112,29 +115,29 @@ function readNumber(text: string, places: number): Digits | MoneyProblem {
   const [head, tail] = [text.slice(0, at), text.slice(at + 1)];
   const isOnce = marks.indexOf(last) === marks.length - 1;
   const mayBegin = (last === "." || last === ",") && isOnce;
-  // No thousands stand behind "0" or "1234".
+  // A thousands separator cannot follow "0" or "1234".
   const isGroup = tail.length === 3 && (!mayBegin || /^[1-9]\d{0,2}$/.test(head));
-  // 1.234 dinars are one and a bit, or more than a thousand.
+  // "1.234" dinars is ambiguous: a little over one, or over a thousand.
   if (isGroup && mayBegin && places >= 3) return "unclear";
   if (isGroup) return isGrouped(text) ? { whole: text.replaceAll(/\D/gu, ""), decimals: "" } : "unreadable";
   if (!mayBegin || !(marks.length === 1 || isGrouped(head))) return "unreadable";
   return tail.length > places ? "decimals" : { whole: head.replaceAll(/\D/gu, ""), decimals: tail };
 }
 
-/** Groups of three digits, or of two before the last as in India, with one mark between them all. */
+/** Groups of three digits, or of two before the last as in India, all with the same separator. */
 function isGrouped(text: string): boolean {
   return /^\d{1,3}(?:([.,'’]|\s)\d{3})(?:\1\d{3})*$/u.test(text) || /^\d{1,2}(?:,\d{2})+,\d{3}$/.test(text);
 }
 
 /**
- * In the reader's language. An amount without a currency is given as the number that it is.
+ * In the reader's language. An amount without a currency is shown as a plain number.
  * @param withSign whether "€" and "£" stand for their codes; other signs could be another currency's
  */
 export function formatMoney({ amount, currency }: Money, language: string, withSign = true): string {
   if (currency === undefined) return new Intl.NumberFormat(language).format(amount);
   const places = digitsOf(currency);
   const options = { minimumFractionDigits: places, maximumFractionDigits: places } as const;
-  // Of fifteen digits a double keeps each, wherever the mark stands.
+  // A double keeps fifteen digits exactly, wherever the decimal point is.
   const value = amount / 10 ** places;
   const display = withSign && (currency === "EUR" || currency === "GBP") ? "symbol" : "code";
   return new Intl.NumberFormat(language, { style: "currency", currency, currencyDisplay: display, ...options }).format(

@@ -7,7 +7,7 @@ import type { Party } from "./record.ts";
 import type { Need, Rules, StepRule } from "./rules.ts";
 import type { Step } from "./step.ts";
 
-/** An approval that is missing. Where a rule leaves a choice, each that would do is named. */
+/** A missing approval. If a rule allows alternatives, each is listed. */
 export interface Missing {
   /** As the rule file has it: "losers", "taker", "officer", or the kind of an entry that stops the step. */
   readonly as: string;
@@ -27,9 +27,9 @@ export interface Signing {
   readonly takers: ReadonlySet<Party>;
   /** A court's order for this very change. */
   readonly order: SealedOrder | undefined;
-  /** Whether a court wants it so: by that order, or because it has signed the step itself. Ledgers read no orders. */
+  /** Whether a court ordered the step, by that order or by signing the step itself. Ledgers do not read orders. */
   readonly isOrdered: boolean;
-  /** Entries that a court lets the step pass by what it has signed. */
+  /** Entries that a court's signature lifts for this step. */
   readonly lifts: readonly string[];
 }
 
@@ -55,7 +55,7 @@ export function readSigning(
   };
 }
 
-/** A ledger takes one list: of several judges, the first by their keys is heard. */
+/** A ledger accepts one list. With several judges, the first in key order counts. */
 export function liftedBy(lifts: ReadonlyMap<Party, readonly string[]>, { officials }: Rules): readonly string[] {
   const [judge = ""] = [...lifts.keys()].filter((party) => officials["court"]?.includes(party)).sort();
   return lifts.get(judge) ?? [];
@@ -81,7 +81,7 @@ export function listMissing(missing: readonly Missing[], { needs }: StepRule): s
   return [...new Set(words)].join(", ");
 }
 
-/** Who fills which of the rule's needs as an officer, by its place there: two offices are two people. */
+/** The officer who meets each of the rule's needs, by the need's index. Two offices need two people. */
 export function findOfficers(signing: Signing): Map<Party, number> {
   const { rules, rule } = signing;
   const offices = rule.needs.map((need) => {
@@ -91,7 +91,7 @@ export function findOfficers(signing: Signing): Map<Party, number> {
   return fill(offices);
 }
 
-/** Whether anybody has signed whose approval is needed; a court's order is as good as a signature. */
+/** Whether any required approver has signed; a court order counts as a signature. */
 export function isConcerned(signing: Signing): boolean {
   return signing.rule.needs.flat().some((word) => {
     if (word === "order" && signing.isOrdered) return true;
@@ -113,7 +113,7 @@ function everybody({ step, outcome, losers, takers }: Signing, word: string): re
 function isMet(signing: Signing, word: string): boolean {
   const { rules, outcome, signed, isOrdered } = signing;
   if (word === "order" || (word === "losers" && isOrdered)) return isOrdered;
-  // Nobody can release what is nobody's; an officer decides that, or a court.
+  // An entry without a holder cannot be released; an officer or a court decides.
   if (word === "holder" && (outcome.ended.length === 0 || outcome.ended.some(({ party }) => party === undefined)))
     return false;
   const all = everybody(signing, word);
@@ -126,7 +126,8 @@ function inOffice({ rules, step, outcome, signed }: Signing, word: string): Part
   const { before, record, ended } = outcome;
   const office = rules.officials[word === "order" ? "court" : word];
   if (office === undefined) {
-    // Nobody gives themselves a say by the very step that asks for it; only a new record has none before.
+    // A step cannot create the entry that entitles somebody to approve it, except on a new record, which has no earlier
+    // entries.
     const entries = (before.length > 0 ? before : [record]).flatMap((one) => one.entries);
     return unique(entries.flatMap(({ kind, party }) => (kind === word && party !== undefined ? party : []))).filter(
       (party) => signed.has(party),
@@ -144,7 +145,7 @@ function wanted(signing: Signing, need: Need): Missing[] {
   });
 }
 
-/** Gives each place a person of its own as far as they go round (augmenting paths). */
+/** Assigns a distinct person to as many slots as possible (augmenting paths). */
 export function fill(seats: readonly (readonly Party[])[]): Map<Party, number> {
   const seatOf = new Map<Party, number>();
   const seat = (place: number, tried: Set<Party>): boolean =>

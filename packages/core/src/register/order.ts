@@ -1,6 +1,6 @@
 /**
- * A court's order as registers act on it: a document that the court signs like a step. It says which change of which record it asks for,
- * and stands in for those who lose by that change; it never stands in for an officer.
+ * A court order as registers use it: a document that the court signs like a step. It names a change to a record and
+ * replaces the approval of those who lose by that change. It never replaces an officer's approval.
  */
 import { encodeHex } from "../bytes.ts";
 import { type CborValue, decodeCbor, encodeCbor } from "../cose/cbor.ts";
@@ -16,7 +16,7 @@ export interface Order {
   /** The register and the records that it is about. */
   readonly register: string;
   readonly records: readonly string[];
-  /** What is to be done: `changeHash` of each change. */
+  /** The ordered changes: `changeHash` of each. */
   readonly changes: readonly Hash[];
   /** Entries whose restriction it lifts, by their ids. */
   readonly lifts: readonly string[];
@@ -24,10 +24,10 @@ export interface Order {
   readonly until?: number | undefined;
 }
 
-/** An order, who signed it, and what has become of it. */
+/** An order, its signers, and its status. */
 export interface SealedOrder {
   readonly order: Order;
-  /** Whose signatures over `orderHash` hold; one in the office "court" makes it an order. */
+  /** The parties with valid signatures over `orderHash`. One must hold the office "court". */
   readonly approvals: readonly Party[];
   readonly state: "in force" | "stayed" | "ended";
 }
@@ -63,7 +63,7 @@ export function isOfCourt(approvals: readonly Party[], { officials }: Rules): bo
   return approvals.some((party) => officials["court"]?.includes(party));
 }
 
-/** The order in force that asks for this very change, and was not carried out before. */
+/** The order in force that demands exactly this change and has not been executed yet. */
 export function findOrder(
   orders: readonly SealedOrder[],
   rules: Rules,
@@ -83,8 +83,8 @@ export function findOrder(
 }
 
 /**
- * Orders that the record rests on and that have fallen, each with all who are to be told. Nothing is undone by itself: a buyer in good
- * faith may stand in between.
+ * Orders that the record relies on and that are no longer in force, each with the parties to notify. Nothing is undone
+ * automatically: there may be a buyer in good faith since.
  */
 export function fallenOrders(record: RecordState, orders: readonly SealedOrder[]): { order: string; tell: Party[] }[] {
   return record.reliances.flatMap(({ order, parties }) => {

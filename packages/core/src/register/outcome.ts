@@ -2,7 +2,7 @@ import type { Entry, RecordState } from "./record.ts";
 
 /** What a step does to the register. */
 export interface Outcome {
-  /** The records that it changes, as they hold before it: its own first, when there is one. */
+  /** The changed records before the step; the step's own comes first, if it exists. */
   readonly before: readonly RecordState[];
   /** The step's own record after it. */
   readonly record: RecordState;

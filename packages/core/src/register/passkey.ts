@@ -1,6 +1,6 @@
 /**
- * Approvals by passkey (Web Authentication Level 3, §7.2): a citizen's phone signs the step's hash as its challenge, on the register's own
- * page and after checking who holds it. What is kept of it can be checked by everybody for decades, with no network.
+ * Approvals by passkey (Web Authentication Level 3, §7.2): a citizen's phone signs the step's hash as its challenge, on
+ * the register's own page and after verifying the user. Anybody can check the stored approval offline, decades later.
  */
 import { concatBytes, decodeHex, decodeUtf8, encodeBase64Url, encodeUtf8, equalBytes } from "../bytes.ts";
 import { type PublicKey, sha256, verifySignature } from "../crypto/index.ts";
@@ -35,17 +35,17 @@ const maxClientData = 4096;
 const present = 0x01;
 const verified = 0x04;
 
-/** @throws MALFORMED_STEP when the signature is none */
+/** @throws MALFORMED_STEP if the signature is malformed */
 export function passkeyApproval(key: PublicKey, assertion: Assertion): PasskeyApproval {
   const { authenticatorData, clientDataJSON, signature } = assertion;
   const raw = key.algorithm === "ES256" ? rawEcdsaSignature(signature, 32) : signature;
-  if (raw === undefined) throw new AttestryError(code, "The passkey's signature is not one in DER.");
+  if (raw === undefined) throw new AttestryError(code, "The passkey's signature is not valid DER.");
   return { kind: "passkey", key, authenticator: authenticatorData, client: clientDataJSON, signature: raw };
 }
 
 /**
- * The keys that the passkey can have, one of which is its own. The browser tells it when the passkey is made, and never again.
- * Only for ES256.
+ * The candidate public keys of the passkey, one of which is the real one. The browser reveals the key only when the
+ * passkey is created. ES256 only.
  */
 export function passkeyKeys({ authenticatorData, clientDataJSON, signature }: Assertion): PublicKey[] {
   const raw = rawEcdsaSignature(signature, 32);
@@ -65,7 +65,7 @@ export async function isPasskeyApproval(hash: Hash, approval: PasskeyApproval, p
   return verifySignature(key, concatBytes(authenticator, sha256(client)), signature);
 }
 
-/** Browsers add members to the client data, so others than these are left alone (§5.8.1). */
+/** Browsers add members to the client data, so unknown ones are ignored (§5.8.1). */
 function isAbout(hash: Hash, client: Uint8Array, page: string): boolean {
   if (client.length > maxClientData) return false;
   try {

@@ -1,5 +1,5 @@
 /**
- * The port of whatever decides the steps of a register: this package's engine, a ledger's contract, chaincode. All pass one suite
+ * The port for deciding a register's steps: this package's engine, a ledger's contract, chaincode. All pass one suite
  * (`test-kit/register-histories.ts`) with the same answers and the same reasons.
  */
 import { type Approval, checkApprovals, liftsOf } from "./approval.ts";
@@ -17,13 +17,13 @@ export interface Application extends Omit<Question, "approvals" | "lifts" | "ord
 export interface RegisterEngine {
   readonly name: string;
   /**
-   * Decides, and has entered the step for good when the answer is "register".
+   * Decides the step. If the answer is "register", the step is permanently entered.
    * @throws VERIFY_SIGNATURE when an approval is not of this step, and UNAVAILABLE_LEDGER
    */
   decide(application: Application): Promise<Decision>;
 }
 
-/** Decides alone and keeps nothing: who asks keeps the records. */
+/** Decides locally and stores nothing: the caller stores the records. */
 export const embeddedEngine: RegisterEngine = {
   name: "embedded",
   async decide({ approvals, orders = [], ...question }) {

@@ -1,6 +1,6 @@
 /** Why an application waits or is refused. Codes are for programs and never change; each comes with a sentence for people. */
 
-/** Nothing more comes of the application: it has to be made anew. Each code with its meaning. */
+/** The application is closed and must be made again. Maps each code to its meaning. */
 export const refusals = {
   RULES: "The step rests on another rule file than the one in force.",
   STEP: "The register's rules know no such step.",
@@ -21,7 +21,7 @@ export const refusals = {
   INSTRUMENT: "The document that the step rests on is missing.",
 } as const;
 
-/** The application keeps its place, and is decided again when something changes. */
+/** The application keeps its priority, and is decided again when something changes. */
 export const waits = {
   APPROVALS: "Approvals are missing.",
   EARLIER: "An earlier application on the same record goes first.",
@@ -34,7 +34,7 @@ export const waits = {
 export type RefusalReason = keyof typeof refusals;
 export type WaitReason = keyof typeof waits;
 
-/** How the engine leaves a check that says no; `decide` turns it into its answer. */
+/** Thrown by a failed check; `decide` turns it into its answer. */
 export class Refused extends Error {
   override readonly name = "Refused";
   readonly reason: RefusalReason;

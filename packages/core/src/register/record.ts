@@ -1,5 +1,5 @@
 /**
- * What a register says of one record: a title, a birth, a court order. A record is its steps replayed (docs/format/register.md).
+ * The state of one record: a title, a birth, a court order. A record is its steps replayed (docs/format/register.md).
  * Everything in it is text and numbers, so it can be kept as JSON. Names, addresses and prices are never in it.
  */
 import { fieldDigest } from "./field.ts";
@@ -10,15 +10,15 @@ import type { Share } from "./share.ts";
 export type Hash = string;
 
 /**
- * A person or body, as 64 lower-case hexadecimal digits: the thumbprint of their key (RFC 9679), or, for those who came from an older
- * register and have no key yet, what `partyByName` makes of their name. Only the former can approve.
+ * A person or body, as 64 lower-case hexadecimal digits: the thumbprint of their key (RFC 9679), or `partyByName` of
+ * their name if they were imported from an older register and have no key yet. Only the former can approve.
  */
 export type Party = string;
 
-/** No key's thumbprint begins so, but for one in four thousand million. */
+/** Only one key thumbprint in four billion has this prefix. */
 const byName = "00000000";
 
-/** Whether a party is known by name alone, and so can approve nothing until somebody has identified them. */
+/** Whether a party is known only by name. Such a party cannot approve until it has been identified. */
 export function isByName(party: Party): boolean {
   return party.startsWith(byName);
 }
@@ -34,32 +34,34 @@ export function partyByName(salt: Uint8Array, name: string): Party {
 /** A party in one of its capacities: by itself, or as a member of a joint holding. */
 export interface Holding {
   readonly party: Party;
-  /** The joint holding's number within the record: when a member dies, the others have the share. */
+  /** The joint holding's number within the record: when a member dies, the share passes to the others. */
   readonly joint?: number | undefined;
 }
 
 /** A holder of the right that the record is about: for land, an owner. */
 export interface Holder extends Holding {
-  /** In a joint holding, what would be the member's own on leaving it. All shares of a record add up to one. */
+  /** In a joint holding, the share that the member would get on leaving it. All shares of a record add up to one. */
   readonly share: Share;
 }
 
-/** A charge, an easement, a restriction, a notice: what else is on a record, as the rule file names its kinds. */
+/** A charge, easement, restriction, notice or other entry on a record. The rule file defines the kinds. */
 export interface Entry {
-  /** Given once in a register: the number of the application that made it, and its place in that application ("17.0"). */
+  /**
+   * Unique in a register: the number of the application that created it, and its index in that application ("17.0").
+   */
   readonly id: string;
   readonly kind: string;
-  /** Whose it is. */
+  /** The entry's holder. */
   readonly party?: Party | undefined;
   /** For charges: 1 is paid first. No two charges of a record have the same. */
   readonly rank?: number | undefined;
   /** For charges whose sums are public: in the smallest unit of the currency. */
   readonly amount?: number | undefined;
-  /** ISO 4217. Undefined where the amount came without one. */
+  /** ISO 4217 code, such as "EUR". Undefined if the amount has no currency. */
   readonly currency?: string | undefined;
-  /** When it ends by itself: seconds of Unix time. */
+  /** When it expires, in seconds of Unix time. */
   readonly until?: number | undefined;
-  /** What it says, as a salted hash. */
+  /** A salted hash of its text. */
   readonly digest?: Hash | undefined;
 }
 
@@ -70,23 +72,23 @@ export interface Parcel {
   readonly area?: number | undefined;
 }
 
-/** A value that only its salted hash stands for (`fieldDigest`). */
+/** A value stored only as its salted hash (`fieldDigest`). */
 export interface Field {
   readonly name: string;
   readonly digest: Hash;
 }
 
-/** Another record that has to do with this one; by a salted hash where the law closes the link. */
+/** A related record; given as a salted hash if the law seals the link. */
 export interface Link {
   readonly kind: string;
   readonly record?: string | undefined;
   readonly digest?: Hash | undefined;
 }
 
-/** A court's order that a version of the record rests on, and who gained or lost by it. */
+/** A court order that a version of the record relies on, and who gained or lost by it. */
 export interface Reliance {
   readonly order: string;
-  /** The change that it asked for (`changeHash`): it is carried out once. */
+  /** The ordered change (`changeHash`), which is executed only once. */
   readonly change: Hash;
   readonly version: number;
   readonly parties: readonly Party[];
@@ -94,7 +96,7 @@ export interface Reliance {
 
 /** When an application came in. Priority follows the number. */
 export interface Arrival {
-  /** Counts up within the register, with no two the same. */
+  /** Increasing and unique within the register. */
   readonly number: number;
   /** Whole seconds of Unix time. */
   readonly time: number;
@@ -105,16 +107,16 @@ export interface RecordState {
   readonly number: string;
   /** 1 for the first, one more with each step. */
   readonly version: number;
-  /** The version since which nothing has changed that an extract shows: extracts of it and of later ones hold. */
+  /** The last version that changed what an extract shows. Extracts of this and later versions are current. */
   readonly since: number;
   /**
-   * The version since which nothing has changed but what stops steps or lets them pass: applications made for it and for later ones are
-   * still good.
+   * The last version that changed anything other than entries that block or unblock steps. Applications made for this
+   * and later versions are still valid.
    */
   readonly base: number;
   readonly state: string;
   readonly holders: readonly Holder[];
-  /** Charges in the order of their rank, then the rest as they came. */
+  /** Charges by rank, then the other entries in order of creation. */
   readonly entries: readonly Entry[];
   readonly parcels: readonly Parcel[];
   readonly fields: readonly Field[];
@@ -122,7 +124,7 @@ export interface RecordState {
   readonly reliances: readonly Reliance[];
   /** The step that made this version. */
   readonly changed: Arrival;
-  /** How far it has come on its ledger; undefined before its first step there. */
+  /** Its state on the ledger; undefined before its first step there. */
   readonly ledger?: LedgerRecordState | undefined;
 }
 

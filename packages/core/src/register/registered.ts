@@ -1,4 +1,7 @@
-/** A registered step: the step, who approved it, the orders that it rests on, and when it was entered. The log holds its SHA-256. */
+/**
+ * A registered step: the step, who approved it, the orders that it relies on, and when it was entered. The log holds
+ * its SHA-256.
+ */
 import { encodeHex, equalBytes } from "../bytes.ts";
 import { type CborValue, decodeCbor, encodeCbor } from "../cose/cbor.ts";
 import { sha256 } from "../crypto/index.ts";
@@ -21,7 +24,7 @@ export interface RegisteredStep {
 
 export interface RegisteredOrder {
   readonly order: Order;
-  /** Of the order; with `by`, of that step. */
+  /** Approvals of the order or, with `by`, of that step. */
   readonly approvals: readonly Approval[];
   /** The step of the court's own register that asks for it (`orderedBy`), as it was signed. */
   readonly by?: Uint8Array | undefined;
@@ -43,11 +46,12 @@ export function encodeRegisteredStep(value: RegisteredStep): Uint8Array {
 
 /** @throws MALFORMED_STEP, MALFORMED_KEY */
 export function parseRegisteredStep(encoded: Uint8Array): RegisteredStep {
-  if (encoded.length > 2 * maxStepLength) throw new AttestryError(code, "A registered step is longer than any can be.");
+  if (encoded.length > 2 * maxStepLength)
+    throw new AttestryError(code, "A registered step exceeds the maximum length.");
   return registered.read(decodeCbor(encoded, { code }), "The registered step");
 }
 
-/** What the engine asks for. */
+/** The engine's input. */
 export interface CheckedStep {
   readonly step: Step;
   readonly approvals: readonly Party[];

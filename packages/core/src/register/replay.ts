@@ -1,4 +1,6 @@
-/** Replays registered steps: each must be allowed by the rules that it names, on the records as those before it have left them. */
+/**
+ * Replays registered steps: each must be allowed by the rules that it names, given the state that earlier steps left.
+ */
 import { AttestryError } from "../errors.ts";
 import { rulesFor } from "./amendment.ts";
 import { decide } from "./engine.ts";
@@ -18,7 +20,7 @@ export interface Replay {
    * @throws VERIFY_REGISTER when the rules do not allow it, VERIFY_SIGNATURE, MALFORMED_STEP, MALFORMED_KEY
    */
   add(registered: Uint8Array, inForce?: Rules): Promise<Step>;
-  /** As `add`, for who has read the step already. */
+  /** As `add`, for a step that is already parsed. */
   addParsed(registered: RegisteredStep, step: Step, inForce?: Rules): Promise<void>;
 }
 
@@ -39,7 +41,7 @@ export function createReplay(rules: readonly Rules[], known: Iterable<RecordStat
 
   for (const record of known) keep(record, rules.at(-1) ?? { held: [] });
 
-  /** Records besides its own that a step has to do with. */
+  /** The other records that a step involves. */
   function othersOf(step: Step): RecordState[] {
     const parcels = step.change.flatMap((change) => (change.verb === "open" ? (change.parcels ?? []) : []));
     const others = new Set([...recordsOf(step), ...parcels.flatMap(({ number }) => titles.get(number) ?? [])]);

@@ -1,6 +1,6 @@
 /**
- * Rule files: which steps a register knows, and what each needs (JSON; docs/format/register.md). Reading is strict, and a file that
- * contradicts itself is refused with the place and the cure.
+ * Rule files: which steps a register knows, and what each needs (JSON; docs/format/register.md). Parsing is strict. A
+ * contradictory file is refused with the error's location and a fix.
  */
 import { encodeHex, encodeUtf8 } from "../bytes.ts";
 import { type CborValue, encodeCbor } from "../cose/cbor.ts";
@@ -84,7 +84,8 @@ function hashOfJson(value: unknown): Hash {
 
 function toCbor(value: unknown): CborValue {
   if (Array.isArray(value)) return value.map(toCbor);
-  if (typeof value === "number" && !Number.isSafeInteger(value)) refuseRules("the file", `${value} is no whole number`);
+  if (typeof value === "number" && !Number.isSafeInteger(value))
+    refuseRules("the file", `${value} is not a whole number`);
   if (typeof value !== "object" || value === null) return value as CborValue;
   return new Map(Object.entries(value).map(([name, item]) => [name, toCbor(item)]));
 }
@@ -146,9 +147,9 @@ export function newVersion(
 function parseAddress(value: unknown, jsonPath: string): LedgerAddress {
   const { chainId, contract } = asObject(value, jsonPath, ["chainId", "contract"]);
   if (typeof chainId !== "number" || !Number.isSafeInteger(chainId) || chainId < 1)
-    refuseRules(`${jsonPath}.chainId`, "it is the number of a chain");
+    refuseRules(`${jsonPath}.chainId`, "it must be a chain id");
   if (typeof contract !== "string" || !/^0x[0-9a-f]{40}$/.test(contract))
-    refuseRules(`${jsonPath}.contract`, "it is 0x and 40 lower-case hexadecimal digits");
+    refuseRules(`${jsonPath}.contract`, "it must be 0x and 40 lower-case hexadecimal digits");
   return { chainId, contract: contract.slice(2) };
 }
 

@@ -1,4 +1,4 @@
-/** What a rule file may not say, since it contradicts itself: steps that nobody can take, rights that anybody could take away. */
+/** Rejects contradictory rule files: steps that nobody can take, or rights that anybody could take away. */
 import { type EntryRule, partyWords, type Rules, type StepRule } from "./rules.ts";
 import { refuseRules } from "./rules-json.ts";
 
@@ -8,22 +8,22 @@ const plainVerbs = ["open", "close", "move", "link", "add", "end", "set"];
 /** @throws MALFORMED_RULES */
 export function checkRules(rules: Rules): void {
   for (const kind of [...Object.keys(rules.officials), ...Object.keys(rules.entries)]) {
-    if (computed.includes(kind)) refuseRules("the file", `"${kind}" has a meaning of its own; take another name`);
+    if (computed.includes(kind)) refuseRules("the file", `"${kind}" is reserved; choose another name`);
     if (kind in rules.officials && kind in rules.entries)
       refuseRules("entries", `"${kind}" is the name of an office as well`);
   }
   for (const office of rules.apart) {
-    if (!(office in rules.officials)) refuseRules("apart", `"${office}" is no office of this file`);
+    if (!(office in rules.officials)) refuseRules("apart", `"${office}" is not an office of this file`);
   }
   for (const office of rules.amend.flat()) {
-    if (!(office in rules.officials)) refuseRules("amend", `"${office}" is no office of this file`);
+    if (!(office in rules.officials)) refuseRules("amend", `"${office}" is not an office of this file`);
     if (office === "keeper") refuseRules("amend", `"keeper" is the notary itself; name offices that people hold`);
   }
   if (rules.states.includes("none")) refuseRules("states", `"none" is what a record is before it is opened`);
   checkStates(rules.held, "held", rules);
   checkStates(rules.revoked, "revoked", rules);
   for (const day of rules.holidays) {
-    if (!isDay(day)) refuseRules("holidays", `"${day}" is no day; write it like 2026-12-25`);
+    if (!isDay(day)) refuseRules("holidays", `"${day}" is not a date; write it like 2026-12-25`);
   }
   for (const [name, step] of Object.entries(rules.steps)) checkStep(step, `steps.${name}`, rules);
   for (const [kind, entry] of Object.entries(rules.entries)) checkEntry(kind, entry, rules);
@@ -37,7 +37,7 @@ function isDay(day: string): boolean {
 
 function checkStates(states: readonly string[], jsonPath: string, rules: Rules): void {
   const unknown = states.find((state) => !rules.states.includes(state));
-  if (unknown !== undefined) refuseRules(jsonPath, `"${unknown}" is no state of this file`);
+  if (unknown !== undefined) refuseRules(jsonPath, `"${unknown}" is not a state of this file`);
 }
 
 function checkStep(step: StepRule, jsonPath: string, rules: Rules): void {
@@ -54,25 +54,22 @@ function checkStep(step: StepRule, jsonPath: string, rules: Rules): void {
     refuseRules(`${jsonPath}.needs`, "somebody must approve a step");
   for (const word of needs.flat()) {
     if (!computed.includes(word) && !(word in rules.officials) && !(word in rules.entries))
-      refuseRules(
-        `${jsonPath}.needs`,
-        `"${word}" is nobody: no office, no kind of entry, none of ${computed.join(", ")}`,
-      );
+      refuseRules(`${jsonPath}.needs`, `"${word}" is not an office, a kind of entry, or one of ${computed.join(", ")}`);
   }
   for (const allowed of change) checkAllowed(allowed, `${jsonPath}.change`, rules);
   checkLosers(step, jsonPath, rules);
   if (ground !== undefined && needs.flat().includes("losers"))
-    refuseRules(jsonPath, `it asks the losers and has a ground not to ask them; take out one of the two`);
+    refuseRules(jsonPath, `it needs the losers' approval and also has a ground to skip it; remove one of the two`);
 }
 
 function checkAllowed(allowed: string, jsonPath: string, { entries }: Rules): void {
   if (plainVerbs.includes(allowed)) return;
   const [, verb, about = ""] = /^(add|end|set) (.+)$/.exec(allowed) ?? [];
-  if (verb === undefined) refuseRules(jsonPath, `"${allowed}" is no change; ${plainVerbs.join(", ")} are`);
-  if (verb !== "set" && !(about in entries)) refuseRules(jsonPath, `"${about}" is no kind of entry of this file`);
+  if (verb === undefined) refuseRules(jsonPath, `"${allowed}" is not a change; use one of ${plainVerbs.join(", ")}`);
+  if (verb !== "set" && !(about in entries)) refuseRules(jsonPath, `"${about}" is not a kind of entry of this file`);
 }
 
-/** Nobody's right shrinks, sinks or ends without their approval, an order, or a ground that the step names. */
+/** No right may shrink, lose rank or end without its holder's approval, an order, or a ground that the step names. */
 function checkLosers({ needs, change, ground, from }: StepRule, jsonPath: string, rules: Rules): void {
   if (ground !== undefined || !from.some((state) => rules.held.includes(state))) return;
   const asks = (...words: string[]): boolean => needs.some((need) => need.every((word) => words.includes(word)));
@@ -92,7 +89,7 @@ function checkEntry(kind: string, { stops, unless }: EntryRule, rules: Rules): v
   const jsonPath = `entries.${kind}`;
   if (stops !== "all") {
     const unknown = stops.find((name) => !(name in rules.steps));
-    if (unknown !== undefined) refuseRules(`${jsonPath}.stops`, `"${unknown}" is no step of this file`);
+    if (unknown !== undefined) refuseRules(`${jsonPath}.stops`, `"${unknown}" is not a step of this file`);
     return;
   }
   const ending = Object.entries(rules.steps).filter(([, { change }]) =>
@@ -106,7 +103,7 @@ function checkEntry(kind: string, { stops, unless }: EntryRule, rules: Rules): v
   if (silent !== undefined) refuseRules(`steps.${silent}`, `it ends "${kind}", so it needs "${unless}"`);
 }
 
-/** Every state can be come to, or the file means something else than it says. */
+/** Every state must be reachable; otherwise the file does not mean what it says. */
 function checkReach({ states, steps }: Rules): void {
   const reached = new Set(["none"]);
   for (let size = 0; size < reached.size; ) {

@@ -1,4 +1,4 @@
-/** Reads the members of a rule file strictly; each refusal names the place. */
+/** Parses the members of a rule file strictly; each error names the JSON path. */
 import { AttestryError } from "../errors.ts";
 import { repeatedMember } from "../json.ts";
 import { isAllSeen } from "../unseen.ts";
@@ -30,8 +30,7 @@ export function parseJson(text: string): unknown {
 export function asObject(value: unknown, jsonPath: string, members: readonly string[]): Record<string, unknown> {
   const object = asAnyObject(value, jsonPath);
   const unknown = Object.keys(object).find((member) => !members.includes(member));
-  if (unknown !== undefined)
-    refuseRules(jsonPath, `"${unknown}" is no member that it takes; ${members.join(", ")} are`);
+  if (unknown !== undefined) refuseRules(jsonPath, `"${unknown}" is not a known member; use ${members.join(", ")}`);
   return object;
 }
 
@@ -53,7 +52,7 @@ function asAnyObject(value: unknown, jsonPath: string): Record<string, unknown> 
   return value as Record<string, unknown>;
 }
 
-/** Left out, it is empty. */
+/** Defaults to an empty list. */
 export function asList(value: unknown, jsonPath: string): readonly unknown[] {
   if (value === undefined) return [];
   return Array.isArray(value) ? value : refuseRules(jsonPath, "it is not a list");
@@ -61,18 +60,18 @@ export function asList(value: unknown, jsonPath: string): readonly unknown[] {
 
 export function asText(value: unknown, jsonPath: string): string {
   if (typeof value === "string" && value.length > 0 && value.length <= 128 && isAllSeen(value)) return value;
-  return refuseRules(jsonPath, "it is not text of 1 to 128 characters that can all be seen");
+  return refuseRules(jsonPath, "it is not text of 1 to 128 visible characters");
 }
 
-/** What programs and people type: small letters, digits, hyphens, and spaces between them. */
+/** A name that programs and people type: lower-case letters, digits, hyphens, and inner spaces. */
 export function asName<T extends string = string>(value: unknown, jsonPath: string, among?: readonly T[]): T {
   if (among !== undefined && !among.some((one) => one === value))
-    refuseRules(jsonPath, `it is one of ${among.join(", ")}`);
+    refuseRules(jsonPath, `it must be one of ${among.join(", ")}`);
   if (typeof value === "string" && value.length <= 64 && /^[a-z0-9]+([- ][a-z0-9]+)*$/.test(value)) return value as T;
-  return refuseRules(jsonPath, "a name has small letters, digits, hyphens and single spaces, at most 64 together");
+  return refuseRules(jsonPath, "a name has lower-case letters, digits, hyphens and single spaces, at most 64 in all");
 }
 
-/** Names with none twice. */
+/** A list of unique names. */
 export function asNames(value: unknown, jsonPath: string): readonly string[] {
   const names = asList(value, jsonPath).map((name, at) => asName(name, `${jsonPath}[${at}]`));
   const repeated = names.find((name, at) => names.indexOf(name) !== at);

@@ -57,7 +57,7 @@ test("a rule file that contradicts itself is refused with the place and the cure
   );
   assert.match(
     withStep("transfer", { ground: "a whim" }),
-    /steps\.transfer: it asks the losers and has a ground not to ask them/,
+    /steps\.transfer: it needs the losers' approval and also has a ground to skip it/,
   );
   assert.match(withStep("unfreeze", { needs: ["officer"] }), /steps\.unfreeze: .*"order"/);
   assert.match(
@@ -78,15 +78,18 @@ test("a rule file that contradicts itself is refused with the place and the cure
   );
   assert.match(
     refusal(({ officials }) => (officials["losers"] = [])),
-    /"losers" has a meaning of its own/,
+    /"losers" is reserved/,
   );
-  assert.match(withStep("charge", { needs: ["lossers"] }), /steps\.charge\.needs: "lossers" is nobody/);
+  assert.match(withStep("charge", { needs: ["lossers"] }), /steps\.charge\.needs: "lossers" is not an office/);
   assert.match(withStep("charge", { needs: [] }), /steps\.charge\.needs: somebody must approve a step/);
-  assert.match(withStep("charge", { change: ["add mortage"] }), /steps\.charge\.change: "mortage" is no kind of entry/);
+  assert.match(
+    withStep("charge", { change: ["add mortage"] }),
+    /steps\.charge\.change: "mortage" is not a kind of entry/,
+  );
   assert.match(withStep("split", { opens: undefined }), /steps\.split: to open other records/);
   assert.match(
     refusal((file) => (file.holidays = ["2026-02-30"])),
-    /holidays: "2026-02-30" is no day/,
+    /holidays: "2026-02-30" is not a date/,
   );
 });
 
@@ -94,11 +97,11 @@ test("what is no rule file is refused with the place", () => {
   assert.match(refusalOf("{"), /the file: it is not JSON/);
   assert.match(refusalOf("[]"), /the file: it is not an object/);
   assert.match(refusalOf(land.replace('"days": 20,', '"days": 20, "days": 30,')), /has the member "days" twice/);
-  assert.match(refusalOf(land.replace('"days": 20,', '"day": 20,')), /"day" is no member that it takes/);
+  assert.match(refusalOf(land.replace('"days": 20,', '"day": 20,')), /"day" is not a known member/);
   assert.match(refusalOf(land.replace('"days": 20,', '"days": 0.5,')), /days: it is not a whole number/);
   assert.match(refusalOf(land.replace('"days": 20,', '"days": "20",')), /days: it is not a whole number/);
   assert.match(
     refusalOf(land.replace('"register": "land"', '"register": "Land"')),
-    /register: a name has small letters/,
+    /register: a name has lower-case letters/,
   );
 });

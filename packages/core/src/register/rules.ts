@@ -7,36 +7,39 @@ import type { WrittenApproval } from "./written-approval.ts";
 export interface Rules {
   /** SHA-256 of the file's text, which steps name. */
   readonly hash: Hash;
-  /** What those in office approve: a hash of all but `approvals`. */
+  /** The hash that officials approve: of everything except `approvals`. */
   readonly draft: Hash;
-  /** A hash of all but who is in office: applications outlive a change of people. */
+  /** A hash of everything except who is in office, so that applications survive a change of staff. */
   readonly terms: Hash;
-  /** As `terms`, without what the notary says of itself: `page` and `ledger`. */
+  /** As `terms`, without the notary's own settings, `page` and `ledger`. */
   readonly ownRules: Hash;
   /** "land" */
   readonly register: string;
   readonly version: number;
   readonly title: string;
-  /** The origin of the page where passkeys approve, which the register keeps for good: "https://titles.example.gov". */
+  /** The origin of the page where passkeys approve, which never changes: "https://titles.example.gov". */
   readonly page: string | undefined;
-  /** The ledger that takes each step before it counts; undefined where the notary decides alone. */
+  /** The ledger that must accept each step before it counts; undefined if the notary decides alone. */
   readonly ledger: LedgerAddress | undefined;
   readonly states: readonly string[];
   /** States in which a record has holders, whose shares add up to one. */
   readonly held: readonly string[];
   /** States whose extracts read "revoked", whatever version they are of. */
   readonly revoked: readonly string[];
-  /** Working days to collect the approvals, where a step says nothing else. */
+  /** Working days to collect the approvals, unless a step sets its own. */
   readonly days: number;
-  /** Days besides Saturdays and Sundays on which no time runs: "2026-12-25". */
+  /** Non-working days besides Saturdays and Sundays: "2026-12-25". */
   readonly holidays: readonly string[];
   /** Who acts in which office, by the thumbprints of their keys. */
   readonly officials: Readonly<Record<string, readonly Party[]>>;
-  /** Offices that one person never fills two of in one step, and never for a step that they ask for themselves. */
+  /**
+   * Separation of duties: one person cannot fill two of these offices in a step, or any of them in a step that they
+   * applied for.
+   */
   readonly apart: readonly string[];
   /** Offices whose people must approve the next version of the file, one of each; empty: the administrator decides alone. */
   readonly amend: readonly Need[];
-  /** Of this version, by people who were in office under the one before. */
+  /** Approvals of this version, by officials of the previous version. */
   readonly approvals: readonly WrittenApproval[];
   readonly entries: Readonly<Record<string, EntryRule>>;
   readonly steps: Readonly<Record<string, StepRule>>;
@@ -48,13 +51,13 @@ export interface EntryRule {
   readonly ranked: boolean;
   /** It is a duty of the holders: they must agree to a new one. */
   readonly burdens: boolean;
-  /** Steps that cannot be taken while it stands; "all" for every one. */
+  /** Steps that the entry blocks; "all" for every step. */
   readonly stops: readonly string[] | "all";
-  /** What lets a stopped step pass all the same: its holder's approval, or a court's order alone. Undefined: nothing does. */
+  /** What unblocks a step: the entry holder's approval, or only a court order. Undefined: nothing does. */
   readonly unless: "holder" | "order" | undefined;
-  /** Whether it is always of who applies for it; they cannot decide about it afterwards. */
+  /** Whether the entry always belongs to the applicant, who cannot decide on it afterwards. */
   readonly own: boolean;
-  /** For so many working days nobody but its party takes a step. */
+  /** Working days during which only the entry's party can take a step. */
   readonly reserves: number | undefined;
 }
 
@@ -69,9 +72,9 @@ export type CheckName = (typeof checkNames)[number];
 export type Need = readonly string[];
 
 export interface StepRule {
-  /** "none" for a record that is not there yet. */
+  /** "none" for a record that does not exist yet. */
   readonly from: readonly string[];
-  /** Undefined: it stays as it is. */
+  /** Undefined: the state does not change. */
   readonly to: string | undefined;
   /** The state of records that the step opens beside its own. */
   readonly opens: string | undefined;
@@ -82,13 +85,15 @@ export interface StepRule {
   readonly days: number;
   /** Working days in which anybody may object before it is entered. */
   readonly notice: number;
-  /** Why somebody may lose by it who does not agree: "death". */
+  /** The ground on which somebody may lose a right without approving: "death". */
   readonly ground: string | undefined;
-  /** Whether it rests on a document. */
+  /** Whether the step requires a document. */
   readonly instrument: boolean;
-  /** Whether it goes before earlier applications. */
+  /** Whether the step has priority over earlier applications. */
   readonly urgent: boolean;
-  /** Whether `move` puts one party in the place of another in all that they have: a key found for a name, or a new key. */
+  /**
+   * Whether `move` transfers all of a party's rights to another: when a named party gets a key, or a key is replaced.
+   */
   readonly replaces: boolean;
   readonly checks: readonly CheckName[];
 }
@@ -107,14 +112,14 @@ export function allows({ change }: StepRule, verb: Verb, about = ""): boolean {
 }
 
 /**
- * Whether the law hides where a record goes on: a court orders the step, it closes the record, and the link to the new one is a salted hash.
- * So it is after an adoption.
+ * Whether the law hides a record's successor, as after an adoption: a court orders the step, the step closes the
+ * record, and the link to the new one is a salted hash.
  */
 export function hidesLink({ change, needs, opens }: StepRule): boolean {
   return change.includes("close") && change.includes("link") && opens === undefined && needs.flat().includes("order");
 }
 
-/** Whether entries of that kind do nothing but stop steps or make them wait. */
+/** Whether entries of that kind only block or delay steps. */
 export function isStop({ entries }: Rules, kind: string): boolean {
   const { burdens, stops = [], reserves } = entries[kind] ?? {};
   return !burdens && (stops.length > 0 || reserves !== undefined);

@@ -25,5 +25,5 @@ test("three heirs have exactly all, and so have seven with eleven parts each", (
 test("shares too fine to be kept are refused, and never rounded", () => {
   const fine = BigInt(Number.MAX_SAFE_INTEGER);
   assert.deepEqual(share([1n, fine]), [1, Number.MAX_SAFE_INTEGER]);
-  assert.throws(() => share([1n, fine + 2n]), /too fine/);
+  assert.throws(() => share([1n, fine + 2n]), /too small to store/);
 });

@@ -4,7 +4,7 @@ import { refuse } from "./reasons.ts";
 /** Numerator and denominator, in lowest terms; 0 < numerator ≤ denominator ≤ 2^53 − 1. */
 export type Share = readonly [numerator: number, denominator: number];
 
-/** While one reckons: any size, any sign, not reduced. */
+/** An intermediate result: any size, any sign, not reduced. */
 export type Fraction = readonly [bigint, bigint];
 
 export const none: Fraction = [0n, 1n];
@@ -13,14 +13,14 @@ export function fraction([numerator, denominator]: Share): Fraction {
   return [BigInt(numerator), BigInt(denominator)];
 }
 
-/** What a ledger's contract reckons with. Nobody's shares come near it, and larger numbers would take long. */
+/** The limit of the ledger contract's arithmetic. Real shares are far below it, and larger numbers would be slow. */
 const maxDenominator = 2n ** 256n;
 
 export function add([a, b]: Fraction, [c, d]: Fraction): Fraction {
   if (b === d) return [a + c, b];
   const total = reduce([a * d + c * b, b * d]);
   if (total[1] > maxDenominator)
-    refuse("SHARES", "The shares have too many different denominators. Write them with one.");
+    refuse("SHARES", "The shares have too many different denominators. Use a common denominator.");
   return total;
 }
 
@@ -42,11 +42,11 @@ export function isWhole(total: Fraction): boolean {
   return total[0] === total[1];
 }
 
-/** In lowest terms. Refused when the numbers have become larger than a register keeps. */
+/** Reduces to lowest terms. Refused if the numbers are too large for a register to store. */
 export function share(value: Fraction): Share {
   const [numerator, denominator] = reduce(value);
   if (denominator > BigInt(Number.MAX_SAFE_INTEGER))
-    refuse("SHARES", "The shares have become too fine to be kept. Bring them to a common denominator first.");
+    refuse("SHARES", "The shares are too small to store. Bring them to a common denominator first.");
   return [Number(numerator), Number(denominator)];
 }
 

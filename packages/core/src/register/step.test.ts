@@ -125,10 +125,7 @@ test("a step that lacks something, says more or says it wrongly is refused by na
     without.delete(key);
     assert.throws(() => parseStep(encodeCbor(without)), { code: "MALFORMED_STEP", message: new RegExp(key) });
   }
-  assert.throws(
-    () => parseStep(encodeCbor(new Map([...members, ["note", "x"]]))),
-    /has "note", which it does not take/,
-  );
+  assert.throws(() => parseStep(encodeCbor(new Map([...members, ["note", "x"]]))), /has the unknown member "note"/);
   for (const share of [
     [2, 4],
     [3, 2],

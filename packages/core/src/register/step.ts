@@ -26,17 +26,17 @@ import type { LedgerAddress } from "./ledger/address.ts";
 import type { Arrival, Field, Hash, Holder, Holding, Link, Parcel, Party } from "./record.ts";
 import type { Share } from "./share.ts";
 
-/** The seven verbs. A `record` in them is another one than the step's own. */
+/** The seven verbs. A `record` member names a record other than the step's own. */
 export type Change =
-  /** Opens a record: the step's own, or one that follows from those which the step closes. */
+  /** Opens a record: the step's own, or a successor of those that the step closes. */
   | {
       readonly verb: "open";
       readonly record?: string | undefined;
       readonly holders: readonly Holder[];
       readonly parcels?: readonly Parcel[] | undefined;
-      /** Entries of the closed records that live on in this one; charges in the order of their new ranks. */
+      /** Entries of the closed records that carry over to this one; charges in the order of their new ranks. */
       readonly entries?: readonly string[] | undefined;
-      /** What else one that follows says. Where they are given, also if there are none, the names of its parties pass on to it. */
+      /** A successor's fields. If present, even as an empty list, the names of its parties carry over too. */
       readonly fields?: readonly Field[] | undefined;
     }
   | { readonly verb: "close"; readonly record?: string | undefined; readonly version?: number | undefined }
@@ -52,7 +52,7 @@ export type Change =
       readonly until?: number | undefined;
       readonly digest?: Hash | undefined;
     }
-  /** `record`: where the entry ends, when it lives on in others that the step opens. */
+  /** `record`: where the entry ends, if it carries over to others that the step opens. */
   | { readonly verb: "end"; readonly entry: string; readonly record?: string | undefined }
   /** Either a field's new digest, or all charges in the order of their new ranks. */
   | {
@@ -77,12 +77,12 @@ export interface Step {
   /** As the rule file names it: "transfer". */
   readonly name: string;
   readonly change: readonly Change[];
-  /** SHA-256 of the documents that it rests on. */
+  /** SHA-256 of the supporting documents. */
   readonly instruments: readonly Hash[];
-  /** Who asks. They approve as well, and never as the officer. */
+  /** The applicant, who also approves, but never as an officer. */
   readonly applicant: Party;
   readonly at: Arrival;
-  /** What its ledger is to make of it; undefined where the notary decides alone. */
+  /** The step's expected effect on its ledger; undefined if the notary decides alone. */
   readonly ledger?: LedgerCommitment | undefined;
 }
 
@@ -145,7 +145,9 @@ const change = choice<Change, "verb">("verb", {
   }),
 });
 
-/** Chain id in 8 bytes, contract in 20, and the change's hash: always as long, so that a contract can put it together again. */
+/**
+ * Chain id in 8 bytes, contract in 20, and the change's hash: a fixed length, so that a contract can reconstruct it.
+ */
 const commitment: Form<LedgerCommitment> = {
   write: ({ chainId, contract, change }) => decodeHex(chainId.toString(16).padStart(16, "0") + contract + change, code),
   read: (value, what) => {
@@ -157,7 +159,7 @@ const commitment: Form<LedgerCommitment> = {
   },
 };
 
-/** In capitals, `TX` comes before all other keys: a contract knows what is signed for it by where it stands. */
+/** In capitals, `TX` sorts before all other keys, so a contract finds its commitment at a fixed position. */
 const members = map<Omit<Step, "ledger"> & { readonly TX?: LedgerCommitment | undefined }>({
   TX: optional(commitment),
   register: name,

@@ -1,11 +1,11 @@
-/** The change of a split or a merge: records close, and others follow them, with the same holders and all that was on them. */
+/** Builds the change for a split or merge: records close, and their successors get the same holders and entries. */
 import type { Entry, Field, Holder, Parcel, RecordState } from "./record.ts";
 import type { Change } from "./step.ts";
 
-/** A record that follows. */
+/** A successor record. */
 export interface Successor {
   readonly number: string;
-  /** Left out: who holds the closed one. */
+  /** Default: the holders of the closed record. */
   readonly holders?: readonly Holder[] | undefined;
   readonly parcels?: readonly Parcel[] | undefined;
   readonly fields?: readonly Field[] | undefined;
@@ -15,7 +15,7 @@ export interface Successor {
 
 type RankedEntry = Pick<Entry, "id" | "rank">;
 
-/** What has to be known of a record that closes. */
+/** The data needed about a record that closes. */
 export interface Closing extends Pick<RecordState, "number" | "version" | "holders"> {
   readonly entries: readonly RankedEntry[];
 }
@@ -58,7 +58,7 @@ export function succeed(
   ];
 }
 
-/** Charges by their ranks, then the rest as it came. */
+/** Charges by rank, then the other entries in their original order. */
 export function inOrder<T extends RankedEntry>(entries: readonly T[], ranks: readonly string[] = []): T[] {
   const position = ({ id, rank }: RankedEntry): number => (ranks.includes(id) ? ranks.indexOf(id) : (rank ?? Infinity));
   return entries.toSorted((a, b) => (position(a) < position(b) ? -1 : position(a) > position(b) ? 1 : 0));

@@ -1,4 +1,4 @@
-/** Split and merge: what closed records leave to those that follow them. No burden and no land is lost, and none is invented. */
+/** Split and merge: what successors inherit from closed records. No burden or land may be lost or invented. */
 import { checkHolders, isHeldAlike } from "./holders.ts";
 import { nameFieldOf } from "./names.ts";
 import { refuse } from "./reasons.ts";
@@ -14,7 +14,7 @@ interface Succession {
   readonly rule: StepRule;
   readonly step: Step;
   readonly others: readonly RecordState[];
-  /** The records that close, as they held before. */
+  /** The closing records, before the step. */
   readonly before: readonly RecordState[];
   readonly opening: readonly Opening[];
   readonly ending: readonly Ending[];
@@ -25,7 +25,7 @@ export function checkSuccession(context: Succession): { opened: RecordState[]; c
   const { rule, step, before, opening } = context;
   const closing = before.filter(({ number }) => number !== step.record);
   if (rule.opens !== undefined && opening.length === 0)
-    refuse("CHANGE", `The step "${step.name}" opens what follows the closed record, and this one opens nothing.`);
+    refuse("CHANGE", `The step "${step.name}" must open a successor to the closed record, but opens none.`);
   const opened = opening.map((change) => open(context, change));
   const repeated = opened.find(({ number }, at) => opened.findIndex((one) => one.number === number) !== at);
   if (repeated !== undefined) refuse("NUMBER", `${repeated.number} would be opened twice.`);
@@ -33,7 +33,7 @@ export function checkSuccession(context: Succession): { opened: RecordState[]; c
   if (rule.checks.includes("same owners")) {
     const [first, ...rest] = [...before, ...opened].map(({ holders }) => holders);
     if (first !== undefined && rest.some((holders) => !isHeldAlike(first, holders)))
-      refuse("PARTY", "Only records that the same people hold, with the same shares, can become one.");
+      refuse("PARTY", "Only records that the same people hold, with the same shares, can be merged.");
   }
   const closed = closing.map((record) => {
     const version = record.version + 1;
@@ -44,20 +44,23 @@ export function checkSuccession(context: Succession): { opened: RecordState[]; c
 
 function open({ rules, rule, step, others, before, ending }: Succession, change: Opening): RecordState {
   const number = change.record ?? step.record;
-  if (rule.opens === undefined) refuse("CHANGE", `The step "${step.name}" opens no other record.`);
+  if (rule.opens === undefined) refuse("CHANGE", `The step "${step.name}" cannot open other records.`);
   if (others.some((other) => other.number === number))
-    refuse("NUMBER", `The number ${number} was given before. Take another.`);
+    refuse("NUMBER", `The number ${number} was already used. Choose another.`);
   const isLeft = ({ id }: Entry): boolean =>
     !ending.some(({ entry, record }) => entry === id && (record === undefined || record === number));
   const left = new Map(before.flatMap(({ entries }) => entries.filter(isLeft)).map((entry) => [entry.id, entry]));
   const order = change.entries ?? [];
   const lost = [...left.keys()].find((id) => !order.includes(id));
   if (lost !== undefined)
-    refuse("BURDEN", `Entry ${lost} (${left.get(lost)?.kind}) lives on in ${number}, unless its holder releases it.`);
+    refuse(
+      "BURDEN",
+      `Entry ${lost} (${left.get(lost)?.kind}) must carry over to ${number}, unless its holder releases it.`,
+    );
   const entries = order.map((id, at) => {
     const entry = left.get(id);
     if (entry === undefined || order.indexOf(id) !== at)
-      refuse("ENTRY", `${number} would take over entry ${id}, which is not there, or is ended, or is listed twice.`);
+      refuse("ENTRY", `${number} would inherit entry ${id}, which is missing, ended or listed twice.`);
     return entry;
   });
   const holders = rules.held.includes(rule.opens) ? checkHolders(change.holders) : [];
@@ -78,7 +81,7 @@ function open({ rules, rule, step, others, before, ending }: Succession, change:
   };
 }
 
-/** What is said of the new record, and the names of its parties as the closed ones had them. */
+/** The new record's fields, plus its parties' names from the closed records. */
 function fieldsOf(given: readonly Field[], before: readonly RecordState[], parties: ReadonlySet<Party>): Field[] {
   const repeated = given.find(({ name }, at) => given.findIndex((one) => one.name === name) !== at);
   if (repeated !== undefined) refuse("CHANGE", `"${repeated.name}" of a new record would be set twice.`);
@@ -89,7 +92,10 @@ function fieldsOf(given: readonly Field[], before: readonly RecordState[], parti
   return [...[...names.values()].filter(({ name }) => !given.some((one) => one.name === name)), ...given];
 }
 
-/** Charges keep their ranks where they stand in that order; out of several titles, or in another order, they are counted anew. */
+/**
+ * Charges keep their ranks if they are listed in rank order. Charges from several titles, or in another order, are
+ * renumbered.
+ */
 function rankAnew(entries: readonly Entry[]): Entry[] {
   const ranks = entries.flatMap(({ rank }) => rank ?? []);
   if (ranks.every((rank, at) => at === 0 || rank > (ranks[at - 1] ?? 0))) return [...entries];
@@ -97,7 +103,7 @@ function rankAnew(entries: readonly Entry[]): Entry[] {
   return entries.map((entry) => (entry.rank === undefined ? entry : { ...entry, rank: ++rank }));
 }
 
-/** Each piece of land is in one open title; what closed records had, those that follow have too. */
+/** Each parcel is in one open title, and the successors have all the land of the closed records. */
 function checkLand({ rules, step, others, before }: Succession, opened: readonly RecordState[]): void {
   const given = opened.flatMap(({ parcels }) => parcels);
   const own = step.change.flatMap((change) =>
@@ -113,10 +119,16 @@ function checkLand({ rules, step, others, before }: Succession, opened: readonly
   const had = before.flatMap(({ parcels }) => parcels);
   const isSame = had.length === given.length && had.every(({ number }) => numbers.includes(number));
   if (!isSame && !isSameArea(had, given))
-    refuse("PARCEL", "The new parcels have not the same area as the old ones. Correct the areas, or name all parcels.");
+    refuse(
+      "PARCEL",
+      "The new parcels do not have the same area as the old ones. Correct the areas, or name all parcels.",
+    );
 }
 
-/** Within a thousandth, and at least a square metre: surveys round. What was never measured is the surveyor's word alone. */
+/**
+ * Within a thousandth, and at least a square metre: surveys round. Land that was never measured rests on the surveyor's
+ * word alone.
+ */
 function isSameArea(had: readonly Parcel[], given: readonly Parcel[]): boolean {
   if (had.some(({ area }) => area === undefined)) return true;
   if (given.some(({ area }) => area === undefined)) return false;

@@ -1,17 +1,17 @@
-/** What stands in the way of a step that is right in itself: earlier applications, reservations, entries that stop it. */
+/** What delays an otherwise valid step: earlier applications, reservations, and blocking entries. */
 import { arrivalOf } from "./current.ts";
 import type { Missing, Signing } from "./needs.ts";
 import type { Entry, RecordState } from "./record.ts";
 import type { Change, Step } from "./step.ts";
 
-/** Entries that stop this step, each with who can let it pass. */
+/** Entries that block this step, each with who can unblock it. */
 export function findStops(signing: Signing): Missing[] {
   const { rules, step, outcome, signed, order, isOrdered, lifts } = signing;
   return outcome.before.flatMap(({ entries }) =>
     entries.flatMap((entry): Missing[] => {
       const { stops = [], unless } = rules.entries[entry.kind] ?? {};
       if (stops !== "all" && !stops.includes(step.name)) return [];
-      // What it takes to end it is what that step needs; but what a court ordered, a court alone ends.
+      // The step that ends an entry decides who must approve; but only a court ends what a court ordered.
       if (unless !== "order" && outcome.ended.some(({ id }) => id === entry.id)) return [];
       // An order that is silent on a restriction does not lift it.
       const isLifted = lifts.includes(entry.id) || (step.ledger === undefined && order?.order.lifts.includes(entry.id));
@@ -47,13 +47,13 @@ export function findEarlier(signing: Signing, earlier: readonly Step[]): Step | 
   if (rule.urgent) return undefined;
   const reserved = reservations(signing).filter((entry) => isFor(signing, entry));
   const position = Math.min(step.at.number, ...reserved.map(arrivalOf));
-  // What an application waits for must not wait for it.
+  // An application must not block the step that it is waiting for.
   const isFreed = ({ name }: Step): boolean =>
     outcome.ended.some(({ kind }) => {
       const { stops = [] } = rules.entries[kind] ?? {};
       return stops === "all" || stops.includes(name);
     });
-  // Nor must a court's order wait for what the court itself has stopped.
+  // Nor may a court order wait for an application that the court itself has blocked.
   const isStopped = ({ name }: Step): boolean =>
     signing.isOrdered &&
     rules.steps[name]?.needs.flat().includes("order") !== true &&
@@ -79,7 +79,7 @@ export function recordsOf(step: Step): string[] {
   return [step.record, ...step.change.flatMap(named)];
 }
 
-/** The entries without reservations that have served those they were made for. */
+/** The entries, without reservations that their beneficiaries have used. */
 export function withoutUsed(signing: Signing, record: RecordState): RecordState {
   const used = reservations(signing).filter((entry) => isFor(signing, entry));
   return used.length === 0

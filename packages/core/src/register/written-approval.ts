@@ -1,4 +1,4 @@
-/** Approvals as JSON has them: over HTTP, in rule files, and where a notary keeps them. */
+/** The JSON form of approvals: over HTTP, in rule files, and in a notary's storage. */
 import { decodeBase64Url, encodeBase64Url } from "../bytes.ts";
 import { encodeCoseKey, parseCoseKey } from "../cose/key.ts";
 import type { Approval } from "./approval.ts";
@@ -8,10 +8,10 @@ export interface WrittenApproval {
   /** COSE_Key. */
   readonly key: string;
   readonly signature: string;
-  /** Of a passkey also what the authenticator and the browser said with it. */
+  /** For a passkey, also the authenticator data and the client data. */
   readonly authenticator?: string | undefined;
   readonly client?: string | undefined;
-  /** Ids of entries that a court lets the step pass: not in base64url. */
+  /** Ids of entries that a court lifts for the step; not in base64url. */
   readonly lifts?: readonly string[] | undefined;
 }
 

@@ -19,15 +19,14 @@ export interface CheckedRenewal {
   readonly covered: ProofFile;
   readonly content: Uint8Array | undefined;
   readonly hash: RenewalHash;
-  /** Its time stamps are not checked yet: that takes roots. */
+  /** Its time stamps are not checked yet: that needs trusted roots. */
   readonly seal: Seal;
   /** Names of the keys that signed it. */
   readonly keys: readonly string[];
 }
 
 /**
- * Every line of renewals of which each covers the next, so the newest first. Algorithms that this version does not know
- * prove nothing here, and spoil nothing.
+ * Every chain of renewals, newest first; each covers the next. Unknown algorithms prove nothing and cause no error.
  * @throws VERIFY_RENEWAL, and as `parseProofFile`
  */
 export function checkRenewals(proof: ProofFile): CheckedRenewal[][] {
@@ -37,7 +36,7 @@ export function checkRenewals(proof: ProofFile): CheckedRenewal[][] {
       if (++count > maxRenewals) throw refuse(`A proof has at most ${maxRenewals} renewals.`);
       const renewal = parseRenewal(bytes);
       const [covered, seal] = [parseProofFile(renewal.proof), parseSeal(renewal.seal)];
-      if (!equalBytes(covered.statement.entry, proof.statement.entry)) throw refuse("A renewal is of another entry.");
+      if (!equalBytes(covered.statement.entry, proof.statement.entry)) throw refuse("A renewal is for another entry.");
       const earlier = linesOf(covered);
       const hash = asRenewalHash(seal.hash);
       if (hash === undefined) return earlier;
@@ -51,7 +50,7 @@ export function checkRenewals(proof: ProofFile): CheckedRenewal[][] {
   return linesOf(proof);
 }
 
-// The proofs of a folder bring the same few seals over and over.
+// A cache: the proofs of a folder share the same few seals.
 let recent: readonly { readonly bytes: Uint8Array; readonly keys: readonly string[] }[] = [];
 
 /** The names of the keys that signed it. @throws VERIFY_RENEWAL, MALFORMED_PROOF_FILE */

@@ -47,7 +47,7 @@ export function renewalToBeSigned({ hash, root, time }: RenewalHead): Uint8Array
   return encodeCbor(["attestry/renewal/v1", hash, root, time]);
 }
 
-/** What authorities stamp. Few of them take SHA-3. */
+/** The imprint that time stamp authorities sign. Few of them accept SHA-3. */
 export function renewalImprint(head: RenewalHead): Imprint {
   return { algorithm: "SHA-512", digest: hashFunctions["SHA-512"](renewalToBeSigned(head)) };
 }
@@ -66,13 +66,13 @@ export function encodeRenewal({ proof, content, path, seal }: Renewal): Uint8Arr
   return encodeCbor([proof, content ?? null, [...path], seal]);
 }
 
-/** The proof file with this renewal in place of its others. Those are inside it, if it covers this very file. */
+/** The proof file with this renewal replacing its others. They are nested inside it if it covers this exact file. */
 export function withRenewal(proof: Uint8Array, renewal: Uint8Array): Uint8Array {
   const statement = parseStatement(proof);
   return withUnprotected(statement, new Map(statement.unprotected).set(label.renewals, [renewal]));
 }
 
-/** Checks nothing but the form. @throws MALFORMED_PROOF_FILE */
+/** Checks only the syntax. @throws MALFORMED_PROOF_FILE */
 export function parseRenewal(bytes: Uint8Array): Renewal {
   const [proof, content, path, seal] = asList(decodeCbor(bytes, { code }), 4);
   return {
@@ -83,7 +83,7 @@ export function parseRenewal(bytes: Uint8Array): Renewal {
   };
 }
 
-/** Checks nothing but the form. @throws MALFORMED_PROOF_FILE */
+/** Checks only the syntax. @throws MALFORMED_PROOF_FILE */
 export function parseSeal(bytes: Uint8Array): Seal {
   const [hash, root, time, signatures, timeStamps] = asList(decodeCbor(bytes, { code }), 5);
   return {

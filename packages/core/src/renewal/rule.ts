@@ -11,9 +11,9 @@ export const maxRenewals = 32;
 export interface RenewalRule {
   /** Seconds since 1970: a renewal counts if it was made before then. */
   readonly before: number;
-  /** Names of keys whose word on a renewal's time counts. */
+  /** Names of keys that are trusted for a renewal's time. */
   readonly keys: readonly string[];
-  /** DER certificates of authorities whose word on it counts. */
+  /** DER certificates of time stamp authorities that are trusted for it. */
   readonly timeStampRoots: readonly Uint8Array[];
   /** Undefined: any. */
   readonly hash: RenewalHash | undefined;
@@ -40,9 +40,9 @@ export function parseRenewalRule(value: unknown, at: number): RenewalRule {
     refuse(`${jsonPath}.keys`, "a key is named as attestry renew prints it: ML-DSA-87:…");
   if (keys.length + timeStampRoots.length === 0) refuse(jsonPath, "it names neither keys nor timeStampRoots");
   const hash = asRenewalHash(rule["hash"]);
-  if (hash !== rule["hash"]) refuse(`${jsonPath}.hash`, `it is ${renewalHashes.join(" or ")}`);
+  if (hash !== rule["hash"]) refuse(`${jsonPath}.hash`, `it must be ${renewalHashes.join(" or ")}`);
   const { content = false } = rule;
-  if (typeof content !== "boolean") refuse(`${jsonPath}.content`, "it is true or false");
+  if (typeof content !== "boolean") refuse(`${jsonPath}.content`, "it must be true or false");
   return {
     before: asTime(rule["before"], `${jsonPath}.before`),
     keys,

@@ -17,7 +17,7 @@ export const hashFunctions: Readonly<Record<RenewalHash, HashFunction & { create
 export interface Covered {
   /** The whole proof file, with its earlier renewals. */
   readonly proof: Uint8Array;
-  /** The file's hash by the renewal's algorithm, where the file was at hand. */
+  /** The file's hash by the renewal's algorithm, if the file was available. */
   readonly content: Uint8Array | undefined;
 }
 

@@ -9,9 +9,9 @@ import type { AnchorTarget } from "../ledger.ts";
 export interface BridgeOptions {
   /** The bridge's address, http or https. */
   readonly url: string;
-  /** As its settings have it. */
+  /** The token in the bridge's settings. */
   readonly token: string;
-  /** PEM: who issued its TLS certificate. Default: the system's authorities. */
+  /** PEM: the issuers of its TLS certificate. Default: the system's authorities. */
   readonly tlsRoots?: string | undefined;
 }
 
@@ -26,7 +26,7 @@ export interface CordaNetwork {
   readonly notary: Party;
   /** The bridge's own member comes first. */
   readonly members: readonly [Party, ...Party[]];
-  /** How many of them sign an anchor at least. */
+  /** The minimum number of members that sign an anchor. */
   readonly quorum: number;
   /** Whole seconds since 1970. */
   readonly time: number;
@@ -77,7 +77,7 @@ export function openBridge({ url, token, tlsRoots }: BridgeOptions): Bridge {
       request(new URL(path, base), options, resolve).on("error", reject).end(JSON.stringify(body));
     }).catch((cause: NodeJS.ErrnoException) => {
       const what = /CERT|SIGNATURE/.test(String(cause.code))
-        ? `has a certificate that is not trusted (${cause.code}). Put its authority's below the token, and use a name that it has.`
+        ? `has a certificate that is not trusted (${cause.code}). Put its CA certificate below the token, and use a host name that its certificate lists.`
         : "cannot be reached.";
       throw new AttestryError("UNAVAILABLE_LEDGER", `The Corda bridge at ${base.host} ${what}`, { cause });
     });
@@ -85,10 +85,13 @@ export function openBridge({ url, token, tlsRoots }: BridgeOptions): Bridge {
     if (response.statusCode === 200) return answer;
     const said = String(answer["problem"] ?? `status ${response.statusCode}`).slice(0, 300);
     if (response.statusCode === 401) {
-      const message = `The Corda bridge at ${base.host} refuses the token. Use the one of its settings.`;
+      const message = `The Corda bridge at ${base.host} refuses the token. Use the token in its settings.`;
       throw new AttestryError("POLICY_LEDGER", message, { data: { reason: "token" } });
     }
-    throw new AttestryError("UNAVAILABLE_LEDGER", `The Corda bridge at ${base.host} cannot do it now: ${said}`);
+    throw new AttestryError(
+      "UNAVAILABLE_LEDGER",
+      `The Corda bridge at ${base.host} cannot handle the request now: ${said}`,
+    );
   };
   return {
     readNetwork: async () => readNetwork(await ask("/network"), base.host),
@@ -182,4 +185,4 @@ function asText(value: unknown, host: string): string {
 const asBytes = (value: unknown, host: string): Uint8Array => decodeBase64(asText(value, host), "UNAVAILABLE_LEDGER");
 
 const invalid = (host: string): AttestryError =>
-  new AttestryError("UNAVAILABLE_LEDGER", `What answers at ${host} is not the bridge of a Corda node.`);
+  new AttestryError("UNAVAILABLE_LEDGER", `The server at ${host} is not the bridge of a Corda node.`);

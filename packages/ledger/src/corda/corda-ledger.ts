@@ -27,7 +27,7 @@ export interface CordaLedgerOptions extends BridgeOptions {
   readonly logKey?: PublicKey | undefined;
 }
 
-/** Does not contact the bridge. @throws USAGE for an address that is none */
+/** Does not contact the bridge. @throws USAGE for an invalid address */
 export function createCordaLedger(options: CordaLedgerOptions): Ledger {
   const bridge = openBridge(options);
   let key = options.logKey && formatLogKey(options.logKey);
@@ -51,8 +51,8 @@ export function createCordaLedger(options: CordaLedgerOptions): Ledger {
 }
 
 /**
- * The bridge makes one anchor of a log at a time, and none that is there, so that asking again is harmless. Why the last attempt failed
- * is told after the next has begun.
+ * The bridge makes one anchor per log at a time and skips existing ones, so repeating the request is harmless. The last
+ * attempt's failure is reported after the next attempt has begun.
  */
 async function submitAnchor(
   bridge: Bridge,
@@ -65,7 +65,7 @@ async function submitAnchor(
   await save(JSON.stringify({ size: target.size }));
   await bridge.beginAnchor(target, await signAnchor(signForLedger, await bridge.readNetwork(), target));
   if (found.problem === undefined) return;
-  throw new AttestryError("UNAVAILABLE_LEDGER", `The last anchor failed, and is tried again. ${found.problem}`);
+  throw new AttestryError("UNAVAILABLE_LEDGER", `The last anchor failed and will be retried. ${found.problem}`);
 }
 
 /** Undefined when the target is not there yet. @throws CONFLICT_ANCHOR when it can never be */
@@ -95,7 +95,7 @@ async function check(target: AnchorTarget, proof: Uint8Array): Promise<ProvenAnc
   }
 }
 
-/** What is notarised is final. */
+/** A notarised transaction is final. */
 function positionOf(proven: ProvenAnchor | undefined): AnchorPosition {
   return proven === undefined ? { state: "absent" } : { state: "final", place: proven.place };
 }

@@ -44,7 +44,7 @@ export const anvilAccountKey: Uint8Array = Uint8Array.fromHex(
   "ac0974bec39a17e36ba4a6b4d238ff944bacb478cbed5efcae784d7bf4f2ff80",
 );
 
-/** Puts money on an account of a local chain. @param account its address */
+/** Funds an account of a local chain. @param account its address */
 export async function fundOnAnvil({ url }: Pick<Anvil, "url">, account: string): Promise<void> {
   const request = { jsonrpc: "2.0", id: 1, method: "anvil_setBalance", params: [account, "0x56bc75e2d63100000"] };
   const headers = { "content-type": "application/json" };

@@ -37,7 +37,7 @@ const settings = {
   evmVersion: "london",
   metadata: { bytecodeHash: "none", appendCBOR: false },
 };
-/** `viaIR` takes longer to compile, and a step of a register 4,000 gas less. */
+/** `viaIR` takes longer to compile, and saves 4,000 gas per register step. */
 const speed: Readonly<Record<ContractName, { readonly viaIR: boolean; readonly runs: number }>> = {
   AttestryAnchors: { viaIR: false, runs: 1000 },
   AttestryRegister: { viaIR: true, runs: 20_000 },

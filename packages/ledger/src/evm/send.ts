@@ -33,7 +33,7 @@ export interface Sending {
   readonly to?: Address;
   /** Called only if something is signed. */
   data(): Promise<Hex>;
-  /** What it may take; estimated where it is left out. */
+  /** The gas limit; estimated by default. */
   readonly gas?: number | undefined;
   /** An earlier transaction for the same purpose. */
   readonly previous?: SentTransaction | undefined;

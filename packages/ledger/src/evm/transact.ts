@@ -39,7 +39,7 @@ export function sendAhead(sending: Omit<Sending, "previous" | "save">): Promise<
   return sendTransaction({ ...sending, save: async () => {} });
 }
 
-/** Gives a transaction to further nodes, which would otherwise hear of it later or not at all. Their failures do not count. */
+/** Sends a transaction to other nodes, which would otherwise receive it late or never. Their failures are ignored. */
 export async function handTo(urls: readonly string[], { raw }: SentTransaction): Promise<void> {
   await Promise.allSettled(urls.map((url) => openRpc(url, 1000).ask("eth_sendRawTransaction", [raw])));
 }

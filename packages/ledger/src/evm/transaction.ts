@@ -1,5 +1,6 @@
 /**
- * Signed transactions (EIP-155, EIP-1559), put together from bytes: those of registers are long, and viem goes through their digits one by one.
+ * Signed transactions (EIP-155, EIP-1559), built from bytes: register transactions are long, and viem processes them
+ * one hex digit at a time.
  */
 import { hash } from "node:crypto";
 import { keccak256, toRlp } from "viem";
@@ -37,7 +38,7 @@ export async function signTransaction(
   return { raw: hexOf(raw), hash: hexOf(keccak(raw)) };
 }
 
-/** Big-endian without leading zeros; zero is nothing. */
+/** Big-endian without leading zeros; zero is empty. */
 function scalar(value: bigint | number): Uint8Array {
   const digits = BigInt(value) === 0n ? "" : value.toString(16);
   return Buffer.from(digits.length % 2 === 0 ? digits : `0${digits}`, "hex");
@@ -51,7 +52,7 @@ function hexOf(bytes: Uint8Array): Hex {
   return `0x${Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length).toString("hex")}`;
 }
 
-/** By OpenSSL where it knows it, since version 3.2: many times as fast. */
+/** Uses OpenSSL's implementation if available (since version 3.2), which is many times faster. */
 function keccak(bytes: Uint8Array): Uint8Array {
   try {
     return hash("keccak-256", bytes, "buffer");

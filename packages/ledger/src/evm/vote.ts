@@ -1,4 +1,4 @@
-/** The votes of several members whose accounts are at hand, in one block where the nodes keep their order. */
+/** Sends the votes of several members whose accounts are available, in one block if the nodes keep their order. */
 import { isAttestryError } from "@attestry/core";
 import type { EvmAccount } from "./account.ts";
 import {
@@ -15,15 +15,17 @@ import { handTo, sendAhead, transact } from "./transact.ts";
 
 export interface Vote {
   readonly action: ConsortiumAction;
-  /** Members of the contract. No more of them vote than it takes. */
+  /** Members of the contract. Only as many vote as are needed. */
   readonly accounts: readonly [EvmAccount, ...EvmAccount[]];
   /** A proposal of this action that is open already. */
   readonly open?: Hex | undefined;
-  /** The chain's other nodes: none is to see an approval before its proposal. */
+  /** The chain's other nodes: none may see an approval before its proposal. */
   readonly others?: readonly string[] | undefined;
 }
 
-/** The approval of a proposal that is in no block cannot be estimated. This counts 50 members and carries out the action. */
+/**
+ * Gas for approving a pending proposal cannot be estimated. This is enough to count 50 members and execute the action.
+ */
 const gasOfApproval = 1_500_000;
 
 const pollMs = 100;
@@ -66,7 +68,7 @@ async function propose(at: ContractAt, { action, accounts, others = [] }: Vote):
   return readDecision(at, id);
 }
 
-/** What is refused in a hurry is tried again in turn, and fails there with its reason. */
+/** A call that is refused when sent early is retried in order, and then fails with its reason. */
 function ignoreRefusal(error: unknown): undefined {
   if (isAttestryError(error) && error.code === "POLICY_LEDGER") return undefined;
   throw error;

@@ -1,4 +1,4 @@
-/** A channel through the gateway of one of its peers: asking chaincodes, reading blocks, sending calls. */
+/** A channel through the gateway of one of its peers: querying chaincodes, reading blocks, sending calls. */
 import { createPrivateKey, type KeyObject, X509Certificate } from "node:crypto";
 import { AttestryError, encodeHex } from "@attestry/core";
 import { type FabricBlock, fabricBlockHash, parseFabricBlock, parseProto } from "@attestry/core/fabric";
@@ -25,7 +25,7 @@ export interface ChannelOptions {
 export interface Channel {
   /** The peer's address, for people. */
   readonly peer: string;
-  /** Asks the chaincode, which changes nothing. */
+  /** Queries the chaincode without changing state. */
   ask(name: string, args: readonly string[]): Promise<Uint8Array>;
   /** 0 when the transaction took effect, the peer's reason (`protos.TxValidationCode`) when not, undefined when it is in no block. */
   outcomeOf(transaction: string): Promise<number | undefined>;
@@ -33,7 +33,7 @@ export interface Channel {
   readBlock(number: number): Promise<FabricBlock>;
   /** Number of the newest block. */
   height(): Promise<number>;
-  /** Has the call endorsed and gives it to the orderers. Resolves before it is in a block. */
+  /** Has the call endorsed and submits it to the orderers. Resolves before it is in a block. */
   send(call: ProposedCall): Promise<void>;
   close(): void;
 }
@@ -82,7 +82,7 @@ export function openChannel(options: ChannelOptions): Channel {
       let doing = "have the anchor endorsed";
       try {
         const transaction = await gateway.newProposal(call.bytes).endorse(deadline());
-        doing = "give the anchor to the orderers";
+        doing = "submit the anchor to the orderers";
         await transaction.submit(deadline());
       } catch (error) {
         throw explain(error, doing, host);
@@ -119,7 +119,7 @@ function readKey({ key, certificate }: ChannelOptions): KeyObject {
     const own = createPrivateKey(key);
     if (new X509Certificate(certificate).checkPrivateKey(own)) return own;
   } catch (cause) {
-    throw new AttestryError("MALFORMED_KEY", "The key or the certificate for the channel is not a PEM file of one.", {
+    throw new AttestryError("MALFORMED_KEY", "The key or the certificate for the channel is not a valid PEM file.", {
       cause,
     });
   }

@@ -68,7 +68,10 @@ export async function collectProof(
   }
 }
 
-/** From the first to the one of that number, as `core/anchor/fabric` takes them: signatures only where those before vouch. */
+/**
+ * From the first to the one of that number, as `core/anchor/fabric` takes them: with signatures only where the previous
+ * configuration can verify them.
+ */
 async function readConfigurations(channel: Channel, last: number, known: KnownConfigurations): Promise<FabricBlock[]> {
   const blocks: FabricBlock[] = [];
   for (let number = last; ; ) {
@@ -79,7 +82,7 @@ async function readConfigurations(channel: Channel, last: number, known: KnownCo
     // A configuration block names itself; the block before it names the configuration before.
     const before = configurationOf(known.get(number - 1) ?? (await channel.readBlock(number - 1)), code);
     if (before >= number)
-      throw new AttestryError(code, `The peer at ${channel.peer} does not tell the channel's configurations.`);
+      throw new AttestryError(code, `The peer at ${channel.peer} does not return the channel's configurations.`);
     number = before;
   }
   return blocks.map((block, at) => {

@@ -175,7 +175,7 @@ describe("where a channel fails", { skip: lacksFabric }, () => {
     await assert.rejects(ledger.submitAnchor(target, submission(saved.at(-1))), {
       code: "POLICY_LEDGER",
       data: { reason: "refused" },
-      message: /^The channel, asked at 127\.0\.0\.1:\d+, refuses to have the anchor endorsed: County: access denied$/,
+      message: /^The channel, queried at 127\.0\.0\.1:\d+, refuses to have the anchor endorsed: County: access denied$/,
     });
     network.fault = "none";
     await ledger.submitAnchor(target, submission());

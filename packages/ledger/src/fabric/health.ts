@@ -14,7 +14,7 @@ const warningDays = 30;
 export async function readHealth(channel: Channel, caller: Caller, logKey: PublicKey): Promise<LedgerHealth> {
   const block = await channel.height();
   const { transactions } = await channel.readBlock(block);
-  // A block has no time of its own; its senders' clocks are what there is.
+  // A block has no time of its own, only its senders' timestamps.
   const time = Math.max(0, ...transactions.map((envelope) => readChannelHeader(envelope, "UNAVAILABLE_LEDGER").time));
   const problems = [...findExpiry(caller), ...(await findRefusal(channel, logKey))];
   return { network: `channel ${caller.channel}`, account: caller.organisation, block, time, problems };
@@ -30,7 +30,7 @@ function findExpiry({ certificate }: Caller): string[] {
   ];
 }
 
-/** Asks the chaincode for something that changes nothing. */
+/** Sends the chaincode a read-only query. */
 async function findRefusal(channel: Channel, logKey: PublicKey): Promise<string[]> {
   try {
     await readNewest(channel, logKey, "health");

@@ -14,7 +14,7 @@ export interface WrittenChaincode {
   readonly package: string;
   /** The folder of the program. */
   readonly program: string;
-  /** By which peers know the package, and the program has to start. */
+  /** The package id: peers identify the package by it, and the program must start with it. */
   readonly id: string;
 }
 

@@ -45,7 +45,7 @@ async function ask(channel: Channel, name: string, args: readonly string[]): Pro
   } catch {
     // not JSON: the same answer
   }
-  const message = `The chaincode at ${channel.peer} does not answer as this version's does.`;
+  const message = `The chaincode at ${channel.peer} returns an answer that this version does not expect.`;
   throw new AttestryError("UNAVAILABLE_LEDGER", message, { data: { answer: answer.slice(0, 200) } });
 }
 

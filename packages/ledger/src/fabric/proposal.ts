@@ -1,7 +1,7 @@
 /**
- * A call of the chaincode as a client proposes it to peers. The id of a transaction is the hash of its sender and a nonce, and
- * peers let an id take effect once. Here the nonce follows from the anchor, so the ledger itself makes sure that no anchor
- * is stored twice, whatever a notary forgot.
+ * A call of the chaincode as a client proposes it to peers. The id of a transaction is the hash of its sender and a
+ * nonce, and peers let an id take effect once. Here the nonce is derived from the anchor, so the ledger itself prevents
+ * duplicates even if a notary loses its state.
  */
 import { concatBytes, encodeHex, encodeUtf8, type PublicKey, sha256 } from "@attestry/core";
 import { encodeProto } from "@attestry/core/fabric";

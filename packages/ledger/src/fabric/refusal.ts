@@ -14,7 +14,7 @@ function isGatewayError(error: unknown): error is GatewayError {
   return error instanceof Error && "code" in error && typeof error.code === "number";
 }
 
-/** True when the chaincode itself answered with an error: the peers are well. */
+/** True when the chaincode itself answered with an error: the peers are healthy. */
 export function isAnswer(error: unknown): boolean {
   return isGatewayError(error) && error.code === status.unknown;
 }
@@ -30,7 +30,7 @@ export function explain(error: unknown, what: string, peer: string): unknown {
   const isStranger = error.code === status.permission || error.code === status.unauthenticated;
   const reason = isStranger ? "not-a-member" : "refused";
   const whose = isStranger ? "does not accept this notary's certificate" : `refuses to ${what}`;
-  return refuse(reason, `The channel, asked at ${peer}, ${whose}: ${why}`, error);
+  return refuse(reason, `The channel, queried at ${peer}, ${whose}: ${why}`, error);
 }
 
 /** An operator must act before this can work. */

@@ -1,4 +1,4 @@
-/** Anchors a checkpoint on a channel: looks what is there first, then sends what is missing. */
+/** Anchors a checkpoint on a channel: reads the state first, then sends what is missing. */
 import { encodeHex, encodeUtf8, type PublicKey } from "@attestry/core";
 import type { AnchorTarget, Submission } from "../ledger.ts";
 import type { Channel } from "./channel.ts";
@@ -10,11 +10,11 @@ import { refuse } from "./refusal.ts";
 interface Journal {
   /** The newest transaction. */
   readonly transaction: string;
-  /** When the orderers took it, in milliseconds since the epoch; 0 as long as nothing says that they did. */
+  /** When the orderers took it, in milliseconds since the epoch; 0 until that is confirmed. */
   readonly sentAt: number;
 }
 
-/** Attempts whose transactions did not take effect, after which somebody must look. */
+/** The number of invalid transactions after which an operator must investigate. */
 const mostAttempts = 100;
 
 /** `Ledger.submitAnchor`. @param patience milliseconds after which a transaction that is in no block is sent again */

@@ -9,7 +9,7 @@ import { bridgeArguments, loggingFile, type Programs } from "./programs.ts";
 
 export const bridgeFolder = ({ folder }: LocalNode): string => `${folder}-bridge`;
 
-/** Starts it where it does not run. */
+/** Starts the bridge unless it is running. */
 export async function startBridge(programs: Programs, network: NetworkFolder, node: LocalNode): Promise<ProcessRecord> {
   const folder = bridgeFolder(node);
   const running = await runningProcess(folder);

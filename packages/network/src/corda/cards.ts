@@ -12,7 +12,7 @@ import { addressOf, type NamedNode, notaryName, type Site, sites } from "./nodes
 export interface Card {
   readonly member: string;
   readonly authority: string;
-  /** Those of the plan; on one card the notary follows them. */
+  /** The plan's nodes; on one card the notary comes after them. */
   readonly nodes: readonly NodeCard[];
 }
 
@@ -29,7 +29,7 @@ export function describeNode(authority: string, node: Omit<NodeCard, "signatures
   );
 }
 
-/** A network that an earlier version made has R3's test keys, and no cards. */
+/** A network created by an earlier version has R3's test keys and no cards. */
 export const hasCards = ({ path, plan }: NetworkFolder): boolean =>
   plan.members.some(({ name }) => existsSync(pathsOf(path).card(name)));
 
@@ -37,7 +37,7 @@ export const hasCards = ({ path, plan }: NetworkFolder): boolean =>
 export async function readCards(network: NetworkFolder): Promise<Card[]> {
   const { path, plan } = network;
   if (hasCards(network)) return Promise.all(plan.members.map(({ name }) => readJson<Card>(pathsOf(path).card(name))));
-  const message = `${path} was made by an earlier version, with test keys that everybody has. It runs on this machine as it is. For anything else make a new one: attestry network new`;
+  const message = `${path} was made by an earlier version, with test keys that are public. It runs on this machine as it is. For anything else make a new one: attestry network new`;
   throw new AttestryError("USAGE", message);
 }
 

@@ -32,7 +32,10 @@ export interface Authority extends Credential {
   readonly member: string;
 }
 
-/** `role` is Corda's `CertRole`. A node keeps the signed parameters in its database for good, so their certificate lasts. */
+/**
+ * `role` is Corda's `CertRole`. A node keeps the signed parameters in its database permanently, so their certificate is
+ * long-lived.
+ */
 const uses = {
   authority: { role: undefined, years: 50 },
   identity: { role: 6, years: 10 },
@@ -90,7 +93,7 @@ function extensionsOf(use: keyof typeof uses, name: string): Uint8Array[] {
   return [derSequence(derOid("2.5.29.17"), derOctets(names))]; // subjectAltName
 }
 
-/** Corda asks for a place. A plan has none, and "ZZ" is its code for an unknown country. */
+/** Corda requires a location. A plan has none, and "ZZ" is the code for an unknown country. */
 export const legalName = (name: string): string => `O=${name}, L=Attestry, C=ZZ`;
 
 function nameOf(organisation: string): Uint8Array {

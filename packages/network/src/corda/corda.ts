@@ -26,7 +26,7 @@ export const corda: NetworkKind = {
     needed: (count) => Math.floor(count / 2) + 1, // members sign by majority
     fewest: 1,
     warning:
-      "While the notary's node is away, no transaction is notarised: Corda's open source edition has one notary.",
+      "While the notary's node is down, no transaction is notarised: Corda's open source edition has one notary.",
   },
   create: makeFounders,
   check,
@@ -52,7 +52,7 @@ async function check(network: NetworkFolder): Promise<void> {
   const { path, plan } = network;
   const unknown = plan.members.find(({ name }) => !isHere(path, name) && !existsSync(pathsOf(path).card(name)));
   if (unknown !== undefined) {
-    const message = `${path} has no keys of ${unknown.name}. Take it out of network.yaml; members join by attestry network invite.`;
+    const message = `${path} has no keys of ${unknown.name}. Remove it from network.yaml; members join by attestry network invite.`;
     throw new AttestryError("USAGE_FILE", message);
   }
   if (!hasCards(network)) return;

@@ -19,9 +19,9 @@ import {
 import { findPorts, type NamedNode, notaryName, type Site } from "./nodes.ts";
 
 export interface Secrets {
-  /** Of the node's RPC user, which the bridge is. */
+  /** The password of the node's RPC user, which the bridge signs in as. */
   readonly password: string;
-  /** Opens the bridge. */
+  /** The bridge's access token. */
   readonly token: string;
 }
 
@@ -58,7 +58,7 @@ export async function readAuthority(path: string, member: string): Promise<Autho
   throw new AttestryError("NOT_FOUND", `${file} is missing. Only ${member} can do this, in its own folder.`);
 }
 
-/** Keys and cards of all who found a network. */
+/** Creates the keys and cards of all founding members. */
 export async function makeFounders({ path, plan }: NetworkFolder): Promise<void> {
   const ports = new Set<number>();
   for (const [at, member] of plan.members.entries()) await makeKeys(path, member, ports, at === 0);

@@ -1,6 +1,7 @@
 /**
- * Who is on a Corda network. No service decides it: each member's nodes deal with those whose cards it has accepted. An anchor needs
- * more than half of the members, so a newcomer anchors once that many have.
+ * Membership of a Corda network. There is no central service: each member's nodes deal with the members whose cards it
+ * has accepted. An anchor needs more than half of the members, so a newcomer can anchor once that many have accepted
+ * it.
  */
 import { sign, verify } from "node:crypto";
 import { rename } from "node:fs/promises";
@@ -30,7 +31,7 @@ export const membership: Membership = {
     const known = cards.find((one) => one.member === member.name);
     checkNames([...cards.filter((one) => one !== known), card]);
     if (known !== undefined) checkSuccessor(known, card);
-    // A founder that left comes back with keys of its own: those that are still here start no node.
+    // A founder that left rejoins with keys of its own: its old keys in this folder start no node.
     const keys = pathsOf(network.path).keys(member.name);
     if (known === undefined && isHere(network.path, member.name)) await rename(keys, `${keys}.left-${Date.now()}`);
     await writeCard(network.path, card);

@@ -33,7 +33,7 @@ const text = (value: string): Uint8Array => sized(0xb1, Buffer.from(value));
 const integer = (value: number): Uint8Array => Uint8Array.of(0x71, ...word(value));
 const word = (value: number): Uint8Array => Uint8Array.of(value >>> 24, value >>> 16, value >>> 8, value);
 
-/** What Corda 4.10 writes behind each. */
+/** The schema that Corda 4.10 appends to each. */
 const schema = [
   "AIDFYgAAAAAAAtAAAAP3AAAAAdAAAAPuAAAABQCAxWIAAAAAAAXQAAABdwAAAAWhHG5ldC5jb3JkYS5jb3JlLm5vZGUuTm9kZUluZm9ARQCAxW",
   "IAAAAAAAPAJgKjIm5ldC5jb3JkYTpuY1VjWnp2VDlZR24wSXRkb1dXM1FRPT1A0AAAARwAAAAEAIDFYgAAAAAABMBTB6EJYWRkcmVzc2VzoQEq",

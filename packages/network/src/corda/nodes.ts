@@ -12,7 +12,7 @@ export const notaryName = "notary";
 export const sites = ["trial", "machines"] as const;
 export type Site = (typeof sites)[number];
 
-/** A node's ports follow the one for other nodes. */
+/** Offsets of a node's ports from its peer-to-peer port. */
 export const portOffsets = { peers: 0, rpc: 1, administrators: 2, bridge: 3, metrics: 4 } as const;
 
 export const machinePorts = { node: 10_200, notary: 10_100 } as const;
@@ -55,7 +55,8 @@ export function formatProperties(values: Readonly<Record<string, string>>): stri
 }
 
 /**
- * The first of a node's ports for a trial. They stay, since the node signs its address; so they are below those that systems deal out.
+ * The first of a node's ports for a trial. Ports never change, since the node signs its address, so they are below the
+ * ephemeral range.
  * @param taken the first ports of other nodes; it is added
  */
 export async function findPorts(taken: Set<number>): Promise<number> {

@@ -1,4 +1,4 @@
-/** How a node is. Corda has no blocks, so there is no height to compare. */
+/** A node's status. Corda has no blocks, so there is no height to compare. */
 import { connect } from "node:net";
 import { type NetworkFolder, pathsOf } from "../folder.ts";
 import type { Observation } from "../kind.ts";
@@ -40,7 +40,7 @@ export async function observe(network: NetworkFolder, { name, member, host }: Me
   return { url, failure: `It runs with an outdated network map. Restart it: ${up}` };
 }
 
-/** Whether its port for other nodes takes connections. */
+/** Whether its peer-to-peer port accepts connections. */
 async function answers({ plan }: NetworkFolder, card: NodeCard | undefined): Promise<boolean> {
   if (card === undefined) return false;
   const host = nodesOf(plan).find(({ name }) => name === (card.beside ?? card.name))?.host;

@@ -38,7 +38,7 @@ export async function findPrograms(): Promise<Programs> {
   };
 }
 
-/** What Corda's serialisation reaches into, which Java has closed since version 9. */
+/** Packages that Corda's serialisation accesses, which Java has closed since version 9. */
 export const opened: readonly string[] = [
   "java.management/com.sun.jmx.mbeanserver",
   ...["lang", "lang.reflect", "lang.invoke", "util", "time", "io", "nio"].map((name) => `java.base/java.${name}`),

@@ -21,7 +21,7 @@ import {
 } from "./prepare.ts";
 import { findPrograms, loggingFile, nodeArguments, type Programs, runTool } from "./programs.ts";
 
-/** A quiet machine takes half a minute; one that does much else, many. */
+/** Startup takes half a minute on an idle machine, and many minutes on a busy one. */
 const patienceMs = 900_000;
 
 export async function startCorda(network: NetworkFolder): Promise<StartedNetwork> {
@@ -37,7 +37,7 @@ export async function startCorda(network: NetworkFolder): Promise<StartedNetwork
   for (const node of nodes) if ((await runningProcess(node.folder)) === undefined) stopped.push(node);
   await checkPorts(stopped);
   await prepareNodes(programs, network, stopped);
-  // All are waited for, so that each that does start is on record, and can be stopped.
+  // Waits for all, so that every node that does start is recorded and can be stopped.
   const starts = stopped.map((node) => startNode(programs, network, node));
   await Promise.allSettled(starts);
   await Promise.all(starts);
@@ -69,7 +69,7 @@ async function checkPorts(nodes: readonly LocalNode[]): Promise<void> {
       if (await isFree(port + offset)) continue;
       throw new AttestryError(
         "UNAVAILABLE_LEDGER",
-        `${name} needs port ${port + offset}, which is taken. Stop what listens there.`,
+        `${name} needs port ${port + offset}, which is taken. Stop the program that listens there.`,
       );
     }
   }

@@ -21,7 +21,9 @@ import {
 } from "./machines.ts";
 import { monitoringFiles, scrapedOf } from "./monitoring.ts";
 
-/** Of a trial's own bridge. Nodes have fixed addresses in its lower half, and Docker deals out the upper one. */
+/**
+ * Of a trial's own bridge. Nodes have fixed addresses in its lower half, and Docker assigns addresses in the upper one.
+ */
 const subnet = "172.30.71";
 
 export function composeFiles(deployment: Deployment): MadeFiles {

@@ -1,9 +1,12 @@
-/** What a kind says of its nodes, once. The files for Compose, Kubernetes, systemd and Azure all follow from it. */
+/**
+ * A kind's single description of its nodes. The files for Compose, Kubernetes, systemd and Azure are all generated from
+ * it.
+ */
 import type { Content, MadeFiles, Target } from "../kind.ts";
 import type { MemberNode } from "../plan.ts";
 
 export interface Deployment {
-  /** Tells this network from others in names on Azure: small letters and digits, up to 16. */
+  /** Identifies this network in Azure resource names: up to 16 lower-case letters and digits. */
   readonly id: string;
   /** Each gets a machine: the plan's nodes, and those that the kind adds. */
   readonly nodes: readonly MemberNode[];
@@ -26,7 +29,7 @@ export type PlacedNode = MemberNode & { readonly host: string };
 
 /** One container, or one unit of systemd. */
 export interface Program {
-  /** No other program of the network has it. Among containers it is the host name too. */
+  /** Unique in the network. For containers it is also the host name. */
   readonly name: string;
   /** The same at every node, such as `fabric-peer`. It names the unit and the data folder. */
   readonly product: string;
@@ -35,7 +38,7 @@ export interface Program {
   /** Without containers. `config` is a folder below /etc. */
   readonly installed: { readonly user: string; readonly config: string; readonly distribution?: Distribution };
   readonly ports: readonly Port[];
-  /** Without paths for HTTP, a port that takes connections is well. */
+  /** Without HTTP paths, a port that accepts connections counts as healthy. */
   readonly health: { readonly port: number; readonly live?: string; readonly ready?: string };
   /** Memory and disk in GiB. */
   readonly needs: {
@@ -48,10 +51,10 @@ export interface Program {
   configure(layout: Layout): Configuration;
 }
 
-/** The makers' own download. A .tar.gz is unpacked into `folder`; any other file is put there as it is. */
+/** The vendor's download. A .tar.gz is unpacked into `folder`; any other file is put there as it is. */
 export interface Distribution {
   readonly url: string;
-  /** Its SHA-256, or the address where the makers publish it. Without it the operator has to give it. */
+  /** Its SHA-256, or the address where the vendor publishes it. Without it the operator has to give it. */
   readonly checksum?: string;
   readonly folder: string;
   /** Whether the archive has one folder around everything. */
@@ -59,7 +62,7 @@ export interface Distribution {
 }
 
 export interface Port {
-  /** Up to 11 small letters. Prometheus asks the one named `metrics`. */
+  /** Up to 11 lower-case letters. Prometheus scrapes the port named `metrics`. */
   readonly name: string;
   readonly number: number;
   /** Who reaches it: all members, the node's own member, or the programs of the same node. */
@@ -75,16 +78,19 @@ export interface Key {
   readonly from: string;
   /** Below the program's `config`. */
   readonly path: string;
-  /** 64 hexadecimal digits, which Azure's form has typed. It has any other key uploaded, and keeps it in base64. */
+  /**
+   * Whether the key is 64 hexadecimal digits, which are typed into Azure's form. Any other key is uploaded and stored
+   * in base64.
+   */
   readonly isHex?: boolean;
 }
 
 export interface Layout {
   /** The folder with the program's files and keys. It is read-only. */
   readonly config: string;
-  /** The folder that stays. */
+  /** The persistent data folder. */
   readonly data: string;
-  /** Where ports listen that are not for other members. */
+  /** The listen address for ports that other members do not use. */
   readonly listen: string;
   /** There the programs of one node reach each other by name; otherwise at 127.0.0.1. */
   readonly inContainer: boolean;
@@ -100,7 +106,7 @@ export interface Configuration {
 }
 
 export interface Metrics {
-  /** PromQL for each node's height, where the programs tell it. */
+  /** PromQL for each node's height, if the programs report it. */
   readonly height?: string;
   /** Alerts of this kind's own. */
   readonly alerts?: readonly Alert[];

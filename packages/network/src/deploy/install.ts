@@ -1,4 +1,4 @@
-/** The script that puts a node on a machine with systemd. All that can fail comes before the first change. */
+/** The script that installs a node on a machine with systemd. All that can fail comes before the first change. */
 import { basename } from "node:path";
 import type { Distribution, Program } from "./deployment.ts";
 import { type Alias, printHosts } from "./machines.ts";

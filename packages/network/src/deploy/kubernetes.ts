@@ -1,6 +1,6 @@
 /**
- * Kubernetes: a manifest for each member's cluster; for one namespace that all share, a trial, where the plan names no hosts. Each
- * program has a fixed address, a disk that stays, and keys from secrets.
+ * Kubernetes: a manifest for each member's cluster; for one namespace that all share, a trial, where the plan names no
+ * hosts. Each program has a fixed address, a persistent disk, and keys from secrets.
  */
 import { isIP } from "node:net";
 import type { MadeFiles } from "../kind.ts";

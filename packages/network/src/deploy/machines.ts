@@ -1,4 +1,4 @@
-/** What all targets do alike: give each node its address and programs, and put files into folders. */
+/** Code common to all targets: gives each node its address and programs, and puts files into folders. */
 import { isIP } from "node:net";
 import { AttestryError } from "@attestry/core";
 import { stringify } from "yaml";

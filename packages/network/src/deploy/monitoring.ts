@@ -1,4 +1,4 @@
-/** Prometheus: what to ask, and what to wake somebody for; a Grafana dashboard. */
+/** Prometheus scrape targets and alerts, and a Grafana dashboard. */
 import type { MadeFiles } from "../kind.ts";
 import { backupAlerts, backupMetrics, type WatchedBackups } from "./backup/alerts.ts";
 import type { Alert, Metrics } from "./deployment.ts";

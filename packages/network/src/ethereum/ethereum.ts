@@ -1,4 +1,4 @@
-/** The kind `ethereum`: nodes of geth that agree by themselves (Clique, EIP-225), for trials on one machine. */
+/** The kind `ethereum`: nodes of geth with built-in consensus (Clique, EIP-225), for trials on one machine. */
 import { existsSync } from "node:fs";
 import { rm } from "node:fs/promises";
 import { AttestryError } from "@attestry/core";
@@ -69,7 +69,7 @@ export const ethereum: NetworkKind = {
   targets,
 };
 
-/** No other history can win once all signers had a turn. */
+/** No competing fork can win once every signer has had a turn. */
 async function open(folder: NetworkFolder, member?: string): Promise<EvmAccess> {
   const access = await openAccess(await openCards(folder), member);
   return { ...access, finality: nodesOf(folder.plan).length };
@@ -80,12 +80,12 @@ async function ownProcesses(network: EvmNetwork): Promise<ProcessRecord[]> {
   return (await Promise.all(folders.map(runningProcess))).filter((one) => one !== undefined);
 }
 
-/** Another member's nodes run out of its own folder. */
+/** Another member's nodes run from its own folder. */
 async function observe(folder: NetworkFolder, node: PlannedNode & { readonly member: string }): Promise<Observation> {
   if (existsSync(evmPathsOf(folder.path).nodeKey(node.member, node.name))) return observeProcess(folder, node);
   const network = await openCards(folder);
   const [own] = await ownProcesses(network);
-  if (own === undefined) return { url: null, failure: "It cannot be judged from here: none of your own nodes runs." };
+  if (own === undefined) return { url: null, failure: "It cannot be checked from here: none of your own nodes runs." };
   const card = network.cards.flatMap(({ nodes }) => nodes).find(({ name }) => name === node.name);
   return observeOther(network.plan, card?.validator ?? "", { url: own.url, openVoter: () => cliqueVoter(own.ipc) });
 }

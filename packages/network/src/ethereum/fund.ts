@@ -1,11 +1,11 @@
-/** Fees on a trial chain are next to nothing, and still somebody has to have money for them. */
+/** Fees on a trial chain are tiny, but accounts still need funds to pay them. */
 import { AttestryError } from "@attestry/core";
 import type { EvmAccount } from "@attestry/ledger/evm";
 import { openRpc } from "@attestry/ledger/rpc";
 
 const amount = 10n ** 24n;
 
-/** Gives an account that has nothing enough for ever. @throws UNAVAILABLE_LEDGER */
+/** Gives an empty account enough funds to last indefinitely. @throws UNAVAILABLE_LEDGER */
 export async function fund({ url, account }: { url: string; account: EvmAccount }, to: string): Promise<void> {
   const rpc = openRpc(url);
   if (BigInt((await rpc.call("eth_getBalance", [to, "latest"])) as string) > 0n) return;
@@ -24,5 +24,5 @@ export async function fund({ url, account }: { url: string; account: EvmAccount 
     value: amount,
   });
   const hash = await rpc.call("eth_sendRawTransaction", [signed]);
-  if (typeof hash !== "string") throw new AttestryError("UNAVAILABLE_LEDGER", "The node took no payment.");
+  if (typeof hash !== "string") throw new AttestryError("UNAVAILABLE_LEDGER", "The node did not accept the payment.");
 }

@@ -16,7 +16,7 @@ interface Genesis {
 
 export function makeGenesis(plan: Plan, cards: readonly MemberCard[]): Genesis {
   const signers = cards.flatMap(({ nodes }) => nodes.map(({ validator }) => validator.toLowerCase().slice(2)));
-  // 32 bytes for anything, the signers in ascending order, 65 bytes for a signature that the first block has not
+  // 32 bytes of vanity, the signers in ascending order, and 65 bytes for a signature, which the first block lacks
   const extraData = `0x${"00".repeat(32)}${signers.sort().join("")}${"00".repeat(65)}`;
   const clique = { period: settingsOf(plan).blockPeriod, epoch: 30_000 };
   return genesisOf(plan, cards, { clique }, { extraData, difficulty: "0x1" });
@@ -40,11 +40,11 @@ function genesisOf(plan: Plan, cards: readonly MemberCard[], rules: object, bloc
   return genesis;
 }
 
-/** @throws USAGE_FILE where the plan says otherwise than the first block */
+/** @throws USAGE_FILE if the plan contradicts the first block */
 export function checkGenesis(network: EvmNetwork): void {
   const { chainId, clique } = (network.genesis as Genesis).config;
   if (hasStake(network.plan) !== (clique === undefined)) {
-    const message = `${pathsOf(network.path).plan}: the consensus stays as it was when the network was made. Write consensus: ${clique === undefined ? "stake" : "authority"}`;
+    const message = `${pathsOf(network.path).plan}: the consensus cannot change after the network is created. Write consensus: ${clique === undefined ? "stake" : "authority"}`;
     throw new AttestryError("USAGE_FILE", message);
   }
   checkFixed(network, { chainId, blockPeriod: clique?.period ?? settingsOf(network.plan).blockPeriod });

@@ -1,4 +1,4 @@
-/** Runs a node of geth 1.13, the last version whose nodes agree on blocks by themselves: for trials on one machine. */
+/** Runs a node of geth 1.13, the last version with built-in consensus: for trials on one machine. */
 import { execFile } from "node:child_process";
 import { existsSync } from "node:fs";
 import { mkdir, mkdtemp, readFile, rm } from "node:fs/promises";
@@ -85,7 +85,7 @@ async function startNode(geth: string, { network, member, node }: NodeAt): Promi
     folder,
     program: geth,
     ipc,
-    // It listens before it can sign; a node that is asked for a block in between fails, and waits for others for ever.
+    // geth listens before it can sign; a node asked for a block in between fails, and waits for others forever.
     listening: /HTTP server started\s.*endpoint=(?:http:\/\/)?([0-9.:]+)[\s\S]*Unlocked account/,
   };
   const start = async (httpPort: string, peerPort: string): Promise<ProcessRecord> => {
@@ -96,7 +96,7 @@ async function startNode(geth: string, { network, member, node }: NodeAt): Promi
     return started;
   };
   const before = await lastProcess(folder);
-  // Notaries know the one and other members' nodes the other: both stay where they are free.
+  // Notaries know the RPC port and other members' nodes the peer port, so both are reused if they are free.
   const peerPort = await readPeerPort(config);
   const isTaken = (error: unknown) => error instanceof AttestryError && /address already in use/.test(error.message);
   const orElse = (httpPort: string, peers: string) => (error: unknown) => {
@@ -149,7 +149,7 @@ interface Arguments {
 function argumentsOf({ config, ipc, key, password, httpPort, node }: Arguments): string[] {
   return [
     ...["--config", config, "--nodekey", key, "--nat", "none", "--syncmode", "full", "--cache", "64"],
-    // What listens takes no administrators' calls: those go over the socket.
+    // The listening port serves no admin calls; those use the socket.
     ...["--http", "--http.addr", "127.0.0.1", "--http.port", httpPort, "--http.api", "eth,net", "--ipcpath", ipc],
     ...["--authrpc.addr", "127.0.0.1", "--authrpc.port", "0"],
     ...["--miner.etherbase", node.validator, "--miner.gasprice", "0"],
@@ -157,7 +157,7 @@ function argumentsOf({ config, ipc, key, password, httpPort, node }: Arguments):
   ];
 }
 
-/** Makes all nodes peers of one another, and of others' nodes; those that were stay so. */
+/** Connects all nodes to one another and to other members' nodes; existing connections are kept. */
 async function connectNodes(running: readonly ProcessRecord[], others: readonly string[]): Promise<void> {
   const own = await Promise.all(running.map(async ({ ipc }) => (await readPeers(ipc)).self));
   const dial = (wanted: (from: number, to: number) => boolean): Promise<unknown> =>

@@ -1,4 +1,7 @@
-/** One JSON-RPC call over a node's local socket, which takes what its public address does not: peers and votes. */
+/**
+ * One JSON-RPC call over a node's local socket, which also serves the calls that its public address does not: peers and
+ * votes.
+ */
 import { once } from "node:events";
 import { createConnection } from "node:net";
 import { AttestryError } from "@attestry/core";

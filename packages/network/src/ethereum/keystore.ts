@@ -5,7 +5,7 @@ import { keccak256 } from "viem";
 export const keystorePassword = "none";
 
 /**
- * The key itself lies beside it and file modes guard both, so the password is not stretched.
+ * The plain key is stored beside it and file modes protect both, so the password is not stretched.
  * @param key 64 hexadecimal digits
  */
 export function formatKeystore(key: string, address: string): string {

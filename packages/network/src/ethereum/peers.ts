@@ -1,4 +1,4 @@
-/** Nodes of a trial do not look for one another. Members learn the addresses from invitations and requests. */
+/** Trial nodes do not use peer discovery. Members learn the addresses from invitations and requests. */
 import { existsSync } from "node:fs";
 import { setTimeout as sleep } from "node:timers/promises";
 import { evmPathsOf, type MemberCard } from "../evm/cards.ts";
@@ -9,7 +9,7 @@ import type { ProcessRecord } from "../process.ts";
 import { planAddresses, readPeers } from "./geth.ts";
 import { callIpc } from "./ipc.ts";
 
-/** The addresses of nodes that run out of other folders. */
+/** The addresses of nodes that run from other folders. */
 export async function knownPeers({ path }: NetworkFolder): Promise<string[]> {
   const { peers } = evmPathsOf(path);
   return existsSync(peers) ? readJson<string[]>(peers) : [];

@@ -1,4 +1,4 @@
-/** What plans of the kind `ethereum` say beside their members. */
+/** The settings in plans of the kind `ethereum`. */
 import { evmSettings } from "../evm/settings.ts";
 import { type Setting, wholeNumber } from "../kind.ts";
 import type { Plan } from "../plan.ts";

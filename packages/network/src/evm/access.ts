@@ -1,4 +1,4 @@
-/** What a member's notary needs to anchor on a chain, and how its log is let in there. */
+/** What a member's notary needs to anchor on a chain, and how its log is registered there. */
 import { existsSync } from "node:fs";
 import { AttestryError, isAttestryError, type PublicKey } from "@attestry/core";
 import {
@@ -40,7 +40,7 @@ export async function openAccess(network: EvmNetwork, name?: string, except?: st
   const urls = nodes.toSorted((a, b) => rank(a) - rank(b)).map(({ url }) => url);
   const [url] = urls;
   if (url === undefined || !nodes.some(({ mayRun }) => mayRun)) {
-    throw new AttestryError("UNAVAILABLE_LEDGER", `No node runs. Start the network: attestry network up ${path}`);
+    throw new AttestryError("UNAVAILABLE_LEDGER", `No node is running. Start the network: attestry network up ${path}`);
   }
   if (!existsSync(paths.contract)) {
     const message = `The network has no contract for anchors yet. One member runs attestry network up ${path}, and gives the others its contract.json.`;

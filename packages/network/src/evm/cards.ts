@@ -5,10 +5,10 @@ import { AttestryError } from "@attestry/core";
 import { type NetworkFolder, pathsOf, readJson } from "../folder.ts";
 import type { Plan } from "../plan.ts";
 
-/** What the others know of a member: addresses, no secrets. */
+/** A member's public data: addresses, no secrets. */
 export interface MemberCard {
   readonly name: string;
-  /** The account that speaks for it in the anchors' contract, and that its notary anchors with. */
+  /** The account that represents it in the anchors' contract, and that its notary anchors with. */
   readonly account: string;
   readonly nodes: readonly NodeCard[];
   /** Validators whose nodes have new keys, until they are voted out. */
@@ -68,9 +68,9 @@ export function ownNodes({ path, cards }: EvmNetwork): { readonly member: string
   );
 }
 
-/** What plans of this family say beside their members. */
+/** The settings in plans of this family. */
 export interface EvmSettings {
-  /** Transactions of one chain are worth nothing on another. */
+  /** Prevents replay of transactions on another chain. */
   readonly chainId: number;
   /** Seconds between blocks. */
   readonly blockPeriod: number;
@@ -84,6 +84,6 @@ export function settingsOf({ settings }: Plan): EvmSettings {
 export function checkFixed({ path, plan }: NetworkFolder, first: EvmSettings): void {
   const { chainId, blockPeriod } = settingsOf(plan);
   if (chainId === first.chainId && blockPeriod === first.blockPeriod) return;
-  const message = `${pathsOf(path).plan}: chainId and blockPeriod stay as they were when the network was made. Write ${first.chainId} and ${first.blockPeriod}.`;
+  const message = `${pathsOf(path).plan}: chainId and blockPeriod cannot change after the network is created. Write ${first.chainId} and ${first.blockPeriod}.`;
   throw new AttestryError("USAGE_FILE", message);
 }

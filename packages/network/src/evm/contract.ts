@@ -1,4 +1,4 @@
-/** The contract that anchors stand in, one for the whole network: deployed at its first start, governed by all members. */
+/** The anchor contract, one for the whole network: deployed at its first start, governed by all members. */
 import { existsSync } from "node:fs";
 import {
   type ConsortiumAction,
@@ -63,7 +63,7 @@ export function admitAccount(at: ContractAt, { name, account }: MemberCard): Pro
   ]);
 }
 
-/** Takes that right. */
+/** Revokes that right. */
 export function dismissAccount(at: ContractAt, { name, account }: MemberCard): Promise<Ballot> {
   const action = { kind: "remove-member", member: account as `0x${string}` } as const;
   return decide(at, [[`${name} out of the anchors' contract`, action]]);

@@ -1,4 +1,7 @@
-/** What a newcomer to a chain and its members tell each other. Neither part holds a secret; both come from somebody else, and are read strictly. */
+/**
+ * The data that a chain's newcomer and its members exchange. Neither part holds a secret; both are untrusted, and
+ * parsed strictly.
+ */
 import { asList, asObject, match, wrong } from "../fields.ts";
 import type { Fields } from "../kind.ts";
 import type { Member, Plan } from "../plan.ts";

@@ -28,7 +28,10 @@ export async function replaceNodeKey(folder: string, member: string, name: strin
   const file = evmPathsOf(folder).nodeKey(member, name);
   const card = await readJson<MemberCard>(pathsOf(folder).card(member));
   if (!existsSync(evmPathsOf(folder).account(member))) {
-    throw new AttestryError("NOT_FOUND", `The keys of ${member} are not here. Run it where they are.`);
+    throw new AttestryError(
+      "NOT_FOUND",
+      `The keys of ${member} are not here. Run the command on the machine that has them.`,
+    );
   }
   if (existsSync(file)) await rename(file, `${file}.${Date.now()}.old`);
   const node = await createNodeKey(file, name);

@@ -41,7 +41,7 @@ export const requests: RequestSigner = {
     verifyMessage({ address: card["account"] as Hex, message: { raw }, signature: signature as Hex }),
 };
 
-/** Who could name another's validator as its own could have it voted out as "replaced". @throws USAGE */
+/** A member that could claim another's validator could have it voted out as "replaced". @throws USAGE */
 function checkAddresses({ cards }: EvmNetwork, card: MemberCard): void {
   const addressesOf = ({ account, nodes, replaced = [] }: MemberCard): string[] =>
     [account, ...nodes.map(({ validator }) => validator), ...replaced].map((address) => address.toLowerCase());
@@ -95,7 +95,7 @@ export async function accept(
     ({ id, validator }) => !connected.has(id) && !validators.includes(validator.toLowerCase()),
   );
   if (missing !== undefined) return { decided: false, next: `${missing.name} is not connected yet. ${howToConnect}` };
-  // What they replace is away already, and with one validator fewer the others need fewer votes: so it goes first.
+  // The replaced nodes are already down, and one validator fewer lowers the votes needed, so they are voted out first.
   const former = replaced.map((validator) => ({ name: `${member.name}'s former node`, validator }));
   const leaving = await decide(voters, former, false);
   const [joining, admitted] = await Promise.all([decide(voters, card.nodes, true), admitAccount(access, card)]);

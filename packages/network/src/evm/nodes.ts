@@ -1,4 +1,4 @@
-/** Where the nodes of a chain answer that this machine can ask. */
+/** The addresses of the chain's nodes that this machine can reach. */
 import { existsSync } from "node:fs";
 import { pathsOf } from "../folder.ts";
 import { nodesOf } from "../plan.ts";

@@ -16,5 +16,5 @@ test("another member's node is judged by its blocks, once it has had its turns",
   assert.equal(await judgeByBlocks(voter, "0xa"), undefined);
   assert.match((await judgeByBlocks(voter, "0xd")) ?? "", /none of the last 10 blocks/);
   assert.equal(await judgeByBlocks(voter, "0xe"), undefined, "it has just joined");
-  assert.match((await judgeByBlocks(voter, "0xf")) ?? "", /no validator yet, or no longer.*network remove/);
+  assert.match((await judgeByBlocks(voter, "0xf")) ?? "", /not a validator yet, or no longer.*network remove/);
 });

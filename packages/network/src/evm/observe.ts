@@ -1,4 +1,4 @@
-/** How a node of a chain is, asked over JSON-RPC. */
+/** A node's status, read over JSON-RPC. */
 import { setTimeout as sleep } from "node:timers/promises";
 import { AttestryError, isAttestryError } from "@attestry/core";
 import { openRpc } from "@attestry/ledger/rpc";
@@ -17,7 +17,7 @@ export async function observeProcess({ path, plan }: NetworkFolder, { name }: Pl
 }
 
 /**
- * Another member's node answers that member alone; the blocks that it makes are there for all to see.
+ * Another member's node answers only that member, but the blocks that it produces are public.
  * @param own a node of this machine's member, and where it votes
  */
 export async function observeOther(
@@ -27,12 +27,12 @@ export async function observeOther(
 ): Promise<Observation> {
   const { failure, silence, peers } = await observeNode(plan, own.url);
   if (failure !== undefined || silence !== undefined || peers === 0) {
-    return { url: null, failure: "It cannot be judged from here: your own node gets no new blocks." };
+    return { url: null, failure: "It cannot be checked from here: your own node gets no new blocks." };
   }
   try {
     return { url: null, failure: await judgeByBlocks(await own.openVoter(), validator.toLowerCase()) };
   } catch (error) {
-    return { url: null, failure: `It cannot be judged: ${error instanceof Error ? error.message : "no answer"}` };
+    return { url: null, failure: `It cannot be checked: ${error instanceof Error ? error.message : "no answer"}` };
   }
 }
 
@@ -40,14 +40,14 @@ export async function observeOther(
 export async function judgeByBlocks(voter: Voter, validator: string): Promise<string | undefined> {
   const validators = await voter.validators();
   if (!validators.includes(validator)) {
-    return "It is no validator yet, or no longer. If its member joins, run attestry network accept; if it has left, attestry network remove.";
+    return "It is not a validator yet, or no longer. If its member is joining, run attestry network accept; if it has left, attestry network remove.";
   }
   const turns = 2 * validators.length;
   const first = (await voter.newest()) - turns + 1;
   if (first < 1 || !(await voter.validators(first)).includes(validator)) return undefined; // it has had few turns yet
   const makers = await Promise.all(Array.from({ length: turns }, (_, at) => voter.makerOf(first + at)));
   if (makers.includes(validator)) return undefined;
-  return `It made none of the last ${turns} blocks: its member sees why.`;
+  return `It made none of the last ${turns} blocks: its member can see why.`;
 }
 
 export async function observeNode(plan: Plan, url: string): Promise<Observation> {
@@ -59,7 +59,7 @@ export async function observeNode(plan: Plan, url: string): Promise<Observation>
     ]);
     return { url, height: block.number, origin: first.hash, peers: Number(peers), silence: silenceOf(plan, block) };
   } catch (error) {
-    return { url, failure: isAttestryError(error) ? error.message : "It gives no answer." };
+    return { url, failure: isAttestryError(error) ? error.message : "It does not answer." };
   }
 }
 
@@ -91,7 +91,7 @@ export async function awaitBlocks(plan: Plan, urls: readonly string[], height = 
     const silence = blocks.map((block) => silenceOf(plan, block)).find((one) => one !== undefined);
     if (silence === undefined && blocks.every(({ number }) => number >= height)) return;
     if (Date.now() > deadline) {
-      const why = silence ?? "They make no block. See node.log in each node's folder.";
+      const why = silence ?? "They produce no blocks. See node.log in each node's folder.";
       throw new AttestryError("UNAVAILABLE_LEDGER", `The nodes run. ${why}`);
     }
     await sleep(100);

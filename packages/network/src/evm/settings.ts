@@ -1,4 +1,4 @@
-/** What plans of the Ethereum family say beside their members, as people may write it. */
+/** The settings in plans of the Ethereum family, with their allowed values. */
 import { randomInt } from "node:crypto";
 import { type Setting, wholeNumber } from "../kind.ts";
 import type { EvmSettings } from "./cards.ts";

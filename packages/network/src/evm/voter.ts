@@ -2,7 +2,7 @@
 export interface Voter {
   /** As of a block, or the newest one. */
   validators(block?: number): Promise<string[]>;
-  /** The node repeats its vote in the blocks that it makes, until the others have decided. */
+  /** The node repeats its vote in the blocks that it makes, until the vote is decided. */
   propose(validator: string, join: boolean): Promise<void>;
   /** How many validators have voted so; what they have decided already is not counted. */
   countVotes(validator: string, join: boolean): Promise<number>;

@@ -42,8 +42,8 @@ const authorityKeyId = (key: KeyObject): Uint8Array =>
 
 /**
  * @param by the authority; without it the certificate is an authority's own
- * @param before the one that it renews. The key stays, and so does the beginning: Fabric checks each chain as of the beginning
- *   of its last certificate, and the old ones are in use for a while yet.
+ * @param before the one that it renews. The key and the start date are kept: Fabric checks each chain as of the start
+ *   date of its last certificate, and the old ones are in use for a while yet.
  */
 export function issueCertificate(
   { organisation, name, unit, hosts }: Subject,
@@ -133,7 +133,7 @@ function keyId(key: KeyObject): Uint8Array {
   return digestOf("SHA-256", spkiOf(key).subarray(-65)).subarray(0, 20);
 }
 
-/** Fabric rewrites certificates whose signature has its s in the upper half, and then they are no longer the same bytes. */
+/** Fabric rewrites certificates whose signature has a high s, which changes their bytes. */
 export function signLow(data: Uint8Array, key: KeyObject): Uint8Array {
   for (;;) {
     const signature = new Uint8Array(sign("sha256", data, key));

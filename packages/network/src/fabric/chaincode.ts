@@ -7,7 +7,7 @@ import { writeChaincode } from "@attestry/ledger/fabric";
 export const chaincodeName = "attestry-anchors";
 
 export interface Chaincode {
-  /** By which peers know the package, and the program has to start. */
+  /** The package id: peers identify the package by it, and the program must start with it. */
   readonly id: string;
   readonly package: Uint8Array;
   /** Of the program, by name. */

@@ -1,6 +1,6 @@
 /**
- * The updates that bring a member into a channel, change its certificates, or take it out. Orderers change one at a time, so that
- * the others go on. Each member works them out itself, and so signs nothing that somebody else wrote.
+ * The updates that add a member to a channel, change its certificates, or remove it. Orderers change one at a time, so
+ * that the others keep running. Each member computes the updates itself, and so signs nothing that somebody else wrote.
  */
 import { equalBytes } from "@attestry/core";
 import { encodeGroup, encodeUpdate, type Group, inside, withParts } from "./configuration.ts";
@@ -8,7 +8,7 @@ import { type Consenter, consenterOf, mspOf, orderingParts, organisationGroup } 
 import type { FabricCard, FabricNodeCard } from "./members.ts";
 
 export interface Change {
-  /** For people. */
+  /** A description for users. */
   readonly on: string;
   /** `common.ConfigUpdate` */
   readonly update: Uint8Array;
@@ -19,7 +19,7 @@ export interface Change {
 }
 
 interface Step extends Pick<Change, "on" | "awaits"> {
-  /** Where it is not all. */
+  /** Set if not all organizations vote. */
   readonly voters?: readonly string[];
   apply(tree: Group): Group;
 }
@@ -69,7 +69,10 @@ function withOrganisation(
   return withParts(tree, { groups: Object.fromEntries(sides) });
 }
 
-/** Until the channel has the member as its card says. Certificates are revoked last: no orderer may have a revoked one. */
+/**
+ * The changes that make the channel match the member's card. Certificates are revoked last: no orderer may have a
+ * revoked one.
+ */
 export function changesFor(channel: string, start: Group, card: FabricCard): Change[] {
   const { name, organisation } = card;
   const orderers = card.nodes.map((node): Step => {
@@ -104,7 +107,7 @@ export function changesFor(channel: string, start: Group, card: FabricCard): Cha
   ]);
 }
 
-/** Until the channel is without the member. */
+/** The changes that remove the member from the channel. */
 export function changesWithout(channel: string, start: Group, { name, organisation }: FabricCard): Change[] {
   const orderers = consentersOf(start).filter((one) => one.organisation === organisation);
   return changesOf(channel, start, [

@@ -26,7 +26,10 @@ export interface Client {
   readonly admin: Endpoint & { readonly keyFile: string };
 }
 
-/** The own nodes that can be asked from here. `rpc` is a peer's address; its orderer's ports are as far from it as usual. */
+/**
+ * The member's own nodes that are reachable from here. `rpc` is a peer's address; its orderer's ports are at the usual
+ * offsets.
+ */
 export async function findClients(network: FabricNetwork): Promise<Client[]> {
   const reached = ownNodes(network).filter(({ ports, rpc }) => ports !== undefined || rpc !== undefined);
   return Promise.all(
@@ -57,7 +60,7 @@ export async function openClients(network: FabricNetwork): Promise<Client[]> {
   throw new AttestryError("USAGE", message);
 }
 
-/** Of what only reads. */
+/** Timeout for read-only calls. */
 const quickMs = 15_000;
 
 /** Calls a chaincode at this peer alone: nothing is written to the channel. */
@@ -81,7 +84,7 @@ export async function transact(
   await gateway("Submit", encodeProto({ 1: id, 2: channel, 3: signed(administrator, inside(endorsed, 1).bytes(1)) }));
   const question = signed(administrator, encodeProto({ 1: id, 2: channel, 3: administrator.identity }));
   const code = inside(await gateway("CommitStatus", question)).number(1);
-  if (code !== 0) throw refusal(peer, `${call[1]} took no effect (validation code ${code}). Run this again.`);
+  if (code !== 0) throw refusal(peer, `${call[1]} had no effect (validation code ${code}). Run this again.`);
 }
 
 export const readConfigurationBlock = (client: Client): Promise<Uint8Array> =>
@@ -93,7 +96,7 @@ export async function readHeight(client: Client): Promise<number> {
 }
 
 export interface LivePeers {
-  /** With the one that was asked. */
+  /** Includes the queried peer. */
   readonly count: number;
   heightOf(node: FabricNodeCard): number | undefined;
 }
@@ -101,7 +104,7 @@ export interface LivePeers {
 /** The channel's peers that this one hears from (`discovery/protocol.proto`). */
 export async function readPeers({ peer, administrator, channel }: Client): Promise<LivePeers> {
   const query = encodeProto({ 1: channel, 3: [new Uint8Array()] });
-  // A question is bound to its connection by a client certificate, which nobody has to have issued.
+  // A query is bound to its connection by a client certificate, which may be self-signed.
   const { certificate: cert, key } = issueCertificate({ organisation: administrator.organisation, name: "discovery" });
   const bound = { ...peer, client: { cert, key: String(key.export({ type: "pkcs8", format: "pem" })) } };
   const question = encodeProto({
@@ -123,7 +126,7 @@ export async function readPeers({ peer, administrator, channel }: Client): Promi
   };
 }
 
-/** The orderer passes it on to the one that leads. */
+/** The orderer forwards it to the leader. */
 export async function broadcast({ orderer }: Client, envelope: Uint8Array): Promise<void> {
   const answer = inside(await callGrpc(orderer, "orderer.AtomicBroadcast/Broadcast", envelope));
   if (answer.number(1) !== 200) throw refusal(orderer, answer.text(2));

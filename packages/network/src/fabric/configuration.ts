@@ -24,7 +24,7 @@ export interface Group extends Versioned {
 }
 
 interface Parts {
-  /** Undefined takes one away. */
+  /** Undefined removes a group. */
   readonly groups?: Named<Group | undefined>;
   readonly values?: Named<Uint8Array>;
   readonly policies?: Named<Uint8Array>;
@@ -79,7 +79,7 @@ export function encodeGroup(group: Group, known?: Group): Uint8Array {
   });
 }
 
-/** `common.ConfigUpdate`. It names the version of every part, so its signatures are worth nothing after any other change. */
+/** `common.ConfigUpdate`. It names the version of every part, so its signatures are invalid after any other change. */
 export function encodeUpdate(channel: string, before: Group, after: Group): Uint8Array {
   return encodeProto({ 1: channel, 2: encodeGroup(before, before), 3: encodeGroup(after, before) });
 }

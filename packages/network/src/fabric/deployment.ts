@@ -1,4 +1,7 @@
-/** Fabric on real machines, and what a member's people need beside the nodes: the administrator's folder, the notary's file. */
+/**
+ * Fabric on real machines, and what a member's staff need beside the nodes: the administrator's folder, the notary's
+ * file.
+ */
 import { encodeHex, sha256 } from "@attestry/core";
 import type { Deployment, NotaryAccess, PlacedNode } from "../deploy/deployment.ts";
 import { inFolder, json, publicFiles } from "../deploy/machines.ts";

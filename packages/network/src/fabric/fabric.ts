@@ -33,7 +33,7 @@ export const fabric: NetworkKind = {
     const { firstBlock } = await openFabric({ path, plan });
     const { channel } = parseConfiguration(parseFabricBlock(firstBlock, "USAGE_FILE"));
     if (channel === plan.settings["channel"]) return;
-    const message = `${pathsOf(path).plan}: the channel keeps the name that it was made with. Write channel: ${channel}`;
+    const message = `${pathsOf(path).plan}: the channel cannot be renamed. Write channel: ${channel}`;
     throw new AttestryError("USAGE_FILE", message);
   },
   start,

@@ -1,4 +1,6 @@
-/** Brings the anchors' chaincode onto a channel (`peer/lifecycle/lifecycle.proto`). Each step looks first whether it is done. */
+/**
+ * Deploys the anchor chaincode to a channel (`peer/lifecycle/lifecycle.proto`). Each step is skipped if already done.
+ */
 import { isAttestryError } from "@attestry/core";
 import { encodeProto, type ProtoField } from "@attestry/core/fabric";
 import type { Call } from "./administrator.ts";

@@ -12,7 +12,7 @@ import { encodeName, type Issued, issueCertificate, revokeCertificates, type Sub
 /** Certificates in PEM, no secrets. */
 export interface FabricCard {
   readonly name: string;
-  /** MSP ID: how the channel calls the organization. */
+  /** MSP ID: the organization's name in the channel. */
   readonly organisation: string;
   readonly authority: string;
   readonly tlsAuthority: string;
@@ -121,7 +121,10 @@ async function issueCard(
 /** Makes a member's authorities and keys, on its own machine. */
 export const createMember = (folder: string, member: Member): Promise<FabricCard> => issueCard(folder, member);
 
-/** All its certificates anew, for the same keys. The old ones are remembered, to be revoked with their keys. @throws NOT_FOUND */
+/**
+ * Reissues all its certificates for the same keys. The old ones are remembered, to be revoked with their keys.
+ * @throws NOT_FOUND
+ */
 export async function renewCertificates(folder: string, member: string): Promise<FabricCard> {
   const card = await openCard(folder, member);
   for (const node of card.nodes)

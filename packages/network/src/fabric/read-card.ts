@@ -1,4 +1,4 @@
-/** Reads a member's card that came from somebody else. */
+/** Parses an untrusted member card. */
 import { X509Certificate } from "node:crypto";
 import { asList, asObject, match, wrong } from "../fields.ts";
 import type { Member } from "../plan.ts";

@@ -1,4 +1,4 @@
-/** A Fabric network that runs, here or on machines of its own: bringing it up, how its nodes are, and what a notary needs. */
+/** A running Fabric network, local or on dedicated machines: startup, node status, and what a notary needs. */
 import { existsSync } from "node:fs";
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
@@ -80,7 +80,7 @@ export async function observe(folder: NetworkFolder, { name }: MemberNode): Prom
     if (!isAttestryError(error)) throw error;
     return {
       url,
-      failure: [own === undefined && "It cannot be judged from here:", error.message, expiring(node)]
+      failure: [own === undefined && "It cannot be checked from here:", error.message, expiring(node)]
         .filter(Boolean)
         .join(" "),
     };
@@ -95,7 +95,7 @@ async function observeOwn({ path, isTrial }: FabricNetwork, client: Client): Pro
   }
   const orderer = await readOrderer(client);
   if (orderer === undefined)
-    return { failure: `It has not joined the channel, or its disk is gone. Have it join: ${up}` };
+    return { failure: `It has not joined the channel, or its disk is gone. To join it: ${up}` };
   if (orderer.consensusRelation !== "consenter")
     return { failure: "It does not order yet: the members vote with attestry network accept." };
   const [height, { count }] = await Promise.all([readHeight(client), readPeers(client)]);
@@ -104,14 +104,14 @@ async function observeOwn({ path, isTrial }: FabricNetwork, client: Client): Pro
   return { height, peers: count - 1, failure };
 }
 
-/** Peers tell one another how far they are. */
+/** Peers gossip their block heights. */
 async function observeOther(node: FabricNode, clients: readonly Client[]): Promise<Omit<Observation, "url">> {
   if (clients.length === 0)
     return {
-      failure: "It does not run here, and the plan has no rpc of a node of yours. Start with attestry network up.",
+      failure: "It does not run here, and the plan has no rpc for any of your nodes. Start with attestry network up.",
     };
   const height = (await askAny(clients, readPeers)).heightOf(node);
-  return height === undefined ? { failure: "Your peers do not hear from it: its member sees why." } : { height };
+  return height === undefined ? { failure: "Your peers do not hear from it: its member can see why." } : { height };
 }
 
 /** The members need time to vote. */

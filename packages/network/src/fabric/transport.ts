@@ -13,7 +13,7 @@ import { AttestryError } from "@attestry/core";
 export interface Endpoint {
   /** https://HOST:PORT, which may be a tunnel's end. */
   readonly url: string;
-  /** The name that its certificate must have, and the authority of that (PEM). */
+  /** The name that its certificate must have, and the issuing authority (PEM). */
   readonly servername: string;
   readonly ca: string;
   /** The certificate that is shown to it, and its key (PEM). */
@@ -26,7 +26,7 @@ function unreachable({ servername, url }: Endpoint, cause: unknown): AttestryErr
   const { code, message } = ((cause as Error).cause ?? cause) as NodeJS.ErrnoException;
   return new AttestryError(
     "UNAVAILABLE_LEDGER",
-    `${servername} does not answer at ${url} (${code ?? message}). See that it runs, and is reached from here.`,
+    `${servername} does not answer at ${url} (${code ?? message}). Check that it is running and reachable from here.`,
     { cause },
   );
 }
@@ -65,7 +65,7 @@ export async function callGrpc(
     });
   const status = headers["grpc-status"];
   if (status === "0") return new Uint8Array(answer.subarray(prefix.length));
-  if (status === undefined) throw unreachable(endpoint, new Error("no answer of gRPC"));
+  if (status === undefined) throw unreachable(endpoint, new Error("no gRPC response"));
   throw refusal(endpoint, decode(String(headers["grpc-message"] ?? `status ${status}`)));
 }
 

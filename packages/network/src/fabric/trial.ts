@@ -29,7 +29,7 @@ async function findHome(): Promise<string> {
   return resolve(named);
 }
 
-/** Gives each node ports that are free now. They stay, since the channel names them. */
+/** Gives each node free ports. They never change, since the channel names them. */
 export async function withPorts(cards: readonly FabricCard[]): Promise<FabricCard[]> {
   const free = await findPorts(portNames, cards.flatMap(({ nodes }) => nodes).length);
   return cards.map((card) => ({ ...card, nodes: card.nodes.map((node) => ({ ...node, ports: free.shift()! })) }));

@@ -13,7 +13,7 @@ import { type FabricNetwork, latestFile, writeBlock } from "./folder.ts";
 import { hasKeys } from "./members.ts";
 
 export interface ChannelState {
-  /** The node that told it. */
+  /** The node that returned it. */
   readonly client: Client;
   readonly block: Uint8Array;
   readonly configuration: ChannelConfiguration;
@@ -35,7 +35,7 @@ export async function readChannel(clients: readonly Client[]): Promise<ChannelSt
   throw (answers[0] as PromiseRejectedResult).reason;
 }
 
-/** Signs all that is still to do, and sends one update after the other while each has its majority. */
+/** Signs all pending updates, and sends them in order for as long as each has a majority. */
 export async function vote(
   network: FabricNetwork,
   clients: readonly Client[],
@@ -83,7 +83,7 @@ function count(change: Change, own: readonly Administrator[], carried: Fields, {
   return { ...change, id, signatures, needed: Math.floor(voters.length / 2) + 1 };
 }
 
-/** Longer than the orderers take to replace a leader that is away. */
+/** Longer than the orderers take to replace a failed leader. */
 const patienceMs = 120_000;
 
 /** Resolves when the channel has changed. @returns what has to happen first, where it cannot be sent yet */
@@ -95,7 +95,7 @@ async function send(
   if (awaits !== undefined) {
     const height = (await readPeers(client)).heightOf(awaits);
     if (height === undefined || height < (await readHeight(client)) - 10) {
-      return `${awaits.name} does not follow the channel yet. See that it runs, and that your nodes' files name it (attestry network files). Then run this again.`;
+      return `${awaits.name} does not follow the channel yet. Check that it is running, and that your nodes' files name it (attestry network files). Then run this again.`;
     }
   }
   const consenters = consentersOf(readTree(block));
@@ -108,6 +108,6 @@ async function send(
   if (await waitFor(async () => !equalBytes(await readConfigurationBlock(client), block), patienceMs)) return undefined;
   throw new AttestryError(
     "UNAVAILABLE_LEDGER",
-    "The orderers took the update, and made no block of it. See attestry network status, then run this again.",
+    "The orderers accepted the update but produced no block. See attestry network status, then run this again.",
   );
 }

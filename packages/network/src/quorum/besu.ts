@@ -24,7 +24,10 @@ export interface BesuNode {
   readonly peers: readonly string[];
 }
 
-/** The files in the node's folder `config`. What listens to administrators and notaries is for its own machine or cluster. */
+/**
+ * The files in the node's folder `config`. The ports for administrators and notaries are for its own machine or cluster
+ * only.
+ */
 export function besuFiles(node: BesuNode, { config, data, listen, inContainer }: Layout): Record<string, string> {
   const { host, ports, peers } = node;
   const isTrial = host === "127.0.0.1";

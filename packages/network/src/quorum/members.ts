@@ -72,7 +72,7 @@ export async function invite(folder: NetworkFolder): Promise<Fields> {
 export async function acceptMember(folder: NetworkFolder, member: Member, request: Fields): Promise<Ballot> {
   const network = await openCards(folder);
   const howToConnect =
-    `Write your nodes' files again (attestry network files), put them in place, and see that the nodes of ${member.name} run. ` +
+    `Write your nodes' files again (attestry network files), install them, and check that the nodes of ${member.name} are running. ` +
     "Then run this again to vote.";
   return accept(network, member, request, async () => vote(network, await openAny(network), howToConnect));
 }
@@ -84,7 +84,7 @@ export async function removeMember(folder: NetworkFolder, member: string): Promi
 
 async function vote(network: EvmNetwork, access: EvmAccess, howToConnect: string): Promise<Voting> {
   const nodes = await ownNodes(network);
-  // The allow list may have been written anew; GoQuorum has none, and reads its own file by itself.
+  // The allow list may have been rewritten; GoQuorum has none, and reads its own file by itself.
   await Promise.all(nodes.map(({ url }) => openRpc(url).ask("perm_reloadPermissionsFromFile", [])));
   return { access, voters: await Promise.all(nodes.map(({ url }) => openVoter(url))), howToConnect };
 }
@@ -102,5 +102,5 @@ export async function observe(folder: NetworkFolder, node: PlannedNode & { membe
   if (first !== undefined) {
     return observeOther(network.plan, validator, { url: first.url, openVoter: () => openVoter(first.url) });
   }
-  return { url: null, failure: "It cannot be asked from here: the plan has no rpc of a node of yours." };
+  return { url: null, failure: "It cannot be queried from here: the plan has no rpc for any of your nodes." };
 }

@@ -84,7 +84,7 @@ test("a stand-in for Besu", { timeout: 300_000 }, async (t) => {
     const started = await startNetwork(path);
     await stopProcess(pathsOf(path).node("court-1"));
     assert.match((await readStatus(path))[1]?.problem ?? "", /^It does not run/);
-    await assert.rejects(restartNodes(path), /while court-1 is not well/);
+    await assert.rejects(restartNodes(path), /while court-1 is unhealthy/);
     const taken = createServer().listen(Number(new URL(started.nodes[1]?.url ?? "").port), "127.0.0.1");
     await once(taken, "listening");
     await assert.rejects(startNetwork(path), /Port \d+ of court-1 is taken/).finally(() => taken.close());
@@ -119,7 +119,7 @@ test("a stand-in for Besu", { timeout: 300_000 }, async (t) => {
       "county/county-1.invalid/compose.yaml",
     ]);
     chain.stop([...chain.urls.keys()][0] ?? "");
-    await assert.rejects(upgradeNext(path, "26.9.0"), /while county-1 is not well/);
+    await assert.rejects(upgradeNext(path, "26.9.0"), /while county-1 is unhealthy/);
     await assert.rejects(upgradeNext(path, "latest; id"), /not a version/);
   });
 });

@@ -10,7 +10,7 @@ export async function openVoter(url: string): Promise<Voter> {
   if ("result" in besu) return besuVoter(rpc);
   const goQuorum = await rpc.ask("istanbul_getValidators", ["latest"]);
   if ("result" in goQuorum) return goQuorumVoter(rpc);
-  const message = `The node at ${rpc.node} takes no votes (${besu.error.message}). Its setting rpc-http-api needs "QBFT", "ADMIN" and "PERM".`;
+  const message = `The node at ${rpc.node} does not accept votes (${besu.error.message}). Its setting rpc-http-api needs "QBFT", "ADMIN" and "PERM".`;
   throw new AttestryError("UNAVAILABLE_LEDGER", message);
 }
 
@@ -55,11 +55,11 @@ async function readPeers(rpc: Rpc): Promise<string[]> {
   return peers.map(({ enode }) => /^enode:\/\/([0-9a-f]{128})@/.exec(enode)?.[1] ?? "");
 }
 
-/** Besu's default, and that of `genesis.ts`: then all votes are forgotten. */
+/** Besu's default, and that of `genesis.ts`. All votes are reset after each epoch. */
 const epoch = 30_000;
 const atOnce = 100;
 
-/** Besu does not tell how many votes there are, but each is in the block of its voter. */
+/** Besu does not report vote counts, but each vote is in its voter's block. */
 async function countInBlocks(rpc: Rpc, subject: string, join: boolean): Promise<number> {
   const newest = Number(await rpc.call("eth_blockNumber", []));
   const voters = new Set<string>();

@@ -1,6 +1,6 @@
 /**
- * What Corda serialises: a value in AMQP 1.0 (OASIS, part 1) between a fixed head and the schema that names its types and
- * fields ("Wire format" in Corda's documentation). Reads the types that transactions of anchors have.
+ * Corda's serialisation format: a value in AMQP 1.0 (OASIS, part 1) between a fixed head and the schema that names its
+ * types and fields ("Wire format" in Corda's documentation). Reads the types that anchor transactions use.
  */
 import { decodeUtf8 } from "../../bytes.ts";
 import { AttestryError } from "../../errors.ts";
@@ -100,7 +100,7 @@ export class AmqpReader {
     if (count > size) throw malformed("a list is longer than its size");
     const items: AmqpValue[] = [];
     for (let at = 0; at < count; at++) items.push(this.value(depth + 1));
-    if (this.offset !== end) throw malformed("a list has another size than it says");
+    if (this.offset !== end) throw malformed("a list does not match its declared size");
     return items;
   }
 

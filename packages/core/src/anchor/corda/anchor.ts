@@ -34,18 +34,18 @@ export interface CordaAnchor {
 
 const code = "MALFORMED_ANCHOR";
 
-/** Bounds on untrusted proofs, far above what networks make. */
+/** Bounds on untrusted proofs, far above real values. */
 const maxGroups = 32;
 const maxSignatures = 100;
 const maxBatchSteps = 32;
-/** Each signature has its schema read again. */
+/** The schema is parsed again for each signature. */
 const maxSchemaLength = 64 * 1024;
 
 const members = ["kind", "groups", "signatures", "schemas"];
 
 /**
- * Deterministic CBOR: a map with a text key for each member. Schemas stand beside the objects that they describe, once each, and those
- * of `knownSchemas` as their number: they are most of what Corda serialises.
+ * Deterministic CBOR: a map with a text key for each member. Schemas are most of Corda's serialised data, so each is
+ * stored once, apart from its objects, and those in `knownSchemas` only by index.
  * @throws MALFORMED_ANCHOR for what `parseCordaAnchor` refuses
  */
 export function encodeCordaAnchor({ groups, signatures }: TornTransaction): Uint8Array {
@@ -75,14 +75,14 @@ export function encodeCordaAnchor({ groups, signatures }: TornTransaction): Uint
   return bytes;
 }
 
-/** Reads an anchor proof strictly; checks nothing of what it proves. @throws MALFORMED_ANCHOR */
+/** Reads an anchor proof strictly; does not verify it. @throws MALFORMED_ANCHOR */
 export function parseCordaAnchor(bytes: Uint8Array): CordaAnchor {
   const map = asMap(decodeCbor(bytes, { code }), "The anchor", code);
   if (map.size !== members.length || !members.every((member) => map.has(member))) {
     throw new AttestryError(code, `The members of an anchor are ${members.join(", ")}.`);
   }
   const schemas = asItems(map.get("schemas"), "The schemas", maxGroups);
-  if (map.get("kind") !== kindFor(schemas)) throw new AttestryError(code, "The anchor is not of a Corda network.");
+  if (map.get("kind") !== kindFor(schemas)) throw new AttestryError(code, "The anchor is not from a Corda network.");
   const unpack = schemaReader(schemas);
   const groups = asItems(map.get("groups"), "The groups", maxGroups).map((group) => parseGroup(group, unpack));
   const signatures = asItems(map.get("signatures"), "The signatures", maxSignatures).map((one) =>
@@ -94,7 +94,7 @@ export function parseCordaAnchor(bytes: Uint8Array): CordaAnchor {
 
 interface SchemaReader {
   (schema: CborValue | undefined, object: CborValue | undefined): Uint8Array;
-  /** @throws MALFORMED_ANCHOR when a schema describes nothing */
+  /** @throws MALFORMED_ANCHOR when a schema is unused */
   end(): void;
 }
 
@@ -103,12 +103,12 @@ function schemaReader(named: readonly CborValue[]): SchemaReader {
   const used = new Set<CborValue>();
   const read = (at: CborValue | undefined, object: CborValue | undefined): Uint8Array => {
     const schema = typeof at === "number" ? schemas[at] : undefined;
-    if (at === undefined || schema === undefined) throw malformed("this version does not have a schema that it names");
+    if (at === undefined || schema === undefined) throw malformed("it names a schema unknown to this version");
     used.add(at);
     return joinSerialized({ object: asBytes(object, "An object", code), schema });
   };
   const end = (): void => {
-    if (used.size < schemas.length) throw malformed("a schema describes nothing");
+    if (used.size < schemas.length) throw malformed("a schema is unused");
   };
   return Object.assign(read, { end });
 }
@@ -214,7 +214,7 @@ function asName(value: CordaValue | undefined): string {
 function asItems(value: CborValue | undefined, what: string, most: number): readonly CborValue[] {
   const items = asArray(value, what, code);
   if (items.length <= most) return items;
-  throw new AttestryError(code, `${what} are more than ${most}.`);
+  throw new AttestryError(code, `${what} exceed the limit of ${most}.`);
 }
 
 function asTuple(value: CborValue, what: string, length: number): readonly CborValue[] {

@@ -12,10 +12,10 @@ import { readSerialized, splitSerialized } from "./serialized.ts";
 import { signedHash, type TransactionSignature, transactionId } from "./transaction.ts";
 
 /**
- * Checks that the anchor is of that checkpoint, that all signatures are of its transaction, and that those of a trusted ledger's
- * notary and members are among them.
- * @throws the first check that fails, in this order: VERIFY_ANCHOR_CHECKPOINT, VERIFY_ANCHOR_LEDGER, VERIFY_ANCHOR_SIGNATURE,
- *   VERIFY_ANCHOR_TRANSACTION, VERIFY_ANCHOR_NOTARY, VERIFY_ANCHOR_MEMBERS
+ * Checks that the anchor is for that checkpoint, that all signatures cover its transaction, and that those of a trusted
+ * ledger's notary and members are among them.
+ * @throws the first check that fails, in this order: VERIFY_ANCHOR_CHECKPOINT, VERIFY_ANCHOR_LEDGER,
+ *   VERIFY_ANCHOR_SIGNATURE, VERIFY_ANCHOR_TRANSACTION, VERIFY_ANCHOR_NOTARY, VERIFY_ANCHOR_MEMBERS
  */
 export async function checkCordaAnchor(
   anchor: CordaAnchor,
@@ -43,7 +43,7 @@ function checkSameCheckpoint({ origin, size, rootHash }: CordaAnchor, checkpoint
   throw new AttestryError("VERIFY_ANCHOR_CHECKPOINT", undefined, { data });
 }
 
-/** The keys, in base64, of all that signed; the notary's is among them. One bad signature spoils the anchor. */
+/** The keys, in base64, of all that signed; the notary's is among them. One bad signature invalidates the anchor. */
 async function checkSignatures({ notary, transaction }: CordaAnchor, id: Uint8Array): Promise<ReadonlySet<string>> {
   const signers = new Set<string>();
   for (const signature of transaction.signatures) {
@@ -57,14 +57,14 @@ async function checkSignatures({ notary, transaction }: CordaAnchor, id: Uint8Ar
   return signers;
 }
 
-/** By Corda's numbers (`Crypto.kt`). Keys of clusters that sign together have 6. */
+/** Indexed by Corda's scheme numbers (`Crypto.kt`). Composite keys of clusters have number 6. */
 const schemes: ReadonlyMap<unknown, SignatureScheme> = new Map<unknown, SignatureScheme>([
   [1, { name: "RSASSA-PKCS1-v1_5", hash: "SHA-256" }],
   [3, { name: "ECDSA", hash: "SHA-256" }],
   [4, { name: "Ed25519" }],
 ]);
 
-/** Says that the signature may be good. */
+/** The error for a signature that cannot be checked here and may be valid. */
 const uncheckable = { reason: "unsupported_algorithm" } as const;
 
 async function checkSignature(signature: TransactionSignature, id: Uint8Array): Promise<void> {
@@ -80,12 +80,12 @@ async function checkSignature(signature: TransactionSignature, id: Uint8Array): 
   const key = parseKey(signature.key);
   const isSigned = await isSignedWith(key, raw, scheme);
   if (isSigned === undefined && key.kind === "RSA") {
-    const message = "RSA signatures cannot be checked here: browsers do it for pages that came over https.";
+    const message = "RSA signatures cannot be checked here: browsers require a page served over https.";
     throw new AttestryError("VERIFY_ANCHOR_SIGNATURE", message, { data: uncheckable });
   }
   if (!isSigned) throw new AttestryError("VERIFY_ANCHOR_SIGNATURE");
   if (hash instanceof Uint8Array && equalBytes(hash, signedHash(id, signature))) return;
-  const message = "The signatures are of another transaction than the anchor shows: it was changed.";
+  const message = "The signatures do not match the anchor's transaction: it was changed.";
   throw new AttestryError("VERIFY_ANCHOR_TRANSACTION", message, { data: { transaction: encodeHex(id) } });
 }
 

@@ -1,4 +1,4 @@
-/** `@attestry/core/corda`: Corda's transactions and anchor proofs, for what collects them from a node. */
+/** `@attestry/core/corda`: Corda's transactions and anchor proofs, for code that collects them from a node. */
 export { encodeCordaAnchor, parseCordaAnchor } from "./anchor.ts";
 export { joinSerialized } from "./serialized.ts";
 export { tearOff, type WholeTransaction } from "./tear-off.ts";

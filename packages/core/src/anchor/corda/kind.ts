@@ -1,11 +1,11 @@
-/** Corda among the kinds of ledgers. What reads and checks its proofs is loaded with the first of them. */
+/** The anchor kind for Corda. Its parser and checks are loaded with the first proof. */
 import { encodeHex } from "../../bytes.ts";
 import type { AnchorFinding } from "../finding.ts";
 import type { AnchoredCheckpoint, LedgerKind } from "../kind.ts";
 import type { CordaAnchor } from "./anchor.ts";
 import type { CordaLedger } from "./ledger.ts";
 
-/** As `check.ts` has it. */
+/** See `check.ts`. */
 export async function checkCordaAnchor(
   anchor: CordaAnchor,
   checkpoint: AnchoredCheckpoint,

@@ -11,7 +11,7 @@ export interface CordaParty {
 /** Two entries with one notary are two generations of its members: an anchor must pass for one of them. */
 export interface CordaLedger {
   readonly kind: "corda";
-  /** For people. */
+  /** A display name. */
   readonly name: string;
   /** It vouches for the time, and that the log has one history there. */
   readonly notary: CordaParty;
@@ -21,7 +21,7 @@ export interface CordaLedger {
   readonly quorum: number;
   /** Class name of the contract whose states are anchors. */
   readonly contract: string;
-  /** What this trust rests on, as the end of a sentence: "the trust file". */
+  /** The source of this trust, as the end of a sentence: "the trust file". */
   readonly basis: string;
 }
 

@@ -1,6 +1,6 @@
 /**
- * Schemas that Corda writes behind each object that it serialises, the same every time. A proof names them by their place in this list,
- * which only grows. A network whose version writes others has them in its proofs.
+ * The constant schemas that Corda appends to each serialised object. A proof refers to them by index, so this list is
+ * append-only. A network whose version writes other schemas includes them in its proofs.
  */
 import { decodeBase64 } from "../../bytes.ts";
 
@@ -92,8 +92,8 @@ export const knownSchemas: readonly Uint8Array[] = [
 ].map((lines) => decodeBase64(lines.join("")));
 
 /**
- * The `kind` of a proof that names those schemas. A version that lacks one would take the proof for damaged; of a kind that it does not
- * know, it says that it cannot check it.
+ * The `kind` of a proof that refers to those schemas. A version that lacks one of them would report the proof as
+ * damaged; given an unknown kind, it reports that it cannot check it.
  */
 export function kindFor(schemas: readonly unknown[]): string {
   return schemas.includes(3) ? "corda-2" : "corda";

@@ -56,8 +56,9 @@ type Types = ReadonlyMap<AmqpValue, Type>;
 let known: Types | undefined;
 
 /**
- * Corda's nodes go by the descriptor: once they know a type, they read its fields in their own order and pass over what the schema says
- * (`DefaultRemoteSerializerFactory`). So a schema that calls them otherwise would show something else than the members signed.
+ * Corda's nodes rely on the descriptor: once they know a type, they read its fields in their own order and ignore the
+ * schema (`DefaultRemoteSerializerFactory`). So a schema with other field names could show something that the members
+ * did not sign.
  */
 function readTypes(schema: Uint8Array): Types {
   known ??= new Map(knownSchemas.flatMap((one) => [...parseTypes(one)]));
@@ -65,7 +66,7 @@ function readTypes(schema: Uint8Array): Types {
   for (const [symbol, { name, fields }] of types) {
     const own = known.get(symbol);
     if (own !== undefined && (own.name !== name || own.fields.join() !== fields.join()))
-      throw malformed(`its schema describes ${own.name} otherwise than Corda does`);
+      throw malformed(`its schema describes ${own.name} differently from Corda`);
   }
   return types;
 }
@@ -94,7 +95,7 @@ function nameFields(value: AmqpValue, types: Types): CordaValue {
   const type = types.get(value.descriptor);
   if (type === undefined) return nameFields(value.value, types);
   const values = asItems(value.value);
-  if (values.length !== type.fields.length) throw malformed("an object has other fields than its schema");
+  if (values.length !== type.fields.length) throw malformed("an object's fields do not match its schema");
   return {
     type: type.name,
     fields: new Map(type.fields.map((field, at) => [field, nameFields(values[at] ?? null, types)])),
@@ -103,7 +104,7 @@ function nameFields(value: AmqpValue, types: Types): CordaValue {
 
 function inner(value: AmqpValue | undefined): AmqpValue {
   if (value instanceof Described) return value.value;
-  throw malformed("its schema has another form");
+  throw malformed("its schema has an unexpected format");
 }
 
 function asItems(value: AmqpValue | undefined): readonly AmqpValue[] {

@@ -21,7 +21,7 @@ export interface WholeTransaction {
 
 const shown: readonly number[] = Object.values(componentGroup);
 
-/** What a group without components counts as. */
+/** The root of an empty group. */
 const noComponents = new Uint8Array(32).fill(0xff);
 
 /** @throws MALFORMED_ANCHOR when a group that is to be shown has several components */

@@ -21,7 +21,9 @@ export interface TransactionSignature {
   /** What was signed, as it was serialised: a `SignableData`, with the transaction's id or a batch's root. */
   readonly signed: Uint8Array;
   readonly signature: Uint8Array;
-  /** For a notary, who signs a batch of transactions: from this one to the root. Undefined for who signs the id itself. */
+  /**
+   * For a notary that signs a batch: the path from this transaction to the root. Undefined if the id itself is signed.
+   */
   readonly path?: readonly BatchStep[] | undefined;
 }
 
@@ -46,7 +48,7 @@ export function hashComponent({ nonce, bytes }: ShownComponent): Uint8Array {
   return sha256Twice(nonce, bytes);
 }
 
-/** The root of a tree whose leaves are filled up with zeros to a power of two. A single leaf is its own root. */
+/** The root of a tree whose leaves are padded with zeros to a power of two. A single leaf is its own root. */
 export function merkleRoot(leaves: readonly Uint8Array[]): Uint8Array {
   const width = 2 ** Math.ceil(Math.log2(leaves.length));
   let level = Array.from({ length: width }, (_, at) => leaves[at] ?? new Uint8Array(32));

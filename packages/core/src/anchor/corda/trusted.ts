@@ -10,10 +10,10 @@ export function parseCordaLedger(value: unknown, jsonPath: string): CordaLedger 
     parseParty(member, `${jsonPath}.members[${at}]`),
   );
   if (new Set(members.map(({ key }) => key.toHex())).size < members.length)
-    refuse(`${jsonPath}.members`, "two of them have one key");
+    refuse(`${jsonPath}.members`, "two of them share a key");
   const { quorum = Math.floor(members.length / 2) + 1 } = ledger; // as the CorDapp's own rule has it
   if (typeof quorum !== "number" || !Number.isSafeInteger(quorum) || quorum < 1 || quorum > Math.max(members.length, 1))
-    refuse(`${jsonPath}.quorum`, `it is a whole number from 1 to the number of members, ${members.length}`);
+    refuse(`${jsonPath}.quorum`, `it must be a whole number from 1 to the number of members, ${members.length}`);
   return {
     kind: "corda",
     name: asString(ledger["name"], `${jsonPath}.name`),
@@ -30,6 +30,7 @@ function parseParty(value: unknown, jsonPath: string): CordaParty {
   const party = asObject(value, jsonPath, ["name", "key"]);
   const text = asString(party["key"], `${jsonPath}.key`);
   const key = attempt(`${jsonPath}.key`, () => decodeBase64(text));
-  if (key[0] !== 0x30) refuse(`${jsonPath}.key`, "it is a public key in base64, as between the lines of a PEM file");
+  if (key[0] !== 0x30)
+    refuse(`${jsonPath}.key`, "it must be a public key in base64, as between the lines of a PEM file");
   return { name: asString(party["name"], `${jsonPath}.name`), key };
 }

@@ -28,7 +28,7 @@ export interface EvmAnchor {
 
 const code = "MALFORMED_ANCHOR";
 
-/** Bounds on untrusted proofs, far above what chains make: a state trie of 10^12 accounts has 12 levels. */
+/** Bounds on untrusted proofs, far above real values: a state trie of 10^12 accounts has 12 levels. */
 const maxNodes = 64;
 const maxNodeLength = 1024;
 const maxHeaderLength = 32_768;
@@ -63,10 +63,10 @@ export function encodeEvmAnchor(anchor: EvmAnchor): Uint8Array {
   return bytes;
 }
 
-/** Reads an anchor proof strictly; checks nothing of what it proves. @throws MALFORMED_ANCHOR */
+/** Reads an anchor proof strictly; does not verify it. @throws MALFORMED_ANCHOR */
 export function parseEvmAnchor(bytes: Uint8Array): EvmAnchor {
   const map = asMap(decodeCbor(bytes, { code }), "The anchor", code);
-  if (map.get("kind") !== "evm") throw new AttestryError(code, "The anchor is not of an Ethereum-family ledger.");
+  if (map.get("kind") !== "evm") throw new AttestryError(code, "The anchor is not from an Ethereum-family ledger.");
   if (map.size !== members.length || !members.every((member) => map.has(member))) {
     throw new AttestryError(code, `The members of an anchor are ${members.join(", ")}.`);
   }

@@ -36,11 +36,11 @@ export function blockHash(header: EvmHeader): Uint8Array {
 /**
  * Checks that the trusted validators sealed the header. The rule is that of the chain's own nodes (Besu's
  * `BftCommitSealsValidationRule`): two thirds of the validators, rounded up, each once, and nobody else. While fewer
- * than a third of them are dishonest, no two blocks of one height can both be sealed so.
+ * than a third of them are dishonest, no two blocks of one height can both be sealed this way.
  *
  * The header must name exactly the trusted validators, or leave them to a contract: with more of them, two thirds of
  * the trusted ones would not be a quorum of the chain; with fewer, some that sealed might have been voted out.
- * @throws VERIFY_ANCHOR_HEADER when no seal is a trusted validator's: the header is another one than they sealed;
+ * @throws VERIFY_ANCHOR_HEADER when no seal is a trusted validator's: they sealed a different header;
  *   VERIFY_ANCHOR_SEALS when some are, and they do not suffice.
  */
 export function checkSeals(header: EvmHeader, validators: readonly Uint8Array[], kind: BftKind): void {
@@ -54,7 +54,7 @@ export function checkSeals(header: EvmHeader, validators: readonly Uint8Array[],
     });
 
   if (trusted.size === 0) throw refuse("VERIFY_ANCHOR_SEALS", "No validator is trusted.");
-  // Before any is recovered: that is what takes time, and the header may be anyone's.
+  // Checked before any key is recovered: recovery is slow, and the header is untrusted.
   if (data.seals.length < quorum || data.seals.length > trusted.size) {
     throw refuse(
       "VERIFY_ANCHOR_SEALS",
@@ -78,7 +78,7 @@ export function checkSeals(header: EvmHeader, validators: readonly Uint8Array[],
   }
 }
 
-/** What committed seals are made over: 32 bytes. */
+/** The hash that committed seals sign: 32 bytes. */
 export function sealedHash(header: EvmHeader, kind: BftKind, data: BftExtraData): Uint8Array {
   const hash = headerHash(header, encodeExtraData(data, kind, "sealed"));
   // EIP-650: the block's hash and the code of a COMMIT message.

@@ -15,7 +15,7 @@ import { asRlpBytes, asRlpList, asRlpScalar, decodeRlp, encodeScalar } from "./r
 const storageBase: Uint8Array = namespaceSlot("attestry.anchors.v1");
 
 /**
- * Checks that the anchor is of that checkpoint, that its block is on a trusted ledger, and that both proofs lead from
+ * Checks that the anchor is for that checkpoint, that its block is on a trusted ledger, and that both proofs lead from
  * the block to the root hash.
  * @throws the first check that fails, in this order: VERIFY_ANCHOR_CHECKPOINT, VERIFY_ANCHOR_LEDGER,
  *   VERIFY_ANCHOR_HEADER, VERIFY_ANCHOR_SEALS, VERIFY_ANCHOR_ACCOUNT, VERIFY_ANCHOR_STORAGE
@@ -110,7 +110,8 @@ function proveBlock(header: EvmHeader, hash: Uint8Array, ledger: EvmLedger): Anc
   if (blockHashes.some((pinned) => equalBytes(pinned, hash))) return "pinned";
   if (validators.length > 0) {
     const kind = bftKind(header);
-    if (kind === undefined) throw new AttestryError("VERIFY_ANCHOR_SEALS", "The block is not of a QBFT or IBFT chain.");
+    if (kind === undefined)
+      throw new AttestryError("VERIFY_ANCHOR_SEALS", "The block is not from a QBFT or IBFT chain.");
     if (ledger.consensus !== undefined && ledger.consensus !== kind) {
       const message = `The block has ${kind} seals; the ledger uses ${ledger.consensus}.`;
       throw new AttestryError("VERIFY_ANCHOR_SEALS", message);

@@ -46,7 +46,7 @@ export function encodeExtraData(
   }
   const items: RlpItem[] = [data.vanity, data.validators, encodeVote(data.vote, kind)];
   if (kind === "qbft") return encodeRlp([...items, encodeScalar(round), seals]);
-  // IBFT 2.0 leaves out what QBFT empties.
+  // IBFT 2.0 omits the fields that QBFT leaves empty.
   if (form !== "hashed") items.push(uint32(round));
   if (form === "whole") items.push(seals);
   return encodeRlp(items);
@@ -113,7 +113,7 @@ function parseVote(item: RlpItem | undefined, code: ErrorCode): Pick<BftExtraDat
 
 function parseRound(item: RlpItem | undefined, kind: BftKind, code: ErrorCode): number {
   const bytes = asRlpBytes(item, "The round", code, kind === "ibft" ? 4 : undefined);
-  // IBFT 2.0 writes four bytes, zeros and all; whether QBFT's number has leading zeros shows when it is encoded again.
+  // IBFT 2.0 always writes four bytes. Leading zeros in QBFT's number are detected by encoding it again.
   const round = bytes.reduce((sum, byte) => sum * 256 + byte, 0);
   if (bytes.length <= 4) return round;
   throw new AttestryError(code, "The round is larger than 2^32 − 1.");

@@ -64,7 +64,7 @@ const maxTime = 8_640_000_000_000;
 export function parseHeader(header: Uint8Array, code: ErrorCode = "VERIFY_ANCHOR_HEADER"): EvmHeader {
   const items = asRlpList(decodeRlp(header, code), "The header", code);
   if (!fieldCounts.includes(items.length)) {
-    throw new AttestryError(code, `No fork's header has ${items.length} fields.`);
+    throw new AttestryError(code, `The header has ${items.length} fields, which matches no known fork.`);
   }
   for (const [at, item] of items.entries()) checkField(item, fields[at] ?? [""], code);
   const bytes = (at: number): Uint8Array => asRlpBytes(items[at], "A field", code);

@@ -1,6 +1,6 @@
 /**
- * The Ethereum family among the kinds of ledgers. Keccak and secp256k1 are loaded with the first check, since most
- * commands need neither.
+ * The anchor kind for the Ethereum family. Keccak and secp256k1 are loaded with the first check, since most commands
+ * need neither.
  */
 import { encodeHex } from "../../bytes.ts";
 import type { Checkpoint } from "../../note/checkpoint.ts";
@@ -9,7 +9,7 @@ import type { LedgerKind } from "../kind.ts";
 import { type EvmAnchor, parseEvmAnchor } from "./anchor.ts";
 import type { EvmLedger } from "./ledger.ts";
 
-/** As `check.ts` has it. */
+/** See `check.ts`. */
 export async function checkEvmAnchor(
   anchor: EvmAnchor,
   checkpoint: Pick<Checkpoint, "origin" | "size" | "rootHash">,

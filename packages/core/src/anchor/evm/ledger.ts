@@ -7,7 +7,7 @@ import type { BftKind } from "./extra-data.ts";
  */
 export interface EvmLedger {
   readonly kind: "evm";
-  /** For people. */
+  /** A display name. */
   readonly name: string;
   readonly chainId: number;
   /** 20 bytes. */
@@ -21,6 +21,6 @@ export interface EvmLedger {
   readonly consensus?: BftKind;
   /** Hashes (32 bytes each) of blocks that are known to be on the chain. */
   readonly blockHashes?: readonly Uint8Array[];
-  /** What this trust rests on, as the end of a sentence: "the trust file". */
+  /** The source of this trust, as the end of a sentence: "the trust file". */
   readonly basis: string;
 }

@@ -13,7 +13,7 @@ import { checkEvmAnchor } from "./kind.ts";
 
 /** A node of a ledger, however it is reached. */
 export interface LedgerNode {
-  /** As a verdict names it: "localhost:8545". What else its address holds is often a secret, and verdicts are passed on. */
+  /** The name in verdicts: "localhost:8545". The rest of the address is often secret, and verdicts are shared. */
   readonly host: string;
   /** @throws UNAVAILABLE_LEDGER */
   chainId(): Promise<number>;
@@ -24,7 +24,7 @@ export interface LedgerNode {
 export interface AskedLedgers {
   /** The blocks that the nodes have. Where a node has another block than the anchor, the anchor fails. */
   readonly ledgers: readonly TrustedLedger[];
-  /** What could not be asked. */
+  /** Queries that failed. */
   readonly warnings: readonly string[];
 }
 

@@ -45,7 +45,10 @@ function decodeAt(
   return { item: items, end };
 }
 
-/** Where the payload begins and ends, by its first byte less 0x80 or 0xc0: up to 55 is the length, more is that of the length. */
+/**
+ * The payload's bounds, from its first byte minus 0x80 or 0xc0: up to 55 is the length itself; a larger value gives the
+ * size of the length field.
+ */
 function bounds(bytes: Uint8Array, start: number, info: number, code: ErrorCode): { from: number; end: number } {
   const width = info <= 55 ? 0 : info - 55;
   const from = start + 1 + width;

@@ -15,7 +15,7 @@ export function parseEvmLedger(value: unknown, jsonPath: string): EvmLedger {
   ]);
   const { chainId, consensus, validators, blockHashes } = ledger;
   if (typeof chainId !== "number" || !Number.isSafeInteger(chainId) || chainId < 1)
-    refuse(`${jsonPath}.chainId`, "it is a chain id");
+    refuse(`${jsonPath}.chainId`, "it must be a chain id");
   if (consensus !== undefined && consensus !== "qbft" && consensus !== "ibft" && consensus !== "istanbul")
     refuse(`${jsonPath}.consensus`, 'it is "qbft", "ibft" or "istanbul"');
   return {

@@ -64,12 +64,12 @@ function blockToCbor({ number, previousHash, transactions, metadata, signatures 
   return [number, previousHash, [...transactions], metadata, signed];
 }
 
-/** Reads an anchor proof strictly; checks nothing of what it proves. @throws MALFORMED_ANCHOR */
+/** Reads an anchor proof strictly; does not verify it. @throws MALFORMED_ANCHOR */
 export function parseFabricAnchor(bytes: Uint8Array): FabricAnchor {
   if (bytes.length > maxFabricAnchorLength)
     throw new AttestryError(code, `The anchor has more than ${maxFabricAnchorLength} bytes.`);
   const map = asMap(decodeCbor(bytes, { code }), "The anchor", code);
-  if (map.get("kind") !== "fabric") throw new AttestryError(code, "The anchor is not of a Fabric channel.");
+  if (map.get("kind") !== "fabric") throw new AttestryError(code, "The anchor is not from a Fabric channel.");
   if (map.size !== members.length || !members.every((member) => map.has(member))) {
     throw new AttestryError(code, `The members of an anchor are ${members.join(", ")}.`);
   }

@@ -7,7 +7,7 @@ import { sha256 } from "../../crypto/index.ts";
 import { AttestryError, type ErrorCode } from "../../errors.ts";
 import { parseProto } from "./protobuf.ts";
 
-/** A block without what peers add to it, which nobody signs. */
+/** A block without the unsigned metadata that peers add. */
 export interface FabricBlock {
   readonly number: number;
   /** The header hash of the block before: 32 bytes, none for the first block. */
@@ -32,7 +32,7 @@ export function parseFabricBlock(bytes: Uint8Array, code: ErrorCode): FabricBloc
   const header = parseProto(block.bytes(1), code);
   const transactions = parseProto(block.bytes(2), code).list(1);
   if (!equalBytes(header.bytes(3), sha256(concatBytes(...transactions))))
-    throw new AttestryError(code, "A block's transactions are not those that its header names.");
+    throw new AttestryError(code, "A block's transactions do not match its header.");
   const [signed = new Uint8Array()] = parseProto(block.bytes(3), code).list(1); // BlockMetadataIndex SIGNATURES
   const metadata = parseProto(signed, code);
   const signatures = metadata.list(2).map((one) => {
@@ -74,7 +74,7 @@ export function configurationOf({ metadata }: FabricBlock, code: ErrorCode): num
   return parseProto(parseProto(metadata, code, [1, 2]).bytes(1), code, [1]).number(1);
 }
 
-/** An envelope's payload and signature. @throws the given code when it is more or less than one whole envelope */
+/** An envelope's payload and signature. @throws the given code unless it is exactly one envelope */
 export function parseEnvelope(bytes: Uint8Array, code: ErrorCode): { payload: Uint8Array; signature: Uint8Array } {
   const envelope = parseProto(bytes, code, [1, 2]);
   const [payload, signature] = [envelope.bytes(1), envelope.bytes(2)];

@@ -13,8 +13,8 @@ import { checkEndorsements, readStoredAnchor } from "./transaction.ts";
 const code = "VERIFY_ANCHOR_CONFIGURATION";
 
 /**
- * Checks that the anchor is of that checkpoint, that its channel is a trusted one, that the members in force signed block and
- * result, and that the transaction stored the checkpoint.
+ * Checks that the anchor is for that checkpoint, that its channel is a trusted one, that the members in force signed
+ * block and result, and that the transaction stored the checkpoint.
  * @throws the first check that fails, in this order: VERIFY_ANCHOR_CHECKPOINT, VERIFY_ANCHOR_LEDGER,
  *   VERIFY_ANCHOR_TRANSACTION, VERIFY_ANCHOR_CONFIGURATION, VERIFY_ANCHOR_HEADER, VERIFY_ANCHOR_ORDERERS,
  *   VERIFY_ANCHOR_ENDORSEMENTS
@@ -62,9 +62,10 @@ async function followConfigurations(
   let before: ChannelConfiguration | undefined;
   let number = -1;
   for (const one of configurations) {
-    if (one.number <= number) throw new AttestryError(code, "The channel's configurations are not in their order.");
+    if (one.number <= number) throw new AttestryError(code, "The channel's configurations are out of order.");
     const next = parseConfiguration(one);
-    if (next.channel !== channel) throw new AttestryError(code, `A configuration is of the channel ${next.channel}.`);
+    if (next.channel !== channel)
+      throw new AttestryError(code, `A configuration belongs to the channel ${next.channel}.`);
     if (before?.consensus === "BFT") await checkSuccessor(one, before, at);
     else if (one.signatures.length + one.metadata.length > 0)
       throw new AttestryError(
@@ -82,7 +83,7 @@ async function checkSuccessor(block: FabricBlock, before: ChannelConfiguration, 
   try {
     await checkOrderers(block, before, at);
   } catch (cause) {
-    const message = `The orderers before it did not sign configuration block ${block.number}.`;
+    const message = `The previous orderers did not sign configuration block ${block.number}.`;
     throw new AttestryError(code, message, { cause });
   }
 }
@@ -92,7 +93,7 @@ function findTrust(
   { configurations }: FabricAnchor,
   ledgers: readonly FabricLedger[],
 ): Pick<AnchorFinding, "ledger" | "finality"> {
-  // Those that no orderers before them vouch for: the first, and with Raft all.
+  // The configurations that no earlier orderers vouch for: the first, or with Raft all.
   const roots = configurations.filter(({ signatures }) => signatures.length === 0).map(fabricBlockHash);
   const isPinned = (hash: Uint8Array, { configurations: pinned = [] }: FabricLedger): boolean =>
     pinned.some((one) => equalBytes(one, hash));

@@ -28,7 +28,7 @@ export interface Organisation {
   readonly authorities: readonly Uint8Array[];
   /** DER. */
   readonly revocationLists: readonly Uint8Array[];
-  /** What a peer's certificate has as its organizational unit, where the organization tells peers from clients so. */
+  /** The organizational unit in peers' certificates, if the organization uses it to tell peers from clients. */
   readonly peerUnit: string | undefined;
 }
 
@@ -37,7 +37,10 @@ const code = "VERIFY_ANCHOR_CONFIGURATION";
 /** `common.HeaderType` */
 const configuration = 1;
 
-/** @throws VERIFY_ANCHOR_CONFIGURATION when it is no configuration block, or of a form that this version does not know */
+/**
+ * @throws VERIFY_ANCHOR_CONFIGURATION when it is not a configuration block, or has a format that this version does not
+ *   know
+ */
 export function parseConfiguration(block: FabricBlock): ChannelConfiguration {
   const [only, ...others] = block.transactions;
   if (only === undefined || others.length > 0)
@@ -93,7 +96,7 @@ function readConsenter(bytes: Uint8Array): [number, Consenter] {
   return [consenter.number(1), { organisation: consenter.text(4), certificate }];
 }
 
-/** Far above what organizations have: each may have to be tried for each signature. */
+/** Far above real values: each authority may have to be tried for each signature. */
 const mostAuthorities = 50;
 
 function readOrganisations(group: ProtoMessage): Map<string, Organisation> {

@@ -49,8 +49,9 @@ export async function findFault(
 }
 
 /**
- * A serial number means something only with its issuer. Like Fabric's peers, this goes by the issuer's key and ignores the list's
- * dates (`validateCertAgainstChain` in `msp/mspimplvalidate.go`). A list whose signature cannot be checked counts.
+ * A serial number means something only with its issuer. Like Fabric's peers, this matches on the issuer's key and
+ * ignores the list's dates (`validateCertAgainstChain` in `msp/mspimplvalidate.go`). A list whose signature cannot be
+ * checked counts.
  */
 async function mayBeFrom({ raw }: RevocationList, issuer: Certificate): Promise<boolean> {
   const scheme = parseSignatureScheme(raw.signatureAlgorithm);

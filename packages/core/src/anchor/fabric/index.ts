@@ -1,4 +1,7 @@
-/** `@attestry/core/fabric`: Fabric's blocks, messages and anchor proofs, for what collects them from a channel's peers. */
+/**
+ * `@attestry/core/fabric`: Fabric's blocks, messages and anchor proofs, for code that collects them from a channel's
+ * peers.
+ */
 export { encodeFabricAnchor, parseFabricAnchor } from "./anchor.ts";
 export {
   configurationOf,

@@ -1,10 +1,10 @@
-/** Hyperledger Fabric among the kinds of ledgers. What reads and checks its proofs is loaded with the first of them. */
+/** The anchor kind for Hyperledger Fabric. Its parser and checks are loaded with the first proof. */
 import type { AnchorFinding } from "../finding.ts";
 import type { AnchoredCheckpoint, LedgerKind } from "../kind.ts";
 import type { FabricAnchor } from "./anchor.ts";
 import type { FabricLedger } from "./ledger.ts";
 
-/** As `check.ts` has it. */
+/** See `check.ts`. */
 export async function checkFabricAnchor(
   anchor: FabricAnchor,
   checkpoint: AnchoredCheckpoint,

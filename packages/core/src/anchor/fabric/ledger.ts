@@ -3,7 +3,7 @@
 /** A chaincode on a channel that may vouch for checkpoints. */
 export interface FabricLedger {
   readonly kind: "fabric";
-  /** For people. */
+  /** A display name. */
   readonly name: string;
   readonly channel: string;
   /** The name that the chaincode was committed under. */
@@ -13,6 +13,6 @@ export interface FabricLedger {
    * block's is enough, since each later configuration is signed by the orderers of the one before.
    */
   readonly configurations?: readonly Uint8Array[];
-  /** What this trust rests on, as the end of a sentence: "the trust file". */
+  /** The source of this trust, as the end of a sentence: "the trust file". */
   readonly basis: string;
 }

@@ -1,6 +1,6 @@
 /**
- * Who signed a block. With BFT ordering a quorum of the channel's orderers does, so that no two blocks of one number can both
- * be signed while fewer than a third are dishonest. With Raft one orderer does, whose word is all that it is.
+ * Who signed a block. With BFT ordering a quorum of the channel's orderers does, so that no two blocks of one number
+ * can both be signed while fewer than a third are dishonest. With Raft one orderer does, and it has to be trusted.
  */
 import { concatBytes } from "../../bytes.ts";
 import { AttestryError } from "../../errors.ts";
@@ -25,7 +25,7 @@ export async function checkOrderers(
 ): Promise<readonly string[]> {
   const { consensus, consenters } = configuration;
   if (consensus !== "BFT" && consensus !== "etcdraft") {
-    const message = `This version does not know how the channel's orderers agree: "${consensus}".`;
+    const message = `This version does not support the channel's consensus type: "${consensus}".`;
     throw new AttestryError(code, message, { data: { reason: "unsupported_algorithm" } });
   }
   const isBft = consensus === "BFT";
@@ -45,7 +45,7 @@ export async function checkOrderers(
   if (new Set(good.map(({ id }) => id)).size < length)
     throw new AttestryError(
       code,
-      `A signature of block ${block.number} is damaged, duplicated, or not an orderer's of the channel.`,
+      `A signature of block ${block.number} is damaged, duplicated, or not from an orderer of the channel.`,
     );
   return [...new Set(good.map(({ organisation }) => organisation))].sort();
 }

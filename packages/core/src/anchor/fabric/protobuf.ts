@@ -1,6 +1,6 @@
 /**
- * Protocol Buffers (the wire format of proto3), as far as Fabric's blocks use it. Stricter than the format: a field that
- * is no list occurs once, so that no two readers see different values, and numbers are in their shortest form.
+ * Protocol Buffers (the wire format of proto3), as far as Fabric's blocks use it. Stricter than the format: a
+ * non-repeated field occurs once, so that no two readers see different values, and numbers are in their shortest form.
  */
 import { concatBytes, decodeUtf8, encodeUtf8 } from "../../bytes.ts";
 import { AttestryError, type ErrorCode } from "../../errors.ts";
@@ -18,8 +18,8 @@ type ProtoValue = Uint8Array | bigint;
 
 /**
  * Reads a message; byte strings are views into `bytes`.
- * @param only the fields that it may have, in ascending order and each once: for bytes that stand beside others with no length
- *   between them. Default: any
+ * @param only the fields that it may have, in ascending order and each once: for bytes that are concatenated with
+ *   others with no length between them. Default: any
  * @throws the given code
  */
 export function parseProto(bytes: Uint8Array, code: ErrorCode, only?: readonly number[]): ProtoMessage {
@@ -33,8 +33,7 @@ export function parseProto(bytes: Uint8Array, code: ErrorCode, only?: readonly n
     const number = Number(key.value >> 3n);
     const { value, end } = readValue(bytes, key.end, Number(key.value & 7n), refuse);
     if (number === 0 || number > 536_870_911) refuse("a field has no valid number");
-    if (only !== undefined && (number <= last || !only.includes(number)))
-      refuse("it has fields that do not belong there");
+    if (only !== undefined && (number <= last || !only.includes(number))) refuse("it has unexpected fields");
     const values = fields.get(number);
     if (values === undefined) fields.set(number, [value]);
     else values.push(value);
@@ -53,7 +52,7 @@ export function parseProto(bytes: Uint8Array, code: ErrorCode, only?: readonly n
     number(field) {
       const value = single(field) ?? 0n;
       if (typeof value === "bigint" && value <= Number.MAX_SAFE_INTEGER) return Number(value);
-      return refuse(`field ${field} is no number below 2^53`);
+      return refuse(`field ${field} is not a number below 2^53`);
     },
     list: (field) =>
       (fields.get(field) ?? []).map((value) =>
@@ -72,7 +71,7 @@ function readValue(
 ): { readonly value: ProtoValue; readonly end: number } {
   if (type === 0) return readVarint(bytes, at, refuse);
   const fixed = type === 1 ? 8 : type === 5 ? 4 : undefined;
-  if (fixed === undefined && type !== 2) refuse("a field is of no known type");
+  if (fixed === undefined && type !== 2) refuse("a field has an unknown type");
   const length = fixed === undefined ? readVarint(bytes, at, refuse) : { value: BigInt(fixed), end: at };
   const end = length.end + Number(length.value);
   if (end > bytes.length) refuse("it ends too early");

@@ -17,7 +17,7 @@ const code = "VERIFY_ANCHOR_TRANSACTION";
 /** `common.HeaderType` ENDORSER_TRANSACTION */
 const endorserTransaction = 3;
 
-/** A transaction that calls a chaincode, taken apart. */
+/** A parsed chaincode transaction. */
 export interface Call {
   readonly channel: string;
   readonly creator: FabricIdentity;
@@ -35,7 +35,7 @@ export interface StoredAnchor {
   readonly call: Call;
 }
 
-/** The anchor that the transaction stores. Nothing is signed yet for whoever reads it. @throws VERIFY_ANCHOR_TRANSACTION */
+/** The anchor that the transaction stores. No signature is checked here. @throws VERIFY_ANCHOR_TRANSACTION */
 export function readStoredAnchor(anchor: FabricAnchor): StoredAnchor {
   const envelope = anchor.block.transactions[anchor.transaction];
   if (envelope === undefined) throw refuse("The block has no transaction of that number.");
@@ -54,7 +54,7 @@ export function parseCall(envelope: Uint8Array): Call {
   if (channelHeader.number(1) !== endorserTransaction) throw refuse("The transaction does not call a chaincode.");
   const [creator, nonce] = [signatureHeader.bytes(1), signatureHeader.bytes(2)];
   if (channelHeader.text(5) !== encodeHex(sha256(concatBytes(nonce, creator))))
-    throw refuse("The transaction's id is not its own.");
+    throw refuse("The transaction's id does not match its content.");
   const [action, ...others] = parseProto(content.bytes(2), code).list(1);
   if (action === undefined || others.length > 0) throw refuse("The transaction does not have one action.");
   const called = parseProto(parseProto(action, code).bytes(2), code);
@@ -62,7 +62,7 @@ export function parseCall(envelope: Uint8Array): Call {
   const result = endorsed.bytes(1);
   // `protoutil.GetProposalHash1`: so that nobody puts another call's endorsements here.
   const proposal = sha256(concatBytes(headers.bytes(1), headers.bytes(2), called.bytes(1)));
-  if (!equalBytes(parseProto(result, code).bytes(1), proposal)) throw refuse("The result is another call's.");
+  if (!equalBytes(parseProto(result, code).bytes(1), proposal)) throw refuse("The result belongs to another call.");
   return {
     channel: channelHeader.text(4),
     creator: parseIdentity(creator, code),
@@ -105,7 +105,7 @@ export function parseAnchorKey(key: string): Pick<FabricAnchor, "origin" | "size
   return { origin, size: mostSize - Number(descending), rootHash: Uint8Array.fromHex(root) };
 }
 
-/** Sizes stand in keys as what is missing to this, so that the largest comes first. */
+/** Keys hold this value minus the size, so that the largest size sorts first. */
 const mostSize: number = 9_007_199_254_740_991;
 
 function parseTime(value: Uint8Array): number {
@@ -115,10 +115,10 @@ function parseTime(value: Uint8Array): number {
   } catch {
     // not JSON: the same answer
   }
-  throw refuse("What the chaincode stored names no time.");
+  throw refuse("The value that the chaincode stored has no time.");
 }
 
-/** Far above what networks have: each costs the check of a certificate. */
+/** Far above real values: each endorsement costs a certificate check. */
 const mostEndorsements = 100;
 
 /**
@@ -135,7 +135,7 @@ export async function checkEndorsements(
     throw refuse(`The transaction has more than ${mostEndorsements} endorsements.`);
   const home = endorsing.get(creator.organisation) ?? ordering.get(creator.organisation);
   const fault = home === undefined ? "Its organization is not in the channel." : await findFault(creator, home, time);
-  if (fault !== undefined) throw refuse(`The sender is no member of the channel: ${fault}`);
+  if (fault !== undefined) throw refuse(`The sender is not a member of the channel: ${fault}`);
   if (!(await isSignedByMember(creator.certificate, payload, signature)))
     throw refuse("The sender's signature is not valid.");
   const endorsers = await Promise.all(

@@ -41,7 +41,9 @@ function isComplete(versions: readonly (number | undefined)[]): versions is numb
   return !versions.includes(undefined);
 }
 
-/** 64 bytes, on Turin 8. Some of AMD's certificates have them as they are, others as an octet string with a head of 2 bytes. */
+/**
+ * 64 bytes, on Turin 8. Some of AMD's certificates store them raw, others as an octet string with a header of 2 bytes.
+ */
 function octets(value: Uint8Array): Uint8Array {
   return value.length % 8 === 2 ? value.subarray(2) : value;
 }

@@ -31,7 +31,7 @@ function readSgx(claims: Claims): Said {
     code: hex(claims, "x-ms-sgx-mrenclave"),
     signer: hex(claims, "x-ms-sgx-mrsigner"),
     isDebug: flag(claims, "x-ms-sgx-is-debuggable"),
-    // Of held data the quote has the hash; the service has compared them.
+    // For held data, the quote has only the hash; the service has compared them.
     reportData: held === undefined ? bytes(claims, "x-ms-sgx-report-data") : base64(claims, "x-ms-sgx-ehd"),
   };
 }

@@ -33,7 +33,7 @@ export interface Ranked {
 export interface TcbLevel extends Ranked {
   readonly components: readonly number[];
   readonly pceVersion: number;
-  /** Of the TDX module and what it stands on; empty for SGX. */
+  /** Of the TDX module and the layers below it; empty for SGX. */
   readonly tdxComponents: readonly number[];
 }
 
@@ -41,7 +41,7 @@ export interface VersionLevel extends Ranked {
   readonly version: number;
 }
 
-/** Who an enclave or module must be. Masks say which bits count. */
+/** The required identity of an enclave or module. Masks say which bits count. */
 export interface Identity {
   readonly signer: Uint8Array;
   readonly attributes: Uint8Array;
@@ -53,7 +53,7 @@ export interface TcbInfo {
   readonly fmspc: string;
   readonly pceId: string;
   readonly levels: readonly TcbLevel[];
-  /** Of the TDX modules that are there, by their version: 0 is the one that the components are about. */
+  /** The known TDX modules by version; the components refer to version 0. */
   readonly modules: ReadonlyMap<number, Identity & { readonly levels: readonly VersionLevel[] }>;
 }
 

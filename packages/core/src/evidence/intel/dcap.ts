@@ -58,7 +58,7 @@ async function checkSignatures(
     throw new AttestryError("VERIFY_EVIDENCE_SIGNATURE", "The signature of the quote is not valid.");
 }
 
-/** The machine's certificate is on its issuer's list or not; all others are the root's to revoke. */
+/** The machine's certificate is checked against its issuer's list, all others against the root's. */
 async function checkRevocations(
   { rootRevocations, pckRevocations }: IntelCollateral,
   chain: readonly [Certificate, ...Certificate[]],
@@ -89,6 +89,6 @@ function describe({ body }: Quote): Omit<Appraisal, "missing"> {
   }
   const { mrtd, rtmr, attributes, reportData } = body.report;
   const registers = Object.fromEntries(rtmr.map((value, at) => [`rtmr${at}`, encodeHex(value)]));
-  // The whole first byte is of what opens a machine to its host: bit 0 is debugging, the others are reserved for more of it.
+  // The whole first byte is for flags that expose a machine to its host: bit 0 is debugging, the others are reserved.
   return { platform: "tdx", code: encodeHex(mrtd), registers, isDebug: attributes[0] !== 0, reportData };
 }

@@ -18,7 +18,7 @@ export function levelOf(
 ): Ranked {
   if (info.fmspc !== machine.fmspc || info.pceId !== machine.pceId || (info.platform === "TDX") !== (tdx !== undefined))
     throw new AttestryError("VERIFY_EVIDENCE_PLATFORM", "Intel's TCB info is for another kind of machine.");
-  // Of a TDX module with a version of its own the first two components tell nothing: its identity does.
+  // For a TDX module with its own version, the first two components are ignored: its identity decides.
   const [, moduleVersion = 0] = tdx?.versions ?? [];
   const first = moduleVersion === 0 ? 0 : 2;
   const found = info.levels.find(

@@ -5,7 +5,7 @@ import { findExtension } from "../../x509/extensions.ts";
 import { malformed } from "../reader.ts";
 
 export interface Machine {
-  /** Which processor family, and for whom: upper-case hexadecimal, as in Intel's TCB info. */
+  /** The processor family and platform: upper-case hexadecimal, as in Intel's TCB info. */
   readonly fmspc: string;
   readonly pceId: string;
   /** Versions of 16 components. */

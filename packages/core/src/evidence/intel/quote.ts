@@ -15,7 +15,7 @@ export interface EnclaveReport {
 }
 
 export interface MachineReport {
-  /** Versions of the TDX module and what it stands on, 16 of them. */
+  /** Versions of the TDX module and the layers below it, 16 of them. */
   readonly versions: Uint8Array;
   readonly moduleSigner: Uint8Array;
   readonly moduleAttributes: Uint8Array;

@@ -9,7 +9,10 @@ export interface Box {
 /** Bytes that tell any box's type and length. */
 export const boxHeader = 16;
 
-/** Type and length of the box that begins here; a length of 0: up to the end of the file. Undefined when it is none. */
+/**
+ * Type and length of the box that begins here; a length of 0: up to the end of the file. Undefined if there is no valid
+ * header.
+ */
 export function readHeader(
   bytes: Uint8Array,
 ): { readonly type: string; readonly length: number; readonly header: 8 | 16 } | undefined {
@@ -23,7 +26,7 @@ export function readHeader(
   return length >= boxHeader && Number.isSafeInteger(length) ? { type, length, header: 16 } : undefined;
 }
 
-/** The boxes in a box, as far as they are whole. */
+/** The complete child boxes of a box. */
 export function boxesIn(body: Uint8Array): Box[] {
   const boxes: Box[] = [];
   for (let at = 0; at < body.length; ) {

@@ -1,7 +1,7 @@
 /** One message of ONVIF Media Signing in a video: fields of a tag, a length of two bytes and a value, after its UUID and a byte of flags. */
 
 export interface Message {
-  /** What its signature covers; of one without a signature, what a later message has the hash of. */
+  /** The bytes that its signature covers; for an unsigned message, the bytes that a later message hashes. */
   readonly covered: Uint8Array;
   readonly signature: Uint8Array | undefined;
   /** Of each slice and message that it covers, in their order; a camera may leave them out. */
@@ -24,7 +24,7 @@ const tag = { general: 1, hashes: 2, signature: 3, certificates: 6, last: 7 } as
 const flag = { certificate: 0x80, escaped: 0x40 } as const;
 const hashLength = 32;
 
-/** Undefined when the unit is another message, or makes no sense. @param header bytes of the unit's header */
+/** Undefined when the unit is another message, or is malformed. @param header bytes of the unit's header */
 export function readMessage(unit: Uint8Array, header: number): Message | undefined {
   if (unit[header] !== 5) return undefined; // user data unregistered
   const { plain, positionOf } = withoutEscapes(unit);
@@ -70,7 +70,7 @@ function readGeneral(field: Uint8Array | undefined): GroupFacts | undefined {
 }
 
 /**
- * Some cameras write the message without the escapes that H.264 §7.4.1 asks for: three zeros in a row tell.
+ * Some cameras write the message without the escapes that H.264 §7.4.1 asks for: three zeros in a row reveal that.
  * @returns `positionOf` gives the position in the unit of one in `plain`
  */
 function withoutEscapes(unit: Uint8Array): { plain: Uint8Array; positionOf: (at: number) => number } {

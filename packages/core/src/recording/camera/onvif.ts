@@ -11,27 +11,29 @@ import { isSignedWith } from "../../x509/signature.ts";
 import { type Message, readMessage } from "./onvif-message.ts";
 import type { Video } from "./video.ts";
 
-/** Slices between two signatures; more are no camera's, and what is not signed by then never is. */
+/** The most slices between two signatures. No camera has more; slices still unsigned by then count as unsigned. */
 const mostOpen = 20_000;
 /** Positions where a group is looked for. */
 const mostTries = 1000;
-/** Hashes that are compared in vain, so that nobody can make a film that takes for ever. By then thousands of slices are missing. */
+/**
+ * Limits failed hash comparisons, so that a crafted video cannot take forever. By then thousands of slices are missing.
+ */
 const mostInVain = 10_000_000;
 
 export interface OnvifResult {
-  /** Signed messages, and those whose signature holds. */
+  /** The number of signed messages, and of those with a valid signature. */
   readonly signatures: number;
   readonly good: number;
   readonly frames: number;
   /** Of the frames: each has one or more. */
   readonly slices: number;
-  /** Those that are as a good signature has them, in its order. */
+  /** Slices that match a valid signature, in its order. */
   readonly asSigned: number;
-  /** Slices that were signed and are not there, are changed, or in another place. */
+  /** Signed slices that are missing, changed or moved. */
   readonly missing: number;
   /** Slices that are not signed, between others that are. */
   readonly added: number;
-  /** Groups of pictures of which nothing is there, between others: the signed numbers skip them. */
+  /** Groups of pictures that are missing entirely between others: the signed numbers skip them. */
   readonly missingGroups: number;
   /** Of the camera, its own first; empty when it does not parse. */
   readonly chain: readonly Certificate[];
@@ -47,14 +49,14 @@ interface Open {
   readonly message: Message | undefined;
 }
 
-/** Undefined when the video has no such messages: it is given up after `patience` slices without one. */
+/** Undefined when the video has no such messages: the search stops after `patience` slices without one. */
 export async function checkOnvif({ codec, units }: Video, patience = 500): Promise<OnvifResult | undefined> {
   let open: Open[] = [];
   let chain: readonly Certificate[] = [];
   let first: Uint8Array = new Uint8Array();
   let last: number | undefined;
   let [count, between] = [0, 0];
-  /** Where what is signed begins, and ends. */
+  /** The start and end of the signed range. */
   let [from, to] = [Number.POSITIVE_INFINITY, -1];
   const effort = { left: mostInVain };
   const result = { signatures: 0, good: 0, frames: 0, slices: 0, asSigned: 0, missing: 0, missingGroups: 0 };
@@ -143,7 +145,7 @@ function findEach(hashes: readonly Uint8Array[], open: readonly Open[], effort: 
   return { found, missing: hashes.length - found.length, left: [...left, ...open.slice(next)] };
 }
 
-/** The same for a camera that saves the list: then all of the group is there, or none of it counts. */
+/** The same for a camera that omits the list: then all of the group is there, or none of it counts. */
 function findGroup(general: Message["general"], open: readonly Open[], effort: WorkBudget): Comparison {
   if (general === undefined) return { found: [], missing: 0, left: [...open] };
   const { count, hash } = general;

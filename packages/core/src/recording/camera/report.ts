@@ -1,4 +1,4 @@
-/** What is told of a signature in a file, whatever its standard. */
+/** The report on a signature in a file, for any standard. */
 import { isAttestryError } from "../../errors.ts";
 import { type Certificate, checkChain } from "../../x509/chain.ts";
 

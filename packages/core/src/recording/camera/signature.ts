@@ -1,6 +1,6 @@
 /**
- * What a camera, or the program that made a file, itself signed in it. It is told beside the verdict, and changes nothing about it: the
- * recording's own proof says whether the file is as it was registered.
+ * Finds the signature that a camera or an authoring program embedded in a file. It is reported beside the verdict and
+ * does not affect it: the recording's own proof says whether the file is as it was registered.
  */
 import type { Content } from "../content.ts";
 import { boxHeader, readHeader } from "./boxes.ts";
@@ -25,7 +25,11 @@ function describe(found: OnvifResult, name: string): CameraSignature {
   const standard = "ONVIF Media Signing";
   const { signatures, good, frames, slices, asSigned, missing, added, missingGroups } = found;
   if (good < signatures)
-    return { standard, status: "bad", detail: `${signatures - good} of ${signatures} signatures do not hold. ${name}` };
+    return {
+      standard,
+      status: "bad",
+      detail: `${signatures - good} of ${signatures} signatures are not valid. ${name}`,
+    };
   const what = frames === slices ? "frames" : "parts of frames";
   const wrong = [
     missing > 0 && `changed, moved or missing: ${missing}`,

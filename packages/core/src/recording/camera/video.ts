@@ -22,7 +22,7 @@ interface Track {
   readonly defaultSize: number;
 }
 
-/** Tables that are larger are no camera's. */
+/** No camera writes larger tables. */
 const mostTable = 64 * 1024 * 1024;
 
 /** Undefined when there is no such video. */

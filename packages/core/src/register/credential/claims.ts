@@ -1,4 +1,4 @@
-/** What a record says, in parts that can be shown one without the other. */
+/** A record's claims, which can be disclosed separately. */
 import { writeMoney } from "../money.ts";
 import type { CredentialClaim } from "./credential.ts";
 
@@ -17,9 +17,7 @@ export interface NamedRecord {
   readonly fields: readonly { readonly name: string; readonly value?: string }[];
 }
 
-/**
- * @param days by which to tell of dates whether they are earlier, without the date: "2008" or "2008-06-30"
- */
+/** @param days cut-off dates for "before" claims, which do not reveal the date itself: "2008" or "2008-06-30" */
 export function claimsOf(record: NamedRecord, days: readonly string[] = []): CredentialClaim[] {
   const { state, holders, parcels, entries, fields } = record;
   const known = fields.flatMap(({ name, value }) => (value === undefined ? [] : [{ name, value }]));

@@ -41,7 +41,7 @@ export interface ShownCredential extends Omit<CredentialContent, "holderKey"> {
 export const credentialContentType = "application/dc+sd-jwt";
 
 const type = "dc+sd-jwt";
-/** A credential is kept on paper as a QR code, or in a wallet; nothing longer is one. */
+/** A credential is stored in a wallet or printed as a QR code, so longer texts are refused. */
 const maxLength = 1_000_000;
 
 type Payload = Record<string, unknown>;
@@ -87,17 +87,17 @@ export function signedPart(text: string): Uint8Array {
 }
 
 /**
- * Checks the signature, and that each part that is shown is what the notary signed. Whether the signer is the notary, and when it signed, the
- * proof of `signedPart` says.
+ * Checks the signature, and that each part that is shown is what the notary signed. The proof of `signedPart` shows
+ * whether the signer is the notary, and when it signed.
  * @throws MALFORMED_CREDENTIAL, MALFORMED_KEY, VERIFY_SIGNATURE
  */
 export async function readCredential(text: string): Promise<ShownCredential> {
-  if (!isCredential(text)) throw malformed("It is no SD-JWT.");
+  if (!isCredential(text)) throw malformed("It is not an SD-JWT.");
   const [encoded = ""] = text.split(".");
   const { typ, jwk, alg } = parseJson(encoded);
-  if (typ !== type) throw malformed(`It is a "${String(typ)}", and no "${type}".`);
+  if (typ !== type) throw malformed(`It is a "${String(typ)}", not a "${type}".`);
   const key = keyOfJwk(jwk);
-  if (alg !== key.algorithm) throw malformed("Its signature is of another kind than its key.");
+  if (alg !== key.algorithm) throw malformed("Its signature algorithm does not match its key.");
   let isSigned = false;
   let checking: Promise<boolean> | undefined;
   const instance = new SDJwtInstance<Payload>({
@@ -109,7 +109,7 @@ export async function readCredential(text: string): Promise<ShownCredential> {
     },
   });
   try {
-    // Its times are the log's to say: a clock that is wrong here must not make it look forged.
+    // The log decides its times: a wrong local clock must not make it look forged.
     const { payload } = await instance.verify(text.trim(), { skewSeconds: Number.MAX_SAFE_INTEGER });
     const [, body = ""] = text.split(".");
     return { ...contentOf(payload, parseJson(body)), signer: encodeHex(keyThumbprint(key)) };
@@ -132,7 +132,7 @@ function contentOf(payload: Payload, signed: Payload): Omit<ShownCredential, "si
     throw malformed("It does not say when it was issued, or of which version.");
   const shown = Object.entries(claims as Record<string, unknown>).map(([name, value]): CredentialClaim => {
     if (typeof value === "string" || typeof value === "number" || typeof value === "boolean") return { name, value };
-    throw malformed(`Its part "${name}" is no text, number, or yes or no.`);
+    throw malformed(`Its part "${name}" is not a string, number or boolean.`);
   });
   const about = { register, record, version: version as number, issuer: iss, issuedAt: iat as number };
   return { ...about, claims: shown, hidden: (Array.isArray(hashes) ? hashes.length : 0) - shown.length };
@@ -165,9 +165,9 @@ function parseJson(part: string): Payload {
     const value: unknown = JSON.parse(new TextDecoder("utf-8", { fatal: true }).decode(decodeBase64Url(part)));
     if (typeof value === "object" && value !== null) return value as Payload;
   } catch {
-    // told below
+    // reported below
   }
-  throw malformed("A part of it is no JSON.");
+  throw malformed("A part of it is not JSON.");
 }
 
 function malformed(message: string): AttestryError {

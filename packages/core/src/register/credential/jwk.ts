@@ -20,7 +20,7 @@ const curves: readonly (readonly [algorithm: Algorithm, kty: string, crv: string
 export function jwkOf({ algorithm, bytes }: PublicKey): Jwk {
   const [, kty, crv, length] = curves.find(([name]) => name === algorithm) ?? [];
   if (kty === undefined || crv === undefined || length === undefined)
-    throw new AttestryError("MALFORMED_KEY", `Wallets read no ${algorithm} keys yet. Use one with P-256.`);
+    throw new AttestryError("MALFORMED_KEY", `Wallets do not support ${algorithm} keys yet. Use a P-256 key.`);
   if (kty === "OKP") return { kty, crv, x: encodeBase64Url(bytes) };
   const [x, y] = [bytes.subarray(1, 1 + length), bytes.subarray(1 + length)];
   return { kty, crv, x: encodeBase64Url(x), y: encodeBase64Url(y) };
@@ -31,7 +31,7 @@ export function keyOfJwk(value: unknown): PublicKey {
   const { kty, crv, x, y } = (typeof value === "object" && value !== null ? value : {}) as Partial<Jwk>;
   const [algorithm] = curves.find(([, type, curve]) => type === kty && curve === crv) ?? [];
   if (algorithm === undefined || typeof x !== "string" || (kty === "EC") !== (typeof y === "string"))
-    throw new AttestryError("MALFORMED_KEY", "The key is no JWK with P-256, P-384 or Ed25519.");
+    throw new AttestryError("MALFORMED_KEY", "The key is not a JWK with P-256, P-384 or Ed25519.");
   const parts = [x, ...(y === undefined ? [] : [y])].map((part) => decodeBase64Url(part));
   return publicKey(algorithm, kty === "EC" ? concatBytes(Uint8Array.of(4), ...parts) : (parts[0] as Uint8Array));
 }

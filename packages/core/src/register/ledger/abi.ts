@@ -1,4 +1,4 @@
-/** As much of Solidity's ABI encoding (v2) as contracts and this package hash in common: words of 32 bytes. */
+/** The subset of Solidity's ABI encoding (v2) that both the contracts and this package hash: 32-byte words. */
 import { decodeHex } from "../../bytes.ts";
 
 /** A number from 0 to 2^256 − 1, or 64 hexadecimal digits. */
@@ -8,7 +8,7 @@ export function encodeWords(words: readonly Word[]): Uint8Array {
   return decodeHex(words.map(digits).join(""));
 }
 
-/** An array of structs that have no dynamic members: its length, and one after the other. */
+/** An array of structs without dynamic members: its length, then the elements. */
 export function arrayWords(items: readonly (readonly Word[])[]): Word[] {
   return [items.length, ...items.flat()];
 }
@@ -18,7 +18,7 @@ export function listWords(items: readonly (readonly Word[])[]): Word[] {
   return [items.length, ...offsets(items.length, items), ...items.flat()];
 }
 
-/** Where each of these stands that follow `head` words one after the other, in bytes. */
+/** Byte offsets of the items, which are laid out consecutively after `head` words. */
 export function offsets(head: number, tails: readonly (readonly Word[])[]): number[] {
   let next = head;
   return tails.map((tail) => {

@@ -1,6 +1,6 @@
-/** Where a register and its records are on a ledger. */
+/** The location of a register and its records on a ledger. */
 
-/** The contract that takes a register's steps. */
+/** The contract that accepts a register's steps. */
 export interface LedgerAddress {
   /** EIP-155; other families of ledgers count their networks in the same way. */
   readonly chainId: number;
@@ -8,13 +8,16 @@ export interface LedgerAddress {
   readonly contract: string;
 }
 
-/** How far a record has come on its ledger. */
+/** A record's state on its ledger. */
 export interface LedgerRecordState extends LedgerAddress {
-  /** Counts the record's versions on this ledger, from 1 on. */
+  /** The record's version on this ledger, starting at 1. */
   readonly version: number;
-  /** The step that made it what it is, but for entries that only stop steps. Approvals are good for what that step has left. */
+  /**
+   * The last step that changed the record, ignoring entries that only block steps. Approvals are valid for the state
+   * that this step left.
+   */
   readonly made: string;
-  /** Every step on this ledger: the hash of what this was before, and of the last step's hash. */
+  /** Hash chain of all steps on this ledger: the hash of the previous value and the last step's hash. */
   readonly steps: string;
 }
 

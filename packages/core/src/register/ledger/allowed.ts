@@ -1,4 +1,4 @@
-/** Whether a step's rule is for what it does to a ledger's records: so that no harmless step carries a sale. */
+/** Checks that a step's rule allows its effect on the ledger's records, so that a harmless step cannot hide a sale. */
 import { isByName } from "../record.ts";
 import { allows, isStop, type Rules, type StepRule } from "../rules.ts";
 import type { LedgerChange } from "./change.ts";
@@ -76,7 +76,7 @@ function checkEntries(
   }
 }
 
-/** Each entry has a number of its own, and each charge a rank of its own. */
+/** Entry numbers must be unique, and so must the ranks of charges. */
 function isRepeated(other: LedgerEntry, { id, rank }: LedgerEntry): boolean {
   return other.id === id || (rank > 0 && other.rank === rank);
 }

@@ -1,4 +1,4 @@
-/** What a step does to the records of a ledger. All who approve the step sign the hash of it, inside the step. */
+/** A step's effect on a ledger's records. Its hash is part of the step, so every approver signs it. */
 import { encodeHex } from "../../bytes.ts";
 import { sha256 } from "../../crypto/index.ts";
 import { deadline } from "../days.ts";
@@ -12,28 +12,28 @@ import { entryNumber } from "./entry-number.ts";
 import { type LedgerRecord, ledgerRecord, nobody, recordWords } from "./record.ts";
 
 export interface LedgerChange {
-  /** The terms of the rule file that it follows (`Rules.terms`): other people in office change nothing about it. */
+  /** The terms of the step's rule file (`Rules.terms`), which do not depend on who is in office. */
   readonly rules: Hash;
-  /** The step's place among the rules' steps. */
+  /** The step's index in the rules. */
   readonly step: number;
   readonly applicant: Party;
-  /** Whose place the applicant takes in all that they have; `nobody` in most steps. */
+  /** The party whose rights all pass to the applicant; `nobody` in most steps. */
   readonly replaced: Party;
-  /** Whether it only puts up or ends what stops steps: approvals given before it still mean what they meant. */
+  /** Whether the step only adds or ends blocking entries, so that earlier approvals stay valid. */
   readonly keeps: boolean;
-  /** When the time to object is over, and when that to approve: seconds of Unix time. */
+  /** The deadlines for objections and for approvals, in seconds of Unix time. */
   readonly notice: number;
   readonly lapse: number;
-  /** Entries of the step's own record that end, among those that only stop steps. */
+  /** The blocking entries of the step's own record that end. */
   readonly ended: readonly bigint[];
   /**
-   * The records afterwards: the step's own, others that it closes, those that it opens. Where a record is there already, `made` names the step
-   * whose outcome this one builds on, and `stops` has only what is added. `version` and `steps` are left to the ledger.
+   * The records after the step: its own, those it closes, and those it opens. For an existing record, `made` names the
+   * step that this one builds on, and `stops` has only the additions. The ledger sets `version` and `steps`.
    */
   readonly after: readonly LedgerRecord[];
 }
 
-/** @throws Refused where a ledger cannot have it */
+/** @throws Refused if a ledger cannot represent the change */
 export function ledgerChange(context: {
   readonly rules: Rules;
   readonly rule: StepRule;

@@ -1,4 +1,6 @@
-/** What a step says of its ledger: put in when it is lodged, and held against the record as it is when it is decided. */
+/**
+ * A step's ledger commitment: added when the step is lodged, and checked against the current record when it is decided.
+ */
 import { carryOut } from "../change.ts";
 import type { Outcome } from "../outcome.ts";
 import { Refused, refuse } from "../reasons.ts";
@@ -9,8 +11,8 @@ import { isSameAddress } from "./address.ts";
 import { ledgerChange, ledgerChangeHash } from "./change.ts";
 
 /**
- * The step as everybody is to sign it where the register is on a ledger. Where it is not, where the keeper takes a record over, and where
- * nothing can come of the step, it stays as it is.
+ * The step to sign when the register is on a ledger. It is returned unchanged if there is no ledger, if the keeper is
+ * importing a record, or if the step cannot succeed.
  */
 export function commitStep(lodged: {
   readonly rules: Rules;
@@ -32,7 +34,7 @@ export function commitStep(lodged: {
   }
 }
 
-/** @throws Refused where the step is for another ledger, or for another state of the record there */
+/** @throws Refused if the step is for another ledger, or for another state of the record on it */
 export function checkCommitment(context: {
   readonly rules: Rules;
   readonly rule: StepRule;
@@ -44,13 +46,13 @@ export function checkCommitment(context: {
   if (step.ledger === undefined || !isSameAddress(step.ledger, rules.ledger))
     refuse(
       "RULES",
-      "The register's steps go over a ledger, and the application was made for another one, or for none.",
+      "The register's steps go through a ledger, but the application was made for another one, or for none.",
     );
   if (step.ledger.change !== ledgerChangeHash(ledgerChange(context)))
-    refuse("VERSION", "What the ledger has of the record is not what was signed. Make the application again.");
+    refuse("VERSION", "The record's state on the ledger is not what was signed. Make the application again.");
 }
 
-/** A ledger takes records of an older register over as the notary has them, before the first step there. */
+/** A ledger imports an older register's records as the notary has them, before their first step on the ledger. */
 export function isTakingOver({ from, needs }: StepRule): boolean {
   return from.includes("none") && needs.every((need) => need.join() === "keeper");
 }

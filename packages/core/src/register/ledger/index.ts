@@ -1,4 +1,4 @@
-/** Registers on ledgers: what a ledger knows of a record, what a step does to it there, and what the ledger decides. */
+/** Registers on ledgers: the ledger's view of a record, a step's effect on it, and the ledger's decision. */
 export { isSameAddress, type LedgerAddress, type LedgerRecordState } from "./address.ts";
 export { encodeLedgerChange, type LedgerChange, ledgerChange, ledgerChangeHash } from "./change.ts";
 export { commitStep } from "./commitment.ts";

@@ -1,6 +1,6 @@
 /**
- * What a court signs instead of the step's hash when it also lets the step pass entries that stop it. Ledgers read no orders, so there the
- * court says it so.
+ * The hash that a court signs instead of the step's hash when it also lifts blocking entries. Ledgers do not read
+ * orders, so this is how the court tells them.
  */
 import { encodeHex, encodeUtf8 } from "../../bytes.ts";
 import { sha256 } from "../../crypto/index.ts";

@@ -1,15 +1,15 @@
 import type { RefusalReason, WaitReason } from "../reasons.ts";
 
-/** `LOG`: the log's own key has not signed. The others mean what the engine means by them. */
+/** `LOG`: the log's key has not signed. The other reasons mean the same as in the engine. */
 export type LedgerReason = RefusalReason | WaitReason | "LOG";
 
-/** The ledger leaves everything as it is. */
+/** The ledger rejects the step and changes nothing. */
 export class NotTaken extends Error {
   override readonly name = "NotTaken";
   readonly reason: LedgerReason;
 
   constructor(reason: LedgerReason) {
-    super(`The ledger does not take the step: ${reason}.`);
+    super(`The ledger rejects the step: ${reason}.`);
     this.reason = reason;
   }
 }

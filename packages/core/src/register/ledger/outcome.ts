@@ -1,4 +1,7 @@
-/** A ledger's records in the engine's terms, so that the engine can say who loses by a step and who has to approve it. */
+/**
+ * Converts a ledger's records to the engine's types, so that the engine can find who loses by a step and who must
+ * approve it.
+ */
 import { current } from "../current.ts";
 import type { Outcome } from "../outcome.ts";
 import type { Entry, RecordState } from "../record.ts";

@@ -1,4 +1,4 @@
-/** How a step moves records on along their ledger. */
+/** How a step advances the ledger state of its records. */
 import { encodeHex } from "../../bytes.ts";
 import { sha256 } from "../../crypto/index.ts";
 import type { Hash, RecordState } from "../record.ts";
@@ -8,7 +8,7 @@ import { encodeWords } from "./abi.ts";
 import { isSameAddress, type LedgerRecordState } from "./address.ts";
 import { nobody } from "./record.ts";
 
-/** Approvals are good on a ledger for so many seconds after the time to collect them. */
+/** Seconds that approvals stay valid on a ledger after the approval deadline. */
 export const longestWait: number = 365 * 86_400;
 
 type Version = Pick<LedgerRecordState, "version" | "made" | "steps">;
@@ -23,7 +23,7 @@ export function nextPlace(old: Version | undefined, step: Hash, keeps: boolean):
   };
 }
 
-/** The records after the step, each with its new place on the ledger that the step is for. */
+/** The records after the step, each with its new state on the step's ledger. */
 export function withPlaces(
   question: {
     readonly rules: Rules;
@@ -39,7 +39,7 @@ export function withPlaces(
   const hash = stepHash(step);
   return records.map((record) => {
     const old = [own, ...others].find((one) => one?.number === record.number);
-    // It was taken over as it stood.
+    // The record was imported unchanged.
     const first = { version: 1, made: nobody, steps: nobody };
     const place = old && (old.ledger && isSameAddress(old.ledger, ledger) ? old.ledger : first);
     const next: LedgerRecordState = {

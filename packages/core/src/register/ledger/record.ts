@@ -1,6 +1,7 @@
 /**
- * A record as a ledger knows it: who holds what, and whose rights stand beside that. The ledger keeps its head alone, one for each version,
- * at `roots[sha256(subject)][version]`, where the anchors' contract has a log's root hashes; so `checkEvmAnchor` proves both.
+ * A ledger's view of a record: its holders, their shares, and other rights on it. The ledger stores only the head of
+ * each version, at `roots[sha256(subject)][version]`. The anchor contract stores a log's root hashes in the same slot,
+ * so `checkEvmAnchor` proves both.
  */
 import { encodeHex, encodeUtf8 } from "../../bytes.ts";
 import { sha256 } from "../../crypto/index.ts";
@@ -14,42 +15,42 @@ import { entryNumber } from "./entry-number.ts";
 
 export interface LedgerHolder {
   readonly party: Party;
-  /** Of `whole`. */
+  /** The numerator; the denominator is `whole`. */
   readonly parts: bigint;
 }
 
 export interface LedgerEntry {
-  /** `nobody` where it is nobody's. */
+  /** `nobody` if the entry has no holder. */
   readonly party: Party;
-  /** The application's number, and in the last 16 bits its place in that application. */
+  /** The application's number; the last 16 bits are the entry's index in that application. */
   readonly id: bigint;
-  /** Its place among the rules' kinds of entries. */
+  /** Index into the rules' entry kinds. */
   readonly kind: number;
-  /** 0: it is no charge. */
+  /** 0 if the entry is not a charge. */
   readonly rank: number;
-  /** In the last 64 bits; before them the three letters of its currency. */
+  /** The last 64 bits are the amount, preceded by the three letters of its currency. */
   readonly amount: bigint;
-  /** 0: it does not end by itself. */
+  /** 0 if the entry does not expire. */
   readonly until: number;
 }
 
 export interface LedgerRecord extends Pick<LedgerRecordState, "version" | "made" | "steps"> {
   /** SHA-256 of the record's subject in the log. */
   readonly name: Hash;
-  /** Its place among the rules' states, from 1 on. */
+  /** Position among the rules' states, starting at 1. */
   readonly state: number;
   /** The denominator of all shares. */
   readonly whole: bigint;
-  /** In the order of the parties, each once. */
+  /** Sorted by party, without duplicates. */
   readonly holders: readonly LedgerHolder[];
   readonly rights: readonly LedgerEntry[];
-  /** Entries that do nothing but stop steps. */
+  /** Entries that only block steps. */
   readonly stops: readonly LedgerEntry[];
 }
 
-/** In the place of a hash where there is none. */
+/** Placeholder for a missing hash. */
 export const nobody: Party = "0".repeat(64);
-/** Of a charge whose sum is not public. */
+/** Marks a charge whose amount is not public. */
 export const unknownAmount: bigint = 2n ** 64n - 1n;
 /** So that no product of two shares overflows the contract's numbers. */
 export const maxWhole: bigint = 2n ** 128n;
@@ -74,12 +75,12 @@ function entryWords(entries: readonly LedgerEntry[]): Word[] {
   return arrayWords(entries.map(({ party, id, kind, rank, amount, until }) => [party, id, kind, rank, amount, until]));
 }
 
-/** SHA-256 of the record's subject in the log: what a ledger has it under. */
+/** SHA-256 of the record's subject in the log: its key on a ledger. */
 export function ledgerName({ register, number }: Pick<RecordState, "register" | "number">): Hash {
   return encodeHex(sha256(encodeUtf8(recordSubject(register, number))));
 }
 
-/** What the ledger has of a record; of one that it took over as it was, and that has had no step there, the first version. */
+/** The ledger's view of a record. An imported record with no step on the ledger yet is at version 1. */
 export function ledgerRecord(rules: Rules, record: RecordState): LedgerRecord {
   const place = isSameAddress(record.ledger, rules.ledger) ? record.ledger : undefined;
   const { version, made, steps } = place ?? { version: 1, made: nobody, steps: nobody };
@@ -107,7 +108,7 @@ function ledgerEntry(
 
 function sharesOf({ holders }: RecordState): Pick<LedgerRecord, "whole" | "holders"> {
   const whole = holders.map(({ share }) => BigInt(share[1])).reduce(leastCommonMultiple, 1n);
-  if (whole >= maxWhole) refuse("SHARES", "The shares have too many different denominators. Write them with one.");
+  if (whole >= maxWhole) refuse("SHARES", "The shares have too many different denominators. Use a common denominator.");
   const parts = new Map<Party, bigint>();
   for (const { party, share } of holders)
     parts.set(party, (parts.get(party) ?? 0n) + (BigInt(share[0]) * whole) / BigInt(share[1]));

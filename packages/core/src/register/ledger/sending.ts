@@ -1,4 +1,4 @@
-/** What a ledger has to be told of a step, besides the step itself and its approvals. */
+/** The data that a ledger needs besides the step and its approvals. */
 import { examine, type Question } from "../engine.ts";
 import { findOfficers } from "../needs.ts";
 import type { Party, RecordState } from "../record.ts";
@@ -7,21 +7,21 @@ import { type LedgerChange, ledgerChange } from "./change.ts";
 import { type LedgerRecord, ledgerRecord } from "./record.ts";
 
 export interface LedgerStep {
-  /** The records as the ledger has them: the step's own, when there is one, and others that it closes. */
+  /** The records as stored on the ledger: the step's own, if it exists, and others that the step closes. */
   readonly before: readonly LedgerRecord[];
   readonly change: LedgerChange;
-  /** Entries among those that only stop steps which are over, or have served those they were made for. */
+  /** Blocking entries that have expired or were used by their beneficiaries. */
   readonly dropped: readonly bigint[];
-  /** Who fills which of the rule's needs as an officer, by its place there. */
+  /** The officer who meets each of the rule's needs, by the need's index. */
   readonly officers: ReadonlyMap<Party, number>;
 }
 
-/** @throws Refused when nothing can come of the step */
+/** @throws Refused if the step cannot succeed */
 export function ledgerStep(question: Question): LedgerStep {
   const { rules, record, others = [] } = question;
   const signing = examine(question);
   const { outcome, rule, step } = signing;
-  // As they are kept: what has ended by itself since is still on the ledger.
+  // The records as stored: entries that have expired since are still on the ledger.
   const kept = outcome.before.map(({ number }) =>
     [record, ...others].find((one) => one?.number === number),
   ) as RecordState[];

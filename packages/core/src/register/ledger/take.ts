@@ -1,6 +1,6 @@
 /**
- * What a ledger decides, on what it knows of its records: the same as `AttestryRegister.sol`, for ledgers that run TypeScript. It looks
- * neither at names, land and links nor at whose turn it is; those are the log's to decide, whose key has to sign each step as well.
+ * A ledger's decision on a step: the logic of `AttestryRegister.sol`, for ledgers that run TypeScript. It does not
+ * check names, land, links or priority. The log decides those, and its key must sign each step too.
  */
 import { findMissing, readSigning, type Signing } from "../needs.ts";
 import type { Hash, Party } from "../record.ts";
@@ -16,24 +16,24 @@ import { type LedgerEntry, type LedgerRecord, maxWhole, nobody } from "./record.
 
 export interface LedgerStepContext {
   readonly rules: Rules;
-  /** The log whose key lets steps in. */
+  /** The log whose key admits steps. */
   readonly log: Party;
-  /** The records as the ledger has them: the step's own, when there is one, and others that it closes. */
+  /** The records as stored on the ledger: the step's own, if it exists, and others that the step closes. */
   readonly before: readonly LedgerRecord[];
   readonly change: LedgerChange;
   /**
-   * Entries among those that only stop steps which are over, or have served those they were made for. The log has signed them, for these
-   * records and this step: were they the sender's to choose, anybody could leave log and ledger with different records.
+   * Blocking entries that have expired or were used by their beneficiaries. The log signs this list for these records
+   * and this step: if the sender could choose it, anybody could make log and ledger diverge.
    */
   readonly dropped: readonly bigint[];
-  /** Entries that stop the step and that a court lets it pass, by what it has signed. */
+  /** Blocking entries that a court's signature lifts for this step. */
   readonly lifts?: readonly bigint[] | undefined;
-  /** What everybody has signed. */
+  /** The step as signed. */
   readonly step: Hash;
   readonly signed: readonly Party[];
   /** The ledger's time, in seconds of Unix time. */
   readonly now: number;
-  /** Since when the ledger knows that the step is coming; for steps with a notice. */
+  /** When the step was announced to the ledger; for steps with a notice period. */
   readonly announced?: number | undefined;
 }
 
@@ -99,7 +99,7 @@ function describe(
   return { step, outcome };
 }
 
-/** Fills in what is the ledger's to say. */
+/** Fills in the fields that the ledger sets. */
 function settle({ rules, before, change, dropped, step, now }: LedgerStepContext, at: number): LedgerRecord {
   const after = change.after[at] as LedgerRecord;
   const old = before[at];
@@ -123,7 +123,7 @@ function entryRule({ entries }: Rules, kind: number): Rules["entries"][string] |
 
 function checkShares({ holders, whole, state }: LedgerRecord, { held, states }: Rules): void {
   if (holders.some(({ party }, at) => party <= (holders[at - 1]?.party ?? nobody))) throw new NotTaken("PARTY");
-  // Of a whole that is nothing, all shares would be alike.
+  // With a zero denominator, all shares would compare equal.
   if (whole <= 0n || whole >= maxWhole || holders.some(({ parts }) => parts <= 0n)) throw new NotTaken("SHARES");
   const isWithout = holders.length === 0 && !held.includes(states[state - 1] ?? "");
   if (!isWithout && holders.reduce((sum, { parts }) => sum + parts, 0n) !== whole) throw new NotTaken("SHARES");

@@ -1,7 +1,7 @@
 /**
- * The rules of a register of births. Who is entitled to certificates stands on the record as an entry; names and dates are fields, of which
- * the register holds salted hashes. After an adoption or a change of legal gender the old record closes, and its link to the new one is a
- * salted hash as well.
+ * The rules of a register of births. Entries on the record say who is entitled to certificates; names and dates are
+ * fields, of which the register holds salted hashes. After an adoption or a change of legal gender the old record
+ * closes, and its link to the new one is a salted hash as well.
  */
 export const birthRules: string = `{
   "register": "births",

@@ -1,6 +1,6 @@
 /**
- * The rules of a court's register of its orders. An order takes effect when it is made, others act on the sealed one, and a stay that has a
- * last day ends by itself.
+ * The rules of a court's register of its orders. An order takes effect when it is made, others act on the sealed one,
+ * and a stay with an end date expires automatically.
  */
 export const courtOrderRules: string = `{
   "register": "court-orders",

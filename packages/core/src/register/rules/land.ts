@@ -1,7 +1,7 @@
 /**
- * The rules of a land register, in the terms of ISO 19152. Who is in office is added with `appoint`; days, notices and offices are a start,
- * which each country sets for itself. Where a right can end without its holder's approval, two officers must agree, or a court, so that one
- * stolen key moves no title.
+ * The rules of a land register, in the terms of ISO 19152. Officials are added with `appoint`. Deadlines, notice
+ * periods and offices are defaults for each country to adapt. Where a right can end without its holder's approval, two
+ * officers must agree, or a court, so that one stolen key moves no title.
  */
 export const landRules: string = `{
   "register": "land",

@@ -1,4 +1,4 @@
-/** Calls of the `AttestryRegister` contract, made of what the rules engine knows. */
+/** Encodes calls of the `AttestryRegister` contract from the rules engine's data. */
 import { decodeUtf8, encodeBase64Url, encodeUtf8, equalBytes, type Signer, sha256 } from "@attestry/core";
 import {
   type Approval,
@@ -26,7 +26,7 @@ import { type Hex, keyCoordinates, lowerSignature, signForContract, toHex } from
 import { abi } from "./abi.ts";
 import { noPage, type Page, pageOf, type RuleTable, termsInForce } from "./table.ts";
 
-/** What a step says to the contract: the head of a CBOR map, the key `TX`, and 60 bytes. */
+/** The length of a step's commitment: the head of a CBOR map, the key `TX`, and 60 bytes. */
 const commitmentLength = 6 + 60;
 
 /**
@@ -50,7 +50,7 @@ export async function encodeTake(
     ...officials,
     ...partiesOf([...before, ...change.after]),
   ]);
-  // Anybody can sign an application: what strangers say of it costs gas, and changes nothing.
+  // Anybody can sign an application; outsiders' approvals cost gas and change nothing.
   const checkable = approvals.filter((one) => concerned.has(partyOf(one.key)) && canCheck(rules, hash, one));
   const page = checkable.some(({ kind }) => kind === "passkey") ? (pageOf(rules) ?? noPage) : noPage;
   const lifts = liftedBy(liftsOf(checkable), rules);
@@ -90,17 +90,17 @@ export async function encodeTake(
   return encodeFunctionData({ ...takeFunction, args });
 }
 
-/** With its selector, which would be worked out for each step. */
+/** Includes the selector, which would otherwise be computed for each step. */
 const takeFunction = prepareEncodeFunctionData({ abi, functionName: "take" });
 
 function partiesOf(records: readonly LedgerRecord[]): string[] {
   return records.flatMap(({ holders, rights, stops }) => [...holders, ...rights, ...stops].map(({ party }) => party));
 }
 
-/** In the place of the log's approval, where there is none. */
+/** Placeholder for a missing log approval. */
 const unsigned = 2n ** 256n - 1n;
 
-/** What the log lets in: a step for these rules and these versions of the records, for a while. */
+/** The log's admission of a step: for these rules and record versions, for a limited time. */
 interface Admission {
   readonly step: Uint8Array;
   /** As `termsInForce`. */
@@ -156,7 +156,7 @@ function beginning(hash: Uint8Array, { page }: Page): Uint8Array {
   return encodeUtf8(`{"type":"webauthn.get","challenge":"${encodeBase64Url(hash)}","origin":"${page}"`);
 }
 
-/** Bytes that a browser may say beside what the specification asks for. */
+/** Bytes that a browser may add beyond what the specification requires. */
 const longestClient = 2048;
 
 /** Whether the contract can check that approval at all: a P-256 key, and a passkey's data as the specification has them. */
@@ -171,7 +171,7 @@ export function canCheck(rules: Rules, step: Uint8Array, approval: Approval): bo
   return authenticator.length === 37 && equalBytes(client.subarray(0, begins.length), begins) && isAsWritten;
 }
 
-/** The data of a call that takes records over as they stand. @param log the log's key */
+/** The data of a call that imports records unchanged. @param log the log's key */
 export async function encodeAdoption(
   { chainId, contract }: LedgerAddress,
   { terms }: Pick<RuleTable, "terms">,

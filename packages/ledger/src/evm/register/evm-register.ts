@@ -24,13 +24,20 @@ export interface EvmRegisterOptions {
   /** The node's JSON-RPC address. */
   readonly url: string;
   readonly chainId: number;
-  /** Pays for what is sent. Rules take the approval of more than half of the anchors' members: its own is given. */
+  /**
+   * Pays for transactions. Rules need the approval of more than half of the anchor contract's members; this account
+   * gives its own.
+   */
   readonly account: EvmAccount;
   /** As `EvmLedgerOptions.finality`. */
   readonly finality?: Finality | undefined;
 }
 
-/** Deploys a contract for one register; it takes nothing before it has rules. @param consortium the anchors' contract @throws POLICY_LEDGER, UNAVAILABLE_LEDGER */
+/**
+ * Deploys a contract for one register; it accepts nothing until it has rules.
+ * @param consortium the anchors' contract
+ * @throws POLICY_LEDGER, UNAVAILABLE_LEDGER
+ */
 export async function deployRegister(
   { url, chainId, account }: EvmRegisterOptions,
   consortium: string,
@@ -42,16 +49,16 @@ export async function deployRegister(
   return created.toLowerCase();
 }
 
-/** Milliseconds between two looks at a transaction. */
+/** Milliseconds between polls of a transaction. */
 const pollInterval = 20;
-/** Records that are taken over together: some 60,000 gas each. */
+/** Records imported per batch: about 60,000 gas each. */
 const batchLength = 100;
-/** Steps that are made ready together: about as many as there is room for in a transaction. */
+/** Steps prepared per batch: about as many as fit in a transaction. */
 const pieceLength = 35;
-/** Milliseconds to wait for new rules to be final, before whoever asked is to ask again. */
+/** Milliseconds to wait for new rules to become final before the caller has to retry. */
 const longestFinality = 10_000;
 
-/** @param contract 0x and 40 digits @param log the party whose key lets steps in @throws as `connect` */
+/** @param contract 0x and 40 digits @param log the party whose key admits steps @throws as `connect` */
 export async function openRegisterLedger(
   options: EvmRegisterOptions,
   contract: string,
@@ -77,7 +84,7 @@ export async function openRegisterLedger(
   const heads = createHeadReader(connection);
   const sendTogether = createSender(sending);
 
-  /** All calls with signatures of the log that are good for a while. */
+  /** Encodes all calls, with log signatures that are valid for a limited time. */
   async function encodeAll(rules: Rules, steps: readonly SentStep[], log: Signer): Promise<Hex[]> {
     const { time } = await readBlockPosition(rpc, "latest");
     const until = Math.max(time, Math.floor(Date.now() / 1000)) + admissionSeconds;
@@ -88,7 +95,7 @@ export async function openRegisterLedger(
     const answer = await rpc.ask("eth_call", [{ from: account.address, to, data }, block]);
     if ("result" in answer) return { result: answer.result as Hex };
     if (answer.error.revert !== undefined) return { revert: answer.error.revert };
-    throw refuse("refused", `The node at ${rpc.node} cannot carry the call out: ${answer.error.message}`);
+    throw refuse("refused", `The node at ${rpc.node} cannot execute the call: ${answer.error.message}`);
   }
 
   async function readRules(block = "latest"): Promise<Hex> {
@@ -144,7 +151,7 @@ export async function openRegisterLedger(
     },
     async send(rules, steps, signer) {
       await adopt(rules, steps.flatMap(({ before }) => before), signer); // biome-ignore format: one line
-      // While the node carries some out, the next are made ready.
+      // The next batch is prepared while the node executes this one.
       const under: Promise<void>[] = [];
       for (let at = 0; at < steps.length; at += pieceLength) {
         const calls = await encodeAll(rules, steps.slice(at, at + pieceLength), signer);
@@ -182,14 +189,14 @@ export async function openRegisterLedger(
   };
 }
 
-/** @param version of the rules that the ledger goes by */
+/** @param version of the rules that the ledger uses */
 function refuseRules(revert: string | undefined, account: string, version: number): AttestryError {
   const reason = reasonOf(revert);
   if (reason === "RulesNotNewer")
-    return refuse("other-rules", `The ledger goes by version ${version} of the register's rules.`, { version });
+    return refuse("other-rules", `The ledger uses version ${version} of the register's rules.`, { version });
   if (reason === "RulesAltered")
     return refuse("altered-rules", "The ledger knows these rules with their steps or entries in another order.");
-  const message = `The account ${account} is no member of the contract, whose members decide about the register's rules.`;
+  const message = `The account ${account} is not a member of the contract, whose members decide about the register's rules.`;
   return refuse("not-a-member", `${message} (${reason})`);
 }
 

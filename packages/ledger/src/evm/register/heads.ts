@@ -1,4 +1,6 @@
-/** Reads what the contract has of records: all that is asked for at the same moment with one call, and on as many nodes as it takes. */
+/**
+ * Reads record heads from the contract. Concurrent reads are batched into one call, and use as many nodes as needed.
+ */
 import type { Hash } from "@attestry/core/register";
 import { decodeFunctionResult, encodeFunctionData } from "viem";
 import type { LedgerVersion } from "../../register-ledger.ts";

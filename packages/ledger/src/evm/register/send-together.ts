@@ -1,4 +1,4 @@
-/** Sends many calls of a register's contract with few transactions; what becomes of each, the contract's state tells. */
+/** Batches many calls of a register's contract into few transactions. The contract's state shows each call's result. */
 import { isAttestryError } from "@attestry/core";
 import { encodeFunctionData } from "viem";
 import type { Hex } from "../contract.ts";
@@ -11,18 +11,18 @@ type Sender = Pick<Sending, "rpc" | "chainId" | "account" | "to">;
 
 /** Gas of one transaction: none may ask for more than 2^24 (EIP-7825). */
 const mostGas = 16_600_000;
-/** Bytes of one transaction: geth passes on none that is longer than 128 KiB. */
+/** Bytes per transaction: geth relays none over 128 KiB. */
 const mostBytes = 120_000;
-/** Milliseconds between two looks at a transaction. */
+/** Milliseconds between polls of a transaction. */
 const pollInterval = 20;
 
-/** Resolves when they are in blocks, whatever became of each. @throws as `transact` */
+/** Resolves when they are in blocks, whether or not each succeeded. @throws as `transact` */
 export type SendTogether = (calls: readonly Hex[]) => Promise<void>;
 
 /**
- * The gas of many cannot be estimated: a call that has too little looks like one that is refused. So there is room for each byte to take twice
- * as much as those of the first call that would be taken. Where that was too little, or the node does not take them together, they go one by
- * one.
+ * A batch's gas cannot be estimated: a call that runs out of gas looks like a refused one. So the limit allows twice
+ * the gas per byte of the first call that would succeed. If that is too little, or the node rejects the batch, the
+ * calls are sent one by one.
  */
 export function createSender(sender: Sender): SendTogether {
   let gasPerByte: number | undefined;
@@ -48,7 +48,7 @@ export function createSender(sender: Sender): SendTogether {
   };
 }
 
-/** @param most bytes together; what is longer goes alone */
+/** @param most bytes per batch; a longer call is sent alone */
 function split(calls: readonly Hex[], most: number): Hex[][] {
   const batches: Hex[][] = [];
   let room = 0;
@@ -65,7 +65,7 @@ function lengthOf(calls: readonly Hex[]): number {
   return calls.reduce((sum, call) => sum + call.length / 2, 0);
 }
 
-/** False when node or contract refuse it: one step that cannot be sent must not keep the others back. */
+/** False if the node or contract refuses it: one step that cannot be sent must not block the others. */
 async function isSent(sender: Sender, data: Hex, gas: number): Promise<boolean> {
   try {
     await transact({ ...sender, data: async () => data, gas }, pollInterval);
@@ -77,8 +77,8 @@ async function isSent(sender: Sender, data: Hex, gas: number): Promise<boolean> 
 }
 
 /**
- * Gas that the call takes; undefined when the contract refuses it. A step may be newer than the newest block, as of whose
- * time it is refused, so the next block is asked too. Not every node estimates for that one.
+ * The call's gas; undefined if the contract refuses it. A step newer than the latest block is refused at that block's
+ * time, so the next block is tried too. Not every node can estimate for that one.
  */
 async function estimate({ rpc, account, to }: Sender, data: Hex): Promise<number | undefined> {
   for (const block of ["latest", "pending"]) {

@@ -4,7 +4,7 @@ import { allows, type EntryRule, nobody, type Party, type Rules, type StepRule }
 import { encodeAbiParameters, keccak256, parseAbiParameters } from "viem";
 import { type Hex, toHex } from "../contract.ts";
 
-/** What holds for all steps; sent with each, since the contract keeps its hash alone. */
+/** The terms common to all steps. They are sent with each step, since the contract stores only their hash. */
 export interface Terms {
   readonly rules: Hex;
   readonly log: Hex;
@@ -19,7 +19,7 @@ export interface RuleTable {
   readonly officials: readonly { readonly party: Hex; readonly offices: bigint }[];
 }
 
-/** Where the page is on which passkeys sign: SHA-256 of its host's name, and its origin. */
+/** The page on which passkeys sign: SHA-256 of its host name, and its origin. */
 export interface Page {
   readonly host: Hex;
   readonly page: string;
@@ -32,7 +32,7 @@ const words = ["", "losers", "owner", "taker", "holder", "applicant", "order"];
 const firstOffice = 16;
 const most = { states: 15, kinds: 16, steps: 128, offices: 48, needs: 8, choices: 2 } as const;
 
-/** @param log the party whose key lets steps in @throws MALFORMED_RULES where the contract has no room for them */
+/** @param log the party whose key admits steps @throws MALFORMED_RULES where the contract has no room for them */
 export function ruleTable(rules: Rules, log: Party): RuleTable {
   const { states, entries, steps, officials } = rules;
   const offices = Object.keys(officials);
@@ -72,7 +72,7 @@ const rulesParameters = [
 const inForce = new WeakMap<object, Hex>();
 const termsParameters = parseAbiParameters("bytes32, bytes32, bytes32");
 
-/** What the log lets a step in for: the first 24 bytes of the terms' hash, and the version. */
+/** The terms under which the log admits a step: the first 24 bytes of the terms' hash, and the version. */
 export function termsInForce(table: Pick<RuleTable, "version" | "terms">): Hex {
   const { rules, log, page } = table.terms;
   const known = inForce.get(table);
@@ -142,6 +142,6 @@ function mask<T>(items: readonly T[], fits: (item: T) => boolean): bigint {
 
 function limit(place: string, count: number, most: number): void {
   if (count <= most) return;
-  const message = `The rule file cannot go onto a ledger: ${place}: the contract has room for ${most}, and there are ${count}.`;
+  const message = `The rule file cannot be stored on a ledger: ${place}: the contract has room for ${most}, and there are ${count}.`;
   throw new AttestryError("MALFORMED_RULES", message, { data: { place } });
 }

@@ -49,10 +49,10 @@ export function azureFiles(deployment: Deployment, plan: Plan, { withNotary = fa
   return inFolder("", ...folders);
 }
 
-/** A name that Azure gives a public address, known before there is one. @throws USAGE for a region that is none of Azure's */
+/** A name that Azure gives a public address, known before there is one. @throws USAGE for an unknown region */
 export function nameOnAzure({ id }: Pick<Deployment, "id">, { name, region }: PlannedNode): string {
   if (!/^[a-z]+[0-9]?$/.test(region) || region === "local") {
-    const message = `"${region}" is no region of Azure. Write one like usgovvirginia for ${name} in network.yaml.`;
+    const message = `"${region}" is not an Azure region. Write one like usgovvirginia for ${name} in network.yaml.`;
     throw new AttestryError("USAGE", message);
   }
   const domain = /^us(gov|dod)/.test(region) ? "cloudapp.usgovcloudapi.net" : "cloudapp.azure.com";

@@ -11,7 +11,7 @@ export function makeForm(machines: number, keys: readonly Key[], account: Omit<K
     parameters: {
       basics: [
         textBox("vaultName", "Name of the new key vault", {
-          toolTip: "It keeps your nodes' keys. No other vault of Azure has this name.",
+          toolTip: "Stores your nodes' keys. The name must be unique across Azure.",
           regex: "^[a-zA-Z](?!.*--)[a-zA-Z0-9-]{1,22}[a-zA-Z0-9]$",
           message: "3 to 24 letters, digits and single hyphens, beginning with a letter.",
         }),
@@ -33,7 +33,7 @@ export function makeForm(machines: number, keys: readonly Key[], account: Omit<K
             textBox("user", "User name", {
               toolTip: "Who may sign in to the machines.",
               regex: "^[a-z][a-z0-9-]{0,31}$",
-              message: "1 to 32 small letters, digits and hyphens, beginning with a letter.",
+              message: "1 to 32 lower-case letters, digits and hyphens, beginning with a letter.",
             }),
             textBox("publicKey", "That person's public SSH key", {
               toolTip: "The content of a file like id_ed25519.pub.",
@@ -66,7 +66,7 @@ export function makeForm(machines: number, keys: readonly Key[], account: Omit<K
 const secretBox = (name: string, label: string, toolTip: string, required = true): object => ({
   name,
   type: "Microsoft.Common.PasswordBox",
-  label: { password: label, confirmPassword: "The same again" },
+  label: { password: label, confirmPassword: "Confirm" },
   toolTip,
   constraints: { required, regex: "^[^\\s].{11,}$", validationMessage: "12 characters or more." },
   options: { hideConfirmation: true },
@@ -87,17 +87,17 @@ const notaryStep = (account: Omit<Key, "name">): object => ({
   elements: [
     textBox("name", "Name of the services", {
       toolTip:
-        "Names the storage account, the database server and the notary's key vault. Nobody else on Azure has it.",
+        "Names the storage account, the database server and the notary's key vault. Must be unique across Azure.",
       regex: "^[a-z][a-z0-9]{2,19}$",
-      message: "3 to 20 small letters and digits, beginning with a letter.",
+      message: "3 to 20 lower-case letters and digits, beginning with a letter.",
     }),
     textBox("image", "Container image", {
-      toolTip: "Of the notary, in a registry that the machine reaches.",
+      toolTip: "The notary's image, in a registry that the machine can reach.",
       regex: "^[a-z0-9][a-zA-Z0-9./:@_-]{2,250}$",
       message: "Such as agency.azurecr.us/attestry:0.1.0",
     }),
     textBox("url", "Address of the portal", {
-      toolTip: "As people type it. Point it to the machine's address afterwards.",
+      toolTip: "The URL that users open. Point it to the machine's address afterwards.",
       regex: "^https://[a-zA-Z0-9.-]{3,250}$",
       message: "Such as https://notary.county.gov",
     }),
@@ -107,7 +107,7 @@ const notaryStep = (account: Omit<Key, "name">): object => ({
       type: "Microsoft.Common.DropDown",
       label: "Database",
       defaultValue: "Azure SQL",
-      toolTip: "Where the log is.",
+      toolTip: "Stores the log.",
       constraints: {
         required: true,
         allowedValues: [
@@ -122,7 +122,7 @@ const notaryStep = (account: Omit<Key, "name">): object => ({
     },
     secretBox("passphrase", "Passphrase of the notary's keys", "Keep a copy: without it the keys are lost."),
     textBox("application", "Application in Entra ID", {
-      toolTip: "Its client id. The application is how people sign in to the portal.",
+      toolTip: "The client id of the application through which users sign in to the portal.",
       regex: "^[0-9a-fA-F]{8}(-[0-9a-fA-F]{4}){3}-[0-9a-fA-F]{12}$",
       message: "A client id: 32 hexadecimal digits with hyphens.",
     }),
@@ -164,7 +164,7 @@ function keyField(name: string, label: string, { from, isHex }: Omit<Key, "name"
   return {
     name,
     type: "Microsoft.Common.PasswordBox",
-    label: { password: label, confirmPassword: "The same again" },
+    label: { password: label, confirmPassword: "Confirm" },
     toolTip,
     constraints: { required: true, regex: "^(0x)?[0-9a-fA-F]{64}$", validationMessage: "64 hexadecimal digits." },
     options: { hideConfirmation: true },

@@ -1,6 +1,6 @@
 /**
- * A virtual machine that runs containers, with a public name and a disk that stays. Azure never changes what a machine does at
- * its first start, so that is the same for all. The rest is a script, which each deployment runs again.
+ * A virtual machine that runs containers, with a public name and a persistent disk. Azure cannot change a machine's
+ * first-boot configuration, so that is the same for all. The rest is a script that each deployment runs again.
  */
 import { dirname } from "node:path/posix";
 import { gzipSync } from "node:zlib";
@@ -91,7 +91,7 @@ function profilesOf({ name, disk, backupDisk }: VirtualMachine): object {
     path: "[format('/home/{0}/.ssh/authorized_keys', parameters('adminUsername'))]",
     keyData: "[parameters('adminPublicKey')]",
   };
-  // They stay when the machine is deleted: a validator that comes back without its disk endangers the others.
+  // The disks survive the machine's deletion: a validator that returns without its disk endangers the others.
   const empty = { createOption: "Empty", deleteOption: "Detach" };
   const forBackups = {
     lun: 1,

@@ -1,4 +1,4 @@
-/** What a node's machine does: gets its keys from the vault, runs its programs, and has Prometheus watch them. */
+/** A node machine's setup: fetches its keys from the vault, runs its programs, and monitors them with Prometheus. */
 import { dirname } from "node:path/posix";
 import { watchTimer } from "../backup/alerts.ts";
 import { unitCopier } from "../backup/script.ts";
@@ -28,7 +28,7 @@ export interface NodeSetting {
   readonly all: readonly Machine[];
 }
 
-/** It ends when the programs answer: only then does the deployment go on to the member's next machine. */
+/** The script ends when the programs answer; only then does the deployment continue with the member's next machine. */
 export function nodeScript(machine: Machine, { metrics, aliases, offered, all }: NodeSetting): string {
   const { programs } = machine;
   const own = programs.map((program) => inFolder(program.name, programFiles(program, containerLayout(program))));
@@ -74,7 +74,7 @@ function hostsScript(aliases: readonly Alias[]): string {
   return `umask 022\nhosts=$(echo 127.0.0.1 localhost\n${printHosts(aliases)})\necho "$hosts" > /etc/ledger/hosts\n`;
 }
 
-/** Keys are in memory alone, and asked for again at each start. */
+/** Keys are held only in memory, and fetched again at each start. */
 function startScript(program: Program, offered: number | undefined): string {
   const { name, product, container } = program;
   const layout = containerLayout(program);

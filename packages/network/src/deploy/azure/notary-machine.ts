@@ -1,4 +1,4 @@
-/** What the notary's machine does: gets its secrets from its vault, and runs the notary. */
+/** The notary machine's setup: fetches its secrets from its vault, and runs the notary. */
 import type { NotaryAccess } from "../deployment.ts";
 import { inFolder, json, publicFiles } from "../machines.ts";
 import { configureScript, identityMark, vaultMark, withSecrets } from "./machine.ts";
@@ -63,7 +63,7 @@ export function notaryScript(access: NotaryAccess): string {
   return configureScript(files, { notary: startScript(settings, access) });
 }
 
-/** Secrets are in memory alone, but for those that the notary reads from its data folder. */
+/** Secrets are held only in memory, except those that the notary reads from its data folder. */
 function startScript(settings: NotarySettings, { files, key, contract, hosts = {} }: NotaryAccess): string {
   const run = (anchors: boolean) => settings.arguments("/data", "/run/notary", anchors).join(" ");
   const names = Object.entries(hosts).map(([name, address]) => `--add-host ${name}:${address} `);

@@ -1,4 +1,4 @@
-/** Where the notary keeps things: its database (Azure SQL or PostgreSQL), and Blob Storage for records. */
+/** The notary's storage: its database (Azure SQL or PostgreSQL), and Blob Storage for records. */
 import { addressId, api, clientOf, identityId, idOf, networkId, roleResource, roles, subnetId } from "./resources.ts";
 
 const name = "parameters('notaryName')";
@@ -53,7 +53,7 @@ export function storageResources(region: string): object[] {
   ];
 }
 
-/** One of the two. Only the notary's address is let in. */
+/** Azure SQL or PostgreSQL. Only the notary's address may connect. */
 export function databaseResources(region: string): object[] {
   const address = `[reference(${addressId("notary")}, '${api.network}').ipAddress]`;
   const rule = { startIpAddress: address, endIpAddress: address };

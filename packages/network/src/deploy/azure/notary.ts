@@ -32,7 +32,7 @@ const secret = (description: string, more: object = {}): object => ({
 
 export const notaryParameters: Readonly<Record<string, object>> = {
   notaryName: text(
-    "Begins the names of the notary's services: small letters and digits. Nobody else on Azure has it.",
+    "Prefix of the notary's service names: lower-case letters and digits. Must be unique across Azure.",
     {
       minLength: 3,
       maxLength: 20,
@@ -40,7 +40,7 @@ export const notaryParameters: Readonly<Record<string, object>> = {
   ),
   notaryImage: text("The notary's container image, with the drivers for Azure and PostgreSQL (docs/install.md)."),
   publicUrl: text("The portal's address, such as https://notary.county.gov. Point it to the machine's address."),
-  database: text("Where log and records' catalogue are.", {
+  database: text("The database for the log and the record catalogue.", {
     defaultValue: "azure-sql",
     allowedValues: ["azure-sql", "postgresql"],
   }),
@@ -49,7 +49,7 @@ export const notaryParameters: Readonly<Record<string, object>> = {
   }),
   passphrase: secret("Encrypts the notary's keys. Keep a copy: without it they are lost.", { minLength: 12 }),
   tlsCertificate: secret("Certificate chain and private key for the portal's address, as PEM."),
-  entraApplication: text("Client id of the application that the notary is in Entra ID."),
+  entraApplication: text("Client id of the notary's application in Entra ID."),
   entraSecret: secret("The client secret of that application."),
   accountKey: secret("The key that the notary anchors with, as keys.sh prints it."),
 };

@@ -34,7 +34,7 @@ export const subnetId = (region: string, name: string): string =>
 export const clientOf = (identity: string): string => `reference(${identityId(identity)}, '${api.identity}').clientId`;
 export const vaultUri = (name: string): string => `reference(${vaultId(name)}, '${api.vault}').vaultUri`;
 
-/** A variable of the template, with expressions in the place of its marks. */
+/** A template variable, with its marks replaced by expressions. */
 export function filled(variable: string, values: Readonly<Record<string, string>>): string {
   return Object.entries(values).reduce(
     (text, [mark, value]) => `replace(${text}, '${mark}', ${value})`,
@@ -107,7 +107,7 @@ export interface Rule {
   readonly access?: "Deny";
 }
 
-/** The first rule that fits decides. */
+/** The first matching rule applies. */
 export function groupResource(name: string, location: string, rules: readonly Rule[]): object {
   const securityRules = rules.map((rule, at) => ({
     name: rule.name,

@@ -29,7 +29,7 @@ export interface MemberOnAzure {
   readonly number: number;
   readonly nodes: readonly (Machine & { readonly script: string; readonly privateAddress: string | undefined })[];
   readonly keys: readonly Key[];
-  /** Where the whole service is wanted beside the nodes. It runs in the first one's region. */
+  /** Set to deploy the whole service beside the nodes. It runs in the first node's region. */
   readonly notary: NotaryAccess | undefined;
 }
 
@@ -37,13 +37,13 @@ const parameters = {
   location: {
     type: "string",
     defaultValue: "[resourceGroup().location]",
-    metadata: { description: "Where the key vault is. Each node's region is in the plan." },
+    metadata: { description: "Region of the key vault. Each node's region is in the plan." },
   },
   vaultName: {
     type: "string",
     minLength: 3,
     maxLength: 24,
-    metadata: { description: "Name of a new key vault, which no other vault of Azure has." },
+    metadata: { description: "Name of a new key vault. Must be unique across Azure." },
   },
   adminUsername: { type: "string", metadata: { description: "Who may sign in to the machines." } },
   adminPublicKey: { type: "string", metadata: { description: "That person's public SSH key." } },
@@ -57,7 +57,7 @@ const parameters = {
     defaultValue: [],
     metadata: {
       description:
-        "Names of machines whose customData Azure refuses to change. They stay, with their disks, and get the new settings.",
+        "Names of machines whose customData Azure refuses to change. They are kept, with their disks, and get the new settings.",
     },
   },
   nodeKeys: {

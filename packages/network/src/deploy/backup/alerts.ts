@@ -1,4 +1,4 @@
-/** How Prometheus learns of backups, and when it says that one is wanting. */
+/** Backup metrics for Prometheus, and alerts for failed or missing backups. */
 import type { Alert } from "../deployment.ts";
 import { turnMinutes } from "./turns.ts";
 

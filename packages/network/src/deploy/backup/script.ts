@@ -3,9 +3,9 @@ import { type Machine, openPorts } from "../machines.ts";
 import { backupMetrics, textfileFolder } from "./alerts.ts";
 import { keptBackups } from "./turns.ts";
 
-/** Shell commands, which may use `$name` and `$data` of the part in hand. */
+/** Shell commands, which may use `$name` and `$data` of the current part. */
 export interface Copier {
-  /** Each is stopped and copied into one archive, after the one before runs again. */
+  /** Each is stopped and archived once the previous one is running again. */
   readonly parts: readonly { readonly name: string; readonly data: string }[];
   readonly isRunning: string;
   readonly stop: string;
@@ -25,7 +25,7 @@ export function unitCopier(name: string, units: readonly string[], parent: strin
   };
 }
 
-/** It is the lock of all backups, and its file `stopped` names the part that a daily one has yet to start again. */
+/** The lock for all backups. Its file `stopped` names the part that a daily backup still has to restart. */
 export const stateFolder = "/var/lib/ledger-backup";
 
 /** KiB that a daily backup leaves free: the node may have its data on the same disk. */
@@ -39,7 +39,7 @@ export function backupScript(copier: Copier, own: readonly Machine[], others: re
       .slice(0, 1)
       .map(({ number }) => `${host}/${number}`),
   );
-  // Every kind goes on without (n - 1) / 3 of its n nodes, and this one is the first of them.
+  // Every kind tolerates (n - 1) / 3 of its n nodes being down, and this node counts as the first.
   const mayBeAway = Math.max(0, Math.floor(others.length / 3) - 1);
   return `#!/bin/sh
 # Copies the node's data into a folder: backup.sh FOLDER. It is stopped meanwhile: never back up two nodes at once.

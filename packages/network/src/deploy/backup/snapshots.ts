@@ -100,7 +100,7 @@ function cronJob({ name, programs }: Machine, all: readonly Machine[], shared: s
       schedule: `${minute} ${hour} * * *`,
       timeZone: "Etc/UTC",
       concurrencyPolicy: "Forbid",
-      // A pod that its own deadline ends stays, with its log; one that the job's ends does not.
+      // A pod ended by its own deadline is kept, with its log; one ended by the job's deadline is not.
       jobTemplate: { spec: { backoffLimit: 0, activeDeadlineSeconds: 7200, template } },
     },
   };

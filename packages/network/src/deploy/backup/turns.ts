@@ -18,8 +18,8 @@ export interface TimeOfDay {
 }
 
 /**
- * Members write their files on different days, so a time follows from the node's name rather than from its position in the plan. Of
- * two that come to the same time, the later one in the plan takes the next that is free.
+ * Members write their files on different days, so the time is derived from the node's name, not its position in the
+ * plan. On a collision, the node that is later in the plan takes the next free slot.
  */
 export function turnOf(nodes: readonly { readonly name: string }[], node: string): TimeOfDay {
   const taken = new Set<number>();

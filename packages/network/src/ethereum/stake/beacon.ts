@@ -13,7 +13,10 @@ async function call<T>(url: string, path: string, method = "GET"): Promise<T> {
   }
 }
 
-/** Whether it has a block of the last eight slots. Without one it proposes none: when all are so, the chain has ended. */
+/**
+ * Whether it has a block of the last eight slots. Without one it proposes none: if no node has one, the chain has
+ * halted.
+ */
 export async function isFollowing(url: string): Promise<boolean> {
   return !(await call<{ is_syncing: boolean }>(url, "node/syncing")).is_syncing;
 }
@@ -25,7 +28,7 @@ interface Identity {
 
 export const readIdentity = (url: string): Promise<Identity> => call(url, "node/identity");
 
-/** They do not look for one another. Those that were connected stay so. */
+/** Beacon nodes do not use peer discovery. Existing connections are kept. */
 export async function connectBeacons(urls: readonly string[]): Promise<void> {
   const identities = await Promise.all(urls.map(readIdentity));
   await Promise.all(

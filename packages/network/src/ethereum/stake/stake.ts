@@ -49,7 +49,7 @@ async function observe(network: NetworkFolder, node: MemberNode): Promise<Observ
   const beacon = await runningProcess(beaconFolder(network.path, node.name));
   if (beacon === undefined) return { ...seen, failure: `Its beacon node does not run. Start it: ${up}` };
   if (!(await isFollowing(beacon.url).catch(() => false))) {
-    return { ...seen, failure: `Its beacon node has no new block. If that stays so, run: ${up}` };
+    return { ...seen, failure: `Its beacon node has no new block. If this persists, run: ${up}` };
   }
   const open = (seen.height ?? 0) - ((await readBlock(seen.url, "finalized").catch(() => undefined))?.number ?? 0);
   if (open <= mostOpenBlocks) return seen;

@@ -41,7 +41,7 @@ export async function start(network: EvmNetwork): Promise<StartedNetwork> {
     const { final, number, hash } = await findHead(urls);
     await writeJson(file, newChain(network, hash, (nodes.at(-1)?.validators[1] ?? 0) + 1));
     if (number > final) {
-      warning = `The beacon chain had ended, and a new one builds on block ${number}. Blocks after ${final} were not final: they and their anchors become so with the new chain.`;
+      warning = `The beacon chain had ended, and a new one builds on block ${number}. Blocks after ${final} were not final: they and their anchors become final with the new chain.`;
     }
   }
   const chain = await readJson<BeaconChain>(file);
@@ -52,14 +52,14 @@ export async function start(network: EvmNetwork): Promise<StartedNetwork> {
   const hasGrown = async () => (await Promise.all(urls.map(readHeight))).every((one) => one > height);
   if (!(await waitFor(hasGrown, 1000 * (60 + 4 * slotsPerEpoch * chain.slotSeconds)))) {
     const cure = `See node.log in each node's folder. On a slow machine raise blockPeriod in ${pathsOf(path).plan}.`;
-    throw new AttestryError("UNAVAILABLE_LEDGER", `The nodes run, and not all get new blocks. ${cure}`);
+    throw new AttestryError("UNAVAILABLE_LEDGER", `The nodes are running, but not all receive new blocks. ${cure}`);
   }
   const contract = await findContract(network, urls[0] ?? "");
   const started = ownNodes(network).map(({ node }, at) => ({ name: node.name, url: urls[at] ?? "" }));
   return { contract, nodes: started, warning };
 }
 
-/** Each node has as many validators, and each slot at least one. */
+/** Every node has the same number of validators, and every slot at least one. */
 async function describeBeacons(network: EvmNetwork): Promise<BeaconNode[]> {
   const own = ownNodes(network);
   const ports = await findPorts(["rest", "peers"], own.length);
@@ -96,7 +96,7 @@ export async function readBlock(url: string, tag: string): Promise<{ number: num
   return block === null ? undefined : { number: Number(block.number), hash: block.hash };
 }
 
-/** That of the node that has finalized the most, so every block that was final stays. */
+/** The head of the node that has finalized the most, so that every final block is kept. */
 async function findHead(urls: readonly string[]): Promise<{ final: number; number: number; hash: string }> {
   const heads = await Promise.all(
     urls.map(async (url) => {

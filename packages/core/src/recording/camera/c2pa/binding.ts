@@ -39,15 +39,15 @@ export async function checkBinding(content: Content, extent: Store, { assertions
   return !found.isSame && bindings.length > 1 ? unknown : found;
 }
 
-/** §18.5: the bytes of the file but for some stretches. */
+/** §18.5: the file's bytes except for the excluded ranges. */
 async function compareBytes(content: Content, store: Store, map: CborMap, digest: DigestName): Promise<Binding> {
-  const gaps = asArray(map.get("exclusions") ?? [], "What the hash leaves out", code).map((item) => {
-    const gap = asMap(item, "What the hash leaves out", code);
+  const gaps = asArray(map.get("exclusions") ?? [], "The hash's exclusion list", code).map((item) => {
+    const gap = asMap(item, "The hash's exclusion list", code);
     const from = asInteger(gap.get("start"), '"start"', code);
     return { from, to: from + asInteger(gap.get("length"), '"length"', code) };
   });
   if (gaps.some(({ from }, i) => i > 0 && from < (gaps[i - 1]?.to ?? 0)))
-    throw malformed("What the hash leaves out overlaps.");
+    throw malformed("The hash's exclusions overlap.");
   const hasher = createHasher(digest);
   await hashStretch(hasher, content, { from: 0, to: content.size }, gaps);
   const others = gaps.filter(({ from, to }) => from < to && (from < store.from || to > store.to));
@@ -82,7 +82,7 @@ function isHash(map: CborMap, hash: Uint8Array): boolean {
   return equalBytes(hash, asBytes(map.get("hash"), "The hash of the content", code));
 }
 
-/** §A.5.6 has these left out, and players show nothing of free boxes. */
+/** §A.5.6 requires these exclusions, and players ignore free boxes. */
 const harmless = new Set(["ftyp", "mfra", "free", "skip"]);
 
 async function namesOf(content: Content, gaps: readonly Gap[]): Promise<string[]> {

@@ -1,6 +1,6 @@
 /**
- * Hashes of the blocks of a large `mdat`, which players can check one by one (C2PA 2.2 §A.5.4): of the tree above them, the signer keeps
- * one row. A hash without a neighbour is its own parent.
+ * Hashes of the blocks of a large `mdat`, which players can check one by one (C2PA 2.2 §A.5.4): the signer stores one
+ * row of their Merkle tree. A hash without a sibling is its own parent.
  */
 import { concatBytes, equalBytes } from "../../../bytes.ts";
 import { asArray, asBytes, asInteger, asMap, type CborMap, type CborValue } from "../../../cose/cbor.ts";
@@ -12,7 +12,7 @@ import { malformed } from "./jumbf.ts";
 import { digestNames, textOf } from "./manifest.ts";
 
 const code = "MALFORMED_EVIDENCE";
-/** So many that blocks of 64 kB reach to 64 GB. */
+/** Enough for 64 GB in blocks of 64 kB. */
 const mostBlocks = 1_000_000;
 /** Bytes of a `mdat` that belong to the hash of the whole file, however long its header is (§A.5.6). */
 export const mdatStart = 16;
@@ -53,7 +53,7 @@ async function isRowSame(content: Content, { from, to }: BoxRange, map: CborMap,
   return row.length === wanted.length && row.every((hash, i) => equalBytes(hash, wanted[i] as Uint8Array));
 }
 
-/** Undefined when they are not those of so many bytes. */
+/** Undefined if the block sizes do not fit that length. */
 function sizesOf(map: CborMap, length: number): number[] | undefined {
   const [fixed, variable] = [map.get("fixedBlockSize") ?? null, map.get("variableBlockSizes") ?? null];
   if (variable !== null) {

@@ -1,4 +1,4 @@
-/** Where the boxes of an MP4 file lie, without their content. */
+/** The byte ranges of an MP4 file's boxes, without their content. */
 import type { Content } from "../../content.ts";
 import { boxHeader, readHeader } from "../boxes.ts";
 import { malformed } from "./jumbf.ts";
@@ -11,10 +11,10 @@ export interface BoxRange {
   readonly header: number;
 }
 
-/** A day of fragments of a second has 260,000. */
+/** A day of one-second fragments has 260,000. */
 export const maxBoxes = 300_000;
 
-/** The boxes in a stretch of the file, in order, up to the first that is not whole. */
+/** The boxes in a range of the file, in order, up to the first incomplete one. */
 export async function boxRangesIn(
   content: Content,
   start: number = 0,

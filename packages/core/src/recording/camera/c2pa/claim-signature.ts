@@ -1,4 +1,7 @@
-/** The signature on a claim (C2PA 2.2 §13.2): a COSE_Sign1 that brings its certificates (RFC 9360) and often a time stamp (§10.3.2.5). */
+/**
+ * The signature on a claim (C2PA 2.2 §13.2): a COSE_Sign1 that includes its certificates (RFC 9360) and often a time
+ * stamp (§10.3.2.5).
+ */
 import type { CborValue } from "../../../cose/cbor.ts";
 import { asArray, asBytes, asMap, encodeCbor } from "../../../cose/cbor.ts";
 import { parseSign1, type Sign1, sigStructure } from "../../../cose/sign1.ts";
@@ -22,7 +25,7 @@ export interface ClaimSignature {
   readonly isGood: boolean | undefined;
   /** The signer's first; empty when they cannot be read. */
   readonly chain: readonly Certificate[];
-  /** Absent when there is none, or it does not hold. */
+  /** Absent if there is none, or it is not valid. */
   readonly stamp: Stamp | undefined;
 }
 

@@ -1,4 +1,4 @@
-/** Hashes stretches of a file, however large it is. */
+/** Hashes ranges of a file of any size. */
 import { sha384, sha512 } from "@noble/hashes/sha2.js";
 import { createSha256, type Hasher } from "../../../crypto/index.ts";
 import type { DigestName } from "../../../timestamp/digest.ts";

@@ -29,7 +29,7 @@ for (const [kind, make, extent] of [
 ] as const) {
   test(`${kind} tells who signed it, with what and when, and whether it is as it was signed`, async () => {
     const file = await make({ signer });
-    const told = "Signed with Camera 7. Made at 2026-05-04 10:11 UTC, by its own account.";
+    const told = "Signed with Camera 7. Made at 2026-05-04 10:11 UTC, according to the file itself.";
     assert.deepEqual(await look(file), {
       standard: "C2PA",
       status: "good",
@@ -70,10 +70,10 @@ test("a changed claim or assertion, and one that nobody signed, are named", asyn
   const file = await signedVideo({ signer });
   const claim = await look(changed(file, "claim_generator_info", 30));
   assert.equal(claim?.status, "bad");
-  assert.match(claim.detail, /^The signature does not hold/);
+  assert.match(claim.detail, /^The signature is not valid/);
   const action = await look(changed(file, "2026-05-04"));
   assert.equal(action?.status, "bad");
-  assert.match(action.detail, /^The signature holds, and what it covers was changed: c2pa\.actions\.v2\./);
+  assert.match(action.detail, /^The signature is valid, but what it covers was changed: c2pa\.actions\.v2\./);
   assert.doesNotMatch(action.detail, /Made at/);
   const added = await look(
     await signedVideo({ signer, spoil: (all) => [...all, assertion("a.stranger", "I made it")] }),

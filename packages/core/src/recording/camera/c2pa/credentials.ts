@@ -9,7 +9,7 @@ import { findStore, type Store } from "./store.ts";
 
 type Finding = Pick<CameraSignature, "status" | "detail">;
 
-/** Undefined when the file has none. Reads all of a file that has. */
+/** Undefined if the file has no credentials. Otherwise reads the whole file. */
 export async function checkCredentials(content: Content, options: CameraOptions): Promise<CameraSignature | undefined> {
   const standard = "C2PA";
   try {
@@ -31,20 +31,20 @@ async function judge(
   manifest: Manifest,
   { isGood }: ClaimSignature,
 ): Promise<Finding> {
-  if (isGood === false) return { status: "bad", detail: "The signature does not hold." };
+  if (isGood === false) return { status: "bad", detail: "The signature is not valid." };
   if (isGood === undefined) return { status: "open", detail: "The signature cannot be checked here." };
   const { assertions, isUpdate } = manifest;
   const changed = assertions.filter(({ isAsSigned }) => isAsSigned === false).map(({ label }) => label);
   if (changed.length > 0)
-    return { status: "bad", detail: `The signature holds, and what it covers was changed: ${list(changed)}.` };
+    return { status: "bad", detail: `The signature is valid, but what it covers was changed: ${list(changed)}.` };
   if (assertions.some(({ isAsSigned }) => isAsSigned === undefined))
-    return { status: "open", detail: "The signature holds; hashes of a kind that it uses are not compared here." };
+    return { status: "open", detail: "The signature is valid; it uses a kind of hash that is not checked here." };
   if (isUpdate)
-    return { status: "open", detail: "The signature holds; it adds to an earlier one, which is not checked here." };
+    return { status: "open", detail: "The signature is valid; it extends an earlier one, which is not checked here." };
   const { isSame, leftOut } = await checkBinding(content, extent, manifest);
   if (isSame === false) return { status: "bad", detail: "The content is not as it was signed: it was changed or cut." };
   if (isSame === undefined)
-    return { status: "open", detail: "The signature holds; the content is not compared with it here." };
+    return { status: "open", detail: "The signature is valid; the content is not compared with it here." };
   if (leftOut.length > 0)
     return {
       status: "open",
@@ -53,7 +53,7 @@ async function judge(
   return { status: "good", detail: "The content is as it was signed." };
 }
 
-/** Who, with what, and when. */
+/** Describes who signed, with which program, and when. */
 async function tell(
   manifest: Manifest,
   { chain, stamp }: ClaimSignature,
@@ -64,7 +64,7 @@ async function tell(
   if (manifest.assertions.some(({ label }) => label.startsWith("c2pa.ingredient")))
     told.push("It was made from other files; their credentials are not checked.");
   const created = readCreated(manifest);
-  if (created !== undefined) told.push(`Made at ${minute(created)}, by its own account.`);
+  if (created !== undefined) told.push(`Made at ${minute(created)}, according to the file itself.`);
   if (stamp === undefined) return told;
   const caution = stamp.isVouched ? "which your trust file vouches for" : "for which no trust file vouches";
   return [...told, `Time stamp: ${minute(stamp.time)}, by ${stamp.authority}, ${caution}.`];
@@ -83,7 +83,7 @@ function list(names: readonly string[]): string {
   return names.slice(0, 3).map(short).join(", ") + more;
 }
 
-/** Others wrote it, at any length. */
+/** Truncates untrusted text. */
 function short(text: string): string {
   return text.length > 100 ? `${text.slice(0, 100)}…` : text;
 }

@@ -5,13 +5,13 @@ import type { Content } from "../../content.ts";
 import { type BoxRange, boxRangesIn, maxBoxes } from "./box-ranges.ts";
 import { malformed } from "./jumbf.ts";
 
-/** A stretch of the file that is left out. */
+/** An excluded range of the file. */
 export interface Gap {
   readonly from: number;
   readonly to: number;
-  /** The box that it is of, such as `/moov/trak`. */
+  /** The box that it belongs to, such as `/moov/trak`. */
   readonly path: string;
-  /** The box at the top of the file. */
+  /** The top-level box. */
   readonly root: BoxRange;
   /** Whether all of a box is left out. */
   readonly isWhole: boolean;
@@ -35,7 +35,7 @@ export async function findGaps(
   roots: readonly BoxRange[],
   value: CborValue | undefined,
 ): Promise<Gap[]> {
-  const items = asArray(value, "What the hash leaves out", code);
+  const items = asArray(value, "The hash's exclusion list", code);
   if (items.length > mostExclusions) throw malformed(`The hash leaves out more than ${mostExclusions} kinds of boxes.`);
   const gaps: Gap[] = [];
   let compared = 0;
@@ -57,7 +57,7 @@ export async function findGaps(
 }
 
 function parseExclusion(item: CborValue): Exclusion {
-  const map = asMap(item, "What the hash leaves out", code);
+  const map = asMap(item, "The hash's exclusion list", code);
   const number = (from: CborMap, name: string): number => asInteger(from.get(name), `"${name}"`, code);
   const list = (name: string): CborMap[] | undefined =>
     isThere(map, name)
@@ -65,7 +65,7 @@ function parseExclusion(item: CborValue): Exclusion {
       : undefined;
   const subset = list("subset")?.map((one) => ({ offset: number(one, "offset"), length: number(one, "length") }));
   if (subset?.some(({ offset }, i) => i > 0 && offset < endOf(subset[i - 1])))
-    throw malformed("What the hash leaves out of a box overlaps.");
+    throw malformed("The hash's exclusions within a box overlap.");
   const flags = isThere(map, "flags") ? asBytes(map.get("flags"), '"flags"', code, 3) : undefined;
   return {
     path: asText(map.get("xpath"), '"xpath"', code),

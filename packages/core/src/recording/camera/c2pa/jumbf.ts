@@ -9,7 +9,7 @@ export interface Superbox {
   readonly type: string;
   /** Those after the description. */
   readonly boxes: readonly Box[];
-  /** What a reference has the hash of (§8.4.2.3): the description and all boxes, without the own header. */
+  /** The bytes that a reference hashes (§8.4.2.3): the description and all boxes, without its own header. */
   readonly body: Uint8Array;
 }
 

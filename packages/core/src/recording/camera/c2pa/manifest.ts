@@ -15,13 +15,13 @@ import { type DigestName, digestOf } from "../../../timestamp/digest.ts";
 import { cborIn, malformed, type Superbox, superboxAt, superboxesIn } from "./jumbf.ts";
 
 export interface Manifest {
-  /** It only adds to an earlier one, which is bound to the content. */
+  /** Whether it only extends an earlier manifest, which is bound to the content. */
   readonly isUpdate: boolean;
   /** CBOR: what is signed. */
   readonly claim: Uint8Array;
   /** A COSE_Sign1. */
   readonly signature: Uint8Array;
-  /** The program that made it, by its own account. */
+  /** The program that claims to have made it. */
   readonly program: string | undefined;
   readonly assertions: readonly Assertion[];
 }
@@ -32,7 +32,7 @@ export interface Assertion {
   readonly isAsSigned: boolean | undefined;
   /** Absent when it is not there. */
   readonly box: Superbox | undefined;
-  /** What its own hashes are made with, where it does not say. */
+  /** The default algorithm of its hashes. */
   readonly alg: string | undefined;
 }
 
@@ -40,7 +40,10 @@ const code = "MALFORMED_EVIDENCE";
 const assertionStore = "c2pa.assertions";
 const mostAssertions = 1000;
 
-/** Others write CBOR in their own order, and numbers longer than need be to fill them in later (§18.5.2). @throws MALFORMED_EVIDENCE */
+/**
+ * Other programs write CBOR keys in any order, and pad numbers to fill them in later (§18.5.2).
+ * @throws MALFORMED_EVIDENCE
+ */
 export function readCbor(bytes: Uint8Array): CborValue {
   return decodeCbor(bytes, { code, keyOrder: "any", lengths: "any" });
 }
@@ -103,7 +106,7 @@ function labelOf(url: string, manifest: Superbox): string {
   const isFull = steps[0] === "c2pa" && steps[1] === manifest.label;
   const [within, label, ...more] = isFull ? steps.slice(2) : steps;
   if (within !== assertionStore || !label || more.length > 0)
-    throw malformed(`An assertion is at ${JSON.stringify(url)}, where none can be.`);
+    throw malformed(`An assertion has an invalid location, ${JSON.stringify(url)}.`);
   return label;
 }
 

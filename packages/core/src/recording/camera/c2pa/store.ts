@@ -1,4 +1,7 @@
-/** Finds the manifest store in a file: in MP4 and its kin a box of its own (C2PA 2.2 §A.5), in JPEG the segments APP11 (§A.3.1). */
+/**
+ * Finds the manifest store in a file: in MP4 and related formats a box of its own (C2PA 2.2 §A.5), in JPEG the segments
+ * APP11 (§A.3.1).
+ */
 import { concatBytes, encodeHex } from "../../../bytes.ts";
 import type { AttestryError } from "../../../errors.ts";
 import type { Content } from "../../content.ts";
@@ -66,7 +69,7 @@ function openStore(bytes: Uint8Array): Superbox {
   if (found?.type !== "jumb" || found.length < found.header || found.length > bytes.length)
     throw malformed("They are cut off.");
   const store = openSuperbox(bytes.subarray(found.header, found.length));
-  if (store.type !== "c2pa" || store.label !== "c2pa") throw malformed("They are no manifest store.");
+  if (store.type !== "c2pa" || store.label !== "c2pa") throw malformed("They are not a manifest store.");
   return store;
 }
 
@@ -100,7 +103,8 @@ async function inJpeg(content: Content): Promise<Store | undefined> {
   }
   const [first, last] = [parts[0], parts.at(-1)];
   if (first === undefined || last === undefined) return undefined;
-  if (parts.some(({ from }, i) => i > 0 && from !== parts[i - 1]?.to)) throw malformed("Their parts lie apart.");
+  if (parts.some(({ from }, i) => i > 0 && from !== parts[i - 1]?.to))
+    throw malformed("Their parts are not contiguous.");
   // each part repeats the header of the box
   const header = readHeader(first.body.subarray(0, boxHeader))?.header ?? 8;
   if (last.to - first.from > mostBytes) throw tooLong();
