@@ -1,13 +1,16 @@
-/** Ledger networks as the portal plans and shows them. Whoever starts the server gives what does it: the server runs no ledger. */
+/**
+ * The port through which the portal plans and shows ledger networks. The code that starts the server supplies the
+ * implementation: the server runs no ledger.
+ */
 
 /** What the form asks for. */
 export interface NetworkRequest {
   readonly kind: string;
   readonly members: readonly string[];
-  /** Of each member. */
+  /** Nodes per member. */
   readonly nodes: number;
   readonly regions?: readonly string[] | undefined;
-  /** What runs it: one of its kind's targets. Undefined: the plan and the keys alone. */
+  /** The deployment target, one of those of its kind. Undefined: only the plan and the keys. */
   readonly target?: string | undefined;
   /** For Azure: notary, portal, database and storage beside the nodes. */
   readonly withNotary?: boolean | undefined;
@@ -15,9 +18,9 @@ export interface NetworkRequest {
 
 export interface NetworkAdvice {
   readonly nodes: readonly { readonly name: string; readonly member: string; readonly region: string }[];
-  /** How many can be lost at once while the network goes on. */
+  /** How many nodes can fail at once without stopping the network. */
   readonly spareNodes: number;
-  /** Undefined where all is in one region. */
+  /** Undefined if all nodes are in one region. */
   readonly survivesRegion?: boolean | undefined;
   /** What is missing, and the smallest plan that has it. */
   readonly warning?: string | undefined;
@@ -34,12 +37,15 @@ export interface NetworkNode {
 }
 
 export interface Networks {
-  /** Those that can be made, with what can run them. */
+  /** The kinds of network that can be created, with their deployment targets. */
   kinds(): Promise<readonly { readonly name: string; readonly targets: readonly string[] }[]>;
-  /** The nodes of the network that this notary anchors on; undefined where it anchors on none that it knows. */
+  /** The nodes of the network that this notary anchors on; undefined if none is configured. */
   status(): Promise<readonly NetworkNode[] | undefined>;
-  /** @throws USAGE for a plan that cannot be made */
+  /** @throws USAGE for an impossible plan */
   advise(wish: NetworkRequest): Promise<NetworkAdvice>;
-  /** A new network: plan, keys of all members, and what runs it, as a .tar.gz. Nothing of it stays here. @throws USAGE */
+  /**
+   * Creates a network as a .tar.gz: the plan, all members' keys, and deployment files. No copy is kept.
+   * @throws USAGE
+   */
   make(wish: NetworkRequest): Promise<Uint8Array>;
 }

@@ -119,14 +119,14 @@ test("the backups of one notary", async (t) => {
 
   await t.test("a successor of that snapshot records the erasure again, and keeps its registers", async (t) => {
     const options = { location, data: at("successor"), snapshot: 4 };
-    await assert.rejects(restore({ ...options, successor: server.notary.origin }), /never used/);
+    await assert.rejects(restore({ ...options, successor: server.notary.origin }), /already used the origin/);
     await restore({ ...options, successor: "log.example/2" });
     const copy = await startCopy(t, { data: options.data });
     await createVaultClient(copy).erase(deed.id, "order 7", "expungement");
     await createRegisterClient(copy).importRecords("land", { records: [{ number: "T-2", holders }] });
     assert.equal((await copy.notary.entry(3)).registeredAt, (await server.notary.entry(3)).registeredAt);
     assert.deepEqual(await findingsOf(options), []);
-    await assert.rejects(backUp(options), /a location of its own/);
+    await assert.rejects(backUp(options), /a separate location/);
   });
 
   await t.test("damage at the notary is named, and removes no earlier snapshot", async () => {
@@ -137,7 +137,7 @@ test("the backups of one notary", async (t) => {
     using db = new DatabaseSync(join(data, "log.db"));
     db.exec("UPDATE entry SET entry = x'00' WHERE idx = 1");
     const { problems } = (await backUp({ data, location, keep: 1 })).snapshot;
-    for (const part of [`${changed.id} is damaged`, `${lost.id} is missing`, "entries do not lead"])
+    for (const part of [`${changed.id} is damaged`, `${lost.id} is missing`, "entries do not match"])
       assert.ok(String(problems).includes(part), part);
     assert.equal(readdirSync(join(location, "snapshots")).length, 4);
   });

@@ -30,7 +30,7 @@ export interface BackupOptions extends BackupLocation {
   readonly database?: string | undefined;
   /** A folder with room for a copy of the databases. Default: the data folder. */
   readonly scratch?: string | undefined;
-  /** How many snapshots stay. Default: all. */
+  /** How many snapshots to keep. Default: all. */
   readonly keep?: number | undefined;
   /** Reads what earlier backups wrote, and replaces what is damaged. */
   readonly reread?: boolean | undefined;
@@ -45,7 +45,7 @@ export interface BackupResult {
   readonly bytesWritten: number;
   /** Damaged files of the backup that were found. */
   readonly repaired: number;
-  /** False when the passphrase lies beside the keys. */
+  /** False when the passphrase is stored next to the keys. */
   readonly isProtected: boolean;
 }
 
@@ -64,7 +64,7 @@ export async function backUp(options: BackupOptions): Promise<BackupResult> {
   if (isFinal) held.defer(lock(data, "The notary is running. Stop it before the final backup."));
   const scratch = join(options.scratch ?? data, "backup.tmp");
   mkdirSync(scratch, { recursive: true, mode: 0o700 });
-  held.defer(lock(scratch, `Another backup is using ${scratch}. Wait until it has ended.`));
+  held.defer(lock(scratch, `Another backup is using ${scratch}. Wait until it finishes.`));
   const copy = join(scratch, "copy");
   held.defer(() => rmSync(copy, { recursive: true, force: true }));
 
@@ -116,7 +116,7 @@ async function checkOptions({ data, location, keysLocation = location, passphras
     if (!isAddress(one) && (real(resolve(one)) + sep).startsWith(real(resolve(data)) + sep))
       throw new AttestryError(
         "USAGE",
-        `${one} is in the data folder, and would be lost with it. Name another location.`,
+        `${one} is in the data folder, and would be lost with it. Choose another location.`,
       );
   // A backup under a mistyped passphrase could never be read.
   const keys = await listKeyFiles(dataFolder(data).keys);
@@ -126,7 +126,7 @@ async function checkOptions({ data, location, keysLocation = location, passphras
 
 async function checkContinues(log: KeptLog, { origin, treeSize, rootHash }: Snapshot, location: string): Promise<void> {
   if (origin !== log.store.origin) {
-    const message = `${location} has the backup of the log ${origin}. Give ${log.store.origin} a location of its own.`;
+    const message = `${location} has the backup of the log ${origin}. Use a separate location for ${log.store.origin}.`;
     throw new AttestryError("CONFLICT_EXISTS", message);
   }
   if (await log.has({ size: treeSize, rootHash: decodeHex(rootHash) })) return;
@@ -135,11 +135,14 @@ async function checkContinues(log: KeptLog, { origin, treeSize, rootHash }: Snap
 }
 
 interface Copied extends Pick<Snapshot, "time" | "records"> {
-  /** Sentences. */
+  /** Problems, as sentences. */
   readonly damaged: readonly string[];
 }
 
-/** A record may be erased between the copy of the catalogue and its own. It is lost only if the next copy still has it. */
+/**
+ * A record may be erased after the catalogue was copied but before its own content is. It counts as lost only if the
+ * next copy of the catalogue still lists it.
+ */
 async function copyWithRecords(options: BackupOptions, copy: string, writer: Writer): Promise<Copied> {
   const { data, database, passphrase } = options;
   await using opened = new AsyncDisposableStack();
@@ -175,7 +178,7 @@ async function checkCopy(copy: string, log: KeptLog): Promise<string[]> {
   for (const path of listFiles(copy).filter((one) => isDatabase(copy, one)))
     if (!isSound(join(copy, path))) problems.push(`${path} has damaged pages.`);
   if (problems.length === 0) problems.push(...checkKeyrings(copy));
-  if (!(await hasOwnEntries(log))) problems.push("The log's entries do not lead to the root hash that it signed.");
+  if (!(await hasOwnEntries(log))) problems.push("The log's entries do not match its signed root hash.");
   return problems;
 }
 

@@ -1,7 +1,7 @@
 /**
- * Copies a running notary's data as of one moment, without stopping any writer. It begins to read all databases, and
- * then checks that none of them, and no key or setting, has changed in between; otherwise it begins again. The copy is
- * what a power failure at that moment would have left, and a notary recovers from that.
+ * Takes a point-in-time copy of a running notary's data without stopping any writer. It opens a read transaction on
+ * every database, then checks that no database, key or setting changed meanwhile, and retries otherwise. The copy is
+ * crash-consistent: a notary recovers from it as after a power failure.
  */
 import { chmodSync, copyFileSync, existsSync, rmSync, statfsSync, statSync } from "node:fs";
 import { dirname, join } from "node:path";
@@ -21,7 +21,7 @@ const isSetting = (path: string): boolean => /^(keys\/.*|notary\.mark|(vault|aud
 const patience = 60_000;
 
 /**
- * @param copy a folder, which is replaced. It gets the embedded form, wherever the notary keeps its tables.
+ * @param copy a folder, which is replaced. The copy uses embedded databases, wherever the notary keeps its tables.
  * @throws UNAVAILABLE_STORAGE, UNAVAILABLE_TIMEOUT, FATAL_CORRUPT
  */
 export async function copyFolder(data: string, database: string | undefined, copy: string): Promise<void> {
@@ -73,7 +73,7 @@ interface Reader {
   version(): unknown;
   begin(): void;
   end(): void;
-  /** Copies what it has begun to read, page by page, and ends. */
+  /** Copies the open snapshot page by page, and closes it. */
   copy(): Promise<void>;
 }
 
@@ -125,10 +125,10 @@ function checkSpace(data: string, paths: readonly string[], scratch: string): vo
   const needed = paths.reduce((sum, path) => sum + sizeOf(path) + sizeOf(`${path}-wal`), reserve);
   const { bavail, bsize } = statfsSync(scratch);
   if (bavail * bsize >= needed) return;
-  const message = `The backup needs ${Math.ceil(needed / 1e6)} MB of free space in ${scratch}. Name a folder on another disk: --scratch DIR.`;
+  const message = `The backup needs ${Math.ceil(needed / 1e6)} MB of free space in ${scratch}. Choose a folder on another disk: --scratch DIR.`;
   throw new AttestryError("UNAVAILABLE_STORAGE", message);
 }
 
 function neverStill(): AttestryError {
-  return new AttestryError("UNAVAILABLE_TIMEOUT", "The data folder changed without a pause for a minute. Try again.");
+  return new AttestryError("UNAVAILABLE_TIMEOUT", "The data folder kept changing for a minute. Try again.");
 }

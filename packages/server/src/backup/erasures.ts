@@ -1,4 +1,4 @@
-/** What was erased after a snapshot does not come back with it: the newest snapshot lists every erasure. */
+/** Erased data must not reappear when an older snapshot is restored, so the newest snapshot lists every erasure. */
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
@@ -8,7 +8,7 @@ import { erasedRecords } from "./records.ts";
 import type { Erasures } from "./repository/snapshot.ts";
 import { rowsOf } from "./rows.ts";
 
-/** Something that the restored log does not know to be erased. */
+/** An erasure that the restored log does not contain. */
 export type LaterErasure =
   | { readonly object: string; readonly subject: string | undefined }
   | { readonly register: string; readonly record: string; readonly order: string };

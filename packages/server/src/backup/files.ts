@@ -1,4 +1,4 @@
-/** The files of a data folder: which belong in a backup, and their way there and back in chunks. */
+/** Selects the files of a data folder that belong in a backup, and stores and restores them in chunks. */
 import { existsSync, mkdirSync, readdirSync, statSync } from "node:fs";
 import { open } from "node:fs/promises";
 import { dirname, join } from "node:path";
@@ -11,7 +11,7 @@ import type { Snapshot } from "./repository/snapshot.ts";
 import { chunkName, type Writer } from "./repository/writer.ts";
 import { together } from "./together.ts";
 
-/** Stored records are copied by the catalogue. The others are about this machine, or this run. */
+/** Stored records are copied from the catalogue's list. The others are specific to this machine or this run. */
 const leftOut = new Set(["objects", "lock", "reserve", "clock.json", "lost+found", lastBackupName]);
 const temporary = /(\.(tmp|keeper)|^lock-journal|\.(db|sqlite)-(wal|shm|journal))$/;
 
@@ -26,7 +26,7 @@ export function listFiles(folder: string, below = ""): string[] {
   });
 }
 
-/** By its name: closing a file that was opened for a look would release this process's SQLite locks on it. */
+/** Decided by name: opening and closing the file would release this process's SQLite locks on it. */
 export function isDatabase(folder: string, path: string): boolean {
   return /^[a-z-]+\.db$/.test(path) || existsSync(join(folder, `${path}-wal`));
 }
@@ -37,7 +37,7 @@ export function placeFor(folder: string, path: string): string {
   return join(folder, path);
 }
 
-/** SQLite changes pages where they are, so chunks at fixed offsets mostly stay the same. */
+/** SQLite changes pages in place, so chunks at fixed offsets mostly stay the same. */
 const chunkLength = 256 * 1024;
 
 const isKey = (path: string): boolean => /(^|\/)keys\/|\.(key|pem|token|secret)$/.test(path);
@@ -66,7 +66,7 @@ export async function restoreFiles(repository: Repository, { files }: Snapshot, 
     await together(chunks.entries(), async ([at, name]) => {
       const content = await repository.read(name);
       if (content === undefined) {
-        const message = `The backup's file ${name}, a part of ${path}, is missing or damaged. Take it from another copy of the backup, or restore an earlier snapshot: --list, --snapshot N.`;
+        const message = `The backup's file ${name}, a part of ${path}, is missing or damaged. Get it from another copy of the backup, or restore an earlier snapshot: --list, --snapshot N.`;
         throw new AttestryError("FATAL_CORRUPT", message);
       }
       for (let done = 0; done < content.length; )

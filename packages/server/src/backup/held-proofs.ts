@@ -20,10 +20,10 @@ export interface LostProof {
 }
 
 export interface ComparedProofs {
-  /** The largest head that they show, first of those that the copy lacks. */
+  /** The largest head in the proofs, preferring heads that the copy lacks. */
   readonly seen: Seen | undefined;
   readonly lost: readonly LostProof[];
-  /** Paths of those that name this log and a tree that the copy lacks, without a checkpoint that confirms it. */
+  /** Paths of proofs that name this log and a tree that the copy lacks, without a checkpoint that confirms it. */
   readonly unclear: readonly string[];
 }
 

@@ -1,4 +1,4 @@
-/** Files that a notary cannot make again. While it lacks one, the snapshots that have it must stay. */
+/** Files that a notary cannot recreate. While one is missing, the snapshots that contain it must be kept. */
 import type { Repository } from "./repository/repository.ts";
 import { listSnapshots, readSnapshot, type Snapshot } from "./repository/snapshot.ts";
 
@@ -11,7 +11,7 @@ export async function findLostFiles(repository: Repository, files: Snapshot["fil
   const now = new Map(files.map(({ path, chunks }) => [path, String(chunks)]));
   return before.flatMap(({ path, chunks }) => {
     const isLost = unchanging.test(path) ? now.get(path) !== String(chunks) : lasting.test(path) && !now.has(path);
-    const cure = `Snapshot ${number} has it. If that was meant, back up to a new location.`;
+    const cure = `Snapshot ${number} has it. If this is intended, back up to a new location.`;
     return isLost ? `${path} ${now.has(path) ? "was changed" : "is gone"}. ${cure}` : [];
   });
 }

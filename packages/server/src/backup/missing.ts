@@ -1,4 +1,7 @@
-/** What a restored copy lacks, by those who have seen the log: the backup, witnesses, ledgers, and clients' proofs. */
+/**
+ * Finds what a restored copy lacks by asking those who have seen the log: the backup, witnesses, ledgers, and clients'
+ * proofs.
+ */
 import { existsSync, readFileSync } from "node:fs";
 import { setTimeout as sleep } from "node:timers/promises";
 import { decodeHex, encodeUtf8, equalBytes, parseCheckpoint, parseNote } from "@attestry/core";
@@ -30,9 +33,9 @@ export interface Missing {
   readonly hasAskedOthers: boolean;
   /** The largest head that the copy lacks; undefined when nobody knows one. */
   readonly lacked: Seen | undefined;
-  /** Those whose entries it lacks. */
+  /** The sources that know entries which the copy lacks. */
   readonly lostProofs: readonly LostProof[];
-  /** Whether the log is known to have got other keys after the snapshot. */
+  /** Whether the log's keys are known to have changed after the snapshot. */
   readonly hasOldKeys: boolean;
 }
 
@@ -66,7 +69,7 @@ export async function findMissing(log: KeptLog, data: string, newest: Snapshot, 
   }
 
   const answers = await Promise.all([...ownQuestions(log, data, newest), ...others].map(answer));
-  const problem = "It names entries that this copy lacks, and the log's signature on them cannot be confirmed.";
+  const problem = "It reports entries that this copy lacks, and the log's signature on them cannot be confirmed.";
   for (const path of unclear) answers.push({ who: path, problem });
   const hasOldKeys = lacked.some(({ size, note }) => size > log.head.size && note && !isSignedBy(log, note));
   lacked.sort((a, b) => b.size - a.size || Number("note" in b) - Number("note" in a));

@@ -1,4 +1,4 @@
-/** Stored records on their way into a backup and back. They stay encrypted, and each is copied once. */
+/** Copies stored records into a backup and back. They stay encrypted, and each is copied once. */
 import { createHash } from "node:crypto";
 import { existsSync } from "node:fs";
 import { join } from "node:path";
@@ -42,7 +42,7 @@ export function erasedRecords(folder: string): RecordRow[] {
   return [...rowsOf<RecordRow>(folder, "vault.db", "vault_object", "state = 'erased'")];
 }
 
-/** Their clients begin again: an upload that was resumed from an earlier state would use its nonces twice. */
+/** Their clients must restart: an upload that was resumed from an earlier state would use its nonces twice. */
 export function dropUploads(folder: string): void {
   if (!existsSync(join(folder, "vault.db"))) return;
   using db = new DatabaseSync(join(folder, "vault.db"));

@@ -56,7 +56,7 @@ export interface RestoreResult {
   readonly registers?: boolean;
 }
 
-/** The snapshots of a backup, the oldest first; of a damaged one only the number. @throws as `restore` */
+/** The snapshots of a backup, the oldest first; only the number of a damaged one. @throws as `restore` */
 export async function* readSnapshots(where: BackupLocation): AsyncGenerator<Snapshot | number> {
   const repository = await openRepository(where, "read");
   const numbers = await listSnapshots(repository);
@@ -117,7 +117,7 @@ async function choose(repository: Repository, options: RestoreOptions): Promise<
   if (newest === undefined) throw noBackup(options.location);
   const number = options.snapshot ?? numbers[0] ?? 0;
   if (!numbers.includes(number))
-    throw new AttestryError("USAGE", `The backup has no snapshot ${number}. --list shows those that it has.`);
+    throw new AttestryError("USAGE", `The backup has no snapshot ${number}. --list shows the available snapshots.`);
   const snapshot = await readSnapshot(repository, number);
   if (snapshot === undefined)
     throw new AttestryError(
@@ -130,14 +130,14 @@ async function choose(repository: Repository, options: RestoreOptions): Promise<
   return { snapshot, newest, unread };
 }
 
-/** Marks the folder as unfinished. Of an earlier attempt only the stored records stay. */
+/** Marks the folder as unfinished. Only the stored records of an earlier attempt are kept. */
 function claimFolder(data: string, held: DisposableStack): void {
   createDataFolder(data);
   const names = readdirSync(data).filter((name) => name !== "lost+found");
   if (names.length > 0 && !names.includes(restoringName))
     throw new AttestryError(
       "CONFLICT_EXISTS",
-      `${data} is not empty, and a restore replaces nothing. Name a new folder.`,
+      `${data} is not empty, and a restore never overwrites files. Choose a new folder.`,
     );
   mkdirSync(join(data, restoringName), { recursive: true, mode: 0o700 });
   syncFolder(data);

@@ -40,7 +40,7 @@ export interface Successor {
 }
 
 const announcementName = "succession.json";
-/** They hold for one origin only. */
+/** They are valid for one origin only. */
 const ofOrigin = ["missing.checkpoint", "ledger/contract", "keys/log.changes"];
 
 /**
@@ -66,7 +66,7 @@ export async function beginSuccessor(
   await signAgain(data, archive, old, origin, await openLogKeys(folder.keys, { passphrase, create: false }));
 
   await using opened = new AsyncDisposableStack();
-  // Opening the copy's anchors would migrate them, and an earlier version may be the one to go on.
+  // Opening the copy's anchors would migrate them, and the restored copy may be run by an earlier version.
   const options = { data, anchorsFolder: join(data, restoringName), ...(passphrase && { passphrase }) };
   const notary = opened.adopt(await createNotary(options), (one) => one.close());
   const now = (): number => Math.floor(Date.now() / 1000);
@@ -92,10 +92,7 @@ function createArchive(data: string, predecessor: string, origin: string): strin
   const originOf = (name: string): unknown =>
     JSON.parse(readFileSync(join(all, name, announcementName), "utf8")).predecessor;
   if ([predecessor, ...earlier.map(originOf)].includes(origin))
-    throw new AttestryError(
-      "USAGE",
-      `The log has had the origin ${origin}. A successor needs one that was never used.`,
-    );
+    throw new AttestryError("USAGE", `The log has already used the origin ${origin}. A successor needs a new one.`);
   const archive = join(all, String(Math.max(0, ...earlier.map(Number)) + 1));
   mkdirSync(archive, { recursive: true, mode: 0o700 });
   return archive;

@@ -1,4 +1,4 @@
-/** Several things at once, to hide the waits for a disk or a network. */
+/** Bounded concurrency, to hide disk and network latency. */
 
 const atOnce = 8;
 

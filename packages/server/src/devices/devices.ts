@@ -1,6 +1,7 @@
 /**
- * Devices that record for an agency. An administrator hands out a code, and the device that shows it has its key enrolled and gets a token: nobody
- * carries keys about. What a device says of itself is kept in memory; when it was last seen outlasts a restart, as its token's last use.
+ * Devices that record for an agency. An administrator issues a code; the device presents it, has its key enrolled, and
+ * gets a token, so nobody has to transport keys. A device's status report is kept in memory. Its last-seen time
+ * survives a restart, as its token's last use.
  */
 import { AttestryError, encodeBase64Url, keyThumbprint, type PublicKey } from "@attestry/core";
 import type { DeviceReport } from "@attestry/core/client";
@@ -12,14 +13,14 @@ import type { Credential } from "../access/store.ts";
 
 export interface Device {
   readonly credential: Credential;
-  /** What it said last, and when: whole seconds of Unix time. */
+  /** Its last status report, and when it arrived: whole seconds of Unix time. */
   readonly said: { readonly report: DeviceReport; readonly at: number } | undefined;
 }
 
 export interface Devices {
-  /** @throws CONFLICT_EXISTS when a device or token of that name is there */
+  /** @throws CONFLICT_EXISTS when a device or token of that name exists */
   invite(who: Principal, name: string): Promise<{ readonly code: string; readonly expiresAt: number }>;
-  /** @throws POLICY_UNAUTHORISED for a code that is not good, CONFLICT_EXISTS for a key that is enrolled under another name */
+  /** @throws POLICY_UNAUTHORISED for an invalid code, CONFLICT_EXISTS for a key that is enrolled under another name */
   enrol(code: string, key: PublicKey): Promise<{ readonly name: string; readonly token: string }>;
   report(who: Principal, report: DeviceReport): void;
   /** In the order in which they were enrolled. */
@@ -45,7 +46,7 @@ export function createDevices({ access, issuers, now }: DevicesParts): Devices {
   async function checkFree(name: string): Promise<void> {
     const isTaken = (await credentials.list()).some((one) => one.name === name && one.revokedAt === undefined);
     if (isTaken)
-      throw new AttestryError("CONFLICT_EXISTS", `"${name}" is in use. Revoke it first, or take another name.`);
+      throw new AttestryError("CONFLICT_EXISTS", `"${name}" is in use. Revoke it first, or choose another name.`);
   }
 
   return {
@@ -65,7 +66,7 @@ export function createDevices({ access, issuers, now }: DevicesParts): Devices {
       const id = encodeBase64Url(keyThumbprint(key));
       const known = issuers.find(id);
       if (known !== undefined && (known.revoked !== undefined || known.issuer !== name))
-        throw new AttestryError("CONFLICT_EXISTS", "The device's key was enrolled before. Make a new one for it.");
+        throw new AttestryError("CONFLICT_EXISTS", "The device's key was enrolled before. Generate a new key.");
       if (!(await invitations.removeInvitation(secret))) throw usedBefore();
       const { token } = await credentials.add(who, { name, roles: ["device"] });
       if (known === undefined) {
@@ -86,6 +87,6 @@ export function createDevices({ access, issuers, now }: DevicesParts): Devices {
 }
 
 function usedBefore(): AttestryError {
-  const message = "This code was used before, or has run out. An administrator makes a new one.";
+  const message = "This code was used before, or has run out. Ask an administrator for a new one.";
   return new AttestryError("POLICY_UNAUTHORISED", message, { data: { why: "device code" } });
 }

@@ -100,5 +100,5 @@ test("a proxy that limits or buffers uploads, a wrong clock, an expired authorit
   const metrics = 'attestry_security_log_failures_total 0\nattestry_certificate_expiry_seconds{use="clients"} 5\n';
   assert.match(await check(t, "metrics", (_, response) => response.end(metrics)), /fail.*--client-ca expired/);
   const status = { witnesses: [{ name: "w", healthy: false, code: "VERIFY_CONSISTENCY" }] };
-  assert.match(await check(t, "witnesses", () => {}, { status }), /fail.*another history/);
+  assert.match(await check(t, "witnesses", () => {}, { status }), /fail.*a different history/);
 });

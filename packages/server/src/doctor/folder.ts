@@ -21,7 +21,7 @@ import { type Checks, checkExpiry, daysUntil, fail, pass, type Result, warn } fr
 
 export const folderChecks: Checks<DataFolder> = {
   permissions({ folder, keys, adminToken }) {
-    if (process.platform === "win32") throw new Error("Windows has access control lists. Review them yourself.");
+    if (process.platform === "win32") throw new Error("Windows uses access control lists. Review them yourself.");
     const inside = (path: string): string[] => fs.readdirSync(path).map((name) => join(path, name));
     const factsOf = (path: string) => fs.statSync(path, { throwIfNoEntry: false });
     const open = [adminToken, ...inside(keys)].filter((path) => ((factsOf(path)?.mode ?? 0) & 0o077) !== 0);
@@ -31,7 +31,7 @@ export const folderChecks: Checks<DataFolder> = {
     const results = [
       ...open.map((path) => fail(`Others can read or change ${path}.`, "Restrict it with chmod go=.")),
       ...foreign.map((path) =>
-        fail(`${path} belongs to another user.`, `Give it back with chown ${owner}, and run commands as that user.`),
+        fail(`${path} belongs to another user.`, `Fix it with chown ${owner}, and run commands as that user.`),
       ),
     ];
     return results.length > 0 ? results : pass("Only the notary's user can read the keys.");
@@ -43,7 +43,7 @@ export const folderChecks: Checks<DataFolder> = {
     );
     const exposed = [...plain.map(({ path }) => path), ...[vaultPassphrase, registersPassphrase].filter(fs.existsSync)];
     if (exposed.length === 0) return pass("The keys are encrypted, and their passphrase is elsewhere.");
-    const message = `A copy of the folder gives away these secrets: ${exposed.map((path) => basename(path)).join(", ")}.`;
+    const message = `A copy of the folder exposes these secrets: ${exposed.map((path) => basename(path)).join(", ")}.`;
     if (exposed.every((path) => basename(path) === "issuer.pem"))
       return warn(message, "That is a user's key, which the notary does not need. Move it to that user's folder.");
     return warn(message, "Set a passphrase, and keep it elsewhere: attestry key replace passphrase.");
@@ -54,7 +54,7 @@ export const folderChecks: Checks<DataFolder> = {
     const retired = whyRetired(folder);
     if (retired !== undefined)
       results.push(
-        fail(`${retired} It registers nothing.`, "Use the folder in which the log goes on (docs/restore.md)."),
+        fail(`${retired} It registers nothing.`, "Use the folder in which the log continues (docs/restore.md)."),
       );
     const previous = join(keys, "previous-log-es256.pem");
     if (fs.existsSync(previous))
@@ -69,9 +69,9 @@ export const folderChecks: Checks<DataFolder> = {
       readVaultConfig(vaultConfig);
       readAgency(agency);
       await readSignInConfig(portal);
-      return pass("The files of settings are valid.");
+      return pass("The configuration files are valid.");
     } catch (error) {
-      return fail((error as Error).message, "Correct that before the next start, which would fail.");
+      return fail((error as Error).message, "Fix this, or the next start will fail.");
     }
   },
 
@@ -85,7 +85,10 @@ export const folderChecks: Checks<DataFolder> = {
       results.push(warn(`The folder is on a network share (${share}).`, "Move it to a local disk."));
     for (const { database } of writeAheadFiles(folder).filter(({ bytes }) => bytes > 200e6))
       results.push(
-        warn(`${database}-wal has more than 200 MB.`, `End the program that keeps ${database} in a transaction.`),
+        warn(
+          `${database}-wal is larger than 200 MB.`,
+          `Stop the program that holds a transaction open on ${database}.`,
+        ),
       );
     return results;
   },
@@ -94,8 +97,8 @@ export const folderChecks: Checks<DataFolder> = {
     const time = readLastBackup(folder);
     const cure = "Run attestry backup regularly (docs/deploy.md has a timer).";
     if (time === undefined) return warn("No backup of this folder is known.", cure);
-    const message = `The last backup is of ${isoTime(time)}.`;
-    // Nothing can make these again.
+    const message = `The last backup is from ${isoTime(time)}.`;
+    // These cannot be recreated.
     const newer = fs
       .globSync(["keys/log.changes", "keys/*.keyring", "renewals/*.db"], { cwd: folder })
       .filter((path) => Math.floor(fs.statSync(join(folder, path)).mtimeMs / 1000) > time);
@@ -109,7 +112,7 @@ export const folderChecks: Checks<DataFolder> = {
     if (report === undefined) return warn("The notary has not audited itself yet.", cure);
     const { findings, problem, endedAt } = report;
     if (findings > 0)
-      return fail(`Inconsistencies in the last audit: ${findings}.`, "Run attestry audit: it names each.");
+      return fail(`Inconsistencies in the last audit: ${findings}.`, "Run attestry audit: it lists them.");
     if (problem !== undefined) return fail(`The last audit did not finish: ${problem.message}`, "Run attestry audit.");
     const message = `The last audit ended at ${endedAt} without findings.`;
     return daysUntil(Date.parse(endedAt) / 1000) < -2 ? warn(message, cure) : pass(message);
@@ -118,7 +121,7 @@ export const folderChecks: Checks<DataFolder> = {
   async tokens({ access }) {
     const store = openSqliteAccessStore(access, { readOnly: true });
     const all = await store.listCredentials().finally(store.close);
-    // One that has expired may have been meant to.
+    // An expired one may have been left to expire on purpose.
     const results = all.flatMap(({ name, revokedAt, expiresAt = 0 }) =>
       revokedAt === undefined && daysUntil(expiresAt) > 0
         ? [checkExpiry(`The token "${name}"`, expiresAt, "If it is still needed, replace it: attestry token add.")]
@@ -129,7 +132,7 @@ export const folderChecks: Checks<DataFolder> = {
 
   rotation({ securityLog }) {
     const size = fs.statSync(securityLog, { throwIfNoEntry: false })?.size ?? 0;
-    return size > 200e6 ? warn(`${securityLog} has more than 200 MB.`, "Rotate it (docs/security-log.md).") : [];
+    return size > 200e6 ? warn(`${securityLog} is larger than 200 MB.`, "Rotate it (docs/security-log.md).") : [];
   },
 };
 
@@ -164,7 +167,7 @@ export const keyringChecks: Checks<{ readonly folder: DataFolder; readonly stora
     const catalogue = await storage.openCatalogue(true);
     if (!(await catalogue.listWrappers().finally(catalogue.close)).some(lackedByVault(folder))) return [];
     const from = storage.isShared ? "the notary that has the key" : "a backup";
-    return fail(vaultLacksKey, `Take it from ${from}, and keep this file until an audit has passed.`);
+    return fail(vaultLacksKey, `Copy it from ${from}, and keep this file until an audit has passed.`);
   },
 
   async registers({ folder, storage }) {
@@ -174,7 +177,7 @@ export const keyringChecks: Checks<{ readonly folder: DataFolder; readonly stora
     const wrapped = await store?.readKey().finally(store.close);
     if (wrapped === undefined) return [];
     const fit = fitOfKeyring(folder, wrapped);
-    if (fit === "fits") return pass("The keyring has the key of the names in the registers.");
+    if (fit === "fits") return pass("The keyring has the key that encrypts names in the registers.");
     if (fit === "unfinished")
       return warn("The replacement of the registers' key was not finished.", "Run attestry key replace registers.");
     return fail(lacksKey, storage.isShared ? "Copy the newest folder keys/ here." : "Restore it from a backup.");

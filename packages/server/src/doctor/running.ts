@@ -21,7 +21,7 @@ const reload = "Renew it, then send SIGHUP to the notary, or reload its proxy.";
 
 /** By their label in the metrics. The one that clients see has its own check. */
 const certificates = [
-  ["clients", "An authority of --client-ca", "Replace it in that file, then send SIGHUP to the notary."],
+  ["clients", "A CA certificate in --client-ca", "Replace it in that file, then send SIGHUP to the notary."],
   [
     "time-stamps",
     "The time stamp authority's certificate",
@@ -45,7 +45,7 @@ export const runningChecks: Checks<RunningNotary> = {
   async clock({ url, timeout }) {
     const before = Date.now();
     const time = Date.parse((await ask(`${url}/healthz`, timeout)).headers.date ?? "");
-    if (Number.isNaN(time)) throw new Error("The answer has no Date header.");
+    if (Number.isNaN(time)) throw new Error("The response has no Date header.");
     const seconds = Math.round(Math.max(before - time, time - Date.now()) / 1000);
     // No pass: on one machine it is the same clock.
     return seconds > 30
@@ -78,10 +78,10 @@ export const runningChecks: Checks<RunningNotary> = {
         if (error.name !== "AbortError") throw error;
       },
     );
-    if (answer === undefined) return warn("An upload got no answer: a proxy seems to buffer it.", cure);
+    if (answer === undefined) return warn("An upload got no response: a proxy seems to buffer it.", cure);
     if (answer.status === 413) return fail("A proxy limits the size of uploads.", cure);
     if (answer.headers["www-authenticate"]?.includes("attestry"))
-      return pass("An upload of 1 TB is let through to the notary.");
+      return pass("An upload of 1 TB can reach the notary.");
     throw new Error(`An upload was answered with status ${answer.status}.`);
   },
 
@@ -90,7 +90,7 @@ export const runningChecks: Checks<RunningNotary> = {
       return warn("No witness would notice an old copy or a fork of the log.", "Add one (docs/witness.md).");
     return witnesses.map(({ name, url, healthy, code, lastSize }) => {
       if (code === "VERIFY_CONSISTENCY")
-        return fail(`${name} has seen another history of this log.`, "See docs/restore.md.");
+        return fail(`${name} has seen a different history of this log.`, "See docs/restore.md.");
       if (!healthy) return warn(`${name} does not cosign (${code ?? "no answer"}).`, `Ask the operator of ${url}.`);
       if (lastSize === 0) return { result: "unknown", message: `${name} has not cosigned anything yet.` } as const;
       return pass(`${name} has cosigned the log at size ${lastSize}.`);
@@ -122,9 +122,9 @@ export const runningChecks: Checks<RunningNotary> = {
     if (Number.isNaN(failures)) throw new Error("This address has no metrics. Name the notary's own with --server.");
     return [
       failures === 0
-        ? pass("The security log has every line since the start.")
+        ? pass("The security log has lost no lines since the start.")
         : fail(
-            `Lines that the security log lacks: ${failures}.`,
+            `Lines missing from the security log: ${failures}.`,
             "Check its disk and owner. The lines are on standard error.",
           ),
       ...certificates.flatMap(([use, what, cure]) => {

@@ -49,7 +49,7 @@ function addTokens(app: FastifyInstance, { credentials }: Access): void {
     config,
     schema: {
       tags,
-      summary: "All tokens and client certificates, revoked ones too",
+      summary: "List tokens and client certificates, including revoked ones",
       security,
       response: { 200: tokenList, ...failures },
     },
@@ -61,7 +61,7 @@ function addTokens(app: FastifyInstance, { credentials }: Access): void {
     schema: {
       tags,
       summary: "Create a token, or enroll a client certificate",
-      description: "The answer contains the token's secret, which is not shown again.",
+      description: "The response contains the token's secret, which is not shown again.",
       security,
       body: tokenBody,
       response: { 200: newTokenSchema, ...failures },
@@ -97,7 +97,7 @@ function addSessions(app: FastifyInstance, { sessions, sessionCookie, signIn }: 
     config,
     schema: {
       tags,
-      summary: "Who is signed in at the portal",
+      summary: "List portal sessions",
       security,
       response: { 200: sessionList, ...failures },
     },
@@ -112,7 +112,7 @@ function addSessions(app: FastifyInstance, { sessions, sessionCookie, signIn }: 
     config,
     schema: {
       tags,
-      summary: "Sign somebody out",
+      summary: "End a portal session",
       description: "The session is refused from the next request on.",
       security,
       params: sessionParams,
@@ -129,7 +129,7 @@ function addSessions(app: FastifyInstance, { sessions, sessionCookie, signIn }: 
     schema: {
       tags,
       summary: "Create a one-time link to the portal",
-      description: "Only with the token of the data folder: the link opens a session with the same rights.",
+      description: "Requires the data folder's token. The link opens a session with the same rights.",
       security,
       response: { 200: linkSchema, ...failures },
     },
@@ -145,7 +145,7 @@ function addActions(app: FastifyInstance, { actions }: Access): void {
     config: { permission: "action:read" },
     schema: {
       tags,
-      summary: "What administrators did, newest first",
+      summary: "List administrative actions, newest first",
       description: "`before` is the last `sequence` of the previous page.",
       security,
       querystring: actionQuery,

@@ -151,7 +151,9 @@ export const sessionSchema: TSchema = Type.Object({
   name: Type.Optional(Type.String()),
   roles: Type.Array(role),
   permissions: Type.Array(permission),
-  csrf: Type.Optional(Type.String({ description: "To send in the header x-attestry-csrf of every change" })),
+  csrf: Type.Optional(
+    Type.String({ description: "Send it in the x-attestry-csrf header of every request that changes data" }),
+  ),
   endsAt: Type.Optional(time),
   providers: Type.Array(
     Type.Object({

@@ -35,7 +35,7 @@ export async function auditRoutes(app: FastifyInstance, { auditing }: RouteConte
     config,
     schema: {
       tags,
-      summary: "Whether an audit is running, and what the last one found",
+      summary: "Audit status and the last audit's findings",
       security,
       response: { 200: auditState, ...failures },
     },

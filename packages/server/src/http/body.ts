@@ -75,7 +75,7 @@ function readBytes(request: FastifyRequest, payload: NodeJS.ReadableStream, inta
     };
     payload.on("data", onData);
     payload.once("end", () => resolve(Buffer.concat(parts, request.heldBytes)));
-    payload.once("error", () => reject(new AttestryError("MALFORMED_REQUEST", "The body was cut short.")));
+    payload.once("error", () => reject(new AttestryError("MALFORMED_REQUEST", "The body is truncated.")));
   });
 }
 

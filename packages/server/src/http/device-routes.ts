@@ -1,4 +1,4 @@
-/** Devices that record: codes that enroll them, what they say of themselves, and the list of all. */
+/** Recording devices: enrollment codes, status reports, and the device list. */
 import { decodeBase64Url, parseCoseKey } from "@attestry/core";
 import { type DeviceReport, type DeviceState, tokenName } from "@attestry/core/client";
 import type { FastifyInstance } from "fastify";
@@ -40,7 +40,7 @@ export async function deviceRoutes(app: FastifyInstance, { access, notary }: Rou
     config: { permission: "device:read" },
     schema: {
       tags,
-      summary: "Devices that record, and how each is",
+      summary: "List recording devices and their status",
       security,
       response: { 200: Type.Object({ devices: Type.Array(deviceSchema) }), ...failures },
     },
@@ -51,7 +51,7 @@ export async function deviceRoutes(app: FastifyInstance, { access, notary }: Rou
     config: { permission: "access:manage" },
     schema: {
       tags,
-      summary: "Make a code that enrolls one device, once, within a day",
+      summary: "Create a one-time enrollment code for a device, valid for a day",
       security,
       body: Type.Object({ name }, strict),
       response: { 200: Type.Object({ name, code: Type.String(), expiresAt: time }), ...failures },
@@ -66,7 +66,7 @@ export async function deviceRoutes(app: FastifyInstance, { access, notary }: Rou
     schema: {
       tags,
       summary: "Enroll a device's key with a code",
-      description: "The answer holds the device's token: it is shown this once.",
+      description: "The response contains the device's token, which is not shown again.",
       body: Type.Object(
         {
           code: Type.String({ maxLength: 100 }),
@@ -83,7 +83,7 @@ export async function deviceRoutes(app: FastifyInstance, { access, notary }: Rou
     config: { permission: "device:report" },
     schema: {
       tags,
-      summary: "Say how this device is",
+      summary: "Report this device's status",
       security,
       body: reportSchema,
       response: { 200: Type.Object({}), ...failures },

@@ -1,4 +1,4 @@
-/** One question about many entries, for those who verify whole folders. */
+/** The state of many entries in one request, for clients that verify whole folders. */
 import { maxEntryStates } from "@attestry/core/client";
 import type { FastifyInstance } from "fastify";
 import type { RouteContext } from "./context.ts";
@@ -36,7 +36,7 @@ export async function entryStateRoutes(app: FastifyInstance, { notary }: RouteCo
       tags: ["entries"],
       summary: "Whether entries have later statements",
       description:
-        "Where `hasLater` is true, a statement may supersede or revoke the entry: fetch its proof file. Entries that the log does not have are left out.",
+        "Where `hasLater` is true, a statement may supersede or revoke the entry: fetch its proof file. Unknown entries are omitted.",
       querystring,
       response: { 200: states, ...failures },
     },

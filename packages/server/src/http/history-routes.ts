@@ -10,7 +10,7 @@ export async function historyRoutes(app: FastifyInstance, { notary }: RouteConte
     schema: {
       tags: ["status"],
       summary: "The log's growth, the latency of registrations, and the delay of anchors, over time",
-      description: "In equal steps; the last one is not over yet. A value is null if there was nothing to measure.",
+      description: "In equal intervals; the last one is still open. A value is null if there was nothing to measure.",
       querystring: historyQuery,
       response: { 200: historySchema, ...failures },
     },

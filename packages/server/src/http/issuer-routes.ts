@@ -42,7 +42,7 @@ export async function issuerRoutes(app: FastifyInstance, { notary, access }: Rou
   app.get("/v1/issuers", {
     schema: {
       tags: ["issuers"],
-      summary: "All enrolled issuers, revoked ones too",
+      summary: "List enrolled issuers, including revoked ones",
       response: { 200: issuerList, ...failures },
     },
     handler: async () => ({ issuers: issuers.list().map(toJson) }),
@@ -110,7 +110,10 @@ export async function issuerRoutes(app: FastifyInstance, { notary, access }: Rou
 function pastTime(text: string): number {
   const time = Math.floor(Date.parse(text) / 1000);
   if (time >= 0 && time <= Date.now() / 1000) return time;
-  throw new AttestryError("MALFORMED_REQUEST", `"since" is a past time such as 2026-11-22T10:00:00Z, not "${text}".`);
+  throw new AttestryError(
+    "MALFORMED_REQUEST",
+    `"since" must be a past time such as 2026-11-22T10:00:00Z, not "${text}".`,
+  );
 }
 
 /** One root certificate, DER. @throws MALFORMED_REQUEST, MALFORMED_CERTIFICATE */

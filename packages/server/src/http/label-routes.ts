@@ -40,7 +40,7 @@ export async function labelRoutes(app: FastifyInstance, { vault }: RouteContext)
     schema: {
       ...common,
       operationId: "labelUpload",
-      summary: "Give an upload its file's name and time, and a preview",
+      summary: "Set an upload's file name, time and preview",
       description: "The label is encrypted and never reaches the log. `file` and `preview` are each set once.",
       params: uploadParams,
       body: label,

@@ -17,7 +17,7 @@ export async function logRoutes(app: FastifyInstance, { notary, intake }: RouteC
         manual: { statuses: [204] },
         summary: "Compare an earlier checkpoint with the log",
         description:
-          "Body: a checkpoint that this log has signed. Answer: 204 when the log is consistent with it; otherwise 503, and the notary stops registering, since its copy of the log is old, or a fork.",
+          "Body: a checkpoint that this log has signed. Response: 204 when the log is consistent with it; otherwise 503, and the notary stops registering, since its copy of the log is old, or a fork.",
         consumes: ["application/octet-stream"],
       },
       async handler({ body }, reply) {
@@ -59,7 +59,7 @@ export async function logRoutes(app: FastifyInstance, { notary, intake }: RouteC
       ...tile,
       operationId: "getTile",
       summary: "A tile or an entry bundle, for generated clients",
-      description: "`level` is a number or `entries`. `index` is the rest of the address, such as `x001/234.p/7`.",
+      description: "`level` is a number or `entries`. `index` is the rest of the path, such as `x001/234.p/7`.",
     },
     handler: ({ params }, reply) => sendTile(`${params.level}/${params.index}`, reply),
   });

@@ -1,4 +1,6 @@
-/** Ledger networks: how the notary's own is, and a new one from the portal's form. For administrators. */
+/**
+ * Ledger networks, for administrators: the status of the notary's network, and a new network from the portal's form.
+ */
 import { AttestryError, isAttestryError } from "@attestry/core";
 import type { FastifyInstance } from "fastify";
 import { type Static, Type } from "typebox";
@@ -14,7 +16,7 @@ const wish = Type.Object(
   {
     kind: name,
     members: Type.Array(name, { minItems: 1, maxItems: 50 }),
-    nodes: Type.Integer({ minimum: 1, maximum: 50, description: "Of each member" }),
+    nodes: Type.Integer({ minimum: 1, maximum: 50, description: "Nodes per member" }),
     regions: Type.Optional(Type.Array(name, { minItems: 1, maxItems: 10 })),
     target: Type.Optional(name),
     withNotary: Type.Optional(Type.Boolean()),
@@ -26,8 +28,8 @@ const place = { name: Type.String(), member: Type.String(), region: Type.String(
 
 const advice = Type.Object({
   nodes: Type.Array(Type.Object(place)),
-  spareNodes: Type.Integer({ description: "How many nodes can be lost at once while the network goes on" }),
-  survivesRegion: Type.Optional(Type.Boolean({ description: "Absent where all is in one region" })),
+  spareNodes: Type.Integer({ description: "How many nodes can fail at once without stopping the network" }),
+  survivesRegion: Type.Optional(Type.Boolean({ description: "Absent if all nodes are in one region" })),
   warning: Type.Optional(Type.String()),
 });
 
@@ -54,7 +56,7 @@ export async function networkRoutes(app: FastifyInstance, { networks }: RouteCon
     config,
     schema: {
       ...common,
-      summary: "The nodes of the ledger network that the notary anchors on, and which kinds can be made",
+      summary: "The nodes of the notary's ledger network, and the kinds of network that can be created",
       response: { 200: state, ...failures },
     },
     handler: async () => ({ kinds: await networks.kinds(), nodes: await networks.status() }),
@@ -64,7 +66,7 @@ export async function networkRoutes(app: FastifyInstance, { networks }: RouteCon
     config,
     schema: {
       ...common,
-      summary: "What a new network would survive",
+      summary: "Estimate a new network's fault tolerance",
       body: wish,
       response: { 200: advice, ...failures },
     },
@@ -75,8 +77,8 @@ export async function networkRoutes(app: FastifyInstance, { networks }: RouteCon
     config,
     schema: {
       ...common,
-      summary: "A new network: its plan, the keys of all members, and what runs it",
-      description: "A .tar.gz. It has private keys, and the notary keeps none of them.",
+      summary: "Create a network: its plan, all members' keys, and deployment files",
+      description: "A .tar.gz with private keys. The notary keeps no copy of them.",
       body: wish,
       response: { 200: { content: { "application/gzip": { schema: Type.Any() } } }, ...failures },
     },
@@ -90,7 +92,7 @@ export async function networkRoutes(app: FastifyInstance, { networks }: RouteCon
   });
 }
 
-/** A plan that cannot be made is the client's mistake, not this program's use. */
+/** An impossible plan is a bad request, not a usage error of this program. */
 async function refusing<T>(made: Promise<T>): Promise<T> {
   try {
     return await made;

@@ -102,7 +102,7 @@ export async function objectRoutes(app: FastifyInstance, { vault, notary }: Rout
       manual: { statuses: [200, 206], headers: { type: "object", properties: { Range: { type: "string" } } } },
       summary: "An object's content, or a range of it",
       description:
-        "With a Range header only the segments in that range are decrypted. The custody record contains the access.",
+        "With a Range header only the segments in that range are decrypted. The access is added to the custody record.",
       security,
       params: refParams,
       querystring: purposeQuery,
@@ -218,7 +218,7 @@ async function storingRoute(app: FastifyInstance, { vault, notary }: StoringPart
       consumes: ["application/octet-stream"],
       summary: "Store content whose statement is in the log",
       description:
-        "Body: the content, whose SHA-256 is in the address. For large content or unreliable connections, use an upload (`/v1/uploads`).",
+        "Body: the content, whose SHA-256 is in the path. For large content or unreliable connections, use an upload (`/v1/uploads`).",
       security,
       params: hashParams,
       querystring: storeQuery,

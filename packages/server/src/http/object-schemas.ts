@@ -121,9 +121,9 @@ export const custodyList: TSchema = Type.Object({
     Type.Array(
       Type.Object({
         issuer: Type.String(),
-        until: Type.Integer({ description: "The log's entry in which a later key replaced it" }),
+        until: Type.Integer({ description: "Index of the log entry that replaced this key" }),
       }),
-      { description: "Earlier ones of the notary's own keys" },
+      { description: "The notary's earlier keys" },
     ),
   ),
   events: Type.Array(
@@ -135,10 +135,10 @@ export const custodyList: TSchema = Type.Object({
         purpose: text,
         time,
         entryIndex: Type.Integer({ description: "The log's entry with the SHA-256 of `event`" }),
-        inLog: Type.Boolean({ description: "False if the event was edited: the log has another hash there" }),
+        inLog: Type.Boolean({ description: "False if the event was edited: the log has a different hash" }),
         event: Type.String({ description: "The event's bytes (docs/format/custody.md), base64" }),
       },
-      { additionalProperties: true, description: "And the details of its action" },
+      { additionalProperties: true, description: "Further members depend on the action" },
     ),
   ),
 });

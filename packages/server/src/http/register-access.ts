@@ -8,7 +8,7 @@ import { can, type Principal } from "../access/roles.ts";
 export const tags: string[] = ["registers"];
 export const security: { administrator: string[] }[] = [{ administrator: [] }];
 
-/** Whether names, values and warnings are for whoever asks. */
+/** Whether the caller may see names, values and warnings. */
 export function maySeeNames(principal: Principal | undefined): boolean {
   return principal !== undefined && can(principal, "register:read");
 }

@@ -31,7 +31,7 @@ export function addRegisterApplications(
     schema: {
       tags,
       summary: "Apply for a step",
-      description: "It gets its number, and the bytes to sign come back. Until somebody signs it, it holds up nothing.",
+      description: "Returns the application's number and the bytes to sign. An unsigned application blocks nothing.",
       params: registerParams,
       body: lodgeBody,
       response: { 200: applicationSchema, ...failures },
@@ -45,8 +45,8 @@ export function addRegisterApplications(
   app.get<{ Params: RegisterParams; Querystring: ApplicationsQuery }>("/v1/registers/:register/applications", {
     schema: {
       tags,
-      summary: "Applications, the newest first",
-      description: "Fifty at most, with what each waits for. What nobody concerned has signed is not among them.",
+      summary: "List applications, newest first",
+      description: "At most 50, with what each is waiting for. Applications that no party has signed are omitted.",
       params: registerParams,
       querystring: applicationsQuery,
       response: { 200: applicationPage, ...failures },
@@ -58,7 +58,7 @@ export function addRegisterApplications(
   app.get<{ Params: ApplicationParams }>("/v1/registers/:register/applications/:application", {
     schema: {
       tags,
-      summary: "An application, and what it waits for",
+      summary: "An application and what it is waiting for",
       params: applicationParams,
       response: { 200: applicationSchema, ...failures },
     },
@@ -72,7 +72,7 @@ export function addRegisterApplications(
       schema: {
         tags,
         summary: "Approve an application",
-        description: "With a signature over its step. The last one that the rules ask for registers it.",
+        description: "Takes a signature over the step. The last required approval registers the step.",
         params: applicationParams,
         body: approvalBody,
         response: { 200: applicationSchema, ...failures },
@@ -85,8 +85,8 @@ export function addRegisterApplications(
   );
 
   for (const [path, summary, description, answer] of [
-    ["objections", "Object to an application", "It then waits until that is settled.", registers.object],
-    ["withdrawal", "Take back an application, or an objection to it", "Signed by who made it.", registers.withdraw],
+    ["objections", "Object to an application", "The application waits until it is resolved.", registers.object],
+    ["withdrawal", "Withdraw an application or an objection", "Signed by its author.", registers.withdraw],
   ] as const) {
     app.post<{ Params: ApplicationParams; Body: AnswerBody }>(
       `/v1/registers/:register/applications/:application/${path}`,
@@ -94,7 +94,7 @@ export function addRegisterApplications(
         schema: {
           tags,
           summary,
-          description: `${description} With a signature over the answer (docs/format/register.md).`,
+          description: `${description} Takes a signature over the answer (docs/format/register.md).`,
           params: applicationParams,
           body: answerBody,
           response: { 200: applicationSchema, ...failures },

@@ -1,4 +1,4 @@
-/** What the JSON of applications and of courts' orders looks like. */
+/** JSON schemas of applications and court orders. */
 import { type TSchema, Type } from "typebox";
 import type { KeptApproval } from "../registers/store.ts";
 import {
@@ -28,7 +28,7 @@ export const lodgeBody: TSchema = Type.Object(
     values: Type.Optional(
       Type.Array(
         Type.Object({ salt: Type.String({ minLength: 22, maxLength: 22 }), field: name, value: fieldValue }, strict),
-        { maxItems: 256, description: "What hashes in the step stand for" },
+        { maxItems: 256, description: "The values behind the hashes in the step" },
       ),
     ),
   },
@@ -39,13 +39,13 @@ const approval = {
   key: Type.String({ maxLength: 1000, description: "COSE_Key, base64url" }),
   signature: Type.String({ maxLength: 200, description: "base64url" }),
   authenticator: Type.Optional(
-    Type.String({ maxLength: 2000, description: "Of a passkey: `authenticatorData`, base64url" }),
+    Type.String({ maxLength: 2000, description: "Passkeys only: `authenticatorData`, base64url" }),
   ),
-  client: Type.Optional(Type.String({ maxLength: 4000, description: "Of a passkey: `clientDataJSON`, base64url" })),
+  client: Type.Optional(Type.String({ maxLength: 4000, description: "Passkeys only: `clientDataJSON`, base64url" })),
   lifts: Type.Optional(
     Type.Array(Type.String({ maxLength: 40 }), {
       maxItems: 256,
-      description: "Of a court: ids of entries that stop the step, and that it lets the step pass",
+      description: "Courts only: ids of the blocking entries that the court overrides for this step",
     }),
   ),
 } satisfies Record<keyof KeptApproval, TSchema>;
@@ -56,7 +56,7 @@ export interface AnswerBody extends KeptApproval {
 }
 export const answerBody: TSchema = Type.Object({ reason: text, ...approval }, strict);
 
-/** Signed by a party, or by nobody where a role stands for it. */
+/** Signed by a party, or unsigned where the caller's role is sufficient. */
 export interface RefusalBody extends Partial<KeptApproval> {
   readonly reason: string;
 }
@@ -75,7 +75,10 @@ export const orderBody: TSchema = Type.Object(
     order: Type.String({ maxLength: 100_000, description: "The order (docs/format/register.md), base64url" }),
     approvals: Type.Array(approvalBody, { minItems: 1, maxItems: 16 }),
     applications: Type.Optional(
-      Type.Array(lodgeBody, { maxItems: 64, description: "What is to be done at once: steps whose changes it names" }),
+      Type.Array(lodgeBody, {
+        maxItems: 64,
+        description: "Steps to apply for immediately; the order must list their changes",
+      }),
     ),
   },
   strict,
@@ -99,7 +102,7 @@ export const reasonBody: TSchema = Type.Object({ reason: text }, strict);
 const summary = {
   application: positive,
   record: Type.String(),
-  name: Type.String({ description: "The step that it asks for" }),
+  name: Type.String({ description: "The requested step" }),
   state: Type.Union(["received", "waiting", "registered", "refused"].map((state) => Type.Literal(state))),
   reason: Type.Optional(Type.String()),
   message: Type.String(),
@@ -108,7 +111,7 @@ const summary = {
   ),
   objections: Type.Optional(
     Type.Array(Type.Object({ party: hash, reason: Type.String(), lodgedAt: time }), {
-      description: "Those that stand: it waits for them",
+      description: "Open objections, which block the application",
     }),
   ),
   until: Type.Optional(time),
@@ -118,10 +121,10 @@ const summary = {
       Type.Object({
         code: Type.String(),
         message: Type.String(),
-        records: Type.Optional(Type.Array(Type.String(), { description: "That it looks like" })),
+        records: Type.Optional(Type.Array(Type.String(), { description: "Possible duplicates" })),
       }),
       {
-        description: "What to look at before it is approved; for registrars and auditors",
+        description: "What to check before approval; for registrars and auditors",
       },
     ),
   ),
@@ -131,10 +134,10 @@ export const applicationSummary: TSchema = Type.Object(summary);
 
 export const applicationSchema: TSchema = Type.Object({
   ...summary,
-  step: Type.String({ description: "What is signed is the SHA-256 of these bytes, base64url" }),
+  step: Type.String({ description: "The step's bytes, base64url; approvers sign their SHA-256" }),
   values: Type.Optional(
     Type.Array(Type.Object({ salt: Type.String(), field: Type.String(), value: Type.String() }), {
-      description: "What hashes in the step stand for; for registrars and auditors",
+      description: "The values behind the hashes in the step; for registrars and auditors",
     }),
   ),
 });
@@ -145,9 +148,11 @@ export const orderSchema: TSchema = Type.Object({
   state: Type.Union(["in force", "stayed", "ended"].map((state) => Type.Literal(state))),
   records: Type.Array(Type.String()),
   until: Type.Optional(time),
-  reason: Type.Optional(Type.String({ description: "Why it has ended" })),
-  resting: Type.Array(Type.String(), { description: "Records that rest on it although it is no longer in force" }),
-  applications: Type.Array(applicationSchema, { description: "What was applied for with it" }),
+  reason: Type.Optional(Type.String({ description: "Why it ended" })),
+  resting: Type.Array(Type.String(), {
+    description: "Records that still depend on the order although it is no longer in force",
+  }),
+  applications: Type.Array(applicationSchema, { description: "Applications made with the order" }),
 });
 
 export interface ApplicationsQuery {
@@ -159,9 +164,9 @@ export interface ApplicationsQuery {
 export const applicationsQuery: TSchema = Type.Object(
   {
     record: Type.Optional(number),
-    party: Type.Optional({ ...hash, description: "Thumbprint of a key: what awaits this person" }),
+    party: Type.Optional({ ...hash, description: "Key thumbprint: only applications that await this person" }),
     state: Type.Optional(Type.Union(["waiting", "registered", "refused"].map((state) => Type.Literal(state)))),
-    before: Type.Optional({ ...positive, description: "`next` of the page before" }),
+    before: Type.Optional({ ...positive, description: "`next` of the previous page" }),
   },
   strict,
 );

@@ -34,8 +34,9 @@ export function addRegisterData(app: FastifyInstance, registers: Registers, { ac
     config: { permission: "register:read" },
     schema: {
       tags,
-      summary: "All records, page by page",
-      description: "With names and values, each as an import takes it. The first page is an administrative action.",
+      summary: "Export all records, page by page",
+      description:
+        "Includes names and values, in the import format. Reading the first page is recorded as an administrative action.",
       security,
       params: registerParams,
       querystring: exportQuery,
@@ -54,7 +55,7 @@ export function addRegisterData(app: FastifyInstance, registers: Registers, { ac
     schema: {
       tags,
       summary: "Issue a credential for the holder's wallet",
-      description: "The holder shows parts of it, and hides the others.",
+      description: "The holder can disclose some claims and hide the others.",
       security,
       params: recordParams,
       body: credentialBody,
@@ -76,7 +77,7 @@ export function addRegisterData(app: FastifyInstance, registers: Registers, { ac
     config: { permission: "object:erase" },
     schema: {
       tags,
-      summary: "Erase names and values on a lawful order, for good",
+      summary: "Permanently erase names and values on a lawful order",
       description: "The salted hashes in the log stay, so the history can still be proven.",
       security,
       params: recordParams,

@@ -1,24 +1,24 @@
-/** What the JSON of records, credentials and erasures looks like. */
+/** JSON schemas of records, credentials and erasures. */
 import type { CredentialRequest, ErasureRequest } from "@attestry/core/client";
 import { type TSchema, Type } from "typebox";
 import { hash, number, parcel, positive, strict, text, uint } from "./register-values.ts";
 
 const person = {
   name: Type.Optional(text),
-  key: Type.Optional({ ...hash, description: "Thumbprint of their key; of a name that was erased, the party" }),
+  key: Type.Optional({ ...hash, description: "Thumbprint of the person's key; for an erased name, the party" }),
 };
 
-/** A record as tables have it. */
+/** A record in the import and export format. */
 export const oldRecord: TSchema = Type.Object(
   {
     number,
-    state: Type.Optional(Type.String({ maxLength: 64, description: "Only records that are in force are taken over" })),
+    state: Type.Optional(Type.String({ maxLength: 64, description: "Only records in force are imported" })),
     holders: Type.Array(
       Type.Object(
         {
           ...person,
           share: Type.Array(positive, { minItems: 2, maxItems: 2 }),
-          joint: Type.Optional({ ...uint, description: "Those who hold jointly have the same number" }),
+          joint: Type.Optional({ ...uint, description: "Joint holders have the same number" }),
         },
         strict,
       ),
@@ -32,7 +32,7 @@ export const oldRecord: TSchema = Type.Object(
             kind: Type.String({
               minLength: 1,
               maxLength: 64,
-              description: "mortgage, easement, …: charges in the order of their ranks",
+              description: "mortgage, easement, …: charges in order of rank",
             }),
             ...person,
             amount: Type.Optional({ ...uint, description: "In the smallest unit of the currency" }),
@@ -64,7 +64,7 @@ export const credentialBody: TSchema = Type.Object(
         Type.String({ pattern: "^\\d{4}(-\\d\\d(-\\d\\d)?)?$", description: "a day, like 2008-06-30, or its year" }),
         {
           maxItems: 32,
-          description: "Says of dates whether they are before these, without the date",
+          description: "Cutoff dates: the credential states whether a date is before each, without revealing it",
         },
       ),
     ),
@@ -75,14 +75,14 @@ export const credentialBody: TSchema = Type.Object(
   strict,
 );
 export const credentialAnswer: TSchema = Type.Object({
-  credential: Type.String({ description: "SD-JWT VC (RFC 9901) with all its parts shown" }),
-  proof: Type.String({ description: "Proof file of the part that is signed, base64" }),
+  credential: Type.String({ description: "SD-JWT VC (RFC 9901) with all disclosures" }),
+  proof: Type.String({ description: "Proof file of the signed part, base64" }),
 });
 
 export type ErasureBody = ErasureRequest;
 export const erasureBody: TSchema = Type.Object(
   {
-    order: { ...hash, description: "SHA-256 of the order that it rests on" },
+    order: { ...hash, description: "SHA-256 of the order that requires the erasure" },
     reason: text,
     fields: Type.Optional(Type.Array(Type.String({ minLength: 1, maxLength: 128 }), { maxItems: 256 })),
     holders: Type.Optional(Type.Array(text, { maxItems: 256 })),

@@ -1,4 +1,4 @@
-/** What takes the role registrar: taking records over, refusing applications, setting objections aside. */
+/** Routes that require the registrar role: importing records, refusing applications, dismissing objections. */
 import { AttestryError } from "@attestry/core";
 import type { FastifyInstance } from "fastify";
 import { principalOf } from "../access/hook.ts";
@@ -28,8 +28,8 @@ export function addRegisterDuties(app: FastifyInstance, registers: Registers, { 
     config: { permission: "register:decide" },
     schema: {
       tags,
-      summary: "Take records over out of an older register",
-      description: "What is there already, and the same, is left alone: sending all again is safe.",
+      summary: "Import records from an older register",
+      description: "Identical existing records are skipped, so an import can be repeated safely.",
       security,
       params: registerParams,
       body: importBody,
@@ -52,7 +52,7 @@ export function addRegisterDuties(app: FastifyInstance, registers: Registers, { 
       schema: {
         tags,
         summary: "Refuse an application",
-        description: "As a registrar, or with a signature by somebody whose approval is asked for.",
+        description: "Requires the registrar role, or the signature of a required approver.",
         security: [...security, {}],
         params: applicationParams,
         body: refusalBody,
@@ -75,8 +75,8 @@ export function addRegisterDuties(app: FastifyInstance, registers: Registers, { 
       config: { permission: "register:decide" },
       schema: {
         tags,
-        summary: "Set an objection aside",
-        description: "Because it is groundless, or settled. The application goes on.",
+        summary: "Dismiss an objection",
+        description: "For an objection that is unfounded or resolved. The application continues.",
         security,
         params: objectionParams,
         body: reasonBody,

@@ -1,4 +1,4 @@
-/** What is applied for, for everybody who wants to know: as JSON, as feeds, and told at an address of theirs. */
+/** Public application events: as JSON, as Atom feeds, and through webhooks. */
 import type { FastifyInstance, FastifyReply, FastifyRequest } from "fastify";
 import { type TSchema, Type } from "typebox";
 import { writeFeed } from "../registers/feed.ts";
@@ -57,7 +57,7 @@ const followBody = Type.Object(
 );
 const newFollow = Type.Object({
   id: Type.String(),
-  secret: Type.String({ description: "What the messages are signed with (Standard Webhooks 1.0)" }),
+  secret: Type.String({ description: "The secret that signs the messages (Standard Webhooks 1.0)" }),
 });
 
 interface FollowParams extends RegisterParams {
@@ -75,8 +75,8 @@ export function addRegisterNews(
   app.get<{ Params: RegisterParams; Querystring: NewsQuery }>("/v1/registers/:register/news", {
     schema: {
       tags,
-      summary: "What has become of applications, the newest first",
-      description: "A hundred at most. An application is among them as soon as somebody concerned has signed it.",
+      summary: "List application events, newest first",
+      description: "At most 100. An application appears once one of its parties has signed it.",
       params: registerParams,
       querystring: newsQuery,
       response: { 200: newsList, ...failures },
@@ -117,7 +117,7 @@ export function addRegisterNews(
   app.get<{ Params: RegisterParams }>("/v1/registers/:register/feed.atom", {
     schema: {
       tags,
-      summary: "The same as an Atom feed",
+      summary: "Application events as an Atom feed",
       params: registerParams,
       querystring: feedQuery,
       produces: ["application/atom+xml"],
@@ -139,10 +139,10 @@ export function addRegisterNews(
   app.post<{ Params: RegisterParams; Body: FollowBody }>("/v1/registers/:register/follows", {
     schema: {
       tags,
-      summary: "Have an address told of each application",
+      summary: "Subscribe a webhook to application events",
       description:
-        "On one record, or in the whole register. The address is sent a `challenge` first, and has to answer with it. Messages are signed as " +
-        "Standard Webhooks 1.0 has it, and tried again for three days; the status 410 ends them.",
+        "For one record or the whole register. The URL first receives a `challenge` and must echo it. Messages are signed according to " +
+        "Standard Webhooks 1.0 and retried for three days. Status 410 ends the subscription.",
       params: registerParams,
       body: followBody,
       response: { 200: newFollow, ...failures },
@@ -156,7 +156,7 @@ export function addRegisterNews(
   app.post<{ Params: FollowParams; Body: { readonly secret: string } }>("/v1/registers/:register/follows/:follow/end", {
     schema: {
       tags,
-      summary: "Have it told no more",
+      summary: "Unsubscribe a webhook",
       params: followParams,
       body: Type.Object({ secret: Type.String({ maxLength: 200 }) }, strict),
       response: { 200: Type.Object({}), ...failures },

@@ -1,4 +1,4 @@
-/** Courts' orders about records: the court's signature says whose they are, so no account is needed. */
+/** Court orders about records. The court's signature authenticates them, so no account is needed. */
 import { decodeBase64Url } from "@attestry/core";
 import type { FastifyInstance } from "fastify";
 import type { Registers } from "../registers/registers.ts";
@@ -21,10 +21,10 @@ export function addRegisterOrders(app: FastifyInstance, registers: Registers, { 
     bodyLimit: 1024 * 1024,
     schema: {
       tags,
-      summary: "Bring a court's order",
+      summary: "Submit a court order",
       description:
-        "It says which changes of which records the court wants, and is signed by a key in the office `court`. What is to be done at once " +
-        "is applied for by the notary. Sending an order again is safe.",
+        "The order lists changes to records, and is signed by a key in the office `court`. The notary applies for " +
+        "the steps that take effect immediately. Resubmitting an order is safe.",
       params: registerParams,
       body: orderBody,
       response: { 200: orderSchema, ...failures },
@@ -40,7 +40,7 @@ export function addRegisterOrders(app: FastifyInstance, registers: Registers, { 
   app.get<{ Params: OrderParams }>("/v1/registers/:register/orders/:number", {
     schema: {
       tags,
-      summary: "A court's order, and whether it is in force",
+      summary: "A court order and whether it is in force",
       params: orderParams,
       response: { 200: orderSchema, ...failures },
     },
@@ -50,8 +50,9 @@ export function addRegisterOrders(app: FastifyInstance, registers: Registers, { 
   app.post<{ Params: OrderParams; Body: AnswerBody }>("/v1/registers/:register/orders/:number/withdrawal", {
     schema: {
       tags,
-      summary: "End a court's order",
-      description: "Signed by the court. What was done by it stays; the answer names the records that rest on it.",
+      summary: "End a court order",
+      description:
+        "Signed by the court. Changes made under the order remain; the response lists the records that depend on it.",
       params: orderParams,
       body: answerBody,
       response: { 200: orderSchema, ...failures },

@@ -1,4 +1,4 @@
-/** What registers say, and extracts of it: everybody reads what is public, those with a role the names as well. */
+/** Records and extracts. Everybody can read the public data; names require a role. */
 import { encodeBase64 } from "@attestry/core";
 import type { FastifyInstance } from "fastify";
 import type { Registers } from "../registers/registers.ts";
@@ -35,7 +35,7 @@ export function addRegisterRecords(app: FastifyInstance, registers: Registers, {
     schema: {
       tags,
       summary: "The rule file in force",
-      description: "Which steps there are, what each may change, and whose approval it needs: forms are made from it.",
+      description: "Defines the steps, what each may change, and who must approve it. Forms are generated from it.",
       params: registerParams,
       response: { 200: rulesSchema, ...failures },
     },
@@ -46,7 +46,7 @@ export function addRegisterRecords(app: FastifyInstance, registers: Registers, {
     schema: {
       tags,
       summary: "Search records",
-      description: "Fifty at most, without names. Registrars and auditors may search for a holder's name, too.",
+      description: "At most 50, without names. Registrars and auditors can also search by a holder's name.",
       params: registerParams,
       querystring: searchQuery,
       response: { 200: searchAnswer, ...failures },
@@ -60,8 +60,8 @@ export function addRegisterRecords(app: FastifyInstance, registers: Registers, {
     config: { permission: "register:read" },
     schema: {
       tags,
-      summary: "Find records by a holder or a parcel",
-      description: "Gives their numbers, a thousand at most.",
+      summary: "Find records by holder or parcel",
+      description: "Returns at most 1,000 record numbers.",
       security,
       params: registerParams,
       querystring: findQuery,
@@ -76,8 +76,8 @@ export function addRegisterRecords(app: FastifyInstance, registers: Registers, {
   app.get<{ Params: RecordParams }>("/v1/registers/:register/records/:number", {
     schema: {
       tags,
-      summary: "A record as it holds now, and its history",
-      description: "Names and values are there only for those whose roles allow it.",
+      summary: "A record's current state and history",
+      description: "Names and values are included only if the caller's roles allow it.",
       params: recordParams,
       response: { 200: recordSchema, ...failures },
     },
@@ -87,9 +87,9 @@ export function addRegisterRecords(app: FastifyInstance, registers: Registers, {
   app.get<{ Params: ExtractParams }>("/v1/extracts/:sha256", {
     schema: {
       tags,
-      summary: "What an extract is worth today",
+      summary: "An extract's current status",
       description:
-        "By the SHA-256 of the file: whether it still holds, and what has been registered since. It says nothing of people.",
+        "Takes the file's SHA-256. Returns whether the extract is current and what has been registered since, without personal data.",
       params: extractParams,
       response: { 200: extractStatus, ...failures },
     },
@@ -101,7 +101,7 @@ export function addRegisterRecords(app: FastifyInstance, registers: Registers, {
     schema: {
       tags,
       summary: "Issue a certified extract",
-      description: "A PDF that is registered in the log, and its proof file, which brings the record's whole history.",
+      description: "A PDF that is registered in the log, and its proof file, which includes the record's full history.",
       security,
       params: recordParams,
       body: extractBody,

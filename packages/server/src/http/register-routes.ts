@@ -1,4 +1,7 @@
-/** Registers: everybody may read what is public and sign applications; importing, refusing and extracts take a registrar. */
+/**
+ * Registers: everybody may read what is public and sign applications; importing, refusing and extracts require a
+ * registrar.
+ */
 import { AttestryError } from "@attestry/core";
 import type { FastifyInstance } from "fastify";
 import type { RouteContext } from "./context.ts";

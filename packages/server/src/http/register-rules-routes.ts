@@ -1,4 +1,7 @@
-/** Changing a register's rules, or who is in office: an administrator proposes it, and those in office approve it with their own keys. */
+/**
+ * Changes to a register's rules or office holders: an administrator proposes one, and the office holders approve it
+ * with their own keys.
+ */
 import type { Party } from "@attestry/core/register";
 import type { FastifyInstance } from "fastify";
 import { type TSchema, Type } from "typebox";
@@ -44,7 +47,7 @@ const change: TSchema = Type.Object({ inForce: rulesSchema, proposal: Type.Optio
 const answers = { 200: change, ...failures };
 const config = { permission: "register:appoint" } as const;
 const waits =
-  "It is in force once people in the offices have signed it that the rules name under `amend`; until those offices are filled, at once.";
+  "The change takes effect once holders of the offices listed under `amend` have signed it, or immediately until those offices are filled.";
 
 export function addRegisterRules(
   app: FastifyInstance,
@@ -54,7 +57,7 @@ export function addRegisterRules(
   app.get<{ Params: RegisterParams }>("/v1/registers/:register/rules/proposals", {
     schema: {
       tags,
-      summary: "Changes of the rules that wait for approvals",
+      summary: "List rule changes awaiting approval",
       params: registerParams,
       response: { 200: proposalList, ...failures },
     },
@@ -66,7 +69,7 @@ export function addRegisterRules(
     config,
     schema: {
       tags,
-      summary: "Propose a rule file, or make a register with one",
+      summary: "Propose a rule file, or create a register from one",
       description: waits,
       security,
       params: registerParams,
@@ -85,8 +88,8 @@ export function addRegisterRules(
     {
       schema: {
         tags,
-        summary: "Approve a change of the rules",
-        description: "With a signature over its id, by somebody in office.",
+        summary: "Approve a rule change",
+        description: "Takes an office holder's signature over the change's id.",
         params: proposalParams,
         body: approvalBody,
         response: answers,
@@ -104,8 +107,8 @@ export function addRegisterRules(
       config,
       schema: {
         tags,
-        summary: "Put people in offices",
-        description: `By their keys, instead of those who were in them. ${waits}`,
+        summary: "Appoint people to offices",
+        description: `The given keys replace the current office holders. ${waits}`,
         security,
         params: registerParams,
         body: officialsBody,
@@ -130,7 +133,7 @@ export function addRegisterRules(
       config,
       schema: {
         tags,
-        summary: "Put people in one office",
+        summary: "Appoint people to one office",
         description: waits,
         security,
         params: officeParams,

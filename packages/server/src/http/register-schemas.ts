@@ -1,4 +1,4 @@
-/** What the JSON of registers and their records looks like. */
+/** JSON schemas of registers and their records. */
 import type { OldRecord } from "@attestry/core/client";
 import { type TSchema, Type } from "typebox";
 import { applicationSummary } from "./register-application-schemas.ts";
@@ -10,7 +10,10 @@ export interface FindQuery {
   readonly parcel?: string;
 }
 export const findQuery: TSchema = Type.Object(
-  { holder: Type.Optional({ ...text, description: "A name, as anybody writes it" }), parcel: Type.Optional(number) },
+  {
+    holder: Type.Optional({ ...text, description: "A name; case, accents and punctuation are ignored" }),
+    parcel: Type.Optional(number),
+  },
   { ...strict, minProperties: 1, maxProperties: 1 },
 );
 export const foundRecords: TSchema = Type.Object({ records: Type.Array(Type.String()) });
@@ -24,7 +27,9 @@ export const importBody: TSchema = Type.Object(
   {
     records: Type.Array(oldRecord, { maxItems: 4096 }),
     source: Type.Optional({ ...hash, description: "SHA-256 of the file that the records come from" }),
-    dryRun: Type.Optional(Type.Boolean({ description: "Says what would become of them, and changes nothing" })),
+    dryRun: Type.Optional(
+      Type.Boolean({ description: "Reports the outcome for each record without changing anything" }),
+    ),
   },
   strict,
 );
@@ -84,7 +89,7 @@ export interface SearchQuery {
   readonly q: string;
 }
 export const searchQuery: TSchema = Type.Object(
-  { q: { ...text, description: "A record's number or a parcel's, or how it begins; or the whole of a place" } },
+  { q: { ...text, description: "A record or parcel number, a prefix of one, or a complete place name" } },
   strict,
 );
 export const searchAnswer: TSchema = Type.Object({
@@ -95,7 +100,7 @@ export const recordSchema: TSchema = Type.Object({
   register: Type.String(),
   number: Type.String(),
   version: positive,
-  since: Type.Integer({ minimum: 1, description: "Extracts of this version and of later ones still hold" }),
+  since: Type.Integer({ minimum: 1, description: "Extracts of this version or later are still current" }),
   state: Type.String(),
   holders: Type.Array(
     Type.Object({
@@ -112,7 +117,7 @@ export const recordSchema: TSchema = Type.Object({
       party: Type.Optional(hash),
       name: Type.Optional(Type.String()),
       rank: Type.Optional(uint),
-      order: Type.Optional(Type.String({ description: "the number of the court's order that it rests on" })),
+      order: Type.Optional(Type.String({ description: "Number of the underlying court order" })),
       amount: Type.Optional({ ...uint, description: "In the smallest unit of the currency" }),
       currency: Type.Optional(Type.String({ description: "ISO 4217" })),
       until: Type.Optional(time),
@@ -125,19 +130,22 @@ export const recordSchema: TSchema = Type.Object({
       Type.Object({
         kind: Type.String(),
         record: Type.String(),
-        frozen: Type.Optional(Type.Boolean({ description: "Of an order: whether its freeze stands on that record" })),
+        frozen: Type.Optional(
+          Type.Boolean({ description: "Orders only: whether the freeze is in effect on that record" }),
+        ),
         application: Type.Optional({
           ...uint,
-          description: "In that record's register: the freeze, or its end, which waits for a court of that register",
+          description:
+            "The application in that record's register to freeze or unfreeze it, which awaits a court of that register",
         }),
       }),
       {
-        description: "Records that it has to do with: those that it came out of, or that an order freezes (land/4711)",
+        description: "Related records: its predecessors, or those that an order freezes (land/4711)",
       },
     ),
   ),
-  outline: Type.Optional(Type.Unknown({ description: "Where the land is: a GeoJSON geometry" })),
-  applications: Type.Array(applicationSummary, { description: "Pending ones, the earliest first" }),
+  outline: Type.Optional(Type.Unknown({ description: "The land's boundary: a GeoJSON geometry" })),
+  applications: Type.Array(applicationSummary, { description: "Pending applications, oldest first" }),
   steps: Type.Array(
     Type.Object({
       version: positive,
@@ -146,9 +154,9 @@ export const recordSchema: TSchema = Type.Object({
       lodgedAt: time,
       registeredAt: time,
       entryIndex: uint,
-      instruments: Type.Array(hash, { description: "SHA-256 of the documents that it rests on" }),
+      instruments: Type.Array(hash, { description: "SHA-256 of the supporting documents" }),
       closed: Type.Optional(Type.Array(Type.String(), { description: "Other records that it closed" })),
-      opened: Type.Optional(Type.Array(Type.String(), { description: "Records that follow the closed ones" })),
+      opened: Type.Optional(Type.Array(Type.String(), { description: "Successors of the closed records" })),
     }),
   ),
   rules: hash,
@@ -160,9 +168,9 @@ export const recordSchema: TSchema = Type.Object({
         contract: Type.String(),
         state: Type.Union(["in force", "absent", "different", "unreachable"].map((state) => Type.Literal(state))),
         block: Type.Optional(uint),
-        made: Type.Optional({ ...hash, description: "The step there that approvals of the next one build on" }),
+        made: Type.Optional({ ...hash, description: "The ledger's step that approvals of the next step build on" }),
       },
-      { description: "The contract that takes each step before it counts, and whether it has the record as it is" },
+      { description: "The contract that must accept each step, and whether its copy of the record is current" },
     ),
   ),
 });

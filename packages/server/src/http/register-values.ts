@@ -1,9 +1,9 @@
-/** Values that the JSON of registers is made of, and the parameters of its routes. */
+/** Shared value schemas and route parameters of the register API. */
 import { type TSchema, Type } from "typebox";
 
 export const strict: { readonly additionalProperties: false } = { additionalProperties: false };
 export const name: TSchema = Type.String({ minLength: 1, maxLength: 64 });
-/** Databases keep no text with the character NUL. */
+/** Databases cannot store text that contains NUL. */
 const pattern = "^[^\\u0000]*$";
 export const number: TSchema = Type.String({
   minLength: 1,
@@ -24,7 +24,7 @@ export const text: TSchema = Type.String({
   description: "1 to 512 characters, without NUL",
 });
 export const time: TSchema = Type.String({ description: "ISO 8601" });
-/** Of a field; the outline of land is long. */
+/** A field's value; a parcel's outline can be long. */
 export const fieldValue: TSchema = Type.String({ minLength: 1, maxLength: 65_536 });
 export const parcel: TSchema = Type.Object({ number, area: Type.Optional(uint) }, strict);
 

@@ -26,7 +26,7 @@ export async function batchRoutes(app: FastifyInstance, context: RouteContext): 
       produces: ["application/cbor"],
       summary: "Register a batch of signed statements",
       description:
-        "Body: CBOR array of byte strings. Answer: `{checkpoints: [bstr], entries: [{index, leafHash, receipt, checkpoint, isNew} or {error: {code, detail}}]}` in the order of the statements.",
+        "Body: CBOR array of byte strings. Response: `{checkpoints: [bstr], entries: [{index, leafHash, receipt, checkpoint, isNew} or {error: {code, detail}}]}` in the order of the statements.",
       consumes: ["application/cbor"],
       response: failures,
     },
@@ -55,7 +55,7 @@ export async function statementRoutes(app: FastifyInstance, context: RouteContex
       produces: ["application/cose"],
       manual: { statuses: [201], answerHeaders: { Location: { type: "string" } } },
       summary: "Register a signed statement",
-      description: "Body: COSE_Sign1. Answer: 201 with the COSE receipt; Location is the receipt's address.",
+      description: "Body: COSE_Sign1. Response: 201 with the COSE receipt; Location is the receipt's address.",
       consumes: ["application/cose"],
     },
     async handler(request: FastifyRequest, reply: FastifyReply): Promise<Uint8Array> {

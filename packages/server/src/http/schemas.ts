@@ -147,7 +147,7 @@ export interface RevokeBody {
 }
 const since = Type.String({
   maxLength: 40,
-  description: "ISO 8601: when the key may have been lost. What was registered before stays good. Default: now",
+  description: "ISO 8601: when the key may have been lost. Earlier registrations remain valid. Default: now",
 });
 export const revokeBody: TSchema = Type.Object({ reason: text, since: Type.Optional(since) }, strict);
 
@@ -223,7 +223,7 @@ export const statusSchema: TSchema = Type.Object({
       healthy: Type.Boolean(),
       code: Type.Optional(
         Type.String({
-          description: "Why it is not healthy; VERIFY_CONSISTENCY: it has seen another history of this log",
+          description: "Why it is not healthy; VERIFY_CONSISTENCY: it has seen a different history of this log",
         }),
       ),
     }),

@@ -20,7 +20,7 @@ export async function searchRoutes(app: FastifyInstance, { notary }: RouteContex
     schema: {
       tags: ["entries"],
       operationId: "searchEntries",
-      summary: "Search as people type, newest first",
+      summary: "Search with inexact matching, newest first",
       description:
         "`subject` may differ in leading zeros and case; `issuer` may be a part of the name. A page may be empty and still have a `next`.",
       querystring: Type.Object({ ...terms, custody }, { additionalProperties: false }),

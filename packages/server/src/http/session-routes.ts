@@ -35,7 +35,7 @@ export async function sessionRoutes(app: FastifyInstance, context: RouteContext)
   app.get("/v1/session", {
     schema: {
       tags: ["access"],
-      summary: "Who is signed in, what they may do, and how to sign in",
+      summary: "The current session, its permissions, and the sign-in methods",
       response: { 200: sessionSchema, ...failures },
     },
     handler: (request) => describeSession(request, access),

@@ -43,7 +43,10 @@ export async function statusRoutes(app: FastifyInstance, { notary, isStopping }:
   const config = { unlimited: true };
   app.get(
     "/healthz",
-    { config, schema: { tags: ["status"], produces: ["text/plain"], summary: "Whether the process answers" } },
+    {
+      config,
+      schema: { tags: ["status"], produces: ["text/plain"], summary: "Liveness: whether the process responds" },
+    },
     async (_request, reply) => {
       reply.type("text/plain; charset=utf-8").header("cache-control", "no-store");
       return "ok\n";
@@ -52,7 +55,14 @@ export async function statusRoutes(app: FastifyInstance, { notary, isStopping }:
 
   app.get(
     "/readyz",
-    { config, schema: { tags: ["status"], produces: ["text/plain"], summary: "Whether it accepts registrations" } },
+    {
+      config,
+      schema: {
+        tags: ["status"],
+        produces: ["text/plain"],
+        summary: "Readiness: whether the notary accepts registrations",
+      },
+    },
     async (_request, reply) => {
       if (isStopping()) throw new AttestryError("UNAVAILABLE_STOPPING");
       await notary.awaitAsked();

@@ -39,7 +39,7 @@ const classSetting: TSchema = Type.Object(
   {
     name: Type.String({ ...recordClassName }),
     retention: Type.Union([Type.Integer({ minimum: 0, maximum: maxRetentionDays * 86_400 }), Type.Literal("forever")], {
-      description: "Least retention of objects stored from now on, in seconds, or forever",
+      description: "Minimum retention of objects stored from now on, in seconds, or forever",
     }),
   },
   { additionalProperties: false },
@@ -49,7 +49,7 @@ const rotateBody: TSchema = Type.Object(
   {
     forget: Type.Optional(
       Type.Boolean({
-        description: "Delete the keys that are no longer needed: what they wrapped can never be opened again",
+        description: "Delete keys that are no longer needed; data wrapped with them can never be decrypted again",
       }),
     ),
   },
@@ -123,7 +123,7 @@ export async function vaultRoutes(app: FastifyInstance, { vault, access }: Route
     config,
     schema: {
       tags,
-      summary: "Remove abandoned uploads and the remains of crashes",
+      summary: "Remove abandoned uploads and data left by crashes",
       description: "The notary also does this once a day.",
       security,
       response: { 200: Type.Object({ uploads: uint, orphans: uint }), ...failures },

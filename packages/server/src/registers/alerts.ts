@@ -1,6 +1,7 @@
 /**
- * Telling those who follow a record or a register what is applied for, at addresses of theirs: signed as Standard Webhooks 1.0 has it, tried
- * again for three days, and one after the other for each of them. Most frauds can be stopped while they are only lodged.
+ * Webhooks that notify the followers of a record or register about applications. Messages are signed according to
+ * Standard Webhooks 1.0, retried for three days, and delivered in order to each follower. Most fraud can be stopped
+ * while the application is still pending.
  */
 import { createHmac, randomBytes, timingSafeEqual } from "node:crypto";
 import { AttestryError, encodeBase64, encodeBase64Url, encodeUtf8 } from "@attestry/core";
@@ -15,33 +16,33 @@ import { type OwnNetworks, type Posted, postToStranger } from "./public-address.
 
 export interface Alerts {
   /**
-   * Somebody wants to be told. Their address has to answer with the word that it is sent, so that nobody has others bothered.
-   * @param record left out, the whole register
+   * Subscribes a URL. It must echo a challenge first, so that nobody can subscribe a third party.
+   * @param record omitted: the whole register
    * @throws NOT_FOUND, POLICY_FORBIDDEN for an address that is not public, POLICY_TOO_LARGE, UNAVAILABLE_SERVER
    */
   follow(register: string, url: string, record?: string): Promise<NewFollow>;
-  /** @throws NOT_FOUND when nobody follows with that id and secret */
+  /** @throws NOT_FOUND when no subscription has that id and secret */
   unfollow(id: string, secret: string): Promise<void>;
-  /** Something may have happened. */
+  /** Signals that there may be new events to deliver. */
   wake(): void;
   close(): Promise<void>;
 }
 
 export interface AlertsContext {
   readonly context: RegisterContext;
-  /** Private networks that may be told, too. */
+  /** Private networks that webhooks may also be sent to. */
   readonly own: OwnNetworks;
-  /** Where people reach the notary. */
+  /** The notary's public address. */
   readonly base: () => string;
   readonly logger: Logger;
 }
 
-/** Seconds from one attempt to the next; after the last one nobody is told any more. */
+/** Seconds between attempts; delivery stops after the last one. */
 const pauses = [10, 60, 300, 1800, 3600, 3600 * 4, 3600 * 8, 3600 * 16, 3600 * 24, 3600 * 24];
 const timeout = 10_000;
-/** Seconds in which somebody is told, or not. */
+/** Timeout of one delivery, in seconds. */
 const longestTry = 30;
-/** Messages under way. One that gets no answer takes its slot until the timeout. */
+/** Concurrent deliveries. An unanswered one occupies its slot until the timeout. */
 const atOnce = 256;
 const mostFollows = 100_000;
 
@@ -83,7 +84,7 @@ export function createAlerts({ context, own, base, logger }: AlertsContext): Ale
       ({ status } = await post(to.url, follow, `${follow}.${news}`, await describeNews(context, item, base())));
     } catch (error) {
       if (stopping.signal.aborted) return;
-      logger.info({ err: error, follow }, "somebody who follows a register could not be told");
+      logger.info({ err: error, follow }, "a register webhook could not be delivered");
     }
     if ((await store.readFollow(follow)) === undefined) return; // they are gone, and another message may have this one's id
     const pause = pauses[attempts];
@@ -94,10 +95,10 @@ export function createAlerts({ context, own, base, logger }: AlertsContext): Ale
   }
 
   function logFailure(error: unknown): void {
-    logger.error({ err: error }, "those who follow registers could not be told");
+    logger.error({ err: error }, "register webhooks could not be sent");
   }
 
-  /** Fills the free slots, and waits for no answer. */
+  /** Fills the free slots without waiting for responses. */
   async function sendDue(): Promise<void> {
     if (stopping.signal.aborted || underway.size >= atOnce) return;
     for (const delivery of await store.listDue(now(), atOnce - underway.size)) {
@@ -112,7 +113,7 @@ export function createAlerts({ context, own, base, logger }: AlertsContext): Ale
     }
   }
 
-  /** Sends what is due, and comes back when the next is. */
+  /** Sends the messages that are due, and schedules the next run. */
   function run(): void {
     working = working
       .then(() => {
@@ -143,7 +144,7 @@ export function createAlerts({ context, own, base, logger }: AlertsContext): Ale
       if (record !== undefined && (await store.readRecord(register, record)) === undefined)
         throw noRecord(register, record);
       if ((await store.countFollows()) >= mostFollows)
-        throw new AttestryError("POLICY_TOO_LARGE", "So many follow registers here that no more can be told.");
+        throw new AttestryError("POLICY_TOO_LARGE", "This notary has reached its limit of register subscriptions.");
       const id = encodeBase64Url(randomBytes(16));
       const challenge = encodeBase64Url(randomBytes(16));
       const { status, text } = await post(url, id, id, {
@@ -154,7 +155,7 @@ export function createAlerts({ context, own, base, logger }: AlertsContext): Ale
       });
       if (status < 200 || status > 299 || !text.includes(challenge)) {
         const host = new URL(url).host;
-        const message = `${host} did not answer with the challenge that it was sent, so it is not told anything.`;
+        const message = `${host} did not answer with the challenge, so it was not subscribed.`;
         throw new AttestryError("POLICY_FORBIDDEN", message);
       }
       await store.durably(() => store.addFollow({ id, url, time: now() }, register, record));
@@ -164,7 +165,7 @@ export function createAlerts({ context, own, base, logger }: AlertsContext): Ale
       const own = encodeUtf8(`whsec_${encodeBase64(await secretOf(id))}`);
       const isOwn = encodeUtf8(secret).length === own.length && timingSafeEqual(encodeUtf8(secret), own);
       if (!isOwn || (await store.readFollow(id)) === undefined)
-        throw new AttestryError("NOT_FOUND", "Nobody follows with that id and secret.");
+        throw new AttestryError("NOT_FOUND", "No subscription has that id and secret.");
       await store.durably(() => store.removeFollow(id));
     },
     wake() {
@@ -180,17 +181,17 @@ export function createAlerts({ context, own, base, logger }: AlertsContext): Ale
 }
 
 /**
- * Where the law closes the way from one record to another, news of applications would show it.
- * @throws NOT_FOUND, POLICY_FORBIDDEN when the public is told nothing of the register's applications
+ * Where the law seals the link between two records, application events would reveal it.
+ * @throws NOT_FOUND, POLICY_FORBIDDEN when the register's applications are not public
  */
 export function checkTold({ rules: book }: RegisterContext, register: string): void {
   const { rules } = book.current(register);
   if (Object.keys(rules.steps).every((name) => isPublicStep(rules, name))) return;
-  const message = `Applications to the register "${register}" are nobody's business but of those concerned.`;
+  const message = `Applications to the register "${register}" are visible only to the parties.`;
   throw new AttestryError("POLICY_FORBIDDEN", message);
 }
 
-/** What everybody may know of it. */
+/** Its public fields. */
 export async function describeNews({ store }: RegisterContext, item: NewsItem, base: string): Promise<RegisterNews> {
   const { id, register, record, application, state, reason, time } = item;
   const kept = await store.readApplication(register, application);

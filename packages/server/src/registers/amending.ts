@@ -1,6 +1,6 @@
 /**
- * Changing a register's rules, or who is in office: somebody proposes the next version of the rule file, and it is in force once those have
- * signed it whom the present one names.
+ * Changes to a register's rules or office holders. Somebody proposes the next version of the rule file, and it takes
+ * effect once the approvers named by the current version have signed it.
  */
 import { AttestryError } from "@attestry/core";
 import type { RulesChange, RulesProposal } from "@attestry/core/client";
@@ -26,12 +26,12 @@ import type { RuleFile } from "./rule-book.ts";
 import { reconsider } from "./settling.ts";
 import type { KeptApproval, Proposal } from "./store.ts";
 
-/** Proposals that wait in one register. */
+/** Maximum pending proposals per register. */
 const maxProposals = 16;
 
 /**
- * A new rule file. For a register that there is not yet, it makes that register.
- * @param announce told before it is kept, which it is only when that resolves
+ * Proposes a new rule file. If the register does not exist yet, this creates it.
+ * @param announce called first; the proposal is stored only after it resolves
  * @throws MALFORMED_RULES, POLICY_TOO_LARGE
  */
 export function proposeRules(
@@ -46,7 +46,7 @@ export function proposeRules(
     if (next.register !== register)
       throw new AttestryError("MALFORMED_RULES", `The rule file is for the register "${next.register}".`);
     if (next.amend.length === 0) {
-      const why = `it does not say whose approval its next version needs; name offices, like "amend": ["officer"]`;
+      const why = `it does not say whose approval its next version needs; list offices, such as "amend": ["officer"]`;
       throw new AttestryError("MALFORMED_RULES", `The rule file cannot be used: amend: ${why}.`);
     }
     const before = isThere(context, register) ? book.current(register).rules : undefined;
@@ -58,20 +58,21 @@ export function proposeRules(
 }
 
 /**
- * A ledger knows steps and offices by their places. What was signed for rules is good whenever they are in force, so they always have the same
- * order. @throws MALFORMED_RULES
+ * A ledger identifies steps and offices by position. A signature made for some rules is valid whenever they are in
+ * force, so the same rules must always have the same order.
+ * @throws MALFORMED_RULES
  */
 function checkOrder(files: readonly RuleFile[], next: Rules): void {
   for (const part of ["steps", "officials"] as const) {
     const order = Object.keys(next[part]).join();
     const same = files.find(({ rules }) => rules.terms === next.terms && Object.keys(rules[part]).join() !== order);
     if (same === undefined) continue;
-    const message = `The rule file cannot be used: ${part}: version ${same.rules.version} has the same in another order, by which the ledger knows them. Keep that order.`;
+    const message = `The rule file cannot be used: ${part}: version ${same.rules.version} has the same items in another order, and the ledger identifies them by position. Keep that order.`;
     throw new AttestryError("MALFORMED_RULES", message, { data: { place: part } });
   }
 }
 
-/** Other people in these offices, instead of those who are in them. @throws MALFORMED_RULES for an office that there is not */
+/** Replaces the holders of these offices. @throws MALFORMED_RULES for an unknown office */
 export function proposeOfficials(
   context: RegisterContext,
   register: string,
@@ -97,8 +98,8 @@ export function proposeOfficials(
 }
 
 /**
- * Somebody in office approves a proposal; the last one that is needed puts it in force.
- * @throws NOT_FOUND, VERIFY_SIGNATURE, POLICY_FORBIDDEN for who is in no office that has a say
+ * Adds an office holder's approval to a proposal; the last required one puts it in force.
+ * @throws NOT_FOUND, VERIFY_SIGNATURE, POLICY_FORBIDDEN when the signer holds no approving office
  */
 export function approveRules(
   context: RegisterContext,
@@ -111,14 +112,14 @@ export function approveRules(
     const before = book.current(register).rules;
     const proposal = (await listOpen(context, register)).find((one) => one.id === id);
     if (proposal === undefined)
-      throw new AttestryError("NOT_FOUND", `No such change of the rules of "${register}" waits. Look at what does.`);
+      throw new AttestryError(
+        "NOT_FOUND",
+        `No such rule change is pending for "${register}". Check the pending changes.`,
+      );
     const [party] = await checkApprovals(id, [readApproval(given)], before.page);
     if (!before.amend.flat().some((office) => party !== undefined && before.officials[office]?.includes(party))) {
       const offices = [...new Set(before.amend.flat())].join(", ");
-      throw new AttestryError(
-        "POLICY_FORBIDDEN",
-        `Only who is in one of these offices approves the rules: ${offices}.`,
-      );
+      throw new AttestryError("POLICY_FORBIDDEN", `Only holders of these offices can approve the rules: ${offices}.`);
     }
     const approvals = [...proposal.approvals.filter(({ key }) => key !== given.key), given];
     const signed: Proposal = { ...proposal, approvals };
@@ -128,7 +129,7 @@ export function approveRules(
   });
 }
 
-/** On a ledger, a change that all have approved takes a moment: whoever made it is told what came of it. */
+/** On a ledger, a fully approved change takes a moment; wait, so that the caller learns the outcome. */
 async function changeInTurn(
   context: RegisterContext,
   register: string,
@@ -140,7 +141,7 @@ async function changeInTurn(
   return describeChange(context, register, await findAgreed(context, register));
 }
 
-/** Those that wait for approvals, the earliest first. @throws NOT_FOUND */
+/** Proposals that await approval, oldest first. @throws NOT_FOUND */
 export async function listProposals(context: RegisterContext, register: string): Promise<RulesProposal[]> {
   return (await listOpen(context, register)).map((one) => describeProposal(context, one));
 }
@@ -163,7 +164,7 @@ async function propose(
   if (known.length >= maxProposals)
     throw new AttestryError(
       "POLICY_TOO_LARGE",
-      `${maxProposals} changes of these rules wait already. Decide them first.`,
+      `${maxProposals} changes of these rules are already pending. Decide them first.`,
     );
   await announce();
   const before = isThere(context, register) ? context.rules.current(register).rules : undefined;
@@ -173,8 +174,8 @@ async function propose(
 }
 
 /**
- * Everybody has approved it whom the rules ask. On a ledger it is in force there first (`renewRules`).
- * @throws CONFLICT_EXISTS while another version is on its way there
+ * Enacts a fully approved proposal. On a ledger it takes effect there first (`renewRules`).
+ * @throws CONFLICT_EXISTS while another version is being sent to the ledger
  */
 async function agree(context: RegisterContext, proposal: Proposal): Promise<RulesChange> {
   const { register, id } = proposal;
@@ -182,14 +183,17 @@ async function agree(context: RegisterContext, proposal: Proposal): Promise<Rule
   const agreed = await findAgreed(context, register);
   if (agreed !== undefined && agreed.id !== id) {
     const { version } = parseRules(agreed.text);
-    const message = `Version ${version} of the rules of "${register}" is on its way to the register's ledger. Try again once it is in force.`;
+    const message = `Version ${version} of the rules of "${register}" is being sent to the register's ledger. Try again once it is in force.`;
     throw new AttestryError("CONFLICT_EXISTS", message);
   }
   await context.store.putProposal(proposal);
   return describeChange(context, register, proposal);
 }
 
-/** What the notary changes in the rules of a register on a ledger: kept, so that it is the same after a crash. Only within `RegisterContext.inTurn`. */
+/**
+ * Stores the notary's own change to the rules of a register on a ledger, so that it is the same after a crash. Only
+ * within `RegisterContext.inTurn`.
+ */
 export async function proposeRenewal(
   context: RegisterContext,
   register: string,
@@ -205,7 +209,10 @@ function isOnLedger({ rules }: RegisterContext, register: string): boolean {
   return isThere({ rules }, register) && rules.current(register).rules.ledger !== undefined;
 }
 
-/** The next version of the rules that is to be in force on the register's ledger, and then here. It does not lapse: the ledger may have it. */
+/**
+ * The agreed next version of the rules, to take effect on the register's ledger and then here. It never expires,
+ * because the ledger may already have it.
+ */
 export async function findAgreed(context: RegisterContext, register: string): Promise<Proposal | undefined> {
   if (!isOnLedger(context, register)) return undefined;
   const { rules } = context.rules.current(register);
@@ -215,7 +222,8 @@ export async function findAgreed(context: RegisterContext, register: string): Pr
 }
 
 /**
- * What else was proposed was made for the version before: appointments are proposed anew, and other rules are not. Only within `RegisterContext.inTurn`.
+ * Other proposals were made for the previous version: appointments are proposed again, other rule changes are not. Only
+ * within `RegisterContext.inTurn`.
  */
 export async function enforce(
   context: RegisterContext,
@@ -230,7 +238,7 @@ export async function enforce(
   return describeChange(context, register);
 }
 
-/** Who was to come into office still is, once those in office have approved it for the new version. */
+/** A pending appointment carries over, but the office holders must approve it again for the new version. */
 async function proposeAgain(
   { rules: book, store }: RegisterContext,
   { register, text: old, time }: Proposal,
@@ -254,7 +262,7 @@ function missingFor(before: Rules, { text, approvals }: Proposal): Missing[] {
   return missingForAmendment(before, parseRules(text), partiesOf(approvals));
 }
 
-/** Without those whose time is over, and those that were made for an earlier version. */
+/** Excludes expired proposals and those made for an earlier version. */
 async function listOpen({ store, rules: book, now }: RegisterContext, register: string): Promise<Proposal[]> {
   const proposals = await store.listProposals(register);
   if (proposals.length === 0) return [];

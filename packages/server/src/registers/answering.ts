@@ -1,6 +1,6 @@
 /**
- * What those concerned say of an application besides approving it: an objection, a refusal, or that they take back what they asked for.
- * Each signs it with their own key.
+ * Responses to an application other than approval: objection, refusal and withdrawal. Each is signed with its author's
+ * key.
  */
 import { AttestryError, encodeHex, sha256 } from "@attestry/core";
 import type { ApplicationState } from "@attestry/core/client";
@@ -29,12 +29,14 @@ export interface SignedAnswer {
   readonly signed: KeptApproval;
 }
 
-/** Objections to one application. */
+/** Maximum objections per application. */
 const maxObjections = 64;
 
 /**
- * The application then waits until the objection is taken back, set aside by a registrar, or overruled by a court.
- * @throws VERIFY_SIGNATURE, MALFORMED_STEP, NOT_FOUND, CONFLICT_EXISTS when it was decided before, POLICY_FORBIDDEN for who has no part in it
+ * Objects to an application. It then waits until the objection is withdrawn, dismissed by a registrar, or overruled by
+ * a court.
+ * @throws VERIFY_SIGNATURE, MALFORMED_STEP, NOT_FOUND, CONFLICT_EXISTS when it is already decided, POLICY_FORBIDDEN
+ * when the signer has no standing
  */
 export function object(
   context: RegisterContext,
@@ -49,7 +51,7 @@ export function object(
     const { store, now } = context;
     const others = (await store.listObjections(register, number)).filter((one) => one.party !== party);
     if (others.length >= maxObjections)
-      throw new AttestryError("POLICY_TOO_LARGE", `An application takes ${maxObjections} objections at most.`);
+      throw new AttestryError("POLICY_TOO_LARGE", `An application can have at most ${maxObjections} objections.`);
     const { reason, signed } = answer;
     await store.putObjection({ register, application: number, party, reason, time: now(), signed, settled: undefined });
     return settle(context, application);
@@ -57,7 +59,7 @@ export function object(
 }
 
 /**
- * Somebody whose approval is asked for refuses it: nothing more comes of the application.
+ * A required approver refuses the application, which ends it.
  * @throws as `object`
  */
 export function refuseAsParty(
@@ -75,12 +77,12 @@ export function refuseAsParty(
       partiesOf(application.approvals),
     );
     if (decision.decision !== "wait" || !canApprove(party, decision.missing, rules))
-      throw new AttestryError("POLICY_FORBIDDEN", "Only who is asked to approve the application can refuse it.");
+      throw new AttestryError("POLICY_FORBIDDEN", "Only a required approver can refuse the application.");
     return end(context, application, answer.reason);
   });
 }
 
-/** The applicant takes the application back, or somebody their objection to it. @throws as `object` */
+/** Withdraws an application (by its applicant) or an objection (by its author). @throws as `object` */
 export function withdraw(
   context: RegisterContext,
   register: string,
@@ -98,8 +100,9 @@ export function withdraw(
 }
 
 /**
- * A registrar finds that an objection is groundless, or settled.
- * @param announce told before it is done, which it is only when that resolves @throws NOT_FOUND, CONFLICT_EXISTS
+ * A registrar dismisses an objection as unfounded or resolved.
+ * @param announce called first; the change is made only after it resolves
+ * @throws NOT_FOUND, CONFLICT_EXISTS
  */
 export function setAside(
   context: RegisterContext,
@@ -114,14 +117,14 @@ export function setAside(
   return context.inTurn(async () => {
     const application = await findOpen(context, register, number);
     if ((await findObjection(context, application, party)) === undefined)
-      throw new AttestryError("NOT_FOUND", `Nobody with that key objects to application ${number}.`);
+      throw new AttestryError("NOT_FOUND", `Application ${number} has no objection signed with that key.`);
     await announce();
     await settleObjection(context, application, party, reason);
     return settle(context, application);
   });
 }
 
-/** Who has signed the answer. */
+/** The signer of the answer. */
 async function checkAnswer(
   { rules }: RegisterContext,
   { register, step }: Application,
@@ -135,8 +138,8 @@ async function checkAnswer(
 }
 
 /**
- * Whoever has a right in the record, and anybody while a notice runs. Where a holder is known by name alone, nobody can show by a key that
- * they are that holder, so anybody may.
+ * Anybody with a right in the record may object, and everybody during a notice period. If a holder is known only by
+ * name, no key can prove to be that holder, so everybody may object.
  */
 async function checkMayObject(
   { store, rules }: RegisterContext,

@@ -1,4 +1,7 @@
-/** Where an application stands, for people and programs: what it asks for, what it waits for, and what an officer should look at. */
+/**
+ * An application's status, for people and programs: what it requests, what it is waiting for, and what an officer
+ * should check.
+ */
 import { encodeBase64Url } from "@attestry/core";
 import type { ApplicationState, ApplicationSummary } from "@attestry/core/client";
 import { type Decision, type Missing, type Party, parseStep, type Rules } from "@attestry/core/register";
@@ -9,7 +12,7 @@ import { signedBy } from "./kept-approval.ts";
 import type { Application } from "./store.ts";
 import { findWarnings } from "./warnings.ts";
 
-/** What does not depend on the moment. */
+/** The fields that do not depend on the current time. */
 export function stateOf({ number, record, time, state, reason, step }: Application): ApplicationState {
   return {
     application: number,
@@ -22,7 +25,7 @@ export function stateOf({ number, record, time, state, reason, step }: Applicati
   };
 }
 
-/** What the rules say of it: a code that never changes, the same for people, whose approval is missing, and until when. */
+/** The rules' decision: a stable code, a message for people, the missing approvals, and the deadline. */
 export function outlookOf(
   decision: Decision,
 ): Partial<Pick<ApplicationSummary, "reason" | "message" | "missing" | "until">> {
@@ -33,10 +36,10 @@ export function outlookOf(
   return { reason, message, missing, ...(until === undefined ? {} : { until: isoTime(until) }) };
 }
 
-/** @param withWarnings for those who decide */
+/** @param withWarnings true for the officers who decide */
 export type Describe = (application: Application, withWarnings?: boolean) => Promise<ApplicationState>;
 
-/** Describes applications as the rules see them now. */
+/** Describes applications as the rules evaluate them now. */
 export function createDescriber(context: RegisterContext, rules: Rules): Describe {
   const decider = createDecider(context, rules);
   return async (application, withWarnings = false) => {

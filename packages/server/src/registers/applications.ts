@@ -1,6 +1,6 @@
 /**
- * Applications: a step that somebody asks for. It gets its number when it comes in, waits for the signatures that the rules ask for, and
- * is registered with the last of them. Whoever signs needs no account: the signature says who they are.
+ * Applications: requests for a step. An application is numbered on arrival, collects the signatures that the rules
+ * require, and is registered with the last one. Signers need no account: the signature identifies them.
  */
 import { AttestryError, decodeBase64Url, encodeHex, sha256 } from "@attestry/core";
 import type { ApplicationState, RegisterValue } from "@attestry/core/client";
@@ -25,18 +25,18 @@ import { awaitsLedger } from "./ledger.ts";
 import { approveAsKeeper, reconsiderAfter, settle, settleOne } from "./settling.ts";
 import type { Application, KeptApproval, Secret } from "./store.ts";
 
-/** Seconds that an application is kept which nobody signs. */
+/** Seconds that an unsigned application is kept. */
 const longestUnsigned = 24 * 3600;
-/** Milliseconds that who signs last waits for the ledger; then the application says that it is on its way. */
+/** Milliseconds that the last signer waits for the ledger; after that the application is reported as in progress. */
 const longestWait = 3000;
-/** Signatures on one application. */
+/** Maximum signatures per application. */
 const maxApprovals = 64;
 
 /**
- * Takes an application in and gives it its number; the applicant signs the step that comes back.
- * @param draft a step as `encodeStep` gives it; its arrival is filled in here
- * @param values what hashes in it stand for: kept encrypted
- * @throws MALFORMED_STEP, NOT_FOUND for a register that there is not, and for a record that a court's order names
+ * Accepts and numbers an application; the applicant signs the returned step.
+ * @param draft a step from `encodeStep`; its arrival is filled in here
+ * @param values the values behind its hashes; stored encrypted
+ * @throws MALFORMED_STEP, NOT_FOUND for an unknown register, or an unknown record in a court order
  */
 export async function lodge(
   context: RegisterContext,
@@ -52,7 +52,10 @@ export async function lodge(
   return context.inTurn(() => takeIn(context, step, values), step);
 }
 
-/** The notary applies for a step itself, and signs it: for a court that has ordered it. Only within `RegisterContext.inTurn`. */
+/**
+ * The notary applies for a step and signs it on behalf of the court that ordered it. Only within
+ * `RegisterContext.inTurn`.
+ */
 export async function applyAsKeeper(
   context: RegisterContext,
   draft: Step,
@@ -89,7 +92,7 @@ async function takeIn(
   });
 }
 
-/** Only what the step has the hash of is kept: it says what all have signed. */
+/** Only values whose hashes are in the step are kept: the step is what everybody signs. */
 async function keepValues(context: RegisterContext, step: Step, values: readonly RegisterValue[]): Promise<Secret[]> {
   if (values.length === 0) return [];
   const secrets = await context.secrets();
@@ -97,12 +100,12 @@ async function keepValues(context: RegisterContext, step: Step, values: readonly
   const kept = values.map(({ salt, field, value }): [Hash, Secret] => {
     const { digest, secret } = secrets.keep({ salt: decodeBase64Url(salt), field, value });
     if (text.includes(digest)) return [digest, secret];
-    throw new AttestryError("MALFORMED_STEP", `The step has no hash of the value of "${field}" that came with it.`);
+    throw new AttestryError("MALFORMED_STEP", `The step has no hash of the value supplied for "${field}".`);
   });
   return [...new Map(kept).values()]; // each once
 }
 
-/** @throws VERIFY_SIGNATURE, MALFORMED_KEY, NOT_FOUND, CONFLICT_EXISTS when it was decided before */
+/** @throws VERIFY_SIGNATURE, MALFORMED_KEY, NOT_FOUND, CONFLICT_EXISTS when it is already decided */
 export async function approve(
   context: RegisterContext,
   register: string,
@@ -125,7 +128,7 @@ export async function approve(
     let others = application.approvals.filter(({ key }) => key !== given.key);
     if (others.length >= maxApprovals) others = await withoutStrangers(context, step, others);
     if (others.length >= maxApprovals)
-      throw new AttestryError("POLICY_TOO_LARGE", `An application takes ${maxApprovals} signatures at most.`);
+      throw new AttestryError("POLICY_TOO_LARGE", `An application can have at most ${maxApprovals} signatures.`);
     return settleOne(context, { ...application, approvals: [...others, given] });
   }, step);
   if (state.message === awaitsLedger) {
@@ -139,7 +142,7 @@ export async function approve(
   return state;
 }
 
-/** Anybody can sign, and nobody shall keep others from it so: what people say who have no part in it is forgotten first. */
+/** Anybody can sign, so strangers must not crowd out the parties: their signatures are dropped first. */
 async function withoutStrangers(
   { store, rules }: RegisterContext,
   step: Step,
@@ -154,7 +157,7 @@ async function withoutStrangers(
   return approvals.filter((_, at) => concerned.has(parties[at] ?? "") || named.includes(parties[at] ?? ""));
 }
 
-/** An officer refuses it, for a reason. @throws NOT_FOUND, CONFLICT_EXISTS when it was decided before */
+/** An officer refuses the application, with a reason. @throws NOT_FOUND, CONFLICT_EXISTS when it is already decided */
 export function refuse(
   context: RegisterContext,
   register: string,
@@ -170,19 +173,22 @@ export function refuse(
   });
 }
 
-/** Whatever is decided here, the ledger may have the step by now, or still take it. @throws CONFLICT_EXISTS */
+/** Whatever is decided here, the ledger may already have the step, or may still accept it. @throws CONFLICT_EXISTS */
 function checkNotSent({ ledgers, now }: RegisterContext, { register, number, reason }: Application): void {
   if (reason !== awaitsLedger) return;
   const end = ledgers.endsFrom(register, number);
   if (end !== undefined && now() >= end) return;
   const message =
     end === undefined
-      ? `Application ${number} is on its way to the register's ledger, and cannot be taken back. Apply for a step that undoes it.`
-      : `The ledger refuses application ${number} now, and could still take it until ${isoTime(end)}. Try again after that.`;
+      ? `Application ${number} is being sent to the register's ledger, and cannot be withdrawn. Apply for a step that undoes it.`
+      : `The ledger refuses application ${number} now, but could still accept it until ${isoTime(end)}. Try again after that.`;
   throw new AttestryError("CONFLICT_EXISTS", message);
 }
 
-/** Nothing more comes of it. Only within `RegisterContext.inTurn`. @throws CONFLICT_EXISTS when it is on its way to a ledger */
+/**
+ * Ends the application. Only within `RegisterContext.inTurn`.
+ * @throws CONFLICT_EXISTS while it is being sent to a ledger
+ */
 export async function end(
   context: RegisterContext,
   application: Application,
@@ -195,14 +201,14 @@ export async function end(
   return stateOf(refused);
 }
 
-/** @throws NOT_FOUND, CONFLICT_EXISTS when it was decided before */
+/** @throws NOT_FOUND, CONFLICT_EXISTS when it is already decided */
 export async function findOpen({ store }: RegisterContext, register: string, number: number): Promise<Application> {
   const application = await store.readApplication(register, number);
   if (application === undefined)
     throw new AttestryError("NOT_FOUND", `There is no application ${number} in the register "${register}".`);
   if (application.state === "registered" || application.state === "refused") {
     const why = application.state === "refused" ? `refused: ${application.reason}` : "registered.";
-    throw new AttestryError("CONFLICT_EXISTS", `Application ${number} was decided before. It was ${why}`);
+    throw new AttestryError("CONFLICT_EXISTS", `Application ${number} was already decided. It was ${why}`);
   }
   return application;
 }

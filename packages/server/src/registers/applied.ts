@@ -1,4 +1,7 @@
-/** What the log says before a step goes to its ledger: that it is applied for. From then on, whoever looks knows as of when to decide it. */
+/**
+ * The log entry that records an application before its step is sent to the ledger. It fixes the time as of which the
+ * step is decided.
+ */
 import { encodeHex, parseStatement, sha256 } from "@attestry/core";
 import { type Hash, parseStep, recordSubject } from "@attestry/core/register";
 import type { NotaryIssuer } from "../access/notary-issuer.ts";
@@ -8,11 +11,11 @@ import type { Notary } from "../notary.ts";
 /** The content type of those statements. */
 export const appliedContentType = "application/vnd.attestry.register-application+cbor";
 
-/** All take steps as `encodeStep` gives them. */
+/** All methods take steps from `encodeStep`. */
 export interface AppliedSteps {
-  /** When the log took it in, the last time: seconds of Unix time. */
+  /** When the log last recorded it: seconds of Unix time. */
   find(step: Uint8Array): Promise<number | undefined>;
-  /** Has the log take it in now. @throws as `NotaryIssuer.register` */
+  /** Records it in the log now. @throws as `NotaryIssuer.register` */
   add(step: Uint8Array): Promise<number>;
   forget(step: Uint8Array): void;
 }

@@ -1,4 +1,7 @@
-/** What all that is done to registers shares: one change at a time, each decided by the rules in force on what is there then. */
+/**
+ * The context of all register operations: changes run one at a time, each decided by the rules in force on the current
+ * state.
+ */
 import { AttestryError } from "@attestry/core";
 import { isForOthers, type Party, recordsOf, type Step } from "@attestry/core/register";
 import type { EarlierIssuer } from "../access/hand-over.ts";
@@ -15,33 +18,33 @@ export interface RegisterContext {
   readonly rules: RuleBook;
   readonly ledgers: RegisterLedgers;
   readonly issuer: NotaryIssuer;
-  /** Keys that the notary signed with before, and up to where. */
+  /** The notary's earlier signing keys, and where each was replaced. */
   readonly earlierIssuers: readonly EarlierIssuer[];
   /** The notary as the registers' keeper. */
   readonly keeper: Party;
-  /** Names and values; opened when they are first needed, since that takes a while. @throws as the keys' keeper */
+  /** Names and values; opened on first use, because that is slow. @throws as the keys' keeper */
   secrets(): Promise<Secrets>;
   /** Whole seconds of Unix time. */
   readonly now: () => number;
-  /** Runs one after the other what gives applications of a register their numbers. Only within `inTurn`. */
+  /** Serializes the numbering of a register's applications. Only within `inTurn`. */
   inOrder<T>(register: string, give: () => Promise<T>): Promise<T>;
   /**
-   * Runs one change after the other where they touch the same records, once what was left pending is settled. What it wrote is durable when
-   * this resolves. Within a change, ask for no other.
-   * @param about the application that it decides; left out, it may touch all records of all registers
+   * Serializes changes that touch the same records, after settling anything left pending. The change's writes are
+   * durable when this resolves. Do not nest calls.
+   * @param about the application that it decides; if omitted, it may touch any record of any register
    * @throws what `change` throws, and as `RegisterRecorder.settle`
    */
   inTurn<T>(change: () => Promise<T>, about?: Step): Promise<T>;
   /**
-   * Brings rules that everybody has approved into force on the register's ledger, and then in the register. Resolves once they are, or after
-   * some seconds, while it goes on. Not within `inTurn`.
+   * Puts fully approved rules in force on the register's ledger, and then in the register. Resolves when that is done,
+   * or after a few seconds while it continues in the background. Not within `inTurn`.
    */
   renewRules(register: string): Promise<void>;
 }
 
 /**
- * What `Turns` knows the records by that a step touches. Undefined where it opens titles of land, since others might have the same parcels,
- * and where it is a court's order on records of other registers.
+ * The `Turns` keys of the records that a step touches. Undefined if the step opens land titles, since other steps might
+ * claim the same parcels, or if it is a court order on records of other registers.
  */
 export function turnOf(step: Step): string[] | undefined {
   const hasParcels = step.change.some((one) => one.verb === "open" && (one.parcels ?? []).length > 0);

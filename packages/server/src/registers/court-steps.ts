@@ -1,6 +1,7 @@
 /**
- * What a court decides in its own register, carried out on records of the others: a title that an order names is frozen, and freed when the
- * order is set aside. Both steps go into the log together, so neither is there without the other.
+ * Applies a court's decisions in its own register to the records of other registers: a title named by an order is
+ * frozen, and unfrozen when the order is set aside. Both steps enter the log together, so neither exists without the
+ * other.
  */
 import { AttestryError, encodeHex, sha256 } from "@attestry/core";
 import {
@@ -33,17 +34,17 @@ export interface CourtStep {
   readonly after: RecordState;
 }
 
-/** What follows from it for one record of another register. */
+/** Its effect on one record of another register. */
 export interface Followed {
   readonly register: string;
   readonly number: string;
   /** To be registered with the court's step; undefined when the rules do not allow it, or not yet. */
   readonly event: NewEvent | undefined;
-  /** For who has signed the order. */
+  /** For the signer of the order. */
   readonly message: string;
 }
 
-/** Refuses an order on what cannot be frozen, before anybody signs it. @throws NOT_FOUND, MALFORMED_STEP */
+/** Refuses an order on a record that cannot be frozen, before anybody signs it. @throws NOT_FOUND, MALFORMED_STEP */
 export async function checkNamed({ store, rules: book }: RegisterContext, step: Step): Promise<void> {
   if (!isForOthers(step)) return;
   for (const change of step.change) {
@@ -56,7 +57,7 @@ export async function checkNamed({ store, rules: book }: RegisterContext, step: 
     const record = await store.readRecord(register, number);
     if (record === undefined) throw noRecord(register, number);
     if (rules.steps["freeze"]?.from.includes(record.state)) continue;
-    const why = rules.steps["freeze"] === undefined ? "its register knows no freeze" : `it is ${record.state}`;
+    const why = rules.steps["freeze"] === undefined ? "its register has no freeze step" : `it is ${record.state}`;
     throw new AttestryError("MALFORMED_STEP", `${register} ${number} cannot be frozen: ${why}.`);
   }
 }
@@ -76,7 +77,7 @@ export async function followCourt(context: RegisterContext, court: CourtStep): P
   return followed;
 }
 
-/** An order that has ended freezes nothing more, whoever would still sign it. */
+/** An ended order freezes nothing, even if somebody still signs it. */
 async function forget({ store }: RegisterContext, order: RecordState, record: RecordState): Promise<Followed[]> {
   const { register, number } = record;
   const waiting = (await store.listWaiting(register, [number])).filter(({ step }) =>
@@ -137,7 +138,7 @@ async function follow(
   return { register, number, event, message: `${title} is ${done}.` };
 }
 
-/** The same application, where a crash has kept it from the log. */
+/** Reuse the application if a crash kept it out of the log. */
 async function findMade(
   { store, keeper }: RegisterContext,
   register: string,

@@ -1,4 +1,4 @@
-/** Credentials for wallets: issued like extracts, and said to be outdated like them once the record changes. */
+/** Credentials for wallets. Like extracts, they are registered, and marked as outdated once the record changes. */
 import type { PublicKey } from "@attestry/core";
 import { claimsOf, credentialContentType, issueCredential, signedPart } from "@attestry/core/credential";
 import { recordSubject } from "@attestry/core/register";
@@ -9,9 +9,9 @@ import { describeRecord } from "./reading.ts";
 
 export interface IssueCredentialOptions {
   readonly notary: Pick<Notary, "proofFile">;
-  /** Where people reach the notary. */
+  /** The notary's public address. */
   readonly base: string;
-  /** Says of dates whether they are before these, without the date. */
+  /** Cutoff dates: the credential states whether a date is before each, without revealing it. */
   readonly before: readonly string[];
   readonly holderKey: PublicKey | undefined;
 }

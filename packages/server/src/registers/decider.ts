@@ -1,4 +1,4 @@
-/** Asks the rules engine about steps, with all that it has to know of them. */
+/** Gathers the context of steps and submits them to the rules engine. */
 import {
   type Change,
   type Decision,
@@ -22,20 +22,20 @@ import { ordersOn } from "./orders.ts";
 import type { Application, Objection } from "./store.ts";
 
 /**
- * Sees things as they are when it first looks, and decides each step on what those before it have left, so that a batch can be recorded
+ * Caches state on first read, and decides each step on the result of the previous ones, so that a batch can be recorded
  * together.
  */
 export interface Decider {
   read(record: string): Promise<RecordState | undefined>;
-  /** Looks all of them up at once that steps are about to be asked of: a database is not next door. */
+  /** Prefetches the records that the next steps need, to save database round trips. */
   expect(records: readonly string[], parcels?: readonly string[]): Promise<void>;
   /**
-   * What the engine is to be asked of a step.
-   * @param signed parties, or what `signedBy` says of their approvals
-   * @param wasAllowed it is on its way to the ledger: who comes now comes too late to hold it up
+   * Builds the engine's input for a step.
+   * @param signed parties, or the result of `signedBy` for their approvals
+   * @param wasAllowed the step is already being sent to the ledger, so later arrivals cannot block it
    */
   question(step: Step, signed: readonly Party[] | Signed, wasAllowed?: boolean): Promise<Question>;
-  /** What the rules say of it now; what is decided next does not build on it. */
+  /** Evaluates the step now, without affecting later decisions. */
   ask(step: Step, signed: readonly Party[] | Signed): Promise<Decision>;
   decide(step: Step, approvals: readonly Party[]): Promise<Decision>;
 }
@@ -83,7 +83,10 @@ export function createDecider(
     for (const one of found) for (const number of recordsOf(parseStep(one.step))) waiting.get(number)?.push(one);
   }
 
-  /** Whether somebody in office has signed it, or with a right in its records: who only gains by a step holds up nobody. */
+  /**
+   * Whether an office holder, or somebody with a right in its records, has signed it. A party that only gains from a
+   * step cannot block others.
+   */
   function holdsTurn({ step, approvals }: Application): boolean {
     const known = recordsOf(parseStep(step)).flatMap((number) => records.get(number) ?? []);
     const concerned = new Set([
@@ -93,7 +96,7 @@ export function createDecider(
     return known.length === 0 || partiesOf(approvals).some((party) => concerned.has(party));
   }
 
-  /** Applications that came before the step, and go first. */
+  /** Earlier applications that have priority over the step. */
   async function earlierThan(step: Step): Promise<Step[]> {
     const touched = recordsOf(step);
     await loadWaiting(touched);
@@ -122,7 +125,9 @@ export function createDecider(
     const asked = { rules, record, others, step, ...given, now: now(), orders };
     return wasAllowed ? asked : { ...asked, earlier: await earlierThan(step), objections: await objectorsTo(step) };
   };
-  /** A step on its way to the ledger that opens a title of the same land: whether it is taken, only the ledger knows. */
+  /**
+   * A step being sent to the ledger that opens a title for the same land. Only the ledger knows whether it is accepted.
+   */
   async function findRival({ change, at }: Step): Promise<Application | undefined> {
     const parcels = parcelsOf(change);
     if (inForce.ledger === undefined || parcels.length === 0) return undefined;
@@ -171,14 +176,14 @@ function parcelsOf(changes: readonly Change[]): string[] {
   return changes.flatMap((one) => (one.verb === "open" ? (one.parcels ?? []).map(({ number }) => number) : []));
 }
 
-/** Whether it is refused only for as long as nobody has signed whose approval is needed. */
+/** Whether it is refused only because no required approver has signed yet. */
 export function isUnsigned(decision: Decision): boolean {
   return decision.decision === "refuse" && (decision.reason === "STRANGER" || decision.reason === "OWN_REQUEST");
 }
 
 /**
- * What somebody applies for who is in office, or has a right in the record, is work for those in office, also where the applicant's own
- * approval counts for nothing: an owner has a mistake corrected.
+ * An application by an office holder, or by somebody with a right in the record, goes on the officers' work list even
+ * if the applicant's own approval does not count, as when an owner asks for a correction.
  */
 function waitingForOthers(asked: Question): Decision | undefined {
   const { rules, record, step, approvals, now } = asked;

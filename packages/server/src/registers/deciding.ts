@@ -1,4 +1,4 @@
-/** Who decides what is registered, in words that end a sentence: every page and proof says so. */
+/** Names who decides what is registered, as the end of a sentence. Every page and proof states it. */
 import type { RecordOnLedger } from "@attestry/core/client";
 import { headOf, isSameAddress, ledgerRecord, type RecordState, type Rules } from "@attestry/core/register";
 import type { RegisterContext } from "./context.ts";
@@ -15,7 +15,7 @@ const standings: Readonly<Record<RecordOnLedger["state"], string>> = {
   unreachable: ", which cannot be reached now",
 };
 
-/** As `deciderOf`, and whether the ledger has the record as it is. */
+/** As `deciderOf`, plus whether the ledger's copy of the record is current. */
 export async function describeDecider(
   { ledgers }: Pick<RegisterContext, "ledgers">,
   rules: Rules,

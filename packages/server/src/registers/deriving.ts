@@ -1,6 +1,7 @@
 /**
- * A record is its steps replayed. Where a storage has steps whose records are missing, as after a restore of the steps alone, all are
- * replayed by the rules that were in force, with their signatures checked. What was cut off goes on where it was.
+ * Rebuilds records from their steps. If a storage has steps whose records are missing, as after a restore of the steps
+ * alone, all are replayed under the rules then in force, and their signatures are checked. An interrupted run resumes
+ * where it stopped.
  */
 import {
   createReplay,
@@ -15,12 +16,12 @@ import type { DerivedStep, LoggedStep, RegisterStore } from "./store.ts";
 
 /** Steps that are replayed and written together. */
 const pieceLength = 500;
-/** Milliseconds between two lines about the progress. */
+/** Milliseconds between progress messages. */
 const pause = 5000;
 
 interface RulesInForce {
   readonly files: readonly Rules[];
-  /** From which entry on each was in force. */
+  /** The entry from which each was in force. */
   readonly begins: readonly number[];
 }
 
@@ -31,7 +32,7 @@ export async function deriveRecords(store: RegisterStore, logger: Logger): Promi
   const rules = await readRules(store);
   let after = await findLastDerived(store, newest.entry);
   let told = performance.now();
-  logger.warn({ after, last: newest.entry }, "records of registers are missing, and are derived from their steps");
+  logger.warn({ after, last: newest.entry }, "register records are missing; rebuilding them from their steps");
   for (;;) {
     const steps = await store.scanSteps(after, pieceLength);
     for (const [register, own] of Map.groupBy(steps, (one) => one.register))
@@ -41,9 +42,9 @@ export async function deriveRecords(store: RegisterStore, logger: Logger): Promi
     after = last.entry;
     if (performance.now() < told + pause) continue;
     told = performance.now();
-    logger.warn({ entry: after, last: newest.entry }, "records of registers are being derived");
+    logger.warn({ entry: after, last: newest.entry }, "register records are being rebuilt");
   }
-  logger.warn("the records of all registers are there again");
+  logger.warn("all register records are rebuilt");
 }
 
 /** Steps are derived in the order of the log. */
@@ -53,7 +54,7 @@ async function isDerived(store: RegisterStore, { register, number, step }: Logge
   return (await store.readSteps(register, record)).some((one) => one.number === number);
 }
 
-/** The entry up to which records are there; -1 for none. @param last one that is not */
+/** The last entry whose records exist; -1 for none. @param last an entry whose records are missing */
 async function findLastDerived(store: RegisterStore, last: number): Promise<number> {
   let [from, to] = [-1, last];
   while (to - from > 1) {

@@ -1,6 +1,6 @@
 /**
- * What everybody may see of registers where the law closes the way from one record to another: after an adoption or a change of legal
- * gender the old record looks like one that was corrected, so that nobody learns from it that there is a new one.
+ * The public view of registers in which the law seals the link between records. After an adoption or a change of legal
+ * gender, the old record looks like a corrected one, so that it does not reveal the new record.
  */
 import { decodeBase64Url, encodeBase64Url } from "@attestry/core";
 import type { ApplicationState, ApplicationSummary, FoundRecord, RegisterRecord } from "@attestry/core/client";
@@ -12,10 +12,12 @@ function findClosing(rules: Rules): readonly [name: string, rule: StepRule] | un
   return Object.entries(rules.steps).find(([, rule]) => hidesLink(rule));
 }
 
-/** What every step is called there, since a name could be the only one that hides something. */
+/** The name shown for every step, since hiding only one step's name would give that step away. */
 const change = "change";
 
-/** Undefined where nobody without a role may know of it: somebody asks to close a record. What was decided looks all alike. */
+/**
+ * Undefined if only users with a role may know of it: a request to close a record. All decided applications look alike.
+ */
 export function publicApplication<T extends ApplicationSummary>(rules: Rules, application: T): T | undefined {
   const closing = findClosing(rules);
   if (closing === undefined) return application;
@@ -27,7 +29,7 @@ export function publicApplication<T extends ApplicationSummary>(rules: Rules, ap
   return closing[0] === application.name ? undefined : application;
 }
 
-/** A step that pages can show, and that says of the record alone that it has changed. */
+/** A placeholder step for pages, which shows only that the record has changed. */
 function withoutContent(application: ApplicationSummary | ApplicationState): Partial<Pick<ApplicationState, "step">> {
   if (!("step" in application)) return {};
   const step = parseStep(decodeBase64Url(application.step));
@@ -35,7 +37,7 @@ function withoutContent(application: ApplicationSummary | ApplicationState): Par
   return { step: encodeBase64Url(encodeStep({ ...step, ...nothing })) };
 }
 
-/** Whether everybody may know that somebody asks for this step. */
+/** Whether an application for this step is public. */
 export function isPublicStep(rules: Rules, name: string): boolean {
   return findClosing(rules)?.[0] !== name;
 }
@@ -51,7 +53,7 @@ export function publicRecord(rules: Rules, record: RegisterRecord): RegisterReco
   return {
     ...shown,
     state: publicState(rules, record.state),
-    // Hashes say nothing to who may not see values, but whether they have changed.
+    // Without the values, hashes reveal only whether something has changed.
     entries: [],
     fields: [],
     applications: record.applications.flatMap((one) => publicApplication(rules, one) ?? []),

@@ -1,6 +1,6 @@
 /**
- * Erases names and values of a record on a lawful order. The log says first which hashes lose their values; then these are gone, and every
- * step can still be proven.
+ * Erases names and values of a record on a lawful order. The log first records which hashes lose their values; then the
+ * values are deleted. Every step can still be proven.
  */
 import { AttestryError, encodeHex } from "@attestry/core";
 import type { ErasureAnswer, ErasureRequest } from "@attestry/core/client";
@@ -8,10 +8,10 @@ import { encodeErasure, type Hash, isNameField, parseRegisteredStep, parseStep }
 import { noRecord, type RegisterContext } from "./context.ts";
 import type { Secrets } from "./secrets.ts";
 
-/** @param announce told before it is done, which it is only when that resolves */
+/** @param announce called first; the erasure happens only after it resolves */
 export type Erase = ErasureRequest & { readonly announce: () => Promise<void> };
 
-/** @throws NOT_FOUND for a record that there is not, or that has nothing of what is to be erased; as `RegisterContext.inTurn` */
+/** @throws NOT_FOUND for an unknown record, or one without any of the values to erase; as `RegisterContext.inTurn` */
 export function eraseValues(
   context: RegisterContext,
   register: string,
@@ -24,7 +24,7 @@ export function eraseValues(
     if (digests.length === 0)
       throw new AttestryError(
         "NOT_FOUND",
-        `The register has no such name or value of ${number}, or it was erased before.`,
+        `The register has no such name or value of ${number}, or it was already erased.`,
       );
     await request.announce();
     const body = encodeErasure({ register, record: number, digests, order: request.order, time: context.now() });
@@ -52,7 +52,7 @@ async function findDigests(
   for (const hash of hashes) {
     const opening = opened(hash);
     if (opening === undefined) continue;
-    // The name of who has a key is kept once for all of their records.
+    // The name of a party with a key is stored once for all of their records.
     const isShared = opening.salt.length === 0;
     const isNamed =
       isShared || isNameField(opening.field)

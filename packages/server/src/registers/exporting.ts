@@ -1,4 +1,4 @@
-/** All records of a register, page by page, each as an import takes it. */
+/** Exports all records of a register, page by page, in the import format. */
 import type { ExportPage } from "@attestry/core/client";
 import { current, type RecordState } from "@attestry/core/register";
 import type { RegisterContext } from "./context.ts";
@@ -7,7 +7,10 @@ import { openNames } from "./reading.ts";
 
 const pageLength = 500;
 
-/** @param after the number of the last record of the page before @throws NOT_FOUND for a register that there is not */
+/**
+ * @param after the number of the last record of the previous page
+ * @throws NOT_FOUND for an unknown register
+ */
 export async function exportRecords(context: RegisterContext, register: string, after = ""): Promise<ExportPage> {
   context.rules.current(register);
   const page = await context.store.scanRecords(register, after, pageLength);

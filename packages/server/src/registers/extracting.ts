@@ -1,6 +1,6 @@
 /**
- * Extracts: the pages that say what a record says, registered like any file, with a proof file that brings the record's whole history.
- * Once the record changes, the log says of the extract that it is superseded.
+ * Extracts: documents that show a record's content. They are registered like any file, with a proof file that includes
+ * the record's full history. Once the record changes, the log marks the extract as superseded.
  */
 import {
   AttestryError,
@@ -37,7 +37,7 @@ import type { Secrets } from "./secrets.ts";
 export interface IssueExtractOptions {
   readonly notary: Pick<Notary, "find" | "extract" | "proofFile" | "origin" | "issuers">;
   readonly language: CertificateLanguage;
-  /** Where people reach the notary. */
+  /** The notary's public address. */
   readonly base: string;
 }
 
@@ -46,10 +46,12 @@ export interface IssuedExtract {
   readonly proof: Uint8Array;
 }
 
-/** Steps that a proof file has room for. */
+/** Maximum steps in a proof file. */
 const maxSteps = 500;
 
-/** @throws NOT_FOUND, PUSHBACK, POLICY_TOO_LARGE for a history that no proof file holds; as `RegisterContext.inTurn` */
+/**
+ * @throws NOT_FOUND, PUSHBACK, POLICY_TOO_LARGE for a history too long for a proof file; as `RegisterContext.inTurn`
+ */
 export async function issueExtract(
   context: RegisterContext,
   register: string,
@@ -112,7 +114,7 @@ function isInForce({ held, revoked, states }: Rules, { state }: Pick<RegisterRec
 /** @throws POLICY_FORBIDDEN for a record that is closed, revoked or ended */
 export function checkInForce(rules: Rules, { number, state }: Pick<RegisterRecord, "number" | "state">): void {
   if (isInForce(rules, { state })) return;
-  throw new AttestryError("POLICY_FORBIDDEN", `${number} is ${state}: no credentials are issued of it.`);
+  throw new AttestryError("POLICY_FORBIDDEN", `${number} is ${state}: no credentials are issued for it.`);
 }
 
 async function registerPages(
@@ -140,7 +142,7 @@ async function registerPages(
   return { pdf, proof };
 }
 
-/** What the record's state follows from: its own steps, and those of the records that it came out of. */
+/** The steps that determine the record's state: its own and those of its predecessors. */
 async function gatherHistory(
   context: RegisterContext,
   record: RecordState,
@@ -171,7 +173,7 @@ async function gatherHistory(
   };
 }
 
-/** That its ledger has the record as it is; undefined where the notary decides alone. @throws UNAVAILABLE_LEDGER */
+/** Proof that the ledger has the current record; undefined without a ledger. @throws UNAVAILABLE_LEDGER */
 async function proveOnLedger(
   { ledgers, rules: book }: RegisterContext,
   record: RecordState,
@@ -190,7 +192,7 @@ async function proveOnLedger(
   return (await ledger.prove(recordSubject(register, number), kept.version, headOf(kept))).proof;
 }
 
-/** The keys that the notary had before, as far as it still knows them. */
+/** The notary's earlier keys, as far as they are still known. */
 async function gatherKeys(
   { earlierIssuers }: RegisterContext,
   notary: IssueExtractOptions["notary"],

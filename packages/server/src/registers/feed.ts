@@ -1,12 +1,12 @@
-/** News of a register or a record as an Atom feed (RFC 4287), for feed readers; it says nothing of people. */
+/** News of a register or a record as an Atom feed (RFC 4287), for feed readers; it contains no personal data. */
 import type { RegisterNews } from "@attestry/core/client";
 
 export interface Feed {
   /** "Land register: record 4711" */
   readonly title: string;
-  /** The log's name, which never changes: ids are made of it. */
+  /** The log's name, which never changes: ids are derived from it. */
   readonly origin: string;
-  /** This feed's own address, and the page about the same. */
+  /** The feed's own URL, and that of the corresponding page. */
   readonly self: string;
   readonly page: string;
   /** Older news (RFC 5005 §3). */
@@ -46,7 +46,7 @@ function writeEntry(
   const title = `${record}: ${step} ${happened[type]}`;
   const text =
     type === "lodged"
-      ? `Somebody has applied for the step "${step}" on record ${record}. If it concerns you and you know nothing of it, object to it now.`
+      ? `Somebody has applied for the step "${step}" on record ${record}. If it affects you and you did not expect it, object now.`
       : `Application ${application} for the step "${step}" on record ${record} was ${type}${reason ? `: ${reason}` : "."}`;
   return [
     `<entry>`,
@@ -67,7 +67,7 @@ function idOf(origin: string, path: string): string {
 
 const entities: Readonly<Record<string, string>> = { "&": "&amp;", "<": "&lt;", ">": "&gt;", '"': "&quot;" };
 
-/** XML 1.0 §2.2 has no place for most control characters. */
+/** XML 1.0 §2.2 forbids most control characters. */
 function xml(text: string): string {
   return text.replace(/[&<>"]/g, (one) => entities[one] ?? one).replace(/[^\P{C}\t\n\r]|[\ufffe\uffff]/gu, "\ufffd");
 }

@@ -1,4 +1,4 @@
-/** What has become of a court's order on records of other registers: those have courts of their own, who may have to sign it first. */
+/** The effect of a court order on records of other registers, whose own courts may have to sign it first. */
 import type { RecordLink } from "@attestry/core/client";
 import {
   courtRegister,
@@ -10,7 +10,7 @@ import {
 } from "@attestry/core/register";
 import type { RegisterContext } from "./context.ts";
 
-/** Says of each record that the order names whether it is frozen, and which application about that still waits. */
+/** Reports for each record in the order whether it is frozen, and which related application is pending. */
 export function describeFreezes(
   { store }: Pick<RegisterContext, "store">,
   order: Pick<RecordState, "register" | "number">,

@@ -15,7 +15,7 @@ test("the end of an imported entry is never guessed", async (t) => {
   const { refused } = await registrar.importRecords("land", { records });
   assert.deepEqual(
     refused.map(({ why }) => why),
-    ends.slice(0, 3).map((end) => `the lease ends on "${end}", which is no day like 2030-12-31`),
+    ends.slice(0, 3).map((end) => `the lease ends on "${end}", which is not a date like 2030-12-31`),
   );
   for (const number of ["KT3", "KT4"])
     assert.match((await registrar.record("land", number)).entries[0]?.until ?? "", /^2090-03-01T00:00:00/);

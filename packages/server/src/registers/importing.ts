@@ -1,6 +1,6 @@
 /**
- * Takes records over out of an older register. The notary opens each as the register's keeper, by the rules' own step for that, and
- * without examining it; what is in the register already is not opened again.
+ * Imports records from an older register. The notary opens each as the register's keeper, with the rules' import step
+ * and without examining it. Records that already exist are not opened again.
  */
 import { setImmediate } from "node:timers/promises";
 import { AttestryError, encodeHex, isAttestryError, sha256, tidyText } from "@attestry/core";
@@ -30,34 +30,34 @@ import type { Secret } from "./store.ts";
 
 export interface ImportOptions {
   readonly records: readonly OldRecord[];
-  /** SHA-256 of the file that they come from: the document that the steps rest on. */
+  /** SHA-256 of the source file, which is the steps' supporting document. */
   readonly source?: Hash | undefined;
-  /** Says what would become of each, and changes nothing. */
+  /** Reports the outcome for each record without changing anything. */
   readonly dryRun?: boolean | undefined;
-  /** Told how many are about to be opened; nothing is when it rejects. */
+  /** Called with the number of records about to be opened; if it rejects, none is opened. */
   readonly announce?: ((count: number) => Promise<void>) | undefined;
 }
 
 export interface Imported {
   readonly imported: number;
-  /** In the register already, and the same. */
+  /** Already in the register, with the same content. */
   readonly unchanged: number;
   readonly refused: readonly RefusedRecord[];
 }
 
 export interface RefusedRecord {
-  /** Its place among those that were given. */
+  /** Its position in the input. */
   readonly at: number;
   readonly number: string;
-  /** Of the engine's reasons, or `EXISTS`. */
+  /** One of the engine's reasons, or `EXISTS`. */
   readonly reason: string;
   readonly why: string;
 }
 
-/** The step that opens a record out of an older register. */
+/** The step that opens an imported record. */
 export const takeOver = "take-over";
 
-/** Records that are decided without a pause: some twenty milliseconds. */
+/** Records decided without yielding: about twenty milliseconds. */
 const atOnce = 100;
 /** Records that go into the log together. */
 const pieceLength = 700;
@@ -69,13 +69,13 @@ interface Opened {
   readonly secrets: readonly Secret[];
 }
 
-/** @throws NOT_FOUND for a register that there is not or that takes none over; as `RegisterContext.inTurn` */
+/** @throws NOT_FOUND for a register that is unknown or allows no imports; as `RegisterContext.inTurn` */
 export function importRecords(context: RegisterContext, register: string, options: ImportOptions): Promise<Imported> {
   return context.inTurn(async () => {
     const { records, dryRun = false } = options;
     const { rules } = dryRun ? context.rules.current(register) : await context.rules.begin(register);
     if (rules.steps[takeOver] === undefined)
-      throw new AttestryError("NOT_FOUND", `The register "${register}" takes no records over out of older ones.`);
+      throw new AttestryError("NOT_FOUND", `The register "${register}" does not import records from older registers.`);
     const secrets = await context.secrets();
     const decider = createDecider(context, rules);
     const last = await context.store.lastNumber(register);
@@ -104,7 +104,7 @@ export function importRecords(context: RegisterContext, register: string, option
   });
 }
 
-/** What the register says of records with these numbers, looked up together. */
+/** The existing records with these numbers, read in one batch. */
 async function lookUp(decider: Decider, secrets: Secrets, records: readonly OldRecord[]): ReturnType<typeof openNames> {
   const numbers = records.map(({ number }) => number);
   await decider.expect(
@@ -125,7 +125,7 @@ interface OpenerContext {
   readonly decider: Decider;
   readonly secrets: Secrets;
   readonly source: Hash | undefined;
-  /** The highest number that an application has. */
+  /** The highest application number. */
   readonly last: number;
 }
 
@@ -137,7 +137,7 @@ function createOpener(
   const opensAs = rules.steps[takeOver]?.to;
   return async ({ number, state = opensAs, holders, parcels, entries = [], fields = {} }) => {
     if (state !== opensAs)
-      return { reason: "STATE", why: `it is ${state}; only records that are ${opensAs} are taken over` };
+      return { reason: "STATE", why: `it is ${state}; only records that are ${opensAs} are imported` };
     const kept: Secret[] = [];
     const change: Change[] = [];
     const keep = (field: string, value: string): Hash => {
@@ -146,7 +146,7 @@ function createOpener(
       return digest;
     };
     const named = new Set<Party>();
-    /** Who has a key keeps it, and their name stands beside it. */
+    /** A party with a key keeps it, and their name is stored with it. */
     const partyOf = ({ name, key }: Pick<OldHolder, "name" | "key">): Party | undefined => {
       if (key === undefined) return name === undefined ? undefined : keep(partyField, name);
       if (name !== undefined && !named.has(key)) {
@@ -166,7 +166,7 @@ function createOpener(
       const party = partyOf(who);
       const end = until === undefined ? undefined : parseEnd(until);
       if (Number.isNaN(end))
-        return { reason: "CHANGE", why: `the ${kind} ends on "${until}", which is no day like 2030-12-31` };
+        return { reason: "CHANGE", why: `the ${kind} ends on "${until}", which is not a date like 2030-12-31` };
       const digest = text === undefined ? undefined : keep("name", text); // as the command line asks for one
       change.push({
         verb: "add",
@@ -204,7 +204,10 @@ function createOpener(
   };
 }
 
-/** Piece by piece: the next is signed and kept while the log takes the one before. None is begun after one has failed. */
+/**
+ * Pipelined: the next batch is signed and stored while the log registers the previous one. No batch starts after a
+ * failure.
+ */
 async function recordAll(context: RegisterContext, register: string, opened: readonly Opened[]): Promise<void> {
   const recording: Promise<void>[] = [];
   for (let at = 0; at < opened.length; at += pieceLength) {
@@ -230,6 +233,6 @@ async function approve(
 }
 
 function existing({ number, version }: RecordState): Refusal {
-  const why = `${number} is in the register already, at version ${version}, and says something else there. Change it by an application: attestry register apply.`;
+  const why = `${number} is in the register already, at version ${version}, with different content. Change it with an application: attestry register apply.`;
   return { reason: "EXISTS", why };
 }

@@ -1,7 +1,7 @@
 import { liftsOf, type Party, partyOf, readApproval } from "@attestry/core/register";
 import type { KeptApproval } from "./store.ts";
 
-/** What the engine is told of approvals: who has signed, and which entries they let the step pass. */
+/** Approvals as input to the engine: who signed, and which blocking entries they waive for the step. */
 export interface Signed {
   readonly approvals: readonly Party[];
   readonly lifts?: ReadonlyMap<Party, readonly string[]> | undefined;
@@ -12,7 +12,7 @@ export function signedBy(approvals: readonly KeptApproval[]): Signed {
   return { approvals: partiesOf(approvals), ...(isLifting && { lifts: liftsOf(approvals.map(readApproval)) }) };
 }
 
-/** Who has signed. */
+/** The signer. */
 export function partiesOf(approvals: readonly KeptApproval[]): Party[] {
   return approvals.map((approval) => partyOf(readApproval(approval).key));
 }

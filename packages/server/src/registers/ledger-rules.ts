@@ -1,7 +1,8 @@
 /**
- * New rules of a register that is on a ledger, and new people in its offices. The ledger goes by them first: from then on it takes no step that
- * was sent by the earlier ones. What it has taken by those goes into the log, and then the new rules do. So both judge each step by the same
- * rules and the same people. What was agreed is kept, so whatever is interrupted goes on from there.
+ * New rules and office holders of a register that is on a ledger. The ledger adopts them first, and from then on
+ * refuses steps sent under the old rules. The steps that it accepted under the old rules enter the log, followed by the
+ * new rules. Both therefore judge each step by the same rules and office holders. The agreed version is stored, so an
+ * interrupted change resumes.
  */
 import { setTimeout as sleep } from "node:timers/promises";
 import { isAttestryError } from "@attestry/core";
@@ -18,7 +19,7 @@ export interface RuleRenewals {
   close(): Promise<void>;
 }
 
-/** Milliseconds that whoever changes the rules waits for the ledger. */
+/** Milliseconds that the caller of a rule change waits for the ledger. */
 const longestWait = 3000;
 const longestPause = 60_000;
 
@@ -27,14 +28,14 @@ export function createRuleRenewals(context: RegisterContext, logger: Logger): Ru
   const stopping = new AbortController();
   const { signal } = stopping;
 
-  /** @param answer called when it is known whether it works at once */
+  /** @param answer called once it is known whether the change succeeds immediately */
   async function renewPatiently(register: string, answer: () => void): Promise<void> {
     for (let pause = 500; !signal.aborted; pause = Math.min(2 * pause, longestPause)) {
       try {
         return await bringIntoForce(context, register, signal);
       } catch (error) {
         answer();
-        logger.warn({ err: error, register }, "new rules of the register wait for its ledger");
+        logger.warn({ err: error, register }, "new register rules are waiting for the ledger");
         await sleep(pause, undefined, { ref: false, signal }).catch(() => {});
       }
     }
@@ -74,7 +75,10 @@ async function bringIntoForce(context: RegisterContext, register: string, signal
   }
 }
 
-/** What is on its way would have to be made anew for other terms: as long as the ledger goes by the present ones, it goes first. */
+/**
+ * Steps in flight would have to be redone under new terms, so they go first while the ledger still uses the current
+ * ones.
+ */
 async function clearTheWay(
   context: RegisterContext,
   register: string,
@@ -93,7 +97,7 @@ async function clearTheWay(
   while (context.ledgers.isBusy(register) && Date.now() < end && !signal.aborted) await sleep(50);
 }
 
-/** What was agreed; else the notary's own changes: its key, its address, and the key by which the ledger knows the log. */
+/** The agreed version, or else the notary's own changes: its key, its address, and the log's key on the ledger. */
 async function findNext(context: RegisterContext, register: string): Promise<Proposal | undefined> {
   const ledger = context.ledgers.of(register);
   const agreed = await findAgreed(context, register);

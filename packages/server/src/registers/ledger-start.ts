@@ -18,8 +18,9 @@ export interface LedgerStart {
 const longestPause = 60_000;
 
 /**
- * Those named, and those that are on a ledger already. Tries in the background until it has worked; steps wait meanwhile.
- * @param host undefined where the notary has no ledger
+ * Puts the named registers on the ledger, and connects those already on it. Retries in the background until it
+ * succeeds; steps wait meanwhile.
+ * @param host undefined if the notary has no ledger
  */
 export function goOnLedger(
   start: LedgerStart,
@@ -57,8 +58,8 @@ async function openPatiently(start: LedgerStart, register: string, host: Promise
 }
 
 /**
- * @throws POLICY_LEDGER while those in office have not approved that the register leaves its ledger for another one; UNAVAILABLE_LEDGER when
- *   another notary has made a contract at the same time, which is the one that counts
+ * @throws POLICY_LEDGER until the office holders approve the register's move to another ledger; UNAVAILABLE_LEDGER when
+ * another notary deployed a contract at the same time, which then takes precedence
  */
 async function goThere(context: RegisterContext, register: string, address: LedgerAddress): Promise<void> {
   context.rules.setLedger(register, address);
@@ -73,11 +74,11 @@ async function goThere(context: RegisterContext, register: string, address: Ledg
   await context.inTurn(() => proposeRenewal(context, register));
   await context.renewRules(register);
   if (isSameAddress(context.rules.current(register).rules.ledger, address)) return;
-  const message = `The contract of the register "${register}" is not on this ledger. Those in office have to approve a new one: attestry register rules ${register}`;
+  const message = `The contract of the register "${register}" is not on this ledger. The office holders must approve a new one: attestry register rules ${register}`;
   throw new AttestryError("POLICY_LEDGER", message, { data: { reason: "contract-unapproved" } });
 }
 
-/** The contract that was made for it before, and waits for approval. */
+/** A contract that was deployed for it earlier and awaits approval. */
 async function findProposed({ store, rules }: RegisterContext, register: string): Promise<LedgerAddress | undefined> {
   const { ledger } = rules.current(register).rules;
   const proposed = (await store.listProposals(register)).map(({ text }) => parseRules(text).ledger);

@@ -1,7 +1,7 @@
 /**
- * Steps of registers that are on a ledger. Once the rules allow a step, the log takes in that it is applied for; only then does the log's key
- * sign it, and it goes to the ledger. What the ledger has for good is entered. Nothing else is kept of where a step stands, so after a
- * crash at any point the same questions lead on from there, and nothing is done twice.
+ * Steps of registers that are on a ledger. Once the rules allow a step, the log records the application; only then does
+ * the log's key sign the step, and it is sent to the ledger. A step is registered once it is final there. No other
+ * progress is stored, so after a crash at any point the same queries resume the work, and nothing is done twice.
  */
 import { setTimeout as sleep } from "node:timers/promises";
 import { encodeHex, isAttestryError, type Signer, sha256 } from "@attestry/core";
@@ -28,7 +28,7 @@ import type { NotaryIssuer } from "../access/notary-issuer.ts";
 import type { Notary } from "../notary.ts";
 import { createAppliedSteps } from "./applied.ts";
 
-/** What waits for the ledger, for people. */
+/** The reason shown while a step waits for the ledger. */
 export const awaitsLedger = "The ledger has not taken the step yet.";
 
 type Registering = Extract<Decision, { decision: "register" }>;
@@ -36,47 +36,56 @@ type Registering = Extract<Decision, { decision: "register" }>;
 export interface Asked {
   /** The number of the application. */
   readonly application: number;
-  /** As `encodeStep` gives it. */
+  /** From `encodeStep`. */
   readonly step: Uint8Array;
   readonly approvals: readonly Approval[];
-  /** What the engine is asked as of that time; it has allowed the step. */
+  /** The engine's input as of that time, on which it allowed the step. */
   question(now: number): Question | Promise<Question>;
 }
 
-/** `underway`: the ledger may still take it. `void`: it cannot any more, since the record or the rules have changed; decide the step anew. */
+/**
+ * `underway`: the ledger may still accept it. `void`: it no longer can, because the record or the rules have changed;
+ * decide the step again.
+ */
 export type SubmissionStatus = Taken | "underway" | "void";
 
 export interface Taken {
   readonly decision: Registering;
-  /** The log's own among them. */
+  /** Including the log's own. */
   readonly approvals: readonly Approval[];
   readonly entered: number;
 }
 
 export interface RegisterLedgers {
-  /** From now on that ledger is reached for its register. */
+  /** Uses that ledger for its register from now on. */
   use(register: string, ledger: RegisterLedger): void;
   of(register: string): RegisterLedger | undefined;
-  /** Goes on with an application once what was written of it is durable. */
+  /** Continues an application once its writes are durable. */
   wake(register: string, application: number): void;
-  /** What the ledger has taken for good, or how the step stands there; sends it where it has to. @throws as `NotaryIssuer.register` */
+  /**
+   * Returns the step if it is final on the ledger, or else its status; sends it if necessary.
+   * @throws as `NotaryIssuer.register`
+   */
   take(asked: Asked): Promise<SubmissionStatus>;
-  /** As `take`, once the ledger goes by newer rules: what it has not taken is void. @throws UNAVAILABLE_LEDGER */
+  /**
+   * As `take`, once the ledger uses newer rules: a step that it has not accepted is void.
+   * @throws UNAVAILABLE_LEDGER
+   */
   conclude(asked: Asked): Promise<Taken | "void">;
-  /** Has the ledger take records over as they stand. @throws UNAVAILABLE_LEDGER, POLICY_LEDGER */
+  /** Imports records into the ledger in their current state. @throws UNAVAILABLE_LEDGER, POLICY_LEDGER */
   adopt(rules: Rules, records: readonly LedgerRecord[]): Promise<void>;
-  /** Says on the ledger that a step is coming, where anybody may object to it first. */
+  /** Announces a step on the ledger, if the step has a notice period for objections. */
   announce(rules: Rules, step: Step): void;
   /**
-   * When an application can be ended that is on its way: seconds of Unix time. Until then the ledger, which refuses it now, could still take it.
-   * Undefined as long as it has not refused.
+   * When an application in flight can be ended, in seconds of Unix time. Until then the ledger, which refuses it now,
+   * could still accept it. Undefined until the ledger has refused it.
    */
   endsFrom(register: string, application: number): number | undefined;
-  /** Why the ledger does not take an application, as far as it said so. */
+  /** Why the ledger refuses an application, if it gave a reason. */
   problemOf(register: string, application: number): string | undefined;
-  /** Whether steps of the register are on their way. */
+  /** Whether steps of the register are in flight. */
   isBusy(register: string): boolean;
-  /** Resolves once nothing is on its way any more, or after so many milliseconds. */
+  /** Resolves once nothing is in flight, or after the given milliseconds. */
   idle(longest: number): Promise<void>;
   close(): Promise<void>;
 }
@@ -91,9 +100,9 @@ export interface RegisterLedgersParts {
   readonly logger: Logger;
   /** Whole seconds of Unix time. */
   readonly now: () => number;
-  /** The ledger goes by newer rules than the register: as `RegisterContext.renewRules`. */
+  /** Called when the ledger has newer rules than the register; as `RegisterContext.renewRules`. */
   renewRules(register: string): Promise<void>;
-  /** Looks at an application again, once all that was written of it before is durable. */
+  /** Re-evaluates an application once its earlier writes are durable. */
   onTaken(register: string, application: number): Promise<void>;
 }
 
@@ -106,13 +115,15 @@ interface Waiting {
   misses: number;
 }
 
-/** Seconds after which nothing that was sent can be taken any more: a ledger's clock may differ by as much again. */
+/** Seconds after which a sent step can no longer be accepted; a ledger's clock may differ by as much again. */
 const openFor = 2 * admissionSeconds;
 
-/** Milliseconds between two looks at a block that is not final yet, after a step came too early, and after a failure. */
+/**
+ * Milliseconds to wait: between polls of a block that is not final, after a step came too early, and after a failure.
+ */
 const pause = { look: 200, early: 1000, failure: 5000 } as const;
 
-/** The contract takes no step before the time at which it was lodged, and its clock may be some seconds behind. */
+/** The contract accepts no step before the time at which it was lodged, and its clock may be some seconds behind. */
 const mostMisses = 10;
 
 export function createRegisterLedgers(parts: RegisterLedgersParts): RegisterLedgers {
@@ -133,11 +144,14 @@ export function createRegisterLedgers(parts: RegisterLedgersParts): RegisterLedg
   interface Looked extends Taken {
     readonly asked: Question;
     readonly after: LedgerRecord;
-    /** What the ledger has in its place. */
+    /** The step that the ledger has at this position. */
     readonly found: LedgerVersion | undefined;
   }
 
-  /** The step as of when it was applied for, and what the ledger has of it; undefined when the rules would not allow it as of then. */
+  /**
+   * The step as of its application time, and its state on the ledger; undefined if the rules would not have allowed it
+   * then.
+   */
   async function look({ step, approvals, question }: Asked, entered: number): Promise<Looked | undefined> {
     const asked = await question(entered);
     const decision = decide(asked);
@@ -152,7 +166,7 @@ export function createRegisterLedgers(parts: RegisterLedgersParts): RegisterLedg
     return found?.state === "final" && found.head === headOf(after);
   }
 
-  /** Sends all that waits, and looks until it is there for good. */
+  /** Sends all waiting steps, and polls until they are final. */
   async function work(): Promise<void> {
     while (waiting.size > 0 && !stopping.signal.aborted) {
       const byRegister = Map.groupBy([...waiting.values()], ({ rules }) => rules.register);
@@ -176,8 +190,8 @@ export function createRegisterLedgers(parts: RegisterLedgersParts): RegisterLedg
       await renewRules(register);
       return rest(pause.look);
     }
-    const message = isAttestryError(error) ? error.message : "The server's log says why the ledger could not be asked.";
-    logger.warn({ err: error, register }, "steps of a register could not go to the ledger");
+    const message = isAttestryError(error) ? error.message : "The ledger request failed; see the server's log.";
+    logger.warn({ err: error, register }, "register steps could not be sent to the ledger");
     for (const { application } of steps) problems.set(nameOf(register, application), message);
     await rest(pause.failure);
   }
@@ -211,7 +225,7 @@ export function createRegisterLedgers(parts: RegisterLedgersParts): RegisterLedg
       await rest(isAnyEarly ? pause.early : pause.look);
   }
 
-  /** Asks why the ledger has not taken a step. Only one that may have come too early is sent again at once. */
+  /** Asks why the ledger has not accepted a step. Only one that may have come too early is sent again at once. */
   async function keepIfEarly(ledger: RegisterLedger, one: Waiting): Promise<boolean> {
     const { application, rules, sent } = one;
     const key = nameOf(rules.register, application);
@@ -235,7 +249,7 @@ export function createRegisterLedgers(parts: RegisterLedgersParts): RegisterLedg
 
   function start(): void {
     working ??= work()
-      .catch((error: unknown) => logger.error({ err: error }, "steps of registers wait for their ledger"))
+      .catch((error: unknown) => logger.error({ err: error }, "register steps are waiting for the ledger"))
       .finally(() => {
         working = undefined;
         const isMore = [...waiting.values()].some(({ rules }) => ledgers.has(rules.register));
@@ -243,7 +257,7 @@ export function createRegisterLedgers(parts: RegisterLedgersParts): RegisterLedg
       });
   }
 
-  /** Forgets what was kept of the way there. */
+  /** Clears the application's in-flight state. */
   function settled({ step, application }: Asked, { decision, approvals, entered }: Looked): Taken {
     const key = nameOf(parseStep(step).register, application);
     applied.forget(step);
@@ -261,7 +275,7 @@ export function createRegisterLedgers(parts: RegisterLedgersParts): RegisterLedg
     wake(register, application) {
       waking += 1;
       onTaken(register, application)
-        .catch((error: unknown) => logger.error({ err: error, application }, "a step waits for its ledger"))
+        .catch((error: unknown) => logger.error({ err: error, application }, "a step is waiting for the ledger"))
         .finally(() => {
           waking -= 1;
         });
@@ -274,7 +288,8 @@ export function createRegisterLedgers(parts: RegisterLedgersParts): RegisterLedg
       const known = await applied.find(step);
       let looked = known && (await look(asked, known));
       if (!looked) {
-        // What was allowed then rested on another record, or on other rules: the log has let it in for those alone.
+        // The earlier decision was based on another record or other rules, and the log admitted the step only for
+        // those.
         if (decide(await asked.question(now())).decision !== "register") return "void";
         looked = await look(asked, await applied.add(step));
       }
@@ -283,7 +298,7 @@ export function createRegisterLedgers(parts: RegisterLedgersParts): RegisterLedg
       const { asked: question, after, found, approvals } = looked;
       const { rules } = question;
       if (found?.state === "final") {
-        // Another step came first. Once that is entered, this one is decided anew.
+        // Another step came first. Once that is registered, this one is decided again.
         const message = "The ledger has another version of the record than the register. Run attestry audit.";
         problems.set(key, message);
         return "underway";
@@ -309,7 +324,7 @@ export function createRegisterLedgers(parts: RegisterLedgersParts): RegisterLedg
       announced.add(hash);
       ledger.announce(ledgerName({ register, number }), hash).catch((error: unknown) => {
         announced.delete(hash);
-        logger.warn({ err: error }, "a notice could not go to the ledger");
+        logger.warn({ err: error }, "a notice could not be sent to the ledger");
       });
     },
     endsFrom(register, application) {

@@ -1,9 +1,12 @@
-/** By which values two records of people look alike. A program finds them, people decide: twins look like one child registered twice. */
+/**
+ * The values by which two records of people are flagged as possible duplicates. People make the decision: twins look
+ * like one child registered twice.
+ */
 import type { RecordState } from "@attestry/core/register";
 
 const alike = new Set(["name", "mother", "father", "parent", "date-of-birth"]);
 
-/** Two records that have two of these in common are worth a look. */
+/** Two records that share two of these values are flagged. */
 export function isLikenessField(name: string): boolean {
   return alike.has(name);
 }

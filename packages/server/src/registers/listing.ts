@@ -1,4 +1,4 @@
-/** Applications by what people look for: those on a record, those that await somebody, an officer's work. */
+/** Lists applications: those on a record, those that await a party, and an officer's work list. */
 import { AttestryError, decodeBase64Url, encodeBase64Url } from "@attestry/core";
 import type { ApplicationPage, ApplicationState, ApplicationSummary, RegisterValue } from "@attestry/core/client";
 import { type Party, parseStep, type Rules } from "@attestry/core/register";
@@ -12,14 +12,14 @@ import type { Application } from "./store.ts";
 
 export interface ApplicationQuery {
   readonly record?: string | undefined;
-  /** Those that await this party: by name, or in an office that they hold. */
+  /** Only those that await this party, personally or as an office holder. */
   readonly party?: Party | undefined;
   readonly state?: Exclude<Application["state"], "received"> | undefined;
   /** Only those with smaller numbers. */
   readonly before?: number | undefined;
 }
 
-/** Applications that one answer has. */
+/** Maximum applications per response. */
 const pageLength = 50;
 
 /** @throws NOT_FOUND */
@@ -37,7 +37,7 @@ export async function readApplication(
   throw new AttestryError("NOT_FOUND", `There is no application ${number} in the register "${register}".`);
 }
 
-/** With the names in it, and what to look at before it is approved. @throws NOT_FOUND, UNAVAILABLE_* */
+/** Includes names, and warnings to check before approval. @throws NOT_FOUND, UNAVAILABLE_* */
 export async function readForOfficers(
   context: RegisterContext,
   register: string,
@@ -47,7 +47,7 @@ export async function readForOfficers(
   return { ...state, values: await openValues(await context.secrets(), { register, number, step: state.step }) };
 }
 
-/** With the outlines of land in it: those who are asked to approve see where it is. @throws as `readForOfficers` */
+/** Includes parcel outlines, so that approvers can see the land. @throws as `readForOfficers` */
 export async function readForAnybody(
   context: RegisterContext,
   register: string,
@@ -65,7 +65,7 @@ export async function readForAnybody(
   return outlines.length === 0 ? state : { ...state, values: outlines };
 }
 
-/** What the hashes in its step stand for, as far as it is known. */
+/** The known values behind the hashes in its step. */
 async function openValues(
   secrets: Secrets,
   { step, ...application }: Pick<Application, "register" | "number"> & Pick<ApplicationState, "step">,
@@ -74,14 +74,17 @@ async function openValues(
   const opened = await secrets.open(hashes, application);
   return [...hashes].flatMap((hash) => {
     const opening = opened(hash);
-    // The name of who is known by their key has no hash of its own.
+    // The name of a party identified by a key has no hash of its own.
     return opening === undefined || opening.salt.length === 0
       ? []
       : [{ ...opening, salt: encodeBase64Url(opening.salt) }];
   });
 }
 
-/** The newest first. What nobody has signed whose approval is needed is not among them: it is nobody's business yet. @throws NOT_FOUND */
+/**
+ * Newest first. Applications that no required approver has signed are omitted: they affect nobody yet.
+ * @throws NOT_FOUND
+ */
 export async function listApplications(
   context: RegisterContext,
   register: string,
@@ -119,7 +122,7 @@ function isAwaited(
   return !partiesOf(approvals).includes(party) && canApprove(party, missing ?? [], rules);
 }
 
-/** Those that are pending on a record, its own and others' that touch it: the earliest first. */
+/** The pending applications that touch a record, including those made on other records, oldest first. */
 export async function pendingOn(context: RegisterContext, rules: Rules, record: string): Promise<ApplicationSummary[]> {
   const waiting = await context.store.listWaiting(rules.register, [record]);
   if (waiting.length === 0) return [];

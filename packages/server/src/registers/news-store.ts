@@ -1,12 +1,12 @@
-/** The port to what a notary keeps of news, and of those who want to be told. */
-/** What has become of an application. */
+/** The storage port for application events and their subscribers. */
+/** An event: an application's change of state. */
 export interface NewsItem {
-  /** Counts up. */
+  /** Increasing. */
   readonly id: number;
   readonly register: string;
   readonly record: string;
   readonly application: number;
-  /** `waiting`: it was lodged, and somebody concerned has signed it. */
+  /** `waiting`: it was lodged, and one of its parties has signed it. */
   readonly state: "waiting" | "registered" | "refused";
   /** Why it was refused. */
   readonly reason: string;
@@ -14,14 +14,14 @@ export interface NewsItem {
   readonly time: number;
 }
 
-/** Somebody who wants to be told, at an address of theirs. */
+/** A webhook subscription. */
 export interface Follow {
   readonly id: string;
   readonly url: string;
   readonly time: number;
 }
 
-/** News that somebody has not been told yet. */
+/** An event that has not been delivered to a subscriber yet. */
 export interface Delivery {
   readonly id: number;
   readonly follow: string;
@@ -31,7 +31,7 @@ export interface Delivery {
   readonly due: number;
 }
 
-/** News are kept with the applications that they are about: whoever writes an application's state needs to do nothing for it. */
+/** Events are stored automatically whenever an application's state is written. */
 export interface NewsStore {
   /** The newest first: of a record, or of the whole register. */
   listNews(
@@ -44,21 +44,21 @@ export interface NewsStore {
     limit: number,
   ): Promise<NewsItem[]>;
   readNews(id: number): Promise<NewsItem | undefined>;
-  /** @param record left out, the whole register */
+  /** @param record omitted: the whole register */
   addFollow(follow: Follow, register: string, record?: string): Promise<void>;
-  /** Who follows the one title follows those that come out of it. */
+  /** Subscribes the followers of a title to its successors. */
   passOnFollows(register: string, from: readonly string[], to: readonly string[]): Promise<void>;
   readFollow(id: string): Promise<Follow | undefined>;
-  /** The ids of all. */
+  /** The ids of all subscriptions. */
   listFollows(): Promise<string[]>;
   countFollows(): Promise<number>;
-  /** With all that was still to be told. */
+  /** Also removes its undelivered events. */
   removeFollow(id: string): Promise<void>;
-  /** The earliest of each who follows, if its time has come. */
+  /** The oldest undelivered event of each subscriber, if it is due. */
   listDue(now: number, limit: number): Promise<Delivery[]>;
-  /** When the next one's time comes: seconds of Unix time. */
+  /** When the next delivery is due: seconds of Unix time. */
   nextDue(): Promise<number | undefined>;
-  /** Nobody else tries until then. Gives false when somebody else does already. */
+  /** Claims the delivery until that time. Returns false if it is already claimed. */
   take(delivery: Delivery, until: number): Promise<boolean>;
   delay(delivery: number, until: number): Promise<void>;
   delivered(delivery: number): Promise<void>;

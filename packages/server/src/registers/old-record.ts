@@ -1,11 +1,11 @@
-/** A record as tables have it: what is taken over out of an older register, and what an export gives. */
+/** A record in tabular form: the format of imports from older registers, and of exports. */
 import { tidyText } from "@attestry/core";
 import type { OldEntry, OldHolder, OldRecord } from "@attestry/core/client";
 import { charges, isByName, isNameField, type Party, type RecordState } from "@attestry/core/register";
 import { isoTime } from "../iso-time.ts";
 import type { Names } from "./reading.ts";
 
-/** @param record as it holds now */
+/** @param record its current state */
 export function oldRecordOf(record: RecordState, names: Names): OldRecord {
   const person = (party: Party): Pick<OldHolder, "name" | "key"> => {
     const name = names.nameOf(party);
@@ -46,7 +46,7 @@ export function oldRecordOf(record: RecordState, names: Names): OldRecord {
   };
 }
 
-/** Whether the register says what the table says; of entries and fields that the table is silent on, it may say more. */
+/** Whether the register matches the table. It may have further entries and fields that the table does not mention. */
 export function isSameRecord(given: OldRecord, known: OldRecord): boolean {
   const isAlike = (a: readonly string[], b: readonly string[]): boolean =>
     a.toSorted().join("\n") === b.toSorted().join("\n");

@@ -29,22 +29,26 @@ export interface OpenRegistersOptions extends RegistersLocation {
   readonly notary: Notary;
   readonly issuer: NotaryIssuer;
   readonly earlierIssuers?: readonly EarlierIssuer[] | undefined;
-  /** Where the public reaches the notary: the origin of its pages. */
+  /** The notary's public address: the origin of its pages. */
   readonly publicUrl?: string | undefined;
-  /** Private networks in which people may be told of applications, besides the internet. */
+  /** Private networks that webhooks may be sent to, besides the internet. */
   readonly alertNetworks?: readonly string[] | undefined;
   /** Whole seconds of Unix time. */
   readonly now: () => number;
   readonly logger: Logger;
 }
 
-/** Milliseconds between two looks at applications whose time may be over. */
+/** Milliseconds between checks for applications whose time limit has passed. */
 const interval = 15 * 60_000;
 
 /** Milliseconds until another notary's rule files, or a new key, are known here. */
 const rulesInterval = 500;
 
-/** Finishes what a crash left between the log and the registers. @throws USAGE when the notary can keep none, with why; FATAL_CORRUPT, FATAL_VERSION, UNAVAILABLE_STORAGE */
+/**
+ * Recovers from a crash between the writes to the log and to the registers.
+ * @throws USAGE, with the reason, when the notary cannot keep registers; FATAL_CORRUPT, FATAL_VERSION,
+ * UNAVAILABLE_STORAGE
+ */
 export async function openRegisters({
   database,
   notary,
@@ -125,11 +129,11 @@ export async function openRegisters({
       .inTurn(async () => {
         for (const register of context.rules.registers) await reconsider(context, register);
       })
-      .catch((error: unknown) => logger.error({ err: error }, "applications to the registers could not be looked at"));
+      .catch((error: unknown) => logger.error({ err: error }, "register applications could not be processed"));
   await store.durably(() => store.inTurn(() => derive(store, logger), catchUp));
-  // A log that takes nothing now must not keep the notary from starting.
+  // A log that currently refuses entries must not keep the notary from starting.
   await context.inTurn(recorder.recover).catch((error: unknown) => {
-    logger.error({ err: error }, "steps of registers are still on their way into the log");
+    logger.error({ err: error }, "register steps are not yet in the log");
   });
   await lookAgain();
   opening.adopt(setInterval(lookAgain, interval).unref(), clearInterval);
@@ -151,7 +155,7 @@ export async function openRegisters({
           if (context.rules.current(register).entry !== undefined) await context.rules.begin(register);
       };
       await context.inTurn(renew).catch((error: unknown) => {
-        logger.error({ err: error }, "the rules of the registers still name the address that the notary had before");
+        logger.error({ err: error }, "the register rules still name the notary's previous address");
       });
     },
     close: () => opened.disposeAsync(),
@@ -159,8 +163,9 @@ export async function openRegisters({
 }
 
 /**
- * The log has hashes alone of what registers are made of. Whoever began anew without that would give every number and title a second time.
- * @throws USAGE when the log has registers that the storage does not have
+ * The log has only the hashes of register data. Starting again without that data would issue every number and title a
+ * second time.
+ * @throws USAGE when the log has registers that the storage lacks
  */
 async function checkThere(store: RegisterStore, notary: Notary, issuers: readonly string[]): Promise<void> {
   if ((await store.listRules()).length > 0 || (await store.listPending()).length > 0) return;
@@ -179,18 +184,18 @@ async function derive(store: RegisterStore, logger: Logger): Promise<void> {
     await deriveRecords(store, logger);
   } catch (error) {
     if (!isAttestryError(error) || !/^(VERIFY|MALFORMED)_/.test(error.code)) throw error;
-    const message = `Records are missing in ${store.location}, and do not follow from their steps. ${error.message} Put it back from a backup.`;
+    const message = `Records are missing in ${store.location}, and cannot be rebuilt from their steps. ${error.message} Restore it from a backup.`;
     throw new AttestryError("USAGE", message, { cause: error });
   }
 }
 
-/** Browsers let passkeys sign on pages that came over TLS, or from the very machine by the name "localhost". */
+/** Browsers allow passkeys only on pages served over TLS, or from "localhost". */
 function passkeyPage(publicUrl: string | undefined): string | undefined {
   const { protocol, hostname, origin } = URL.parse(publicUrl ?? "") ?? {};
   return protocol === "https:" || hostname === "localhost" ? origin : undefined;
 }
 
-/** Passkeys sign for names, and for no number: on this machine that is "localhost". */
+/** Passkeys are bound to host names, not IP addresses: on this machine that is "localhost". */
 function ownPage(url: string): string | undefined {
   const { hostname, protocol, port } = new URL(url);
   if (!isLoopback(hostname.replace(/^\[|\]$/g, ""))) return undefined;

@@ -1,6 +1,6 @@
 /**
- * Taking a court's order: which change of which records it wants, signed by the court alone. The notary applies for that change at once, and
- * the order stands in for those who lose by it until the court ends it.
+ * Accepts court orders. An order lists changes to records and is signed by the court alone. The notary applies for the
+ * changes immediately, and the order replaces the approval of those who lose by them until the court ends it.
  */
 import { AttestryError, encodeHex, sha256 } from "@attestry/core";
 import type { ApplicationState, CourtOrder, RegisterValue } from "@attestry/core/client";
@@ -24,16 +24,17 @@ import { reconsider } from "./settling.ts";
 import type { KeptApproval, KeptOrder } from "./store.ts";
 
 export interface NewOrder {
-  /** As `encodeOrder` gives it. */
+  /** From `encodeOrder`. */
   readonly order: Uint8Array;
   readonly approvals: readonly KeptApproval[];
-  /** What is to be done now, each a step as for `lodge`; who applies, the version and the rules are filled in here. */
+  /** Steps to apply for now, each as for `lodge`; applicant, version and rules are filled in here. */
   readonly applications: readonly { readonly step: Uint8Array; readonly values: readonly RegisterValue[] }[];
 }
 
 /**
- * Sending the same order again changes nothing but what it applies for.
- * @throws MALFORMED_STEP, NOT_FOUND, VERIFY_SIGNATURE, POLICY_FORBIDDEN when no court has signed it, CONFLICT_EXISTS for another order's number
+ * Resubmitting an order changes nothing except the steps that it applies for.
+ * @throws MALFORMED_STEP, NOT_FOUND, VERIFY_SIGNATURE, POLICY_FORBIDDEN when no court has signed it, CONFLICT_EXISTS
+ * when another order has its number
  */
 export function takeOrder(context: RegisterContext, register: string, given: NewOrder): Promise<CourtOrder> {
   return context.inTurn(async () => {
@@ -44,7 +45,7 @@ export function takeOrder(context: RegisterContext, register: string, given: New
       throw new AttestryError("MALFORMED_STEP", `The order is about the register "${order.register}".`);
     await checkCourt(rules, encodeHex(sha256(given.order)), given.approvals);
     const drafts = given.applications.map(({ step, values }) => ({ step: readDraft(step, order), values }));
-    // Before the order is kept: its number is taken from then on.
+    // Before the order is stored, because that uses up its number.
     for (const { step } of drafts) {
       const isOpened = rules.steps[step.name]?.from.includes("none") === true;
       if (!isOpened && (await store.readRecord(register, step.record)) === undefined)
@@ -74,7 +75,7 @@ export function takeOrder(context: RegisterContext, register: string, given: New
   });
 }
 
-/** What was applied for by the order before, and not refused: an order is carried out once. */
+/** Earlier applications under this order that were not refused: an order is carried out once. */
 async function findApplication(
   context: RegisterContext,
   { register, applications }: KeptOrder,
@@ -95,7 +96,7 @@ export async function readOrder(context: RegisterContext, register: string, numb
 }
 
 /**
- * The court ends its order. What was done by it stays: a buyer in good faith may stand in between.
+ * The court ends its order. Changes made under it remain, since somebody may have bought in good faith meanwhile.
  * @throws NOT_FOUND, VERIFY_SIGNATURE, POLICY_FORBIDDEN
  */
 export function endOrder(
@@ -132,7 +133,7 @@ function readDraft(bytes: Uint8Array, { register, records, changes }: Order): St
 async function findOrder({ store }: RegisterContext, register: string, number: string): Promise<KeptOrder> {
   const kept = await store.readOrder(register, number);
   if (kept !== undefined) return kept;
-  throw new AttestryError("NOT_FOUND", `The register "${register}" was given no order ${number}.`);
+  throw new AttestryError("NOT_FOUND", `The register "${register}" has no order ${number}.`);
 }
 
 async function describeOrder({ store }: RegisterContext, kept: KeptOrder): Promise<CourtOrder> {

@@ -1,4 +1,4 @@
-/** What the rules engine is told of courts' orders that the notary was given. */
+/** Submitted court orders, as input to the rules engine. */
 import {
   changeHash,
   courtRegister,
@@ -13,7 +13,7 @@ import type { KeptOrder, RegisterStore } from "./store.ts";
 
 type Store = Pick<RegisterStore, "listOrders" | "readRecord">;
 
-/** What has become of an order: a court that keeps its orders here stays and ends them there, too. */
+/** An order's status. A court that keeps its register of orders here also stays and ends them there. */
 export async function stateOfOrder(store: Store, { number, ended }: KeptOrder): Promise<SealedOrder["state"]> {
   if (ended !== undefined) return "ended";
   const state = (await store.readRecord(courtRegister, number))?.state;
@@ -30,7 +30,7 @@ export async function ordersOn(store: Store, register: string, record: string): 
   return Promise.all(orders);
 }
 
-/** Those in force that ask for this very change: they are registered with the step. */
+/** The orders in force that require exactly this change; they are registered with the step. */
 export async function ordersBehind(store: Store, { register, record, change }: Step): Promise<RegisteredOrder[]> {
   const kept = await store.listOrders(register, record);
   if (kept.length === 0) return [];

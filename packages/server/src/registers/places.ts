@@ -1,36 +1,36 @@
-/** Where land is: everybody may see it, and find a record by it. */
+/** The location of land, which is public and searchable. */
 import { nameFieldOf, type RecordState } from "@attestry/core/register";
 
-/** Whether a field's value says where something is. */
+/** Whether a field's value is a location. */
 export function isPlaceField(name: string): boolean {
   return name === "place" || name === "address";
 }
 
-/** What an outline is called among a record's fields. */
+/** The name of the record field that contains the outline. */
 export function isOutlineField(name: string | undefined): boolean {
   return name === "outline" || name === "geometry";
 }
 
 /**
- * Whether a value is an outline of land and nothing besides: a GeoJSON geometry of numbers, as `JSON.stringify` writes it. Everybody may see
- * one, also before it is registered.
+ * Whether a value is only a parcel outline: a GeoJSON geometry of numbers, as `JSON.stringify` writes it. Outlines are
+ * public, even before they are registered.
  */
 export function isOutline(value: string): boolean {
   return /^\{"type":"(Multi)?Polygon","coordinates":\[[-\d.,eE+[\]]+\]\}$/.test(value);
 }
 
-/** The record's fields that everybody may read. What is not about land may be about where somebody lives. */
+/** The record's public fields. In records that are not about land, a location may be somebody's home. */
 export function placesOf({ parcels, fields }: RecordState): RecordState["fields"] {
   return parcels.length === 0 ? [] : fields.filter(({ name }) => isPlaceField(name));
 }
 
-/** Fields with the names of those who hold it now and are known by their keys. */
+/** The fields with the names of current holders who are identified by keys. */
 export function holdersNamesOf({ holders, fields }: RecordState): RecordState["fields"] {
   const names = new Set(holders.map(({ party }) => nameFieldOf(party)));
   return fields.filter(({ name }) => names.has(name));
 }
 
-/** Fields by whose values somebody looks for the record. */
+/** The record's searchable fields. */
 export function soughtFieldsOf(record: RecordState): RecordState["fields"] {
   return [...placesOf(record), ...holdersNamesOf(record)];
 }

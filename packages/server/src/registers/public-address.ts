@@ -1,6 +1,6 @@
 /**
- * Requests to addresses that strangers have named: over HTTPS, and to nothing but the public internet, so that nobody reaches through the
- * notary what only the notary can reach. Which address is connected to is decided once, when the name is looked up.
+ * Requests to URLs supplied by untrusted users: only over HTTPS and only to the public internet, to prevent server-side
+ * request forgery. The IP address is chosen once, when the name is resolved.
  */
 import { lookup as lookUp } from "node:dns";
 import { request as requestPlainly } from "node:http";
@@ -8,7 +8,7 @@ import { request } from "node:https";
 import { BlockList, isIP, type LookupFunction } from "node:net";
 import { AttestryError } from "@attestry/core";
 
-/** The IANA registries of special-purpose addresses (RFC 6890): what is not reachable by everybody. */
+/** The IANA registries of special-purpose addresses (RFC 6890): ranges that are not globally reachable. */
 const special = new BlockList();
 for (const [network, bits] of [
   ["0.0.0.0", 8],
@@ -34,21 +34,21 @@ for (const [network, bits] of [
   ["3fff::", 20],
 ] as const)
   special.addSubnet(network, bits, "ipv6");
-/** All that is given out for the internet so far; the rest of IPv6 is for other uses, such as addresses that stand for those of IPv4. */
+/** The only range allocated to the internet so far; the rest of IPv6 has other uses, such as IPv4-mapped addresses. */
 const global = new BlockList();
 global.addSubnet("2000::", 3, "ipv6");
 
-/** Whether everybody on the internet could reach that IP address. */
+/** Whether the IP address is globally reachable. */
 export function isPublicAddress(address: string): boolean {
   const version = isIP(address);
   if (version === 4) return !special.check(address, "ipv4");
   return version === 6 && global.check(address, "ipv6") && !special.check(address, "ipv6");
 }
 
-/** Networks of one's own that may be reached all the same: IP addresses or CIDR ranges. */
+/** Private networks that are allowed anyway: IP addresses or CIDR ranges. */
 export type OwnNetworks = readonly string[];
 
-/** Without encryption only one's own networks may be reached. */
+/** Plain HTTP is allowed only to those private networks. */
 function isAllowed(address: string, own: OwnNetworks, isEncrypted: boolean): boolean {
   if (isEncrypted && isPublicAddress(address)) return true;
   const version = isIP(address) === 6 ? "ipv6" : "ipv4";
@@ -117,7 +117,9 @@ export async function postToStranger(url: string, { headers, body, own, signal }
   }
 }
 
-/** Looks a name up, and refuses it when one of its addresses is not allowed: a name may have several, and change them. */
+/**
+ * Resolves a name, and refuses it if any of its addresses is not allowed: a name may have several, and they may change.
+ */
 function lookUpOnly(allows: (address: string) => boolean): LookupFunction {
   return (hostname, options, callback) => {
     lookUp(hostname, { ...options, all: true }, (error, addresses) => {

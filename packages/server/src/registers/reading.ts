@@ -1,4 +1,4 @@
-/** What a register says of a record, for people: names only for those who may see them. */
+/** A record's view for people. Names are included only for authorized readers. */
 import type { RegisterRecord, RegisterStep } from "@attestry/core/client";
 import {
   current,
@@ -82,7 +82,7 @@ function ordered({ reliances }: RecordState, steps: readonly RegisterStep[], ent
 
 type Open = (digest: string | undefined) => string | undefined;
 
-/** The values that everybody may see: where the land is. */
+/** The public values: the land's location. */
 async function openPublic(context: RegisterContext, record: RecordState): Promise<Open> {
   const outline = outlineOf(record);
   const fields = [...placesOf(record), ...(outline === undefined ? [] : [outline])];
@@ -95,7 +95,7 @@ function outlineOf({ fields }: RecordState): RecordState["fields"][number] | und
   return fields.find(({ name }) => name === "outline") ?? fields.find(({ name }) => name === "geometry");
 }
 
-/** Where the land is, as a survey's GeoJSON geometry (RFC 7946). */
+/** The land's outline, as a survey's GeoJSON geometry (RFC 7946). */
 function findOutline(open: Open, record: RecordState): unknown {
   const text = open(outlineOf(record)?.digest);
   if (text === undefined) return undefined;

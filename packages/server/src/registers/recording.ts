@@ -1,7 +1,7 @@
 /**
- * The way of register steps and rule files into the log, many at once. First the store keeps them as pending, then the log takes them,
- * and only then do they count. Whoever finds something pending, after a crash or a log that was away, goes on with it: the same statement
- * again gives the same entry.
+ * Writes register steps and rule files to the log in batches. They are first stored as pending, then registered in the
+ * log, and only then take effect. Anything found pending after a crash or a log outage is resumed: registering the same
+ * statement again returns the same entry.
  */
 import { isAttestryError, parseStatement } from "@attestry/core";
 import {
@@ -16,7 +16,7 @@ import { findNewest } from "../log/search.ts";
 import type { Notary } from "../notary.ts";
 import type { NewPending, Pending, RegisterStore, Secret } from "./store.ts";
 
-/** The content type of those that say that an extract no longer shows what holds; they are over its entry's leaf hash. */
+/** The content type of statements that mark an extract as outdated; they are about its entry's leaf hash. */
 export const outdatedContentType = "application/vnd.attestry.register-outdated";
 
 /** What is to be registered. */
@@ -24,21 +24,23 @@ export type NewEvent = Omit<NewPending, "statement" | "kind"> & { readonly kind:
 
 export interface RegisterRecorder {
   /**
-   * When it resolves, all are in the log and count. What is asked for at the same time goes into the log together, so who changes a record
-   * again waits for that.
-   * @throws PUSHBACK, UNAVAILABLE_*, FATAL_*: then what is pending is gone on with by the next `settle`; POLICY_ISSUER_REVOKED
+   * When it resolves, all are in the log and in effect. Concurrent calls share a batch, so wait for this before
+   * changing the same record again.
+   * @throws PUSHBACK, UNAVAILABLE_*, FATAL_*, after which the next `settle` resumes what is pending;
+   * POLICY_ISSUER_REVOKED
    */
   record(events: readonly NewEvent[], secrets?: readonly Secret[]): Promise<void>;
   /**
-   * The log takes the hash of the erasure (`encodeErasure`), and then its values are gone. Gives the log's entry. What is cut off in between is
-   * finished by the next `settle`. @throws as `record`
+   * Registers the hash of the erasure (`encodeErasure`), then deletes its values. Returns the log entry. If
+   * interrupted, the next `settle` finishes it.
+   * @throws as `record`
    */
   erase(erasure: { readonly register: string; readonly record: string; readonly body: Uint8Array }): Promise<number>;
-  /** Goes on with what was left pending, so that what is decided next is decided on it. @throws as `record` */
+  /** Finishes what was left pending, so that the next decision sees it. @throws as `record` */
   settle(): Promise<void>;
-  /** Another notary may have left something pending, or gone on with what this one has left. */
+  /** Another notary may have left something pending, or finished what this one left. */
   lookAgain(): void;
-  /** At the start: as `settle`, and says of extracts what a crash has left unsaid. @throws as `record` */
+  /** At start-up: as `settle`, and marks the outdated extracts that a crash left unmarked. @throws as `record` */
   recover(): Promise<void>;
 }
 
@@ -46,17 +48,17 @@ export interface RegisterRecorderParts {
   readonly store: RegisterStore;
   readonly issuer: NotaryIssuer;
   readonly notary: Pick<Notary, "find">;
-  /** Told when there are new rule files, before anybody builds on them. */
+  /** Called when there are new rule files, before anything depends on them. */
   readonly onRules?: (() => Promise<void>) | undefined;
 }
 
 /** Statements that go into the log together. */
 const batchLength = 2048;
 
-/** Something pending, and whoever waits for it. */
+/** A pending item and its waiting caller. */
 interface Waiting {
   readonly pending: Pending;
-  /** Told once: its entry in the log, or why there is none. */
+  /** Called once, with its log entry or the error. */
   ended(entry: number | undefined, reason?: unknown): void;
 }
 
@@ -65,11 +67,11 @@ export function createRegisterRecorder({ store, issuer, notary, onRules }: Regis
   const queue: Waiting[] = [];
   let working: Promise<void> | undefined;
   let settling: Promise<void> | undefined;
-  /** Whether the log did not take what it was given, or nobody has looked yet what the run before has left. */
+  /** Whether the log failed to accept a batch, or the previous run's pending items have not been checked yet. */
   let isStuck = true;
   let isRead = false;
 
-  /** Brings all of the queue into the log. @throws when the log takes nothing now */
+  /** Writes the whole queue to the log. @throws when the log is not accepting entries */
   function work(): Promise<void> {
     working ??= settleQueue().finally(() => {
       working = undefined;
@@ -113,14 +115,14 @@ export function createRegisterRecorder({ store, issuer, notary, onRules }: Regis
     for (const [{ ended }, reason] of refused) ended(undefined, reason);
   }
 
-  /** What the log refuses now it may have taken before, when the answer was lost. */
+  /** The log may have accepted earlier what it refuses now, if the response was lost. */
   async function findEntry({ statement }: Pending): Promise<number | undefined> {
     const { digest, subject, issuedAt, issuer: name } = parseStatement(statement);
     const found = await findNewest(notary, { digest, subject, issuer: name });
     return found?.statement.issuedAt === issuedAt ? found?.index : undefined;
   }
 
-  /** Keeps them in the store, and then brings them into the log. Gives the last entry. */
+  /** Stores them as pending, then writes them to the log. Returns the last entry. */
   async function take(pending: readonly NewPending[], secrets: readonly Secret[]): Promise<number | undefined> {
     if (pending.length === 0) return undefined;
     const kept = await store.durably(() => store.addPending(pending, secrets));
@@ -137,7 +139,7 @@ export function createRegisterRecorder({ store, issuer, notary, onRules }: Regis
     return promise;
   }
 
-  /** What an earlier key has signed and the log does not have: entries of that key count no more. */
+  /** Re-signs pending statements of an earlier key that are not in the log: its new entries no longer count. */
   async function renew(): Promise<void> {
     for (const pending of await store.listPending()) {
       const { issuer: name, subject, contentType = "", relation } = parseStatement(pending.statement);
@@ -147,7 +149,7 @@ export function createRegisterRecorder({ store, issuer, notary, onRules }: Regis
     }
   }
 
-  /** Says in the log which extracts no longer show what holds. */
+  /** Marks outdated extracts in the log. */
   async function outdate(of?: { readonly register: string; readonly record: string }): Promise<void> {
     const pending = (await store.listOutdated(of)).map(
       async ({ register, record, entry, leafHash }): Promise<NewPending> => {
@@ -213,7 +215,7 @@ function aboutOf({ kind, register, after: [own] }: NewEvent): EventKind {
   return { contentType: stepContentType, subject: recordSubject(register, own.number) };
 }
 
-/** Whether the log said no for good. */
+/** Whether the log's refusal is permanent. */
 function isRefusal(error: unknown): boolean {
   return isAttestryError(error) && /^(MALFORMED|POLICY|VERIFY)_/.test(error.code) && !error.facts.retry;
 }

@@ -1,4 +1,4 @@
-/** The registers of a notary: what its HTTP routes ask for, put together over one store. */
+/** The registers of a notary: the operations behind its HTTP routes, over one store. */
 import type {
   ApplicationPage,
   ApplicationState,
@@ -35,48 +35,51 @@ import { describeRecord } from "./reading.ts";
 import { findByHolder, searchRecords } from "./searching.ts";
 import type { KeptApproval } from "./store.ts";
 
-/** Of which register or record, and how new. */
+/** Filters events by register, record and id. */
 export interface NewsQuery {
   readonly record?: string | undefined;
-  /** Ids of news: only those that came after it, or before it. */
+  /** Event ids: only events after or before this one. */
   readonly after?: number | undefined;
   readonly before?: number | undefined;
 }
 
-/** News in one answer. */
+/** Maximum events per response. */
 export const mostNews = 100;
-/** Records that one search gives. */
+/** Maximum records per search. */
 const mostFound = 1000;
 
-/** All that changes a register throws as `RegisterContext.inTurn`, and NOT_FOUND for a register that there is not. */
+/** Every method that changes a register throws as `RegisterContext.inTurn`, and NOT_FOUND for an unknown register. */
 export interface Registers {
   list(): Promise<RegisterSummary[]>;
   /** The rule file in force. @throws NOT_FOUND */
   rules(register: string): RegisterRules;
   /** @param withNames whether the reader may see personal data @throws NOT_FOUND */
   record(register: string, number: string, withNames: boolean): Promise<RegisterRecord>;
-  /** Numbers of the records that somebody is a holder of, or that a parcel is in. @param name as anybody writes it */
+  /** Numbers of the records with this holder or parcel. @param name case, accents and punctuation are ignored */
   find(register: string, by: { readonly holder: string } | { readonly parcel: string }): Promise<string[]>;
-  /** By what everybody may look for; by holders' names too for those who may see them. @throws NOT_FOUND */
+  /** Searches the public fields, and holders' names for authorized readers. @throws NOT_FOUND */
   search(register: string, text: string, withNames: boolean): Promise<FoundRecord[]>;
   importRecords(register: string, options: ImportOptions): Promise<Imported>;
   /** @throws MALFORMED_STEP */
   lodge(register: string, draft: Uint8Array, values: readonly RegisterValue[]): Promise<ApplicationState>;
-  /** @param forOfficers with its names, and what to look at before it is approved @throws NOT_FOUND */
+  /**
+   * @param forOfficers include names, and warnings to check before approval
+   * @throws NOT_FOUND
+   */
   application(register: string, number: number, forOfficers: boolean): Promise<ApplicationState>;
   /** @throws NOT_FOUND */
   applications(register: string, query: ApplicationQuery, forOfficers: boolean): Promise<ApplicationPage>;
-  /** @throws VERIFY_SIGNATURE, MALFORMED_KEY, CONFLICT_EXISTS when it was decided before */
+  /** @throws VERIFY_SIGNATURE, MALFORMED_KEY, CONFLICT_EXISTS when it is already decided */
   approve(register: string, number: number, approval: KeptApproval): Promise<ApplicationState>;
-  /** @param announce told before it is done, which it is only when that resolves */
+  /** @param announce called first; the change is made only after it resolves */
   refuse(register: string, number: number, reason: string, announce: () => Promise<void>): Promise<ApplicationState>;
-  /** Signed by somebody whose approval is asked for. @throws as `object` */
+  /** Signed by a required approver. @throws as `object` */
   refuseAsParty(register: string, number: number, refusal: SignedAnswer): Promise<ApplicationState>;
-  /** @throws VERIFY_SIGNATURE, MALFORMED_*, CONFLICT_EXISTS, POLICY_FORBIDDEN for who has no part in it */
+  /** @throws VERIFY_SIGNATURE, MALFORMED_*, CONFLICT_EXISTS, POLICY_FORBIDDEN when the signer has no standing */
   object(register: string, number: number, objection: SignedAnswer): Promise<ApplicationState>;
-  /** @param settling `announce` is told before it is done, which it is only when that resolves */
+  /** @param settling its `announce` is called first; the change is made only after that resolves */
   setAside(register: string, number: number, settling: Parameters<typeof setAside>[3]): Promise<ApplicationState>;
-  /** Takes back an application, or an objection. @throws as `object` */
+  /** Withdraws an application, or an objection. @throws as `object` */
   withdraw(register: string, number: number, withdrawal: SignedAnswer): Promise<ApplicationState>;
   /** @throws VERIFY_SIGNATURE, MALFORMED_*, CONFLICT_EXISTS, POLICY_FORBIDDEN when no court has signed it */
   takeOrder(register: string, order: NewOrder): Promise<CourtOrder>;
@@ -84,11 +87,14 @@ export interface Registers {
   readOrder(register: string, number: string): Promise<CourtOrder>;
   /** @throws as `takeOrder` */
   endOrder(register: string, number: string, withdrawal: SignedAnswer): Promise<CourtOrder>;
-  /** Changes of the rules that wait for approvals. @throws NOT_FOUND */
+  /** Rule changes that await approval. @throws NOT_FOUND */
   proposals(register: string): Promise<RulesProposal[]>;
-  /** @param announce told before it is done, which it is only when that resolves @throws MALFORMED_RULES, POLICY_TOO_LARGE */
+  /**
+   * @param announce called first; the change is made only after it resolves
+   * @throws MALFORMED_RULES, POLICY_TOO_LARGE
+   */
   proposeRules(register: string, text: string, announce: () => Promise<void>): Promise<RulesChange>;
-  /** As `proposeRules`, with other people in these offices. */
+  /** As `proposeRules`, replacing the holders of these offices. */
   proposeOfficials(
     register: string,
     officials: Readonly<Record<string, readonly Party[]>>,
@@ -104,18 +110,24 @@ export interface Registers {
     number: string,
     options: Omit<IssueCredentialOptions, "notary">,
   ): Promise<IssuedCredential>;
-  /** @param after the number of the last record of the page before @throws NOT_FOUND */
+  /**
+   * @param after the number of the last record of the previous page
+   * @throws NOT_FOUND
+   */
   exportRecords(register: string, after?: string): Promise<ExportPage>;
   erase(register: string, number: string, request: Erase): Promise<ErasureAnswer>;
   /** @throws NOT_FOUND */
   title(register: string): string;
-  /** What has become of applications, the newest first. @throws NOT_FOUND, POLICY_FORBIDDEN where the public is told nothing */
+  /** Application events, newest first. @throws NOT_FOUND, POLICY_FORBIDDEN if the applications are not public */
   news(register: string, which: NewsQuery, base: string, forOfficers?: boolean): Promise<RegisterNews[]>;
   follow: Alerts["follow"];
   unfollow: Alerts["unfollow"];
   /** Where the notary listens: passkeys approve there, unless it has a public address. */
   reachedAt(url: string): Promise<void>;
-  /** These registers' steps have to be taken by a ledger, too; in the background. @param host undefined where there is none */
+  /**
+   * Requires a ledger to accept these registers' steps too; runs in the background.
+   * @param host undefined if there is no ledger
+   */
   goOnLedger(registers: readonly string[], host: Promise<RegisterHost> | undefined): void;
   close(): Promise<void>;
 }

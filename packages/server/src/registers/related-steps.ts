@@ -1,4 +1,4 @@
-/** The steps that a record's state follows from: its own, and those of the records that it came out of. */
+/** The steps that determine a record's state: its own and those of its predecessors. */
 import { AttestryError } from "@attestry/core";
 import { parseRegisteredStep, parseStep, type RegisteredStep, recordsOf, type Step } from "@attestry/core/register";
 import type { KeptStep, RegisterStore } from "./store.ts";
@@ -10,7 +10,8 @@ export interface RelatedStep extends KeptStep {
 
 /**
  * In the order of the log.
- * @param most how many there may be @throws POLICY_TOO_LARGE
+ * @param most the maximum number of steps
+ * @throws POLICY_TOO_LARGE
  */
 export async function relatedSteps(
   store: Pick<RegisterStore, "readSteps">,
@@ -33,13 +34,13 @@ export async function relatedSteps(
       open.push(...recordsOf(parsed).map((other): [string, number] => [other, kept.entry]));
     }
     if (found.size <= most) continue;
-    const message = `The history of ${number} has more than ${most} steps, which no proof file holds.`;
+    const message = `The history of ${number} has more than ${most} steps, too many for a proof file.`;
     throw new AttestryError("POLICY_TOO_LARGE", message);
   }
   return [...found.values()].sort((a, b) => a.entry - b.entry);
 }
 
-/** Records besides its own that a step touches. @param step as `encodeStep` gives it */
+/** The other records that a step touches. @param step from `encodeStep` */
 export function othersOf(step: Uint8Array): string[] {
   const [own, ...others] = recordsOf(parseStep(step));
   return [...new Set(others)].filter((record) => record !== own);

@@ -26,7 +26,7 @@ export interface RuleFile {
 }
 
 export interface RuleBook {
-  /** The registers that there are, by their names. */
+  /** The names of the existing registers. */
   readonly registers: readonly string[];
   /** @throws NOT_FOUND when there is no such register */
   current(register: string): RuleFile;
@@ -34,24 +34,30 @@ export interface RuleBook {
   all(register: string): readonly RuleFile[];
   /** Whether `begin` has nothing to do. @throws as `current` */
   isBegun(register: string): boolean;
-  /** The rules by which a step is decided that names that rule file; those in force when it has to be made anew. @throws as `current` */
+  /**
+   * The rules that decide a step which names that rule file; the rules in force if the step must be redone.
+   * @throws as `current`
+   */
   rulesOf(register: string, named: Hash): Rules;
   /**
    * The rule file in force, with the notary as keeper, registered before any step follows it. On a ledger new rules are in force there first,
    * so there the notary's own changes wait (`renewal`). @throws as `current`, `RegisterRecorder.record`
    */
   begin(register: string): Promise<RuleFile>;
-  /** The next version of a rule file that does not name the notary as it is now; undefined where it does. @throws as `current` */
+  /**
+   * The next version of a rule file whose details of the notary are out of date; undefined if they are current.
+   * @throws as `current`
+   */
   renewal(register: string): string | undefined;
   /** A rule file as the next version, with the notary as its keeper. @throws MALFORMED_RULES */
   prepare(register: string, text: string): string;
-  /** From now on it is in force. @throws as `RegisterRecorder.record` */
+  /** Puts it in force. @throws as `RegisterRecorder.record` */
   put(register: string, text: string): Promise<RuleFile>;
-  /** Reads the rule files that have come since. */
+  /** Loads rule files that were added since the last read. */
   refresh(): Promise<void>;
-  /** From now on people reach the notary there: the origin of the page where passkeys approve. */
+  /** Sets the notary's address: the origin of the page where passkeys approve. */
   setPage(page: string): void;
-  /** From now on the register's steps go over that ledger: `begin` says so in a new version of the rules. */
+  /** Routes the register's steps through that ledger; `begin` records this in a new version of the rules. */
   setLedger(register: string, ledger: LedgerAddress): void;
 }
 
@@ -111,12 +117,12 @@ export async function openRuleBook(
     return current(register);
   }
 
-  /** Passkeys sign on one page: of notaries that share registers and have no public address, the first one's stays. */
+  /** Passkeys sign on one origin. If notaries share registers and have no public address, the first one's is kept. */
   function pageFor(rules: Rules): string | undefined {
     return isLocal && store.isShared ? (rules.page ?? page) : (page ?? rules.page);
   }
 
-  /** Whether they name the notary as it is now: it may have another key since, or another address. */
+  /** Whether the rules have the notary's current key and address. */
   function isOwn({ rules }: RuleFile): boolean {
     const ledger = ledgers.get(rules.register) ?? rules.ledger;
     const isThere = pageFor(rules) === rules.page && isSameAddress(ledger, rules.ledger);

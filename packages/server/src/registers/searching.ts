@@ -1,11 +1,11 @@
-/** Finding records by what people know of them. */
+/** Searches records by number, parcel, place or holder. */
 import { encodeHex, tidyText } from "@attestry/core";
 import type { FoundRecord } from "@attestry/core/client";
 import type { RecordState } from "@attestry/core/register";
 import type { RegisterContext } from "./context.ts";
 import { holdersNamesOf, placesOf } from "./places.ts";
 
-/** Records that one search gives. */
+/** Maximum records per search. */
 const mostFound = 50;
 
 /** @param withNames whether the reader may look for holders, too @throws NOT_FOUND */
@@ -33,13 +33,13 @@ export async function searchRecords(
   });
 }
 
-/** Numbers of the records about land at that place. */
+/** Numbers of the land records at that place. */
 async function findByPlace(context: RegisterContext, register: string, place: string): Promise<string[]> {
   const digests = await context.store.findSecrets((await context.secrets()).lookUpsOf(place));
   return findByFields(context, register, digests, placesOf);
 }
 
-/** Numbers of the records that somebody of that name is a holder of. */
+/** Numbers of the records with a holder of that name. */
 export async function findByHolder(
   context: RegisterContext,
   register: string,
@@ -56,14 +56,14 @@ export async function findByHolder(
   return [...new Set(found.flat())].sort().slice(0, limit);
 }
 
-/** "Ana María Díaz" is "Díaz, Ana María" in many registers: the name from each of its words on. */
+/** "Ana María Díaz" is "Díaz, Ana María" in many registers: returns every rotation of the name's words. */
 function ordersOf(name: string): string[] {
   const words = name.split(/[\s,]+/).filter((word) => word !== "");
   if (words.length < 2 || words.length > 8) return [name];
   return words.map((_, at) => [...words.slice(at), ...words.slice(0, at)].join(" "));
 }
 
-/** Most records that are looked at to see whether they still say so. */
+/** Maximum candidate records that are checked against their current content. */
 const mostSought = 2000;
 
 async function findByFields(

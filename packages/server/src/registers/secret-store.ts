@@ -6,7 +6,7 @@ export interface Secret {
   /** The hash, 32 bytes. */
   readonly digest: Uint8Array;
   readonly sealed: Uint8Array;
-  /** What a name is found by; undefined of other values. */
+  /** The search key of a name; undefined for other values. */
   readonly lookUp: Uint8Array | undefined;
 }
 
@@ -20,8 +20,8 @@ export interface NewKey {
 
 export interface SecretStore {
   /**
-   * What is known of these hashes, by their hexadecimal digits.
-   * @param of also what came with this application, and is kept for good once it is registered
+   * The known secrets for these hashes, keyed by hexadecimal hash.
+   * @param of also include this application's secrets, which become permanent once it is registered
    */
   readSecrets(
     digests: readonly Hash[],
@@ -31,7 +31,7 @@ export interface SecretStore {
   findSecrets(lookUps: readonly Uint8Array[]): Promise<Uint8Array[]>;
   /** The key that secrets are encrypted with, encrypted itself. */
   readKey(): Promise<Uint8Array | undefined>;
-  /** Keeps the first one, and gives that. */
+  /** Stores the key unless one exists, and returns the stored one. */
   putKey(wrapped: Uint8Array): Promise<Uint8Array>;
   /**
    * Replaces the key and every secret, those of applications too, in one transaction. Only within `inTurn`.

@@ -11,7 +11,7 @@ import type { RegisterStore } from "./store.ts";
 
 export interface RegistersLocation {
   readonly folder: DataFolder;
-  /** Opens the keyring; without it one is made and kept beside it. */
+  /** The keyring's passphrase. If omitted, one is generated and stored next to the keyring. */
   readonly passphrase?: string | undefined;
 }
 
@@ -19,8 +19,8 @@ export interface SecretsKey {
   /** Opens it when it is first needed, or creates it. @throws USAGE_FILE, USAGE_PASSPHRASE, UNAVAILABLE_KEYS */
   secrets(): Promise<Secrets>;
   /**
-   * What a notary encrypted with a key that was replaced meanwhile could never be read again.
-   * @throws UNAVAILABLE_KEYS then, and so does `secrets` from then on
+   * Data encrypted with a key that was replaced meanwhile could never be read again.
+   * @throws UNAVAILABLE_KEYS if the key was replaced; `secrets` then throws too
    */
   checkCurrent(): Promise<void>;
 }
@@ -31,7 +31,7 @@ interface Opened {
   readonly secrets: KeyedSecrets;
 }
 
-/** What wraps the key knows it by. */
+/** The name under which the key is wrapped. */
 const context = "registers";
 
 export function createSecretsKey(location: RegistersLocation, store: RegisterStore): SecretsKey {
@@ -83,7 +83,7 @@ export async function replaceSecretsKey(location: RegistersLocation, store: Regi
   return count;
 }
 
-/** A keyring of their own: that of the vault forgets keys that its records need no more. */
+/** A separate keyring, because the vault's keyring drops keys that its records no longer need. */
 async function open({ folder, passphrase }: RegistersLocation, store: RegisterStore): Promise<Opened> {
   const path = folder.registersKeyring;
   const stored = await store.readKey();

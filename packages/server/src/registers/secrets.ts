@@ -1,6 +1,6 @@
 /**
- * Names and other personal data of a register: encrypted, each under the salted hash that stands for it in the log. Who
- * erases a value here leaves a history that can still be proven, without the person.
+ * Names and other personal data of a register: encrypted, each under the salted hash that stands for it in the log.
+ * Erasing a value removes the personal data and leaves the history provable.
  */
 import { createCipheriv, createDecipheriv, createHmac, hkdfSync, randomFillSync } from "node:crypto";
 import {
@@ -19,21 +19,21 @@ import { isLikenessField } from "./likeness.ts";
 import { isPlaceField } from "./places.ts";
 import type { Application, RegisterStore, Secret } from "./store.ts";
 
-/** A value and what its hash was made with. */
+/** A value and its hash's salt. */
 export interface Opening {
-  /** 16 bytes; empty of the name of a party that is known by its key, whose hash is not of the name. */
+  /** 16 bytes; empty for the name of a party identified by a key, whose hash is not derived from the name. */
   readonly salt: Uint8Array;
   readonly field: string;
   readonly value: string;
 }
 
-/** What a hash stands for that was looked up; undefined when it was erased, or never known. @throws FATAL_CORRUPT */
+/** The value behind a hash that was looked up; undefined if it was erased or never known. @throws FATAL_CORRUPT */
 export type Openings = (digest: Hash) => Opening | undefined;
 
 export interface Secrets {
   /** A value under a hash of its own. Keep the secret where the hash is kept. */
   seal(field: string, value: string): { readonly digest: Hash; readonly secret: Secret };
-  /** A value whose hash somebody else has made. @throws MALFORMED_STEP */
+  /** A value whose hash was computed elsewhere. @throws MALFORMED_STEP */
   keep(opening: Opening): { readonly digest: Hash; readonly secret: Secret };
   /** The name of a party that is known by its key. */
   sealName(party: Hash, name: string): Secret;
@@ -41,13 +41,13 @@ export interface Secrets {
   open(digests: Iterable<Hash>, of?: Pick<Application, "register" | "number">): Promise<Openings>;
   /** 24 bytes that sign the alerts to a follower. Derived from the key, and stored only once that was replaced. */
   followSecret(id: string): Promise<Uint8Array>;
-  /** What a name or place is found by, however it is written. */
+  /** The search key of a name or place, independent of case, accents and punctuation. */
   lookUpOf(name: string): Uint8Array;
-  /** The same, and what earlier versions kept for it. */
+  /** The same, plus the search keys that earlier versions stored. */
   lookUpsOf(name: string): readonly Uint8Array[];
 }
 
-/** What it takes to go from one key to the next. */
+/** The operations needed to rotate the key. */
 export interface KeyedSecrets extends Secrets {
   /** @throws FATAL_CORRUPT */
   unseal(digest: Uint8Array, sealed: Uint8Array): Opening;
@@ -78,7 +78,7 @@ export function createSecrets(store: RegisterStore, dataKey: Uint8Array): KeyedS
     return { digest, sealed, lookUp: isPartysName ? lookUpOf(value) : findableBy(field, value) };
   }
 
-  /** Only these are ever looked for. */
+  /** Only these are searchable. */
   function findableBy(field: string, value: string): Uint8Array | undefined {
     if (isNameField(field) || isPlaceField(field)) return lookUpOf(value);
     return isLikenessField(field) ? keyed(plainName(`${field} ${value}`)) : undefined;
@@ -118,7 +118,7 @@ export function createSecrets(store: RegisterStore, dataKey: Uint8Array): KeyedS
   };
 }
 
-/** Random bytes out of larger pieces: one call for each few would take longer than to encrypt. */
+/** Random bytes from a pool: one call per value would take longer than the encryption. */
 function createRandom(): (length: number) => Uint8Array {
   const pool = new Uint8Array(8192);
   let at = pool.length;
@@ -141,12 +141,12 @@ function openSealed(key: Uint8Array, digest: Uint8Array, sealed: Uint8Array, loc
     const [salt, field, value] = decodeCbor(text) as [Uint8Array, string, string] & CborValue;
     return { salt, field, value };
   } catch (cause) {
-    const message = `A name or value of a register is not as it was stored. Put ${location} back from a backup.`;
+    const message = `A stored name or value of a register is damaged. Restore ${location} from a backup.`;
     throw new AttestryError("FATAL_CORRUPT", message, { cause });
   }
 }
 
-/** Letters that Unicode does not take apart, as people without them on their keyboard write them. */
+/** Letters that Unicode does not decompose, with their usual ASCII spellings. */
 const plainLetters: Readonly<Record<string, string>> = {
   ß: "ss",
   æ: "ae",

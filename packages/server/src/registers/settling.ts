@@ -23,7 +23,10 @@ import { type Asked, awaitsLedger, type Taken } from "./ledger.ts";
 import { ordersBehind } from "./orders.ts";
 import type { Application, KeptApproval, Secret } from "./store.ts";
 
-/** Looks again at all that waits, in the register or on some records: time limits end, and what went before may be decided. */
+/**
+ * Re-evaluates waiting applications, of the register or of some records: time limits expire, and earlier applications
+ * may have been decided.
+ */
 export async function reconsider(
   context: RegisterContext,
   register: string,
@@ -42,14 +45,16 @@ export async function reconsiderAfter(context: RegisterContext, step: Step): Pro
   await reconsider(context, step.register, opensLand ? undefined : recordsOf(step));
 }
 
-/** What the rules say of it now, and what follows from that. Only within `RegisterContext.inTurn`. */
+/** Evaluates the application now and acts on the result. Only within `RegisterContext.inTurn`. */
 export async function settle(context: RegisterContext, application: Application): Promise<ApplicationState> {
   const state = await settleOne(context, application);
   if (isDecided(state)) await reconsiderAfter(context, parseStep(application.step));
   return state;
 }
 
-/** As `settle`, and leaves those alone that waited for it: for a turn that is about this application's records only. */
+/**
+ * As `settle`, but skips the applications that waited for it: for a turn that covers only this application's records.
+ */
 export async function settleOne(context: RegisterContext, application: Application): Promise<ApplicationState> {
   const { register, number, step: bytes } = application;
   const { rules } = context.rules.current(register);
@@ -78,7 +83,7 @@ export async function settleOne(context: RegisterContext, application: Applicati
   return { ...stateOf(decided), ...outlookOf(decision) };
 }
 
-/** Has the log take the step in, and whatever else a court's step asks for. Only within `RegisterContext.inTurn`. */
+/** Registers the step in the log, with any steps that a court's step entails. Only within `RegisterContext.inTurn`. */
 async function enter(
   context: RegisterContext,
   rules: Rules,
@@ -104,8 +109,9 @@ async function enter(
 }
 
 /**
- * The ledger goes by newer rules than the register: what it has taken by the earlier ones is entered, before the newer ones are in force here.
- * All else that was on its way is to be decided by those. Only within `RegisterContext.inTurn`.
+ * For a ledger that has newer rules than the register: registers the steps that it accepted under the old rules before
+ * the new ones take effect here. All other steps in flight are decided under the new rules. Only within
+ * `RegisterContext.inTurn`.
  */
 export async function concludeSent(context: RegisterContext, register: string): Promise<void> {
   const { rules } = context.rules.current(register);
@@ -118,7 +124,7 @@ export async function concludeSent(context: RegisterContext, register: string): 
   }
 }
 
-/** Whoever follows a title that is split or merged follows what comes out of it. */
+/** The followers of a title that is split or merged also follow its successors. */
 function passOnFollows(
   { store }: RegisterContext,
   { register, record }: Step,
@@ -139,7 +145,7 @@ interface Decided {
   readonly entered: number;
 }
 
-/** Where the rules are content with the notary's own approval and nothing else is missing, it approves. */
+/** The notary approves if the rules accept its approval and nothing else is missing. */
 async function decide(
   context: RegisterContext,
   rules: Rules,
@@ -168,7 +174,7 @@ export async function approveAsKeeper({ issuer }: RegisterContext, step: Uint8Ar
   return writeApproval(await signApproval(encodeHex(sha256(step)), issuer.signer));
 }
 
-/** Where a key takes the place of a name, the name stays known. */
+/** When a key replaces a name, the name is kept. */
 async function carryNames(context: RegisterContext, rules: Rules, { name, change }: Step): Promise<Secret[]> {
   if (rules.steps[name]?.replaces !== true) return [];
   const secrets = await context.secrets();

@@ -1,6 +1,6 @@
 /**
- * The port to what a notary keeps of its registers. Steps and rule files in it are in the log; what is on its way there is pending. A
- * record is what its steps come to, kept so that nobody has to replay them to look at it.
+ * The storage port for a notary's registers. Its steps and rule files are in the log; those not yet there are pending.
+ * A record is the result of its steps, stored so that reading it needs no replay.
  */
 import type { Hash, Party, RecordState, WrittenApproval } from "@attestry/core/register";
 import type { NewsStore } from "./news-store.ts";
@@ -8,7 +8,7 @@ import type { Secret, SecretStore } from "./secret-store.ts";
 
 export type { Secret };
 
-/** A record as it is kept. */
+/** A stored record. */
 export interface KeptRecord {
   readonly record: string;
   /** A `RecordState` as JSON. */
@@ -21,15 +21,15 @@ export interface KeptEntry {
   readonly bytes: Uint8Array;
 }
 
-/** Something on its way into the log, with the signed statement that takes it there. */
+/** An item waiting to enter the log, with its signed statement. */
 export interface NewPending {
-  /** `outdated`: that an extract no longer says what holds. */
+  /** `outdated`: marks an extract as no longer current. */
   readonly kind: "rules" | "step" | "outdated" | "erasure";
   readonly register: string;
-  /** The step's number; of an outdated extract, its entry in the log; of an erasure 0. */
+  /** The step's number; for an outdated extract, its log entry; for an erasure, 0. */
   readonly number: number;
   readonly statement: Uint8Array;
-  /** The rule file, the registered step, or the erasure; nothing of an extract. */
+  /** The rule file, the registered step, or the erasure; empty for an extract. */
   readonly body: Uint8Array;
   /** The records as they are after the step, its own first. */
   readonly after: readonly RecordState[];
@@ -76,10 +76,10 @@ export interface Application {
   readonly record: string;
   /** When it came in: seconds of Unix time. */
   readonly time: number;
-  /** As `encodeStep` gives it. */
+  /** From `encodeStep`. */
   readonly step: Uint8Array;
   readonly approvals: readonly KeptApproval[];
-  /** `received`: nobody who must approve has signed, so it holds up nothing. */
+  /** `received`: no required approver has signed, so it blocks nothing. */
   readonly state: "received" | "waiting" | "registered" | "refused";
   /** Why it waits or was refused. */
   readonly reason: string;
@@ -87,7 +87,7 @@ export interface Application {
 
 export type KeptApproval = WrittenApproval;
 
-/** Somebody objects to an application: it waits until they take that back, or a registrar sets it aside. */
+/** An objection to an application, which waits until the objection is withdrawn or a registrar dismisses it. */
 export interface Objection {
   readonly register: string;
   readonly application: number;
@@ -97,16 +97,16 @@ export interface Objection {
   readonly time: number;
   /** Over the `answerHash` of the objection. */
   readonly signed: KeptApproval;
-  /** What ended it; undefined while it stands. */
+  /** What ended it; undefined while it is open. */
   readonly settled: string | undefined;
 }
 
 export interface ObjectionStore {
-  /** Adds it, or replaces what that party said before. */
+  /** Adds it, or replaces that party's earlier objection. */
   putObjection(objection: Objection): Promise<void>;
-  /** Of a whole register: those that stand. */
+  /** The open objections of a whole register. */
   listOpenObjections(register: string): Promise<Objection[]>;
-  /** To one application, the earliest first. */
+  /** The objections to one application, oldest first. */
   listObjections(register: string, application: number): Promise<Objection[]>;
 }
 
@@ -114,19 +114,19 @@ export interface ObjectionStore {
 export interface KeptOrder {
   readonly register: string;
   readonly number: string;
-  /** As `encodeOrder` gives it. */
+  /** From `encodeOrder`. */
   readonly body: Uint8Array;
   readonly approvals: readonly KeptApproval[];
   /** When it came in: seconds of Unix time. */
   readonly time: number;
   /** Why it is no longer in force; undefined while it is. */
   readonly ended: string | undefined;
-  /** Numbers of those that the notary made by it. */
+  /** Numbers of the applications that the notary made under it. */
   readonly applications: readonly number[];
 }
 
 export interface OrderStore {
-  /** Adds it, or replaces what was kept of it. @param records that it names */
+  /** Inserts or replaces it. @param records the records that it names */
   putOrder(order: KeptOrder, records: readonly string[]): Promise<void>;
   readOrder(register: string, number: string): Promise<KeptOrder | undefined>;
   /** All that name the record. */
@@ -145,26 +145,26 @@ export interface Proposal {
 }
 
 export interface ProposalStore {
-  /** Adds it, or replaces what was kept of it. */
+  /** Inserts or replaces it. */
   putProposal(proposal: Proposal): Promise<void>;
   /** The earliest first. */
   listProposals(register: string): Promise<Proposal[]>;
   dropProposals(register: string): Promise<void>;
 }
 
-/** Which records have a place or a holder's name, by the digests of these (`soughtFieldsOf`). */
+/** Finds records by the digest of a place or a holder's name (`soughtFieldsOf`). */
 export interface PlaceStore {
-  /** Also records that said so once. */
+  /** Includes records that had the value in the past. */
   findPlaces(register: string, digests: readonly Uint8Array[]): Promise<string[]>;
 }
 
-/** Which records look like one another. */
+/** Finds possible duplicates among records. */
 export interface LikenessStore {
   /** Records that have two values or more in common with this one, as it is or as the application would have it; three at most. */
   findAlike(register: string, record: string, application: number): Promise<string[]>;
 }
 
-/** What is kept beside the records and applications. */
+/** Auxiliary data, besides records and applications. */
 export interface CaseworkStore
   extends ObjectionStore,
     OrderStore,
@@ -173,7 +173,7 @@ export interface CaseworkStore
     PlaceStore,
     LikenessStore {}
 
-/** An extract that was handed out. */
+/** An issued extract. */
 export interface Extract {
   readonly entry: number;
   readonly leafHash: Uint8Array;
@@ -182,21 +182,21 @@ export interface Extract {
   readonly version: number;
 }
 
-/** What a record is found by: its holders (`party:ID`) and its parcels (`parcel:NUMBER`). */
+/** A record's search keys: its holders (`party:ID`) and its parcels (`parcel:NUMBER`). */
 export function keysOf({ holders, parcels }: RecordState): string[] {
   return [...holders.map(({ party }) => `party:${party}`), ...parcels.map((parcel) => `parcel:${parcel.number}`)];
 }
 
 /**
- * What is written can be read at once, and is kept for good when `durably` resolves. Several notaries may share it: then each changes records
- * and applications only within `inTurn`. All throw UNAVAILABLE_STORAGE, FATAL_CORRUPT.
+ * Writes are readable at once, and durable when `durably` resolves. Several notaries may share it: then each changes
+ * records and applications only within `inTurn`. All throw UNAVAILABLE_STORAGE, FATAL_CORRUPT.
  */
 export interface RegisterStore extends CaseworkStore, SecretStore {
   /** Where it is, for messages: "registers.db". */
   readonly location: string;
   /** Whether other notaries may use it too. */
   readonly isShared: boolean;
-  /** Resolves once all that was written meanwhile is synced: writes that come together are synced together. */
+  /** Resolves once all writes so far are synced; concurrent writes share a sync. */
   durably<T>(act: () => Promise<T>): Promise<T>;
   /**
    * Runs a change while no other notary makes one; several of this one may run at the same time.
@@ -206,58 +206,58 @@ export interface RegisterStore extends CaseworkStore, SecretStore {
 
   /** The oldest first. @param after only those of later entries in the log */
   listRules(after?: number): Promise<KeptRules[]>;
-  /** The highest number that an application of the register has; 0 for none. */
+  /** The register's highest application number; 0 for none. */
   lastNumber(register: string): Promise<number>;
 
-  /** Keeps what is to go into the log, with the values that hashes in it stand for. */
+  /** Stores items as pending, with the values behind their hashes. */
   addPending(pending: readonly NewPending[], secrets: readonly Secret[]): Promise<readonly Pending[]>;
   listPending(): Promise<Pending[]>;
-  /** Replaces the statement that takes it into the log. */
+  /** Replaces a pending item's signed statement. */
   signAnew(pending: Pending, statement: Uint8Array): Promise<void>;
-  /** They are in the log, as those entries: from now on they count, and what is to be erased is gone. */
+  /** Marks them as registered at those log entries: they take effect, and erasures are carried out. */
   settle(pending: readonly Pending[], entries: readonly number[]): Promise<void>;
-  /** Forgets what the log does not take. */
+  /** Discards pending items that the log refuses. */
   withdraw(pending: readonly Pending[]): Promise<void>;
 
   readRecord(register: string, record: string): Promise<RecordState | undefined>;
-  /** Those that there are, in any order. */
+  /** The records that exist, in any order. */
   readRecords(register: string, records: readonly string[]): Promise<RecordState[]>;
   countRecords(register: string): Promise<number>;
   /** The records that any of these parties (`party:ID`) or parcels (`parcel:NUMBER`) is in, in the order of their numbers. */
   findRecords(register: string, keys: readonly string[], limit: number): Promise<string[]>;
-  /** Records whose own number or whose parcel's number begins so, the former first. */
+  /** Records whose number, or whose parcel's number, has this prefix; the former first. */
   searchRecords(register: string, begins: string, limit: number): Promise<string[]>;
-  /** Records as they are kept, in the order of their numbers. */
+  /** Stored records, ordered by number. */
   scanRecords(register: string, after: string, limit: number): Promise<KeptRecord[]>;
-  /** The number of the record that comes so many places after another one; undefined when there are not so many. */
+  /** The number of the record at this offset after another one; undefined if there are too few. */
   skipRecords(register: string, after: string, places: number): Promise<string | undefined>;
-  /** All that changed a record, in the order of the log: what arrived first may have had to wait. */
+  /** All steps that changed a record, in log order, which may differ from the order of arrival. */
   readSteps(register: string, record: string): Promise<KeptStep[]>;
-  /** What `readSteps` and `keysOf` give, of many records at once. */
+  /** As `readSteps` and `keysOf`, for many records at once. */
   readHistories(register: string, records: readonly string[]): Promise<ReadonlyMap<string, RecordHistory>>;
   /** Steps, rule files and erasures by their entries in the log. */
   scanEntries(after: number, limit: number): Promise<KeptEntry[]>;
   /** By their entries in the log. */
   scanSteps(after: number, limit: number): Promise<LoggedStep[]>;
-  /** The last one that the log took. */
+  /** The last one in the log. */
   newestStep(): Promise<LoggedStep | undefined>;
-  /** Keeps what steps come to that are there already: instead of what is kept of these records. */
+  /** Stores the state derived from existing steps, replacing what is stored for these records. */
   putDerived(register: string, steps: readonly DerivedStep[]): Promise<void>;
-  /** What a record is found by, as it is kept. */
+  /** A record's stored search keys. */
   keysOf(register: string, record: string): Promise<string[]>;
 
-  /** What lawful orders have erased of a record, the earliest first: each as `encodeErasure` gives it, and its entry in the log. */
+  /** A record's erasures, oldest first: each as from `encodeErasure`, with its log entry. */
   listErasures(register: string, record: string): Promise<{ readonly body: Uint8Array; readonly entry: number }[]>;
-  /** Leaves nothing of what was erased in a file or beside it; a database does that in its own time. */
+  /** Purges erased data from the file and its side files; a database server does that on its own schedule. */
   purge(): Promise<void>;
 
   readApplication(register: string, number: number): Promise<Application | undefined>;
   /**
-   * Adds it, or replaces what was kept of it.
-   * @param secrets what hashes in its step stand for: kept with it, for good once it is registered, and forgotten when it is refused
+   * Inserts or replaces it.
+   * @param secrets the values behind its step's hashes: permanent once it is registered, deleted if it is refused
    */
   putApplication(application: Application, secrets?: readonly Secret[]): Promise<void>;
-  /** The newest first, without those that nobody concerned has signed. */
+  /** Newest first, without those that no party has signed. */
   listApplications(
     register: string,
     which: {
@@ -267,13 +267,13 @@ export interface RegisterStore extends CaseworkStore, SecretStore {
     },
     limit: number,
   ): Promise<Application[]>;
-  /** Those that wait, the earliest first: all that touch any of these records, or all of the register. */
+  /** Waiting applications, oldest first: those that touch any of these records, or all of the register. */
   listWaiting(register: string, records?: readonly string[]): Promise<Application[]>;
-  /** Forgets what nobody signed, from before that time, with its secrets. It looks once a minute at most. */
+  /** Deletes unsigned applications from before that time, with their secrets. Runs at most once a minute. */
   dropReceived(before: number): Promise<void>;
 
   addExtract(extract: Extract): Promise<void>;
-  /** Extracts of which the log does not say yet that the record has changed since: of a record, or of all. */
+  /** Extracts that the log has not yet marked as outdated, of one record or of all. */
   listOutdated(of?: { readonly register: string; readonly record: string }): Promise<Extract[]>;
   close(): Promise<void>;
 }

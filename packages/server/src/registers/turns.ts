@@ -1,17 +1,17 @@
-/** Changes of a register one after the other where they touch the same records; others go on meanwhile. */
+/** Serializes register changes that touch the same records; other changes run concurrently. */
 
 export interface Turns {
   /**
-   * Runs the change once all before it are over that touch one of its records.
-   * @param records by names of their own; left out, it waits for all before it, and all after it wait for it
+   * Runs the change after all earlier changes that touch one of its records.
+   * @param records the records' unique keys; if omitted, the change is exclusive with all others
    */
   run<T>(change: () => Promise<T>, records?: readonly string[]): Promise<T>;
-  /** Resolves once all that was asked for is over. */
+  /** Resolves once all queued changes have finished. */
   idle(): Promise<void>;
 }
 
 export function createTurns(): Turns {
-  /** By record: the last change that touches it, and is not over. */
+  /** By record: the last unfinished change that touches it. */
   const last = new Map<string, Promise<unknown>>();
   let lastOfAll: Promise<unknown> = Promise.resolve();
 

@@ -53,5 +53,5 @@ test("a sale that somebody applies for twice is pointed out on the second applic
   const [first, different, second] = [await sellTo(buyer), await sellTo(other), await sellTo(buyer)];
   assert.deepEqual(await warningsOf(first), []);
   assert.deepEqual(await warningsOf(different), []);
-  assert.deepEqual(await warningsOf(second), [`REPEATED Application ${first.application} asks for the same.`]);
+  assert.deepEqual(await warningsOf(second), [`REPEATED Application ${first.application} requests the same change.`]);
 });

@@ -1,4 +1,4 @@
-/** What an officer should look at before an application is approved. A program finds it; people decide. */
+/** Warnings for an officer to check before approving an application. They are advisory: people decide. */
 import type { ApplicationWarning } from "@attestry/core/client";
 import { charges, type Decision, parseStep, type RecordState, type Rules, type Step } from "@attestry/core/register";
 import type { LikenessStore, RegisterStore } from "./store.ts";
@@ -15,7 +15,7 @@ export interface Warned {
   readonly store: Pick<LikenessStore, "findAlike"> & Pick<RegisterStore, "listWaiting">;
 }
 
-/** Seconds before the end of its time from which on an application runs out. */
+/** Seconds before an application's deadline at which the warning starts. */
 const soon = 5 * 24 * 3600;
 
 export async function findWarnings(asked: Warned): Promise<ApplicationWarning[]> {
@@ -29,12 +29,12 @@ export async function findWarnings(asked: Warned): Promise<ApplicationWarning[]>
   ];
 }
 
-/** The same step on the same record that somebody applied for before, and that still waits. */
+/** Earlier pending applications for the same step on the same record. */
 async function repetitionWarnings({ application, step, store }: Warned): Promise<ApplicationWarning[]> {
   const asked = contentOf(step);
   const waiting = await store.listWaiting(step.register, [step.record]);
   const same = waiting.filter((other) => other.number < application && contentOf(parseStep(other.step)) === asked);
-  return same.map(({ number }) => ({ code: "REPEATED", message: `Application ${number} asks for the same.` }));
+  return same.map(({ number }) => ({ code: "REPEATED", message: `Application ${number} requests the same change.` }));
 }
 
 /** What a step does, without the salted hashes, which differ each time. */
@@ -42,7 +42,7 @@ function contentOf({ record, name, change }: Step): string {
   return JSON.stringify([record, name, change], (key, value: unknown) => (key === "digest" ? undefined : value));
 }
 
-/** Looked for until the record is registered, and not at each certificate afterwards. */
+/** Checked only until the record is registered, not for each later certificate. */
 async function likenessWarnings(
   { rules, step, store }: Warned,
   record: RecordState | undefined,
@@ -53,7 +53,7 @@ async function likenessWarnings(
   return records.length === 0 ? [] : [{ code: "DUPLICATE", message: `It looks like ${records.join(", ")}.`, records }];
 }
 
-/** Who buys a charged title takes the charge over. */
+/** The buyer of a charged title takes over the charge. */
 function chargeWarnings({ change }: Step, record: RecordState | undefined): ApplicationWarning[] {
   if (record === undefined || !change.some(({ verb }) => verb === "move")) return [];
   const ended = new Set(change.flatMap((one) => (one.verb === "end" ? [one.entry] : [])));
@@ -67,5 +67,5 @@ function timeWarnings(decision: Decision, now: number): ApplicationWarning[] {
   const left = decision.until - now;
   if (left > soon) return [];
   const day = new Date(decision.until * 1000).toISOString().slice(0, 10);
-  return [{ code: "RUNS_OUT", message: `Approvals are missing, and the time for them is over on ${day}.` }];
+  return [{ code: "RUNS_OUT", message: `Approvals are missing, and the deadline is ${day}.` }];
 }

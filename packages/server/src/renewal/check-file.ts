@@ -46,7 +46,7 @@ export async function checkRenewalFile(
       throw flaw("does not cover the one before it: one of the two was exchanged");
     const entries = await log.readEntries(from, from + block.length);
     const at = block.findIndex(({ proof }, at) => !equalBytes(parseStatement(proof).entry, entries[at] ?? nothing));
-    if (at >= 0) throw flaw(`has another entry ${from + at} than the log`);
+    if (at >= 0) throw flaw(`differs from the log at entry ${from + at}`);
     from += block.length;
   }
   if (from === 0 || !equalBytes(renewalTree(nativeHash(name), roots).root, root))
@@ -66,7 +66,7 @@ function readTables(
     try {
       return database.prepare(sql).all();
     } catch {
-      throw flaw("has other tables than Attestry creates");
+      throw flaw("has unexpected tables");
     }
   };
   const [only, ...more] = all("SELECT size, seal FROM renewal");

@@ -1,4 +1,4 @@
-/** The notary's side of renewals. Most have none, so what reads them is loaded once there is one. */
+/** The notary's side of renewals. Most notaries have none, so the reader is loaded on demand. */
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import type { Logger } from "pino";

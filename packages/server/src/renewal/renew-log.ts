@@ -22,7 +22,7 @@ export interface RenewLogOptions {
   readonly sealer: Sealer;
   /** An entry's proof, from the notary. */
   readProof(index: number): Promise<Uint8Array>;
-  /** The new hash of a proof's file, where it is at hand. */
+  /** The new hash of a proof's file, if the file is available. */
   readonly hashContent?: ((proof: Uint8Array) => Promise<Uint8Array | undefined>) | undefined;
   /** Called with the number of further entries that are done. */
   onProgress?(count: number): void;

@@ -73,7 +73,10 @@ export function openRenewals(folder: string): StoredRenewals {
       if (stored === undefined) return proof;
       if (equalBytes(parseStatement(proof).entry, parseStatement(stored.proof).entry))
         return withRenewal(proof, encodeRenewal(stored));
-      throw new AttestryError("FATAL_CORRUPT", `${path} has another entry ${index} than the log. Is it another log's?`);
+      throw new AttestryError(
+        "FATAL_CORRUPT",
+        `${path} differs from the log at entry ${index}. Does it belong to another log?`,
+      );
     },
   };
 }

@@ -11,7 +11,7 @@ import { openSession, type Session } from "./session.ts";
 import { insertRows, mostRows, quoted, selectPage } from "./statements.ts";
 import { movedFiles, ownTables, type Table, tablesOf, unknownTable } from "./tables.ts";
 
-/** Creates the tables beside the log, or brings them to this version. */
+/** Creates the tables beside the log, or migrates them to this version. */
 async function openTables(folder: string, database?: string): Promise<void> {
   await using opened = new AsyncDisposableStack();
   const storage = opened.adopt(await openStorage(dataFolder(folder), database), (one) => one.close());
@@ -34,7 +34,7 @@ export async function exportTables(session: Session, folder: string): Promise<vo
   for (const file of movedFiles) {
     using db = new DatabaseSync(join(folder, file));
     db.exec("PRAGMA journal_mode = MEMORY; PRAGMA synchronous = OFF; BEGIN");
-    // What triggers would write is among the rows.
+    // The copied rows already include what triggers would write.
     const triggers = db.prepare("SELECT name, sql FROM sqlite_schema WHERE type = 'trigger'").all();
     for (const { name } of triggers) db.exec(`DROP TRIGGER ${name}`);
     for (const table of tablesOf(file, db)) if (left.delete(table.shared.name)) await exportTable(session, table, db);

@@ -5,7 +5,7 @@ import type { Row, Statement } from "../../storage/shared/database.ts";
 import type { SqlValue } from "../../storage/sqlserver/driver.ts";
 import { type Dialect, postgres, sqlServer } from "./statements.ts";
 
-/** Disposing of it undoes what was not committed. Errors: UNAVAILABLE_STORAGE, USAGE. */
+/** Disposing of it rolls back uncommitted changes. Errors: UNAVAILABLE_STORAGE, USAGE. */
 export interface Session extends AsyncDisposable {
   readonly dialect: Dialect;
   run(statement: Statement): Promise<Row[]>;
@@ -39,11 +39,12 @@ export async function openSession(url: string): Promise<Session> {
 /** SQL Server's error when snapshot isolation is off. */
 const noSnapshots = 3952;
 
-/** Only the operator sees the server's own words. */
+/** Only the operator sees the database server's message. */
 function refused(cause: Error & { readonly number?: number }): never {
   if (cause.number !== noSnapshots)
     throw new AttestryError("UNAVAILABLE_STORAGE", `The database refused: ${cause.message}`, { cause });
-  const message = "A backup reads one snapshot. Allow that: ALTER DATABASE CURRENT SET ALLOW_SNAPSHOT_ISOLATION ON";
+  const message =
+    "A backup needs snapshot isolation. Enable it: ALTER DATABASE CURRENT SET ALLOW_SNAPSHOT_ISOLATION ON";
   throw new AttestryError("USAGE", message, { cause });
 }
 

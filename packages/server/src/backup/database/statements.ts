@@ -6,9 +6,9 @@ export interface Dialect {
   readonly beginSnapshot: string;
   readonly beginWriting: string;
   readonly listTables: string;
-  /** What the number of a parameter follows. */
+  /** The prefix of a parameter's number. */
   readonly mark: "$" | "@";
-  /** Values that one statement takes. */
+  /** Maximum parameters per statement. */
   readonly mostValues: number;
   /** The condition for rows whose key comes after the parameters. */
   after(key: readonly string[]): string;
@@ -38,7 +38,7 @@ export const sqlServer: Dialect = {
   },
 };
 
-/** Rows of one statement: T-SQL takes no more after VALUES. */
+/** Maximum rows per statement: T-SQL's limit for VALUES. */
 export const mostRows = 1000;
 
 export const quoted = (names: readonly string[]): string[] => names.map((name) => `"${name}"`);

@@ -1,10 +1,10 @@
-/** Which table of a shared database has the rows of which embedded one, and where their columns differ. */
+/** Maps embedded tables to the tables of a shared database, including the columns that differ. */
 import type { DatabaseSync } from "node:sqlite";
 import { AttestryError } from "@attestry/core";
 import { registerTables } from "../../registers/shared/schema.ts";
 import type { Shape } from "./statements.ts";
 
-/** The files that a shared database takes the place of. */
+/** The files that a shared database replaces. */
 export const movedFiles: readonly string[] = ["log.db", "issuers.db", "vault.db", "registers.db"];
 
 /** Versions and locks, which each storage keeps for itself; and stored records, which are copied one by one. */
@@ -28,7 +28,7 @@ const derived: Readonly<Record<string, Table["toShared"]>> = {
   register_record: { since: "state ->> 'since'" },
 };
 
-/** @throws FATAL_VERSION for a table that a shared database has no place for */
+/** @throws FATAL_VERSION for a table that a shared database has no counterpart of */
 export function tablesOf(file: string, db: DatabaseSync): Table[] {
   const names = (query: string, ...values: string[]): string[] =>
     db

@@ -10,7 +10,7 @@ const passphraseName = "keys/backup.passphrase";
 
 export interface BackupKey {
   readonly secret: Uint8Array;
-  /** False when its passphrase lies beside it. */
+  /** False when its passphrase is stored next to it. */
   readonly isProtected: boolean;
 }
 
@@ -32,7 +32,7 @@ export async function readKey(store: BackupStore, given: string | undefined): Pr
   const message =
     given === undefined
       ? "The backup needs its passphrase: --passphrase-file FILE, or ATTESTRY_PASSPHRASE."
-      : "The backup has another passphrase: the one that it was begun with. After a change of passphrase, back up to a new location.";
+      : "The backup has another passphrase: the one it was created with. After changing the passphrase, back up to a new location.";
   throw new AttestryError("USAGE_PASSPHRASE", message);
 }
 

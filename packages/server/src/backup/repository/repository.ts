@@ -21,9 +21,9 @@ export interface BackupLocation {
 export interface Repository extends Pick<BackupStore, "list" | "remove">, Pick<BackupKey, "isProtected"> {
   /** Writes a file, and reads it back. @throws UNAVAILABLE_STORAGE */
   write(name: string, content: Uint8Array): Promise<void>;
-  /** Undefined when it is missing, or not as it was written. @throws UNAVAILABLE_STORAGE */
+  /** Undefined when it is missing, or damaged. @throws UNAVAILABLE_STORAGE */
   read(name: string): Promise<Uint8Array | undefined>;
-  /** A name that equal contents share, and that says nothing about them: 64 hexadecimal digits. */
+  /** A content-derived name that reveals nothing about the content: 64 hexadecimal digits. */
   idOf(content: Uint8Array): string;
 }
 
@@ -88,7 +88,10 @@ function encrypted({ secret, isProtected }: BackupKey, storeOf: (name: string) =
       await store.put(name, sealed);
       if (sealed.equals((await store.get(name)) ?? new Uint8Array())) return;
       await store.remove(name); // or the next backup would rely on it
-      throw new AttestryError("UNAVAILABLE_STORAGE", `The backup's storage does not return ${name} as it was written.`);
+      throw new AttestryError(
+        "UNAVAILABLE_STORAGE",
+        `The backup's storage returned different content for ${name} than was written.`,
+      );
     },
 
     async read(name) {

@@ -18,7 +18,7 @@ export interface Snapshot {
   readonly rootHash: string;
   /** The log's checkpoint when the backup ended. A busy log has grown by then. */
   readonly lastCheckpoint: string;
-  /** Whether the notary was retired with it, so that nothing came later. */
+  /** Whether this is the final backup of a retired notary. */
   readonly isFinal: boolean;
   /** Number of stored records. */
   readonly records: number;
@@ -74,7 +74,7 @@ export async function readSnapshot(repository: Repository, number: number): Prom
   if (bytes === undefined) return undefined;
   const value: unknown = JSON.parse(new TextDecoder().decode(bytes));
   if (Check(form, value)) return value;
-  const message = `Snapshot ${number} has a form that this version does not know. Use the version that made it.`;
+  const message = `Snapshot ${number} has a format that this version does not support. Use the version that made it.`;
   throw new AttestryError("FATAL_VERSION", message);
 }
 

@@ -2,7 +2,7 @@
 
 /** Names have parts separated by "/". Errors of every call: UNAVAILABLE_STORAGE. */
 export interface BackupStore {
-  /** Writes or replaces a file, all of it or nothing. Durable when it resolves. */
+  /** Writes or replaces a file atomically. Durable when it resolves. */
   put(name: string, bytes: Uint8Array): Promise<void>;
   /** Undefined when there is no such file. */
   get(name: string): Promise<Uint8Array | undefined>;

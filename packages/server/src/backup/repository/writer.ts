@@ -7,7 +7,7 @@ export interface Writer extends Pick<Repository, "idOf"> {
   readonly done: { readonly bytes: number; readonly repaired: number };
   has(name: string): Promise<boolean>;
   add(name: string, content: Uint8Array): Promise<void>;
-  /** Removes the segments of the records at these places. */
+  /** Removes the segments of the records at these locations. */
   removeRecords(places: ReadonlySet<string>): Promise<void>;
   /** Removes all but the newest snapshots, and the chunks that only the others had. */
   prune(keep: number): Promise<void>;
@@ -19,7 +19,7 @@ export const segmentName = (place: string, index: number): string => `objects/${
 export const chunkName = (id: string, isKey: boolean): string =>
   isKey ? `keys/chunks/${id}` : `chunks/${id.slice(0, 2)}/${id}`;
 
-// Only names of these forms are ever removed. What an interrupted write leaves has an ending more.
+// Only names of these forms are ever removed. The leftover of an interrupted write has an extra suffix.
 const chunkForm = /^(keys\/chunks|chunks\/\w\w)\/[0-9a-f]{64}/;
 const segmentForm = /^objects\/\w\w\/(\w{26})\.\d/;
 

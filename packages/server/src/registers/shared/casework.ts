@@ -1,4 +1,7 @@
-/** What is kept beside records and applications, in a shared database: objections, courts' orders, rules that wait, likenesses, places. */
+/**
+ * Auxiliary register data in a shared database: objections, court orders, rule proposals, and the duplicate and place
+ * indexes.
+ */
 import { encodeHex } from "@attestry/core";
 import { take } from "../../vault/catalogue/flavours.ts";
 import type {

@@ -1,4 +1,4 @@
-/** What steps come to, in a shared database: the records that they touched as they are then, and what these are found by. */
+/** State derived from steps, in a shared database: the resulting records and their search keys. */
 import { decodeHex } from "@attestry/core";
 import type { RecordState } from "@attestry/core/register";
 import { likenessOf } from "../likeness.ts";
@@ -7,7 +7,7 @@ import { type DerivedStep, keysOf } from "../store.ts";
 import { inPieces, insertAll, toBytes } from "./rows.ts";
 import type { RegisterKind, Writing } from "./tables.ts";
 
-/** @param isAnew whether some of it may be there already */
+/** @param isAnew whether some rows may already exist */
 export async function putSteps(
   tables: Writing,
   kind: RegisterKind,
@@ -50,7 +50,7 @@ export async function putSteps(
   await insertAll(tables, kind, "register_likeness", likenesses);
 }
 
-/** Which of these steps are noted already, by their numbers and records: the notary may not remove such a note. */
+/** Which of these steps already have rows, by number and record: the notary may not delete such rows. */
 async function readTouched(tables: Writing, register: string, steps: readonly DerivedStep[]): Promise<Set<string>> {
   const found = new Set<string>();
   for (const record of new Set(steps.flatMap(({ after }) => after.map((one) => one.number)))) {

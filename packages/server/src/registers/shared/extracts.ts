@@ -1,4 +1,4 @@
-/** Extracts that were handed out, in a shared database. */
+/** Issued extracts, in a shared database. */
 import type { RegisterStore } from "../store.ts";
 import { type Parts, toBytes } from "./rows.ts";
 

@@ -1,6 +1,6 @@
 /**
- * What has become of applications, and who wants to be told, in a shared database. It is written with the application's state: nothing is
- * forgotten when a notary stops in between.
+ * Application events and their subscribers, in a shared database. An event is written together with the application's
+ * state, so a crash loses none.
  */
 import { take } from "../../vault/catalogue/flavours.ts";
 import type { NewsItem, NewsStore } from "../news-store.ts";
@@ -10,7 +10,7 @@ import type { RegisterKind, Tables, Writing } from "./tables.ts";
 
 type Subject = Pick<Application, "register" | "record" | "number" | "reason">;
 
-/** Says of each once that it is in this state, and of those that end only if they were lodged. */
+/** Records each application's state once. A final state is recorded only if the application was lodged. */
 export async function tellNews(
   tables: Writing,
   kind: RegisterKind,
@@ -63,7 +63,7 @@ async function nextId(tables: Writing, table: "register_news" | "register_delive
 }
 
 export function newsMethods({ db, kind, write, writeAnytime }: Parts): NewsStore {
-  /** The earliest of each who follows: one at a time, so that they hear it in its order. */
+  /** The oldest event of each subscriber: one at a time, so that they arrive in order. */
   const earliest = db
     .selectFrom("register_delivery")
     .select((one) => one.fn.min("id").as("id"))

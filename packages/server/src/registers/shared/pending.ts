@@ -1,4 +1,4 @@
-/** What is on its way into the log, in a shared database, and what becomes of it there. */
+/** Items pending for the log, and their effects once registered, in a shared database. */
 import { decodeHex } from "@attestry/core";
 import { parseErasure } from "@attestry/core/register";
 import type { Pending, RegisterStore } from "../store.ts";
@@ -125,7 +125,7 @@ async function keepSteps(
   );
 }
 
-/** What came with them is kept for good. */
+/** Their secrets become permanent. */
 async function closeApplications(
   tables: Writing,
   kind: RegisterKind,

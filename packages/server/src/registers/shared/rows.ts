@@ -1,20 +1,20 @@
-/** Many rows at once, in statements that every kind of database takes. */
+/** Bulk operations, in statements that every supported database accepts. */
 import { Buffer } from "node:buffer";
 import type { Insertable } from "kysely";
 import type { Reading, RegisterKind, TableName, Tables, Writing } from "./tables.ts";
 import type { Write } from "./writer.ts";
 
-/** What a part of the store is given. */
+/** The context passed to each part of the store. */
 export interface Parts {
   readonly db: Reading;
   readonly kind: RegisterKind;
   /** Within a turn. */
   readonly write: Write;
-  /** Of what has nothing to do with records and applications, at any time. */
+  /** For data unrelated to records and applications; allowed at any time. */
   readonly writeAnytime: Write;
 }
 
-/** In pieces that one statement takes. @param each values that an item needs */
+/** Splits items into batches that fit one statement. @param each parameters per item */
 export function inPieces<T>({ mostValues }: Pick<RegisterKind, "mostValues">, items: readonly T[], each = 1): T[][] {
   const length = Math.min(1000, Math.floor((mostValues - 10) / each));
   return Array.from({ length: Math.ceil(items.length / length) }, (_, at) =>

@@ -1,4 +1,4 @@
-/** What creates the tables of registers in a shared database. */
+/** The schema of the register tables in a shared database. */
 import type { SchemaPart } from "../../storage/shared/schema.ts";
 import type { ColumnType, RegisterKind, TableName } from "./tables.ts";
 

@@ -19,7 +19,7 @@ export function toSecretRow({ digest, sealed, lookUp }: Secret): SecretRow {
   };
 }
 
-/** Adds them, or replaces those that there are: the name of who has a key is kept once. */
+/** Inserts or replaces them: the name of a party with a key is stored once. */
 export async function putSecrets(tables: Writing, kind: RegisterKind, rows: readonly SecretRow[]): Promise<void> {
   const last = [...new Map(rows.map((row) => [encodeHex(row.digest), row])).values()];
   for (const some of inPieces(kind, last))

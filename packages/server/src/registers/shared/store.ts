@@ -15,18 +15,18 @@ import { createSharedTurns } from "./turns.ts";
 import { createWriter } from "./writer.ts";
 
 export interface SharedRegistersOptions {
-  /** For the sessions that turns are. */
+  /** For the sessions that hold turns. */
   readonly database: Database;
   /** On the same database; closing it closes that. */
   readonly db: Reading;
   readonly kind: RegisterKind;
-  /** The driver's errors as ours. */
+  /** Converts the driver's errors to ours. */
   translate(error: unknown): AttestryError;
 }
 
 type Methods = Omit<RegisterStore, "location" | "isShared" | "durably" | "inTurn">;
 
-/** Its tables are there. */
+/** Its tables must exist. */
 export function sharedRegisters({ database, db, kind, translate }: SharedRegistersOptions): RegisterStore {
   const turns = createSharedTurns(database, db, kind);
   const write = createWriter({ db, begin: turns.check, doubt: turns.doubt });

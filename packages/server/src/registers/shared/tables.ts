@@ -97,9 +97,9 @@ export interface RegisterKind extends Pick<Flavour, "first"> {
   readonly types: Readonly<Record<ColumnType, string>>;
   /** Before the name of a table where one is created. */
   readonly schema: string;
-  /** Values that one statement takes. */
+  /** Maximum parameters per statement. */
   readonly mostValues: number;
-  /** No text goes on with a character behind this one. */
+  /** The highest character: an upper bound for prefix searches. */
   readonly last: string;
   /** Waits some seconds for the session's turn to change registers. Returns whether it has it. */
   takeTurn(session: Querier): Promise<boolean>;

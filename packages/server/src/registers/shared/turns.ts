@@ -1,7 +1,8 @@
 /**
- * Which notary changes the registers now. As for the log, turns are a session lock: granted in the order of requests, and released when
- * the process ends. Whoever has one keeps it for the changes that come meanwhile, for a moment at most. A turn whose connection was lost
- * ends without its notary knowing, so every transaction also checks a fence that the next notary has moved.
+ * Which notary changes the registers now. As for the log, turns are a session lock: granted in the order of requests,
+ * and released when the process ends. The holder keeps its turn briefly for further changes that arrive. A turn whose
+ * connection was lost ends without its notary knowing, so every transaction also checks a fence that the next notary
+ * has moved.
  */
 import { randomUUID } from "node:crypto";
 import { AttestryError } from "@attestry/core";
@@ -27,7 +28,7 @@ interface Turn {
   until: number;
 }
 
-/** Milliseconds that a turn takes changes in while others may wait. */
+/** Milliseconds during which a turn accepts further changes while other notaries may be waiting. */
 const longest = 200;
 /** Milliseconds that a notary waits for its turn. */
 const patience = 60_000;
@@ -45,7 +46,7 @@ export function createSharedTurns(database: Database, db: Reading, kind: Registe
         throw new AttestryError("UNAVAILABLE_STORAGE", "Another notary is changing the registers. Try again later.");
   }
 
-  /** Whether another notary has had a turn, or this one does not know what became of its own. */
+  /** Whether another notary has had a turn, or the outcome of this one's turn is unknown. */
   async function moveFence(): Promise<boolean> {
     const found = await db.selectFrom("register_turn").select(["holder", "fence"]).executeTakeFirstOrThrow();
     if (found.holder === own && isCertain) return false;

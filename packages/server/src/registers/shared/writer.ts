@@ -1,23 +1,25 @@
-/** Writes to a database that come together share a transaction, and so one sync. They run one after the other, as in a file. */
+/**
+ * Group commit: concurrent writes to a database share one transaction and one sync. They run in order, as in a file.
+ */
 import type { Reading, Writing } from "./tables.ts";
 
 /** Runs a change in a transaction: durable when this resolves. It may run more than once. @throws what the change throws */
 export type Write = <T>(change: (tables: Writing) => Promise<T>) => Promise<T>;
 
 interface Waiting {
-  /** Gives what tells the caller, once the transaction is over. */
+  /** Returns a function that notifies the caller once the transaction has ended. */
   run(tables: Writing): Promise<() => void>;
   fail(error: unknown): void;
 }
 
-/** Changes in one transaction. */
+/** Maximum changes per transaction. */
 const most = 64;
 
 export interface WriterParts {
   readonly db: Reading;
   /** Runs first in each transaction. */
   begin(tables: Writing): Promise<void>;
-  /** Told when nobody knows whether a transaction was carried out. */
+  /** Called when the outcome of a transaction is unknown. */
   doubt(): void;
 }
 
@@ -41,7 +43,7 @@ export function createWriter({ db, begin, doubt }: WriterParts): Write {
     } catch (error) {
       const isAtEnd = tell.length === group.length;
       if (isAtEnd) doubt();
-      // One that fails takes no other with it.
+      // A failing change must not fail the others.
       if (isAtEnd || group.length === 1) for (const { fail } of group) fail(error);
       else for (const one of group) await runTogether([one]);
       return;

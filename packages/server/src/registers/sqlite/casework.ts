@@ -1,6 +1,6 @@
 /**
- * The part of `registers.db` that came after its first version: tables that are added to a file when it is opened, so that files of earlier
- * versions go on.
+ * The tables added to `registers.db` after its first version. They are created when a file is opened, so files of
+ * earlier versions keep working.
  */
 
 import type { DatabaseSync } from "node:sqlite";

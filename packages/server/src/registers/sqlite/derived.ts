@@ -1,4 +1,4 @@
-/** What a step comes to, in `registers.db`: the records that it touched as they are then, and what they are found by. */
+/** State derived from a step, in `registers.db`: the resulting records and their search keys. */
 import { decodeHex } from "@attestry/core";
 import { likenessOf } from "../likeness.ts";
 import { soughtFieldsOf } from "../places.ts";

@@ -1,4 +1,4 @@
-/** Extracts that were handed out, in `registers.db`. */
+/** Issued extracts, in `registers.db`. */
 import type { Extract, RegisterStore } from "../store.ts";
 import type { AtOnce } from "./at-once.ts";
 import type { Queries } from "./queries.ts";

@@ -11,7 +11,7 @@ export const likenessTables = `
 `;
 
 interface LikenessMethods extends AtOnce<LikenessStore> {
-  /** Instead of what was kept of the record. */
+  /** Replaces the record's stored values. */
   putLikeness(register: string, record: string, digests: readonly Uint8Array[]): void;
 }
 

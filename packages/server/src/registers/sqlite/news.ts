@@ -1,6 +1,6 @@
 /**
- * What has become of applications, and who wants to be told, in `registers.db`. Triggers write it in the same transaction as the application's
- * state: nothing is forgotten when the notary stops in between.
+ * Application events and their subscribers, in `registers.db`. Triggers write an event in the same transaction as the
+ * application's state, so a crash loses none.
  */
 import type { Delivery, Follow, NewsItem, NewsStore } from "../news-store.ts";
 import type { AtOnce } from "./at-once.ts";
@@ -54,7 +54,7 @@ export function newsMethods({ get, all, run, together }: Queries): AtOnce<NewsSt
   const forget = ["follows WHERE id", "followed WHERE follow", "deliveries WHERE follow"].map((from) =>
     run(`DELETE FROM ${from} = ?`),
   );
-  // One at a time for each who follows, so that they hear it in its order.
+  // One at a time for each subscriber, so that events arrive in order.
   const due = all(`SELECT * FROM deliveries WHERE due <= ?1 AND id IN (SELECT min(id) FROM deliveries GROUP BY follow)
     ORDER BY id LIMIT ?2`);
   const next = get(

@@ -1,4 +1,4 @@
-/** What is on its way into the log, in `registers.db`, and what becomes of it there. */
+/** Items pending for the log, and their effects once registered, in `registers.db`. */
 import { decodeHex } from "@attestry/core";
 import { parseErasure } from "@attestry/core/register";
 import type { Pending, RegisterStore } from "../store.ts";
@@ -58,7 +58,7 @@ export function pendingMethods(queries: Queries): PendingMethods {
   };
 }
 
-/** What becomes of something once it is in the log. */
+/** Applies an item once it is in the log. */
 function settler(queries: Queries): (pending: Pending, entry: number) => void {
   const { get, run } = queries;
   const putStep = derivedWriter(queries);

@@ -1,4 +1,7 @@
-/** Which record a place is of. Rows stay when the record changes: whoever finds one looks whether it still says so. */
+/**
+ * An index from places to records. Rows remain when a record changes, so readers must check the record's current
+ * content.
+ */
 
 import type { PlaceStore } from "../store.ts";
 import type { AtOnce } from "./at-once.ts";

@@ -1,18 +1,18 @@
-/** Statements on `registers.db` whose errors are ours. */
+/** Statements on `registers.db`, with errors converted to ours. */
 import type { DatabaseSync, SQLInputValue, SQLOutputValue, StatementSync } from "node:sqlite";
 import { guard, type SqliteFile } from "../../storage/sqlite/file.ts";
 import type { WriteGroup } from "./write-group.ts";
 
 export type Row = Record<string, SQLOutputValue>;
 
-/** Each is prepared when it is first used: a file that is only read may lack a table, and then nobody asks for it. */
+/** Each is prepared on first use: a read-only file may lack a table, which is then never queried. */
 export interface Queries {
   get(sql: string): (...values: SQLInputValue[]) => Row | undefined;
   all(sql: string): (...values: SQLInputValue[]) => Row[];
   run(sql: string): (...values: SQLInputValue[]) => void;
-  /** Gives the new row's id. */
+  /** Returns the new row's id. */
   insert(sql: string): (...values: SQLInputValue[]) => number;
-  /** Writes all of it or nothing. */
+  /** Writes atomically. */
   together<T>(write: () => T): T;
 }
 

@@ -4,7 +4,7 @@ import type { RegisterStore } from "../store.ts";
 import type { AtOnce } from "./at-once.ts";
 import type { Queries } from "./queries.ts";
 
-/** No text goes on with a character behind this one. */
+/** The highest character: an upper bound for prefix searches. */
 const last = "\u{10ffff}";
 
 type RecordMethods = AtOnce<
@@ -27,7 +27,7 @@ type RecordMethods = AtOnce<
   >
 >;
 
-/** @param hasErasures a file of an earlier version that is only read has no table of them */
+/** @param hasErasures false for a read-only file of an earlier version, which has no erasure table */
 export function recordMethods({ get, all }: Queries, hasErasures: boolean): RecordMethods {
   const rules = all("SELECT register, text, entry FROM rules WHERE entry > ? ORDER BY entry");
   const record = get("SELECT state FROM records WHERE register = ? AND record = ?");

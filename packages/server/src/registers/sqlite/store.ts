@@ -1,4 +1,4 @@
-/** The embedded `RegisterStore`: one SQLite file, in which writes that come together are synced together. */
+/** The embedded `RegisterStore`: one SQLite file, with group commit. */
 import type { DatabaseSync } from "node:sqlite";
 import { transaction } from "../../storage/sqlite/connection.ts";
 import { guard, type OpenOptions, openSqliteFile, type SqliteFile } from "../../storage/sqlite/file.ts";
@@ -44,7 +44,7 @@ const registersFile: SqliteFile = {
 `,
 };
 
-/** Files from before do not have these tables. The first: records besides its own that an application touches, which few do. */
+/** Older files lack these tables. The first lists the other records that an application touches, which is rare. */
 const added = `CREATE TABLE IF NOT EXISTS erasures (entry INTEGER PRIMARY KEY, register TEXT NOT NULL, record TEXT NOT NULL,
   body BLOB NOT NULL) STRICT;
   CREATE INDEX IF NOT EXISTS erasures_by_record ON erasures (register, record);
@@ -52,8 +52,8 @@ const added = `CREATE TABLE IF NOT EXISTS erasures (entry INTEGER PRIMARY KEY, r
   PRIMARY KEY (register, record, number)) STRICT, WITHOUT ROWID;`;
 
 /**
- * Rows go in at random places of large indexes, so a cache of 2 MiB would read most pages again for each batch. What a lawful order erases
- * must not stay in a page that is free.
+ * Rows are inserted at random positions in large indexes, so a cache of 2 MiB would read most pages again for each
+ * batch. Erased data must not remain in free pages.
  */
 const settings = "PRAGMA secure_delete = ON; PRAGMA cache_size = -32768; PRAGMA wal_autocheckpoint = 4000";
 

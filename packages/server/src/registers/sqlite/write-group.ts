@@ -1,16 +1,22 @@
-/** Writes to a SQLite file that come together share a transaction, and so one sync: the way to thousands of small writes a second. */
+/**
+ * Group commit: concurrent writes to a SQLite file share one transaction and one sync, which allows thousands of small
+ * writes a second.
+ */
 import type { DatabaseSync } from "node:sqlite";
 
 export interface WriteGroup {
-  /** Writes all of it or nothing. It can be read at once, and is kept for good when `durably` resolves. @throws what `change` throws */
+  /**
+   * Writes atomically. The data is readable at once, and durable when `durably` resolves.
+   * @throws what `change` throws
+   */
   write<T>(change: () => T): T;
-  /** Resolves once all that was written meanwhile is synced. @throws when some of it could not be, and is gone */
+  /** Resolves once all writes so far are synced. @throws when some could not be synced and are lost */
   durably<T>(act: () => Promise<T>): Promise<T>;
   /** Commits what is open, before the file is closed. */
   end(): void;
 }
 
-/** @param guard runs what SQLite does, and gives its errors as ours */
+/** @param guard runs SQLite calls, and converts their errors to ours */
 export function createWriteGroup(database: DatabaseSync, guard: <T>(act: () => T) => T): WriteGroup {
   let open: PromiseWithResolvers<void> | undefined;
   let losses = 0;
