@@ -14,7 +14,7 @@ export async function fetchCertificate(index: number, language: string): Promise
   return (await get(`/v1/entries/${index}/certificate.pdf?lang=${language}`, 120_000)).blob(); // certificates wait in a queue
 }
 
-/** So many empty pages are skipped before the user is asked whether to go on. */
+/** The number of empty pages to skip before asking the user whether to continue. */
 const maxEmptyPages = 30;
 
 /** The forgiving search. @param terms of `GET /v1/search` @throws UNAVAILABLE_SERVER, POLICY_RATE, MALFORMED_REQUEST */

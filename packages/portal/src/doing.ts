@@ -1,4 +1,4 @@
-/** Runs a page's changes at the notary, with their progress and result. */
+/** Sends a page's changes to the notary, and tracks their progress and result. */
 import { AttestryError, isAttestryError } from "@attestry/core";
 import { useState } from "preact/hooks";
 

@@ -1,4 +1,4 @@
-/** How to reach the agency; empty when it names no way. */
+/** The agency's contact details; empty if it has none. */
 import type { VNode } from "preact";
 import { agency } from "../agency.ts";
 import { useShell } from "../shell.ts";

@@ -50,7 +50,7 @@ function Who({ words, report: { statement, checks }, record }: FactsProps): VNod
   );
 }
 
-/** Which code signed, and inside of what. */
+/** Which code signed, and in which environment. */
 function insideText(words: FactsProps["words"]["inside"], facts: NonNullable<Check["facts"]>): string {
   const { platform, code, name, level, firmware } = facts;
   const state =

@@ -1,4 +1,4 @@
-/** Tells records from what lies beside them in people's folders: proofs, and the files of systems and programs. */
+/** Distinguishes records from other files in users' folders: proofs, and the files of systems and programs. */
 import { decodeSavedText, whyLitter } from "@attestry/core";
 
 /** What Finder, Explorer and office programs create beside users' files. */

@@ -31,7 +31,7 @@ const looks: Readonly<Record<Outcome, { readonly tone: Tone; readonly icon: Icon
 export interface VerdictProps {
   readonly words: VerdictWords;
   readonly outcome: Outcome;
-  /** Of a file of which the usual sentence would say too much. */
+  /** Replaces the usual sentence where that would overstate the result. */
   readonly sentence?: string | undefined;
   readonly title?: string | undefined;
   /** The basis of the verdict; shown if nothing is wrong. */

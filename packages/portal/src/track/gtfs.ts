@@ -1,6 +1,7 @@
 /**
- * GTFS-realtime (gtfs.org/documentation/realtime): positions of vehicles. A recording has one feed message after the other, and each begins
- * with its header. Protocol buffers are read as protobuf.dev/programming-guides/encoding has them.
+ * GTFS-realtime (gtfs.org/documentation/realtime): positions of vehicles. A recording has one feed message after the
+ * other, and each begins with its header. Protocol buffers are read according to
+ * protobuf.dev/programming-guides/encoding.
  */
 import type { Sighting } from "./position.ts";
 

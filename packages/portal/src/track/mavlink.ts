@@ -1,7 +1,7 @@
 /** MAVLink 1 and 2 (mavlink.io/en/guide/serialization.html) as ground stations log it: 8 bytes of time, big-endian µs, before each packet. */
 import type { Sighting } from "./position.ts";
 
-/** Messages that tell a position: where latitude stands in them, and what their checksum ends with. */
+/** Messages with a position: the offset of the latitude, and the checksum's extra byte. */
 const told: ReadonlyMap<number, { readonly latitude: number; readonly extra: number }> = new Map([
   [33, { latitude: 4, extra: 104 }], // GLOBAL_POSITION_INT
   [24, { latitude: 8, extra: 24 }], // GPS_RAW_INT
@@ -35,10 +35,10 @@ interface Packet {
   readonly kind: number;
   readonly system: number;
   readonly payload: Uint8Array;
-  /** Behind the checksum. */
+  /** After the checksum. */
   readonly end: number;
   readonly sum: number;
-  /** Behind the signature. */
+  /** After the signature. */
   readonly next: number;
 }
 

@@ -1,12 +1,12 @@
 /**
- * Messages of MQTT topics as `attestry record` keeps them: a line of JSON each, with its time, topic, and payload as text. Payloads that are JSON
- * with a latitude and a longitude tell a position, whatever else is in them.
+ * Messages of MQTT topics as `attestry record` keeps them: a line of JSON each, with its time, topic, and payload as
+ * text. Payloads that are JSON with a latitude and a longitude give a position, whatever else is in them.
  */
 import type { Sighting } from "./position.ts";
 
 const latitudes: readonly string[] = ["lat", "latitude"];
 const longitudes: readonly string[] = ["lon", "lng", "long", "longitude"];
-/** How far within a payload a position is looked for. */
+/** How deep in a payload to search for a position. */
 const deepest = 4;
 
 export function* readMessages(content: Uint8Array): Generator<Sighting> {

@@ -1,4 +1,4 @@
-/** A drone's video in MPEG-TS (ISO 13818-1): the KLV that stands beside the pictures, as MISB ST 1402 puts it there. */
+/** A drone's video in MPEG-TS (ISO 13818-1): the KLV that is multiplexed with the video according to MISB ST 1402. */
 import { readKlv } from "./klv.ts";
 import type { Sighting } from "./position.ts";
 

@@ -4,13 +4,13 @@ export interface Position {
   /** Degrees, WGS 84. */
   readonly latitude: number;
   readonly longitude: number;
-  /** Byte of the content where it stands. */
+  /** Its byte offset in the content. */
   readonly offset: number;
   /** Milliseconds of Unix time by the device's clock. */
   readonly time?: number | undefined;
 }
 
-/** A position, and of what: of a vehicle in a feed, of a system on a drone; "" where there is but one. */
+/** A position and its source: a vehicle in a feed, or a system on a drone; "" if there is only one. */
 export interface Sighting extends Position {
   readonly name: string;
 }

@@ -1,4 +1,7 @@
-/** Positions as points on a drawing, in metres with north up. It is true for a town, and good enough for a country. */
+/**
+ * Positions as points on a drawing, in metres with north up. The projection is accurate for a town, and good enough for
+ * a country.
+ */
 import { degree, roundLength } from "../parts/map/metres.ts";
 import type { Position } from "./position.ts";
 
@@ -35,7 +38,7 @@ export function projectionOf(positions: readonly Position[]): Projection {
   };
 }
 
-/** At most so many of them, the first and the last among them. */
+/** A sample of at most that many, including the first and the last. */
 export function thinned<T>(all: readonly T[], most: number): readonly T[] {
   if (all.length <= most) return all;
   return Array.from({ length: most }, (_, at) => all[Math.round((at * (all.length - 1)) / (most - 1))] as T);

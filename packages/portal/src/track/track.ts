@@ -1,4 +1,4 @@
-/** The tracks in telemetry of whichever known format. */
+/** Extracts the tracks from telemetry in any known format. */
 import { readGeoJson } from "./geojson.ts";
 import { readGpx } from "./gpx.ts";
 import { readGtfs } from "./gtfs.ts";
@@ -18,7 +18,7 @@ const readers: readonly (readonly [RegExp, (content: Uint8Array) => Iterable<Sig
   [/^\x0a/, readGtfs],
 ];
 
-/** Bytes in which positions are looked for: days of telemetry. */
+/** Maximum bytes searched for positions: days of telemetry. */
 export const mostBytes: number = 64 * 1024 * 1024;
 
 /** As `readTracks`, of a file; it is read only if its first bytes are those of telemetry. */
@@ -34,7 +34,7 @@ function headOf(content: Uint8Array): string {
   return new TextDecoder("latin1").decode(content.subarray(0, headLength));
 }
 
-/** None where the content tells no positions, or is in no known format. What is damaged in between is passed over. */
+/** Empty if the content has no positions or an unknown format. Damaged parts are skipped. */
 export function readTracks(content: Uint8Array): Track[] {
   const head = headOf(content);
   const tracks = new Map<string, Position[]>();

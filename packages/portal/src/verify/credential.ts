@@ -10,7 +10,7 @@ export interface CredentialFound {
   readonly hash: string;
 }
 
-/** No credential is longer. */
+/** Maximum length of a credential. */
 const maxSize = 1_000_000;
 
 /** Undefined for other files, and for a credential that was changed: as a whole it matches no entry. */
@@ -32,7 +32,7 @@ async function textOf(blob: Blob): Promise<string> {
   return decodeSavedText(new Uint8Array(await blob.arrayBuffer()), "replace").trim();
 }
 
-/** A credential that somebody else signed than who registered it is worth nothing. */
+/** A credential is worthless unless its signer also registered it. */
 export function isByRegistrant({ shown }: CredentialFound, { report }: Pick<Judged, "report">): boolean {
   return report?.statement !== undefined && encodeHex(report.statement.keyThumbprint) === shown.signer;
 }

@@ -77,7 +77,7 @@ function isOfRecording(proof: Uint8Array): boolean {
   }
 }
 
-/** Nothing is shown as signed by a proof that does not hold, or that nobody vouches for. */
+/** Nothing is shown as signed by a proof that is invalid, or that nobody vouches for. */
 function isSigned(outcome: Answer["outcome"]): boolean {
   return outcome !== "invalid" && outcome !== "untrusted";
 }

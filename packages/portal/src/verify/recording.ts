@@ -1,4 +1,4 @@
-/** What became of a recording's segments in a file, by the marks in its proof. */
+/** Compares a file with the segment marks in its recording's proof. */
 import {
   AttestryError,
   type Content,
@@ -17,7 +17,7 @@ import {
   startOf,
 } from "@attestry/core";
 
-/** Content that the notary gives by ranges. */
+/** Content that the notary serves by range. */
 export interface RemoteContent {
   readonly address: string;
   /** Bytes. */
@@ -31,17 +31,23 @@ export interface RecordingFound extends SegmentsReport {
   readonly began: number;
   /** From its beginning to its end, in its unit; of a part, from its first position to its last. */
   readonly extent: Span;
-  /** Where the segments stand in the file: `start` and `length` are bytes of it. Empty where it is not as it was signed. */
+  /**
+   * Where the segments are in the file; `start` and `length` are in bytes. Empty if the file differs from what was
+   * signed.
+   */
   readonly pieces: readonly (Span & { readonly start: number; readonly length: number })[];
-  /** Of a redacted file: who signed it, and who the recording that its `parts` are from. What is `altered` or `added` is of the first. */
+  /**
+   * For a redacted file: its signer, and the signer of the recording that its `parts` are from. `altered` and `added`
+   * parts are the former's.
+   */
   readonly redacted?: { readonly by: string; readonly recordedBy: string } | undefined;
 }
 
 /**
- * Undefined when the proof is of no recording. The file is read again only when it is not the whole recording as it was signed; when
- * that takes a file and there is none, undefined as well.
+ * Undefined when the proof is not of a recording. The file is read again only if it is not the whole signed recording;
+ * if it is needed but missing, the result is undefined too.
  * @param hash SHA-256 of the file, hexadecimal
- * @param onRead hears up to which byte the file was read; what it throws ends the comparing
+ * @param onRead called with the offset read so far; throwing ends the comparison
  * @throws USAGE_FILE when the file cannot be read any more; UNAVAILABLE_SERVER
  */
 export async function findRecording(
@@ -114,7 +120,7 @@ function piecesOf(recording: Recording, { isIntact, unit }: SegmentsReport): Rec
 function extentOf(recording: Recording, { parts }: SegmentsReport): Span {
   if (parts !== undefined) {
     const [first] = parts;
-    // Those of another channel begin at the beginning again.
+    // Each channel's positions start from the beginning.
     return {
       from: parts.reduce((least, { from }) => Math.min(least, from), first?.from ?? 0),
       to: parts.reduce((most, { to }) => Math.max(most, to), 0),

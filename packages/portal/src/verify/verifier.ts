@@ -17,9 +17,9 @@ interface Waiting {
 const waiting = new Map<number, Waiting>();
 
 export interface AskOptions {
-  /** Hears up to which byte a recording has been compared with what was signed; that may take as long as hashing it did. */
+  /** Called with the offset up to which a recording has been compared; that may take as long as hashing it. */
   readonly onBytes?: (bytes: number) => void;
-  /** Ends that. */
+  /** Aborts the comparison. */
   readonly signal?: AbortSignal;
 }
 

@@ -12,11 +12,11 @@ export interface ReadTrustFile {
 export type VerifyRequest =
   | { readonly id: number; readonly question: Question }
   | { readonly id: number; readonly trustFile: Uint8Array }
-  /** Nobody waits for the answer any more. */
+  /** Cancels the request. */
   | { readonly id: number; readonly isOver: true };
 export type VerifyMessage =
   | { readonly id: number; readonly answer: Answer }
-  /** A recording is compared with the file, and has been up to there. */
+  /** Progress of a recording's comparison with the file. */
   | { readonly id: number; readonly bytes: number }
   /** Confirms that the trust file can be used. */
   | { readonly id: number; readonly read: ReadTrustFile }
@@ -46,7 +46,7 @@ async function answer(request: Exclude<VerifyRequest, { isOver: true }>): Promis
   return { id, read: { text, logs: parseTrustFile(text).logs.map(({ origin }) => origin) } };
 }
 
-/** Tells how far the reading is, some times a second, and ends it when nobody waits any more. */
+/** Reports progress a few times a second, and stops reading once the request is canceled. */
 function follow(id: number): (bytes: number) => void {
   let [told, furthest] = [performance.now(), 0];
   return (bytes) => {

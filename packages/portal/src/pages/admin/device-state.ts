@@ -1,10 +1,10 @@
-/** What the list of recorders says of one: its state, and what somebody should see to. */
+/** A recorder's state in the list, and the problems that need attention. */
 import type { DeviceState } from "@attestry/core/client";
 import type { AdminWords } from "./context.ts";
 
 export interface DeviceProblem {
   readonly kind: keyof AdminWords["devices"]["problems"];
-  /** Seconds, or of `sources` a number of them. */
+  /** Seconds; for `sources`, a count. */
   readonly amount: number;
 }
 

@@ -36,13 +36,13 @@ test("a code lets a recorder in, the one with a problem comes first, and a lost 
   const page = await openPage(t, server.makePortalLink());
   assert.ok(page);
   await page.goto(`${server.url}/admin/devices`);
-  await page.getByText("There is no recorder yet.").waitFor();
+  await page.getByText("There are no recorders yet.").waitFor();
   await look(page, "admin-devices-none");
-  await page.getByText("Let a new recorder in").click();
-  await page.getByRole("button", { name: "Make a code" }).click();
+  await page.getByText("Enroll a new recorder").click();
+  await page.getByRole("button", { name: "Create a code" }).click();
   await page.locator("#device-name:focus[aria-invalid=true]").waitFor();
   await page.getByLabel("Name of the recorder").fill("cam-7");
-  await page.getByRole("button", { name: "Make a code" }).click();
+  await page.getByRole("button", { name: "Create a code" }).click();
   const command = (await page.locator(".secret .key").textContent()) ?? "";
   const [, code = "", url = ""] = /^attestry devices enroll (atd_[\w-]+) --server (\S+)$/.exec(command) ?? [];
   await page.locator(".secret .key").evaluate((key) => key.replaceChildren("attestry devices enroll atd_…")); // pictures are kept

@@ -1,4 +1,4 @@
-/** The recorders: how each is, those with a problem first; letting one in, and revoking a lost one. */
+/** The recorders and their status, those with a problem first; enrolling one, and revoking a lost one. */
 import type { DeviceState } from "@attestry/core/client";
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";

@@ -18,27 +18,27 @@ test("the form says what a plan survives, and gives the files", async (t) => {
   await page.getByText("Block 4,711, 3 connections").waitFor();
   await page.getByText("It does not run.").waitFor();
 
-  await page.getByRole("button", { name: "See what it survives" }).click();
+  await page.getByRole("button", { name: "Check fault tolerance" }).click();
   await page.getByText("Name at least one organization.").waitFor();
   await page.getByLabel("Organizations").fill("county, court, police, County");
   await page.getByLabel("Regions").fill("usgovvirginia, usgovarizona");
-  await page.getByRole("button", { name: "See what it survives" }).click();
+  await page.getByRole("button", { name: "Check fault tolerance" }).click();
   await page.getByText('"county" is named twice.').waitFor();
   await page.getByLabel("Organizations").fill("county, court, police, state");
-  await page.getByRole("button", { name: "See what it survives" }).click();
+  await page.getByRole("button", { name: "Check fault tolerance" }).click();
   await page.getByText("The smallest plan that goes on has 6 nodes in 3 regions.").waitFor();
   await page
-    .getByLabel("What runs it")
+    .getByLabel("Deployment target")
     .selectOption({ label: "Azure: the nodes, a notary, portal, database and storage" });
   await page.getByLabel("Regions").fill("usgovvirginia, usgovarizona, usgovtexas");
-  await page.getByRole("button", { name: "See what it survives" }).click();
+  await page.getByRole("button", { name: "Check fault tolerance" }).click();
   await page.getByText("usgovtexas: police-1").waitFor();
   await checkAccessibility(page);
   await checkNoSideways(page);
   await screenshot(page, "admin-networks");
   const [download] = await Promise.all([
     page.waitForEvent("download"),
-    page.getByRole("button", { name: "Make it, and download the files" }).click(),
+    page.getByRole("button", { name: "Create and download the files" }).click(),
   ]);
   const names = execFileSync("tar", ["-tvzf", await download.path()], { encoding: "utf8" });
   assert.match(names, /-rw-r--r-- .* azure\/court\/mainTemplate\.json/);

@@ -82,7 +82,7 @@ function Nodes({ words, nodes }: { readonly words: Words; readonly nodes: readon
   );
 }
 
-/** A template with a notary beside the nodes is Azure's, too. */
+/** The template with a notary next to the nodes also targets Azure. */
 const withNotary = "azure-notary";
 
 function Plan({ context, kinds }: { readonly context: AdminContext; readonly kinds: readonly Kind[] }): VNode {
@@ -108,7 +108,7 @@ function Plan({ context, kinds }: { readonly context: AdminContext; readonly kin
   };
   const countIsWrong = !/^([1-9]|[1-4]\d|50)$/.test(count.trim());
   const isWrong = wish.members.length === 0 || countIsWrong;
-  /** What was advised is of the plan as it was. */
+  /** The advice applies to the previous plan only. */
   const changing = (set: (value: string) => void) => (value: string) => {
     setAdvice(undefined);
     set(value);

@@ -1,4 +1,4 @@
-/** Makes a code that lets one recorder in, and shows the command that uses it. */
+/** Creates an enrollment code for one recorder, and shows the command that uses it. */
 import { type DeviceCode, isOfForm, tokenName } from "@attestry/core/client";
 import type { VNode } from "preact";
 import { useRef, useState } from "preact/hooks";

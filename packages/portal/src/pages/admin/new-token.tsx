@@ -1,4 +1,4 @@
-/** The form that creates a token or enrols a client certificate. */
+/** The form that creates a token or enrolls a client certificate. */
 import type { AccessToken } from "@attestry/core/client";
 import type { VNode } from "preact";
 import { useRef, useState } from "preact/hooks";

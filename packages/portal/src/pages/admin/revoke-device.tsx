@@ -74,7 +74,7 @@ export function RevokeDevice({ context, names, onDone }: RevokeDeviceProps): VNo
 }
 
 /**
- * The key first: a recorder stays in the list until its token is revoked, so what failed half-way can be tried again.
+ * The key first: a recorder stays in the list until its token is revoked, so a partial failure can be retried.
  * @returns false, with nothing done, when its key was revoked before as of another time: that cannot be changed
  */
 async function revoke({ access, notary }: AdminContext, name: string, reason: string, since?: Date): Promise<boolean> {

@@ -1,4 +1,4 @@
-/** Lets staff replace or revoke a registration. Only its own issuer's word counts for that, so nobody else gets the form. */
+/** Lets staff replace or revoke a registration. Only its own issuer can do that, so nobody else gets the form. */
 import { decodeHex, encodeBase64Url, encodeHex, type Signer, type Statement, tidyText } from "@attestry/core";
 import type { VNode } from "preact";
 import { useRef, useState } from "preact/hooks";

@@ -15,7 +15,7 @@ import { trustInput } from "../../verify/trust-store.ts";
 
 export interface Amendment {
   readonly reason: string;
-  /** Of the new version; undefined revokes. */
+  /** The new version's; undefined to revoke. */
   readonly content?: { readonly digest: Uint8Array; readonly contentType?: string } | undefined;
 }
 

@@ -47,7 +47,7 @@ export interface ReceiptContents {
 
 export interface CosignatureContents {
   readonly name: string;
-  /** Of a valid one by a key that the notary names; undefined for others. */
+  /** Set for a valid signature by a key that the notary names; undefined for others. */
   readonly time: number | undefined;
 }
 

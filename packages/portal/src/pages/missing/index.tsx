@@ -1,4 +1,4 @@
-/** The page of an address that leads nowhere. */
+/** The page for unknown addresses. */
 import type { VNode } from "preact";
 import type { PageProps } from "../../page.ts";
 import type { words as en } from "../../words/en/missing.ts";

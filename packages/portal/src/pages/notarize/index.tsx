@@ -129,7 +129,7 @@ async function open(): Promise<Kept> {
   return { key: await openOwnKey(database), journal: openJournal(database) };
 }
 
-/** The key's enrolment; `issuer` is undefined when it is not enrolled. */
+/** The key's enrollment; `issuer` is undefined when it is not enrolled. */
 async function findIssuer(id: string): Promise<{ readonly issuer: EnrolledIssuer | undefined }> {
   return { issuer: (await notary.listIssuers()).find((issuer) => issuer.id === id) };
 }

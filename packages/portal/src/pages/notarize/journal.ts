@@ -7,7 +7,7 @@ import type { ErrorCode } from "@attestry/core";
 import type { EntrySummary } from "@attestry/core/client";
 import type { Database } from "./database.ts";
 
-/** That a file is also stored in the vault. */
+/** Settings and state of a file that is also stored in the vault. */
 export interface StoreRequest {
   /** Default: the vault's own. */
   readonly recordClass?: string;

@@ -6,7 +6,7 @@ import { setOpenFiles } from "../../work.ts";
 import type { Item, SendBlocker } from "./item.ts";
 import { type ItemStatus, standingOf } from "./standing.ts";
 
-/** What stands in the list. */
+/** The contents of the list. */
 export interface ListState {
   /** Oldest first. */
   readonly items: readonly Item[];

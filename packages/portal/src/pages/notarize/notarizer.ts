@@ -34,7 +34,7 @@ export interface Notarizer {
   add(files: readonly File[], subjectOf: (file: File) => string | undefined, keep: StoreRequest | undefined): void;
   /** Sends signed, unanswered statements, including those of earlier visits, and resumes uploads. */
   resume(entries: readonly JournalEntry[]): void;
-  /** Goes on with statements that were held back. */
+  /** Resumes statements that were held back. */
   decide(held: readonly Signed[], decision: Decision): void;
   /** Stops asking for these files. */
   giveUp(ids: readonly number[]): void;

@@ -73,7 +73,7 @@ export function createOutbox({ notary, journal, trust, keeper, onItem, onTrouble
     // Of two files with one content the second waits, and then finds the first in the log.
     const contents = Map.groupBy([...waiting].slice(0, batchLength), ({ digest }) => encodeHex(digest));
     const next = [...contents.values()].flatMap((same) => same.slice(0, 1));
-    // What no retry can mend is that file's problem, and must not stop the others.
+    // An error that no retry can fix affects only that file, and must not stop the others.
     const looks = next.map((signed) =>
       holdBack(signed).catch((error: unknown) =>
         isAttestryError(error) ? settle(signed, { error }) : Promise.reject(error),

@@ -1,4 +1,4 @@
-/** The notary's registers, as the pages ask them. */
+/** The pages' client for the notary's registers. */
 import { isAttestryError } from "@attestry/core";
 import { createRegisterClient, type RegisterClient, type RegisterRecord } from "@attestry/core/client";
 import { parseRules, type Rules } from "@attestry/core/register";
@@ -11,7 +11,7 @@ export function registersAs(session?: Session): RegisterClient {
 
 export const registers: RegisterClient = registersAs();
 
-/** The rule file in force, read strictly. @throws MALFORMED_RULES, NOT_FOUND, UNAVAILABLE_SERVER */
+/** The rule file in force, parsed strictly. @throws MALFORMED_RULES, NOT_FOUND, UNAVAILABLE_SERVER */
 export async function fetchRules(register: string): Promise<Rules> {
   return parseRules((await registers.rules(register)).text);
 }

@@ -9,9 +9,9 @@ import { Who } from "./who.tsx";
 
 export interface ApprovalsProps extends DisplayContext {
   readonly needed: readonly Missing[];
-  /** As the step's rule has it: of several in one place, one is enough. */
+  /** As in the step's rule: one of several alternatives is enough. */
   readonly choices: readonly Need[];
-  /** Those of them who have not approved; undefined: it is not asked yet. */
+  /** Those who have not approved yet; undefined before the application is made. */
   readonly missing?: readonly Missing[] | undefined;
 }
 
@@ -60,7 +60,7 @@ function anyOf([first = "", ...others]: readonly string[], language: string): st
   return new Intl.ListFormat(language, { type: "disjunction" }).format([first, ...later]);
 }
 
-/** Who is asked for several reasons approves once; of several offices in one place, one does. */
+/** Somebody required for several reasons approves once; one of several alternative offices is enough. */
 function byPerson(needed: readonly Missing[], choices: readonly Need[]): (readonly [Missing, ...Missing[]])[] {
   const groups = new Map<string, [Missing, ...Missing[]]>();
   for (const need of needed) {

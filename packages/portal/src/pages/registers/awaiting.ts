@@ -1,9 +1,9 @@
-/** Whose turn it is. */
+/** Whose approval is awaited. */
 import type { Missing, Party, Rules } from "@attestry/core/register";
 
 /**
- * Who can give an approval: who is named, or everybody in the office.
- * @param applicant of the step: nobody decides as an officer about what they ask for themselves
+ * Who can give an approval: the named party, or any holder of the office.
+ * @param applicant the step's; an officer cannot approve their own application
  */
 export function askedFor(
   { as, party }: Missing,

@@ -105,7 +105,7 @@ test("births are declared, noted on, certified and closed after an adoption, and
   // Other people come into office with the approval of those who are in it.
   await registrar.proposeOfficials("births", { clerk: [clerk, judge.party] });
   await desk.goto(`${site}/registers/births/work`);
-  await desk.getByText("this person comes into office").waitFor();
+  await desk.getByText("this person is appointed").waitFor();
   await look(desk, "work-proposal");
   await desk.getByRole("button", { name: "Approve with your passkey" }).click();
   await desk.getByText("Still to approve: A second registrar").waitFor();

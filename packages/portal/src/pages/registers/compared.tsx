@@ -1,4 +1,4 @@
-/** What records say before and after a step, beside each other where there is room; what differs is marked. */
+/** Records before and after a step, side by side if there is room, with the differences marked. */
 import type { Preview, RecordState } from "@attestry/core/register";
 import type { VNode } from "preact";
 import { useShell } from "../../shell.ts";
@@ -10,7 +10,7 @@ import { say } from "./terms.ts";
 export interface ComparedProps extends DisplayContext {
   /** Those that the step changes; none when it opens the first. */
   readonly before: readonly RecordState[];
-  /** The same afterwards, or those that follow them. */
+  /** The same records afterwards, or their successors. */
   readonly after: readonly RecordState[];
 }
 
@@ -48,13 +48,13 @@ export function Compared({ before, after, ...telling }: ComparedProps): VNode | 
   );
 }
 
-/** Of what a step would do: the record as it leaves it, or those that follow when it closes. */
+/** The result of a step: the changed record, or its successors if it closes. */
 export function afterwards({ record, others }: Preview): readonly RecordState[] {
   const opened = others.filter(({ version }) => version === 1);
   return opened.length === 0 ? [record] : opened;
 }
 
-/** What all of them say, as if they were one. */
+/** Combines them into one record. */
 function together([first, ...more]: readonly RecordState[]): RecordState | undefined {
   if (first === undefined || more.length === 0) return first;
   const all = [first, ...more];
@@ -69,7 +69,7 @@ interface ComparedStateProps extends DisplayContext {
   readonly state: RecordState;
   readonly other: RecordState | undefined;
   readonly mark: string;
-  /** Whether it must be said which record it is, and of which land. */
+  /** Whether to show the record's number and land. */
   readonly isNamed: boolean;
 }
 

@@ -1,4 +1,4 @@
-/** What the parts of the registers' pages are given. */
+/** The context of the register pages' parts. */
 import type { words as application } from "../../words/en/register-application.ts";
 import type { words } from "../../words/en/registers.ts";
 import type { People } from "./people.ts";
@@ -7,7 +7,7 @@ import type { Terms } from "./terms.ts";
 export type RegisterWords = typeof words;
 export type ApplicationWords = typeof application;
 
-/** What it takes to speak of records: words for what rule files name, and who is who. */
+/** What is needed to describe records: terms for the names in rule files, and the people involved. */
 export interface DisplayContext {
   readonly terms: Terms;
   readonly people: People;

@@ -1,4 +1,4 @@
-/** Passkeys sign on one address alone. Who is on another one is shown the way; nobody gets lost over it. */
+/** Passkeys work on one origin only. Users on another origin get a link to the right one. */
 import type { VNode } from "preact";
 import type { Terms } from "./terms.ts";
 

@@ -1,4 +1,7 @@
-/** What a court's order freezes, and whether it does: courts of the record's own register may have to approve first. */
+/**
+ * The records that a court order freezes, and their status: a court of each record's own register may have to approve
+ * first.
+ */
 import type { RecordLink } from "@attestry/core/client";
 import { frozenBy } from "@attestry/core/register";
 import type { VNode } from "preact";

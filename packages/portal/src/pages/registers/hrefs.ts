@@ -24,7 +24,7 @@ export function recordHref(register: string, number: string): string {
   return at(register, `records/${encodeURIComponent(number)}`);
 }
 
-/** @param number undefined: for a record that is not there yet */
+/** @param number undefined: for a record that does not exist yet */
 export function applyHref(
   register: string,
   number: string | undefined,
@@ -40,7 +40,7 @@ export function applicationHref(register: string, application: number, values: r
   return `${at(register, `applications/${application}`)}${names.length === 0 ? "" : `#${encodeValues(names)}`}`;
 }
 
-/** What becomes of applications on a record, as an Atom feed of the notary. */
+/** The notary's Atom feed of application events on a record. */
 export function feedHref(register: string, number: string): string {
   return `/v1${recordHref(register, number)}/feed.atom`;
 }
@@ -56,7 +56,7 @@ function encodeValues(values: readonly RegisterValue[]): string {
   return new URLSearchParams(values.map(({ salt, field, value }) => [`${salt}.${field}`, value])).toString();
 }
 
-/** What the address says that hashes stand for. Nothing of it is believed before its hash is compared. */
+/** The values that the URL supplies for hashes. None is trusted until its hash has been compared. */
 export function readValues(hash: string): RegisterValue[] {
   return [...new URLSearchParams(hash.slice(1))].flatMap(([name, value]) => {
     const [salt = "", field = ""] = name.split(/\.(.*)/s);

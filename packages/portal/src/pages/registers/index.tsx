@@ -14,7 +14,7 @@ import { passkeyHref, readRoute, recordHref, searchHref, workHref } from "./href
 import { say, titleOf } from "./terms.ts";
 import "../../style/registers.scss";
 
-/** Records that the notary gives at most. */
+/** Maximum records that the notary returns. */
 const most = 50;
 
 export function Page({ words, route }: PageProps<RegisterWords>): VNode {
@@ -145,7 +145,7 @@ interface RegistersProps {
   readonly isStaff: boolean;
 }
 
-/** What there is, before anything is searched for. */
+/** Shown before the first search. */
 function Registers({ words, all, isStaff }: RegistersProps): VNode {
   const { language } = useShell();
   const { search, terms } = words;

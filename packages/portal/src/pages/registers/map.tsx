@@ -16,7 +16,7 @@ export function ParcelMap({ words, outline, parcel }: ParcelMapProps): VNode | n
   if (drawn === undefined) return null;
   const { path, width, height, scale } = drawn;
   const side = Math.max(width, height);
-  // All that is not land grows with the drawing, so that it is as large on every page.
+  // Marks and lines scale with the drawing, so that they have the same size on every page.
   const unit = side / 100;
   const [left, top] = [(side - width) / 2, (side - height) / 2];
   return (

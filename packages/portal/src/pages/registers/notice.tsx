@@ -1,4 +1,4 @@
-/** How something stands, in one sentence with a symbol and a colour: nobody has to understand one of the three alone. */
+/** A status as one sentence, a symbol and a color, so that users need not rely on any one of them. */
 import type { ComponentChildren, Ref, VNode } from "preact";
 import { Icon, type IconName } from "../../parts/icons.tsx";
 

@@ -124,7 +124,7 @@ test("courts, lenders and owners have their way by themselves", async (t) => {
 
       await bank.goto(ana.url());
       for (const reason of ["It is number 4", undefined]) {
-        await bank.locator("summary", { hasText: reason ? "I object" : "Take back your objection" }).click();
+        await bank.locator("summary", { hasText: reason ? "I object" : "Withdraw your objection" }).click();
         await bank.getByLabel("Reason").fill(reason ?? "I had the wrong house");
         await bank.getByRole("button", { name: reason ? "Object with your passkey" : "Take it back with your passkey" }).click(); // biome-ignore format: one line
         await bank

@@ -16,7 +16,10 @@ type Point = readonly [x: number, y: number];
 
 const mostPoints = 50_000;
 
-/** Undefined for what is no area. Offices also give outlines in metres of their own grid, which are larger than any degree. */
+/**
+ * Undefined if the geometry is not an area. Offices may also use meters of a local grid, recognized by values too large
+ * for degrees.
+ */
 export function readOutline(geometry: unknown): Outline | undefined {
   const rings = ringsOf(geometry);
   const points = rings.flat();

@@ -1,4 +1,4 @@
-/** Makes a passkey, or finds the one that a person has from another device. */
+/** Creates a passkey, or finds one that was created on another device. */
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import { useDoing } from "../../doing.ts";
@@ -10,7 +10,7 @@ import type { Terms } from "./terms.ts";
 
 export interface NewPasskeyProps {
   readonly terms: Terms;
-  /** Where the register lets passkeys sign. */
+  /** The origin on which the register accepts passkeys. */
   readonly page: string | undefined;
   onPasskey(passkey: OwnPasskey): void;
 }

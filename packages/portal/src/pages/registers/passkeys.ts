@@ -1,6 +1,6 @@
 /**
- * Passkeys (Web Authentication Level 3): a person's own key, in their phone or its keychain. The browser tells the public half once, when
- * the key is made; which of them are this device's is noted, so that pages can say "you".
+ * Passkeys (Web Authentication Level 3): a person's own key, in their phone or its keychain. The browser reveals the
+ * public key only once, at creation. This device's keys are remembered, so that pages can say "you".
  */
 import { AttestryError, decodeHex, publicKey } from "@attestry/core";
 import {
@@ -73,9 +73,9 @@ export async function makePasskey(name: string): Promise<OwnPasskey> {
 }
 
 /**
- * Has a passkey sign: a step, or what somebody says of one.
- * @param concerned who may be asked: the key is found among them @throws USAGE when the person declines, NOT_FOUND when the
- * passkey is of nobody concerned
+ * Signs a step, or an answer to one, with a passkey.
+ * @param concerned the possible signers, among whom the key is looked up
+ * @throws USAGE when the person declines, NOT_FOUND when the passkey belongs to none of them
  */
 export async function signWithPasskey(hash: Hash, concerned: ReadonlySet<Party>): Promise<PasskeyApproval> {
   const assertion = await sign(decodeHex(hash));
@@ -87,8 +87,9 @@ export async function signWithPasskey(hash: Hash, concerned: ReadonlySet<Party>)
 }
 
 /**
- * Whose passkey the device has, when this browser has not made it. A signature fits two keys, and two signatures fit one alone: the device
- * asks twice. @throws USAGE, and NOT_FOUND when two different passkeys were used
+ * Recovers the public key of a passkey that this browser did not create. One signature fits two keys and two signatures
+ * fit only one, so the device asks twice.
+ * @throws USAGE, and NOT_FOUND when two different passkeys were used
  */
 export async function findPasskey(name: string): Promise<OwnPasskey> {
   const challenge = (): Uint8Array => crypto.getRandomValues(new Uint8Array(32));

@@ -1,11 +1,11 @@
-/** Who is meant by a party's key: you, somebody whose name the reader may know, or somebody unnamed. */
+/** Resolves a party's key to "you", a name that the reader may see, or an unnamed person. */
 import { decodeBase64Url } from "@attestry/core";
 import type { RegisterRecord, RegisterValue } from "@attestry/core/client";
 import { hashOfValue, isNameField, nameFieldOf, type Party, type Step } from "@attestry/core/register";
 
 export interface People {
   nameOf(party: Party): string | undefined;
-  /** What stands behind a salted hash of a step or record. */
+  /** The value behind a salted hash of a step or record. */
   valueOf(digest: string | undefined): string | undefined;
   isYou(party: Party): boolean;
 }
@@ -14,9 +14,9 @@ export interface Sources {
   readonly record?: RegisterRecord | undefined;
   /** Records that a step joins with it. */
   readonly joined?: readonly RegisterRecord[] | undefined;
-  /** Of the application that is looked at. */
+  /** From the displayed application. */
   readonly step?: Pick<Step, "change"> | undefined;
-  /** That came with the link. A value whose hash is not in the step is of no use to anybody. */
+  /** From the link. A value whose hash is not in the step has no effect. */
   readonly values?: readonly RegisterValue[] | undefined;
   readonly own?: readonly Party[] | undefined;
 }

@@ -116,7 +116,7 @@ test("who does not agree says why: an objection holds an application up, and a r
   await phone.goto(`${site}/registers/land/applications/${application}`);
   await phone.getByRole("heading", { name: "Your approval is not needed" }).waitFor();
   await phone.getByRole("button", { name: "Somebody else approves on this device" }).click();
-  await phone.getByText("This passkey belongs to nobody who is asked to approve here.").waitFor();
+  await phone.getByText("This passkey does not belong to a required approver.").waitFor();
   await phone.getByText("I object").click();
   await phone.getByRole("button", { name: "Object with your passkey" }).click();
   await phone.getByText("Say why.").waitFor();
@@ -132,10 +132,10 @@ test("who does not agree says why: an objection holds an application up, and a r
   );
   assert.ok(registrar);
   await registrar.getByText("Somebody objects.").waitFor();
-  await registrar.getByText("It runs out soon.").waitFor();
+  await registrar.getByText("It expires soon.").waitFor();
   await look(registrar, "work");
   await registrar.getByRole("link", { name: "Notice" }).click();
-  await registrar.getByText("Passkeys work on one address alone").waitFor(); // it is open at 127.0.0.1
+  await registrar.getByText("Passkeys work on one address only").waitFor(); // it is open at 127.0.0.1
   await registrar.locator("summary", { hasText: "Dismiss the objection" }).click();
   await registrar.getByLabel("Reason").first().fill("a notice takes nothing from the owner");
   await registrar.getByRole("button", { name: "Dismiss the objection" }).click();

@@ -1,11 +1,11 @@
-/** Buttons that copy a text, or send it by the phone's own ways. */
+/** Buttons that copy a text, or share it through the device's share sheet. */
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import type { Terms } from "./terms.ts";
 
 export interface SendingProps {
   readonly words: Terms["handOver"];
-  /** On the button. */
+  /** The button's label. */
   readonly copy: string;
   readonly text: string;
 }

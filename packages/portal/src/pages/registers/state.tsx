@@ -1,4 +1,4 @@
-/** What a record says at one moment: who holds it, what is charged on it, what else stands on it. */
+/** A record at one moment: its holders, charges and other entries. */
 import {
   charges,
   type Entry,
@@ -17,7 +17,7 @@ import { Who } from "./who.tsx";
 
 export interface StateProps extends DisplayContext {
   readonly state: RecordState;
-  /** The record before or after: what it does not have is marked. */
+  /** The record before or after, for comparison: items that it lacks are marked. */
   readonly other?: RecordState | undefined;
   /** "new", "ends" */
   readonly mark?: string | undefined;
@@ -55,7 +55,7 @@ function isSame(a: Holder, b: Holder): boolean {
   return a.party === b.party && a.joint === b.joint && a.share.join() === b.share.join();
 }
 
-/** Charges in the order in which they are paid, then the rest. */
+/** Charges in order of priority, then the rest. */
 export function Entries({ terms, people, state, other, mark }: StateProps): VNode | null {
   const ranked = charges(state);
   const entries = [...ranked, ...state.entries.filter(({ rank }) => rank === undefined)];

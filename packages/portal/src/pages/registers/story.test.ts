@@ -102,7 +102,7 @@ test("a title is sold by phones alone, frozen by a court, and its extract says w
   const extract = [await save(olga, "Extract (PDF)"), await save(olga, "Proof file")];
   const onPaper = `${site}/registers/land/extracts/KT4711?version=3`; // the QR code's
   await sam.goto(onPaper);
-  await sam.getByRole("heading", { name: "This extract still holds" }).waitFor();
+  await sam.getByRole("heading", { name: "This extract is still current" }).waitFor();
 
   // Ben sells, and Cleo takes a mortgage.
   const code = await makePasskey(cleo, "Cleo");
@@ -119,7 +119,7 @@ test("a title is sold by phones alone, frozen by a court, and its extract says w
   await ben.locator("#whose-name").fill("Kent Bank");
   await ben.getByLabel("Amount", { exact: true }).fill("€250.000");
   await ben.getByText("That is €250,000.00.").waitFor();
-  await ben.getByText("The document is missing that this rests on.").waitFor();
+  await ben.getByText("The supporting document is missing.").waitFor();
   await ben.locator("input[type=file]").setInputFiles(deed);
   await ben.locator(".outlook .approvals").waitFor();
   await look(ben, "apply-transfer-phone");

@@ -70,7 +70,7 @@ test("an owner divides a title and joins it with another, and each record leads 
   await phone.getByRole("link", { name: "Apply for a change" }).click();
   await phone.getByRole("link", { name: "Division of the land" }).click();
   await phone.getByRole("button", { name: "Apply" }).click();
-  await phone.getByText("Give it a number.").first().waitFor();
+  await phone.getByText("Enter a number.").first().waitFor();
   await phone.locator("#part-0").fill("KT1a");
   await phone.locator("#part-0-parcel-0").fill("P1a");
   await phone.locator("#part-0-area-0").fill("400");
@@ -86,7 +86,7 @@ test("an owner divides a title and joins it with another, and each record leads 
   await phone.locator("input[type=file]").last().setInputFiles(deed);
   await phone.getByRole("img", { name: "Map of parcel P1b" }).waitFor();
   await phone.getByRole("button", { name: "Apply" }).click();
-  await phone.getByText("This number was given before. Take another.").waitFor(); // and nothing typed is lost
+  await phone.getByText("This number has already been used. Choose another.").waitFor(); // and nothing typed is lost
   await phone.locator("#part-1").fill("KT1b");
   await look(phone, "apply-split-phone");
   await phone.getByRole("button", { name: "Apply" }).click();

@@ -1,4 +1,4 @@
-/** Words for the names in rule files. Registers may have rules of their own, so what has no word here is shown as it is. */
+/** Words for the names in rule files. Registers may have rules of their own, so unknown names are shown unchanged. */
 import type { terms } from "../../words/en/register-terms.ts";
 
 export type Terms = typeof terms;

@@ -1,4 +1,4 @@
-/** What to look at before an application is approved. */
+/** Warnings to check before approving an application. */
 import type { ApplicationWarning } from "@attestry/core/client";
 import type { VNode } from "preact";
 import { Icon } from "../../parts/icons.tsx";
@@ -10,7 +10,7 @@ export interface WarningsProps {
   readonly terms: Terms;
   readonly register: string;
   readonly warnings: readonly ApplicationWarning[];
-  /** When the time for approvals is over. */
+  /** The deadline for approvals. */
   readonly until: string | undefined;
 }
 

@@ -23,8 +23,9 @@ interface Packing {
 }
 
 /**
- * Fetches what can be had before the export is recorded.
- * @returns what packs the content; it reads the custody then, so that the report has this export too
+ * Fetches what is available before the export is recorded.
+ * @returns a function that packs the content; it reads the custody at that point, so that the report includes this
+ * export
  */
 export async function preparePackage(packing: Packing): Promise<(content: Blob) => Promise<Blob>> {
   const { context, object, shell, signal } = packing;
@@ -66,7 +67,7 @@ li a { margin-right: 1em }
 svg { vertical-align: middle }
 [data-status=broken] { color: #b50909; font-weight: bold }`;
 
-/** A page that stands alone. The browser serializes it, so that names and purposes stay text. */
+/** A standalone page. The browser serializes it, so that names and purposes stay text. */
 function writeReport(
   { context: { words }, object, shell }: Packing,
   origin: string,

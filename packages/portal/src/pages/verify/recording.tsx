@@ -1,6 +1,6 @@
 /**
- * A file that is a recording, or a part of one: piece by piece, and on a map where it has positions. Few files are, and
- * fewer have positions, so what draws either is loaded for those alone.
+ * Shows a file that is a recording, or a part of one: segment by segment, and on a map if it has positions. Both views
+ * are rarely needed, so they are loaded on demand.
  */
 import type { VNode } from "preact";
 import { Unloaded } from "../../parts/unloaded.tsx";

@@ -131,7 +131,7 @@ test("one changed byte makes a file altered", async (t) => {
   }
   await drop(page, flipByte(file, 7), proof);
   assert.equal((await verdict(page)).title, "Altered");
-  await page.getByRole("heading", { name: "The record that the proof is of" }).waitFor();
+  await page.getByRole("heading", { name: "The record in the proof" }).waitFor();
   await examine(page, "altered");
 });
 

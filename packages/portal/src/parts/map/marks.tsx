@@ -1,4 +1,4 @@
-/** What every drawing of land has below it: a scale bar on the left and an arrow to the north on the right. */
+/** The marks below every map: a scale bar on the left and a north arrow on the right. */
 import type { VNode } from "preact";
 import { useShell } from "../../shell.ts";
 import "../../style/map.scss";
@@ -9,7 +9,10 @@ export interface MapMarksProps {
   readonly height: number;
   /** Length of the scale bar. */
   readonly scale: number;
-  /** A hundredth of the drawing's longer side: marks are as large on every drawing. They take 21 of it below. */
+  /**
+   * A hundredth of the drawing's longer side, so that marks have the same size on every drawing. They need 21 of these
+   * units below it.
+   */
   readonly unit: number;
   /** "N" */
   readonly north: string;

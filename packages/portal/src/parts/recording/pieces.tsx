@@ -1,4 +1,6 @@
-/** A recording piece by piece: the strip, and in words each position where something is missing, was changed, or was not recorded. */
+/**
+ * A recording segment by segment: the strip, and a list of the positions that are missing, changed, or not recorded.
+ */
 import type { VNode } from "preact";
 import { useShell } from "../../shell.ts";
 import type { RecordingFound } from "../../verify/recording.ts";
@@ -18,11 +20,11 @@ import "../../style/recording.scss";
 export interface RecordingPiecesProps {
   readonly words: RecordingWords;
   readonly recording: RecordingFound;
-  /** Each position can then be gone to. */
+  /** If set, the user can jump to each position. */
   readonly player?: StripPlayer | undefined;
 }
 
-/** So many positions are named of each kind; the strip shows all. */
+/** Maximum positions listed of each kind; the strip shows all. */
 const named = 50;
 
 export function RecordingPieces({ words, recording, player }: RecordingPiecesProps): VNode {
@@ -70,7 +72,7 @@ interface RedactedProps extends RecordingPiecesProps {
   readonly write: PositionFormat;
 }
 
-/** Channel by channel, since what is original and what was changed are of the same time. */
+/** Per channel, since original and changed parts can cover the same time. */
 function Redacted({ words, recording, signers, write }: RedactedProps): VNode {
   const { parts = [], altered, added, name, began } = recording;
   const { heading, meaning, original, changed, added: put } = words.redacted;

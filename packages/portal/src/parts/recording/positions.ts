@@ -1,4 +1,4 @@
-/** Positions in a recording: what is where, and how people write that. */
+/** Positions in a recording: what each contains, and how it is formatted. */
 import type { Span } from "@attestry/core";
 import type { Language } from "../../language.ts";
 import type { RecordingFound } from "../../verify/recording.ts";
@@ -52,7 +52,7 @@ export function gapSpans({ gaps, unit }: RecordingFound): Span[] {
   return gaps.map((gap) => gapSpan(gap, unit));
 }
 
-/** Whether no segment is there as it was signed. */
+/** Whether no segment matches what was signed. */
 export function isStrange(recording: RecordingFound): boolean {
   const { missing, altered, extent, total } = recording;
   const length = (spans: readonly Span[]): number => spans.reduce((sum, { from, to }) => sum + to - from, 0);

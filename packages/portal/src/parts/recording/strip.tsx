@@ -1,6 +1,6 @@
 /**
- * A strip that shows what became of a recording, from its beginning to its end. Each kind has a form of its own as well as a colour.
- * With `player` it is a slider that moves the player, by pointer and by keyboard alike.
+ * A strip that shows the state of each part of a recording. Each kind has its own shape as well as a color. With
+ * `player` it is a slider that seeks the player, by pointer or keyboard.
  */
 import type { Span } from "@attestry/core";
 import type { VNode } from "preact";
@@ -66,7 +66,7 @@ export function Strip({ words, recording, player }: StripProps): VNode {
   );
 }
 
-/** Top and height of each: what is signed is a band; the others differ from it in form. */
+/** Top and height of each kind: signed parts are a band; the others have other shapes. */
 const forms: Readonly<Record<Kind, readonly [number, number]>> = {
   signed: [12, 24],
   gap: [12, 24],
@@ -77,7 +77,7 @@ const forms: Readonly<Record<Kind, readonly [number, number]>> = {
   added: [2, 44],
 };
 
-/** Percent of the strip that can still be seen. */
+/** The smallest visible width, in percent of the strip. */
 const least = 0.5;
 
 function Piece({ kind, span, extent }: { readonly kind: Kind; readonly span: Span; readonly extent: Span }): VNode {
@@ -94,7 +94,7 @@ function Piece({ kind, span, extent }: { readonly kind: Kind; readonly span: Spa
   );
 }
 
-/** Stretches that stand too close to be told apart are drawn as one. @param spans rising */
+/** Spans too close to distinguish are drawn as one. @param spans in ascending order */
 function joined(spans: readonly Span[], distance: number): Span[] {
   const all: Span[] = [];
   for (const span of spans) {

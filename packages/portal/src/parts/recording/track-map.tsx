@@ -15,7 +15,7 @@ export interface TrackMapProps {
 export function TrackMap({ words, tracks, isPast }: TrackMapProps): VNode {
   const all = tracks.flatMap(({ positions }) => positions);
   const { project, width, height, scale } = projectionOf(all);
-  // All that is not a place grows with the drawing, so that it is as large for a field as for a country.
+  // Marks and lines scale with the drawing, so that they have the same size for a field as for a country.
   const unit = Math.max(width, height) / 100;
   const line = (positions: readonly Position[]): string =>
     `M${thinned(positions, 2000)

@@ -18,7 +18,7 @@ export interface TrackedRecordingProps {
 export function TrackedRecording({ words, recording, tracks }: TrackedRecordingProps): VNode {
   const [at, setAt] = useState(recording.extent.from);
   const { isIntact } = recording;
-  // In a file that was changed nobody can say which second a position belongs to.
+  // In a changed file, positions cannot be mapped to seconds.
   const isPast = ({ offset }: Position): boolean => !isIntact || positionOf(recording, offset) <= at;
   return (
     <>

@@ -51,7 +51,7 @@ export const words = {
     },
     troubles: {
       away: "The notary cannot be reached. Signed files are kept here and sent as soon as it answers.",
-      keys: "The keys of this notary are not the ones that this browser knows. Somebody may be impersonating it. Signed files are kept here. If the notary’s operator confirms the new keys, remove the saved ones on the page Verify, or install a trust file that names them there, and open this page again.",
+      keys: "The keys of this notary are not the ones that this browser knows. Somebody may be impersonating it. Signed files are kept here. If the notary’s operator confirms the new keys, remove the saved ones on the Verify page, or install a trust file that names them there, and open this page again.",
     },
     noNumber: {
       text: "Nothing is registered yet: the record number is missing. Enter it, or choose None.",
@@ -84,8 +84,8 @@ export const words = {
       giveUp: "Discard unfinished files",
       question: (count: number): string =>
         count === 1
-          ? "One file is not finished. Discard it? Registered registrations remain."
-          : `${count} files are not finished. Discard them? Registered registrations remain.`,
+          ? "One file is not finished. Discard it? Completed registrations remain."
+          : `${count} files are not finished. Discard them? Completed registrations remain.`,
     },
     zip: "Download all proofs (ZIP)",
     clear: "Clear the list",

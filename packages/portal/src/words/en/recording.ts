@@ -1,4 +1,4 @@
-/** English words of recordings: what became of their parts. */
+/** English words for the state of a recording's parts. */
 export const recording = {
   heading: "The recording from its beginning to its end",
   partHeading: "A part of a recording",
@@ -7,7 +7,7 @@ export const recording = {
     `This is ${spans} of the recording “${name}”. Nothing in it was changed.`,
   changed: "This is not the recording as it was signed. What is different:",
   nothing:
-    "Nothing of the recording is in this file as it was signed: it was converted or changed throughout, or the proof belongs to another file.",
+    "No part of this file matches the signed recording: it was converted or changed throughout, or the proof belongs to another file.",
   redacted: {
     heading: "What is original in this redacted recording",
     meaning: "Somebody changed parts of a recording, and then signed the file as it is here.",
@@ -30,7 +30,7 @@ export const recording = {
     missing: "Missing",
     altered: "Altered",
     moved: "Out of order",
-    repeated: "There more than once",
+    repeated: "Repeated",
     added: "Put in",
     gap: "Nothing recorded",
   },
@@ -42,13 +42,13 @@ export const recording = {
     added: "There is content here that the device did not record.",
   },
   reasons: {
-    silence: "Nothing came: the camera or sensor was off, or the connection to it was cut.",
+    silence: "No data: the camera or sensor was off or disconnected.",
     interrupted:
       "The recorder did not run: its power was cut, or its program ended. It may have run for the first seconds: what it had not signed by then comes after this gap.",
     "disk-full": "The recorder’s disk was full.",
   },
   map: {
-    label: "Track of the recording, with the position that is chosen in the strip",
+    label: "Track of the recording, with the position selected in the strip",
     note: "Drawn from the positions in the recording itself.",
     none: "There are no positions in it that this page can read. Export it to open it with another program.",
     north: "N",

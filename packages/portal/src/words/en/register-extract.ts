@@ -9,12 +9,12 @@ export const words = {
   version: (version: number): string => `version ${version}`,
   asOf: "Status as of",
   holds: {
-    heading: "This extract still holds",
+    heading: "This extract is still current",
     text: "Nothing has been registered since that changes what it says.",
   },
   outdated: {
     heading: "No longer current",
-    text: "The extract was right when it was issued. The register says something else today.",
+    text: "The extract was correct when it was issued. The record has changed since.",
   },
   revoked: {
     heading: "Revoked",
@@ -22,26 +22,26 @@ export const words = {
   },
   unknown: {
     heading: "There is no such extract",
-    text: "The register has no such version of this record. Look at the address, or scan the code again.",
+    text: "The register has no such version of this record. Check the address, or scan the code again.",
   },
   changed: "Registered since",
   paper: {
     heading: "Is the paper itself genuine?",
-    text: "This page speaks of the register, not of the sheet in your hand. Compare its shares and charges with the record, or check the PDF file.",
+    text: "This page describes the register, not the paper in your hand. Compare its shares and charges with the record, or check the PDF file.",
     drop: "Drop the PDF file here or",
     choose: "choose it",
     hint: "It stays on your device.",
     hashing: "Reading the file…",
     unreadable: "The file could not be read.",
-    genuine: "Genuine. The notary issued this very file on",
+    genuine: "Genuine. The notary issued this exact file on",
     other: (number: string, version: number): string =>
       `This is another extract: of record ${number}, version ${version}. The notary issued it on`,
     unknown: "This notary has issued no such file. Ask for the file as it was issued.",
     unreachable: "The notary cannot be reached.",
-    record: "What holds today",
+    record: "Current record",
     verify: "Check it with its proof file",
   },
   errors: {
-    NOT_FOUND: "There is no record with this number. Look at the address, or scan the code again.",
+    NOT_FOUND: "There is no record with this number. Check the address, or scan the code again.",
   },
 };

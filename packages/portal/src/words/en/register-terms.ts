@@ -32,7 +32,7 @@ export const terms = {
     parcels: (numbers: string): string => `parcel ${numbers}`,
     record: (number: string): string => `Record ${number}`,
     closed: (number: string): string => `The record ${number} is closed`.replace("  ", " "),
-    linked: "Has to do with",
+    linked: "Related to",
     frozen: "Freezes",
   },
   /** Of a court's order. */
@@ -42,7 +42,7 @@ export const terms = {
     free: "not frozen",
     notYet: "Not frozen yet.",
     still: "Still frozen.",
-    waits: "A court with an office in that register has yet to approve it there:",
+    waits: "A court with an office in that register must still approve it there:",
     application: (number: number): string => `Application ${number}`,
   },
   map: {
@@ -71,9 +71,9 @@ export const terms = {
     },
   },
   elsewhere: {
-    there: "Passkeys work on one address alone, so that nobody can lure you elsewhere. Go on at",
-    nowhere: "Passkeys do not work here yet: the operator of this notary has not said what its public address is.",
-    noPasskeys: "This browser has no passkeys. Use a newer one, or your phone.",
+    there: "Passkeys work on one address only, to protect you from phishing. Continue at",
+    nowhere: "Passkeys do not work here yet: the operator of this notary has not set its public address.",
+    noPasskeys: "This browser does not support passkeys. Use a newer one, or your phone.",
   },
   /** In the smallest unit of the currency. */
   amount: (amount: string): string => `${amount} cents`,
@@ -99,7 +99,7 @@ export const terms = {
   steps: {
     /** After which nobody shall ask. */
     change: "Change",
-    "take-over": "Taken over from an older register",
+    "take-over": "Imported from an older register",
     register: "First registration",
     identify: "Passkey of a holder",
     "replace-key": "New passkey for a lost one",
@@ -136,7 +136,7 @@ export const terms = {
     make: "New order",
     seal: "Sealing",
     serve: "Service on a party",
-    "correct-slip": "Correction of a slip",
+    "correct-slip": "Correction of a clerical error",
     vary: "Variation",
     stay: "Stay",
     "lift-stay": "End of the stay",
@@ -144,18 +144,18 @@ export const terms = {
     satisfy: "Satisfaction",
     expire: "Expiry",
   },
-  /** What a step is for, where its name does not say it all. */
+  /** What a step is for, where its name is not enough. */
   uses: {
     identify: "For an owner who came from the older register: from then on nothing changes without their approval.",
     "replace-key": "For somebody whose phone is lost. It takes 30 working days, in which anybody may object.",
     transfer: "Sell or give a share, with a mortgage for the buyer if there is one.",
-    split: "Makes several titles of one, so that a part can be sold.",
-    merge: "Makes one title of several that the same people own.",
+    split: "Divides a title into several, so that a part can be sold.",
+    merge: "Combines several titles that the same people own.",
     charge: "Secure a loan with the land, or give somebody a right to use it.",
-    discharge: "The lender lets the mortgage go, or the person entitled gives up the right.",
+    discharge: "The lender releases the mortgage, or the person entitled gives up the right.",
     reserve: "Before you sign a contract: for 30 working days nobody else goes first.",
     restrict: "From then on nothing is registered unless the person named in it approves.",
-    notify: "Makes a claim known. It stops nothing.",
+    notify: "Makes a claim public. It blocks nothing.",
     correct: "What the register says is wrong. Everybody who loses by the correction must approve.",
   },
   entries: {
@@ -175,7 +175,7 @@ export const terms = {
     service: "Served",
     stay: "Stay",
   },
-  /** Why somebody must approve who is named. */
+  /** Why a named party must approve. */
   roles: {
     losers: "rights are affected",
     taker: "receives the share",
@@ -187,9 +187,9 @@ export const terms = {
   /** Whose approval is missing, where nobody is named. */
   needs: {
     losers: "Somebody who gives something up",
-    taker: "Who receives the share",
+    taker: "The recipient of the share",
     owner: "An owner",
-    holder: "Who the entry belongs to",
+    holder: "The holder of the entry",
     applicant: "Who applies",
     order: "A court",
     officer: "The registrar",
@@ -201,7 +201,7 @@ export const terms = {
     hospital: "The hospital",
     judge: "The judge",
     appeal: "The court of appeal",
-    restriction: "Whose restriction it is",
+    restriction: "The holder of the restriction",
   },
   fields: {
     place: "Place",
@@ -221,36 +221,36 @@ export const terms = {
   },
   refusals: {
     RULES: "The register’s rules have changed since. Apply again.",
-    STEP: "The register’s rules do not know this kind of change.",
-    STRANGER: "Nobody has approved it yet whose approval is needed.",
-    OWN_REQUEST: "Who applies cannot approve as the registrar. Another registrar must.",
-    NUMBER: "This number was given before. Take another.",
+    STEP: "The register’s rules do not define this kind of change.",
+    STRANGER: "No required approver has approved it yet.",
+    OWN_REQUEST: "The applicant cannot approve as the registrar. Another registrar must.",
+    NUMBER: "This number has already been used. Choose another.",
     RECORD: "There is no record with this number.",
-    VERSION: "The record has changed since this application was made. Look at what it says now, and apply again.",
-    STATE: "The record is in a state in which this cannot be done.",
-    LAPSED: "The time to collect the approvals is over. Apply again.",
+    VERSION: "The record has changed since this application was made. Check what it says now, and apply again.",
+    STATE: "The record’s current state does not allow this.",
+    LAPSED: "The deadline for approvals has passed. Apply again.",
     CHANGE: "The rules do not allow this change in this way.",
     SHARES: "The shares do not add up. Nobody can give more than they have.",
-    PARTY: "Somebody is named here who has no such right in the record.",
-    ENTRY: "Something is named here that is no longer in the record.",
+    PARTY: "A person named here has no such right in the record.",
+    ENTRY: "An entry named here is no longer in the record.",
     JOINT: "This share is held jointly and cannot be given alone.",
-    BURDEN: "A right of somebody else would get lost.",
+    BURDEN: "Somebody else’s right would be lost.",
     PARCEL: "A parcel would be in two records, or in none.",
-    INSTRUMENT: "The document is missing that this rests on.",
+    INSTRUMENT: "The supporting document is missing.",
   },
   waits: {
     APPROVALS: "Approvals are missing.",
     EARLIER: "An earlier application on this record is decided first.",
     RESERVED: "Somebody has reserved the next turn on this record.",
-    RESTRICTED: "An entry in the record stops this change until whoever it belongs to, or a court, lets it pass.",
+    RESTRICTED: "An entry in the record blocks this change until its holder or a court allows it.",
     OBJECTION: "Somebody objects. The application waits until that is settled.",
     NOTICE: "Anybody may still object.",
   },
   /** For officers. */
   warnings: {
-    DUPLICATE: "Somebody like this is in the register already. Make sure that it is not the same child:",
-    REPEATED: "An earlier application asks for the same and still waits. Refuse this one if it was sent twice.",
+    DUPLICATE: "A similar person is already in the register. Make sure that it is not the same child:",
+    REPEATED: "An earlier application for the same change is still pending. Refuse this one if it was sent twice.",
     CHARGE: "A mortgage stays on the record: whoever buys takes it over.",
-    RUNS_OUT: "It runs out soon. Approvals are missing, and can be given until",
+    RUNS_OUT: "It expires soon. Approvals are missing, and can be given until",
   },
 };

@@ -17,7 +17,7 @@ export const words = {
     results: "Results",
     found: (count: number): string => (count === 1 ? "1 record" : `${count} records`),
     most: "There are more. Type more of the number.",
-    none: "No record was found. Look at the number on the deed or on the extract.",
+    none: "No record was found. Check the number on the deed or on the extract.",
     noRegisters: "This notary keeps no registers.",
     all: "All registers",
     records: (count: string): string => (count === "1" ? "1 record" : `${count} records`),
@@ -59,17 +59,17 @@ export const words = {
     application: (number: number): string => `Application ${number}`,
     lodged: "received",
     entry: (index: number): string => `Registration ${index} in the public log`,
-    documents: (count: number): string => (count === 1 ? "1 document behind it" : `${count} documents behind it`),
+    documents: (count: number): string => (count === 1 ? "1 supporting document" : `${count} supporting documents`),
     fingerprintText:
-      "The document itself stays with those concerned. Whoever has it can compare its digital fingerprint:",
+      "The document itself stays with the parties. Anybody who has it can compare its digital fingerprint:",
     decided: "Who decides",
     decidedBy: (ledger?: RecordOnLedger): string => {
       if (ledger === undefined) return "the rules engine of this notary alone. No ledger takes part.";
       const { chainId, contract, state, block } = ledger;
       const standing = {
         "in force": `The contract has this version of the record${block === undefined ? "" : `, since block ${block}`}.`,
-        absent: "The record is not there yet; it goes there with its next change or extract.",
-        different: "The contract has this record otherwise. Ask the register before you rely on it.",
+        absent: "The record is not on the ledger yet; it is added with its next change or extract.",
+        different: "The contract’s copy of this record differs. Ask the register before you rely on it.",
         unreachable: "The ledger cannot be reached now.",
       }[state];
       return `the rules engine of this notary, and the register’s contract on a ledger (chain ${chainId}, ${contract}). ${standing}`;
@@ -77,7 +77,7 @@ export const words = {
     apply: "Apply for a change",
     invite: (name: string): string => `Add the passkey of ${name}`,
     inviteText:
-      "Check who stands before you. Then let them scan this with their phone: they create a passkey there, and apply.",
+      "Check the person’s identity. Then let them scan this with their phone: they create a passkey there, and apply.",
   },
   follow: {
     heading: "Follow this record",
@@ -85,7 +85,7 @@ export const words = {
   },
   extract: {
     heading: "Certified extract",
-    text: "A PDF that says what holds today, and a proof file with which anybody can check it without a network.",
+    text: "A PDF of the current record, and a proof file that lets anybody check it offline.",
     issue: "Issue an extract",
     busy: "Issuing…",
     done: "Issued. Hand over both files:",
@@ -94,6 +94,6 @@ export const words = {
   },
   errors: {
     NOT_FOUND: "There is no record with this number.",
-    PUSHBACK: "The notary has too much to do. Try again in a minute.",
+    PUSHBACK: "The notary is busy. Try again in a minute.",
   },
 };

@@ -37,7 +37,7 @@ export const words = {
   },
   places: {
     heading: "Anchors and time stamps",
-    intro: "The log's checkpoints are committed on ledgers that others keep, and stamped by time stamp authorities.",
+    intro: "The log's checkpoints are committed on independent ledgers, and stamped by time stamp authorities.",
     none: "This log is not anchored.",
     covered: (size: string): string => `Covers the first ${size} registrations`,
     since: "Newest one:",

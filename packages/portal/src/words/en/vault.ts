@@ -93,13 +93,13 @@ export const words = {
     list: {
       drop: "Have the recording’s proof file (.proof)? Drop it here to see which seconds are as they were signed, or",
       choose: "choose it",
-      refused: "This is no proof of a whole recording.",
+      refused: "This is not a proof of a whole recording.",
       other:
         "The proof under this record number is of another version of the recording. Comparing shows what is missing or was changed; it reads all of it.",
       compare: "Compare",
       comparing: "Comparing the recording with what was signed…",
       untrusted:
-        "The list of the recording’s seconds does not hold, or nothing that this browser trusts vouches for it. It is not shown.",
+        "The list of the recording’s seconds is not valid, or nothing that this browser trusts vouches for it. It is not shown.",
     },
     reading: "Fetching the copy",
     amount: (done: string, all: string): string => `${done} of ${all}`,
@@ -131,7 +131,7 @@ export const words = {
       count === 1 ? "The action below matches the log." : `All ${count} actions below match the log.`,
     broken: (count: number): string =>
       count === 1 ? "1 action below does not match the log." : `${count} actions below do not match the log.`,
-    open: "Not everything could be checked. This says nothing against it.",
+    open: "Not everything could be checked. This does not mean that anything is wrong.",
     earlier: (count: number): string => `Show ${count} earlier`,
     by: "by",
     purpose: "For",
@@ -181,7 +181,7 @@ export const words = {
     release: { title: "Lift a legal hold", text: "Choose the order whose hold ends.", submit: "Lift the hold" },
     reclassify: {
       title: "Change the record class",
-      text: "The class sets how long the record is kept at least. The period never becomes shorter.",
+      text: "The class sets the minimum retention period. The period never becomes shorter.",
       class: "Record class",
       submit: "Change the class",
     },

@@ -151,7 +151,7 @@ export const verdicts = {
       time_stamps: "The time stamp is not valid.",
       register: "A step of the record broke the register’s rules, or its history does not lead to this extract.",
       evidence: "The recorder’s hardware evidence is not valid, or your trust file does not accept it.",
-      source: "The proof of the recording that this redacted file was made from does not hold.",
+      source: "The proof of the recording that this redacted file was made from is invalid.",
       later: "A later statement replaces or revokes it.",
     },
     unknown: {
@@ -206,11 +206,11 @@ export const verdicts = {
     details: "Details",
   },
   facts: {
-    ofProof: "The record that the proof is of",
-    claims: "What the proof claims, without anybody who vouches for it",
+    ofProof: "The record in the proof",
+    claims: "What the proof claims; nobody vouches for it",
     who: "Who signed",
     key: "Key",
-    namedByKey: "A signer who is known by the key alone",
+    namedByKey: "A signer known only by a key",
     record: "Record",
     inside: {
       by: (what: string): string => `By ${what}`,

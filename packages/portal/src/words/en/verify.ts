@@ -3,7 +3,7 @@ import { verdicts } from "./verdicts.ts";
 
 export const words = {
   verdicts: verdicts as typeof verdicts,
-  /** In the place of the verdict's usual sentence. */
+  /** Replaces the verdict's usual sentence. */
   recordingVerified: {
     part: "This is a part of a recording that was signed and registered. Nothing in the part has changed.",
     redacted: "This is a redacted recording, exactly as it was signed and registered.",
@@ -59,7 +59,7 @@ export const words = {
     another_log:
       "This notary does not serve the log of this proof, so it could not be asked whether the record was replaced or revoked.",
     other_keys:
-      "This notary shows other keys than the ones that you trust, so nothing more was asked. See what you trust, under Details.",
+      "This notary shows keys that you do not trust, so nothing more was asked. See what you trust, under Details.",
     entry_lost:
       "The proof shows a registration that this notary no longer has: the log was rewritten, or restored from an old copy. Keep the proof: it is the evidence.",
     proof_keys_changed:
@@ -69,7 +69,7 @@ export const words = {
   },
   obstacles: {
     other_keys:
-      "This notary shows other keys than the ones that you trust, so its answer does not count. Add the proof file to check the file without it.",
+      "This notary shows keys that you do not trust, so its answer does not count. Add the proof file to check the file without it.",
     too_many: "This notary has too many records of this content to find the first. Add the file’s proof file.",
     damaged_copy:
       "This notary has the content, but its copy of the proof is damaged. That says nothing about the file. Add the file’s proof file, or ask the agency for it.",

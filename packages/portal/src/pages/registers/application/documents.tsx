@@ -1,4 +1,4 @@
-/** The documents that a step rests on. The page has their fingerprints alone: whoever has a copy compares it here. */
+/** A step's supporting documents. The page has only their fingerprints; users with a copy can compare it here. */
 import type { Hash as Digest } from "@attestry/core/register";
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";

@@ -1,6 +1,6 @@
 /**
- * The page of one application, made for a phone: what would change, who must agree, and the approval with a passkey. What is signed is
- * worked out here, from the very step that the page shows.
+ * The page of one application, made for a phone: what would change, who must agree, and the approval with a passkey.
+ * The data to sign is computed here, from the same step that the page shows.
  */
 import { recordStateOf } from "@attestry/core/client";
 import { isForOthers, type Missing, type Party, preview } from "@attestry/core/register";
@@ -80,7 +80,7 @@ interface ShownProps {
   readonly words: ApplicationWords;
   readonly shown: Loaded;
   readonly heading: { current: HTMLHeadingElement | null };
-  /** Asks the notary anew. */
+  /** Reloads from the notary. */
   onChanged(): Promise<void>;
 }
 
@@ -100,7 +100,7 @@ function Shown({ words, shown, heading, onChanged }: ShownProps): VNode {
   const asked = (need: Missing): readonly Party[] => askedFor(need, rules, step.applicant);
   const isYours = (needs: readonly Missing[]): boolean => needs.flatMap(asked).some(people.isYou);
   const concerned = new Set([...[...needed, ...missing].flatMap(asked), step.applicant]);
-  // Without a passkey that this browser knows, whoever opened the address is taken for one who is asked.
+  // If this browser knows no passkey, the visitor is assumed to be a required approver.
   const turn = own.length === 0 || isYours(missing) ? "yours" : isYours(needed) ? "done" : "others";
   return (
     <>
@@ -158,10 +158,10 @@ function Shown({ words, shown, heading, onChanged }: ShownProps): VNode {
   );
 }
 
-/** What the record would say, and everybody who must agree: by the rules in force, worked out here. */
+/** The resulting record and its required approvers, computed here from the rules in force. */
 function lookAhead({ step, rules, record, joined }: Loaded): ReturnType<typeof preview> {
   const now = Math.floor(Date.now() / 1000);
-  // An application outlives a change of people in office; whether its rules still hold, the notary says.
+  // An application survives a change of office holders; the notary decides whether its rules still apply.
   return preview({
     rules: { ...rules, hash: step.rules },
     record: record && recordStateOf(record),

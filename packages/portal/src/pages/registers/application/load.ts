@@ -1,4 +1,4 @@
-/** All that the page of an application shows. */
+/** Loads everything that an application's page shows. */
 import { decodeBase64Url } from "@attestry/core";
 import type { ApplicationState, RegisterRecord } from "@attestry/core/client";
 import { parseStep, type Rules, type Step } from "@attestry/core/register";
@@ -8,7 +8,7 @@ export interface Loaded {
   readonly application: ApplicationState;
   readonly step: Step;
   readonly rules: Rules;
-  /** As it holds now; undefined when the step is to open it. */
+  /** The current record; undefined when the step opens it. */
   readonly record: RegisterRecord | undefined;
   /** Others that it closes. */
   readonly joined: readonly RegisterRecord[];

@@ -1,4 +1,4 @@
-/** Objections that an application waits for. A registrar can set one aside: it is groundless, or settled. */
+/** Open objections to an application. A registrar can dismiss one as unfounded or resolved. */
 import type { ApplicationState } from "@attestry/core/client";
 import type { VNode } from "preact";
 import { useDoing } from "../../../doing.ts";

@@ -8,7 +8,7 @@ export interface ReasonFormProps {
   /** Unique in the page. */
   readonly id: string;
   readonly words: ApplicationWords["reason"];
-  /** On the button. */
+  /** The button's label. */
   readonly go: string;
   readonly busy: boolean;
   onReason(reason: string): void;

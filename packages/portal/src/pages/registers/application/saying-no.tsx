@@ -1,4 +1,7 @@
-/** Ways to say no, each with a reason: a registrar refuses, who is asked refuses, others object, who applied takes it back. */
+/**
+ * Forms that take a reason: refusal by a registrar or a required approver, objection by others, withdrawal by the
+ * applicant.
+ */
 import { type AnswerKind, answerHash, type Party, stepHash } from "@attestry/core/register";
 import type { VNode } from "preact";
 import { useDoing } from "../../../doing.ts";
@@ -15,11 +18,11 @@ export interface SayingNoProps {
   readonly words: ApplicationWords;
   readonly shown: Loaded;
   readonly session: Session | undefined;
-  /** Everybody who has to do with the application. */
+  /** All parties to the application. */
   readonly concerned: ReadonlySet<Party>;
   /** Whether the approval of the person at this device is missing. */
   readonly isAsked: boolean;
-  /** Has the page ask the notary anew. */
+  /** Makes the page reload from the notary. */
   onDone(): Promise<void>;
 }
 
@@ -28,7 +31,7 @@ export function SayingNo({ words, shown, session, concerned, isAsked, onDone }: 
   const { application, step, rules } = shown;
   const own = ownPasskeys().map(({ party }) => party);
   const isRegistrar = session !== undefined && may(session, "register:decide");
-  // A browser that knows no passkey yet was opened by somebody who was sent the address: mostly one who is asked.
+  // A visitor without a known passkey was sent the link, and is most likely a required approver.
   const mayBeAsked = isAsked || (own.length === 0 && application.missing?.some(({ party }) => party !== undefined));
   const isApplicant = own.includes(step.applicant);
   const hasObjected = !isApplicant && application.objections?.some(({ party }) => own.includes(party)) === true;

@@ -12,9 +12,9 @@ import type { Loaded } from "./load.ts";
 export interface SignProps {
   readonly words: ApplicationWords;
   readonly shown: Loaded;
-  /** Who may approve: the passkey's owner is found among them. */
+  /** The possible approvers, among whom the passkey's owner is looked up. */
   readonly concerned: ReadonlySet<Party>;
-  /** Whether the person at this device is asked, has approved, or has no part in it. */
+  /** Whether the person at this device must approve, has approved, or is not involved. */
   readonly turn: "yours" | "done" | "others";
   onSigned(): Promise<void>;
 }

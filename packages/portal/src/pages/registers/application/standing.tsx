@@ -1,4 +1,4 @@
-/** How an application stands, for whoever opens its page: first of all whether it waits for them. */
+/** An application's status for the visitor, above all whether it awaits their approval. */
 import type { ApplicationState } from "@attestry/core/client";
 import type { VNode } from "preact";
 import { Time } from "../../../parts/time.tsx";

@@ -32,7 +32,7 @@ export function readDraft(draft: Draft, given: Form): Asked {
   }
   if (form.ranks && draft.ranks.length > 0) change.push({ verb: "set", ranks: draft.ranks });
   readLinks(sheet);
-  // To register a birth, or to seal an order, nothing has to be said anew.
+  // Registering a birth or sealing an order needs no new values.
   const mustChange = form.rule.change.some((allowed) => !/^(set(?! ranks)|link)/.test(allowed));
   if (change.length === 0 && wrong.size === 0 && mustChange && !form.closes) wrong.add("nothing");
   if (form.succession !== undefined) readSuccession(sheet);
@@ -104,7 +104,8 @@ function readEntry({ form, draft, rules, applicant, change, wrong, hashed }: She
   const rule = rules.entries[kind];
   if (rule === undefined || !form.adds.includes(kind)) return;
   const isNamed = whose.code.trim() !== "";
-  // Who lends or is given a right is named; a claim is of who makes it; what officials enter is of nobody whom they do not name.
+  // A lender or beneficiary is named explicitly. A claim belongs to the applicant. An official's entry has no holder
+  // unless one is named.
   const isOwn = rule.own || (form.isForParties && rule.unless !== "order");
   const party = isNamed && !rule.own ? readParty(whose.code) : isOwn ? applicant : undefined;
   const isOfSomebody = rule.ranked || rule.unless === "holder" || rule.reserves !== undefined;

@@ -1,4 +1,4 @@
-/** The currency that somebody most likely means: the one that the record has, or the one that they wrote last. */
+/** The most likely currency: the record's, or the one that the user entered last. */
 import type { RegisterRecord } from "@attestry/core/client";
 
 const storageKey = "attestry.currency";

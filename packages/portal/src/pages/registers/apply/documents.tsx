@@ -1,4 +1,4 @@
-/** The documents that an application rests on. They are hashed here, and stay on the device. */
+/** An application's supporting documents. They are hashed here, and stay on the device. */
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import { hashFile } from "../../../hash/hash-file.ts";

@@ -1,9 +1,9 @@
-/** What somebody has filled in so far. */
+/** The form's current input. */
 import type { RegisterRecord } from "@attestry/core/client";
 import type { Hash } from "@attestry/core/register";
 import type { Feature } from "./outlines.ts";
 
-/** Somebody with a passkey or another key, as they were named to us. */
+/** A person with a passkey or another key, as entered in the form. */
 export interface PersonTyped {
   readonly code: string;
   readonly name: string;
@@ -20,10 +20,10 @@ export interface ParcelTyped {
   readonly area: string;
 }
 
-/** A record that follows. */
+/** A successor record. */
 export interface PartTyped {
   readonly number: string;
-  /** Empty: who holds the closed one. */
+  /** Empty: the holders of the closed record. */
   readonly holders: readonly HolderTyped[];
   readonly parcels: readonly ParcelTyped[];
   readonly place: string;
@@ -32,7 +32,7 @@ export interface PartTyped {
 }
 
 export interface Draft {
-  /** The holder who gives: their place among the form's givers. */
+  /** The giving holder, as an index into the form's givers. */
   readonly from: string;
   /** "1/2" */
   readonly share: string;
@@ -43,7 +43,7 @@ export interface Draft {
   readonly amount: string;
   /** ISO 4217, where the amount names none. */
   readonly currency: string;
-  /** When a new entry ends by itself: "2027-03-01". */
+  /** When a new entry expires: "2027-03-01". */
   readonly until: string;
   readonly end: readonly string[];
   /** By the field's name. */
@@ -53,13 +53,13 @@ export interface Draft {
   /** Of a new record. */
   readonly holders: readonly HolderTyped[];
   readonly parcels: string;
-  /** Other records that it has to do with, with commas between them. */
+  /** Related records, separated by commas. */
   readonly links: string;
-  /** Records that are joined with this one. */
+  /** Records that are merged with this one. */
   readonly joined: readonly RegisterRecord[];
-  /** Records that follow the closed ones. */
+  /** Successors of the closed records. */
   readonly parts: readonly PartTyped[];
-  /** Where their land is, as the survey has it. */
+  /** Their outlines, from the survey. */
   readonly outlines: readonly Feature[];
   readonly documents: readonly { readonly name: string; readonly hash: Hash }[];
 }

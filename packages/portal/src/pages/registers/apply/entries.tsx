@@ -1,4 +1,4 @@
-/** Parts of the form about what stands on a record: a new mortgage, restriction or notice, and those that end. */
+/** Form parts for a record's entries: a new mortgage, restriction or notice, and those that end. */
 import { recordStateOf } from "@attestry/core/client";
 import { currencies, formatMoney, parseMoney } from "@attestry/core/register";
 import type { VNode } from "preact";
@@ -51,7 +51,7 @@ export function EntryPart({ words, form, rules, draft, wrong, change }: PartProp
   );
 }
 
-/** As people write it: "250 000,00", "€250.000". What was understood stands below it. */
+/** An amount in any common format: "250 000,00", "€250.000". The parsed value is shown below it. */
 function AmountFields({ words, draft, wrong, change }: Pick<PartProps, "words" | "draft" | "wrong" | "change">): VNode {
   const { apply } = words;
   const { language } = useShell();

@@ -35,7 +35,7 @@ import type { Asked } from "./sheet.ts";
 import { firstParts } from "./succession.ts";
 import { SuccessionPart } from "./successors.tsx";
 
-/** Stands for whoever applies until they have a passkey. */
+/** A placeholder for the applicant until they have a passkey. */
 const somebody: Party = "f".repeat(64);
 
 export function ApplyForm(props: ApplyFormProps): VNode {
@@ -71,11 +71,11 @@ export function ApplyForm(props: ApplyFormProps): VNode {
     approvals: [],
     now,
   });
-  // A birth or an order is first of all what it says.
+  // For a birth or an order, the particulars are the main content.
   const isAboutParticulars = rules.held.length === 0 && form.sets.length > 0;
   const isRight =
     asked.wrong.size === 0 && outlook.decision === "possible" && (record !== undefined || number.trim() !== "");
-  /** What was typed stays, and is about the record as it is now. */
+  /** The input is kept, and now applies to the current record. */
   const catchUp = async (): Promise<void> => {
     const giver = form.givers[Number(draft.from || -1)]?.party;
     const [now, ...others] = await Promise.all([
@@ -173,7 +173,7 @@ export function ApplyForm(props: ApplyFormProps): VNode {
   );
 }
 
-/** What can be known before anybody has typed. */
+/** What can be determined before any input. */
 function begin({ form, record, from }: ApplyFormProps, own: Party | undefined): Draft {
   const { givers, adds, rule } = form;
   const wanted = givers.findIndex(({ party }) => party === (from ?? own));

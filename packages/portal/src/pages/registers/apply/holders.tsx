@@ -1,4 +1,4 @@
-/** Parts of the form about shares: who gives one to whom, and who holds a new record. */
+/** Form parts for shares: who gives one to whom, and who holds a new record. */
 import type { VNode } from "preact";
 import { ChoiceField, TextField } from "../../../parts/field.tsx";
 import type { ApplicationWords } from "../context.ts";

@@ -93,7 +93,7 @@ function Choose({ words, forms, hrefOf }: ChooseProps): VNode {
       ))}
     </ul>
   );
-  // What happens once in a lifetime comes last.
+  // Rare steps come last.
   const own = forms.filter((one) => one.isForParties).sort((a, b) => Number(a.rule.replaces) - Number(b.rule.replaces));
   const officials = forms.filter((one) => !one.isForParties);
   return (

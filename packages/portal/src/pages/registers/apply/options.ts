@@ -1,4 +1,4 @@
-/** What the rules let somebody ask for, as a form can offer it. Every register's form is made here, from its rule file alone. */
+/** Turns a rule file into form options. Every register's form is generated here, from its rule file alone. */
 import type { RegisterRecord } from "@attestry/core/client";
 import { courtRegister, hidesLink, isByName, type Rules, type StepRule } from "@attestry/core/register";
 
@@ -12,7 +12,7 @@ export interface StepForm {
   readonly holds: boolean;
   /** It closes the record. */
   readonly closes: boolean;
-  /** What follows the records that it closes: several out of one, or one out of several. */
+  /** The successors of the records that it closes: several from one, or one from several. */
   readonly succession: "split" | "merge" | undefined;
   /** Who can give a share. */
   readonly givers: readonly Giver[];
@@ -20,19 +20,22 @@ export interface StepForm {
   readonly adds: readonly string[];
   /** Ids of the record's entries that can be ended. */
   readonly ends: readonly string[];
-  /** Particulars that can be written anew. */
+  /** Particulars that can be changed. */
   readonly sets: readonly string[];
   /** Whether the order of the charges can be changed. */
   readonly ranks: boolean;
-  /** Which other records it can name: those that a court's order freezes, any, or one that the public is not to find from here. */
+  /**
+   * Which other records it can name: those that a court's order freezes, any, or one whose link is hidden from the
+   * public.
+   */
   readonly links: "frozen" | "open" | "hidden" | undefined;
-  /** Whether it is for those concerned, and not for officials alone. */
+  /** Whether parties can use it, not only officials. */
   readonly isForParties: boolean;
 }
 
 export type Giver = RegisterRecord["holders"][number];
 
-/** To whom a share goes that somebody gives by the step. */
+/** Who receives a share that is given in this step. */
 export type Taker = "named" | "applicant" | "survivors";
 
 const partyNeeds = ["losers", "taker", "owner", "holder", "applicant"];
@@ -65,7 +68,7 @@ function formOf(name: string, rule: StepRule, rules: Rules, record: RegisterReco
     succession,
     givers: all("move") ? giversOf(rule, holders) : [],
     adds: all("add") ? Object.keys(rules.entries) : about(rule, "add"),
-    // What does not pass on to a record that follows is said there.
+    // Entries that do not pass on to a successor are chosen in the successor's part of the form.
     ends: succession ? [] : entries.flatMap(({ id, kind }) => (all("end") || ended.includes(kind) ? [id] : [])),
     sets: particularsOf(rule, rules, record),
     ranks: all("set ranks") && entries.filter(({ rank }) => rank !== undefined).length > 1,
@@ -80,7 +83,7 @@ function linksOf(rule: StepRule, { register }: Rules): StepForm["links"] {
   return hidesLink(rule) ? "hidden" : "open";
 }
 
-/** What a verb of the rule is for: ["mortgage"] of "add mortgage". */
+/** The objects of a verb in the rule: ["mortgage"] for "add mortgage". */
 function about(rule: StepRule, verb: string): string[] {
   return rule.change.flatMap((allowed) => (allowed.startsWith(`${verb} `) ? [allowed.slice(verb.length + 1)] : []));
 }

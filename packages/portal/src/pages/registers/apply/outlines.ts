@@ -1,9 +1,11 @@
-/** Outlines of new parcels out of a survey's GeoJSON file (RFC 7946), whatever it calls the number of a parcel. */
+/**
+ * Reads the outlines of new parcels from a survey's GeoJSON file (RFC 7946), whichever property has the parcel number.
+ */
 import type { RegisterRecord } from "@attestry/core/client";
 import type { Parcel } from "@attestry/core/register";
 
 export interface Feature {
-  /** Everything that it is called. */
+  /** All names that it has in the file. */
   readonly names: ReadonlySet<string>;
   /** The coordinates of its polygons. */
   readonly polygons: readonly unknown[];
@@ -18,7 +20,7 @@ export function featuresOf({ outline, parcels }: RegisterRecord): Feature[] {
   return [{ ...feature, names: new Set(parcels.map(({ number }) => number)), isWhole: true }];
 }
 
-/** Undefined when it is no GeoJSON with areas in it. */
+/** Undefined unless it is GeoJSON with polygons. */
 export function readFeatures(text: string): Feature[] | undefined {
   try {
     const { features, ...single } = JSON.parse(text) as { readonly features?: unknown };
@@ -42,7 +44,7 @@ interface GeoFeature {
   readonly geometry?: { readonly type?: unknown; readonly coordinates?: unknown } | null;
 }
 
-/** Characters that the notary keeps of a value. */
+/** Maximum length of a value at the notary, in characters. */
 const longest = 65_536;
 
 /** The geometry of these parcels together, as text; undefined when the file lacks one of them, or it is too long to be kept. */

@@ -1,4 +1,4 @@
-/** What would become of the application: the record before and after, who must approve; or why nothing will come of it. */
+/** A preview of the application: the record before and after, and who must approve; or why it would be refused. */
 import type { Need, preview, RecordState } from "@attestry/core/register";
 import type { VNode } from "preact";
 import { Approvals } from "../approvals.tsx";
@@ -13,9 +13,9 @@ export interface OutlookProps {
   readonly before: readonly RecordState[];
   readonly outlook: ReturnType<typeof preview>;
   readonly choices: readonly Need[];
-  /** Nothing has been asked for yet. */
+  /** No change has been entered yet. */
   readonly isEmpty: boolean;
-  /** Something is not filled in, or not rightly. */
+  /** Some input is missing or invalid. */
   readonly hasGaps: boolean;
 }
 

@@ -1,4 +1,4 @@
-/** What the parts of the form are given. */
+/** The props of the form's parts. */
 import type { RegisterRecord } from "@attestry/core/client";
 import type { Rules } from "@attestry/core/register";
 import type { ApplicationWords } from "../context.ts";
@@ -12,15 +12,15 @@ export interface ApplyFormProps {
   readonly form: StepForm;
   readonly rules: Rules;
   readonly record: RegisterRecord | undefined;
-  /** Who gives, as the link says. */
+  /** The giver, according to the link. */
   readonly from: string | null;
-  /** Reads rules and record anew, when they have changed under the form; gives the form as it is then. */
+  /** Reloads the rules and the record after they have changed, and returns the updated form. */
   renew(): Promise<StepForm | undefined>;
 }
 
 export interface PartProps extends ApplyFormProps {
   readonly draft: Draft;
-  /** What is wrong, once somebody has tried to send it. */
+  /** Validation errors, after the first attempt to submit. */
   readonly wrong: Asked["wrong"];
   change(part: Partial<Draft>): void;
 }

@@ -1,4 +1,4 @@
-/** Parts of the form about what else a record says: its particulars, and the order of its charges. */
+/** Form parts for a record's particulars and the order of its charges. */
 import { recordStateOf } from "@attestry/core/client";
 import { charges } from "@attestry/core/register";
 import type { VNode } from "preact";
@@ -8,7 +8,7 @@ import { EntryLine } from "../state.tsx";
 import { say } from "../terms.ts";
 import type { PartProps, PartWithPeopleProps } from "./part.ts";
 
-/** Where the step is about shares and entries as well, they stay behind their name. */
+/** If the step also covers shares and entries, the particulars are collapsed. */
 export function ParticularsPart({ words, form, rules, record, draft, change }: PartProps): VNode {
   const { apply, terms } = words;
   const known = (field: string): string => record?.fields.find(({ name }) => name === field)?.value ?? "";

@@ -1,4 +1,4 @@
-/** Names somebody: by the code that their own page shows, and by the name that the register is to have. */
+/** Fields that identify a person: the code from their passkey page, and their name for the register. */
 import type { VNode } from "preact";
 import { TextField } from "../../../parts/field.tsx";
 import type { ApplicationWords } from "../context.ts";

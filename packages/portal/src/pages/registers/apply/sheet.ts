@@ -1,15 +1,15 @@
-/** What the parts of a form are read from, and what they write to. */
+/** The input and output of converting a form into a change. */
 import type { RegisterRecord, RegisterValue } from "@attestry/core/client";
 import type { Change, Hash, Party, Rules } from "@attestry/core/register";
 import type { Draft } from "./draft.ts";
 import type { StepForm } from "./options.ts";
 
-/** What is not right yet, by the part of the form that it is about. */
+/** Validation errors, by form part. */
 export type Wrong = "to" | "whose" | "share" | "amount" | "holders" | "parts" | "joined" | "links" | "nothing";
 
 export interface Asked {
   readonly change: readonly Change[];
-  /** What the hashes in it stand for. */
+  /** The values behind its hashes. */
   readonly values: readonly RegisterValue[];
   readonly wrong: ReadonlySet<Wrong>;
 }
@@ -18,7 +18,7 @@ export interface Form {
   readonly form: StepForm;
   readonly rules: Rules;
   readonly record: RegisterRecord | undefined;
-  /** Who applies. */
+  /** The applicant. */
   readonly applicant: Party;
 }
 
@@ -27,6 +27,6 @@ export interface Sheet extends Form {
   readonly draft: Draft;
   readonly change: Change[];
   readonly wrong: Set<Wrong>;
-  /** Keeps the value, and gives what stands for it. */
+  /** Stores the value, and returns its salted hash. */
   hashed(field: string, value: string): Hash;
 }

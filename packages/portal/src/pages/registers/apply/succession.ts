@@ -1,4 +1,4 @@
-/** What follows records that close: how a split or merge was filled in, and the change that it asks for. */
+/** Converts the form of a split or merge into the change that creates the successor records. */
 import { tidyText } from "@attestry/core";
 import { type RegisterRecord, recordStateOf } from "@attestry/core/client";
 import {
@@ -22,7 +22,7 @@ export function blankPart(place: string): PartTyped {
   return { number: "", holders: [], parcels: [blankParcel], place, released: [] };
 }
 
-/** Two halves of land that is to be divided; of land that is to be joined, all of it together. */
+/** For a split, two halves of the land; for a merge, all of it. */
 export function firstParts({ succession }: StepForm, record: RegisterRecord | undefined): PartTyped[] {
   if (succession === undefined || record === undefined) return [];
   const place = record.fields.find(({ name }) => name === "place")?.value ?? "";
@@ -35,7 +35,7 @@ export function parcelsTyped({ parcels }: RegisterRecord): ParcelTyped[] {
   return parcels.map(({ number, area }) => ({ number, area: area === undefined ? "" : String(area) }));
 }
 
-/** Whole square metres, with or without marks between the thousands; "" for none. Undefined when it is neither. */
+/** Whole square meters, with or without thousands separators; "" for none. Undefined if invalid. */
 export function readArea(text: string): number | "" | undefined {
   const tidy = text.replace(/\s*(m²|m2)\s*$/i, "").trim();
   if (tidy === "") return "";
@@ -49,7 +49,7 @@ export function readParcels(typed: readonly ParcelTyped[]): Parcel[] {
   });
 }
 
-/** Of all that is on the records that close: charges in the order in which they are to be paid, then the rest. */
+/** All entries of the closing records: charges in order of priority, then the rest. */
 export function passingOn(
   record: RegisterRecord,
   joined: readonly RegisterRecord[],

@@ -1,4 +1,4 @@
-/** One record that follows: its number, its land, who holds it, and what passes on to it. */
+/** One successor record: its number, its land, its holders, and the entries that pass on to it. */
 import type { VNode } from "preact";
 import { ChoiceField, TextField } from "../../../parts/field.tsx";
 import { EntryLine } from "../state.tsx";
@@ -8,7 +8,7 @@ import type { PartWithPeopleProps } from "./part.ts";
 import { passingOn, readArea } from "./succession.ts";
 
 export interface SuccessorFieldsProps extends PartWithPeopleProps {
-  /** Its place among the records that follow. */
+  /** Its index among the successors. */
   readonly at: number;
   readonly part: PartTyped;
   onChange(part: Partial<PartTyped>): void;

@@ -1,4 +1,4 @@
-/** Part of the form of a split or merge: which records are joined, and what follows them. */
+/** The form part for a split or merge: the records to merge, and their successors. */
 import { decodeSavedText, isAttestryError } from "@attestry/core";
 import type { RegisterRecord } from "@attestry/core/client";
 import type { VNode } from "preact";
@@ -53,7 +53,7 @@ export function SuccessionPart(props: PartWithPeopleProps): VNode {
   );
 }
 
-/** The records that become one with this one. */
+/** The records that are merged with this one. */
 function Joined({ words, rules, record, draft, wrong, change }: PartWithPeopleProps): VNode {
   const { succeed, missing } = words.apply;
   const [number, setNumber] = useState("");
@@ -117,7 +117,7 @@ function Joined({ words, rules, record, draft, wrong, change }: PartWithPeoplePr
   );
 }
 
-/** How much of the land has been given a place; nothing where it was never measured. */
+/** How much of the area is allocated; nothing if the land was never measured. */
 function Areas({ words, record, draft }: PartWithPeopleProps): VNode | null {
   const { language } = useShell();
   const had = [...(record === undefined ? [] : [record]), ...draft.joined].flatMap(({ parcels }) => parcels);

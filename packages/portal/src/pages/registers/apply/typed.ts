@@ -1,9 +1,9 @@
-/** Reads what people write of others: their codes, and their shares. */
+/** Parses the codes and shares that users type. */
 import { encodeHex, parseThumbprintUri } from "@attestry/core";
 import type { Holder, Party, Share } from "@attestry/core/register";
 import type { HolderTyped } from "./draft.ts";
 
-/** Those that are filled in rightly. */
+/** The valid ones. */
 export function readHolders(typed: readonly HolderTyped[]): Holder[] {
   return typed.flatMap(({ person, share }) => {
     const [party, part] = [readParty(person.code), readShare(share)];
@@ -19,7 +19,7 @@ export function readParty(text: string): Party | undefined {
   return thumbprint === undefined ? undefined : encodeHex(thumbprint);
 }
 
-/** "1/2", or "1" for all; in lowest terms. Undefined when it is no share. */
+/** "1/2", or "1" for all; in lowest terms. Undefined when it is not a share. */
 export function readShare(text: string): Share | undefined {
   const [, above, below = "1"] = /^\s*(\d{1,15})\s*(?:\/\s*(\d{1,15})\s*)?$/.exec(text) ?? [];
   const [a, b] = [Number(above), Number(below)];

@@ -1,6 +1,6 @@
 /**
- * What the QR code of an extract opens, for whoever holds the paper: whether it still says what the register says, and what has been
- * registered since. It shows nobody's name.
+ * The page behind an extract's QR code: whether the extract is still current, and what has been registered since. It
+ * shows no names.
  */
 import type { RegisterRecord } from "@attestry/core/client";
 import type { Rules } from "@attestry/core/register";
@@ -65,7 +65,7 @@ export function Page({ words, route }: PageProps<Words>): VNode {
 
 interface StandingProps extends Loaded {
   readonly words: Words;
-  /** That the extract is of. */
+  /** The version that the extract shows. */
   readonly version: number;
   /** When the notary said so: seconds of Unix time. */
   readonly at: number;

@@ -1,4 +1,4 @@
-/** Whether a file is the extract that the notary issued: by its fingerprint, which is worked out on this device. */
+/** Checks whether a file is the extract that the notary issued, by a fingerprint computed on this device. */
 import { isAttestryError } from "@attestry/core";
 import type { ExtractStatus } from "@attestry/core/client";
 import type { VNode } from "preact";

@@ -1,4 +1,4 @@
-/** The way to hear of an application before anything is registered: an Atom feed, which any feed reader takes. */
+/** An Atom feed, for any feed reader, that reports applications before they are registered. */
 import type { VNode } from "preact";
 import { useEffect } from "preact/hooks";
 import type { RegisterWords } from "../context.ts";

@@ -1,4 +1,4 @@
-/** How the record came to say what it says: each step, the newest first, with its entry in the log and the documents behind it. */
+/** A record's history: each step, newest first, with its log entry and supporting documents. */
 import type { RegisterRecord, RegisterStep } from "@attestry/core/client";
 import type { VNode } from "preact";
 import { Hash } from "../../../parts/hash.tsx";

@@ -1,4 +1,4 @@
-/** What holds today: who has which share, and what is charged on it. */
+/** A record's current state: its holders' shares, and its charges. */
 import type { RegisterRecord } from "@attestry/core/client";
 import { isByName, type RecordState, type Rules } from "@attestry/core/register";
 import type { VNode } from "preact";

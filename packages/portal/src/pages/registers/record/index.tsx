@@ -1,4 +1,4 @@
-/** The page of one record: what holds today at a glance, what is applied for, and how it came to be. */
+/** The page of one record: its current state, pending applications, and history. */
 import { type RegisterRecord, recordStateOf } from "@attestry/core/client";
 import { hidesLink, type Rules } from "@attestry/core/register";
 import type { VNode } from "preact";
@@ -56,7 +56,7 @@ export function Page({ words, route }: PageProps<RegisterWords>): VNode {
 interface FoundProps {
   readonly words: RegisterWords;
   readonly record: RegisterRecord;
-  /** Undefined until they are there. */
+  /** Undefined until they are loaded. */
   readonly rules: Rules | undefined;
   readonly isStaff: boolean;
 }
@@ -67,13 +67,13 @@ function Found({ words, record, rules, isStaff }: FoundProps): VNode {
   const people = createPeople({ record, own: ownPasskeys().map(({ party }) => party) });
   const { register, number, outline, parcels, steps } = record;
   const { version = 0, opened: successors = [] } = steps.at(-1) ?? {};
-  // The history leads to those that it came out of.
+  // The history links to its predecessors.
   const related = (record.links ?? []).flatMap(({ kind, record: one }) =>
     kind === "from" || kind === "freeze" ? [] : [one],
   );
   const isSucceeded = version > 1 && successors.length > 0;
   const isOpen = rules === undefined || Object.values(rules.steps).some(({ from }) => from.includes(record.state));
-  // Where the law hides a link, such as an adoption, the public hears of no application.
+  // Where the law hides a link, such as an adoption, applications are not public.
   const isPublic = rules !== undefined && !Object.values(rules.steps).some(hidesLink);
   return (
     <>
@@ -120,7 +120,7 @@ function Found({ words, record, rules, isStaff }: FoundProps): VNode {
   );
 }
 
-/** That nothing goes on with this record: what everybody must see first. */
+/** A notice that the record is blocked or closed, which everybody must see first. */
 function Stopped({
   words,
   record,
@@ -144,7 +144,7 @@ function Stopped({
   );
 }
 
-/** The land, and what else is kept of the record. */
+/** The land, and the record's other fields. */
 function Particulars({
   words,
   record,

@@ -1,4 +1,4 @@
-/** The way to other records: those that this one came out of, continues in, or has to do with. */
+/** Links to a record's predecessors, successors and related records. */
 import type { VNode } from "preact";
 import { recordHref } from "../hrefs.ts";
 

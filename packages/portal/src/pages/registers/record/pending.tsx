@@ -1,4 +1,4 @@
-/** What is applied for and not decided: whoever buys or lends must know of it. */
+/** Pending applications, which buyers and lenders must know about. */
 import type { RegisterRecord } from "@attestry/core/client";
 import type { VNode } from "preact";
 import { Time } from "../../../parts/time.tsx";

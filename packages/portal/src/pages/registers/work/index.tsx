@@ -1,4 +1,4 @@
-/** A registrar's work list: what waits, what to look at before it is approved, and the way to it. */
+/** A registrar's work list: pending applications, their warnings, and links to them. */
 import type { ApplicationSummary } from "@attestry/core/client";
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
@@ -124,7 +124,7 @@ function One({ words, register, application }: OneProps): VNode {
   );
 }
 
-/** A registrar begins something themselves: a court's order on a record, a new record. */
+/** Applications that a registrar starts: a court order on a record, or a new record. */
 function Begin({ words, register }: { readonly words: Words; readonly register: string }): VNode {
   const { navigate } = useShell();
   const [number, setNumber] = useState("");

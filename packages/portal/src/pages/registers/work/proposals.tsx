@@ -1,4 +1,4 @@
-/** Changes of the rules, or of who is in office, that wait for those in office: they approve with their passkeys like any step. */
+/** Proposed changes of rules or office holders. The office holders approve them with their passkeys, like any step. */
 import type { RulesProposal } from "@attestry/core/client";
 import { compareRules, type Party, parseRules, type RulesDifference } from "@attestry/core/register";
 import type { VNode } from "preact";
@@ -73,7 +73,7 @@ interface DifferenceProps {
   readonly difference: RulesDifference;
 }
 
-/** Who comes into office is known by their code alone: whoever approves compares it with the one that they were sent. */
+/** An appointee is known only by their code: approvers compare it with the one that they were sent. */
 function Difference({ words: { proposed, terms }, difference }: DifferenceProps): VNode {
   if (difference.about === "office")
     return (

@@ -1,7 +1,7 @@
 /**
- * Feeds a player with a recording's segments (Media Source Extensions). A player that is given the address alone reads a fragmented
- * recording to its end before it knows how long it is; the proof's list says where each second stands, so only what is watched is read.
- * The player's time is the recording's: where nothing was recorded it goes on behind the gap.
+ * Feeds a recording's segments to a player (Media Source Extensions). Given only a URL, a player reads a fragmented
+ * recording to its end to learn its length. The proof's list has each second's offset, so only what is watched is read.
+ * The player uses the recording's time, and skips gaps.
  */
 import type { SegmentMark } from "@attestry/core";
 import { beginOf, type FragmentedHeader } from "./fragments.ts";
@@ -11,15 +11,15 @@ export interface FeedSource {
   readonly described: FragmentedHeader;
   /** In order, without the header. */
   readonly segments: readonly SegmentMark[];
-  /** Of the content. @throws why it cannot be read */
+  /** Reads a range of the content. @throws the read error */
   read(from: number, to: number, signal?: AbortSignal): Promise<Uint8Array>;
 }
 
-/** Seconds that are kept ready before the position that is watched, and behind it; less where these are more bytes than a browser has room for. */
+/** Seconds buffered ahead of and behind the playback position; less if they exceed the browser's buffer. */
 const readySeconds = 30;
 const readyBytes = 32 * 1024 * 1024;
 
-/** Plays in `video` until `stop` does. @throws why it cannot go on */
+/** Plays in `video` until `stop` is aborted. @throws the error that ends playback */
 export async function feed(video: HTMLMediaElement, source: FeedSource, stop: AbortSignal): Promise<void> {
   const { header, described, segments, read } = source;
   const media = new MediaSource();
@@ -45,7 +45,7 @@ export async function feed(video: HTMLMediaElement, source: FeedSource, stop: Ab
     await settle();
   }
 
-  /** A long fragment stands in several segments: then those before are needed as well. */
+  /** A long fragment spans several segments; the earlier ones are then needed too. */
   async function load(index: number): Promise<void> {
     const readSegment = ({ offset, length }: SegmentMark): Promise<Uint8Array> =>
       patiently(() => read(offset, offset + length, stop), stop);
@@ -69,7 +69,7 @@ export async function feed(video: HTMLMediaElement, source: FeedSource, stop: Ab
     }
   }
 
-  /** What lies far from the position that is watched makes room. */
+  /** Evicts data far from the playback position. */
   async function tidy(at: number): Promise<void> {
     const isNear = (one: SegmentMark): boolean => endOf(one) > at - room && one.from / 1000 < at + 2 * room;
     const far = [...loaded].filter((index) => !isNear(segments[index] as SegmentMark));
@@ -107,7 +107,7 @@ function endOf({ from, duration }: SegmentMark): number {
   return (from + duration) / 1000;
 }
 
-/** Milliseconds by which tracks that are signed apart may end sooner than the others. */
+/** Milliseconds by which separately signed tracks may end before the others. */
 const apart = 250;
 
 /** Whether there is no gap between them. */
@@ -120,7 +120,7 @@ function nextFrom(segments: readonly SegmentMark[], at: number): number {
   return (segments.find((segment) => endOf(segment) > at)?.from ?? 0) / 1000;
 }
 
-/** Goes on behind a gap, when what follows it is there. */
+/** Skips a gap once the data after it is buffered. */
 function passGap(video: HTMLMediaElement, segments: readonly SegmentMark[], loaded: ReadonlySet<number>): void {
   const at = video.currentTime;
   const { buffered } = video;
@@ -134,7 +134,7 @@ function passGap(video: HTMLMediaElement, segments: readonly SegmentMark[], load
   if (!isOpen) video.currentTime = start + 0.01;
 }
 
-/** Seconds to wait after each failure: a line that is away for a moment does not end the playing. */
+/** Seconds to wait after each failure, so that a brief outage does not end playback. */
 const waits = [1, 2, 4, 8] as const;
 
 async function patiently<T>(run: () => Promise<T>, stop: AbortSignal): Promise<T> {
@@ -149,7 +149,7 @@ async function patiently<T>(run: () => Promise<T>, stop: AbortSignal): Promise<T
   }
 }
 
-/** Resolves with the first of these events, or when `stop` is over. */
+/** Resolves with the first of these events, or when `stop` is aborted. */
 function event(target: EventTarget, names: readonly string[], stop: AbortSignal): Promise<void> {
   return new Promise((resolve) => {
     const over = new AbortController();

@@ -1,9 +1,9 @@
 /**
- * What a browser must be told of fragmented MP4 before it takes it piece by piece: the codecs (RFC 6381 §3.3), and when a fragment begins.
- * Boxes are those of ISO 14496-12; what each codec's own box holds is in ISO 14496-15.
+ * Reads what a browser needs to play fragmented MP4 segment by segment: the codecs (RFC 6381 §3.3), and each fragment's
+ * start time. Boxes are defined in ISO 14496-12, the codecs' own boxes in ISO 14496-15.
  */
 
-/** What stands before the first fragment, read. */
+/** The parsed initialization segment. */
 export interface FragmentedHeader {
   /** "video/mp4; codecs=…" */
   readonly type: string;
@@ -17,7 +17,7 @@ interface Box {
   readonly body: DataView;
 }
 
-/** Undefined when the bytes are no such header. @param header all that stands before the first fragment */
+/** Undefined when the bytes are not such a header. @param header all bytes before the first fragment */
 export function readHeader(header: Uint8Array): FragmentedHeader | undefined {
   try {
     const movie = find(boxesOf(viewOf(header)), "moov");
@@ -53,7 +53,7 @@ export function beginsOf(bytes: Uint8Array, header: FragmentedHeader): number[] 
   }
 }
 
-/** @throws RangeError when it does not say */
+/** @throws RangeError when it is not specified */
 function timeOf(fragment: DataView, { scales }: FragmentedHeader): number {
   const times = boxesOf(fragment)
     .filter(({ name }) => name === "traf")
@@ -71,7 +71,7 @@ function viewOf(bytes: Uint8Array): DataView {
   return new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);
 }
 
-/** The boxes that follow each other; the last may be cut short. */
+/** Consecutive boxes; the last may be truncated. */
 function boxesOf(view: DataView): Box[] {
   const boxes: Box[] = [];
   for (let at = 0; at + 8 <= view.byteLength; ) {

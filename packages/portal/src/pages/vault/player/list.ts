@@ -1,6 +1,6 @@
 /**
- * The list of a recording's segments, which is in the vault beside it: an object with the record's number and `.proof` after it, as the
- * file beside a recording is called.
+ * A recording's segment list. It is stored in the vault as an object named like the proof file: the record number plus
+ * `.proof`.
  */
 import {
   equalBytes,
@@ -17,20 +17,22 @@ export interface SegmentList {
   /** The proof file that it is from. */
   readonly proof: Uint8Array;
   readonly recording: Recording;
-  /** Whether it is of just this content; else of other content under the same number. */
+  /** Whether it belongs to exactly this content, rather than to other content under the same number. */
   readonly isSame: boolean;
 }
 
-/** Lists under a record's number that are looked into, the latest first. */
+/** How many lists under a record number are examined, newest first. */
 const most = 5;
 
-/** The objects that may be the list. Looking for them is no reading. */
+/** The candidate objects for the list. The search is not recorded as an access. */
 export async function findLists(vault: VaultClient, { subject }: VaultObject): Promise<readonly VaultObject[]> {
   const { objects } = await vault.find({ subject: `${subject}.proof`, state: "whole", limit: most });
   return objects.filter(({ contentType, size }) => contentType === "application/cose" && size <= maxProofFileLength);
 }
 
-/** The list of this very content, else of other content under its number. Reading it is recorded, as any reading. */
+/**
+ * The list of exactly this content, or else of other content under its number. Reading it is recorded like any access.
+ */
 export async function readList(
   vault: VaultClient,
   object: VaultObject,
@@ -45,7 +47,7 @@ export async function readList(
   return other;
 }
 
-/** Undefined when the bytes are no proof of a whole recording. */
+/** Undefined when the bytes are not a proof of a whole recording. */
 export function listOf(proof: Uint8Array, { hash }: VaultObject): SegmentList | undefined {
   const parsed = tryParse(proof);
   if (parsed?.recording === undefined || !isWhole(parsed.recording)) return undefined;

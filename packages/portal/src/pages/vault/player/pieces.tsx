@@ -1,4 +1,7 @@
-/** Which seconds of a recording in the vault are as they were signed. The list of them is verified first, as any proof. */
+/**
+ * Shows which seconds of a recording in the vault are unchanged since signing. Their list is verified first, like any
+ * proof.
+ */
 import type { VaultObject } from "@attestry/core/client";
 import type { VNode } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";

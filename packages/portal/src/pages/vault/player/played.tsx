@@ -17,7 +17,7 @@ export interface PlayedProps {
   readonly object: VaultObject;
   readonly purpose: string;
   readonly kind: "video" | "audio";
-  /** The reading is recorded. */
+  /** Called when the access is recorded. */
   onUsed(): void;
   onError(error?: AttestryError): void;
 }
@@ -36,7 +36,7 @@ export function Played(props: PlayedProps): VNode {
   }, [list.isKnown]);
   if (source === undefined) return <p role="status">{context.words.loading}</p>;
   const fail = (error?: AttestryError): void => {
-    // What cannot be fed to this browser it may still read by itself.
+    // The browser may still play directly what cannot be fed to it.
     if (source === "address" || error !== undefined) props.onError(error);
     else setSource("address");
   };
@@ -87,7 +87,7 @@ function Player({ context, object, purpose, kind, source, list, onUsed, onError 
       <Pieces {...{ context, object, purpose, list }}>
         {(recording) => {
           const { from, to } = recording.extent;
-          // Where the player has no time of the recording's, both are taken to run evenly.
+          // If the player's time is not the recording's, the two are assumed to be proportional.
           const scale = source === "address" && time.length > 0 ? (to - from) / time.length : 1;
           const onSeek = (position: number): void => {
             if (element.current !== null) element.current.currentTime = (position - from) / scale;

@@ -18,7 +18,7 @@ export async function findSource(recording: Recording, address: string): Promise
   return (await isInStep(segments, beginsIn)) ? { header, described, segments, read } : undefined;
 }
 
-/** Whether the video runs as fast as it was recorded: one that was finished before, and piped in, comes all at once. */
+/** Whether the video's clock matches recording time: a finished file that was piped in arrives all at once. */
 async function isInStep(
   segments: readonly SegmentMark[],
   beginsIn: (segment: SegmentMark) => Promise<readonly number[]>,

@@ -18,7 +18,7 @@ export interface TelemetryProps {
   readonly context: VaultContext;
   readonly object: VaultObject;
   readonly purpose: string;
-  /** The reading is recorded. */
+  /** Called when the access is recorded. */
   onUsed(): void;
 }
 

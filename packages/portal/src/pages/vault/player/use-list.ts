@@ -10,7 +10,7 @@ export interface KnownList {
   /** Whether it has been looked for. */
   readonly isKnown: boolean;
   readonly value: SegmentList | undefined;
-  /** Takes the reader's own; false when it is none. */
+  /** Uses the reader's own list; false if the file is not one. */
   give(proof: Uint8Array): boolean;
 }
 
