@@ -1,28 +1,34 @@
-/** Cuts content into segments as it comes, and takes each one's thumbprint. */
+/** Splits incoming content into segments and hashes each one. */
 import { createHash, type Hash } from "node:crypto";
 import { fingerprintOf, type SegmentMark } from "@attestry/core";
 
-/** How segments are cut: every so many milliseconds, or bytes. */
+/** The segment length, in milliseconds or bytes. */
 export interface SegmentSize {
   readonly unit: "seconds" | "bytes";
   /** Milliseconds or bytes. */
   readonly size: number;
-  /** Ends a segment after so many pieces, if it did not end before: for messages, of which each is a piece. */
+  /** Ends a segment after at most this many pieces. Used for messages: each is one piece. */
   readonly pieces?: number | undefined;
 }
 
-/** Content as a source gives it. */
+/** A chunk of content from a source. */
 export interface Piece {
   readonly bytes: Uint8Array;
-  /** Milliseconds since the recording's start at which it begins, where the content itself tells; else it is when it came. */
+  /** Start in milliseconds since the recording's start, if the content has timing. Default: the arrival time. */
   readonly at?: number | undefined;
-  /** Of what is timed by when it came: milliseconds since the start that it reaches to by its own times, since it may come more quickly than it plays. */
+  /**
+   * For content timed by arrival: how far its own timestamps reach, in milliseconds since the start. It may arrive
+   * faster than it plays.
+   */
   readonly notBefore?: number | undefined;
   /** Whether a segment must not end here, since a player could not begin with what follows. */
   readonly isPartial?: boolean | undefined;
-  /** Whether a player needs it before anything else of the source: it is a segment of its own, which takes no time. */
+  /** Whether it is a header that a player needs first. It becomes a segment of its own, with no duration. */
   readonly isHeader?: boolean | undefined;
-  /** Of a video whose tracks are signed apart, from 1 on: a segment holds one of them, and all have segments for the same time. */
+  /**
+   * The track, from 1, if tracks are signed separately. A segment holds one track; all tracks have segments for the
+   * same time span.
+   */
   readonly channel?: number | undefined;
 }
 
@@ -32,21 +38,21 @@ export interface Cutter {
   /** Milliseconds: where the next segment begins. */
   readonly from: number;
   add(piece: Piece, at: number): void;
-  /** Ends the segment if its time is over. */
+  /** Ends the segment if its duration has elapsed. */
   tick(at: number): void;
-  /** Ends the segment, if there is anything in it. */
+  /** Ends the segment unless it is empty. */
   end(at: number): void;
-  /** Goes on at a later time: nothing came before it. */
+  /** Continues at a later time, after a period without input. */
   skipTo(at: number): void;
 }
 
-/** A second's worth of the fastest cameras; with it a segment in which something changed still names a narrow span. */
+/** One second of the fastest cameras, so that a changed segment still identifies a short span. */
 const longest = 4 * 1024 * 1024;
 const fingerprinted = 1024;
 
 /**
- * @param onSegment is told each segment when the content up to its end is in `running`
- * @param scale how many times as long as usual the next segment may be
+ * @param onSegment called for each segment once `running` has hashed the content up to its end
+ * @param scale factor for the length of the next segment
  */
 export function createCutter(
   { unit, size, pieces = Number.POSITIVE_INFINITY }: SegmentSize,
@@ -61,7 +67,7 @@ export function createCutter(
   let length = 0;
   let count = 0;
   let isWithin = false;
-  /** Of the time that a segment may lack: a player's units seldom take exactly as long as it does. */
+  /** How much shorter a segment may be: playable units seldom add up to its exact duration. */
   let slack = 0;
   let channel: number | undefined;
   /** Channels that have a segment which begins at that time. */

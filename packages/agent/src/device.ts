@@ -1,6 +1,6 @@
 /**
- * A device that records under one name into one folder: begins and ends recordings, registers them when there is a line, and writes the proof of
- * each. What an earlier run left open it takes up first.
+ * A device that records under one name into one folder. It starts and ends recordings, registers them when online, and
+ * writes their proofs. It first resumes what an earlier run left open.
  */
 import { existsSync } from "node:fs";
 import { open } from "node:fs/promises";
@@ -24,29 +24,29 @@ import { openSpool, type Spooled, type Upload } from "./spool.ts";
 import { createTally, type DeviceStatus } from "./status.ts";
 
 export interface DeviceOptions {
-  /** Begins the names of its recordings; letters, digits, dots and dashes. */
+  /** Prefix of its recordings' names; letters, digits, dots and dashes. */
   readonly name: string;
   readonly folder: string;
-  /** Who signs; asked each time, since a device may learn its name late. */
+  /** The signer. Called each time, since a device may learn its name late. */
   identity(): Identity;
   readonly attester: Attester;
   readonly line: NotaryConnection;
   readonly clock: Clock;
-  /** A checkpoint for the start to quote; undefined where there is no line. */
+  /** A checkpoint for the start to quote; undefined when offline. */
   newestCheckpoint(): Promise<QuotedCheckpoint | undefined>;
-  /** Writes a proof file, durably, in the place of an earlier one. */
+  /** Writes a proof file durably, replacing an earlier one. */
   writeProof(path: string, proof: Uint8Array): void;
-  /** Whether proven recordings are to be stored elsewhere: `uploads` then has them until `uploaded` is told. */
+  /** Whether proven recordings are uploaded. `uploads` then lists them until `uploaded` is called. */
   readonly stores?: boolean | undefined;
-  /** Makes room on a full disk; false when there is nothing to be dropped. */
+  /** Frees space on a full disk; false when nothing can be deleted. */
   makeRoom(): Promise<boolean>;
-  /** A recording has its proof. `isRegistered`: with a receipt of the log. */
+  /** Called when a recording has its proof. `isRegistered`: the proof includes the log's receipt. */
   onProof(recording: Recorded): void;
   onTrouble(error: AttestryError): void;
 }
 
 export interface Recorded {
-  /** Of the content. */
+  /** Path of the content. */
   readonly path: string;
   readonly proof: string;
   readonly isRegistered: boolean;
@@ -56,11 +56,11 @@ export interface Recorded {
 export interface Source {
   readonly pieces: AsyncIterable<Piece>;
   readonly segment: SegmentSize;
-  /** Milliseconds after which the next recording goes on; left out, it is as long as a proof has room for. */
+  /** Milliseconds until the next recording starts. Default: as long as one proof can hold. */
   readonly longest?: number | undefined;
-  /** Where the content is already; left out, it is written into the folder. */
+  /** Path of existing content. Without it, the content is written into the folder. */
   readonly path?: string | undefined;
-  /** Of the file that is written: ".mp4". */
+  /** Extension of the written file: ".mp4". */
   readonly extension?: string | undefined;
   readonly contentType?: string | undefined;
 }
@@ -68,20 +68,23 @@ export interface Source {
 export interface Device {
   /** Paths of the content that an interrupted run left open. */
   interrupted(): readonly string[];
-  /** Ends that content's recordings, which takes as long as reading it; gives its paths. New content can be recorded meanwhile. */
+  /**
+   * Ends the interrupted recordings and returns their paths. This reads their content; new content can be recorded
+   * meanwhile.
+   */
   resume(): Promise<readonly string[]>;
-  /** Records until the source ends, or `stop` does. @throws what keeps it from going on */
+  /** Records until the source ends or `stop` aborts. @throws the error that stopped the recording */
   record(source: Source, stop: AbortSignal): Promise<void>;
-  /** Waits until all is registered, at most so many milliseconds; gives what is in the way when it still is. */
+  /** Waits up to `patience` milliseconds until all is registered. Returns the blocking error, if any. */
   settle(patience: number): Promise<AttestryError | undefined>;
   status(): DeviceStatus;
-  /** What is to be stored elsewhere, the oldest first; it outlasts the process. */
+  /** Pending uploads, oldest first. They survive a restart. */
   uploads(): readonly Upload[];
   uploaded(path: string): void;
   close(): Promise<void>;
 }
 
-/** Milliseconds from one look at whether a segment's time is over to the next. */
+/** Milliseconds between checks whether a segment is due to end. */
 const tickEvery = 100;
 
 /** @throws CONFLICT_LOCKED when another process records under that name into that folder, UNAVAILABLE_STORAGE */
@@ -144,7 +147,7 @@ export function openDevice(options: DeviceOptions): Device {
     const subject = content.split(/[\\/]/).at(-1) ?? name;
     const described = { path: content, subject: path === undefined ? subject : `${name}/${subject}`, contentType };
     const recording = { ...described, id: spool.begin(described) };
-    if (kept !== undefined) await (await open(kept, "wx")).close(); // not before the spool has it, or a power cut would leave it there
+    if (kept !== undefined) await (await open(kept, "wx")).close(); // after the spool entry, or a power cut would orphan it
     const { makeRoom } = options;
     const settings: RecorderOptions = {
       ...{ spool, recording, segment, identity, after, clock, makeRoom, onHead, onMark },
@@ -161,13 +164,13 @@ export function openDevice(options: DeviceOptions): Device {
     });
   }
 
-  /** Root hash of the recording before, as it was signed last: an interrupted one is still being ended. */
+  /** Root hash of the previous recording, as last signed: an interrupted one may still be in the process of ending. */
   function previous(): Uint8Array | undefined {
     const signed = spool.list().findLast(({ statement }) => statement !== undefined)?.statement;
     return signed === undefined ? spool.previous() : parseStatement(signed).recording?.rootHash;
   }
 
-  /** A file that is recorded once more takes the place of its first recording in the row. */
+  /** A file that is recorded again replaces its first recording in the chain. */
   let latest: { readonly path: string; readonly before: Uint8Array | undefined } | undefined;
 
   const left: readonly Spooled[] = spool.list(); // by earlier runs
@@ -216,7 +219,7 @@ export function openDevice(options: DeviceOptions): Device {
   };
 }
 
-/** So that none makes more than a few segments. */
+/** Splits a piece so that no part makes more than a few segments. */
 function* partsOf(piece: Piece, { unit, size }: SegmentSize): Generator<Piece> {
   const length = unit === "bytes" ? 8 * size : piece.bytes.length;
   if (piece.bytes.length <= length) return yield piece;
@@ -231,7 +234,7 @@ function compactTime(milliseconds: number): string {
   return text.replace(/\.\d+|[-:]/g, "");
 }
 
-/** Of a file that is not there yet: a clock that was set back would give a name that is taken. */
+/** An unused path. A clock that was set back would otherwise produce an existing name. */
 function freePath(folder: string, name: string, extension: string, taken: ReadonlySet<string>): string {
   for (let number = 1; ; number++) {
     const path = join(folder, `${name}${number === 1 ? "" : `-${number}`}${extension}`);

@@ -1,6 +1,6 @@
 /**
- * One recording: its content goes into a file where it is not one already, each segment's mark into the tree as it ends, and the newest tree
- * is signed and kept in the spool. What was signed is on the disk first.
+ * One recording. Its content is written to a file unless it is one already. Each segment's mark is added to the tree
+ * when the segment ends. The newest tree is signed and stored in the spool. Content is on disk before it is signed.
  */
 import { createHash, type Hash } from "node:crypto";
 import { type FileHandle, open } from "node:fs/promises";
@@ -20,11 +20,11 @@ import { createCutter, type Piece, type SegmentSize } from "./cutter.ts";
 import { type Head, type Identity, signHead } from "./signing.ts";
 import type { Spool, Spooled } from "./spool.ts";
 
-/** What a device goes by. The tests set it wrong. */
+/** A device's clocks. Tests supply wrong ones. */
 export interface Clock {
   /** Milliseconds since 1970; may be wrong, and may be set at any time. */
   now(): number;
-  /** Milliseconds since any moment, by a clock that is never set. */
+  /** Monotonic milliseconds. */
   elapsed(): number;
 }
 
@@ -40,19 +40,19 @@ export interface RecorderOptions {
   /** The checkpoint that the start quotes. */
   readonly after: QuotedCheckpoint | undefined;
   readonly clock: Clock;
-  /** Makes room on a full disk; false when there is nothing to be dropped. */
+  /** Frees space on a full disk; false when nothing can be deleted. */
   makeRoom(): Promise<boolean>;
   onHead(head: Head): void;
-  /** Told each mark as it is made; it is not signed yet. */
+  /** Called for each new mark, before it is signed. */
   onMark(mark: Mark): void;
 }
 
 export interface Recorder {
-  /** Whether a proof file has no room for more segments, so that the next recording must go on. */
+  /** Whether the proof file can hold no more segments, so that a new recording must start. */
   readonly isFull: boolean;
-  /** @throws what keeps the recording from going on */
+  /** @throws the error that stops the recording */
   write(piece: Piece): Promise<void>;
-  /** To be called every now and then: ends a segment whose time is over although nothing more comes. */
+  /** Call periodically: ends a segment that is due although no input arrives. */
   tick(): void;
   gap(reason: GapReason, at: number): void;
   /** Resolves when all is signed and on the disk. */
@@ -62,20 +62,20 @@ export interface Recorder {
 /** Where a recorder begins: at the start, or after the marks that are in the spool. */
 export interface ResumeState {
   readonly marks: readonly Mark[];
-  /** The hash of the content up to there. */
+  /** The hash of the content so far. */
   readonly running: Hash;
 }
 
 /** Milliseconds without any content that are signed as a gap. */
 const silence = 3000;
-/** Marks for which there must be room: those of one piece, gaps, and the end. */
+/** Marks to reserve space for: those of one piece, gaps, and the end. */
 const fullAt = 32;
 /** Milliseconds. */
 const longestRest = 100;
-/** Milliseconds until a disk that was full is tried again. */
+/** Milliseconds until a write to a full disk is retried. */
 const retryFull = 1000;
 
-/** @param standing a start that is not in the spool yet, or all that is in it */
+/** @param standing a start mark that is not in the spool yet, or the state from the spool */
 export async function openRecorder(options: RecorderOptions, standing: StartMark | ResumeState): Promise<Recorder> {
   const isNew = "kind" in standing;
   const { marks, running } = isNew ? { marks: [], running: createHash("sha256") } : standing;
@@ -101,7 +101,7 @@ export async function openRecorder(options: RecorderOptions, standing: StartMark
     prefix = running.copy();
     signing ??= signAll();
   };
-  /** Of a file all segments go into one recording, however long it is: towards its end they get longer. */
+  /** A file of any length fits one recording: its segments get longer towards the end. */
   const scale = (): number => {
     if (options.keeps) return 1;
     return maxMarks - frontier.size < fullAt ? Number.POSITIVE_INFINITY : 2 ** Math.floor(frontier.size / 10_000);
@@ -110,14 +110,17 @@ export async function openRecorder(options: RecorderOptions, standing: StartMark
   let written = offset;
   let lastCame = from;
   let lastArrival = from;
-  /** Milliseconds that the last piece plays: the next may take as long to come. */
+  /** Duration of the last piece in milliseconds: the next may take as long to arrive. */
   let playing = 0;
   let fullSince: number | undefined;
   let nextTry = 0;
 
   let signing: Promise<void> | undefined;
   let failure: unknown;
-  /** Signs what has ended until nothing is left. It rests in between: what a quick source ends meanwhile is signed, and synced, together. */
+  /**
+   * Signs ended segments until none is left. It pauses in between, so that a fast source's segments are signed and
+   * synced in batches.
+   */
   async function signAll(): Promise<void> {
     try {
       while (pending.length > 0) {
@@ -159,7 +162,7 @@ export async function openRecorder(options: RecorderOptions, standing: StartMark
     lastCame = start + duration;
   }
 
-  /** False when there is no room for it. */
+  /** False when the disk is full. */
   async function keep(bytes: Uint8Array): Promise<boolean> {
     if (content === undefined) return true;
     if (clock.elapsed() < nextTry) return false;
@@ -217,14 +220,17 @@ export async function openRecorder(options: RecorderOptions, standing: StartMark
   };
 }
 
-/** Where what follows a mark begins. */
+/** The position after a mark. */
 export function endOf(mark: Mark | undefined): { readonly offset: number; readonly from: number } {
   if (mark === undefined || mark.kind === "start") return { offset: 0, from: 0 };
   const [length, duration] = [mark.kind === "segment" ? mark.length : 0, mark.kind === "end" ? 0 : mark.duration];
   return { offset: mark.offset + length, from: mark.from + duration };
 }
 
-/** False when the disk is full. What was written of it by then is cut off at once: a power cut would leave it behind what is signed. */
+/**
+ * False when the disk is full. A partial write is truncated at once: a power cut would leave it after the signed
+ * content.
+ */
 async function writeWhole(file: FileHandle, bytes: Uint8Array, position: number): Promise<boolean> {
   try {
     for (let at = 0; at < bytes.length; )

@@ -1,32 +1,33 @@
 /**
- * Registers recordings whenever there is a line. One entry covers all segments up to it, so of each recording only the newest state is sent,
- * and of several recordings the newest first: time is what waiting loses.
+ * Registers recordings when online. One entry covers all earlier segments, so only each recording's newest state is
+ * sent. The newest recording goes first, because a delay weakens its proof of time.
  */
 import { setTimeout as sleep } from "node:timers/promises";
 import { AttestryError, isAttestryError, parseStatement } from "@attestry/core";
 import { type Head, type Identity, signAgain } from "./signing.ts";
 
-/** The way to a notary. */
+/** The connection to a notary. */
 export interface NotaryConnection {
   /**
-   * Registers a signed statement and gives its proof file. @throws what it was refused for, or why nobody answers
-   * @param isLast whether the recording's proof is made of it: it then needs the checkpoint that the start quotes
+   * Registers a signed statement and returns its proof file.
+   * @param isLast whether it becomes the recording's proof, which needs the checkpoint that the start quotes
+   * @throws the notary's refusal, or the connection error
    */
   register(statement: Uint8Array, isLast: boolean): Promise<Uint8Array>;
-  /** The time by the notary's log, in whole seconds since 1970; undefined when it does not say. */
+  /** The time of the notary's log, in whole seconds since 1970; undefined when unknown. */
   time(): Promise<number | undefined>;
 }
 
 export interface RegistrarEvents {
-  /** `proof` is of the head's statement, or of the same signed as of another time. */
+  /** `proof` is for the head's statement, or for the same statement signed again with another time. */
   onRegistered(head: Head, proof: Uint8Array): void;
-  /** Told once for each new kind of trouble. */
+  /** Called once for each new kind of error. */
   onTrouble(error: AttestryError): void;
 }
 
 export interface Registrar {
   offer(head: Head): void;
-  /** Resolves when all is registered, with what is in the way when it still is after so many milliseconds. */
+  /** Resolves when all is registered, or with the blocking error after `patience` milliseconds. */
   settle(patience: number): Promise<AttestryError | undefined>;
   /** What is not registered yet. */
   backlog(): Backlog;
@@ -37,24 +38,26 @@ export interface Registrar {
 export interface Backlog {
   /** Marks: segments, gaps, starts and ends. */
   readonly marks: number;
-  /** When the oldest of them was made, by the clock that is never set; undefined when there is none. */
+  /** Monotonic time of the oldest mark; undefined when there is none. */
   readonly since: number | undefined;
-  /** What was in the way the last time. */
+  /** The error of the last attempt. */
   readonly trouble: AttestryError | undefined;
 }
 
-/** Milliseconds from one entry to the next: segments that end sooner share one, which keeps entries below a thousandth of the content. */
+/**
+ * Milliseconds between entries. Faster segments share an entry, which keeps entries below a thousandth of the content.
+ */
 const pace = 800;
 const [firstWait, longestWait] = [250, 30_000];
 
 export function createRegistrar(line: NotaryConnection, identity: () => Identity, events: RegistrarEvents): Registrar {
   const open = new Map<number, Head>();
-  /** Of open recordings, how many marks are registered. */
+  /** The number of registered marks of each open recording. */
   const done = new Map<number, number>();
-  /** Of these the notary took none the last time: the others go first. */
+  /** Recordings that the notary refused last time; the others go first. */
   const refused = new Set<number>();
   const stopping = new AbortController();
-  /** Which is under way. */
+  /** The head that is being sent. */
   let sent: Head | undefined;
   let trouble: AttestryError | undefined;
   let offered = Promise.withResolvers<void>();
@@ -150,8 +153,8 @@ export function createRegistrar(line: NotaryConnection, identity: () => Identity
 }
 
 /**
- * A notary takes no statement from the future, nor under another name than it knows the key by. What a device signed while its clock was
- * ahead, or before it knew its name, is signed again.
+ * A notary refuses statements from the future, or under a name other than the key's enrolled one. A statement that was
+ * signed while the clock was ahead, or before the name was known, is signed again.
  */
 async function registerHead(
   line: NotaryConnection,

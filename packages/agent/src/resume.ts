@@ -1,4 +1,7 @@
-/** Ends a recording that an interrupted run left open: what is on the disk and was not signed is signed now, after a mark that says so. */
+/**
+ * Ends a recording that an interrupted run left open. Unsigned content on disk is signed now, after a mark that records
+ * the interruption.
+ */
 import { createHash, type Hash } from "node:crypto";
 import { createReadStream, rmSync, statSync } from "node:fs";
 import { dirname } from "node:path";
@@ -8,7 +11,7 @@ import type { Head } from "./signing.ts";
 import type { Spooled } from "./spool.ts";
 
 interface Options extends Pick<RecorderOptions, "spool" | "identity" | "clock" | "onHead"> {
-  /** Of the recordings. */
+  /** Folder of the recordings. */
   readonly folder: string;
 }
 
@@ -24,7 +27,8 @@ export async function resume(spooled: Spooled, options: Options): Promise<void> 
     statement === undefined ? await unsigned(path, options) : await signed(spool.marks(id), path, statement);
   if (standing === undefined) {
     if (statement === undefined) spool.remove(id);
-    // The content was taken away or changed meanwhile: what was signed stands, and nothing is signed that did not come from the source.
+    // The content was removed or changed meanwhile. Existing signatures stay valid; only content from the source is
+    // ever signed.
     else onHead(known(statement));
     return;
   }
@@ -44,7 +48,7 @@ export async function resume(spooled: Spooled, options: Options): Promise<void> 
   await recorder.end("interrupted");
 }
 
-/** A start for content of which nothing was signed yet; undefined, and the file is gone, where there is none. */
+/** A start mark for content with nothing signed yet; undefined if it is empty. An empty file of our own is removed. */
 async function unsigned(path: string, { clock, folder }: Options): Promise<StartMark | undefined> {
   const size = statSync(path, { throwIfNoEntry: false })?.size ?? 0;
   if (size === 0) {

@@ -1,4 +1,4 @@
-/** The statements of a recording: each signs the content so far by its hash, and the tree of all segments up to there. */
+/** The statements of a recording. Each signs the hash of the content so far and the tree of its segments. */
 import {
   type Evidence,
   encodeProofFile,
@@ -26,7 +26,7 @@ export interface Head extends Spooled {
   readonly statement: Uint8Array;
   /** Number of marks that it signs. */
   readonly size: number;
-  /** When the first segment ended that no state before it has, by the clock that is never set. */
+  /** Monotonic end time of the first segment that no earlier state covers. */
   readonly since: number;
 }
 
@@ -46,7 +46,7 @@ export function signHead(claims: HeadClaims, { signer, issuer, chain }: Identity
   return signStatement(signed, signer, chain && { chain });
 }
 
-/** The same as of another time, in whole seconds since 1970. */
+/** Signs the same statement with another time, in whole seconds since 1970. */
 export function signAgain(statement: Uint8Array, identity: Identity, issuedAt: number): Promise<Uint8Array> {
   const { subject, digest, recording, contentType, after } = parseStatement(statement);
   return signHead({ subject, digest, issuedAt, contentType, after, ...(recording && { recording }) }, identity);
@@ -58,7 +58,7 @@ export function quotedNote(proof: Uint8Array): Uint8Array | undefined {
 }
 
 /**
- * The proof file of a recording: what the notary gave for the statement, and all marks.
+ * Builds a recording's proof file from the notary's proof of the statement and all marks.
  * @param proof undefined when it is not registered yet
  * @param note of the checkpoint that the statement quotes, where `proof` lacks it
  * @param hardware evidence that the start names

@@ -1,6 +1,6 @@
 /**
- * What a device keeps until its recordings are proven: their marks and the newest signed statement of each, in one SQLite file beside the
- * content. A commit is on the disk when it returns, so a power cut at any moment costs no more than the segment under way.
+ * A device's state until its recordings are proven: their marks and newest signed statements, in one SQLite file beside
+ * the content. Commits are durable on return, so a power cut loses at most the current segment.
  */
 import { closeSync, fsyncSync, openSync, rmSync, writeSync } from "node:fs";
 import { DatabaseSync } from "node:sqlite";
@@ -18,7 +18,7 @@ export interface Spooled {
   readonly hasEnded: boolean;
 }
 
-/** A proven recording that is to be stored elsewhere. */
+/** A proven recording that awaits upload. */
 export interface Upload {
   /** Path of the content. */
   readonly path: string;
@@ -26,9 +26,12 @@ export interface Upload {
 }
 
 export interface Spool {
-  /** Whether the room that is kept for thumbprints is there: content that comes while it is not would fill what was freed for them. */
+  /**
+   * Whether the space reserved for thumbprints is allocated. While it is not, new content would fill the space freed
+   * for them.
+   */
   hasRoom(): boolean;
-  /** Gives that room up, for what has to be written on a full disk. */
+  /** Releases the reserved space, for writes on a full disk. */
   freeRoom(): void;
   begin(recording: Pick<Spooled, "path" | "subject" | "contentType">): number;
   /** Adds marks and the statement that signs all of them. Durable when it returns. @throws UNAVAILABLE_STORAGE */
@@ -36,9 +39,9 @@ export interface Spool {
   marks(id: number): Uint8Array[];
   /** The oldest first. */
   list(): readonly Spooled[];
-  /** It is proven: forgets it, but for the root hash that the next recording names, and what is to be uploaded. */
+  /** Removes a proven recording, except for the root hash that the next recording names and its pending upload. */
   remove(id: number, upload?: Upload): void;
-  /** What is to be uploaded, the oldest first. */
+  /** Pending uploads, oldest first. */
   uploads(): readonly Upload[];
   /** Forgets an upload. */
   removeUpload(path: string): void;
@@ -57,10 +60,10 @@ const schema = `
   PRAGMA user_version = 1;
 `;
 const version = 1;
-/** Came later; earlier versions pass over it. */
+/** Added later; earlier versions ignore this table. */
 const uploads =
   "CREATE TABLE IF NOT EXISTS upload (place INTEGER PRIMARY KEY, path TEXT NOT NULL UNIQUE, proof TEXT NOT NULL) STRICT";
-/** Room that is kept free for thumbprints: that of some thousand segments, for when the content has filled the disk. */
+/** Bytes reserved for the thumbprints of a few thousand segments, for when content has filled the disk. */
 const reserved = 1024 * 1024;
 const zeros = new Uint8Array(64 * 1024);
 
@@ -180,7 +183,7 @@ function open(path: string): DatabaseSync {
     if (found <= version) database.exec(uploads);
     database.exec("COMMIT");
     if (found > version)
-      throw new AttestryError("FATAL_VERSION", `${path} was written by a newer Attestry. Use that one.`);
+      throw new AttestryError("FATAL_VERSION", `${path} was written by a newer Attestry. Use that version.`);
     return database;
   } catch (error) {
     database.close();
@@ -188,7 +191,7 @@ function open(path: string): DatabaseSync {
   }
 }
 
-/** Whether the room could be had. */
+/** Whether the space could be allocated. */
 function fill(path: string): boolean {
   let descriptor: number | undefined;
   try {
@@ -221,10 +224,10 @@ function translate<T>(path: string, act: () => T): T {
         cause,
       });
     if (damaged.has(code)) {
-      const message = `${path} is damaged. Move it away to go on; what it held of recordings under way is in it.`;
+      const message = `${path} is damaged. Move it away to continue; it holds the state of unfinished recordings.`;
       throw new AttestryError("FATAL_CORRUPT", message, { data, cause });
     }
-    const message = `${path} cannot be written: ${(cause as Error).message}. Make room, or name another folder.`;
+    const message = `${path} cannot be written: ${(cause as Error).message}. Free some space, or choose another folder.`;
     throw new AttestryError("UNAVAILABLE_STORAGE", message, { data, cause });
   }
 }

@@ -1,10 +1,10 @@
-/** How a device is: what it has recorded since it was started, and what of it is registered. */
+/** A device's status: what it has recorded since its start, and how much of that is registered. */
 import type { AttestryError, Mark } from "@attestry/core";
 import type { Clock } from "./recorder.ts";
 import type { Backlog } from "./registrar.ts";
 
 export interface DeviceStatus {
-  /** Since the start of the program, as all counts here. */
+  /** Since the program started, like all counts here. */
   readonly segments: number;
   readonly bytes: number;
   readonly gaps: number;
@@ -12,11 +12,11 @@ export interface DeviceStatus {
   readonly lastSegment: number | undefined;
   /** Marks that are signed and not registered yet. */
   readonly waiting: number;
-  /** Seconds for which the oldest of them has waited; 0 when there is none. */
+  /** Age of the oldest of them in seconds; 0 when there is none. */
   readonly waitedFor: number;
-  /** What was in the way the last time; undefined when nothing was. */
+  /** The error of the last attempt, if any. */
   readonly trouble: AttestryError | undefined;
-  /** Seconds from the end of a segment to its receipt, of the last ones, in no order. */
+  /** Recent latencies from a segment's end to its receipt, in seconds, unordered. */
   readonly receipts: readonly number[];
 }
 
@@ -27,7 +27,7 @@ export interface Tally {
   status(backlog: Backlog): DeviceStatus;
 }
 
-/** Of segments of two seconds, an hour's. */
+/** One hour of two-second segments. */
 const remembered = 1800;
 
 export function createTally(clock: Clock): Tally {

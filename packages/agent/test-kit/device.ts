@@ -1,4 +1,4 @@
-/** For tests: a device with a notary in memory, whose every port can be told of and made to fail. */
+/** For tests: a device with an in-memory notary, whose ports can all be observed and made to fail. */
 import { renameSync, writeFileSync } from "node:fs";
 import { setTimeout as sleep } from "node:timers/promises";
 import { AttestryError, parseStatement } from "@attestry/core";
@@ -16,7 +16,7 @@ import {
 
 export interface TestDevice {
   readonly device: Device;
-  /** Whose statements were registered: the number of marks that each covers. */
+  /** The number of marks in each registered statement. */
   readonly registered: number[];
   readonly recorded: Recorded[];
   readonly troubles: string[];
@@ -32,7 +32,7 @@ export interface TestLine {
 export interface TestDeviceOptions extends Partial<Pick<DeviceOptions, "makeRoom">> {
   readonly folder: string;
   readonly clock?: Clock;
-  /** Told before and after each thing that the device does outside of itself. */
+  /** Called before and after each external action of the device. */
   step?(what: string, about?: string): void;
 }
 

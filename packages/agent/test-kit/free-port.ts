@@ -1,4 +1,4 @@
-/** A port for programs that cannot be told to take any. */
+/** A free port, for programs that cannot pick one themselves. */
 import { once } from "node:events";
 import { type AddressInfo, createServer } from "node:net";
 

@@ -1,4 +1,4 @@
-/** Kills recorders at random moments, again and again in the same folder, and then looks at what is left of their recordings. */
+/** Kills recorders at random moments, repeatedly in the same folder, and then checks their recordings. */
 import assert from "node:assert/strict";
 import { spawn } from "node:child_process";
 import { mkdirSync, readdirSync, readFileSync, rmSync } from "node:fs";
@@ -12,15 +12,15 @@ export interface KillOptions {
   readonly kills: number;
   readonly seed: number;
   readonly folder: string;
-  /** Of a small disk: each other round fills it. */
+  /** Path of a small disk, which every other round fills. */
   readonly disk?: string | undefined;
   onFolder?(kills: number): void;
 }
 
-/** Of what each recorder would record. */
+/** Bytes that each recorder would record. */
 export const contentLength = 120_000;
 const killsInFolder = 4;
-/** A recorder that nobody kills takes about so many. */
+/** About the number of steps of an uninterrupted recorder. */
 const steps = 60;
 const year = 365 * 86_400;
 
@@ -90,7 +90,10 @@ async function check(folder: string, seeds: readonly number[], acknowledged: rea
   }
 }
 
-/** Whether the content is what came, from its beginning; it may lack something only where the device signed that its disk was full. */
+/**
+ * Whether the content matches the input from its beginning, with omissions only where the device signed a disk-full
+ * gap.
+ */
 function isRecorded(came: Uint8Array, content: Buffer, { marks }: Recording): boolean {
   let next = 0;
   let isFull = false;

@@ -1,4 +1,4 @@
-/** For tests: a camera that serves a video over RTSP by GStreamer's server. It begins anew for each client. */
+/** For tests: a camera that serves a video over RTSP with GStreamer. The video restarts for each client. */
 import { type ChildProcess, spawn, spawnSync } from "node:child_process";
 import { once } from "node:events";
 

@@ -7,11 +7,11 @@ const version = "2022-08-01";
 /** Milliseconds. */
 const timeout = 15_000;
 
-/** @param hardware what the service is to check; it reads 64 bytes of data too */
+/** @param hardware reads the evidence for the service to check, over 64 bytes of data */
 export function readToken(service: string, hardware: Read): Read {
   const base = service.replace(/\/$/, "");
   return async (data) => {
-    // Of an enclave the service wants the data itself, whose hash the quote has.
+    // For an enclave the service needs the data itself; the quote contains its hash.
     const probe = await hardware(data);
     const held = new Uint8Array(64);
     held.set(sha256(data));
@@ -45,7 +45,7 @@ async function requestToken(base: string, reading: Reading, data: Uint8Array, co
   };
   const [path, body] = await request();
   const { token } = (await exchange(`${base}/attest/${path}?api-version=${version}`, body)) as { token?: unknown };
-  if (typeof token !== "string") throw unavailable(`${base} gave no token.`);
+  if (typeof token !== "string") throw unavailable(`${base} returned no token.`);
   return token;
 }
 
@@ -53,7 +53,7 @@ interface ServiceKeys {
   readonly keys?: readonly { readonly kid?: string; readonly x5c?: readonly string[] }[];
 }
 
-/** Of the key that signed the token: the service changes its keys, and forgets old ones. */
+/** Certificates of the token's signing key. The service rotates its keys and drops old ones. */
 async function certificatesOf(base: string, token: string): Promise<Uint8Array> {
   const { kid } = JSON.parse(Buffer.from(token.split(".")[0] ?? "", "base64url").toString()) as { kid?: string };
   const { keys = [] } = (await exchange(`${base}/certs`)) as ServiceKeys;
@@ -72,7 +72,7 @@ async function exchange(url: string, body?: object): Promise<unknown> {
     throw new Error(`status ${response.status} ${text.slice(0, 200)}`.trim());
   } catch (cause) {
     throw unavailable(
-      `Azure Attestation at ${new URL(url).origin} gives no token: ${(cause as Error).message}.`,
+      `Azure Attestation at ${new URL(url).origin} returned no token: ${(cause as Error).message}.`,
       cause,
     );
   }

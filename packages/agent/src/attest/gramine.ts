@@ -24,7 +24,7 @@ export function readGramine(folder: string): Read {
     const quote = new Uint8Array(await readFile(join(folder, "quote")));
     const { reportData } = parseQuote(quote).body.report;
     // The files are shared by all threads of the enclave.
-    if (!equalBytes(reportData, data)) throw unavailable("Gramine gave a quote with other report data.");
+    if (!equalBytes(reportData, data)) throw unavailable("Gramine returned a quote with different report data.");
     return { kind: "sgx", parts: [["quote", quote]], collateral: (context) => intelCollateral(quote, context) };
   };
 }

@@ -1,19 +1,19 @@
-/** Keeps each recording's evidence on the disk until its proof is complete, like the spool keeps its segments. */
+/** Stores each recording's evidence on disk until its proof is complete, as the spool does for segments. */
 import { closeSync, fsyncSync, mkdirSync, openSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { AttestryError, nameEvidence, type PublicKey, parseMark, type QuotedCheckpoint } from "@attestry/core";
 import type { Attester } from "../attester.ts";
 
 export interface EvidenceKeeper {
-  /** Gets evidence for a new recording. Gives the name that its start has to state; `none` without evidence. */
+  /** Gets evidence for a new recording. Returns the name for its start mark; `none` without evidence. */
   make(key: PublicKey, after: QuotedCheckpoint | undefined): Promise<string>;
-  /** The evidence that a recording's start names, by the start's mark. */
+  /** The evidence that a recording's start mark names. */
   find(start: Uint8Array | undefined): Uint8Array | undefined;
-  /** Forgets it: the proof has it. */
+  /** Deletes the evidence once it is in the proof. */
   drop(start: Uint8Array | undefined): void;
 }
 
-/** @param onTrouble told when evidence cannot be written: the recording goes on without it */
+/** @param onTrouble called when evidence cannot be written; the recording continues without it */
 export function keepEvidence(
   folder: string,
   attester: Attester,

@@ -8,19 +8,25 @@ export const attesterKinds = ["none", "sgx", "tdx", "sev-snp", "azure-vm", "azur
 export type AttesterKind = (typeof attesterKinds)[number];
 
 export interface AttesterOptions {
-  /** Where the platform's interface is, if not in its usual location: a folder, a TPM key's handle; of azure-token the service's address. */
+  /**
+   * Overrides the location of the platform's interface: a folder, a TPM key's handle, or for azure-token the service's
+   * address.
+   */
   readonly from?: string | undefined;
-  /** A cache of the manufacturers' collateral (PCCS) in the place of their own services. */
+  /** A collateral cache (PCCS) to use instead of the manufacturers' services. */
   readonly collateral?: string | undefined;
-  /** Keeps collateral for when there is no line. */
+  /** Caches collateral for offline use. */
   readonly folder: string;
-  /** Told when a recording begins without evidence, or with part of it. */
+  /** Called when a recording begins with missing or incomplete evidence. */
   readonly onTrouble: (error: AttestryError) => void;
-  /** For azure-token: what the service is to check; by default the SGX enclave, TDX or SEV-SNP machine that this is. */
+  /** For azure-token: the evidence for the service to check. Default: this machine's SGX, TDX or SEV-SNP. */
   readonly hardware?: Read | undefined;
 }
 
-/** Reads evidence once, so that missing hardware is told before anything is recorded. @throws UNAVAILABLE_EVIDENCE, USAGE */
+/**
+ * Reads evidence once, so that missing hardware is reported before anything is recorded.
+ * @throws UNAVAILABLE_EVIDENCE, USAGE
+ */
 export async function openAttester(kind: AttesterKind, options: AttesterOptions): Promise<Attester> {
   if (kind === "none") return noAttester;
   const { openCollateralCache } = await import("./collateral/fetch.ts");
@@ -35,7 +41,7 @@ export async function openAttester(kind: AttesterKind, options: AttesterOptions)
   let last: Promise<unknown> = Promise.resolve();
   return {
     attest(key, fresh) {
-      // The platforms' interfaces are shared: one report after the other.
+      // The platforms' interfaces are shared, so reports are requested one at a time.
       const next = last.then(async () => {
         try {
           const { kind: name, parts, collateral } = await read(evidenceData(key, fresh));

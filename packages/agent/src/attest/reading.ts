@@ -7,7 +7,10 @@ export interface Reading {
   readonly kind: EvidenceKind;
   /** By the names in docs/format/evidence.md. */
   readonly parts: Parts;
-  /** Fetches what is to be stored beside them. @throws UNAVAILABLE_EVIDENCE when the evidence is worthless without it */
+  /**
+   * Fetches the collateral to store with the parts.
+   * @throws UNAVAILABLE_EVIDENCE when the evidence is worthless without it
+   */
   collateral(context: AttestContext): Promise<Parts>;
 }
 
@@ -20,13 +23,13 @@ export interface Fetched {
   readonly header: string;
 }
 
-/** @throws UNAVAILABLE_EVIDENCE when it was never fetched and cannot be now */
+/** @throws UNAVAILABLE_EVIDENCE when it is neither cached nor reachable */
 export type Fetch = (url: string, header?: string) => Promise<Fetched>;
 
 export interface AttestContext {
   readonly fetch: Fetch;
   readonly sources: Sources;
-  /** Told when evidence is incomplete: without collateral a verdict stays open. */
+  /** Called when evidence is incomplete: without collateral the verdict is undecided. */
   readonly onTrouble: (error: AttestryError) => void;
 }
 
@@ -35,7 +38,7 @@ export interface Sources {
   readonly intel: string;
   readonly intelRootCrl: string;
   readonly amd: string;
-  /** Of Azure's machines. */
+  /** Azure's instance metadata service. */
   readonly metadata: string;
 }
 

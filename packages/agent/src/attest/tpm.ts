@@ -6,9 +6,9 @@ import { intelCollateral } from "./collateral/intel.ts";
 import { type AttestContext, type Parts, type Read, unavailable } from "./reading.ts";
 import { quoteTpm, readTpmIndex, readTpmKey } from "./tpm-tools.ts";
 
-/** Where docs/evidence.md has people make the attestation key. */
+/** The attestation key's handle in the instructions of docs/evidence.md. */
 export const tpmKey = "0x81010002";
-/** Azure's machines come with theirs. */
+/** The attestation key that Azure provisions on its machines. */
 export const azureTpmKey = "0x81000003";
 const hclReportIndex = "0x01400001";
 /** TDREPORT_STRUCT, at the start of the hardware report. */

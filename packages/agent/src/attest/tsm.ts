@@ -10,7 +10,7 @@ export const tsmFolder = "/sys/kernel/config/tsm/report";
 const providers = { tdx: "tdx_guest", "sev-snp": "sev_guest" } as const;
 export type TsmKind = keyof typeof providers;
 
-/** Times that a report is asked for again when another process used the entry at the same time. */
+/** Attempts to get a report when another process uses the entry at the same time. */
 const tries = 5;
 
 export function readTsm(kind: TsmKind, folder: string): Read {
@@ -27,7 +27,7 @@ export function readTsm(kind: TsmKind, folder: string): Read {
       const table =
         kind === "sev-snp" ? await readBlob(entry, "auxblob").catch(() => new Uint8Array()) : new Uint8Array();
       if ((await generation(entry)) !== before + 1) continue;
-      if (report.length === 0) throw unavailable(`The provider ${provider} gave an empty report.`);
+      if (report.length === 0) throw unavailable(`The provider ${provider} returned an empty report.`);
       return readingOf(kind, report, table);
     }
     throw unavailable("Another process keeps changing the report's entry in configfs.");
@@ -40,7 +40,7 @@ function readingOf(kind: TsmKind, report: Uint8Array, table: Uint8Array): Readin
     : { kind, parts: [["report", report]], collateral: (context) => amdCollateral(report, table, context) };
 }
 
-/** An entry of ours may be there from before. */
+/** The entry may exist from an earlier run. */
 async function openEntry(entry: string, folder: string): Promise<void> {
   try {
     await mkdir(entry);

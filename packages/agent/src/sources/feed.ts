@@ -1,6 +1,6 @@
 /**
- * An address that is asked again and again, such as a GTFS-realtime feed: each answer is a piece, the bytes as they were fetched. What they mean
- * is not looked at, so that no extension is lost.
+ * Polls an address, such as a GTFS-realtime feed. Each response is one piece, byte for byte. Responses are not parsed,
+ * so no extension is lost.
  */
 import { setTimeout as sleep } from "node:timers/promises";
 import type { Piece } from "../cutter.ts";
@@ -9,16 +9,17 @@ export interface Feed {
   readonly url: string;
   /** Milliseconds from one request to the next. */
   readonly every: number;
-  /** Such as a key that the feed's owner gave out. */
+  /** Request headers, such as the feed's API key. */
   readonly headers?: Readonly<Record<string, string>> | undefined;
 }
 
 /** The largest feeds of whole countries have a few megabytes. */
-const mostBytes = 64 * 1024 * 1024;
+const maxBytes = 64 * 1024 * 1024;
 
 /**
- * Ends when `stop` does.
- * @param onTrouble told why an answer could not be had; undefined when it is over. A gap then says that nothing came
+ * Ends when `stop` aborts.
+ * @param onTrouble called with the reason for a failed request, and with undefined on recovery. A gap records the
+ * outage
  */
 export async function* fetchFeed(
   { url, every, headers = {} }: Feed,
@@ -44,13 +45,13 @@ export async function* fetchFeed(
 async function read(response: Response): Promise<Uint8Array> {
   if (!response.ok) {
     await response.body?.cancel();
-    throw new Error(`it answered with status ${response.status}`);
+    throw new Error(`it responded with status ${response.status}`);
   }
   const parts: Uint8Array[] = [];
   let length = 0;
   for await (const part of response.body ?? []) {
     length += part.length;
-    if (length > mostBytes) throw new Error("its answer has more than 64 MiB");
+    if (length > maxBytes) throw new Error("its response exceeds 64 MiB");
     parts.push(part);
   }
   return new Uint8Array(Buffer.concat(parts));
@@ -58,6 +59,6 @@ async function read(response: Response): Promise<Uint8Array> {
 
 function reasonOf(error: unknown): string {
   const { message, cause, name } = error as Error & { cause?: { code?: string; message?: string } };
-  if (name === "TimeoutError") return "it did not answer in time";
+  if (name === "TimeoutError") return "the request timed out";
   return cause?.code ?? cause?.message ?? message;
 }

@@ -1,6 +1,7 @@
 /**
- * A camera's stream, read through ffmpeg where it is installed. The video comes as it is: in fragments of MP4 that can be played one by one, or
- * for drones, whose positions are a track that MP4 has no place for, in an MPEG transport stream with all of its tracks.
+ * Reads a camera's stream through ffmpeg, if installed. The video is not re-encoded. It arrives as independently
+ * playable MP4 fragments or, for drones, as an MPEG transport stream with all tracks: MP4 cannot hold their position
+ * track.
  */
 import { spawn } from "node:child_process";
 import { once } from "node:events";
@@ -10,16 +11,16 @@ import { AttestryError } from "@attestry/core";
 
 export interface Stream {
   readonly output: Readable;
-  /** Resolves when it has ended: with why, unless that was the end of the input. */
+  /** Resolves when the stream ends, with the reason unless the input simply ended. */
   readonly ended: Promise<string | undefined>;
 }
 
-/** Milliseconds without a byte after which a camera is taken to be gone: some never close the connection. */
+/** Milliseconds without data until a camera counts as disconnected: some never close the connection. */
 const patience = 20_000;
 
 /**
- * @param fragment seconds, at most: a fragment ends with each key frame
- * @param isApart whether each track has fragments of its own
+ * @param fragment maximum length in seconds; each key frame also ends a fragment
+ * @param isApart whether each track has separate fragments
  * @throws USAGE when there is no ffmpeg
  */
 export async function openStream(
@@ -57,7 +58,7 @@ export async function openStream(
     clearInterval(watching);
     stop.removeEventListener("abort", end);
     if (code === 0 || stop.aborted) return undefined;
-    if (isSilent) return "nothing came any more";
+    if (isSilent) return "no more data arrived";
     const last = said.trim().split("\n").at(-1)?.replaceAll(`${address}: `, "").replaceAll(address, "it");
     return last || `ffmpeg ended with ${code ?? "a signal"}`;
   });
@@ -65,7 +66,7 @@ export async function openStream(
 }
 
 function fragments(longest: number, isApart: boolean): string[] {
-  const tracks = ["-map", "0:v?", "-map", "0:a?", "-c:v", "copy", "-c:a", "aac"]; // MP4 has no place for cameras' G.711
+  const tracks = ["-map", "0:v?", "-map", "0:a?", "-c:v", "copy", "-c:a", "aac"]; // MP4 cannot hold cameras' G.711
   const flags = `+frag_keyframe+empty_moov+default_base_moof${isApart ? "+separate_moof" : ""}`;
   const length = String(Math.round(longest * 1e6));
   return [...tracks, "-f", "mp4", "-movflags", flags, "-frag_duration", length, "-flush_packets", "1"];

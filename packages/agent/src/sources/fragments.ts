@@ -1,19 +1,19 @@
 /**
- * Fragmented MP4, as cameras and ffmpeg stream it: segments are made of whole fragments, and what a player needs first is a segment of its own,
- * so that a part of the recording plays. All other content goes through as it comes.
+ * Fragmented MP4, as cameras and ffmpeg stream it. Segments consist of whole fragments, and the header is a segment of
+ * its own, so that an excerpt plays. Other content passes through unchanged.
  */
 import { boxAt, boxesIn, boxHeader, readHeader } from "@attestry/core/camera";
 import type { Piece } from "../cutter.ts";
 
-/** The header of a stream is some kilobytes; one that is larger is no stream's. */
-const mostHeader = 1024 * 1024;
+/** A stream's header has a few kilobytes; content with a larger one is not a stream. */
+const maxHeaderLength = 1024 * 1024;
 const fragmentBoxes = new Set(["moof", "styp", "sidx", "emsg", "prft"]);
 
 /**
- * @param isTimed take the times that the fragments say, for a file that was made before; else it is when they come, or what they say where they
- * come more quickly than they play
- * @param isApart whether tracks that are in fragments of their own are signed apart, as channels
- * @param onTogether told once when that was asked for, and the tracks cannot be told apart
+ * @param isTimed use the fragments' timestamps, for an existing file. Otherwise the arrival time counts, unless they
+ * arrive faster than they play
+ * @param isApart whether tracks with separate fragments are signed separately, as channels
+ * @param onTogether called once when that was requested but the tracks cannot be separated
  */
 export async function* splitFragments(
   pieces: AsyncIterable<Piece>,
@@ -58,7 +58,7 @@ export async function* splitFragments(
       if (box === undefined) {
         const found = readHeader(held);
         if (found === undefined && held.length < boxHeader) break;
-        // What is no box any more is passed on as it is: the content is recorded whatever it holds.
+        // Data that is not a box passes through: any content is recorded.
         if (found === undefined || found.length === 0) {
           header.isPlain = true;
           yield { bytes: held };
@@ -66,7 +66,7 @@ export async function* splitFragments(
           break;
         }
         if (found.type === "moof") {
-          if (held.length < found.length && found.length <= mostHeader) break;
+          if (held.length < found.length && found.length <= maxHeaderLength) break;
           const fragment = held.subarray(found.header, found.length);
           if (isApart) channel = channelOf(fragment, [...tracks.keys()]);
           if (channel === undefined && tracks.size > 1) tellTogether();
@@ -92,10 +92,13 @@ export async function* splitFragments(
   if (isTimed && header.isRead) yield { bytes: new Uint8Array(), at: last + duration };
 }
 
-/** Bytes before the first fragment, which a player needs for all; 0 when it is no fragmented MP4, undefined when more is needed to tell. */
+/**
+ * Length of the header before the first fragment; 0 when it is not fragmented MP4, undefined when more bytes are
+ * needed.
+ */
 export function headerLength(bytes: Uint8Array): number | undefined {
   let hasMovie = false;
-  for (let at = 0; at <= mostHeader; ) {
+  for (let at = 0; at <= maxHeaderLength; ) {
     const found = readHeader(bytes.subarray(at));
     if (found === undefined) return bytes.length - at < boxHeader ? undefined : 0;
     if (at === 0 && found.type !== "ftyp") return 0;
@@ -107,7 +110,7 @@ export function headerLength(bytes: Uint8Array): number | undefined {
   return 0;
 }
 
-/** Ticks a second of each track (§8.4.2), by its number (§8.3.2). */
+/** Each track's ticks per second (§8.4.2), by track ID (§8.3.2). */
 function timescales(header: Uint8Array): ReadonlyMap<number, number> {
   const movie = boxAt(header, "moov") ?? new Uint8Array();
   return new Map(
@@ -119,7 +122,7 @@ function timescales(header: Uint8Array): ReadonlyMap<number, number> {
   );
 }
 
-/** Milliseconds at which a fragment begins (§8.8.12), by the first of its tracks that says. */
+/** A fragment's start in milliseconds (§8.8.12), from its first track that has one. */
 function startOf(fragment: Uint8Array, tracks: ReadonlyMap<number, number>): number | undefined {
   for (const { type, body } of boxesIn(fragment)) {
     const [header, time] = [boxAt(body, "tfhd"), boxAt(body, "tfdt")];
@@ -131,7 +134,7 @@ function startOf(fragment: Uint8Array, tracks: ReadonlyMap<number, number>): num
   return undefined;
 }
 
-/** The position of a fragment's track among all; undefined when it has several, or there is one. */
+/** The position of a fragment's track; undefined when the fragment has several tracks, or the video only one. */
 function channelOf(fragment: Uint8Array, tracks: readonly number[]): number | undefined {
   const [own, ...others] = boxesIn(fragment).filter(({ type }) => type === "traf");
   const header = own && boxAt(own.body, "tfhd");
@@ -139,7 +142,7 @@ function channelOf(fragment: Uint8Array, tracks: readonly number[]): number | un
   return tracks.length < 2 || position < 0 ? undefined : position + 1;
 }
 
-/** Milliseconds that a fragment of one track lasts (§8.8.7, §8.8.8). Each sample says it, or all have the same. */
+/** Duration of a single-track fragment in milliseconds (§8.8.7, §8.8.8), from each sample's duration or the default. */
 function lengthOf(fragment: Uint8Array, tracks: ReadonlyMap<number, number>): number {
   const [header, run] = [boxAt(fragment, "traf/tfhd"), boxAt(fragment, "traf/trun")];
   const scale = header && tracks.get(number(header, 4));

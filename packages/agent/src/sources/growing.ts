@@ -5,7 +5,7 @@ import type { Piece } from "../cutter.ts";
 
 const lookEvery = 200;
 
-/** Ends when nothing was written for `quiet` milliseconds, or `stop` does. @throws the system's errors */
+/** Ends after `quiet` milliseconds without a write, or when `stop` aborts. @throws the system's errors */
 export async function* readGrowing(path: string, quiet: number, stop: AbortSignal): AsyncGenerator<Piece> {
   const file: FileHandle = await open(path, "r");
   try {

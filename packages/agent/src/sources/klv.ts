@@ -1,15 +1,15 @@
 /**
- * Positions of drones' videos (MISB ST 0601): after a key of 16 bytes and the length, tag, length and value of each item; item 2 is the time in
- * microseconds since 1970. Lengths are BER's (ITU-T X.690 §8.1.3).
+ * Position data in drone videos (MISB ST 0601). A packet has a 16-byte key, a length, and items of tag, length and
+ * value. Item 2 is the time in microseconds since 1970. Lengths are BER-encoded (ITU-T X.690 §8.1.3).
  */
 import type { PacketFormat } from "./packet-format.ts";
 
 const key = Buffer.from("060e2b34020b01010e01030101000000", "hex");
 const timeItem = 2;
-/** Bytes; what names more is damaged. */
+/** Bytes; a packet that claims more is damaged. */
 const longest = 65_536;
 
-/** A length, and where what it is of begins; undefined when more is needed to tell. */
+/** A length and the offset of its value; undefined when more bytes are needed. */
 function readLength(bytes: Uint8Array, at: number): { readonly length: number; readonly start: number } | undefined {
   const first = bytes[at];
   if (first === undefined) return undefined;

@@ -1,11 +1,12 @@
 /**
- * MAVLink flight logs (`.tlog`): before each packet stands its time, microseconds as a big-endian number of 8 bytes. Packets begin with 0xFE
- * (version 1) or 0xFD (version 2) and tell their length (https://mavlink.io/en/guide/serialization.html).
+ * MAVLink flight logs (`.tlog`). Each packet follows its time: microseconds as an 8-byte big-endian number. Packets
+ * begin with 0xFE (version 1) or 0xFD (version 2) and contain their length
+ * (https://mavlink.io/en/guide/serialization.html).
  */
 import type { PacketFormat } from "./packet-format.ts";
 
 const timeLength = 8;
-/** Bytes that tell how long a packet is. */
+/** Bytes needed to read a packet's length. */
 const headLength = 3;
 
 export const mavlink: PacketFormat = {

@@ -1,10 +1,10 @@
-/** What a log of packets is cut by. */
+/** The packet format by which a log is split. */
 
 export interface PacketFormat {
-  /** Bytes of the packet that begins here; 0 when none does, undefined when more is needed to tell. */
+  /** Length of the packet that begins here; 0 when none does, undefined when more bytes are needed. */
   packetLength(bytes: Uint8Array): number | undefined;
-  /** Milliseconds since any moment; undefined when the packet does not say. */
+  /** Milliseconds since any epoch; undefined when the packet has no time. */
   timeOf(packet: Uint8Array): number | undefined;
-  /** Of files that hold nothing else, with the dot. */
+  /** File extension of this format, with the dot. */
   readonly extension: string;
 }

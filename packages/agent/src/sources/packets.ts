@@ -1,18 +1,18 @@
 /**
- * Logs of packets that tell their own time, made before: flight logs (MAVLink), and the positions of drones' videos (KLV). Their segments are made
- * of whole packets, and positions in them are told in seconds.
+ * Existing logs of timestamped packets: flight logs (MAVLink) and position data of drone videos (KLV). Segments consist
+ * of whole packets, and positions are given in seconds.
  */
 import type { Piece } from "../cutter.ts";
 import { klv } from "./klv.ts";
 import { mavlink } from "./mavlink.ts";
 import type { PacketFormat } from "./packet-format.ts";
 
-/** Milliseconds: a clock that is set in between does not make a recording of fifty years. */
+/** Milliseconds. Limits time jumps, so that setting the clock does not make a recording of fifty years. */
 const longestStep = 24 * 3600 * 1000;
-/** Milliseconds that are given together. */
+/** Milliseconds of packets that are yielded together. */
 const together = 100;
 
-/** What content begins with, by its name or by its first two packets. @param name of the file */
+/** Detects the format from the file's name or its first two packets. @param name of the file */
 export function packetFormatOf(head: Uint8Array, name: string): PacketFormat | undefined {
   return [mavlink, klv].find(({ packetLength, extension }) => {
     const first = packetLength(head) ?? 0;
@@ -21,7 +21,7 @@ export function packetFormatOf(head: Uint8Array, name: string): PacketFormat | u
   });
 }
 
-/** Gives the packets with the times that they say. What is no packet goes through as it is. */
+/** Yields the packets with their timestamps. Other data passes through unchanged. */
 export async function* splitPackets(
   pieces: AsyncIterable<Piece>,
   { packetLength, timeOf }: PacketFormat,
@@ -36,7 +36,7 @@ export async function* splitPackets(
       let length = packetLength(rest);
       if (length === undefined || length > rest.length) break;
       if (length === 0) {
-        // A logger that was cut off begins anew in the middle of a packet: the next that makes sense goes on.
+        // An interrupted logger restarts in the middle of a packet: skip to the next valid one.
         for (length = 1; packetLength(rest.subarray(length)) === 0; ) length += 1;
       } else {
         const time = timeOf(rest.subarray(0, length));

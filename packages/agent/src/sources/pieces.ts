@@ -1,14 +1,14 @@
-/** Content that comes as a stream of bytes, and what kind it is by its first ones. */
+/** Content as a byte stream, and detection of its kind from the first bytes. */
 import type { Readable } from "node:stream";
 import type { Piece } from "../cutter.ts";
 
 export interface ContentKind {
-  /** Of a file's name, with the dot; "" for content of no known kind. */
+  /** File extension, with the dot; "" for unknown content. */
   readonly extension: string;
   readonly contentType: string | undefined;
 }
 
-/** By the marks that the formats begin with: ISO 14496-12 §4.3, MPEG-TS packets (ISO 13818-1 §2.4.3.2), EBML (RFC 8794 §11.2). */
+/** By magic bytes: ISO 14496-12 §4.3, MPEG-TS packets (ISO 13818-1 §2.4.3.2), EBML (RFC 8794 §11.2). */
 export function kindOf(head: Uint8Array): ContentKind {
   const text = Buffer.from(head.subarray(4, 8)).toString("latin1");
   if (text === "ftyp") return { extension: ".mp4", contentType: "video/mp4" };
@@ -23,7 +23,7 @@ export interface Peeked {
   readonly pieces: AsyncIterable<Piece>;
 }
 
-/** Waits for the first bytes, and gives them with the whole stream. When `stop` does, the stream ends where it is. */
+/** Waits for the first bytes, and returns them with the whole stream. The stream ends when `stop` aborts. */
 export async function peek(stream: Readable, stop: AbortSignal): Promise<Peeked> {
   const end = (): void => void stream.destroy();
   if (stop.aborted) end();

@@ -1,10 +1,11 @@
 /**
- * Messages of an MQTT broker, version 5 or 3.1.1. Each becomes a line of JSON (RFC 8259) with the time at which it came, its topic, and its payload
- * as `text` or `base64`. The broker keeps what comes while the device is away, and a message is acknowledged only when it was taken.
+ * Messages of an MQTT broker, version 5 or 3.1.1. Each becomes a line of JSON (RFC 8259) with its arrival time, its
+ * topic, and its payload as `text` or `base64`. The broker queues messages while the device is offline. A message is
+ * acknowledged only after it was consumed.
  */
 import type { Piece } from "../cutter.ts";
 
-/** What is used of the library `mqtt`, which the program loads where it is needed. */
+/** The used part of the library `mqtt`, which is loaded on demand. */
 export interface MqttLibrary {
   connect(url: string, options: Readonly<Record<string, unknown>>): MqttConnection;
 }
@@ -32,7 +33,7 @@ export interface Topics {
   readonly topic: string;
 }
 
-/** Reads `mqtt://[USER:PASSWORD@]HOST[:PORT]/TOPIC`; undefined when it is none. */
+/** Parses `mqtt://[USER:PASSWORD@]HOST[:PORT]/TOPIC`; undefined for anything else. */
 export function parseTopics(address: string): Topics | undefined {
   const [, base = "", topic = ""] = /^(mqtts?:\/\/[^/]+)\/(.+)$/i.exec(address) ?? [];
   const url = URL.parse(base);
@@ -41,15 +42,15 @@ export function parseTopics(address: string): Topics | undefined {
   return { broker: `${url.protocol}//${url.host}`, username, password, topic };
 }
 
-/** Seconds for which the broker keeps messages for a device that is away. */
-const keptFor = 7 * 24 * 3600;
-/** What brokers answer that know only version 3.1.1 (MQTT 5 §3.2.2.2, MQTT 3.1.1 §3.2.2.3). */
+/** Seconds for which the broker keeps messages for an offline device. */
+const sessionExpiry = 7 * 24 * 3600;
+/** Reason codes of brokers that support only version 3.1.1 (MQTT 5 §3.2.2.2, MQTT 3.1.1 §3.2.2.3). */
 const otherVersion = new Set<unknown>([1, 132]);
 
 /**
- * Ends when `stop` does.
- * @param device by this name the broker knows it again: no two may have the same
- * @param onTrouble told why nothing can come; undefined when it is over
+ * Ends when `stop` aborts.
+ * @param device identifies the session at the broker; must be unique
+ * @param onTrouble called with the reason for an outage, and with undefined on recovery
  */
 export async function* readTopics(
   library: MqttLibrary,
@@ -65,7 +66,7 @@ export async function* readTopics(
     const client = library.connect(broker, {
       ...{ protocolVersion, username, password, clientId: `attestry-${device}`, clean: false, resubscribe: false },
       ...{ reconnectPeriod: 2000, reconnectOnConnackError: true, timerVariant: "native" },
-      ...(protocolVersion === 5 && { properties: { sessionExpiryInterval: keptFor } }),
+      ...(protocolVersion === 5 && { properties: { sessionExpiryInterval: sessionExpiry } }),
     });
     client.handleMessage = (message, taken) => {
       waiting.push({ piece: { bytes: lineOf(message) }, taken });

@@ -19,7 +19,7 @@ test("a move: the keys travel apart, and only the new folder registers", async (
   const backup = ["backup", "--data", old.data, "--to", "backup", "--keys", "safe", "--scratch", "scratch"];
   const restore = ["restore", "--from", "backup", "--keys", "safe", "--data", "new"];
   const passphrase = ["--passphrase-file", "pass"];
-  assert.match((await run(backup, { home })).stderr, /whoever can read safe has the notary's keys/);
+  assert.match((await run(backup, { home })).stderr, /anyone who can read safe has the notary's keys/);
   assert.match((await run([...restore, "--prepare"], { home })).stdout, /^Prepared snapshot 1 /);
   await old.close();
   const final = await runJson([...backup, ...passphrase, "--final", "--reread", "--keep", "1"], { home });

@@ -1,4 +1,4 @@
-/** What a restore tells its operator: what is there, what is missing, and what to do next. */
+/** The report of a restore: what was restored, what is missing, and what to do next. */
 import type { RestoreOptions, RestoreResult } from "@attestry/server/backup";
 import { type Output, plain, quoted } from "../terminal/output.ts";
 import { describeSnapshot, entries, snapshotJson } from "./location.ts";
@@ -52,7 +52,7 @@ function* recordLines({ erased, erasuresUntil, snapshot, hasLeftObjectStore }: R
       ? `  ${one.subject ?? "an upload"}. Record that again: attestry vault erase ${one.object} --order ORDER --purpose TEXT`
       : `  values of record ${one.record} in the register ${one.register}, by order ${one.order}`;
   if (snapshot.isFinal) return;
-  yield `Whatever was erased after ${erasuresUntil} is back: erase it again.`;
+  yield `Anything erased after ${erasuresUntil} is back: erase it again.`;
   yield "Repeat the replacements of keys, revocations, holds and register steps from after the snapshot.";
 }
 
@@ -71,7 +71,7 @@ function* nextLines(result: RestoreResult, { data, database }: RestoreOptions): 
   } else {
     const first =
       missing?.lacked === undefined
-        ? "Restore the backup of the notary that registered last, when all can be asked"
+        ? "Restore the backup of the notary that registered last, once all witnesses and ledgers are reachable"
         : "Restore a newer backup";
     yield "This copy serves proofs, and registers nothing: that could fork the log.";
     yield `${first}, or continue as a new log: restore with --successor ORIGIN.`;

@@ -29,21 +29,21 @@ export function configure(command: Command): void {
     .requiredOption("--to <position>", "a folder, or https://ACCOUNT.blob.core.windows.net/CONTAINER")
     .option("--data <dir>", "the notary's data folder (default: $ATTESTRY_DATA or ~/.attestry)")
     .option("--database <url>", "the notary's database, if it has one (or set ATTESTRY_DATABASE)")
-    .option("--keys <location>", "keep the keys in this other location")
+    .option("--keys <location>", "store the keys in this separate location")
     .option(
       "--passphrase-file <file>",
       "the notary's passphrase, which encrypts the backup (or set ATTESTRY_PASSPHRASE)",
     )
     .option("--keep <n>", "remove all but the newest n snapshots (default: keep all)")
     .option("--reread", "also read what earlier backups wrote, and replace what is damaged")
-    .option("--final", "before a move: the notary is stopped, and this folder never registers again")
+    .option("--final", "before a move: the notary must be stopped, and this folder never registers again")
     .option("--scratch <dir>", "folder for a temporary copy of the databases (default: the data folder)")
     .option("--json", "print one JSON object")
     .addHelpText(
       "after",
       `${examples(
-        ["attestry backup --data /srv/notary --to /mnt/backup", "the first time everything, then what is new"],
-        ["attestry backup --to /mnt/backup --keys /mnt/safe --keep 48", "keys apart; two days of hourly snapshots"],
+        ["attestry backup --data /srv/notary --to /mnt/backup", "a full backup first, then incremental ones"],
+        ["attestry backup --to /mnt/backup --keys /mnt/safe --keep 48", "separate keys; two days of hourly snapshots"],
       )}\nExit codes: 0 done · 1 the notary has damaged data, or less than the backup · 3 try again later\n`,
     );
   action<Options>(command, backup);
@@ -77,7 +77,9 @@ async function backup({ output }: Context, options: Options): Promise<ExitCode> 
   if (snapshot.isFinal) output.line("  This folder registers nothing from now on. Next: attestry restore.");
   if (!isProtected) {
     const where = plain(options.keys ?? options.to);
-    output.note(`Warning: whoever can read ${where} has the notary's keys. Set a passphrase: --passphrase-file FILE.`);
+    output.note(
+      `Warning: anyone who can read ${where} has the notary's keys. Set a passphrase: --passphrase-file FILE.`,
+    );
   }
   return ok ? 0 : 1;
 }

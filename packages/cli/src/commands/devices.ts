@@ -1,4 +1,4 @@
-/** `attestry devices`: an administrator lets recorders in by a code, and sees how each is. */
+/** `attestry devices`: enrolls recorders with a code, and shows their status. */
 import { existsSync } from "node:fs";
 import { AttestryError, encodeUtf8 } from "@attestry/core";
 import {
@@ -34,41 +34,41 @@ const serverOption = ["--server <url>", "the notary (default: $ATTESTRY_SERVER o
 
 export function configure(command: Command): void {
   command.description(
-    "Lets recorders in, and shows how each is. An administrator makes a code; on the device the code enrolls a key that is made there " +
+    "Enrolls recorders and shows their status. An administrator creates a code. The device uses it to enroll a key that is generated there " +
       "and never leaves it. The device's name is public.",
   );
   command.addHelpText(
     "after",
     examples(
-      ["attestry devices add cam-7", "makes a code for one device, good for a day"],
+      ["attestry devices add cam-7", "creates a code for one device, valid for a day"],
       [
         "attestry devices enroll CODE --server https://notary.example.gov",
-        "on the device: makes its key, and enrolls it",
+        "on the device: creates and enrolls its key",
       ],
-      ["attestry devices", "when each was last seen, what waits there, its disk and its clock"],
-      ["attestry devices revoke cam-7", "it can register and store nothing from now on; what it registered stays good"],
+      ["attestry devices", "shows last contact, backlog, disk and clock of each device"],
+      ["attestry devices revoke cam-7", "blocks further registrations and uploads; earlier entries stay valid"],
       [
         "attestry devices revoke cam-7 --since 2026-12-18T16:00Z --reason stolen",
-        "… but not what it registered since then",
+        "also invalidates what it registered since then",
       ],
     ),
   );
-  const list = common(command.command("list", { isDefault: true }).description("Lists the devices, and how each is."));
+  const list = common(command.command("list", { isDefault: true }).description("Lists the devices and their status."));
   action<Options>(list, ({ output }, options) => listDevices(options, output));
-  const add = common(command.command("add").description("Makes a code that enrolls one device."));
+  const add = common(command.command("add").description("Creates a code that enrolls one device."));
   add.argument("<name>", "the device's name: public, so no personal data");
   action<Options>(add, ({ output }, options, name) => addDevice(options, name as string, output));
-  const revoke = common(command.command("revoke").description("Takes a device's key and token back."));
-  revoke.argument("<name>", "as the list shows it");
-  revoke.option("--reason <text>", "shown to whoever verifies its recordings", "the device was taken back");
+  const revoke = common(command.command("revoke").description("Revokes a device's key and token."));
+  revoke.argument("<name>", "the device's name, as listed");
+  revoke.option("--reason <text>", "shown to anyone who verifies its recordings", "the device was taken back");
   revoke.option(...sinceOption);
   action<Options>(revoke, ({ output }, options, name) => revokeDevice(options, name as string, output));
   const enroll = command
     .command("enroll")
     .alias("enrol")
-    .description("On the device: makes its key, and enrolls it with the code.");
+    .description("On the device: creates its key and enrolls it with the code.");
   enroll
-    .argument("<code>", "what attestry devices add shows")
+    .argument("<code>", "the code from attestry devices add")
     .option(...serverOption)
     .option("--data <dir>", "data folder for the key (default: $ATTESTRY_DATA or ~/.attestry)")
     .option("--passphrase-file <file>", "encrypt the key (or set ATTESTRY_PASSPHRASE); attestry record needs it too")
@@ -87,7 +87,7 @@ function asAdministrator(options: Options): { readonly url: string; readonly tok
 async function listDevices(options: Options, output: Output): Promise<ExitCode> {
   const devices = await createDeviceClient(asAdministrator(options)).list();
   output.value({ devices });
-  if (devices.length === 0) output.line("There is none. To let one in: attestry devices add NAME");
+  if (devices.length === 0) output.line("No devices. To add one: attestry devices add NAME");
   for (const device of devices) for (const line of describe(device)) output.line(plain(line));
   return 0;
 }
@@ -107,7 +107,7 @@ async function enrolDevice(options: Options, code: string, output: Output): Prom
   const [url, data] = [serverUrl(options.server), dataFolder(options.data)];
   const tokenPath = deviceTokenPath(data);
   if (existsSync(tokenPath)) {
-    const message = `This device was enrolled before: ${tokenPath}. To enroll it anew, remove that file and ${issuerKeyPath(data)}.`;
+    const message = `This device was enrolled before: ${tokenPath}. To enroll it again, remove that file and ${issuerKeyPath(data)}.`;
     throw new AttestryError("CONFLICT_EXISTS", message, { data: { path: tokenPath } });
   }
   const { status } = await contactNotary(url, data);
@@ -126,7 +126,7 @@ async function enrolDevice(options: Options, code: string, output: Output): Prom
   return 0;
 }
 
-/** The token first: a device that can still sign and not come in does no harm. */
+/** Revokes the token first: a device that can sign but not authenticate does no harm. */
 async function revokeDevice(options: Options, name: string, output: Output): Promise<ExitCode> {
   const { reason = "" } = options;
   const since = pastTime(options.since);
@@ -140,7 +140,7 @@ async function revokeDevice(options: Options, name: string, output: Output): Pro
   const isOver = keys.every(({ revokedAt }) => revokedAt !== undefined);
   const earlier = isOver ? keys[0]?.revokedAt : undefined;
   if (earlier !== undefined && tokens.every(({ revokedAt }) => revokedAt !== undefined)) {
-    const message = `${name} was revoked already. What it registered before ${toMinute(earlier)} stays good, and that time cannot be changed.`;
+    const message = `${name} was revoked already. What it registered before ${toMinute(earlier)} stays valid, and that time cannot be changed.`;
     throw new AttestryError("CONFLICT_EXISTS", message);
   }
   for (const { id, revokedAt } of tokens) if (revokedAt === undefined) await access.revokeToken(id);
@@ -150,7 +150,7 @@ async function revokeDevice(options: Options, name: string, output: Output): Pro
   if (earlier !== undefined && since !== undefined)
     output.note("Its key was revoked before, and that time cannot be changed: --since has no effect.");
   const until = end === undefined ? "so far" : `before ${toMinute(end)}`;
-  output.line(`${plain(name)} can register and store nothing any more. What it registered ${until} stays good.`);
+  output.line(`${plain(name)} can no longer register or store anything. What it registered ${until} stays valid.`);
   return 0;
 }
 
@@ -168,7 +168,7 @@ function describe({ name, enrolledAt, lastSeen, revokedAt, report, clockAhead = 
   const facts = [
     `seen ${ago(lastSeen)}`,
     `${recording} of ${sources} ${sources === 1 ? "source records" : "sources record"}`,
-    waiting === 0 || waitedFor < 5 ? "all registered" : `${waiting} segments wait for ${duration(waitedFor)}`,
+    waiting === 0 || waitedFor < 5 ? "all registered" : `${waiting} segments pending for ${duration(waitedFor)}`,
     uploads === 0 ? "all stored" : `${uploads} recordings to store (${Math.ceil(uploadBytes / 1e6)} MB)`,
     `disk ${Math.round((100 * diskFree) / Math.max(1, diskSize))} % free`,
     Math.abs(clockAhead) < 60

@@ -1,4 +1,4 @@
-/** `attestry doctor`: examines how a notary is operated, and says what to mend. */
+/** `attestry doctor`: examines how a notary is operated, and reports what to fix. */
 import type { Command } from "commander";
 import { action, type Context, type ExitCode } from "../command.ts";
 import { examples } from "../help.ts";
@@ -18,7 +18,7 @@ export function configure(command: Command): void {
   command
     .description(
       "Examines a notary: its keys, settings, disk, backup, last audit, certificates, proxy, witnesses and anchors. " +
-        "Says what to mend. It changes no data, and needs no passphrase or token.",
+        "Reports what to fix. It changes no data, and needs no passphrase or token.",
     )
     .option("--data <dir>", "the notary's data folder (default: $ATTESTRY_DATA; without --server, ~/.attestry)")
     .option("--database <url>", "the notary's database, if it has one (or set ATTESTRY_DATABASE)")

@@ -45,7 +45,7 @@ export function configure(command: Command): void {
       ["attestry key new --no-passphrase --out device.pem", "a key for a machine that starts without a user"],
       ["attestry key import old-key.pem", "imports a key, e.g. from openssl"],
       ["attestry key list", "the keys in the data folder, each with the command to enroll it"],
-      ["attestry key replace log --data /srv/notary", "gives a stopped notary's log new keys"],
+      ["attestry key replace log --data /srv/notary", "replaces the log keys of a stopped notary"],
     ),
   );
   const make = newKeyOptions(command.command("new").description("Creates a key."));

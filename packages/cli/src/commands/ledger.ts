@@ -128,13 +128,13 @@ export function configure(command: Command): void {
   addCordapp(command);
   const trust = command
     .command("trust")
-    .summary("Prints what a trust file has to say of a Corda network.")
+    .summary("Prints the trust file entry for a Corda network.")
     .description(
-      'Prints what a trust file has to say of a Corda network, under "ledgers": its notary and members with their keys. Ask a second ' +
-        "member whether they are the same.",
+      'Prints the trust file entry for a Corda network, under "ledgers": its notary and members with their keys. Ask a second ' +
+        "member to confirm them.",
     )
     .requiredOption("--corda <url=token>", "the bridge of a member's node, and a file with its token")
-    .option("--name <text>", "what to call the network (default: its notary's name)")
+    .option("--name <text>", "the network's name (default: its notary's name)")
     .option("--json", "print one JSON object");
   action<TrustOptions>(trust, printTrust);
 
@@ -265,7 +265,7 @@ async function approveRules({ output }: Context, options: Options, register: str
   const agreed = (await client.proposals(register)).find(({ missing }) => missing.some(({ as }) => as === "ledger"));
   const rules = parseRules(agreed?.text ?? (await client.rules(register)).text);
   if (rules.ledger === undefined)
-    throw new AttestryError("USAGE", `The register "${plain(register)}" is on no ledger.`);
+    throw new AttestryError("USAGE", `The register "${plain(register)}" is not on a ledger.`);
   const [evm, account, { publicKey }] = [await loadEvm(), await senderOf(options), await readLog(notary)];
   const at = { url: nodeUrl(options.ledger), chainId: rules.ledger.chainId, account, finality: 0 };
   const ledger = await evm.openRegisterLedger(at, `0x${rules.ledger.contract}`, partyOf(publicKey));

@@ -18,31 +18,28 @@ interface FilesOptions {
 
 export function configure(command: Command): void {
   command.description(
-    "Runs a ledger network whose members each have nodes and keys of their own, for notaries to anchor on. More in docs/networks.md.",
+    "Runs a ledger network for notaries to anchor on. Each member has its own nodes and keys. More in docs/networks.md.",
   );
   addNew(command);
-  action(onFolder(command, "up", "Starts the nodes that do not run, and waits until they make blocks."), up);
-  action(onFolder(command, "status", "Shows each node: height, connections, disk, and what is wrong."), status);
-  action(onFolder(command, "down", "Stops the nodes. What they have stays."), down);
+  action(onFolder(command, "up", "Starts the stopped nodes and waits until they produce blocks."), up);
+  action(onFolder(command, "status", "Shows each node: height, connections, disk, and problems."), status);
+  action(onFolder(command, "down", "Stops the nodes. Data is kept."), down);
 
   addMembership(command);
   const upgrading = onFolder(
     command,
     "upgrade",
-    "Brings your nodes to a new version, one at a time, while all others are well.",
+    "Upgrades your nodes one at a time, while all others are healthy.",
   ).option(
     "--to <version>",
-    "for real machines: the next node gets it in the plan (default: restart this machine's nodes)",
+    "for real machines: set this version for the next node in the plan (default: restart this machine's nodes)",
   );
   action(upgrading, upgrade);
-  const files = onFolder(command, "files", "Writes what runs the network on real machines.")
+  const files = onFolder(command, "files", "Writes the deployment files for real machines.")
     .requiredOption("--for <target>", "azure, compose, kubernetes or systemd")
     .option("--with-notary", "for azure: notary, portal, database, storage and sign-in beside the nodes")
-    .requiredOption(
-      "--out <folder>",
-      "where to write it; again after a change of the plan, only what changes is written",
-    )
-    .option("--dry-run", "say what would change, and write nothing");
+    .requiredOption("--out <folder>", "output folder; after a change to the plan, only changed files are written")
+    .option("--dry-run", "show what would change, without writing");
   action<FilesOptions>(files, (context, options, dir) => writeFiles(context, options, dir as string));
 }
 
@@ -60,7 +57,7 @@ async function up({ output }: Context, _options: object, dir: unknown): Promise<
   for (const { name, url } of nodes) output.line(`${name}  ${url}`);
   if (warning !== undefined) output.note(warning);
   output.note(
-    next ?? `The network runs. Nodes of this machine stop with attestry network down ${quoted(dir as string)}.`,
+    next ?? `The network runs. Stop this machine's nodes with attestry network down ${quoted(dir as string)}.`,
   );
   output.note(`Anchor on it: attestry up --network ${quoted(dir as string)}`);
   return 0;
@@ -87,7 +84,7 @@ async function down({ output }: Context, _options: object, dir: unknown): Promis
   const { stopNetwork } = await load();
   const stopped = await stopNetwork(resolve(dir as string));
   output.value({ stopped });
-  output.line(stopped.length === 0 ? "No node ran." : `Stopped: ${stopped.join(", ")}.`);
+  output.line(stopped.length === 0 ? "No node was running." : `Stopped: ${stopped.join(", ")}.`);
   return 0;
 }
 
@@ -96,13 +93,13 @@ async function upgrade({ output }: Context, { to }: { readonly to?: string }, di
   const path = resolve(dir as string);
   await warnOfPlan(output, path);
   if (to === undefined) {
-    output.value({ restarted: await restartNodes(path, (node) => output.line(`${node} is restarted, and well.`)) });
+    output.value({ restarted: await restartNodes(path, (node) => output.line(`${node} is restarted and healthy.`)) });
     return 0;
   }
   const { node, left } = await upgradeNext(path, to);
   output.value({ node, left });
   output.line(
-    plain(node === null ? `All your nodes have ${to} in the plan, and are well.` : `${node} has ${to} in the plan.`),
+    plain(node === null ? `All your nodes have ${to} in the plan, and are healthy.` : `${node} has ${to} in the plan.`),
   );
   if (node !== null)
     output.note("Write its files again (attestry network files), and restart it with them. Only then run this again.");
@@ -112,9 +109,9 @@ async function upgrade({ output }: Context, { to }: { readonly to?: string }, di
 const nextSteps: Readonly<Record<string, string>> = {
   azure: "each member deploys its mainTemplate.json, with the parameters that keys.sh prints.",
   compose:
-    "on one machine after the other: sh hosts.sh if there is one, docker compose up --detach, and as root sh schedule.sh for daily backups.",
+    "on one machine at a time: sh hosts.sh if there is one, docker compose up --detach, and as root sh schedule.sh for daily backups.",
   kubernetes: "in each member's cluster: kubectl apply -f ledger.yaml.",
-  systemd: "on one machine after the other, as root: sh install.sh.",
+  systemd: "on one machine at a time, as root: sh install.sh.",
 };
 
 async function writeFiles({ output }: Context, options: FilesOptions, dir: string): Promise<ExitCode> {

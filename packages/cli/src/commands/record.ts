@@ -1,4 +1,4 @@
-/** `attestry record`: signs recordings segment by segment as they are made, and registers them when there is a line. */
+/** `attestry record`: signs recordings segment by segment as they are made, and registers them when online. */
 import { statSync } from "node:fs";
 import { resolve } from "node:path";
 import { AttestryError } from "@attestry/core";
@@ -37,38 +37,41 @@ interface Options extends IdentityOptions, AttestOptions, Omit<TypedSource, "nam
 export function configure(command: Command): void {
   command
     .description(
-      "Records on a device: cuts what comes into segments, signs each one's hash as it ends, and registers the newest at the " +
-        "notary whenever there is a line. At the end the content is in DIR, with the proof of all its segments beside it; of a file " +
-        "that is there already only the proof is written. attestry verify then names what is missing or was changed, and where.\n\n" +
-        "Without a line it records all the same. After a power cut, or when the notary could not be reached, the next run with this " +
-        "name and folder takes up what is left; without a source it does only that.",
+      "Records on a device: splits the input into segments, signs each segment's hash as it ends, and registers the newest with the " +
+        "notary when online. At the end, DIR holds the content and the proof of all its segments. For an existing " +
+        "file, only the proof is written. attestry verify then reports what is missing or changed, and where.\n\n" +
+        "Recording also works offline. After a power cut, or if the notary was unreachable, the next run with the same " +
+        "name and folder finishes the pending work. Without a source it does only that.",
     )
     .argument(
       "[source]",
       'a file, a folder that a camera fills, "-" for standard input, MQTT topics as mqtt://HOST/TOPIC, a feed (with --every), or ' +
         "an address that ffmpeg reads",
     )
-    .option("--config <file>", "record several sources, as this file says, until it is stopped")
+    .option("--config <file>", "record the sources in this file until stopped")
     .option("--name <name>", "the device's name; it is public, so no personal data")
     .option("--out <dir>", "folder for the recordings and their proofs")
     .option("--segment <size>", 'length of a segment: seconds (2s), bytes (64k) or "100 messages" (default: 2s)')
-    .option("--every <time>", "fetch the address anew each time, as for GTFS-realtime: 15s; each answer is a segment")
-    .option("--channels", "sign each track of a video apart, so that one can be left out later (attestry clip)")
-    .option("--length <time>", "begin the next recording after so long: 1h")
+    .option(
+      "--every <time>",
+      "poll the address at this interval, as for GTFS-realtime: 15s; each response is a segment",
+    )
+    .option("--channels", "sign each video track separately, so that one can be removed later (attestry clip)")
+    .option("--length <time>", "start a new recording after this time: 1h")
     .option(
       "--store",
-      "store the recordings in the notary's vault as well; on a full disk the oldest that is stored goes",
+      "also upload the recordings to the notary's vault; on a full disk the oldest uploaded recording is deleted",
     )
-    .option("--keep <size>", "with --store: remove the oldest that are stored beyond so much, such as 50G")
-    .option("--bandwidth <size>", "with --store: send at most so much a second, such as 500k")
-    .option("--health <address>", "serve a page and metrics that say how the recorder is: a port, or HOST:PORT")
+    .option("--keep <size>", "with --store: delete the oldest uploaded recordings above this size, such as 50G")
+    .option("--bandwidth <size>", "with --store: upload limit per second, such as 500k")
+    .option("--health <address>", "serve a status page and metrics: a port, or HOST:PORT")
     .option("--server <url>", "the notary (default: $ATTESTRY_SERVER or http://127.0.0.1:8080)")
     .option("--data <dir>", "data folder with your key (default: $ATTESTRY_DATA or ~/.attestry)")
     .option(
       "--token-file <file>",
       "file that holds your token, role creator (default: the enrolled device's, $ATTESTRY_TOKEN, or admin.token in the data folder)",
     )
-    .option("--json", "print one JSON object a recording, each on a line of its own");
+    .option("--json", "print one JSON line per recording");
   addIdentityOptions(addAttestOptions(command)).addHelpText(
     "after",
     examples(
@@ -76,23 +79,23 @@ export function configure(command: Command): void {
       ["attestry record rtsp://10.0.0.7/main --name cam-7 --out recordings --store", "a camera's stream, until Ctrl-C"],
       [
         "attestry record /media/bodycam --name unit-12 --out proofs",
-        "each file that the camera writes into the folder",
+        "records each file that the camera writes into the folder",
       ],
-      ["attestry record --config recorder.json", "all sources that the file names (docs/recordings.md)"],
-      ["attestry record --name cam-7 --out recordings", "only registers what earlier runs left"],
+      ["attestry record --config recorder.json", "all sources in the file (docs/recordings.md)"],
+      ["attestry record --name cam-7 --out recordings", "only registers pending recordings of earlier runs"],
     ),
   );
   action<Options>(command, (context, options, source) => record(context, options, source as string | undefined));
 }
 
-const tokenFor = "a token with the role creator, or a device that was enrolled (attestry devices)";
+const tokenFor = "a token with the role creator, or an enrolled device (attestry devices)";
 
 async function record(context: Context, options: Options, source: string | undefined): Promise<ExitCode> {
   const { output } = context;
   const settings = options.config === undefined ? typedSettings(options, source) : fileSettings(options, source);
   const target = { server: serverUrl(settings.server), data: dataFolder(settings.data) };
   const stores = settings.sources.some(({ store }) => store);
-  if (!stores && options.tokenFile !== undefined) throw new AttestryError("USAGE", "--token-file goes with --store.");
+  if (!stores && options.tokenFile !== undefined) throw new AttestryError("USAGE", "--token-file requires --store.");
   const out = openFolder(settings.out);
   const own = deviceToken(target.data);
   const given = options.tokenFile === undefined ? own : undefined;
@@ -110,7 +113,7 @@ function typedSettings(options: Options, source: string | undefined): RecorderSe
   if (name === undefined || out === undefined)
     throw new AttestryError("USAGE", `required option '${missing}' not specified, nor a file with --config.`);
   const one = sourceSettings({ ...options, name, source }, (member) => `--${member}`);
-  if (bandwidth !== undefined && !one.store) throw new AttestryError("USAGE", "--bandwidth goes with --store.");
+  if (bandwidth !== undefined && !one.store) throw new AttestryError("USAGE", "--bandwidth requires --store.");
   return {
     ...{ out, server, data, sources: [one], isService: false },
     bandwidth: bytesFrom(bandwidth, "--bandwidth"),
@@ -118,18 +121,18 @@ function typedSettings(options: Options, source: string | undefined): RecorderSe
   };
 }
 
-/** What goes with a file. */
-const besides = new Set([
+/** Options that are allowed together with `--config`. */
+const allowedWithConfig = new Set([
   ...["config", "server", "data", "tokenFile", "json", "key", "passphraseFile", "issuer", "chain"],
   ...["attest", "attestFrom", "collateral"],
 ]);
 
 function fileSettings(options: Options, source: string | undefined): RecorderSettings {
-  const other = Object.keys(options).find((name) => !besides.has(name));
+  const other = Object.keys(options).find((name) => !allowedWithConfig.has(name));
   if (source !== undefined || other !== undefined)
     throw new AttestryError(
       "USAGE",
-      `With --config, ${other === undefined ? "the source" : `--${other}`} is named in the file.`,
+      `With --config, ${other === undefined ? "the source" : `--${other}`} belongs in the file.`,
     );
   const settings = readSettings(options.config as string);
   return { ...settings, server: options.server ?? settings.server, data: options.data ?? settings.data };

@@ -35,22 +35,19 @@ interface Options extends RegisterOptions {
 
 export function configure(command: Command): void {
   command.description(
-    "A register keeps records: who holds a title, what is charged on it. Each step is applied for, signed by all whom the register's " +
-      "rules name, decided by those rules, and put into the log. An extract proves offline that every step back to the first obeyed them. " +
+    "A register keeps records, such as a title's holders and charges. Each step is applied for, signed by everyone whom the register's " +
+      "rules require, decided by those rules, and logged. An extract proves offline that every step back to the first followed them. " +
       "The notary's rules engine decides alone, unless the register is on a ledger, whose contract then decides as well.",
   );
   command.addHelpText(
     "after",
     examples(
-      [
-        "attestry register import land titles.csv --dry-run",
-        "says what could be taken of an older register, and what not",
-      ],
-      ["attestry register import land titles.csv", "a row for each holder: number, holder, share"],
-      ["attestry register show land 4711", "who holds it, what is on it, and its history"],
+      ["attestry register import land titles.csv --dry-run", "shows which rows of an older register can be imported"],
+      ["attestry register import land titles.csv", "one row per holder: number, holder, share"],
+      ["attestry register show land 4711", "shows its holders, entries and history"],
       [
         "attestry register apply land 4711 transfer --from 'A. Moreau' --to buyer.pem --name 'B. Diaz' --instrument deed.pdf",
-        "asks for a transfer, and signs for you",
+        "applies for a transfer and signs with your key",
       ],
       ["attestry register approve land 17 --key buyer.pem", "signs an application"],
       ["attestry register extract land 4711 --out title.pdf", "writes title.pdf and title.pdf.proof"],
@@ -70,15 +67,15 @@ export function configure(command: Command): void {
 function addImport(command: Command): void {
   const made = common(command.command("import"));
   made.description(
-    "Takes records over out of an older register: CSV in any encoding and with any separator, or GeoJSON. Rows with the same number are " +
-      "holders of one record. What is in the register already is not imported again.",
+    "Imports records from an older register: CSV in any encoding and with any separator, or GeoJSON. Rows with the same number are " +
+      "holders of one record. Existing records are not imported again.",
   );
   made.argument("<file>", "the table");
-  made.option("--dry-run", "change nothing; show how the file is read, and every row that cannot be taken");
-  made.option("--mapping <file>", "which column says what, as --dry-run proposes it (JSON)");
-  made.option("--encoding <name>", "of the file, where it is not Unicode: windows-1252, iso-8859-2, …");
-  made.option("--decimal <mark>", 'what begins the decimals of numbers, "." or ",", where the table does not tell');
-  made.option("--separator <character>", 'between cells: ";", "|", tab (default: the one that fits)');
+  made.option("--dry-run", "change nothing; show how the file is read, and every row that cannot be imported");
+  made.option("--mapping <file>", "the column mapping, as --dry-run proposes it (JSON)");
+  made.option("--encoding <name>", "the file's encoding, if not Unicode: windows-1252, iso-8859-2, …");
+  made.option("--decimal <mark>", 'the decimal mark, "." or ",", if the table is ambiguous');
+  made.option("--separator <character>", 'the cell separator: ";", "|", tab (default: detected)');
   addAdministratorOptions(made);
   action<ImportOptions>(made, ({ output }, options, register, file) =>
     importTable(register as string, file as string, options, output),
@@ -87,7 +84,7 @@ function addImport(command: Command): void {
 
 function addShow(command: Command): void {
   const show = recordCommand(command, "show");
-  show.description("Shows a record and its history. Names are for those who have the role registrar or auditor.");
+  show.description("Shows a record and its history. Names require the role registrar or auditor.");
   action<Options>(show, async ({ output }, options, register, number) => {
     const record = await reader(options).record(register as string, number as string);
     output.value(record);
@@ -95,8 +92,8 @@ function addShow(command: Command): void {
     return 0;
   });
   const find = addAdministratorOptions(common(command.command("find")));
-  find.description("Finds records by a holder's name, as anybody writes it, or by a parcel's number.");
-  find.option("--holder <name>", "who holds them").option("--parcel <number>", "the land that they are about");
+  find.description("Finds records by a holder's name, in any spelling, or by a parcel's number.");
+  find.option("--holder <name>", "the holder's name").option("--parcel <number>", "the parcel's number");
   action<Options>(find, async ({ output }, options, register) => {
     const { holder, parcel } = options;
     if ((holder === undefined) === (parcel === undefined))
@@ -105,7 +102,7 @@ function addShow(command: Command): void {
     const records = await withRole(options).find(register as string, by);
     output.value({ records });
     for (const number of records) output.line(plain(number));
-    if (records.length === 0) output.line("There is none.");
+    if (records.length === 0) output.line("No records found.");
     return records.length === 0 ? 1 : 0;
   });
   const extract = recordCommand(command, "extract");
@@ -135,32 +132,32 @@ function addApplications(command: Command): void {
   const apply = common(command.command("apply")).argument("<number>", "the record's");
   apply.argument("<step>", "transfer, charge, split, declare, seal, …: attestry register steps lists them");
   apply.description(
-    "Asks for a step, and signs it with your key. It is registered once all have signed whom the rules name.",
+    "Applies for a step and signs it with your key. It is registered once all required parties have signed.",
   );
   apply.option("--from <holder>", "who gives a share: a holder's name or key");
-  apply.option("--to <key>", "who receives it, or whom an entry is for: a public key");
-  apply.option("--share <fraction>", "how much of the whole (default: all that the giver holds)");
+  apply.option("--to <key>", "the recipient, or the beneficiary of an entry: a public key");
+  apply.option("--share <fraction>", "the fraction of the whole (default: all that the giver holds)");
   apply.option("--name <name>", "the name that belongs to --to; it is kept encrypted");
   apply.option("--add <kind>", "adds an entry: mortgage, easement, restriction, …");
-  apply.option("--for <key>", "whose the added entry is, where --to receives a share: the buyer's lender");
+  apply.option("--for <key>", "the added entry's beneficiary if --to receives a share, such as the buyer's lender");
   apply.option("--for-name <name>", "the name that belongs to --for; it is kept encrypted");
-  apply.option("--amount <amount>", "of a mortgage, with its currency: '250,000.00 EUR'");
-  apply.option("--until <day>", "the day on which the entry ends by itself, as it begins");
+  apply.option("--amount <amount>", "a mortgage's amount and currency: '250,000.00 EUR'");
+  apply.option("--until <day>", "the entry expires at the start of this day");
   apply.option(
     "--end <entry...>",
-    "ends these entries, by the ids that show names; ENTRY@RECORD: only on that part of a split",
+    "ends these entries, by the ids that show prints; ENTRY@RECORD: only on that part of a split",
   );
   apply.option("--set <name=value...>", "sets particulars; they are kept encrypted");
   apply.option("--parcel <number:area...>", "the land of a new record, with its square meters");
-  apply.option("--into <record=parcels...>", "opens these when it is split or merged: 4711a=P1:400,P2:60");
-  apply.option("--with <record...>", "merges these with it");
-  apply.option("--holds <record=key...>", "who holds one of --into (default: who holds it now)");
+  apply.option("--into <record=parcels...>", "the records that a split or merge opens: 4711a=P1:400,P2:60");
+  apply.option("--with <record...>", "the other records to merge");
+  apply.option("--holds <record=key...>", "the holder of a record in --into (default: the current holders)");
   apply.option("--ranks <entry...>", "the charges in their new order");
   apply.option(
     "--link <kind=record...>",
-    "names a record that it has to do with; where the law hides the link, it is kept encrypted",
+    "links a related record; the link is kept encrypted if the law requires it to be hidden",
   );
-  apply.option("--instrument <file...>", "the documents that it rests on: their hashes go into the log");
+  apply.option("--instrument <file...>", "the supporting documents; their hashes are logged");
   apply.option("--token-file <file>", "as for show, to find --from by name");
   apply.addHelpText(
     "after",
@@ -171,7 +168,7 @@ function addApplications(command: Command): void {
       ],
       [
         "attestry register apply land 4711 merge --with 4712 --into 4720=P1:400,P2:260 --instrument survey.pdf",
-        "makes one title of two",
+        "merges two titles",
       ],
       [
         "attestry register apply births B17 declare --set 'name=Ana Diaz' date-of-birth=2026-11-02 --add entitled --to mother.pem",
@@ -195,7 +192,7 @@ function addApplications(command: Command): void {
   const approve = common(command.command("approve")).argument("<application>", "its number");
   approve.description("Shows an application, and signs it with your key.");
   addSigner(approve);
-  approve.option("--lift <entry...>", "as a court: entries that stop the step, and that it passes all the same");
+  approve.option("--lift <entry...>", "as a court: entries that would block the step, to be overridden");
   action<ApproveOptions>(approve, ({ output }, options, register, application) =>
     approveApplication(register as string, applicationNumber(application), options, output),
   );
@@ -205,7 +202,7 @@ function addDuties(command: Command): void {
   const refuse = addIdentityOptions(addAdministratorOptions(common(command.command("refuse"))));
   refuse.argument("<application>", "its number");
   refuse.description(
-    "Refuses an application: as a registrar, or with your --key when you are asked to approve it. Who asked for it is told the reason.",
+    "Refuses an application: as a registrar, or with your --key if your approval is required. The applicant is told the reason.",
   );
   refuse.requiredOption("--reason <text>", "for the applicant; no personal data");
   action<Options & SigningOptions>(refuse, async ({ output }, options, register, application) => {

@@ -54,7 +54,7 @@ export function configure(command: Command): void {
       .option("--tsa <url=roots...>", "have it stamped by this RFC 3161 authority; roots: a PEM file")
       .option("--hash <name>", renewalHashes.join(" or "), renewalHashes[0]);
   const key = add("key", "Creates an ML-DSA-87 key that signs renewals.")
-    .argument("<file>", "where to write it; keep it apart from the notary")
+    .argument("<file>", "where to write it; keep it separate from the notary")
     .option("--no-passphrase", "do not encrypt the key");
   action<Options>(key, (context, options, path) => newKey(context, options, path as string));
   const log = sealing("log", "Renews all proofs of a running notary, which serves the renewal from then on.")
@@ -86,7 +86,7 @@ async function openSealer({ key, tsa = [], passphraseFile, ...options }: Options
   if (key === undefined && tsa.length === 0)
     throw new AttestryError(
       "USAGE",
-      "Somebody must date the renewal. Give --key (attestry renew key), --tsa, or both.",
+      "The renewal needs a signature or time stamp. Give --key (attestry renew key), --tsa, or both.",
     );
   if (tsa.length > maxSealers) throw new AttestryError("USAGE", `--tsa takes at most ${maxSealers} authorities.`);
   const authorities = tsa.map((await import("../serve/anchoring.ts")).readAuthority);
@@ -119,7 +119,7 @@ async function renewWholeLog({ output }: Context, options: Options): Promise<Exi
     progress.end,
   );
   report(output, sealer, status.treeSize, { path });
-  output.line(plain(`The notary serves it from ${path}. Back that up: a renewal cannot be made up for later.`));
+  output.line(plain(`The notary serves it from ${path}. Back that up: a lost renewal cannot be recreated later.`));
   return 0;
 }
 

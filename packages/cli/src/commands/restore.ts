@@ -1,4 +1,4 @@
-/** `attestry restore`: makes a new data folder from a backup, says what is missing since, and audits the result. */
+/** `attestry restore`: creates a data folder from a backup, reports missing entries, and audits the result. */
 import { AttestryError } from "@attestry/core";
 import type { AuditDataOptions, Finding } from "@attestry/server";
 import type { RestoreOptions, RestoreResult } from "@attestry/server/backup";
@@ -30,35 +30,38 @@ interface Options extends AnchoringOptions {
   readonly prepare?: boolean;
 }
 
-/** Those of `attestry up` that say where a ledger is. */
+/** The options of `attestry up` that locate a ledger. */
 const ledgerOptions = ["ledger", "contract", "fabric", "corda", "network", "member"];
 
 export function configure(command: Command): void {
   command
     .description(
-      "Makes a new data folder from a backup, and audits it. Witnesses, ledgers and clients' proofs show what was registered " +
+      "Creates a data folder from a backup and audits it. Witnesses, ledgers and clients' proofs show what was registered " +
         "after the backup. A copy that lacks entries registers nothing, unless it becomes a successor log (docs/restore.md).",
     )
     .requiredOption("--from <position>", "the backup: a folder, or its address in Blob Storage")
     .option("--data <dir>", "the new data folder (default: $ATTESTRY_DATA or ~/.attestry)")
     .option("--database <url>", "restore into this empty PostgreSQL or SQL Server database (or set ATTESTRY_DATABASE)")
-    .option("--keys <location>", "the location of the backup's keys, if they are apart")
+    .option("--keys <location>", "the location of the backup's keys, if stored separately")
     .option("--passphrase-file <file>", "the backup's passphrase (or set ATTESTRY_PASSPHRASE)")
     .option("--list", "only list the snapshots")
     .option("--snapshot <n>", "restore this snapshot (default: the newest)")
     .option("--successor <origin>", "continue as a new log of this name, because entries are lost")
-    .option("--witness <url...>", "ask this witness what it has seen; VKEY=URL is taken too")
+    .option("--witness <url...>", "ask this witness what it has seen; VKEY=URL is also accepted")
     .option("--proofs <path...>", "compare these proof files, or folders of them");
   for (const option of addAnchoringOptions(new Command()).options)
     if (ledgerOptions.includes(option.name())) command.option(option.flags, "a ledger to ask, as for attestry up");
   command
-    .option("--keep-object-store", "go on with the store in Azure that vault.json names; the old notary is gone")
-    .addOption(new Option("--prepare", "before a move: only copy the stored records ahead").conflicts("successor"))
+    .option("--keep-object-store", "keep using the Azure store in vault.json; the old notary must be gone")
+    .addOption(new Option("--prepare", "before a move: only copy the stored records in advance").conflicts("successor"))
     .option("--json", "print one JSON object; with --list, one for each snapshot")
     .addHelpText(
       "after",
       `${examples(
-        ["attestry restore --from /mnt/backup --data /srv/new --witness https://w.example", "and say what is missing"],
+        [
+          "attestry restore --from /mnt/backup --data /srv/new --witness https://w.example",
+          "also reports what is missing",
+        ],
         [
           "attestry restore --from /mnt/backup --data /srv/new --successor log.example.gov/2",
           "after a loss of entries",

@@ -63,7 +63,7 @@ function pin(keys: KeyHistory, data: string): string {
   return pins.path;
 }
 
-/** The file's own entries stay, with stricter limits at most. Keys older than all of them are not added. */
+/** Keeps the file's entries, and only ever tightens their limits. Keys older than all of them are not added. */
 function addTo(path: string, keys: KeyHistory): string {
   const text = readText(path);
   const { logs } = parseTrustFile(text);

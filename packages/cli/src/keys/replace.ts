@@ -27,7 +27,7 @@ export function configureReplace(command: Command): void {
     .addHelpText(
       "after",
       examples(
-        ["attestry key replace log", "planned: pins, trust files and witnesses follow"],
+        ["attestry key replace log", "planned: pins, trust files and witnesses update automatically"],
         ["attestry key replace log --stolen-since 2026-12-18", "after a theft: each of them confirms the new keys"],
         ["attestry key replace passphrase --passphrase-file old", "asks for the new one"],
       ),
@@ -43,7 +43,7 @@ export function configureReplace(command: Command): void {
     "file with the keys' passphrase (or set ATTESTRY_PASSPHRASE)",
   ] as const;
   const databaseOption = ["--database <url>", "the database with the log (or set ATTESTRY_DATABASE)"] as const;
-  const log = add("log", "Gives the log new keys. The old ones sign them in; all entries stay.")
+  const log = add("log", "Replaces the log's keys. The old keys sign the new ones; all entries are kept.")
     .option("--stolen-since <time>", "the earliest time at which somebody else may have had the old keys")
     .option(...databaseOption)
     .option(...passphraseOption);
@@ -55,7 +55,7 @@ export function configureReplace(command: Command): void {
   action<Options>(registers, replaceRegisters);
   action<Options>(add("time-stamp", "Replaces the keys of the built-in time stamp authority."), replaceTimeStamp);
   action<Options>(add("admin-token", "Replaces admin.token, and ends all sessions at the portal."), replaceToken);
-  const passphrase = add("passphrase", "Encrypts the keys and keyrings with a new passphrase, or their first.")
+  const passphrase = add("passphrase", "Encrypts the keys and keyrings with a new or first passphrase.")
     .option(...passphraseOption)
     .option("--new-passphrase-file <file>", "file with the new passphrase (default: asks for it)");
   action<Options>(passphrase, replacePassphrase);
@@ -95,7 +95,7 @@ const unlessThiefs =
   "Start the notary only if the thief made them. If they are yours, it would fork the log: begin a successor (docs/restore.md).";
 
 const afterPlan = [
-  "Pins, trust files and Attestry's witnesses follow by themselves. Give other witnesses the verifier key.",
+  "Pins, trust files and Attestry's witnesses update automatically. Give other witnesses the verifier key.",
   "If it anchors in a consortium's contract: attestry ledger rotate-log-key, with keys/previous-log-es256.pem.",
   "Delete keys/previous-log-es256.pem.",
 ];
@@ -157,9 +157,9 @@ async function replacePassphrase({ output }: Context, options: Options): Promise
   );
   output.value({ changed, left });
   for (const path of changed) output.line(plain(`✓ ${path}`));
-  for (const path of left) output.line(plain(`= ${path}: left as it is, since it has another passphrase or none`));
+  for (const path of left) output.line(plain(`= ${path}: unchanged, because it has another passphrase or none`));
   output.line("Start with the new passphrase. Copies and backups of these files still open with the old one.");
-  output.line("Give attestry backup a new location: one that was begun with another passphrase refuses this one.");
+  output.line("Give attestry backup a new location: one that was created with another passphrase refuses this one.");
   output.line("Delete the old location once the new one has a snapshot: later erasures do not reach it.");
   return 0;
 }

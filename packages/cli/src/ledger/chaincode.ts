@@ -20,7 +20,7 @@ export function addChaincode(ledger: Command): void {
     .argument("<dir>", "folder for both")
     .option("--address <host:port>", "where your peers will reach the program", "127.0.0.1:7052")
     .option("--json", "print one JSON object")
-    .addHelpText("after", examples(["attestry ledger chaincode anchors", "then follow what it prints"]));
+    .addHelpText("after", examples(["attestry ledger chaincode anchors", "prints the next steps"]));
   action<Options>(command, (context, options, dir) => write(context, options, dir as string));
 }
 

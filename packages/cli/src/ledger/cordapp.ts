@@ -14,7 +14,7 @@ export function addCordapp(ledger: Command): void {
     .description("Writes the source of the CorDapp and of its bridge, as a Maven project. More in docs/corda.md.")
     .argument("<dir>", "a new folder")
     .option("--json", "print one JSON object")
-    .addHelpText("after", examples(["attestry ledger cordapp anchors", "then follow what it prints"]));
+    .addHelpText("after", examples(["attestry ledger cordapp anchors", "prints the next steps"]));
   action(command, (context, _options, dir) => write(context, dir as string));
 }
 

@@ -57,7 +57,7 @@ export function readNote(path: string): Note {
   return parseNote(`${readText(path).replace(/\r\n?/g, "\n").trim()}\n`);
 }
 
-/** Checks no signature. Undefined for a note that is no report. */
+/** Checks no signature. Undefined for a note that is not a report. */
 export function reportIn({ text }: Note): MonitorReport | undefined {
   try {
     const report = JSON.parse(text);
@@ -79,7 +79,7 @@ export async function readSignedReport(path: string, signer: VerifierKey): Promi
   } catch (error) {
     throw error instanceof AttestryError && error.code !== "USAGE_FILE" ? refuse(error) : error;
   }
-  throw new AttestryError("USAGE_FILE", `${path} is signed, but no report that this version reads.`);
+  throw new AttestryError("USAGE_FILE", `${path} is signed, but is not a report that this version can read.`);
 }
 
 export interface SignerOptions {

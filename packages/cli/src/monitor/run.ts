@@ -1,6 +1,6 @@
 /**
- * Runs a monitor's passes. A report is on the disk before the state moves past its entries, so after a crash an entry
- * may be told twice, and is never left out.
+ * Runs a monitor's passes. A report is on disk before the state moves past its entries, so after a crash an entry may
+ * be reported twice, but is never skipped.
  */
 import { existsSync } from "node:fs";
 import { join } from "node:path";
@@ -23,7 +23,7 @@ export interface RunOptions {
   readonly reports: string;
   readonly signer: NoteSigner;
   readonly webhook: URL | undefined;
-  /** Seconds between passes; undefined: until the log's end, once. */
+  /** Seconds between passes; undefined: one run to the log's end. */
   readonly every: number | undefined;
 }
 

@@ -1,4 +1,4 @@
-/** The commands of `attestry network` by which members come, change their keys, and go. */
+/** The commands of `attestry network` for joining, changing keys and leaving. */
 import { join, resolve } from "node:path";
 import type { Vote } from "@attestry/network";
 import type { Command } from "commander";
@@ -19,24 +19,24 @@ interface JoinOptions extends FileOptions {
 }
 
 export function addMembership(command: Command): void {
-  const invite = onFolder(command, "invite", "Writes the file that lets another organization join.").option(
+  const invite = onFolder(command, "invite", "Writes an invitation for another organization.").option(
     "--out <file>",
     "where to write it (default: invitation.json in the network's folder)",
   );
   action<FileOptions>(invite, (context, options, dir) => writeInvitation(context, options, dir as string));
   const join = command
     .command("join")
-    .summary("Joins a network: makes your keys on this machine, and a request for its members.")
+    .summary("Joins a network: creates your keys on this machine, and a request for its members.")
     .description(
-      "Joins a network by its invitation: makes your folder and keys on this machine, and a request for its members. " +
+      "Joins a network by invitation: creates your folder and keys on this machine, and a request for its members. " +
         "Start your nodes, then give the request to the members: each runs attestry network accept.",
     )
     .argument("<invitation>", "the file that a member gave you")
     .argument("<dir>", "a new folder")
     .requiredOption("--member <name>", "your organization")
-    .option("--nodes <n>", "your nodes", "1")
-    .option("--region <name>", "where they are (default: on this machine)")
-    .option("--host <names>", "where the others reach each of them, with commas; not for trials on one machine")
+    .option("--nodes <n>", "number of your nodes", "1")
+    .option("--region <name>", "the nodes' region (default: on this machine)")
+    .option("--host <names>", "the nodes' host names, comma-separated; not for trials on one machine")
     .option("--out <file>", "where to write the request (default: request.json in the new folder)")
     .option("--json", "print one JSON object");
   action<JoinOptions>(join, (context, options, file, dir) =>
@@ -45,32 +45,28 @@ export function addMembership(command: Command): void {
   const replace = onFolder(
     command,
     "replace",
-    "Makes a new key for a node whose own is lost or due, and a request for the members.",
+    "Replaces a lost or expiring node key, and creates a request for the members.",
   )
     .argument("<node>", "its name")
     .option("--out <file>", "where to write the request (default: request.json in the network's folder)");
   action<FileOptions>(replace, (context, options, dir, node) =>
     replaceNode(context, options, dir as string, node as string),
   );
-  const renew = onFolder(command, "renew", "Issues your certificates anew, and makes a request for the members.")
+  const renew = onFolder(command, "renew", "Reissues your certificates, and creates a request for the members.")
     .argument("<member>", "your organization")
     .option("--out <file>", "where to write the request (default: request.json in the network's folder)");
   action<FileOptions>(renew, (context, options, dir, member) =>
     renewMember(context, options, dir as string, member as string),
   );
-  const accept = onFolder(
-    command,
-    "accept",
-    "Votes for a request: of a newcomer, for a new node key, or for new certificates.",
-  )
+  const accept = onFolder(command, "accept", "Votes for a request: a new member, a new node key, or new certificates.")
     .argument("<request>", "its file, or the ballot of the member who voted before you")
-    .option("--fingerprint <digits>", "refuse any other request than the one whose maker told you these");
+    .option("--fingerprint <digits>", "accept only the request with this fingerprint, as told by its author");
   action<{ fingerprint?: string }>(accept, (context, { fingerprint }, dir, file) =>
     acceptMember(context, dir as string, file as string, fingerprint),
   );
-  const remove = onFolder(command, "remove", "Votes for a member to leave.")
+  const remove = onFolder(command, "remove", "Votes to remove a member.")
     .argument("<member>", "its name")
-    .option("--ballot <file>", "the ballot of the member who voted before you, where it got one");
+    .option("--ballot <file>", "the previous voter's ballot, if there is one");
   action<{ ballot?: string }>(remove, (context, { ballot }, dir, member) =>
     removeMember(context, dir as string, member as string, ballot),
   );
@@ -81,7 +77,7 @@ async function writeInvitation({ output }: Context, { out }: FileOptions, dir: s
   await (await load()).writeInvitation(resolve(dir), file);
   output.value({ invitation: file });
   output.line(plain(file));
-  output.note("It holds no secret. Whoever has it runs: attestry network join FILE DIR --member NAME");
+  output.note("It holds no secret. The recipient runs: attestry network join FILE DIR --member NAME");
   return 0;
 }
 
@@ -114,7 +110,7 @@ async function replaceNode({ output }: Context, options: FileOptions, dir: strin
   const fingerprint = await (await load()).replaceNode(resolve(dir), node, request);
   output.value({ request, fingerprint });
   output.line(plain(request));
-  output.note(`${node} has a new key. Start it with that, then give this file to the members.`);
+  output.note(`${node} has a new key. Start it with that key, then give this file to the members.`);
   output.note("Each runs: attestry network accept DIR FILE");
   return 0;
 }
@@ -135,24 +131,29 @@ async function acceptMember({ output }: Context, dir: string, file: string, fing
   const vote = await (await load()).acceptMember(resolve(dir), resolve(file), fingerprint);
   output.value(vote);
   if (vote.decided) output.line(plain(vote.next ?? `${vote.member} is a member.`));
-  else sayVotes(output, `Voted for ${vote.member}.`, vote, "accept DIR FILE");
+  else printVotes(output, `Voted for ${vote.member}.`, vote, "accept DIR FILE");
   return 0;
 }
 
 async function removeMember({ output }: Context, dir: string, member: string, ballot?: string): Promise<ExitCode> {
   const vote = await (await load()).removeMember(resolve(dir), member, ballot && resolve(ballot));
   output.value(vote);
-  if (vote.decided) output.line(plain(vote.next ?? `${vote.member} is no member any more.`));
-  else sayVotes(output, `Voted for ${vote.member} to leave.`, vote, `remove DIR ${member} --ballot FILE`);
+  if (vote.decided) output.line(plain(vote.next ?? `${vote.member} is no longer a member.`));
+  else printVotes(output, `Voted for ${vote.member} to leave.`, vote, `remove DIR ${member} --ballot FILE`);
   return 0;
 }
 
-/** @param command with which the next member votes on a ballot */
-function sayVotes(output: Context["output"], voted: string, { votes = [], next, ballot }: Vote, command: string): void {
-  output.line(plain(next ?? `${voted} More than half of the members have to: the others run this command too.`));
+/** @param command the command with which the next member votes on a ballot */
+function printVotes(
+  output: Context["output"],
+  voted: string,
+  { votes = [], next, ballot }: Vote,
+  command: string,
+): void {
+  output.line(plain(next ?? `${voted} More than half of the members have to vote: the others run this command too.`));
   for (const { on, given, needed } of votes) output.line(plain(`${on}: ${given} of ${needed} votes`));
   if (ballot === undefined) return;
   output.line(
-    plain(`The signatures so far are in ${ballot}. The next member runs with it: attestry network ${command}`),
+    plain(`The signatures so far are in ${ballot}. The next member uses it with: attestry network ${command}`),
   );
 }

@@ -17,18 +17,21 @@ type Options = Readonly<
 export function addNew(network: Command): void {
   const command = network
     .command("new")
-    .summary("Makes a network's plan, and keys for its members.")
+    .summary("Creates a network's plan, and keys for its members.")
     .description(
-      "Makes a network's folder: the plan in network.yaml, which you may edit, and keys for its members. Without --kind or --members it asks.",
+      "Creates a network's folder: the plan in network.yaml, which you may edit, and keys for its members. Prompts if --kind or --members is missing.",
     )
     .argument("<dir>", "a new folder")
     .option("--kind <kind>", "ethereum (a trial with geth), quorum (Besu), fabric or corda")
-    .option("--consensus <how>", "for ethereum: authority (default), or stake with a beacon chain of Lodestar")
-    .option("--members <names>", "whose keys are made here: your organization; for a trial several, with commas")
-    .option("--nodes <n>", "nodes of each member (default: 1)")
-    .option("--regions <names>", "where the nodes are, with commas: they are spread evenly (default: on this machine)")
+    .option("--consensus <how>", "for ethereum: authority (default), or stake with a Lodestar beacon chain")
+    .option(
+      "--members <names>",
+      "members whose keys are created here: your organization, or several for a trial, comma-separated",
+    )
+    .option("--nodes <n>", "nodes per member (default: 1)")
+    .option("--regions <names>", "comma-separated regions; nodes are spread evenly (default: on this machine)")
     .option("--domain <name>", "for real machines: each node is reached at NODE.DOMAIN")
-    .option("--may-join <names>", "whom the members may vote in later: anyone (default), nobody, or names with commas")
+    .option("--may-join <names>", "who may be voted in later: anyone (default), nobody, or comma-separated names")
     .option("--json", "print one JSON object")
     .addHelpText(
       "after",
@@ -69,14 +72,14 @@ function planOptions({
 const questions = [
   ["kind", "Which kind: ethereum (a trial), quorum (Besu), fabric or corda?", "quorum"],
   ["members", "Which organization is yours? For a trial, name several with commas.", ""],
-  ["nodes", "How many nodes has each?", "1"],
-  ["regions", "In which regions, with commas?", "local"],
-  ["mayJoin", "Who may be voted in later: anyone, nobody, or names with commas?", "anyone"],
+  ["nodes", "How many nodes per member?", "1"],
+  ["regions", "In which regions (comma-separated)?", "local"],
+  ["mayJoin", "Who may be voted in later: anyone, nobody, or comma-separated names?", "anyone"],
 ] as const;
 
 /** @throws USAGE without a terminal */
 async function askForRest(given: Options, dir: string): Promise<Options> {
-  if (!canAsk()) throw new AttestryError("USAGE", "Give --kind and --members. On a terminal they are asked for.");
+  if (!canAsk()) throw new AttestryError("USAGE", "Give --kind and --members. Prompts require a terminal.");
   const { checkEmpty, makePlan } = await load();
   const kind = given.consensus === undefined ? "quorum" : "ethereum";
   const check = (options: Options) => makePlan(planOptions({ kind, members: "first", ...options }));
@@ -118,7 +121,7 @@ async function newNetwork({ output }: Context, given: Options, dir: string): Pro
   } else if (!isForTrials) output.note(`Once it runs, add the other members: attestry network invite ${quoted(dir)}`);
   const runsElsewhere = plan.kind === "quorum" || plan.kind === "fabric" || options.domain !== undefined;
   const next = runsElsewhere
-    ? `Write what runs the network: attestry network files ${quoted(dir)} --for compose --out machines`
+    ? `Write the deployment files: attestry network files ${quoted(dir)} --for compose --out machines`
     : `Start the network: attestry network up ${quoted(dir)}`;
   output.note(`The plan is in ${plain(join(dir, "network.yaml"))}. ${next}`);
   return 0;

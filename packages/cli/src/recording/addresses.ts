@@ -1,4 +1,4 @@
-/** Recording from an address: a broker's topics, a feed that is asked again and again, or a stream that ffmpeg reads. */
+/** Recording from an address: a broker's topics, a polled feed, or a stream that ffmpeg reads. */
 import { extname } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { fetchFeed, kindOf, openStream, parseTopics, peek, readTopics, type Topics } from "@attestry/agent";
@@ -28,12 +28,12 @@ async function recordFeed(url: string, recording: Recording): Promise<void> {
   await device.record({ pieces, segment, longest, extension, contentType: mediaType(path) }, stop);
 }
 
-/** Seconds to wait until a camera that went away is asked again. */
+/** Seconds between attempts to reconnect to a camera. */
 const waits = [1, 2, 5, 10, 30] as const;
-/** What has no end: when such a stream ends, the camera went away. */
+/** Live protocols: when such a stream ends, the camera has disconnected. */
 const endless = /^(rtsps?|rtmps?|rtp|srt|udp):/i;
 
-/** Each connection makes a recording of its own: what a player needs first comes anew with each. */
+/** Each connection is a separate recording, because each begins with a new header. */
 async function recordStream(address: string, recording: Recording): Promise<void> {
   const { device, segment, longest, isApart, stop, onTrouble } = recording;
   const length = segment.unit === "seconds" ? segment.size / 1000 : 2;
@@ -49,7 +49,7 @@ async function recordStream(address: string, recording: Recording): Promise<void
     const why = await ended;
     if (stop.aborted || (why === undefined && !endless.test(address))) return;
     const wait = waits[Math.min(failures, waits.length - 1)] ?? 30;
-    onTrouble(`the stream broke off: ${plain(why ?? "the camera ended it")}`);
+    onTrouble(`the stream was interrupted: ${plain(why ?? "the camera ended it")}`);
     await sleep(wait * 1000, undefined, { signal: stop }).catch(() => {});
   }
 }

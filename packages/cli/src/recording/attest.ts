@@ -28,7 +28,7 @@ export async function openEvidence(options: AttestOptions, data: string, output:
   if (kind === undefined)
     throw new AttestryError("USAGE", `--attest takes ${attesterKinds.join(", ")}, not "${attest}".`);
   if (kind === "none" && (from ?? collateral) !== undefined)
-    throw new AttestryError("USAGE", "--attest-from and --collateral go with --attest.");
+    throw new AttestryError("USAGE", "--attest-from and --collateral require --attest.");
   if (collateral !== undefined && !/^https?:\/\//.test(collateral))
     throw new AttestryError("USAGE", "--collateral takes an address that begins with http:// or https://.");
   return openAttester(kind, {

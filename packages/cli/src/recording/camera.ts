@@ -1,4 +1,4 @@
-/** What a camera itself signed in a video or picture, for the report on it. */
+/** A camera's own signature in a video or picture, for the verification report. */
 import { closeSync, openSync, readSync } from "node:fs";
 import type { Trust } from "@attestry/core";
 import type { CameraSignature } from "@attestry/core/camera";

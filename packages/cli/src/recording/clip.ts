@@ -23,7 +23,7 @@ const block = 1024 * 1024;
 
 export interface ChosenPart {
   readonly recording: Recording;
-  /** What it holds, which may be a little more than was asked for. */
+  /** The span that it covers, which may be slightly more than requested. */
   readonly span: Span;
   readonly unit: SegmentsReport["unit"];
 }
@@ -31,11 +31,11 @@ export interface ChosenPart {
 export interface Choice {
   readonly from: Position | undefined;
   readonly to: Position | undefined;
-  /** What is cut out of that. */
+  /** Spans that are cut out of it. */
   readonly without: readonly (readonly [Position, Position])[];
-  /** Which channels stay; undefined: all. */
+  /** The channels to keep; undefined: all. */
   readonly channels: readonly number[] | undefined;
-  /** What a player needs before any other. */
+  /** The header segment, which a player needs first. */
   readonly header: SegmentMark | undefined;
 }
 
@@ -49,7 +49,7 @@ export function chooseSegments(recording: Recording, { from, to, without, channe
   const known = new Set(segments.map(({ channel }) => channel));
   const unknown = channels?.find((channel) => !known.has(channel));
   if (unknown !== undefined)
-    throw new AttestryError("USAGE", `The recording has no channel ${unknown} that was signed apart.`);
+    throw new AttestryError("USAGE", `The recording has no channel ${unknown} that was signed separately.`);
   const spanOf = ({ offset, length, from: began, duration }: SegmentMark): Span =>
     unit === "bytes" ? { from: offset, to: offset + length } : { from: began / 1000, to: (began + duration) / 1000 };
   const isWanted = isChosen({ from, to, without });
@@ -66,7 +66,7 @@ export function chooseSegments(recording: Recording, { from, to, without, channe
   };
 }
 
-/** Whether a stretch is in the part, if only a bit of it is. */
+/** Whether a span overlaps the selection. */
 export function isChosen({ from, to, without }: Pick<Choice, "from" | "to" | "without">): (span: Span) => boolean {
   const [start, end] = [from?.value ?? 0, to?.value ?? Number.POSITIVE_INFINITY];
   const isIn = (span: Span, first: number, last: number): boolean => span.from < last && span.to > first;
@@ -74,7 +74,7 @@ export function isChosen({ from, to, without }: Pick<Choice, "from" | "to" | "wi
     start < end && isIn(span, start, end) && !without.some(([first, last]) => isIn(span, first.value, last.value));
 }
 
-/** The segment that a player needs before any other, where the content has one. @throws USAGE_FILE */
+/** The header segment, if the content has one. @throws USAGE_FILE */
 export function findHeader(path: string, recording: Recording): Promise<SegmentMark | undefined> {
   const [first] = segmentsOf(recording);
   return withContent(path, async (content) => {
@@ -95,7 +95,7 @@ function nothingThere(
 }
 
 /**
- * Writes the chosen segments' content, each once it was seen to be what was signed.
+ * Writes the chosen segments' content, checking each against its signed hash first.
  * @param all what the file at `path` holds
  * @throws VERIFY_DIGEST when the recording was changed there, USAGE_FILE, UNAVAILABLE_STORAGE; then nothing is left
  */
@@ -119,7 +119,7 @@ export async function copySegments(path: string, all: Recording, chosen: Recordi
   });
 }
 
-/** @param start where the segment stands in the file at `path` @throws VERIFY_DIGEST */
+/** @param start the segment's offset in the file at `path` @throws VERIFY_DIGEST */
 export async function copySegment(
   content: Content,
   start: number,

@@ -31,7 +31,7 @@ async function startRecorder(path: string) {
   let said = "";
   for await (const text of child.stderr ?? []) {
     said += text;
-    const url = /recorder is: (\S+)\n/.exec(said)?.[1];
+    const url = /Recorder status: (\S+)\n/.exec(said)?.[1];
     if (url !== undefined) return { child, url };
   }
   throw new Error(said);
@@ -59,7 +59,7 @@ test("a feed's answers are segments, one source that fails leaves the others run
   ]);
   const { child, url } = await startRecorder(path);
   const { problems } = await healthWhen(url, ({ sources }) => sources[0].segments >= 2 && sources[1].trouble);
-  assert.match(problems.join(), /^not-there does not record: .*card cannot be recorded: the file does not exist\.$/);
+  assert.match(problems.join(), /^not-there is not recording: .*card cannot be recorded: the file does not exist\.$/);
   assert.equal((await fetch(`${url}/health`)).status, 503);
   assert.match(await (await fetch(url)).text(), />bus-positions<\/td>/);
   assert.match(await (await fetch(`${url}/metrics`)).text(), /^attestry_recorder_recording\{source="not-there"\} 0$/m);
@@ -115,8 +115,8 @@ test("what is wrong in the file is told with its place, before anything is recor
   const wrong: [string, RegExp][] = [
     [configured("a", []), /a\.json: "sources" is missing: a list like/],
     [configured("b", [{ name: "x", source: "-" }]), /source 1: standard input cannot be a source here/],
-    [configured("c", [{ name: "x", sorce: "y" }]), /source 1 has no member "sorce"; there are name, source/],
-    [configured("d", [{ name: "x", source: "y", every: "5s" }]), /source 1: "every" goes with an address/],
+    [configured("c", [{ name: "x", sorce: "y" }]), /source 1 has no member "sorce"; allowed members are name, source/],
+    [configured("d", [{ name: "x", source: "y", every: "5s" }]), /source 1: "every" requires an address/],
     [
       configured("e", [
         { name: "x", source: "y" },

@@ -40,11 +40,11 @@ test("a code enrolls one device, which records, stores and says how it is, until
 
   assert.equal((await run(["devices", "revoke", "cam-7", ...admin], { home })).code, 0);
   const earlier = await run(["devices", "revoke", "cam-7", "--since", "2026-01-01T00:00Z", ...admin], { home });
-  assert.match(earlier.stderr, /cam-7 was revoked already\. What it registered before .* UTC stays good/);
+  assert.match(earlier.stderr, /cam-7 was revoked already\. What it registered before .* UTC stays valid/);
   assert.equal(earlier.code, 2);
   const { code, stderr } = await run(["record", "-", "--name", "front", "--out", out, ...device], { home, input: "x" });
   assert.equal(code, 3);
-  assert.match(stderr, /revoked.* nothing is registered until that is put right/);
+  assert.match(stderr, /revoked.* nothing is registered until that is fixed/);
   const before = await run(["verify", join(out, file), ...admin], { home });
   assert.equal(before.code, 0, before.stdout);
   assert.match(before.stdout, /the device was taken back\); this was registered before, and stays good/);
@@ -60,5 +60,5 @@ test("a time that comes too late for the key is not said to count", async () => 
   const late = await run(["devices", "revoke", "cam-8", "--since", "2026-01-01T00:00Z", ...admin], { home });
   assert.equal(late.code, 0, late.stderr);
   assert.match(late.stderr, /that time cannot be changed: --since has no effect/);
-  assert.match(late.stdout, /What it registered before 2026-01-02 00:00 UTC stays good/);
+  assert.match(late.stdout, /What it registered before 2026-01-02 00:00 UTC stays valid/);
 });

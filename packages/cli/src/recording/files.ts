@@ -1,4 +1,4 @@
-/** Recording files: one that is there, or each that a camera writes into a folder. Their content stays where it is. */
+/** Recording files: an existing one, or each that a camera writes into a folder. The content is not copied. */
 import { createReadStream, existsSync, statSync } from "node:fs";
 import { readdir } from "node:fs/promises";
 import { basename, extname, join } from "node:path";
@@ -26,7 +26,7 @@ export async function recordFile(path: string, recording: Recording): Promise<vo
   const format = packetFormatOf(head, path);
   const isTimed = segment.unit === "seconds" && (format !== undefined || (headerLength(head) ?? 0) > 0);
   if (segment.unit === "seconds" && !isTimed)
-    note(`${plain(basename(path))} does not tell the time of its parts, so positions in it are named in bytes.`);
+    note(`${plain(basename(path))} has no timing information, so positions are given in bytes.`);
   const size: SegmentSize = segment.unit === "bytes" || isTimed ? segment : bytesInstead;
   const timed =
     isTimed && format !== undefined ? splitPackets(pieces, format) : fragmentsOf(pieces, isTimed, recording);
@@ -39,16 +39,16 @@ function typeOf(path: string, head: Uint8Array): string | undefined {
   return (extname(path) && mediaType(path)) || kindOf(head).contentType;
 }
 
-/** Milliseconds without a byte after which a camera has finished a file. */
+/** Milliseconds without a write until a camera's file counts as finished. */
 const quiet = 5000;
 const lookEvery = 500;
-/** Milliseconds since the last byte after which nobody is taken to be writing a file that was there before. */
+/** Milliseconds since the last write until a pre-existing file counts as finished. */
 const settled = 60_000;
 
-/** Records each file while the camera writes it, one after the other in the order of their names, until it is stopped. */
+/** Records each file while the camera writes it, in the order of their names, until stopped. */
 export async function recordFolder(folder: string, recording: Recording): Promise<void> {
   const { stop, note } = recording;
-  note(`Recording what comes into ${plain(folder)}. Ctrl-C stops.`);
+  note(`Recording new files in ${plain(folder)}. Ctrl-C stops.`);
   const looks = new Map<string, number>();
   while (!stop.aborted) {
     const began = performance.now();
@@ -64,13 +64,13 @@ export async function recordFolder(folder: string, recording: Recording): Promis
   }
 }
 
-/** Bytes a second. No camera writes as much; a copy mostly does. */
+/** Bytes per second. No camera writes this fast; a copy usually does. */
 const fastestCamera = 25_000_000;
 const watchEvery = 250;
 
 /**
- * Whether a camera writes the file now, so that its parts are as old as they are on the disk. A file that is copied into the folder is finished: this
- * waits until it is there. True when `stop` does, so that what there is gets recorded.
+ * Whether a camera is writing the file now, so that write times are recording times. A file that is being copied in
+ * counts as finished: this waits for the copy. True when `stop` aborts, so that the existing content is recorded.
  */
 async function isBeingWritten(path: string, stop: AbortSignal): Promise<boolean> {
   const look = (): { size: number; at: number } => ({
@@ -94,7 +94,7 @@ async function isBeingWritten(path: string, stop: AbortSignal): Promise<boolean>
 
 interface NextFile {
   readonly path: string;
-  /** Milliseconds of Unix time at which it was last written to when its recording began. */
+  /** The file's modification time when its recording began, in Unix milliseconds. */
   readonly changed: number;
 }
 
@@ -124,9 +124,9 @@ async function recordWhileWritten(path: string, recording: Recording): Promise<v
   await device.record({ pieces, segment, path, contentType: mediaType(path) }, stop);
   const proof = join(folder, `${basename(path)}.proof`);
   if (stop.aborted || !existsSync(path) || !existsSync(proof)) return;
-  // Some cameras write a file's beginning anew when they finish it: then it is recorded again as it is.
+  // Some cameras rewrite a file's header when they finish it. The file is then recorded again.
   const { digest } = await hashFile(path);
   if (equalBytes(readProof(proof).statement.digest, digest)) return;
-  note(`${plain(basename(path))} was changed when it was finished; it is signed again as it is now.`);
+  note(`${plain(basename(path))} changed when it was finished, so it is signed again.`);
   await recordFile(path, recording);
 }

@@ -1,11 +1,11 @@
-/** Tells the notary every minute how the recorder is, for its list of devices. */
+/** Reports the recorder's status to the notary every minute, for its list of devices. */
 import { setTimeout as sleep } from "node:timers/promises";
 import { createDeviceClient, type DeviceReport } from "@attestry/core/client";
 import type { RecorderHealth } from "./health/health.ts";
 
 const every = 60_000;
 
-/** Ends when `stop` does. Nothing depends on whether it arrives. */
+/** Ends when `stop` aborts. Delivery is best effort. */
 export async function reportHealth(
   connection: { readonly url: string; readonly token: string },
   look: () => RecorderHealth,

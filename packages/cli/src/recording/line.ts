@@ -1,4 +1,4 @@
-/** A recorder's way to its notary, which may not be there: who signs is known all the same, from the last time. */
+/** A recorder's connection to its notary, which may be offline. The signer's name is cached from the last contact. */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
@@ -12,29 +12,29 @@ import { enrolledName, type Identity, type IdentityOptions, openIdentity } from 
 import type { Output } from "../terminal/output.ts";
 
 export interface RecorderConnection extends NotaryConnection {
-  /** Who signs; the name may be learnt only once there is a line. */
+  /** The signer. Its name may be known only after the first contact. */
   identity(): Identity;
-  /** Undefined when there is no line, or it takes too long: the recording does not wait for it. */
+  /** Undefined when offline or too slow: the recording does not wait for it. */
   newestCheckpoint(): Promise<QuotedCheckpoint | undefined>;
   /** @throws why it cannot be reached */
   connect(): Promise<NotaryClient>;
-  /** Seconds by which this machine's clock is ahead of the log's, or behind it if negative; 0 when it is about right, or not known. */
+  /** Seconds by which this machine's clock is ahead of the log's; negative if behind; 0 if about right or unknown. */
   clockError(): number;
 }
 
 type Registered = Exclude<Registration, { readonly error: unknown }>;
 
-/** Seconds of difference that are no error: a log's newest checkpoint may be some minutes old. */
+/** Tolerated clock difference in seconds: a log's newest checkpoint may be some minutes old. */
 const tolerated = 300;
-/** Milliseconds from one look at the log's time to the next. */
-const lookEvery = 600_000;
+/** Milliseconds between checks of the log's time. */
+const clockCheckInterval = 600_000;
 
-/** Milliseconds for which others are waited for. */
+/** Milliseconds to wait for more statements to batch. */
 const gathering = 20;
 /** Milliseconds that the start of a recording may wait for the notary. */
 const firstWait = 3000;
 
-/** @throws what is wrong with the key, and VERIFY_UNTRUSTED when the notary's keys are not the noted ones */
+/** @throws the key's errors, and VERIFY_UNTRUSTED when the notary's keys differ from the pinned ones */
 export async function openLine(
   options: IdentityOptions,
   target: { readonly server: string; readonly data: string },
@@ -44,7 +44,7 @@ export async function openLine(
   let connection: Promise<NotaryClient> | undefined;
   let identity: Identity | undefined;
   const isNamed = (options.issuer ?? options.chain) !== undefined;
-  /** What is signed under another name than the notary knows the key by is not taken. */
+  /** The notary refuses statements under a name other than the key's enrolled one. */
   const learnName = async (notary: NotaryClient): Promise<NotaryClient> => {
     if (isNamed || identity === undefined) return notary;
     identity = { ...identity, issuer: await enrolledName(identity.signer, notary) };
@@ -52,7 +52,7 @@ export async function openLine(
     return notary;
   };
   let [clockError, looked] = [0, Number.NEGATIVE_INFINITY];
-  /** @param isFresh whether the log has just signed: only then an old checkpoint says that our clock is ahead */
+  /** @param isFresh whether the log has just signed: only then does an old checkpoint show that our clock is ahead */
   const compareClocks = ({ checkpointTime }: NotaryStatus, isFresh: boolean): void => {
     if (checkpointTime === undefined) return;
     const ahead = (Date.now() - Date.parse(checkpointTime)) / 1000;
@@ -69,7 +69,7 @@ export async function openLine(
     return connection;
   };
   const notary = await soon(connect());
-  const known = notary === undefined && !isNamed ? notedName(data, server) : undefined;
+  const known = notary === undefined && !isNamed ? cachedName(data, server) : undefined;
   const opened = await openIdentity(
     { ...options, ...(known !== undefined && { issuer: known }) },
     { data, server, notary: notary ?? createNotaryClient({ url: server, timeout: firstWait }) },
@@ -80,7 +80,7 @@ export async function openLine(
   const register = together(async (statements) => {
     const client = await connect();
     const answers = await client.register(statements);
-    if (performance.now() - looked > lookEvery) {
+    if (performance.now() - looked > clockCheckInterval) {
       looked = performance.now();
       client.status().then((status) => compareClocks(status, true), () => {}); // biome-ignore format: one line
     }
@@ -122,7 +122,7 @@ function hasQuoted(proof: Uint8Array): boolean {
   return statement.after === undefined || evidence.checkpointAfter !== undefined;
 }
 
-/** Sends in one request what several recordings sign at about the same time. */
+/** Batches statements that several recordings sign at about the same time into one request. */
 function together(
   send: (statements: readonly Uint8Array[]) => Promise<readonly Registration[]>,
 ): (statement: Uint8Array) => Promise<Registration | undefined> {
@@ -141,7 +141,7 @@ function together(
   };
 }
 
-/** What comes of it in time; undefined when nothing does. @throws VERIFY_UNTRUSTED */
+/** The promise's result, or undefined if it does not arrive in time. @throws VERIFY_UNTRUSTED */
 async function soon<T>(answer: Promise<T>): Promise<T | undefined> {
   let timer: NodeJS.Timeout | undefined;
   const late = new Promise<undefined>((resolve) => {
@@ -159,7 +159,7 @@ async function soon<T>(answer: Promise<T>): Promise<T | undefined> {
 }
 
 /** The name that the key was enrolled under when the notary was last asked. */
-function notedName(data: string, server: string): string | undefined {
+function cachedName(data: string, server: string): string | undefined {
   try {
     const { server: of, issuer } = JSON.parse(readFileSync(namePath(data), "utf8")) as Record<string, unknown>;
     return of === server && typeof issuer === "string" ? issuer : undefined;
@@ -169,7 +169,7 @@ function notedName(data: string, server: string): string | undefined {
 }
 
 function noteName(data: string, server: string, issuer: string): void {
-  if (notedName(data, server) !== issuer)
+  if (cachedName(data, server) !== issuer)
     writeFileWhole(namePath(data), encodeUtf8(`${JSON.stringify({ server, issuer })}\n`), { mode: 0o600 });
 }
 

@@ -102,7 +102,7 @@ describe("video", { skip }, () => {
       const parts = fragmentsOf(pieces, true, { isApart: true, note: (text) => notes.push(text) });
       for await (const _ of parts);
     }
-    assert.match(notes.join("\n"), /^The tracks are not in fragments of their own.*$/);
+    assert.match(notes.join("\n"), /^The tracks are not in separate fragments.*$/);
   });
 
   test("a blurred channel is handed out among original ones, in one file with one proof that tells them apart", async () => {

@@ -1,13 +1,13 @@
-/** Recordings that have not ended: their proof is not there yet. */
+/** Recordings that have not ended, and so have no proof yet. */
 import { existsSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
 
-/** What to say of a recording without a proof; undefined when no recorder has its folder open. */
+/** The note for a recording without a proof; undefined when no recorder has its folder open. */
 export function openRecordingNote(path: string): string | undefined {
   const file = basename(path);
-  // A recording begins with its recorder's name. The folder is not listed: it may be large, or closed to the reader.
+  // A recording's name begins with its recorder's. The folder is not listed: it may be large or unreadable.
   const names = [...file.matchAll(/-/g)].map(({ index }) => file.slice(0, index));
-  // The second file of a spool is there while a recorder runs, and after one was interrupted.
+  // A spool's WAL file exists while a recorder runs, and after an interruption.
   if (!names.some((name) => name !== "" && existsSync(join(dirname(path), `.${name}.spool-wal`)))) return undefined;
-  return `It seems that ${file} is still being recorded, or was interrupted. Its proof comes when the recording ends, or when the recorder is started again.`;
+  return `It seems that ${file} is still being recorded, or was interrupted. Its proof is written when the recording ends, or when the recorder is started again.`;
 }

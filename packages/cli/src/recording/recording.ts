@@ -4,19 +4,22 @@ import type { SourceSettings } from "./settings.ts";
 
 export interface Recording extends SourceSettings {
   readonly device: Device;
-  /** Of the recordings. */
+  /** Folder of the recordings. */
   readonly folder: string;
-  /** Content that an interrupted run had begun, and that is recorded by now. */
+  /** Content that an interrupted run had begun, and that is now recorded. */
   readonly resumed: readonly string[];
   readonly stop: AbortSignal;
-  /** Where the source is an MQTT topic. */
+  /** Set if the source is an MQTT topic. */
   readonly mqtt: MqttLibrary | undefined;
   note(text: string): void;
-  /** Told why nothing can come; undefined when that is over. */
+  /** Called with the reason for an outage, and with undefined on recovery. */
   onTrouble(why: string | undefined): void;
 }
 
-/** A video's fragments; all other content as it comes. Says so when tracks were to be signed apart and cannot be. */
+/**
+ * Splits a video into fragments; other content passes through. Warns when tracks cannot be signed separately as
+ * requested.
+ */
 export function fragmentsOf(
   pieces: AsyncIterable<Piece>,
   isTimed: boolean,
@@ -24,8 +27,8 @@ export function fragmentsOf(
 ): AsyncIterable<Piece> {
   return splitFragments(pieces, isTimed, isApart, () =>
     note(
-      "The tracks are not in fragments of their own, so they are signed together, and none can be left out later. ffmpeg writes them " +
-        "apart: ffmpeg -i VIDEO -map 0 -c copy -movflags frag_keyframe+empty_moov+default_base_moof+separate_moof APART.mp4",
+      "The tracks are not in separate fragments, so they are signed together, and none can be removed later. ffmpeg can " +
+        "separate them: ffmpeg -i VIDEO -map 0 -c copy -movflags frag_keyframe+empty_moov+default_base_moof+separate_moof APART.mp4",
     ),
   );
 }

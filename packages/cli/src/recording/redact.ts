@@ -1,4 +1,4 @@
-/** Puts together a redacted file: a recording's original channels byte for byte, and changed ones in the place of the others. */
+/** Composes a redacted file: a recording's original channels byte for byte, with the changed channels replaced. */
 import { rmSync } from "node:fs";
 import { type FileHandle, open } from "node:fs/promises";
 import { AttestryError, type Content, type Recording, type SegmentMark, type Span, segmentsOf } from "@attestry/core";
@@ -8,10 +8,10 @@ import { copySegment } from "./clip.ts";
 import { withContent } from "./segments.ts";
 import { hashTracks, readTracks, type Tracks, type WantedTrack } from "./tracks.ts";
 
-/** Of each changed channel the position of its track in the redacted file, from 0 on. */
+/** For each changed channel, the position of its track in the redacted file, from 0. */
 export type Changed = ReadonlyMap<number, number>;
 
-/** Of a recording, by its header. @throws USAGE_FILE */
+/** Counts the tracks in a recording's header. @throws USAGE_FILE */
 export function countTracks(path: string, { length }: SegmentMark): Promise<number> {
   return withContent(path, async (content) => {
     const movie = parseMovie(boxAt(await content.read(0, length), "moov"));
@@ -20,10 +20,10 @@ export function countTracks(path: string, { length }: SegmentMark): Promise<numb
 }
 
 /**
- * Finds the channels that differ, by their encoded content.
+ * Finds the channels whose encoded content differs.
  * @param count channels of the recording
  * @param named those that the user says were changed
- * @throws USAGE when it cannot be told which they are, or nothing would be original
+ * @throws USAGE when they cannot be determined, or nothing would be original
  */
 export async function findChanged(
   path: string,
@@ -38,14 +38,16 @@ export async function findChanged(
   if (named !== undefined && named.length === tracks.length) return new Map(named.map((channel, at) => [channel, at]));
   if (tracks.length !== count) {
     const cure = "Name the channels that its tracks replace, in their order, such as --changed 2";
-    throw usage(`${redacted} has not as many tracks (${tracks.length}) as the recording (${count}). ${cure}`);
+    throw usage(
+      `${redacted} has a different number of tracks (${tracks.length}) than the recording (${count}). ${cure}`,
+    );
   }
   if (named !== undefined) return new Map(named.map((channel) => [channel, channel - 1]));
   const originals = await hashTracks(path);
   const changed = tracks.flatMap((hash, at) => (hash === originals[at] ? [] : [[at + 1, at] as const]));
   if (changed.length === 0) throw usage(`${redacted} has the same tracks as the recording: nothing was changed in it.`);
   if (changed.length === count) {
-    const why = "Every track differs from the recording, since your editor encoded all of them again.";
+    const why = "Every track differs from the recording, since your editor re-encoded all of them.";
     throw usage(`${why} Name those that you changed, and the others are taken from the recording: --changed 2`);
   }
   return new Map(changed);
@@ -56,11 +58,11 @@ export interface Composition {
   readonly path: string;
   readonly all: Recording;
   readonly header: SegmentMark;
-  /** Which segments stay. */
+  /** The segments to keep. */
   readonly chosen: Recording;
   readonly redacted: string;
   readonly changed: Changed;
-  /** Whether a stretch of a changed channel is wanted, in seconds. */
+  /** Whether a span of a changed channel, in seconds, is wanted. */
   isWanted(span: Span): boolean;
 }
 
@@ -70,8 +72,7 @@ export async function composeRedacted(composition: Composition, out: string): Pr
   await withContent(path, async (content) => {
     const original = await content.read(0, header.length);
     const movie = parseMovie(boxAt(original, "moov"));
-    if (movie === undefined)
-      throw new AttestryError("USAGE_FILE", `${path} is no video whose tracks can be told apart.`);
+    if (movie === undefined) throw new AttestryError("USAGE_FILE", `${path} is not a video with separable tracks.`);
     const ids = [...movie.tracks.keys()];
     const wanted = [...changed].map(([channel, position]): WantedTrack => ({ position, id: ids[channel - 1] ?? 0 }));
     const tracks = await readTracks(redacted, wanted, timescaleOf(original));
@@ -98,7 +99,7 @@ interface ChangedPart {
   readonly bytes: Uint8Array;
 }
 
-/** All by their times, so that a player finds what belongs together in one place. */
+/** Writes all parts in time order, so that a player finds simultaneous tracks together. */
 async function writeInOrder(
   file: FileHandle,
   { content, path, all, header, chosen }: Originals,
@@ -120,7 +121,10 @@ async function writeInOrder(
   await writeUntil(Number.POSITIVE_INFINITY);
 }
 
-/** The changed fragments that are wanted, with the times of the recording's. @param began seconds that its camera had counted at its start */
+/**
+ * The wanted changed fragments, on the recording's timeline.
+ * @param began the camera's timestamp at the recording's start, in seconds
+ */
 async function* changedParts(
   { fragments, movie }: Tracks,
   began: number,
@@ -138,12 +142,12 @@ async function* changedParts(
   }
 }
 
-/** Seconds that a part may be longer or shorter than was asked for. */
-const mostBeside = 2.5;
+/** Seconds by which a part may be longer or shorter than requested. */
+const cutTolerance = 2.5;
 
-/** A video can be cut before key frames only. @throws USAGE when one is too far from where it is to be cut */
+/** A video can be cut only before key frames. @throws USAGE when the key frame is too far from the cut */
 function checkCut({ from, to }: Span, isWanted: Composition["isWanted"]): void {
-  if (to - from <= mostBeside) return;
+  if (to - from <= cutTolerance) return;
   const seconds = Array.from({ length: Math.ceil(to - from) }, (_, at) => from + at);
   const wanted = seconds.filter((at) => isWanted({ from: at, to: Math.min(at + 1, to) }));
   if (wanted.length === 0 || wanted.length === seconds.length) return;
@@ -151,7 +155,7 @@ function checkCut({ from, to }: Span, isWanted: Composition["isWanted"]): void {
   throw new AttestryError("USAGE", `${why} Save it with one every second or two (ffmpeg: -g 30).`);
 }
 
-/** Seconds that a camera had counted when the recording began. */
+/** The camera's timestamp at the recording's start, in seconds. */
 async function beginning(content: Content, all: Recording, movie: Movie): Promise<number> {
   let at = 0;
   for (const { from, length, channel } of segmentsOf(all)) {
@@ -164,7 +168,7 @@ async function beginning(content: Content, all: Recording, movie: Movie): Promis
   return 0;
 }
 
-/** The recording's header with the changed tracks in it, and the whole original one in a box that players pass over. */
+/** The recording's header with the changed tracks, plus the whole original header in a box that players ignore. */
 function headerOf(original: Uint8Array, { header, movie }: Tracks): Uint8Array {
   const trackOf = (body: Uint8Array): number => [...(parseMovie(box("trak", body))?.tracks.keys() ?? [])][0] ?? 0;
   const isChanged = (id: number): boolean => movie.tracks.has(id);

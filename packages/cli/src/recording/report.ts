@@ -1,4 +1,4 @@
-/** What a recorder tells whoever watches it, and writes for them: the proof of each recording, and what is in the way. */
+/** A recorder's output: each recording's proof file, progress messages and errors. */
 import { existsSync } from "node:fs";
 import type { Recorded } from "@attestry/agent";
 import { type AttestryError, equalBytes, parseProofFile } from "@attestry/core";
@@ -8,14 +8,14 @@ import { readProof } from "../verify/proof.ts";
 
 export interface Report {
   onProof(recorded: Recorded): void;
-  /** Names what has a proof without a receipt. */
+  /** Lists the recordings whose proofs have no receipt yet. */
   tellWaiting(): void;
-  /** Tells a trouble once, however many devices have it. */
+  /** Reports an error once, however many devices have it. */
   onTrouble(error: AttestryError): void;
 }
 
-/** Milliseconds for which the same trouble is not told again. */
-const toldFor = 600_000;
+/** Milliseconds for which the same error is not reported again. */
+const repeatInterval = 600_000;
 
 export function createReport(output: Output): Report {
   const waiting = new Map<string, Recorded>();
@@ -38,17 +38,17 @@ export function createReport(output: Output): Report {
     },
     onTrouble({ message, facts }) {
       const now = performance.now();
-      if (now - (told.get(message) ?? Number.NEGATIVE_INFINITY) < toldFor) return;
+      if (now - (told.get(message) ?? Number.NEGATIVE_INFINITY) < repeatInterval) return;
       told.set(message, now);
       const until = facts.retry
-        ? "it is registered when that is over"
-        : "nothing is registered until that is put right";
-      output.note(`${plain(message)} Recording goes on; ${until}.`);
+        ? "it is registered once that is resolved"
+        : "nothing is registered until that is fixed";
+      output.note(`${plain(message)} Recording continues; ${until}.`);
     },
   };
 }
 
-/** A proof of other content that stands there is kept as PROOF.1, PROOF.2, … */
+/** An existing proof of other content is kept as PROOF.1, PROOF.2, … */
 export function writeRecordingProof(path: string, proof: Uint8Array): void {
   if (existsSync(path) && !isOfSameContent(path, proof)) keepCopy(path);
   writeFileWhole(path, proof, { durable: true });

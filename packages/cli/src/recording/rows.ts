@@ -1,4 +1,4 @@
-/** The recordings of a device in the order in which it made them: each names the one before, so that a recording that was taken out is missed. */
+/** The chain of a device's recordings. Each names its predecessor, so a removed recording is detected. */
 import { existsSync } from "node:fs";
 import {
   createFrontier,
@@ -13,9 +13,9 @@ import {
 import { readProofBytes } from "../verify/proof.ts";
 
 export interface Rows {
-  /** Does nothing for a file that is no whole recording. */
+  /** Ignores a file that is not a whole recording. */
   add(file: string, proof: string | undefined): void;
-  /** Recordings before which another one is missing. A device's first of all that were added is none of them. */
+  /** Recordings whose predecessor is missing, except for each device's earliest. */
   afterMissing(): readonly string[];
 }
 
@@ -26,7 +26,7 @@ interface Made {
   readonly previous: string | undefined;
 }
 
-/** Of the header that only recordings have. */
+/** Label of the header that only recordings have. */
 const mark = "attestry/recording";
 
 export function createRows(): Rows {
@@ -57,7 +57,7 @@ export function createRows(): Rows {
   };
 }
 
-/** Of an interrupted recording the next one names what was signed by then: any of its states. */
+/** The successor of an interrupted recording names what was signed by then, which may be any of its states. */
 function rootsOf({ marks }: Recording): readonly string[] {
   const frontier = createFrontier();
   const end = marks.at(-1)?.mark;

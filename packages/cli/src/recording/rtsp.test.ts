@@ -42,10 +42,10 @@ test("a camera that restarts is recorded again, in the next recording, which nam
   };
   await segmentsRegistered(notary.url, 3);
   await first.stop();
-  await until(() => said.includes("Nothing can be recorded: the stream broke off: "));
+  await until(() => said.includes("Nothing can be recorded: the stream was interrupted: "));
   const second = await startRtspCamera(video, first.port);
   suite.after(second.stop);
-  await until(() => said.includes("It records again."));
+  await until(() => said.includes("Recording resumed."));
   recorder.kill("SIGINT");
   assert.deepEqual(await once(recorder, "exit"), [0, null], said);
   assert.doesNotMatch(said, /rtsp:|: it: /);

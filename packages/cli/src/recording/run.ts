@@ -1,4 +1,4 @@
-/** `attestry record`, put together: a device for each source, one line to the notary, and one queue of uploads. */
+/** Runs `attestry record`: a device for each source, one connection to the notary, and one upload queue. */
 import { existsSync, renameSync } from "node:fs";
 import { setTimeout as sleep } from "node:timers/promises";
 import { type Attester, type Device, type MqttLibrary, openDevice, systemClock } from "@attestry/agent";
@@ -20,22 +20,22 @@ import { openUploads, type Uploads, withinBandwidth } from "./uploads.ts";
 export interface RecorderTarget {
   readonly server: string;
   readonly data: string;
-  /** Lets it store content in the vault; undefined when no source asks for that. */
+  /** The token for uploads to the vault; undefined when no source uploads. */
   readonly token: string | undefined;
-  /** Its own token, where it was enrolled as a device: it tells the notary how it is. */
+  /** The enrolled device's token, for status reports to the notary. */
   readonly own: string | undefined;
   readonly attester: Attester;
 }
 
-/** Milliseconds that the end of a recording waits for the notary. What is not registered by then is at the next start. */
+/** Milliseconds that the end of a recording waits for the notary. The rest is registered at the next start. */
 const patience = 10_000;
 /** Milliseconds until a source that failed is tried again. */
-const tryAgain = 10_000;
-/** Milliseconds without a full disk after which it is told again. */
-const tellAgain = 60_000;
-/** Milliseconds from the start of one source to the next: else the segments of all would end, and wait for the disk, at the same moment. */
+const retryDelay = 10_000;
+/** Milliseconds without a full disk until it is reported again. */
+const warningInterval = 60_000;
+/** Milliseconds between the starts of sources, so that their segments do not all end and wait for the disk at once. */
 const apart = 40;
-/** Seconds for which thumbprints may wait before uploads make way for them. */
+/** Seconds that thumbprints may wait before uploads pause for them. */
 const behind = 5;
 
 export async function runRecorder(
@@ -53,8 +53,8 @@ export async function runRecorder(
   let toldFull = Number.NEGATIVE_INFINITY;
   const makeRoom = async (): Promise<boolean> => {
     if (uploads?.drop()) return true;
-    if (performance.now() - toldFull > tellAgain)
-      output.note("The disk is full. What comes is not kept until there is room; the proof will say so.");
+    if (performance.now() - toldFull > warningInterval)
+      output.note("The disk is full. Input is discarded until there is space; the proof will show the gap.");
     toldFull = performance.now();
     return false;
   };
@@ -64,14 +64,14 @@ export async function runRecorder(
       running.push({
         ...source,
         trouble: undefined,
-        device: settings.isService ? openAnyhow(openIt, output) : openIt(),
+        device: settings.isService ? openOrRecover(openIt, output) : openIt(),
       });
     }
     const { token } = target;
     if (token !== undefined) uploads = openStore(settings, { ...target, token }, line, running, stop, output);
     const look = (): RecorderHealth => lookAtHealth({ folder: settings.out, running, uploads, ...line });
     if (settings.health !== undefined) page = await serveHealth(settings.health, look);
-    if (page !== undefined) output.note(`How the recorder is: ${page.url}`);
+    if (page !== undefined) output.note(`Recorder status: ${page.url}`);
     if (target.own !== undefined) void reportHealth({ url: target.server, token: target.own }, look, stop);
     const wake = setInterval(() => uploads?.wake(), 1000);
     try {
@@ -106,8 +106,8 @@ function open(
   });
 }
 
-/** Nobody stands by to see to a damaged spool: it is kept under another name, and recording goes on. */
-function openAnyhow(openIt: () => Device, output: Output): Device {
+/** The device is unattended, so a damaged spool is renamed and recording continues. */
+function openOrRecover(openIt: () => Device, output: Output): Device {
   try {
     return openIt();
   } catch (error) {
@@ -116,12 +116,12 @@ function openAnyhow(openIt: () => Device, output: Output): Device {
     if (code !== "FATAL_CORRUPT" || typeof path !== "string") throw error;
     const kept = `${path}.damaged-${Date.now()}`;
     for (const part of ["", "-wal", "-shm"]) if (existsSync(path + part)) renameSync(path + part, kept + part);
-    output.note(`${plain(message)} It is now ${plain(kept)}, and recording goes on.`);
+    output.note(`${plain(message)} It is now ${plain(kept)}, and recording continues.`);
     return openIt();
   }
 }
 
-/** A service goes on with a source that failed; a single one tells why it ends. */
+/** A service retries a failed source; a single source ends with its error. */
 async function recordOne(
   running: Running,
   { out, isService }: RecorderSettings,
@@ -132,9 +132,8 @@ async function recordOne(
   const { device, source, name } = running;
   const note = (text: string): void => output.note(isService ? `${name}: ${text}` : text);
   const onTrouble = (why: string | undefined): void => {
-    if (why !== undefined && why !== running.trouble)
-      note(`Nothing can be recorded: ${plain(why)}. It is tried again.`);
-    if (why === undefined && running.trouble !== undefined) note("It records again.");
+    if (why !== undefined && why !== running.trouble) note(`Nothing can be recorded: ${plain(why)}. Retrying.`);
+    if (why === undefined && running.trouble !== undefined) note("Recording resumed.");
     running.trouble = why;
   };
   const resumed = device.interrupted();
@@ -148,7 +147,7 @@ async function recordOne(
     } catch (error) {
       if (!isService) throw error;
       onTrouble(asAttestryError(error).message.replace(/\.$/, ""));
-      await sleep(tryAgain, undefined, { signal: stop }).catch(() => {});
+      await sleep(retryDelay, undefined, { signal: stop }).catch(() => {});
     }
   }
   await resuming;
@@ -168,7 +167,7 @@ async function finish(
   }
   report.tellWaiting();
   output.note(
-    `${plain(trouble.message)} Run the same command without a source when that is ${trouble.facts.retry ? "over" : "put right"}: it registers what is left.`,
+    `${plain(trouble.message)} Run the same command without a source when that is ${trouble.facts.retry ? "resolved" : "fixed"}: it registers what is left.`,
   );
   return 3;
 }
@@ -191,10 +190,10 @@ function openStore(
     stop: isService ? stop : new AbortController().signal, // whoever records one thing waits until it is stored
     connect: async () => ({ notary: await line.connect(), identity: line.identity(), vault }),
     onStored: (path) => output.note(`${plain(path)} is in the vault.`),
-    onDropped: (path) => output.note(`The disk is full: removed ${plain(path)}, which the vault has.`),
+    onDropped: (path) => output.note(`The disk is full: removed ${plain(path)}, which is in the vault.`),
     onProblem: (path, { message }) =>
       output.note(
-        `${plain(path)} is not in the vault yet: ${plain(message)} It is tried again, also at the next start.`,
+        `${plain(path)} is not in the vault yet: ${plain(message)} The upload is retried, also at the next start.`,
       ),
   });
 }

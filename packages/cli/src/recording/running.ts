@@ -1,4 +1,4 @@
-/** A source with its device, and what keeps it from recording for now. */
+/** A source with its device, and the error that currently stops it from recording. */
 import type { Device } from "@attestry/agent";
 import type { SourceSettings } from "./settings.ts";
 

@@ -1,4 +1,4 @@
-/** Which of a recording's segments a file holds, and that in words. */
+/** Finds and describes the segments of a recording that a file contains. */
 import { type FileHandle, open } from "node:fs/promises";
 import {
   type Content,
@@ -15,7 +15,7 @@ import {
 import { fileError } from "../errors.ts";
 
 /**
- * Undefined when the proof is of no recording. The file is read again only when it is not the whole recording as it was signed.
+ * Undefined when the proof is not of a recording. The file is read again only if it differs from the signed recording.
  * @param path undefined for content that cannot be read again
  * @throws USAGE_FILE
  */
@@ -83,20 +83,20 @@ export function describeSegments(report: SegmentsReport): string | undefined {
     [missing, "Missing"],
     [altered, "Altered"],
     [moved, "Out of order"],
-    [repeated, "There more than once"],
-    [added, "Something was put in at"],
+    [repeated, "Repeated"],
+    [added, "Data was inserted at"],
   ] as const;
   const said = parts.flatMap(([spans, what]) => (spans.length === 0 ? [] : [`${what}: ${list(spans)}.`]));
   return said.length === 0 ? undefined : said.join(" ");
 }
 
 const gapReasons: Readonly<Record<string, string>> = {
-  silence: "nothing came",
+  silence: "no input",
   interrupted: "the recorder did not run",
   "disk-full": "the disk was full",
 };
 
-/** What a good verdict on a recording is of: from where in which one, and where the device itself says that nothing was recorded. */
+/** Describes what a passing verdict covers: the span, the recording, and the gaps that the device signed. */
 export function describeExtent({ unit, isIntact, parts = [], gaps }: SegmentsReport, name: string): string {
   if (isIntact && parts.length === 0 && gaps.length === 0) return "All that was recorded is here.";
   const spans = parts.map((part) => spanText(part, unit)).join(", ");
@@ -104,7 +104,7 @@ export function describeExtent({ unit, isIntact, parts = [], gaps }: SegmentsRep
   const [named, more] = [gaps.slice(0, 3), gaps.length - 3];
   const silent = named.map(({ at, lasted, reason }) => {
     const where = spanText({ from: at, to: at }, unit);
-    // What was recorded last and not signed by then stands behind the gap.
+    // Content that was recorded but unsigned at the interruption comes after the gap.
     const time = reason === "interrupted" ? `up to ${lasted}` : lasted;
     return `at ${where} for ${time} s (${gapReasons[reason] ?? reason})`;
   });

@@ -1,4 +1,7 @@
-/** What `attestry record` is to do: from its options, or from a configuration file with several sources (docs/recordings.md). */
+/**
+ * The settings of `attestry record`, from its options or a configuration file with several sources
+ * (docs/recordings.md).
+ */
 import { dirname, resolve } from "node:path";
 import { parseTopics, type SegmentSize } from "@attestry/agent";
 import { AttestryError } from "@attestry/core";
@@ -7,21 +10,21 @@ import { standardInput } from "../files/walk.ts";
 import { checkForm, readText, serverUrl } from "../settings/settings.ts";
 import { bytesFrom, millisecondsFrom, segmentSize } from "./size.ts";
 
-/** One thing that is recorded, as the options and the file's `sources` name it. */
+/** One source, from the options or the file's `sources`. */
 export interface SourceSettings {
   readonly name: string;
   /** Undefined: only what earlier runs left is registered. */
   readonly source: string | undefined;
   readonly segment: SegmentSize;
   readonly store: boolean;
-  /** Whether each track of a video is signed apart. */
+  /** Whether each track of a video is signed separately. */
   readonly isApart: boolean;
-  /** Milliseconds: the address is fetched anew each time. */
+  /** Polling interval in milliseconds. */
   readonly every: number | undefined;
   readonly headers: Readonly<Record<string, string>> | undefined;
-  /** Milliseconds after which the next recording goes on; undefined: it is as long as a proof has room for. */
+  /** Milliseconds until the next recording starts; undefined: as long as one proof can hold. */
   readonly longest: number | undefined;
-  /** Bytes of its recordings that stay on the disk, once the vault has them. */
+  /** Bytes of its uploaded recordings to keep on disk. */
   readonly keep: number | undefined;
 }
 
@@ -29,7 +32,7 @@ export interface RecorderSettings {
   readonly out: string;
   readonly server: string | undefined;
   readonly data: string | undefined;
-  /** Bytes a second that uploads take. */
+  /** Upload limit in bytes per second. */
   readonly bandwidth: number | undefined;
   readonly health: HealthAddress | undefined;
   readonly sources: readonly SourceSettings[];
@@ -47,7 +50,7 @@ const nameForm: Form = {
   description: "1 to 64 letters, digits, dots, dashes and underscores",
 };
 
-/** What people typed of one source. */
+/** A source's settings as the user typed them. */
 export interface TypedSource {
   readonly name: string;
   readonly source?: string | undefined;
@@ -60,13 +63,13 @@ export interface TypedSource {
   readonly keep?: string | undefined;
 }
 
-/** @param option how a member is called where it was typed @throws USAGE */
+/** @param option a member's name as the user typed it @throws USAGE */
 export function sourceSettings(typed: TypedSource, option: (name: string) => string): SourceSettings {
   const { name, source, store = false, channels: isApart = false, headers } = typed;
   checkForm(option("name"), name, nameForm);
   const keep = bytesFrom(typed.keep, option("keep"));
   if (keep !== undefined && !store)
-    throw wrong(`${option("keep")} goes with ${option("store")}: nothing else is removed.`);
+    throw wrong(`${option("keep")} requires ${option("store")}: only uploaded recordings are removed.`);
   const longest = millisecondsFrom(typed.length, option("length"), 60, 24 * 3600);
   return { ...{ name, source, store, isApart, headers, keep, longest }, ...pacing(typed, option) };
 }
@@ -83,7 +86,7 @@ function pacing(
     if (size.pieces === undefined || topics !== undefined) return { every: undefined, segment: size };
     throw wrong(`${option("segment")} counts messages only where the source is an MQTT topic.`);
   }
-  if (!/^https?:/i.test(source)) throw wrong(`${option("every")} goes with an address that begins with http.`);
+  if (!/^https?:/i.test(source)) throw wrong(`${option("every")} requires an address that begins with http.`);
   if (segment !== undefined)
     throw wrong(`${option("every")} makes each answer a segment: leave ${option("segment")} out.`);
   const size = millisecondsFrom(every, option("every"), 1, 3600) as number;
@@ -103,7 +106,7 @@ export function healthAddress(text: string | undefined, option: string): HealthA
   return { host: host?.replace(/^\[|\]$/g, "") ?? "127.0.0.1", port: Number(port) };
 }
 
-/** What members there are, and of what type. */
+/** The allowed members and their types. */
 const fileMembers = {
   server: "string",
   data: "string",
@@ -118,7 +121,7 @@ const sourceMembers = {
 };
 
 /**
- * Reads a configuration file. Paths in it are from its own folder.
+ * Reads a configuration file. Paths in it are relative to its folder.
  * @throws USAGE_FILE when it cannot be read, USAGE naming the setting that is wrong
  */
 export function readSettings(path: string): RecorderSettings {
@@ -127,17 +130,17 @@ export function readSettings(path: string): RecorderSettings {
   try {
     parsed = JSON.parse(readText(path));
   } catch (error) {
-    if (error instanceof SyntaxError) throw wrong(`this is no JSON: ${error.message}`);
+    if (error instanceof SyntaxError) throw wrong(`invalid JSON: ${error.message}`);
     throw error;
   }
   const check = (value: unknown, where: string, members: Readonly<Record<string, string>>): Record<string, unknown> => {
-    if (typeof value !== "object" || value === null || Array.isArray(value)) throw wrong(`${where} is no object.`);
+    if (typeof value !== "object" || value === null || Array.isArray(value)) throw wrong(`${where} is not an object.`);
     for (const [name, member] of Object.entries(value)) {
       const type = members[name];
       if (type === undefined)
-        throw wrong(`${where} has no member "${name}"; there are ${Object.keys(members).join(", ")}.`);
+        throw wrong(`${where} has no member "${name}"; allowed members are ${Object.keys(members).join(", ")}.`);
       if (typeof member !== type || member === null)
-        throw wrong(`"${name}" of ${where} is ${type === "boolean" ? "true or false" : `a ${type}`}.`);
+        throw wrong(`"${name}" of ${where} must be ${type === "boolean" ? "true or false" : `a ${type}`}.`);
     }
     return value as Record<string, unknown>;
   };
@@ -154,7 +157,7 @@ export function readSettings(path: string): RecorderSettings {
     if (name === undefined || source === undefined) throw wrong(`${where} needs "name" and "source".`);
     if (source === standardInput) throw wrong(`${where}: standard input cannot be a source here.`);
     if (!Object.values(typed.headers ?? {}).every((one) => typeof one === "string"))
-      throw wrong(`"headers" of ${where} are texts.`);
+      throw wrong(`"headers" of ${where} must be strings.`);
     const location = isAddress(source) ? source : from(source);
     try {
       return sourceSettings({ length: "1h", ...typed, name, source: location }, (member) => `"${member}"`);

@@ -48,7 +48,7 @@ export interface Position {
   readonly value: number;
 }
 
-/** Undefined when it is none. */
+/** Undefined when it is not a position. */
 export function parsePosition(text: string): Position | undefined {
   const clock = /^(?:(\d{1,4}):)?(\d{1,4}):(\d{1,2}(?:\.\d{1,3})?)$/.exec(text);
   if (clock !== null) {

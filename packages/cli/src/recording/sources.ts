@@ -1,4 +1,4 @@
-/** What `attestry record` can be given, and how each is recorded. */
+/** The kinds of sources of `attestry record`, and how each is recorded. */
 import { type Stats, statSync } from "node:fs";
 import { resolve } from "node:path";
 import { hasFfmpeg, kindOf, type MqttLibrary, noFfmpeg, peek } from "@attestry/agent";
@@ -10,7 +10,7 @@ import { recordFile, recordFolder } from "./files.ts";
 import { fragmentsOf, type Recording } from "./recording.ts";
 import { isAddress, isTopic, type SourceSettings } from "./settings.ts";
 
-/** Resolves when the source has ended, or was stopped. @throws what keeps it from being read */
+/** Resolves when the source has ended or was stopped. @throws the source's read error */
 export async function recordSource(source: string, recording: Recording): Promise<void> {
   if (source === standardInput) return recordInput(recording);
   if (isAddress(source)) return recordAddress(source, recording);
@@ -24,7 +24,10 @@ export async function recordSource(source: string, recording: Recording): Promis
   return found.isDirectory() ? recordFolder(path, recording) : recordFile(path, recording);
 }
 
-/** Whether what is not recorded at once is lost: it does not wait until earlier recordings are ended. */
+/**
+ * Whether the source is live, so that input is lost unless recorded at once. It does not wait for earlier recordings to
+ * end.
+ */
 export function comesOnce(source: string): boolean {
   return source === standardInput || isAddress(source);
 }
@@ -32,12 +35,15 @@ export function comesOnce(source: string): boolean {
 async function recordInput(recording: Recording): Promise<void> {
   const { device, segment, longest, stop, note } = recording;
   const { head, pieces } = await peek(process.stdin, stop);
-  if (head.length === 0) note("Nothing came on standard input, so the recording is empty.");
+  if (head.length === 0) note("Standard input had no data, so the recording is empty.");
   const parts = fragmentsOf(pieces, false, recording);
   await device.record({ pieces: parts, segment, longest, ...kindOf(head) }, stop);
 }
 
-/** Sees that what the sources are read with is installed, and loads it. @throws USAGE with the command that installs it */
+/**
+ * Checks that the tools for reading the sources are installed, and loads them.
+ * @throws USAGE with the command that installs it
+ */
 export async function loadTools(sources: readonly SourceSettings[]): Promise<{ readonly mqtt?: MqttLibrary }> {
   const addresses = sources.flatMap(({ source, every }) =>
     source !== undefined && isAddress(source) && every === undefined ? [source] : [],

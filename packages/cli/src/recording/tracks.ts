@@ -1,4 +1,4 @@
-/** Tracks of a video that a person changed, read through ffmpeg: which ones they are, and each as fragments of an MP4. */
+/** Reads an edited video's tracks through ffmpeg: their hashes, and each as MP4 fragments. */
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { text } from "node:stream/consumers";
@@ -6,7 +6,10 @@ import { AttestryError } from "@attestry/core";
 import { type Fragment, type Movie, parseFragment, parseMovie, readHeader } from "@attestry/core/camera";
 import { plain } from "../terminal/output.ts";
 
-/** The hash of each track's encoded content, in order: the same wherever it was copied to unchanged. @throws USAGE, USAGE_FILE */
+/**
+ * The hash of each track's encoded content, in order. An unchanged copy has the same hash.
+ * @throws USAGE, USAGE_FILE
+ */
 export async function hashTracks(path: string): Promise<readonly string[]> {
   const { output, ended } = startFfmpeg(path, ["-map", "0", "-c", "copy", "-f", "streamhash", "-hash", "sha256"]);
   const lines = await text(output);
@@ -20,7 +23,7 @@ export async function hashTracks(path: string): Promise<readonly string[]> {
 export interface WantedTrack {
   /** Its position among the file's tracks, from 0 on. */
   readonly position: number;
-  /** The number that it gets. */
+  /** Its new track ID. */
   readonly id: number;
 }
 
@@ -37,7 +40,7 @@ export interface Tracks {
   readonly fragments: AsyncIterable<FragmentBytes>;
 }
 
-/** @param timescale ticks a second of the header that the tracks will stand in @throws USAGE, USAGE_FILE */
+/** @param timescale ticks per second of the header that will contain the tracks @throws USAGE, USAGE_FILE */
 export async function readTracks(path: string, tracks: readonly WantedTrack[], timescale: number): Promise<Tracks> {
   const chosen = tracks.flatMap(({ position }) => ["-map", `0:${position}`]);
   const numbers = tracks.flatMap(({ id }, at) => ["-streamid", `${at}:${id}`]);
@@ -74,7 +77,7 @@ async function* readFragments(
 
 interface WholeBox {
   readonly type: string;
-  /** With its header of so many bytes. */
+  /** The whole box, including its header of `header` bytes. */
   readonly bytes: Uint8Array;
   readonly header: number;
 }
@@ -106,7 +109,7 @@ interface Running {
 }
 
 function startFfmpeg(path: string, options: readonly string[]): Running {
-  // The file is named as one, and may name no address itself.
+  // The input is opened as a file, and may not refer to any URL.
   const input = ["-protocol_whitelist", "file,pipe", "-i", `file:${path}`];
   const child = spawn("ffmpeg", ["-nostdin", "-loglevel", "error", ...input, ...options, "pipe:1"], {
     stdio: ["ignore", "pipe", "pipe"],

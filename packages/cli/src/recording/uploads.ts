@@ -1,6 +1,6 @@
 /**
- * What the recorder has written: into the vault once its thumbprints are registered, the oldest first, and off the disk when that is full and the
- * vault has it. What is to be uploaded is in the devices' spools, so that it goes on after a power cut.
+ * Uploads recordings to the vault, oldest first, once their thumbprints are registered. Deletes uploaded ones when the
+ * disk is full. The queue is in the devices' spools, so it resumes after a power cut.
  */
 import { readdirSync, rmSync, statSync } from "node:fs";
 import { basename, join } from "node:path";
@@ -13,25 +13,25 @@ import type { FoundFile } from "../files/walk.ts";
 import { storeFiles, type VaultConnection } from "../notarize/store.ts";
 import { type Journal, openJournal } from "../notarize/uploads.ts";
 
-/** A device, as far as it has content to be stored. */
+/** The part of a device that uploads need. */
 export interface UploadSource {
   readonly name: string;
   /** Bytes of its recordings that stay on the disk. */
   readonly keep?: number | undefined;
-  /** Whether thumbprints wait for the line: they go first. */
+  /** Whether thumbprints are waiting to be sent: they have priority. */
   isBehind(): boolean;
   uploads(): readonly Upload[];
   uploaded(path: string): void;
 }
 
 export interface Uploads {
-  /** Goes on with what may be stored by now. */
+  /** Continues with the uploads that are ready. */
   wake(): void;
   /** Removes the oldest recording that is in the vault; false when there is none. Its proof stays. */
   drop(): boolean;
-  /** What is still to be stored. */
+  /** Pending uploads. */
   waiting(): { readonly recordings: number; readonly bytes: number };
-  /** Resolves when nothing is left but what cannot be stored for now, or `stop` ends. */
+  /** Resolves when only blocked uploads are left, or `stop` aborts. */
   settle(): Promise<void>;
 }
 
@@ -47,7 +47,7 @@ export interface UploadsOptions {
   onProblem(path: string, error: AttestryError): void;
 }
 
-/** Milliseconds until what could not be stored is tried again: twice as long each time. */
+/** Milliseconds until a failed upload is retried; doubled each time. */
 const [firstWait, longestWait] = [60_000, 24 * 3600_000];
 const lookEvery = 500;
 
@@ -57,7 +57,7 @@ export function openUploads(options: UploadsOptions): Uploads {
   const failed = new Map<string, { readonly wait: number; readonly until: number }>();
   let [work, isBusy, turn] = [Promise.resolve(), false, 0];
 
-  /** Of the sources in turn, so that none waits for one that records much. */
+  /** Round-robin over the sources, so that a busy one does not starve the others. */
   function next(): { readonly source: UploadSource; readonly upload: Upload } | undefined {
     const now = performance.now();
     for (const [at] of sources.entries()) {
@@ -183,15 +183,15 @@ function recordingsOf(folder: string, names: readonly string[]): readonly Kept[]
     .sort((a, b) => a.changed - b.changed);
 }
 
-/** `cam-7-20261218T164400Z.mp4` is of cam-7; the recordings of cam-7-front are not. */
+/** `cam-7-20261218T164400Z.mp4` belongs to cam-7; the recordings of cam-7-front do not. */
 function isOf(file: string, name: string): boolean {
   return file.startsWith(`${name}-`) && /^(\d{8}T\d{6}Z)?(-\d+)?(\.\w+)?$/.test(file.slice(name.length + 1));
 }
 
-/** A second's worth is sent in so many parts, so that thumbprints get in between. */
+/** Each second's bytes are sent in this many parts, so that thumbprints can be sent in between. */
 const partsPerSecond = 2;
 
-/** The same vault, with uploads that take so many bytes a second at most. */
+/** The same vault, with uploads limited to this many bytes per second. */
 export function withinBandwidth(vault: VaultClient, bytesPerSecond: number | undefined): VaultClient {
   if (bytesPerSecond === undefined) return vault;
   const most = Math.ceil(bytesPerSecond / partsPerSecond);

@@ -1,4 +1,4 @@
-/** Applications from the command line: each party signs the very step that it is shown. */
+/** Applications from the command line: each party signs exactly the step that it is shown. */
 import { AttestryError, decodeBase64Url, encodeHex, isAttestryError, type Signer, sha256 } from "@attestry/core";
 import { type ApplicationState, type RegisterClient, type RegisterRecord, recordStateOf } from "@attestry/core/client";
 import {
@@ -48,7 +48,7 @@ export async function applyFor(
   if (record.version === 0 && !rule.from.includes("none"))
     throw new AttestryError("NOT_FOUND", `There is no record ${number} in the register "${register}".`);
   if (rule.instrument && (options.instrument ?? []).length === 0)
-    throw new AttestryError("USAGE", `The step "${name}" rests on a document. Give it: --instrument FILE.`);
+    throw new AttestryError("USAGE", `The step "${name}" requires a document. Give it: --instrument FILE.`);
   const { change, values } = readChange(options, { name, rule, record, others });
   const instruments: string[] = [];
   for (const path of options.instrument ?? []) instruments.push(encodeHex((await hashFile(path)).digest));
@@ -66,7 +66,7 @@ export async function applyFor(
   };
   const lodged = await client.apply(register, encodeStep(draft), values);
   if (lodged.state === "refused") {
-    // It was not taken in: the next application gets its number.
+    // It was not accepted, so the next application gets its number.
     output.value(lodged);
     output.line(`${plain(name)} of ${plain(number)}: ${output.style("red", "refused")}. ${plain(lodged.message)}`);
     return 1;
@@ -80,7 +80,7 @@ export async function applyFor(
   if (!isAsAsked(step, { ...known, draft }))
     throw new AttestryError(
       "VERIFY_DIGEST",
-      "The notary gave another step back than was asked for. Nothing was signed.",
+      "The notary returned a different step than requested. Nothing was signed.",
     );
   const words = wordsFor(change, values, record, rule.needs, barredOffices(rules, step));
   return print(await sign(client, register, lodged, signer), output, words);
@@ -155,7 +155,7 @@ export async function sign(
   return client.approve(register, application, await signApproval(hash, signer, lifts));
 }
 
-/** Where an application stands, and what is to be done next. */
+/** Prints an application's state and the next steps. */
 export function print(state: ApplicationState, output: Output, words: ApplicationWords = wordsFor([])): ExitCode {
   const { application, record, state: is, reason, message, missing = [], until, step } = state;
   output.value(state);

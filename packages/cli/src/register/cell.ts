@@ -1,6 +1,6 @@
 /** Cells of tables as text, which no spreadsheet runs as a formula. */
 
-/** What spreadsheets would run instead of showing it begins so; the apostrophe tells them that it is text. */
+/** Spreadsheets run cells that begin like this as formulas; an apostrophe marks them as text. */
 const formula = /^'*[=+\-@\t\r]/;
 
 export function encodeCell(text: string): string {
@@ -8,7 +8,7 @@ export function encodeCell(text: string): string {
   return /[",\r\n]|^\s|\s$/.test(shown) ? `"${shown.replaceAll('"', '""')}"` : shown;
 }
 
-/** Takes the apostrophe away again that `encodeCell` and spreadsheets put there. */
+/** Removes the apostrophe that `encodeCell` and spreadsheets add. */
 export function decodeCell(text: string): string {
   return text.startsWith("'") && formula.test(text) ? text.slice(1) : text;
 }

@@ -1,4 +1,4 @@
-/** The change that somebody asks for, out of the options of `attestry register apply`. */
+/** Builds the requested change from the options of `attestry register apply`. */
 import { randomBytes } from "node:crypto";
 import { existsSync } from "node:fs";
 import { AttestryError, encodeBase64Url, encodeHex, keyThumbprint, parseThumbprintUri, tidyText } from "@attestry/core";
@@ -44,22 +44,22 @@ export interface ChangeOptions {
   readonly holds?: readonly string[];
 }
 
-/** What a change is worked out from. Version 0: there is no such record yet. */
+/** The record that a change applies to. Version 0: it does not exist yet. */
 export type RecordNow = Pick<RegisterRecord, "number" | "version" | "holders" | "entries" | "parcels">;
 
 export interface Asked {
   readonly change: readonly Change[];
-  /** What hashes in it stand for. */
+  /** The values behind its hashes. */
   readonly values: readonly RegisterValue[];
 }
 
-/** What the step is worked out from, besides the options. */
+/** The inputs of a step besides the options. */
 export interface Given {
   /** As the rules name it. */
   readonly name: string;
   readonly rule: StepRule;
   readonly record: RecordNow;
-  /** Those of `--with`, which close together with it. */
+  /** The records of `--with`, which are closed together with it. */
   readonly others: readonly RecordNow[];
 }
 
@@ -96,7 +96,7 @@ export function readChange(options: ChangeOptions, { name, rule, record, others 
   const may = rule.change.join(", ");
   throw new AttestryError(
     "USAGE",
-    `Say what is to change: the step "${name}" may ${may}. See attestry register apply --help.`,
+    `Specify the change: the step "${name}" may ${may}. See attestry register apply --help.`,
   );
 }
 
@@ -106,7 +106,10 @@ function readPair(option: string, form: string, text: string): readonly [string,
   throw new AttestryError("USAGE", `${option} takes ${form}, not "${text}".`);
 }
 
-/** Closes the records, and opens what follows them: with the same holders, and all that was on them but for what `--end` releases. */
+/**
+ * Closes the records and opens their successors, with the same holders and all entries except those that `--end`
+ * releases.
+ */
 function readSuccession(
   { into = [], holds = [], ranks = [], end = [] }: ChangeOptions,
   closed: readonly RecordNow[],
@@ -140,7 +143,7 @@ function asHolder({ party, share, joint }: RegisterRecord["holders"][number]): H
   return { party, share: parseShare(share) as Share, ...(joint !== undefined && { joint }) };
 }
 
-/** A parcel's number, and its square metres behind a colon. */
+/** A parcel's number, with its square meters after a colon. */
 function readParcel(text: string): Parcel {
   const [, number = text, area] = /^(.+):(\d+)$/.exec(text) ?? [];
   return { number, ...(area !== undefined && { area: wholeNumber(area, "the area of a parcel", 1, 999_999_999_999) }) };
@@ -148,7 +151,7 @@ function readParcel(text: string): Parcel {
 
 type Hashed = (field: string, value: string) => string;
 
-/** A new record, held by whom `--to` names. */
+/** A new record, held by the party in `--to`. */
 function readOpened({ from, to, add, name, parcel }: ChangeOptions, hashed: Hashed): Change[] {
   if (from !== undefined)
     throw new AttestryError("USAGE", "There is no such record yet, so nobody can give a share of it.");
@@ -181,7 +184,7 @@ function readAdded(options: ChangeOptions, hashed: Hashed): Change[] {
   const { from, add, amount, until } = options;
   if (add === undefined) return [];
   const time = until === undefined ? undefined : endOfEntry(until);
-  // Beside a share that is given, --to and --name are about who receives it.
+  // In a transfer of a share, --to and --name refer to its recipient.
   const [to, name] = from === undefined ? [options.to, options.name] : [];
   const [key, whose] = [options.for ?? to, options.forName ?? name];
   const party = key === undefined ? undefined : partyFrom(key, options.for === undefined ? "--to" : "--for");
@@ -197,7 +200,7 @@ function readAdded(options: ChangeOptions, hashed: Hashed): Change[] {
   ];
 }
 
-/** A whole number alone is in the smallest unit of a currency that is not said; with its currency it is as people write it. */
+/** A bare integer is in minor units of an unspecified currency. With a currency, it is an ordinary amount. */
 function readAmount(text: string): Money {
   if (/^\d+$/.test(text)) return { amount: wholeNumber(text, "--amount", 0, 999_999_999_999_999) };
   const money = parseMoney(text);
@@ -239,7 +242,7 @@ export function partyFrom(text: string, option: string): Party {
     const thumbprint = parseThumbprintUri(text) ?? keyThumbprint(publicKeyFrom(text));
     return encodeHex(thumbprint);
   } catch (cause) {
-    const cure = /\.pem$/i.test(text) && !existsSync(text) ? ` To make one: attestry key new --out ${text}` : "";
+    const cure = /\.pem$/i.test(text) && !existsSync(text) ? ` To create one: attestry key new --out ${text}` : "";
     const message = `${option} takes a public key: a PEM file, or what attestry key list shows. "${text}" is neither.${cure}`;
     throw new AttestryError("USAGE", message, { cause });
   }

@@ -1,4 +1,4 @@
-/** Units that a table names once, in a column's head: "Acres", "Fläche (ha)", "Ownership %". */
+/** Units in a column's header: "Acres", "Fläche (ha)", "Ownership %". */
 
 const areaUnits: readonly (readonly [head: RegExp, unit: string])[] = [
   [/\b(acres?|acreage)\b|\w ac$/, "acres"],
@@ -7,13 +7,13 @@ const areaUnits: readonly (readonly [head: RegExp, unit: string])[] = [
   [/\bkm2\b/, "km2"],
 ];
 
-/** As `parseArea` reads it; undefined where the head names none. */
+/** The unit as `parseArea` reads it; undefined if the header names none. */
 export function areaUnitOf(head: string): string | undefined {
   const words = wordsOf(head);
   return areaUnits.find(([name]) => name.test(words))?.[1];
 }
 
-/** Whether it is a head such as "Acres" or "GIS_ACRES", and none such as "Price per acre" or "Building sq ft". */
+/** True for headers such as "Acres" or "GIS_ACRES", false for "Price per acre" or "Building sq ft". */
 export function isLandAreaHead(head: string): boolean {
   const about =
     /^(land|lot|parcel|deed|deeded|gis|calc|calculated|total|legal|area|size|in|acres|acreage|hectares|hektar|ha|ac)$/;
@@ -29,7 +29,7 @@ export function isPercentHead(head: string): boolean {
   return head.includes("%") || /\b(percent|percentage|pct|prozent|porcentaje)\b/.test(wordsOf(head));
 }
 
-/** The cell with the unit, where it is a number alone. */
+/** Appends the unit to a cell that is a bare number. */
 export function withOwnUnit(cell: string, unit: string | undefined): string {
   return unit !== undefined && /^[\d.,'’\s]+$/.test(cell) ? `${cell} ${unit}` : cell;
 }

@@ -1,4 +1,7 @@
-/** `attestry register credential` and `disclose`: what a register says of a record, for its holder's wallet, and the parts that they show. */
+/**
+ * `attestry register credential` and `disclose`: a record as a credential for its holder's wallet, and selective
+ * disclosure.
+ */
 import { existsSync } from "node:fs";
 import { encodeBase64Url, encodeCoseKey } from "@attestry/core";
 import { createRegisterDataClient } from "@attestry/core/client";
@@ -33,7 +36,7 @@ export async function makeCredential(
   return 0;
 }
 
-/** Whoever holds a credential shows parts of it. Nobody is asked. */
+/** Discloses parts of a credential, offline. */
 export async function discloseParts(
   path: string,
   { out, only }: { readonly out: string; readonly only: readonly string[] },

@@ -1,12 +1,12 @@
 /**
- * Tables as text (RFC 4180), as people's programs write them: with any separator and any line ends. A quotation mark counts where a
- * cell begins with it; elsewhere it is text, as in 12" pipe.
+ * CSV (RFC 4180) as real programs write it, with any separator and line ends. A quotation mark is special only at the
+ * start of a cell; elsewhere it is text, as in 12" pipe.
  */
 import { AttestryError } from "@attestry/core";
 
 /** A row of a table. */
 export interface Row {
-  /** Line of the file where it begins; of GeoJSON, the number of the feature. From 1 on. */
+  /** The line where it begins, or for GeoJSON the feature's number. Counted from 1. */
   readonly row: number;
   readonly cells: readonly string[];
 }
@@ -31,7 +31,7 @@ export function readLines(text: string, separator: string): Row[] {
   return lines;
 }
 
-/** A line of which cells may be quoted, and hold line ends then. `next`: where the line after it begins. */
+/** Reads a line whose cells may be quoted and contain line breaks. `next`: the offset of the following line. */
 function readQuoted(text: string, separator: string, start: number, row: number): { cells: string[]; next: number } {
   const cells: string[] = [];
   for (let at = start; ; at += separator.length) {
@@ -53,7 +53,7 @@ function endOfQuotes(text: string, start: number, row: number): number {
   for (let at = start + 1; ; at += 2) {
     at = text.indexOf('"', at);
     if (at < 0)
-      throw new AttestryError("USAGE_FILE", `Row ${row} begins a cell with a quotation mark, and nothing closes it.`);
+      throw new AttestryError("USAGE_FILE", `Row ${row} begins a cell with a quotation mark, which is never closed.`);
     if (text[at + 1] !== '"') return at;
   }
 }

@@ -1,4 +1,4 @@
-/** The commands of `attestry register` that bring data out of a register, or out of the world. */
+/** The commands of `attestry register` that export or erase data. */
 import { AttestryError, encodeHex, sha256 } from "@attestry/core";
 import { createRegisterDataClient } from "@attestry/core/client";
 import type { Command } from "commander";
@@ -22,21 +22,24 @@ interface EraseOptions extends AdministratorOptions {
 export function addDataCommands(command: Command): void {
   const exported = addAdministratorOptions(common(command.command("export")));
   exported.description(
-    "Writes a whole register as a table, with names and values. Import takes it again without a mapping. Cells that a spreadsheet would " +
+    "Exports a whole register as a table, with names and values. It can be imported without a mapping. Cells that a spreadsheet would " +
       "run as a formula begin with an apostrophe.",
   );
   exported.requiredOption("--out <file>", "where to write it: .csv, or .geojson with the outlines of parcels");
-  exported.option("--all", "records that are closed, revoked or ended as well");
+  exported.option("--all", "include closed, revoked and ended records");
   action<ExportOptions>(exported, ({ output }, options, register) => exportTable(register as string, options, output));
 
   const credential = recordCommand(command, "credential");
   credential.description(
-    "Writes what a record says as a credential for its holder's wallet (SD-JWT VC), and its proof beside it. The holder shows parts of it, " +
-      "and hides the others. attestry verify checks what is shown.",
+    "Writes a record as a credential for its holder's wallet (SD-JWT VC), with its proof. The holder can disclose some parts " +
+      "and hide the others. attestry verify checks the disclosed parts.",
   );
   credential.requiredOption("--out <file>", "where to write it, such as title.sd-jwt");
-  credential.option("--disclose <part...>", "show these parts alone (default: all)");
-  credential.option("--before <day...>", "say of its dates whether they are before this day or year, without the date");
+  credential.option("--disclose <part...>", "disclose only these parts (default: all)");
+  credential.option(
+    "--before <day...>",
+    "state whether its dates are before this day or year, without disclosing them",
+  );
   credential.option("--holder-key <key>", "bind it to this public key of the holder's wallet");
   action<CredentialOptions>(credential, ({ output }, options, register, number) =>
     makeCredential([register as string, number as string], options, output),
@@ -47,9 +50,9 @@ export function addDataCommands(command: Command): void {
     .argument("<file>", "a credential")
     .option("--json", "print one JSON object");
   disclose.description(
-    "Writes a credential that shows some parts alone. It takes no network: whoever holds it can do that.",
+    "Writes a credential that discloses only some parts. Anyone who holds the credential can do this offline.",
   );
-  disclose.requiredOption("--only <part...>", "the parts to show, by the names that it gives them");
+  disclose.requiredOption("--only <part...>", "the parts to disclose, by their names in the credential");
   disclose.requiredOption("--out <file>", "where to write it");
   action<{ out: string; only: readonly string[] }>(disclose, ({ output }, options, file) =>
     discloseParts(file as string, options, output),
@@ -57,14 +60,14 @@ export function addDataCommands(command: Command): void {
 
   const erase = recordCommand(command, "erase");
   erase.description(
-    "Erases names and values of a record on a lawful order, for good. Its history can still be proven, without the person. It takes a token " +
+    "Permanently erases a record's names and values on a lawful order. Its history can still be proven, without the person. Requires a token " +
       "with the role custodian.",
   );
-  erase.requiredOption("--order <file>", "the order: its thumbprint goes into the log");
+  erase.requiredOption("--order <file>", "the order; its thumbprint is logged");
   erase.requiredOption("--reason <text>", "for the record of administrative actions; no personal data");
   erase.option("--field <name...>", "these fields");
   erase.option("--holder <name...>", "the names of these people");
-  erase.option("--all", "all that the register knows of the record");
+  erase.option("--all", "all names and values of the record");
   action<EraseOptions>(erase, ({ output }, options, register, number) =>
     eraseValues([register as string, number as string], options, output),
   );
@@ -90,7 +93,7 @@ async function eraseValues(
   });
   output.value({ ...answer, order });
   const what = answer.erased === 1 ? "1 value" : `${answer.erased} values`;
-  output.line(`Erased ${what} of ${plain(number)}. Entry ${answer.entryIndex} of the log says so.`);
+  output.line(`Erased ${what} of ${plain(number)}. Entry ${answer.entryIndex} of the log records this.`);
   output.note("Backups and extracts that were handed out may still have them.");
   output.note("Run attestry backup now: until then a restore brings them back.");
   return 0;

@@ -1,6 +1,6 @@
 /**
- * Days as offices write them: 2008-11-10, 10.11.2008, 11/10/2008. With slashes the whole column tells which number is the month; where it
- * cannot, the mapping says so.
+ * Dates as offices write them: 2008-11-10, 10.11.2008, 11/10/2008. With slashes, the month's position is inferred from
+ * the whole column, or else set in the mapping.
  */
 
 export const dayOrders = ["day-month-year", "month-day-year"] as const;
@@ -9,7 +9,7 @@ export type DayOrder = (typeof dayOrders)[number];
 /** Databases add midnight; any other time would be lost. */
 const written = /^(\d{1,4})([./-])(\d{1,2})\2(\d{2,4})(?:[ T]00:00(?::00(?:\.0+)?)?Z?)?$/;
 
-/** Whether all that is there looks like days, and something is. @param texts the column's cells */
+/** Whether there are non-empty cells and all of them look like dates. @param texts the column's cells */
 export function areDays(texts: Iterable<string>): boolean {
   let isAny = false;
   for (const text of texts) {
@@ -20,7 +20,7 @@ export function areDays(texts: Iterable<string>): boolean {
   return isAny;
 }
 
-/** Undefined where each of them could be read both ways. */
+/** Undefined if every date is ambiguous. */
 export function dayOrderOf(texts: Iterable<string>): DayOrder | undefined {
   let isUnclear = false;
   for (const text of texts) {
@@ -33,7 +33,7 @@ export function dayOrderOf(texts: Iterable<string>): DayOrder | undefined {
   return isUnclear ? undefined : "day-month-year";
 }
 
-/** As 2008-11-10; undefined when it is no day. Nobody knows the century of a year with two digits. */
+/** Returns the form 2008-11-10; undefined for an invalid date or a two-digit year, whose century is unknown. */
 export function parseDay(text: string, order: DayOrder): string | undefined {
   const [, first = "", mark, second = "", third = ""] = written.exec(text.trim()) ?? [];
   const [year, month, day] =

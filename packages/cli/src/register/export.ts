@@ -45,13 +45,13 @@ export async function exportTable(register: string, options: ExportOptions, outp
   writeWhole(out, (put) => write(records, put));
   output.value({ file: out, records: records.length, leftOut });
   output.line(`Wrote ${count(records.length)} ${records.length === 1 ? "record" : "records"} to ${plain(out)}.`);
-  if (leftOut > 0) output.note(`${count(leftOut)} that are not ${inForce} were left out; --all has them too.`);
+  if (leftOut > 0) output.note(`${count(leftOut)} that are not ${inForce} were left out; --all includes them.`);
   return 0;
 }
 
 type Put = (text: string) => void;
 
-/** RFC 4180, with the mark by which spreadsheets know UTF-8. */
+/** RFC 4180, with a byte order mark so that spreadsheets detect UTF-8. */
 function writeTable(records: readonly OldRecord[], put: Put): void {
   const names = new Set(records.flatMap(({ fields = {} }) => Object.keys(fields)));
   const columns = ownColumns(names);
@@ -73,7 +73,7 @@ function writeFeatures(records: readonly OldRecord[], put: Put): void {
   put("\n]}\n");
 }
 
-/** What the outline is called among a record's fields. */
+/** Field names of a record's outline. */
 const outlines = ["outline", "geometry"];
 
 function featureOf(properties: OwnRow, fields: OldRecord["fields"] = {}): object {
@@ -90,7 +90,7 @@ function parseOutline(text: string): unknown {
   }
 }
 
-/** The file is there once all of it is. */
+/** The file appears only when it is complete. */
 function writeWhole(path: string, write: (put: Put) => void): void {
   const draft = `${path}.part`;
   const file = openSync(draft, "w", 0o600);

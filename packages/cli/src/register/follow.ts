@@ -1,4 +1,4 @@
-/** `attestry register follow`: hear of applications while they can still be stopped. */
+/** `attestry register follow`: reports applications while they can still be stopped. */
 import { setTimeout } from "node:timers/promises";
 import { AttestryError, isAttestryError } from "@attestry/core";
 import type { RegisterClient, RegisterNews } from "@attestry/core/client";
@@ -19,25 +19,27 @@ interface Options extends RegisterOptions {
 }
 
 export function addFollow(command: Command): void {
-  const follow = addAdministratorOptions(common(command.command("follow")).argument("[number]", "of one record"));
-  follow.description(
-    "Tells of applications as soon as they are lodged, on one record or in the whole register. Without --webhook it stays and prints them.",
+  const follow = addAdministratorOptions(
+    common(command.command("follow")).argument("[number]", "follow only this record"),
   );
-  follow.option("--once", "print what there is, and end");
-  follow.option("--every <seconds>", "how often to ask", "30");
+  follow.description(
+    "Reports new applications, on one record or in the whole register. Without --webhook it keeps running and prints them.",
+  );
+  follow.option("--once", "print the current ones and exit");
+  follow.option("--every <seconds>", "polling interval", "30");
   follow.option(
     "--webhook <url>",
-    "have the notary tell this address instead, signed with a secret that is shown once",
+    "have the notary post to this address instead, signed with a secret that is shown once",
   );
-  follow.option("--end <id>", "end a webhook; it takes its --secret");
-  follow.option("--secret <secret>", "as it was shown: whsec_…");
+  follow.option("--end <id>", "remove a webhook; requires its --secret");
+  follow.option("--secret <secret>", "the webhook's secret: whsec_…");
   follow.addHelpText(
     "after",
     examples(
       ["attestry register follow land 4711", "prints each application on the title 4711"],
       [
         "attestry register follow land --webhook https://bank.example/alerts",
-        "has the bank's server told of all of them",
+        "notifies the bank's server of all applications",
       ],
     ),
   );
@@ -50,16 +52,16 @@ async function run(context: Context, options: Options, register: string, record?
   const { output } = context;
   const client = reader(options);
   if (options.end !== undefined) {
-    if (options.secret === undefined) throw new AttestryError("USAGE", "--end takes the webhook's --secret.");
+    if (options.secret === undefined) throw new AttestryError("USAGE", "--end requires the webhook's --secret.");
     await client.unfollow(register, { id: options.end, secret: options.secret });
     output.value({ ended: options.end });
-    output.line("It is told nothing more.");
+    output.line("The webhook is removed.");
     return 0;
   }
   if (options.webhook !== undefined) {
     const { id, secret } = await client.follow(register, options.webhook, record);
     output.value({ id, secret });
-    output.line(`${plain(options.webhook)} is told of each application from now on.`);
+    output.line(`${plain(options.webhook)} is notified of each application from now on.`);
     output.line(`  id      ${id}`);
     output.line(`  secret  ${secret}`);
     output.line("Keep the secret: messages are signed with it (Standard Webhooks), and it is not shown again.");
@@ -71,7 +73,7 @@ async function run(context: Context, options: Options, register: string, record?
   let last = printNews(await client.news(register, which), output);
   if (options.once === true) return 0;
   const feed = `${serverUrl(options.server)}/v1/registers/${encodeURIComponent(register)}${record === undefined ? "" : `/records/${encodeURIComponent(record)}`}/feed.atom`;
-  output.note(`Waiting for more; Ctrl-C ends it. As a feed: ${feed}`);
+  output.note(`Waiting for more; Ctrl-C stops. As a feed: ${feed}`);
   const stop = new AbortController();
   const interrupted = context.untilInterrupted().then(() => stop.abort());
   while (!stop.signal.aborted) {
@@ -82,7 +84,7 @@ async function run(context: Context, options: Options, register: string, record?
   return 0;
 }
 
-/** A notary that is away for a while is asked again. */
+/** Retries while the notary is temporarily unavailable. */
 async function ask(
   client: RegisterClient,
   register: string,
@@ -98,7 +100,7 @@ async function ask(
   }
 }
 
-/** The oldest first. Gives the id of the newest. */
+/** Prints the oldest first. Returns the id of the newest. */
 function printNews(news: readonly RegisterNews[], output: Output): number {
   for (const item of news.toReversed()) {
     const { type, record, application, step, reason, time } = item;

@@ -28,13 +28,13 @@ function parse(text: string): readonly Feature[] {
   try {
     value = JSON.parse(text);
   } catch (cause) {
-    throw new AttestryError("USAGE_FILE", "The file begins like GeoJSON and is cut short or damaged.", { cause });
+    throw new AttestryError("USAGE_FILE", "The file looks like GeoJSON but is truncated or damaged.", { cause });
   }
   const { type, features } = value as { readonly type?: unknown; readonly features?: unknown };
   if (type === "FeatureCollection" && Array.isArray(features) && features.every(isObject)) return features;
   throw new AttestryError(
     "USAGE_FILE",
-    "The file is JSON and no GeoJSON FeatureCollection. Export it as one, or as CSV.",
+    "The file is JSON but not a GeoJSON FeatureCollection. Export it as one, or as CSV.",
   );
 }
 

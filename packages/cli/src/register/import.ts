@@ -79,7 +79,7 @@ export async function importTable(
   output.value({ ...done, ...(leftOut.length > 0 && { leftOut }), ...seen });
   if (options.dryRun) printTable(table, mapping, isProposed, output);
   print(done, options.dryRun === true, output);
-  if (leftOut.length > 0) output.note(plain(`Columns that no mapping takes were left out: ${leftOut.join(", ")}.`));
+  if (leftOut.length > 0) output.note(plain(`Unmapped columns were left out: ${leftOut.join(", ")}.`));
   return done.refused.length === 0 ? 0 : 1;
 }
 
@@ -88,7 +88,7 @@ function decimalMark(given: string | undefined): DecimalMark | undefined {
   throw new AttestryError("USAGE", `--decimal takes "." or ",", not "${given}".`);
 }
 
-/** @throws USAGE when nobody has said what the columns are */
+/** @throws USAGE when the columns have no mapping */
 function mappingFor(
   table: Table,
   named: Mapping | undefined,
@@ -100,11 +100,14 @@ function mappingFor(
   if (dryRun) return { mapping: proposeMapping(table, hasHolders), isProposed: true };
   const columns = table.columns.join(", ");
   const wanted = hasHolders ? "not number, holder and share" : "and none called number";
-  const message = `The table has the columns ${columns}, ${wanted}. See what could be taken for them: attestry register import ${register} ${quoted(path)} --dry-run`;
+  const message = `The table has the columns ${columns}, ${wanted}. For a proposed mapping, run: attestry register import ${register} ${quoted(path)} --dry-run`;
   throw new AttestryError("USAGE", message);
 }
 
-/** Of titles also the land, where it has the usual names. Of a register without holders, each record has a row, and all columns are kept. */
+/**
+ * For titles, also maps parcel columns with the usual names. In a register without holders, each row is a record and
+ * all columns are kept.
+ */
 function usualMapping(table: Table, hasHolders: boolean): Mapping | undefined {
   const has = (name: string): boolean => table.columns.some((column) => isSameName(column, name));
   if (hasHolders) {
@@ -148,7 +151,7 @@ function describe({ columns, rows, encoding, separator }: Table): object {
 function printTable(table: Table, mapping: Mapping, isProposed: boolean, output: Output): void {
   const { columns, rows, encoding, separator } = table;
   const cut = separator === undefined ? "" : `, separated by ${separator === "\t" ? "tabs" : `"${separator}"`}`;
-  output.line(`${counted(rows.length, "row")} in ${encoding}${cut}. The first, as they were read:`);
+  output.line(`${counted(rows.length, "row")} in ${encoding}${cut}. The first rows, as read:`);
   for (const { row, cells } of rows.slice(0, 3)) {
     output.line(`  row ${row}`);
     for (const [at, cell] of cells.entries())
@@ -156,7 +159,7 @@ function printTable(table: Table, mapping: Mapping, isProposed: boolean, output:
   }
   output.line();
   if (!isProposed) return;
-  output.line("The columns could be taken like this. Change what is wrong, save it, and give it with --mapping FILE:");
+  output.line("Proposed column mapping. Correct it, save it, and pass it with --mapping FILE:");
   output.line(plain(JSON.stringify(mappingJson(mapping), undefined, 2)).replaceAll("\ufffd", "\n"));
   output.line();
 }
@@ -166,15 +169,15 @@ function counted(value: number, what: "record" | "row"): string {
 }
 
 /** Reasons that are shown to a person; `--json` has them all. */
-const mostShown = 50;
+const maxShown = 50;
 
 function print({ imported, unchanged, refused }: Done, isDry: boolean, output: Output): void {
-  for (const { row, number, why } of refused.slice(0, mostShown))
+  for (const { row, number, why } of refused.slice(0, maxShown))
     output.line(
       `${output.style("red", "✗")} row ${row}${number === undefined ? "" : plain(`, ${number}`)}: ${plain(why)}`,
     );
-  if (refused.length > mostShown)
-    output.line(`  … and ${count(refused.length - mostShown)} more rows; --json has all.`);
+  if (refused.length > maxShown)
+    output.line(`  … and ${count(refused.length - maxShown)} more rows; --json lists all.`);
   const parts = [
     `${counted(imported, "record")} ${isDry ? "could be imported" : "imported"}`,
     ...(unchanged > 0 ? [`${counted(unchanged, "record")} already there`] : []),

@@ -1,45 +1,45 @@
-/** Which column of a table says what: from a file, from the usual names, or as a proposal for a person to look at. */
+/** Column mappings: from a file, from the usual names, or proposed for review. */
 import { AttestryError } from "@attestry/core";
 import { decodeCell } from "./cell.ts";
 import { isLandAreaHead, isPercentHead } from "./column-units.ts";
 import { areDays, type DayOrder, dayOrderOf, dayOrders, parseDay } from "./dates.ts";
 import { isSameName, type Table } from "./table.ts";
 
-/** Columns, whose texts are joined by a space; one text for all rows; or a column of days, written in whatever way. */
+/** Columns, whose texts are joined by a space; one text for all rows; or a column of dates in any format. */
 export type Source = readonly string[] | { readonly text: string } | DaySource;
 
 interface DaySource {
   readonly date: string;
-  /** Where the days have slashes, and the column does not tell which number is the month. */
+  /** For dates with slashes, if the column does not show which number is the month. */
   readonly order?: DayOrder | undefined;
 }
 
 export interface Mapping {
   readonly number: Source;
-  /** Only records that are in force are taken over. */
+  /** Only records that are in force are imported. */
   readonly state?: Source;
   readonly holder?: Source;
   readonly share?: Source;
-  /** Who hold jointly have the same text there. */
+  /** Joint holders have the same text here. */
   readonly joint?: Source;
   /** The thumbprint of a holder's key. */
   readonly key?: Source;
   /** The survey's number of the land, and its area with its unit, or in square metres. */
   readonly parcel?: Source;
   readonly area?: Source;
-  /** What is on the record besides, as the rules name it ("mortgage"): whose it is, and its particulars. */
+  /** An entry's kind as the rules name it ("mortgage"), its beneficiary, and its particulars. */
   readonly entry?: Source;
   readonly entryHolder?: Source;
   readonly entryKey?: Source;
-  /** With its currency, as people write it; without one, a whole number in the smallest unit of the currency. */
+  /** An ordinary amount with its currency, or without one an integer in minor units. */
   readonly amount?: Source;
   /** ISO 4217: "EUR". */
   readonly currency?: Source;
   readonly until?: Source;
   readonly text?: Source;
-  /** Whatever else is to be kept of a record, by the name that it is to have. */
+  /** Other columns to keep, by field name. */
   readonly fields?: Readonly<Record<string, Source>>;
-  /** Whether it is of a table that `export` wrote: a row need not have a holder there. */
+  /** Whether `export` wrote the table; its rows need not have a holder. */
   readonly isOwn?: boolean;
 }
 
@@ -78,25 +78,25 @@ export function parseMapping(text: string, path: string): Mapping {
     if (isObject(value) && typeof value["date"] === "string") {
       const { date, order } = value;
       if (order === undefined || dayOrders.includes(order as DayOrder)) return { date, order: order as DayOrder };
-      refuse(`"${name}" has the order "${String(order)}". There are ${dayOrders.join(" and ")}.`);
+      refuse(`"${name}" has the order "${String(order)}". The orders are ${dayOrders.join(" and ")}.`);
     }
     return refuse(
-      `"${name}" is a column's name, a list of them, {"text": "the same for all rows"}, or {"date": "a column of days"}.`,
+      `"${name}" must be a column's name, a list of them, {"text": "the same for all rows"}, or {"date": "a column of days"}.`,
     );
   };
   let file: unknown;
   try {
     file = JSON.parse(text);
   } catch {
-    refuse("It is no JSON. attestry register import --dry-run proposes a mapping.");
+    refuse("It is not JSON. attestry register import --dry-run proposes a mapping.");
   }
   if (!isObject(file)) return refuse("It must be one JSON object.");
   const { fields = {}, ...given } = file;
   const unknown = Object.keys(given).find((name) => !parts.includes(name as Part));
   if (unknown !== undefined)
-    refuse(`There is no "${unknown}" to map. There are ${parts.join(", ")}, and fields for all else.`);
+    refuse(`There is no "${unknown}" to map. The parts are ${parts.join(", ")}, and fields for all else.`);
   if (given["number"] === undefined) refuse(`It does not say which column has the "number".`);
-  if (!isObject(fields)) return refuse(`"fields" is an object.`);
+  if (!isObject(fields)) return refuse(`"fields" must be an object.`);
   const sources = (from: Readonly<Record<string, unknown>>): Record<string, Source> =>
     Object.fromEntries(Object.entries(from).map(([name, value]) => [name, readSource(value, name)]));
   return { ...(sources(given) as { number: Source }), fields: sources(fields) };
@@ -113,10 +113,13 @@ export function columnsOf({ fields = {}, isOwn: _, ...rest }: Mapping): string[]
   );
 }
 
-/** Why a row cannot be taken, as a reader finds out. */
+/** Thrown by a reader for a row that cannot be imported. */
 export class Unreadable extends Error {}
 
-/** Gives a row's text for a source; it throws `Unreadable`. @throws USAGE for a column that the table does not have */
+/**
+ * Returns a function that reads a row's text for a source, or throws `Unreadable`.
+ * @throws USAGE for a column that the table does not have
+ */
 export function readerOf(table: Table, source: Source | undefined): ((cells: readonly string[]) => string) | undefined {
   if (source === undefined) return undefined;
   if ("text" in source) return () => source.text;
@@ -131,7 +134,7 @@ export function readerOf(table: Table, source: Source | undefined): ((cells: rea
       .join(" ");
 }
 
-/** The source as one of days, where it is one column that has nothing else. */
+/** Turns a source into a date source if it is a single column with only dates. */
 export function asDays(table: Table, source: Source): Source {
   if ("text" in source || "date" in source || source.length !== 1) return source;
   const [date = ""] = source;
@@ -151,14 +154,14 @@ function dayReader({ columns, rows }: Table, { date, order }: DaySource): (cells
   const known = order ?? dayOrderOf(texts);
   if (known === undefined) {
     const like = texts.find((text) => text !== "");
-    const message = `The column "${date}" does not tell whether the day or the month comes first in ${like}. Say it in the mapping: {"date": "${date}", "order": "day-month-year"} or "month-day-year".`;
+    const message = `The column "${date}" does not tell whether the day or the month comes first in ${like}. Specify it in the mapping: {"date": "${date}", "order": "day-month-year"} or "month-day-year".`;
     throw new AttestryError("USAGE", message);
   }
   return (cells) => {
     const text = cells[position]?.trim() ?? "";
     const day = text === "" ? "" : parseDay(text, known);
     if (day === undefined)
-      throw new Unreadable(`its ${date} "${text}" is no day; write it like 2008-11-10 or 10.11.2008`);
+      throw new Unreadable(`its ${date} "${text}" is not a date; write it like 2008-11-10 or 10.11.2008`);
     return day;
   };
 }
@@ -180,7 +183,10 @@ const names: Readonly<Partial<Record<Part, readonly string[]>>> = {
   area: ["area", "aream2", "flaeche", "surface", "superficie", "contenance", "areal"],
 }; // biome-ignore format: a list of words
 
-/** What the columns' names and cells suggest; what is missing is for a person to add. @param hasHolders whether records of the register do */
+/**
+ * Proposes a mapping from the columns' names and cells; the user adds what is missing.
+ * @param hasHolders whether the register's records have holders
+ */
 export function proposeMapping(table: Table, hasHolders = true): Mapping {
   const { columns } = table;
   const taken = new Set<string>();
@@ -189,7 +195,7 @@ export function proposeMapping(table: Table, hasHolders = true): Mapping {
     const plain = (column: string): string => plainName(column);
     const found =
       names[part]?.map((name) => free.find((column) => plain(column) === name)).find((column) => column !== undefined) ??
-      // The longest says most: "Flurstücksnummer" is a better guess than "Hausnummer". A kind of parcel is no parcel.
+      // The longest match wins: "Flurstücksnummer" is a better guess than "Hausnummer". A parcel type is not a parcel.
       names[part]?.filter(({ length }) => length > 4 && part !== "parcel").toSorted((a, b) => b.length - a.length).map((name) => free.find((column) => plain(column).includes(name))).find((column) => column !== undefined); // biome-ignore format: one line
     if (found !== undefined) taken.add(found);
     return found;
@@ -211,7 +217,7 @@ export function proposeMapping(table: Table, hasHolders = true): Mapping {
   };
 }
 
-/** The first column, where it has a code of its own in each row; names and counts are no record's number. */
+/** The first column, if it has a unique code in each row. Names and counts are not record numbers. */
 function firstCode({ columns, rows }: Table): string | undefined {
   const codes = rows.map(({ cells }) => cells[0]?.trim() ?? "");
   const isCode = codes.every((code) => /\d/.test(code)) && new Set(codes).size === codes.length;
@@ -224,7 +230,7 @@ function isByUnit(part: Part, column: string, columns: readonly string[]): boole
   return part === "area" && (withUnit(column, columns).length > 1 || isLandAreaHead(column));
 }
 
-/** An area's unit often stands in a column of its own: DEED_AREA, DEED_AREA_UNIT. */
+/** An area's unit is often in a separate column: DEED_AREA, DEED_AREA_UNIT. */
 function withUnit(area: string, columns: readonly string[]): string[] {
   const unit = columns.find((column) => column !== area && isUnitOf(column, area));
   return unit === undefined ? [area] : [area, unit];
@@ -235,7 +241,7 @@ function isUnitOf(column: string, area: string): boolean {
   return part !== "" && whole.startsWith(part) && /^(unit|einheit|unite|unidad)s?$/.test(whole.slice(part.length));
 }
 
-/** All of them, each by its own name, or by the one that the rules have for it. */
+/** Maps each column to a field with its own name, or with the name that the rules use. */
 export function fieldsOf(table: Table, columns: readonly string[], hasHolders: boolean): Record<string, Source> {
   const known = new Set<string>();
   return Object.fromEntries(
@@ -250,7 +256,7 @@ export function fieldsOf(table: Table, columns: readonly string[], hasHolders: b
   );
 }
 
-/** What the rules of births call it, so that it can be corrected by them later. */
+/** The field's name in the rules of births, so that their steps can correct it later. */
 function birthField(column: string): string | undefined {
   const plain = plainName(column);
   return Object.entries(birthFields).find(([, names]) => names.includes(plain))?.[0];
@@ -270,7 +276,7 @@ function plainName(text: string): string {
   return german.normalize("NFKD").replace(/[^a-z0-9]/g, "");
 }
 
-/** As it stands in a mapping file: one column as its name alone. */
+/** The form in a mapping file: a single column is just its name. */
 export function mappingJson({ fields, isOwn: _, ...rest }: Mapping): object {
   const write = (sources: Readonly<Record<string, Source>>): object =>
     Object.fromEntries(

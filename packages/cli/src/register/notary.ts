@@ -12,7 +12,7 @@ export interface RegisterOptions extends AdministratorOptions {
 /** `<register>`, `--server` and `--json`. */
 export function common(command: Command): Command {
   return command
-    .argument("<register>", "land, births, court-orders, or one that a rule file has made")
+    .argument("<register>", "land, births, court-orders, or one created by a rule file")
     .option("--server <url>", "the notary (default: $ATTESTRY_SERVER or http://127.0.0.1:8080)")
     .option("--json", "print one JSON object");
 }
@@ -22,7 +22,7 @@ export function recordCommand(command: Command, name: string): Command {
   return addAdministratorOptions(common(command.command(name)).argument("<number>", "the record's"));
 }
 
-/** What it takes to sign with one's own key. */
+/** Adds the options for signing with the user's key. */
 export function addSigner(command: Command): Command {
   return addIdentityOptions(command).option(
     "--data <dir>",
@@ -30,7 +30,7 @@ export function addSigner(command: Command): Command {
   );
 }
 
-/** Whoever has no token reads what is public. @throws as `bearerToken` for a file that was named */
+/** Without a token, the client reads public data. @throws as `bearerToken` for a file that was named */
 export function reader(options: RegisterOptions): RegisterClient {
   let token: string | undefined;
   try {
@@ -41,7 +41,7 @@ export function reader(options: RegisterOptions): RegisterClient {
   return createRegisterClient({ url: serverUrl(options.server), ...(token !== undefined && { token }) });
 }
 
-/** @param what the token is to be, for the error @throws POLICY_UNAUTHORISED when there is none */
+/** @param what describes the required token, for the error @throws POLICY_UNAUTHORISED when there is none */
 export function withRole(options: RegisterOptions, what: string = "a token with the role registrar"): RegisterClient {
   return createRegisterClient({ url: serverUrl(options.server), token: bearerToken(options, what) });
 }

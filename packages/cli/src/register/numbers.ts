@@ -1,12 +1,12 @@
 /**
- * Numbers as offices write them: 9893, 9'893, 9 893, 1.234,5, 0.72 AC. Whether a point or a comma begins the decimals is told by the whole
- * column; where even that cannot tell, it is asked for.
+ * Numbers as offices write them: 9893, 9'893, 9 893, 1.234,5, 0.72 AC. The decimal mark is inferred from the whole
+ * column; if that is ambiguous, the user must specify it.
  */
 
 /** The mark before the decimals. */
 export type DecimalMark = "." | ",";
 
-/** What the column uses; undefined where every number could be read both ways. @param texts its cells */
+/** The column's decimal mark; undefined if every number is ambiguous. @param texts its cells */
 export function decimalMarkOf(texts: Iterable<string>): DecimalMark | undefined {
   let isUnclear = false;
   for (const text of texts) {
@@ -22,14 +22,14 @@ export function decimalMarkOf(texts: Iterable<string>): DecimalMark | undefined 
   return isUnclear ? undefined : ".";
 }
 
-/** Undefined when it is no number. */
+/** Undefined when it is not a number. */
 export function parseNumber(text: string, mark: DecimalMark): number | undefined {
   const grouping = mark === "." ? /[,'’\s]/g : /[.'’\s]/g;
   const plain = text.trim().replace(grouping, "").replace(",", ".");
   return /^-?\d+(\.\d+)?(E[+-]?\d{1,2})?$/i.test(plain) ? Number(plain) : undefined;
 }
 
-/** Square metres in one of each, by the names that offices give them. */
+/** Square meters per unit, by the names that offices use. */
 const units: readonly (readonly [name: RegExp, squareMetres: number])[] = [
   [/^(m2|m²|qm|sqm|sq\.? ?m|square met(re|er)s?)?$/i, 1],
   [/^(a|ar|are|ares)$/i, 100],
@@ -39,16 +39,16 @@ const units: readonly (readonly [name: RegExp, squareMetres: number])[] = [
   [/^(km2|km²)$/i, 1_000_000],
 ];
 
-/** Whole square meters of an area with or without its unit, or why there are none. */
+/** Parses an area, with or without a unit, into whole square meters, or returns why it cannot. */
 export function parseArea(text: string, mark: DecimalMark | undefined): number | { readonly why: string } {
   const [, digits = "", unit = ""] = /^(\d[\d.,'’\s]*(?:E[+-]?\d+)?)(.*)$/i.exec(text.trim()) ?? [];
   const factor = units.find(([name]) => name.test(unit.trim()))?.[1];
   if (digits === "" || factor === undefined)
-    return { why: `its area "${text}" is no number of square meters, ares, hectares, acres or square feet` };
+    return { why: `its area "${text}" is not a number of square meters, ares, hectares, acres or square feet` };
   if (mark === undefined && /[.,]/.test(digits))
     return {
-      why: `its area "${text}" can be read in two ways: say with --decimal whether "." or "," begins the decimals`,
+      why: `its area "${text}" can be read in two ways: set the decimal mark with --decimal, "." or ","`,
     };
   const value = parseNumber(digits, mark ?? ".");
-  return value === undefined ? { why: `its area "${text}" is no number` } : Math.round(value * factor);
+  return value === undefined ? { why: `its area "${text}" is not a number` } : Math.round(value * factor);
 }

@@ -32,9 +32,9 @@ test("an area is in square meters, whatever its unit, and however the column wri
     assert.equal(area(text), squareMetres, text);
   assert.equal(area("1.234", ["1.234", "12,5"]), 1234);
   assert.equal(area("1.234", ["1.234", "0.5"]), 1);
-  assert.match(String(area("1.234")), /two ways: say with --decimal/);
-  assert.match(String(area("large")), /no number of square meters/);
-  assert.match(String(area("5 miles")), /no number of square meters/);
+  assert.match(String(area("1.234")), /two ways: set the decimal mark with --decimal/);
+  assert.match(String(area("large")), /not a number of square meters/);
+  assert.match(String(area("5 miles")), /not a number of square meters/);
 });
 
 test("an area is proposed with the column of its unit, and without one only where its name says square meters", () => {
@@ -65,7 +65,7 @@ test("a title's own number goes before that of its land, and land before whateve
   const land = proposeMapping(tableOf("Hausnummer;Flurstücksnummer (alt);Parcel type\n3;P1;garden\n"));
   assert.deepEqual([land.number, land.parcel], [["Flurstücksnummer (alt)"], undefined]);
   const none = tableOf("vorname;anzahl\nMarie;34\n");
-  assert.match(gatherRecords(none, proposeMapping(none)).refused[0]?.why ?? "", /no column is said to have the number/);
+  assert.match(gatherRecords(none, proposeMapping(none)).refused[0]?.why ?? "", /no column is mapped to the number/);
 });
 
 test("days are kept in one way; where the month could be the day, the file is not guessed about", () => {

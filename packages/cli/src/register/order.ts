@@ -37,20 +37,20 @@ interface Options extends SigningOptions {
 export function addOrder(command: Command): void {
   const order = addSigner(common(command.command("order")).argument("<number>", "the order's own"));
   order.description(
-    "Brings a court's order, signed with a key in the office court. A frozen title changes by a court's order alone. Without an option it " +
-      "shows the order, and the records that rest on one that is no longer in force.",
+    "Submits a court order, signed with a key of the office court. Only a court order can change a frozen title. Without an option it " +
+      "shows the order, and the records that depend on one that is no longer in force.",
   );
   order.option("--freeze <record...>", "freezes these records");
   order.option("--release <record...>", "ends every freeze on these records");
-  order.option("--end <reason>", "ends the order: nothing more is done by it");
+  order.option("--end <reason>", "ends the order; it authorizes no further steps");
   order.option("--until <day>", "the last day of the order");
-  order.option("--instrument <file...>", "the order's text: its thumbprint goes into the log");
+  order.option("--instrument <file...>", "the order's text; its thumbprint is logged");
   order.addHelpText(
     "after",
     examples(
       ["attestry register order land 17/26 --freeze 4711 --instrument order.pdf --key judge.pem", "freezes a title"],
-      ["attestry register order land 18/26 --release 4711 --instrument order.pdf --key judge.pem", "frees it again"],
-      ["attestry register order land 17/26 --end 'set aside on appeal' --key judge.pem", "the order acts no more"],
+      ["attestry register order land 18/26 --release 4711 --instrument order.pdf --key judge.pem", "releases it"],
+      ["attestry register order land 17/26 --end 'set aside on appeal' --key judge.pem", "ends the order"],
     ),
   );
   action<Options>(order, ({ output }, options, register, number) =>
@@ -94,7 +94,7 @@ async function run([register, number]: readonly [string, string], options: Optio
   return printOrder({ ...taken, applications }, output);
 }
 
-/** A ledger reads no orders: there the court signs each step as well, if it is the one that was asked for. */
+/** A ledger does not read orders, so there the court also signs each step, if it is the requested one. */
 async function isToBeSigned(
   client: RegisterClient,
   { step, missing = [] }: ApplicationState,
@@ -136,7 +136,8 @@ function printOrder(order: CourtOrder, output: Output): ExitCode {
   output.line(
     `Order ${plain(number)} on ${plain(records.join(", "))}: ${state}${reason === undefined ? "" : `. ${plain(reason)}`}`,
   );
-  for (const record of resting) output.line(`  ${plain(record)} rests on it still: look whether that is to stay.`);
+  for (const record of resting)
+    output.line(`  ${plain(record)} still depends on it: check whether that should remain.`);
   if (!output.json) for (const application of applications) print(application, output);
   return applications.some(({ state: is }) => is === "refused") ? 1 : 0;
 }

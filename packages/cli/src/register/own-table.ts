@@ -1,12 +1,12 @@
 /**
- * The table that `attestry register export` writes, and that `import` takes without a mapping: a row for each holder, parcel and entry of a
- * record, with whatever there is of each beside the others.
+ * The table that `attestry register export` writes and `import` reads without a mapping. A record's holders, parcels
+ * and entries are listed side by side, one of each per row.
  */
 import type { OldRecord } from "@attestry/core/client";
 import type { Mapping } from "./mapping.ts";
 import type { Table } from "./table.ts";
 
-/** Each with the member of a mapping that it is. */
+/** Column names by mapping member. */
 const columns = {
   number: "number",
   state: "state",

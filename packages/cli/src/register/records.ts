@@ -1,4 +1,4 @@
-/** Makes records out of a table's rows: rows with the same number are the holders of one record. */
+/** Builds records from a table's rows: rows with the same number are the holders of one record. */
 import { tidyText } from "@attestry/core";
 import type { OldEntry, OldHolder, OldRecord } from "@attestry/core/client";
 import { parseMoney } from "@attestry/core/register";
@@ -10,7 +10,7 @@ import { type DecimalMark, decimalMarkOf, parseArea } from "./numbers.ts";
 import { parseShare } from "./share.ts";
 import type { Table } from "./table.ts";
 
-/** A row that cannot be taken. */
+/** A row that cannot be imported. */
 export interface RefusedRow {
   readonly row: number;
   readonly number?: string;
@@ -27,7 +27,7 @@ export interface Gathered {
   readonly refused: readonly RefusedRow[];
 }
 
-/** Characters that the notary takes at most. */
+/** The notary's length limits, in characters. */
 const longest = { number: 128, holder: 512, field: 65_536 };
 
 interface ReadRow {
@@ -46,7 +46,7 @@ interface ReadRow {
 export interface GatherOptions {
   /** Whether records of the register have holders. */
   readonly hasHolders?: boolean | undefined;
-  /** What begins the decimals of numbers; left out, the table tells. */
+  /** The decimal mark. Default: inferred from the table. */
   readonly decimal?: DecimalMark | undefined;
 }
 
@@ -55,7 +55,7 @@ export function gatherRecords(table: Table, mapping: Mapping, options: GatherOpt
   const read = rowReader(table, mapping, options);
   const refused: RefusedRow[] = [];
   const byNumber = new Map<string, ReadRow[]>();
-  const broken = new Map<string, number>(); // the first row of a record that cannot be taken
+  const broken = new Map<string, number>(); // the first row of a record that cannot be imported
   for (const row of table.rows) {
     const result = read(row);
     const { number } = result;
@@ -71,7 +71,7 @@ export function gatherRecords(table: Table, mapping: Mapping, options: GatherOpt
   const records: GatheredRecord[] = [];
   for (const [number, rows] of byNumber) {
     const other = broken.get(number);
-    const why = other === undefined ? undefined : `row ${other} is of the same record, and cannot be taken`;
+    const why = other === undefined ? undefined : `row ${other} belongs to the same record and cannot be imported`;
     const record = why ?? toRecord(number, rows, mapping.isOwn === true, options.hasHolders !== false);
     if (typeof record === "string") refused.push(...rows.map(({ row }) => ({ row, number, why: record })));
     else records.push({ rows: rows.map(({ row }) => row), record });
@@ -79,7 +79,7 @@ export function gatherRecords(table: Table, mapping: Mapping, options: GatherOpt
   return { records, refused };
 }
 
-const noNumber = 'no column is said to have the number; name it: "number": "COLUMN"';
+const noNumber = 'no column is mapped to the number; map one: "number": "COLUMN"';
 
 type Read = (cells: readonly string[]) => string;
 
@@ -129,7 +129,7 @@ function rowReader(
   };
 }
 
-/** A name has one line; of other programs' colours and fillings nobody sees anything. Lines of an address stay. */
+/** Removes control characters and terminal color codes. Tabs and line feeds stay, for addresses. */
 function withoutControls(text: string): string {
   if (!/[\u0000-\u001f\u007f]/.test(text)) return text;
   return text.replace(/\u001b\[[\d;]*m|[\u0000-\u0008\u000b-\u001f\u007f]/g, "");
@@ -154,7 +154,7 @@ function holderReader(
     Read,
     Read,
   ];
-  // Under "%", spreadsheets also keep 0.5 for a half.
+  // In a "%" column, spreadsheets may also store a half as 0.5.
   const isAboveOne = ({ cells }: Row): boolean => Number(share(cells).replace(",", ".")) > 1;
   const unit = isPercentHead(headOf(mapping.share)) && table.rows.some(isAboveOne) ? "%" : undefined;
   const groups = new Map<string, number>();
@@ -164,13 +164,13 @@ function holderReader(
       if (mapping.isOwn || !hasHolders) return undefined;
       throw new Unreadable(
         mapping.holder === undefined
-          ? 'no column is said to have the holder; name it, or say "holder": {"text": "…"} for all rows'
+          ? 'no column is mapped to the holder; map one, or set "holder": {"text": "…"} for all rows'
           : "it has no holder",
       );
     }
     if (person.length > longest.holder) throw new Unreadable(`its holder is longer than ${longest.holder} characters`);
     if (thumbprint !== "" && !/^[0-9a-f]{64}$/.test(thumbprint))
-      throw new Unreadable(`"${thumbprint}" is no thumbprint of a key: 64 hexadecimal digits`);
+      throw new Unreadable(`"${thumbprint}" is not a key thumbprint: 64 hexadecimal digits`);
     const part = mapping.share === undefined ? ([1, 1] as const) : parseShare(withOwnUnit(share(cells), unit));
     if (typeof part === "string") throw new Unreadable(part);
     const group = joint(cells);
@@ -218,14 +218,14 @@ function entryReader(text: TextOf, mapping: Mapping): (cells: readonly string[])
     const about = { name: name(cells), key: key(cells), until: until(cells), text: words(cells) };
     const [what, sum] = [kind(cells), amount(cells)];
     const isNone = sum === "" && Object.values(about).every((one) => one === "");
-    // The same kind for all rows says nothing of those that have no such entry.
+    // A constant kind does not apply to rows without such an entry.
     if (what === "" || (isNone && mapping.entry !== undefined && "text" in mapping.entry)) return undefined;
     const said = Object.entries(about).filter(([, one]) => one !== "");
     return { kind: what, ...Object.fromEntries(said), ...(sum !== "" && readSum(sum, currency(cells), mapping)) };
   };
 }
 
-/** Our own tables have amounts in the smallest unit, others as people write them. */
+/** Our own tables have amounts in minor units; others have ordinary amounts. */
 function readSum(sum: string, currency: string, { isOwn }: Mapping): { amount: number; currency?: string } {
   if (/^\d{1,15}$/.test(sum) && (isOwn || currency === ""))
     return { amount: Number(sum), ...(currency !== "" && { currency }) };
@@ -240,7 +240,7 @@ function toRecord(number: string, all: readonly ReadRow[], isOwn: boolean, hasHo
   const rows = isOwn ? held : holdersOf(held);
   if (rows.length === 0 && hasHolders) return "it has no holder";
   if (rows.length > 1 && rows.some(({ hasShare }) => !hasShare))
-    return `${rows.length} rows have the number ${number}, and no column is said to have their shares`;
+    return `${rows.length} rows have the number ${number}, and no column is mapped to their shares`;
   const parcels = new Map(
     all.flatMap(({ parcel }) => (parcel === undefined ? [] : [[parcel.number, parcel] as const])),
   );
@@ -258,7 +258,7 @@ function toRecord(number: string, all: readonly ReadRow[], isOwn: boolean, hasHo
   };
 }
 
-/** A title of several parcels often has a row for each parcel and holder: then those of one parcel say who holds it. */
+/** A title with several parcels often has a row per parcel and holder. The rows of one parcel then give the holders. */
 function holdersOf(rows: readonly ReadRow[]): readonly ReadRow[] {
   const byParcel = [...Map.groupBy(rows, ({ parcel }) => parcel?.number).values()];
   const [first, ...others] = byParcel.map((group) =>

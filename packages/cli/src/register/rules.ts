@@ -23,8 +23,8 @@ interface RulesOptions extends RegisterOptions, Omit<SigningOptions, "server" | 
 const administrator = "the administrator's token";
 
 export function addRules(command: Command): void {
-  const steps = addAdministratorOptions(common(command.command("steps"))).argument("[step]", "one of them alone");
-  steps.description("Lists the steps that a register knows, what each may change, and whose approval it needs.");
+  const steps = addAdministratorOptions(common(command.command("steps"))).argument("[step]", "show only this step");
+  steps.description("Lists a register's steps, what each may change, and whose approval it needs.");
   action<RegisterOptions>(steps, async ({ output }, options, register, step) => {
     const rules = parseRules((await reader(options).rules(register as string)).text);
     return showSteps(rules, step as string | undefined, output);
@@ -32,29 +32,29 @@ export function addRules(command: Command): void {
 
   const rules = addIdentityOptions(addAdministratorOptions(common(command.command("rules"))));
   rules.description(
-    "Shows the rules in force, who is in office, and changes that wait for approvals. A rule file for another register makes that register.",
+    "Shows the rules in force, the office holders, and changes awaiting approval. A rule file for a new register creates that register.",
   );
-  rules.option("--out <file>", "write the rule file there, to change it");
-  rules.option("--propose <file>", "propose this rule file as the next version; it takes an administrator");
-  rules.option("--approve <id>", "approve a change with your key, as somebody in office");
+  rules.option("--out <file>", "write the rule file there, for editing");
+  rules.option("--propose <file>", "propose this rule file as the next version; requires an administrator");
+  rules.option("--approve <id>", "approve a change with your key, as an office holder");
   rules.addHelpText(
     "after",
     examples(
-      ["attestry register rules land", "the rules in force, and what waits"],
-      ["attestry register rules land --out land.json", "the rule file, to change it"],
-      ["attestry register rules land --propose land.json", "asks those in office to approve the next version"],
+      ["attestry register rules land", "the rules in force, and pending changes"],
+      ["attestry register rules land --out land.json", "the rule file, for editing"],
+      ["attestry register rules land --propose land.json", "asks the office holders to approve the next version"],
       ["attestry register rules land --approve 5a0c91 --key ana.pem", "approves it"],
-      ["attestry register rules vehicles --propose vehicles.json", "makes a register of vehicles"],
+      ["attestry register rules vehicles --propose vehicles.json", "creates a register of vehicles"],
     ),
   );
   action<RulesOptions>(rules, ({ output }, options, register) => changeRules(register as string, options, output));
 
   const appoint = addAdministratorOptions(common(command.command("appoint")));
   appoint.argument("<office>", "officer, senior, …; or several offices at once, as office=key");
-  appoint.argument("[key...]", "public keys of all who are to be in that office");
+  appoint.argument("[key...]", "public keys of all holders of that office");
   appoint.description(
-    "Puts people in office, instead of those who were in it. It takes an administrator and, once the offices are filled that " +
-      "the rules name for it, the approval of people in them.",
+    "Appoints office holders, replacing the current ones. Requires an administrator and, once the offices that " +
+      "the rules name for this are filled, their holders' approval.",
   );
   appoint.addHelpText(
     "after",
@@ -65,7 +65,7 @@ export function addRules(command: Command): void {
       ],
       [
         "attestry register appoint land officer ana.pem carl.pem",
-        "from now on Ana and Carl; others in office approve it",
+        "from now on Ana and Carl; other office holders approve it",
       ],
     ),
   );
@@ -90,7 +90,7 @@ function readOfficials([first = "", ...rest]: readonly string[]): Record<string,
   const isPair = /^[a-z0-9][a-z0-9 -]*=./;
   if (!isPair.test(first)) {
     if (rest.length > 0) return { [first]: rest.map((key) => partyFrom(key, "<key>")) };
-    throw new AttestryError("USAGE", `Say who is to be in the office "${first}": one public key or more.`);
+    throw new AttestryError("USAGE", `Specify the holders of the office "${first}": one public key or more.`);
   }
   const officials: Record<string, Party[]> = {};
   for (const pair of [first, ...rest]) {
@@ -113,12 +113,12 @@ async function changeRules(register: string, options: RulesOptions, output: Outp
     const proposal = findProposal(await client.proposals(register), options.approve);
     output.line(`You approve version ${proposal.version} of the rules of ${plain(register)}:`);
     for (const line of proposal.changes) output.line(`  ${plain(line)}`);
-    // What is signed is worked out from the text, and not believed.
+    // The signed data is computed from the text, not taken from the notary.
     const { draft } = parseRules(proposal.text);
     const approval = await signApproval(draft, await openSigner(options, output));
     const change = await client.approveRules(register, draft, approval);
     const code = printChange(register, change, output);
-    // Other appointments go on, as changes of the new version.
+    // Other appointments continue, as changes to the new version.
     if (change.proposal === undefined && !output.json)
       for (const one of await client.proposals(register)) printProposal(register, one, output);
     return code;
@@ -150,8 +150,8 @@ function findProposal(proposals: readonly RulesProposal[], id: string): RulesPro
   const [found, other] = proposals.filter((one) => one.id.startsWith(id.toLowerCase()));
   if (found !== undefined && other === undefined) return found;
   const waiting = proposals.map((one) => one.id.slice(0, 8)).join(", ");
-  const message = found === undefined ? `No change with the id ${id} waits` : `Several changes begin with ${id}`;
-  throw new AttestryError("USAGE", `${message}. ${waiting === "" ? "None does." : `There are: ${waiting}.`}`);
+  const message = found === undefined ? `No change with the id ${id} is pending` : `Several changes begin with ${id}`;
+  throw new AttestryError("USAGE", `${message}. ${waiting === "" ? "Nothing is pending." : `Pending: ${waiting}.`}`);
 }
 
 function withoutText({ text: _, ...proposal }: RulesProposal): Omit<RulesProposal, "text"> {
@@ -168,7 +168,7 @@ function printChange(register: string, { inForce, proposal }: RulesChange, outpu
 
 function printProposal(register: string, proposal: RulesProposal, output: Output): ExitCode {
   const { id, version, changes, missing, until } = proposal;
-  output.line(`${output.style("yellow", "Waits")}: version ${version} of the rules, until ${until.slice(0, 10)}`);
+  output.line(`${output.style("yellow", "Pending")}: version ${version} of the rules, until ${until.slice(0, 10)}`);
   for (const line of changes) output.line(`  ${plain(line)}`);
   if (missing.some(({ as }) => as === "ledger")) {
     output.line("  Everybody has approved it. It is in force once the register's ledger has it.");
@@ -197,9 +197,9 @@ function stepLines({ from, to, needs, change, instrument, notice, days, ground }
     `${opens ? "opens a record" : `from ${from.join(" or ")}`}${to === undefined ? "" : `, then ${to}`}`,
     `approved by: ${inWords(needs)}`,
     `may: ${change.length === 0 ? "change nothing" : change.join(", ")}`,
-    ...(instrument ? ["rests on a document: --instrument FILE"] : []),
+    ...(instrument ? ["requires a document: --instrument FILE"] : []),
     ...(notice > 0 ? [`anybody may object for ${notice} working days`] : []),
-    ...(ground === undefined ? [] : [`without those who lose by it: ${ground}`]),
+    ...(ground === undefined ? [] : [`without the adversely affected parties: ${ground}`]),
     `${days} working days to collect the approvals`,
   ];
 }

@@ -5,16 +5,16 @@ export type Share = readonly [numerator: number, denominator: number];
 const written = /^(\d{1,15})(?:\s*\/\s*(\d{1,15})|[.,](\d{1,12}))?\s*(%)?$/;
 const characters: Readonly<Record<string, string>> = { "½": "1/2", "⅓": "1/3", "⅔": "2/3", "¼": "1/4", "¾": "3/4" };
 
-/** In lowest terms, above 0 and at most 1; else why not, for who looks after the table. */
+/** A share in lowest terms, above 0 and at most 1; otherwise the reason, for the table's maintainer. */
 export function parseShare(text: string): Share | string {
   const [, whole = "", denominator, decimals = "", percent] = written.exec(characters[text] ?? text) ?? [];
-  if (whole === "") return isDate(text) ? dateReason(text) : `"${text}" is no share; write it like 1/2`;
+  if (whole === "") return isDate(text) ? dateReason(text) : `"${text}" is not a share; write it like 1/2`;
   const below = BigInt(denominator ?? 10n ** BigInt(decimals.length)) * (percent === undefined ? 1n : 100n);
   const above = BigInt(whole + decimals);
   if (above === 0n || above > below) return `a share is above 0 and at most 1, not ${text}`;
   const common = divisor(above, below);
   const share: Share = [Number(above / common), Number(below / common)];
-  return share[1] <= Number.MAX_SAFE_INTEGER ? share : `the share ${text} is too fine to be kept`;
+  return share[1] <= Number.MAX_SAFE_INTEGER ? share : `the share ${text} is too precise to be stored`;
 }
 
 /** Spreadsheets take 1/2 for a day in February. */
@@ -26,7 +26,7 @@ function isDate(text: string): boolean {
 }
 
 function dateReason(text: string): string {
-  return `"${text}" is a date: a spreadsheet has made one out of a share such as 1/2. Format the column as text, then write the share again`;
+  return `"${text}" is a date: a spreadsheet has converted a share such as 1/2. Format the column as text, then write the share again`;
 }
 
 function divisor(a: bigint, b: bigint): bigint {

@@ -1,4 +1,4 @@
-/** What a register says of a record, on a terminal. */
+/** Prints a register's record on a terminal. */
 import type { RecordLink, RegisterEntry, RegisterRecord } from "@attestry/core/client";
 import { frozenBy } from "@attestry/core/register";
 import { type Output, plain } from "../terminal/output.ts";

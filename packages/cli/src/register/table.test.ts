@@ -61,9 +61,9 @@ test("what is not sure is asked for, with what it would read", () => {
   );
   refused(utf8('number,holder,share\n1,"A,1/1\n'), /Row 2 begins a cell with a quotation mark/);
   refused(Buffer.from("PK\u0003\u0004"), /workbook.*Save the sheet as CSV/);
-  refused(utf8('{"type":"Feature"}'), /no GeoJSON FeatureCollection/);
+  refused(utf8('{"type":"Feature"}'), /not a GeoJSON FeatureCollection/);
   refused(new Uint8Array(), /empty/);
-  refused(new Uint8Array(500_000_001), /more than 500 MB\. Divide it/);
+  refused(new Uint8Array(500_000_001), /exceeds 500 MB\. Split it/);
 });
 
 test("shares are read as people write them, and never by guessing", () => {
@@ -97,10 +97,10 @@ test("rows of one number are one record; where one of them cannot be taken, the 
   assert.deepEqual(
     refused.map(({ row, number, why }) => [row, number, why.slice(0, 30)]),
     [
-      [4, "1", '"half" is no share; write it l'],
+      [4, "1", '"half" is not a share; write i'],
       [5, undefined, "it has no number"],
       [6, "3", "it has no holder"],
-      [2, "1", "row 4 is of the same record, a"],
+      [2, "1", "row 4 belongs to the same reco"],
     ],
   );
 });

@@ -1,6 +1,6 @@
 /**
- * Files that offices keep their registers in, as rows with named columns: CSV in the encoding and with the separator that their program
- * chose, with title lines above the head, and GeoJSON. What cannot be told for sure is asked for.
+ * Reads an office's register file as rows with named columns: CSV in any encoding and with any separator, with title
+ * lines above the header, or GeoJSON. The user must specify what cannot be detected reliably.
  */
 import { isAscii } from "node:buffer";
 import { AttestryError, decodeSavedText, isAttestryError, isInCodePage } from "@attestry/core";
@@ -11,31 +11,28 @@ export interface Table {
   readonly columns: readonly string[];
   readonly rows: readonly Row[];
   readonly encoding: string;
-  /** Undefined of GeoJSON. */
+  /** Undefined for GeoJSON. */
   readonly separator?: string | undefined;
 }
 
 export interface ReadOptions {
   readonly encoding?: string | undefined;
   readonly separator?: string | undefined;
-  /** Columns that the head must have: it is the first row with all of them. */
+  /** Required columns. The header is the first row with all of them. */
   readonly wanted: readonly string[];
 }
 
 const separators = [",", ";", "\t", "|"];
-/** Title lines above the head that are looked through. */
+/** How many title lines above the header are searched. */
 const longestTitle = 50;
 
-/** Bytes of a table: a text in memory has little more than 500 million characters. */
+/** Maximum bytes of a table: a string holds little more than 500 million characters. */
 const longest = 500_000_000;
 
 /** @throws USAGE, USAGE_FILE */
 export function readTable(bytes: Uint8Array, options: ReadOptions): Table {
   if (bytes.length > longest)
-    throw new AttestryError(
-      "USAGE_FILE",
-      "The table has more than 500 MB. Divide it, and import one part after the other.",
-    );
+    throw new AttestryError("USAGE_FILE", "The table exceeds 500 MB. Split it, and import the parts one at a time.");
   if (bytes[0] === 0x50 && bytes[1] === 0x4b)
     throw new AttestryError("USAGE_FILE", "This is a workbook. Save the sheet as CSV (UTF-8), and import that.");
   const { encoding, text } = decode(bytes, options.encoding);
@@ -53,7 +50,7 @@ export function readTable(bytes: Uint8Array, options: ReadOptions): Table {
 }
 
 function decode(bytes: Uint8Array, encoding: string | undefined): { encoding: string; text: string } {
-  // A code page that is named for a table in Unicode would garble its names.
+  // Applying a named code page to a Unicode table would garble its names.
   const isNamed =
     encoding !== undefined && (decoder(encoding).encoding.startsWith("utf-") || isAscii(bytes) || isInCodePage(bytes));
   if (isNamed) return { encoding, text: decodeAs(encoding, bytes) };
@@ -61,9 +58,9 @@ function decode(bytes: Uint8Array, encoding: string | undefined): { encoding: st
     return { encoding: "Unicode", text: decodeSavedText(bytes) };
   } catch (error) {
     if (!isAttestryError(error)) throw error;
-    // Most who do not write Unicode write this one; whether it is right only a reader can say.
+    // The most common encoding besides Unicode; only a person can confirm it.
     const line = new TextDecoder("windows-1252").decode(bytes.subarray(...lineWithout(bytes)));
-    const message = `${error.message} Or name the encoding that it has: with --encoding windows-1252 the line reads "${line.trim().slice(0, 120)}".`;
+    const message = `${error.message} Or specify its encoding: with --encoding windows-1252 the line reads "${line.trim().slice(0, 120)}".`;
     throw new AttestryError("USAGE_FILE", message, { cause: error });
   }
 }
@@ -99,7 +96,7 @@ interface Parsed {
   readonly lines: readonly Row[];
 }
 
-/** The separator with which there is a head, or most rows have the same number of cells, and more than one. */
+/** The separator that yields a header, or that gives most rows the same number of cells, more than one. */
 function guess(text: string, wanted: readonly string[]): Parsed {
   const beginning = text.slice(0, 100_000);
   const tried = separators.map((separator) => {
@@ -116,7 +113,7 @@ function sample(beginning: string, separator: string): readonly Row[] {
   try {
     return readLines(beginning, separator).slice(0, 200);
   } catch {
-    // A quoted cell that goes on behind what is looked at here, or that nothing closes: which, the whole file shows.
+    // A quoted cell continues past this sample or is never closed; parsing the whole file shows which.
     return readLines(beginning.replaceAll('"', "'"), separator).slice(0, 200);
   }
 }
@@ -136,7 +133,7 @@ function isHead(cells: readonly string[], wanted: readonly string[]): boolean {
   return wanted.every((name) => cells.some((cell) => isSameName(cell, name)));
 }
 
-/** The position of the row of column names: the one that has those that are wanted, or the first that is as wide as most. */
+/** The index of the header row: the one with the wanted columns, or the first with the most common width. */
 function headOf(lines: readonly Row[], wanted: readonly string[]): number {
   const named = hasHead(lines, wanted) ? lines.findIndex(({ cells }) => isHead(cells, wanted)) : -1;
   if (named >= 0) return named;

@@ -1,4 +1,7 @@
-/** The option `--until` of entries and orders. What is signed cannot be taken back, so 01/03/2027 is not guessed about. */
+/**
+ * The option `--until` of entries and orders. A signature cannot be undone, so ambiguous dates such as 01/03/2027 are
+ * refused.
+ */
 import { parseTime } from "../settings/time.ts";
 
 /** When an entry ends, in seconds of Unix time: as the day begins (UTC), or at the time. @throws USAGE */

@@ -25,7 +25,7 @@ test("people are called by their names, and a name that does not fit its hash is
   const [clerk, officer, senior] = [{ as: "clerk" }, { as: "officer" }, { as: "senior" }];
   const { isChoice } = wordsFor([], [], undefined, [["clerk", "officer"], ["senior"]]);
   assert.deepEqual([isChoice(officer, clerk), isChoice(senior, officer), isChoice(clerk, undefined)], [true, false, false]); // biome-ignore format: one line
-  assert.match(wordsFor([], [], undefined, [], ["officer"]).missing(officer), /^somebody else .* who applies cannot/);
+  assert.match(wordsFor([], [], undefined, [], ["officer"]).missing(officer), /^somebody else .* the applicant cannot/);
   const byName = `00000000${"a".repeat(56)}`;
   assert.match(wordsFor(change, [], record).missing({ as: "losers", party: byName }), /has no key yet: withdraw this/);
 });

@@ -1,4 +1,4 @@
-/** An application in words, for who is to sign it: with names where the reader may see them, and what begins their keys. */
+/** Describes an application for its signers, with names where the reader may see them, and key prefixes. */
 import { decodeBase64Url } from "@attestry/core";
 import type { ApplicationState, RegisterRecord, RegisterValue } from "@attestry/core/client";
 import { type Change, hashOfValue, isByName, type Need, nameFieldOf, type Party } from "@attestry/core/register";
@@ -25,9 +25,9 @@ const reasons: Readonly<Record<string, string>> = {
 };
 
 /**
- * @param values what hashes in the change stand for; one that does not fit its hash is not shown
- * @param record as it is now
- * @param needs who must approve, as the step's rule has it
+ * @param values the values behind the change's hashes; one that does not match its hash is not shown
+ * @param record the record's current state
+ * @param needs who must approve, according to the step's rule
  * @param barred offices that the applicant holds, and may not approve in
  */
 export function wordsFor(
@@ -82,7 +82,7 @@ export function wordsFor(
       if (party !== undefined && isByName(party))
         return `${person(party)}, ${why}, but has no key yet: withdraw this, have them identified, and apply again`;
       if (party !== undefined) return `${person(party)}, ${why}`;
-      if (barred.includes(as)) return `somebody else in office as ${as}: who applies cannot approve it as well`;
+      if (barred.includes(as)) return `somebody else in office as ${as}: the applicant cannot also approve`;
       return as === "order" ? "a court" : (reasons[as] ?? `somebody in office as ${as}`);
     },
   };

@@ -1,4 +1,4 @@
-/** `attestry register work`, `object`, `withdraw`: what waits, and saying no to it. */
+/** `attestry register work`, `object`, `withdraw`: lists pending applications, objects to them and withdraws them. */
 import { decodeBase64Url, encodeHex, sha256 } from "@attestry/core";
 import type { ApplicationSummary } from "@attestry/core/client";
 import { type AnswerKind, answerHash, signApproval } from "@attestry/core/register";
@@ -24,8 +24,8 @@ interface AnswerOptions extends SigningOptions {
 export function addWork(command: Command): void {
   const work = addAdministratorOptions(common(command.command("work")));
   work.description(
-    "Lists applications, the newest first. Registrars see what to look at before they approve one: a charge that stays, one that is there " +
-      "twice, one whose time runs out.",
+    "Lists applications, newest first. Registrars see warnings to check before approving: a charge that remains, a " +
+      "possible duplicate, or a deadline that is near.",
   );
   work.option("--record <number>", "on one record");
   work.option("--awaits <key>", "those that this key can approve");
@@ -33,8 +33,8 @@ export function addWork(command: Command): void {
   action<WorkOptions>(work, ({ output }, options, register) => list(register as string, options, output));
 
   for (const [name, kind, what] of [
-    ["object", "objection", "Objects to an application: it waits until that is settled."],
-    ["withdraw", "withdrawal", "Takes back an application that you made, or your objection to one."],
+    ["object", "objection", "Objects to an application: it is on hold until the objection is settled."],
+    ["withdraw", "withdrawal", "Withdraws your application or objection."],
   ] as const) {
     const made = addSigner(common(command.command(name)).argument("<application>", "its number"));
     made.description(`${what} It is signed with your key.`);
@@ -88,7 +88,7 @@ async function list(register: string, options: WorkOptions, output: Output): Pro
     if (before === undefined || applications.length >= 1000) break;
   }
   output.value({ applications });
-  if (applications.length === 0) output.line("There is none.");
+  if (applications.length === 0) output.line("No applications found.");
   for (const { application, record, name, lodgedAt, message, warnings = [], objections = [] } of applications) {
     output.line(
       `${String(application).padStart(6)}  ${plain(`${record}: ${name}`)}, ${lodgedAt.slice(0, 10)}. ${plain(message)}`,

@@ -13,12 +13,12 @@ import { rehashFile } from "./rehash.ts";
 
 export interface RenewEvents {
   onRead(): void;
-  /** The file is left out; the others go on. */
+  /** The file is skipped; the others continue. */
   onProblem(path: string, error: AttestryError): void;
 }
 
 interface Collected {
-  /** Of the proof. */
+  /** Path of the proof. */
   readonly path: string;
   readonly content: Uint8Array;
   readonly leaf: Uint8Array;
@@ -62,7 +62,7 @@ export async function renewFiles(
   return renewed;
 }
 
-/** Whom to trust is the later verifier's question. What is damaged or changed is refused now, while it can be mended. */
+/** Trust is for the later verifier to decide. Damaged or changed files are refused now, while they can be fixed. */
 async function collect(file: FoundFile, { hash }: Sealer): Promise<Collected> {
   const path = file.proof ?? besideFile(file);
   const proof = readProofBytes(path);

@@ -27,7 +27,7 @@ export function rehashFile(path: string, hash: RenewalHash): Promise<Rehashed> {
   });
 }
 
-/** For `verify`, of a file with that SHA-256: reads it again once for each algorithm that is asked for. */
+/** For `verify`: reads the file with that SHA-256 again, once for each requested algorithm. */
 export function rehasher(path: string, digest: Uint8Array): (hash: RenewalHash) => Promise<Uint8Array> {
   const known: Partial<Record<RenewalHash, Promise<Rehashed>>> = {};
   return async (hash) => {

@@ -22,6 +22,9 @@ export async function vaultHasher(
     if (id === undefined) return undefined;
     const { digest, content } = await rehash(await withinRate(() => vault.read(id, "renewal of evidence")), hash);
     if (encodeHex(digest) === signed) return content;
-    throw new AttestryError("FATAL_CORRUPT", `The stored record ${id} is not as it was signed. Run attestry audit.`);
+    throw new AttestryError(
+      "FATAL_CORRUPT",
+      `The stored record ${id} differs from what was signed. Run attestry audit.`,
+    );
   };
 }

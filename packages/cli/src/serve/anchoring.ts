@@ -47,7 +47,7 @@ export function addAnchoringOptions(command: Command): Command {
     )
     .option(
       "--ledger-registers <name...>",
-      "registers (land) whose steps the first ledger has to take before they count; each gets a contract there",
+      "registers (land) whose steps count only once the first ledger accepts them; each gets a contract there",
     )
     .option("--tsa <url=roots...>", "request time stamps from this RFC 3161 authority; roots: a PEM file")
     .option(
@@ -149,5 +149,5 @@ export async function openAccount(path: string, mayMake: boolean): Promise<EvmAc
 /** Describes each ledger and authority in a line. */
 export function describeLedger({ kind, name }: LedgerConfig): string {
   if (kind === "authority") return `stamps    ${name}`;
-  return `ledger    ${name === "local" ? "an Ethereum chain of this machine's own, in the data folder" : name}`;
+  return `ledger    ${name === "local" ? "a local Ethereum chain, in the data folder" : name}`;
 }

@@ -44,7 +44,7 @@ function evmNetworkLedger(
       const voted =
         proposal === undefined ? "" : ` ${proposal.approvals} of ${proposal.members} members have approved.`;
       const how = `attestry ledger approve ${proposal?.id ?? "…"} --ledger URL --contract ${contract} --key DIR/keys/MEMBER/account.key`;
-      const message = `The network's members have yet to accept this notary's log.${voted} Each other one runs: ${how}`;
+      const message = `The network's members have yet to accept this notary's log.${voted} Each other member runs: ${how}`;
       throw new AttestryError("POLICY_LEDGER", message, { data: { reason: "log-unknown" } });
     },
   };

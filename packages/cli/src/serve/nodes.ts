@@ -1,4 +1,4 @@
-/** One ledger over several nodes of the same chain: when the one in use does not answer, the next takes its place. */
+/** One ledger over several nodes of the same chain, with failover to the next when a node does not answer. */
 import { isAttestryError } from "@attestry/core";
 import type { Ledger } from "@attestry/ledger";
 import type { LedgerConfig, OpenLedger } from "@attestry/server";

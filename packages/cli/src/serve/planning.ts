@@ -1,4 +1,6 @@
-/** What the portal's page of ledger networks needs: advice, a new network's files, and how the notary's own network is. */
+/**
+ * Data for the portal's page of ledger networks: advice, a new network's files, and the status of the notary's network.
+ */
 import { mkdtemp, readdir, readFile, rm, stat } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join, relative, resolve } from "node:path";

@@ -19,13 +19,15 @@ export function readEarlier(path: string | undefined): Members {
   return JSON.parse(readText(path));
 }
 
-/** The new members; the earlier ones where there are none; and all logs and ledgers, which old proofs name. */
+/**
+ * Merges the files: new members override earlier ones, and all logs and ledgers are kept, since old proofs name them.
+ */
 export function withEarlier(file: Members, earlier: Members): Members {
   const given = Object.fromEntries(Object.entries(file).filter(([, value]) => value !== undefined));
   const [logs = [], earlierLogs = []] = [file, earlier].map((one) => one["logs"] as LogEntry[] | undefined);
   const shareKey = (a: LogEntry, b: LogEntry): boolean => a.receiptKeys.some((key) => b.receiptKeys.includes(key));
   const kept = earlierLogs.filter((log) => !logs.some((now) => now.origin === log.origin && shareKey(now, log)));
-  // A successor has its predecessor's keys, so a theft concerns both. No notary can take one back.
+  // A successor has its predecessor's keys, so a theft concerns both. No notary can retract a theft.
   const withTheft = (log: LogEntry): object => {
     const thefts = [...earlierLogs, ...logs].flatMap((other) => (shareKey(other, log) && other.stolenSince) || []);
     return { ...log, stolenSince: thefts.sort((a, b) => Date.parse(a) - Date.parse(b))[0] };

@@ -16,7 +16,7 @@ const guids = {
 };
 
 /**
- * @param table of certificates that the host has beside the report; empty where it has none
+ * @param table the host's certificate table for the report; empty if there is none
  * @throws UNAVAILABLE_EVIDENCE without the certificate of the signing key
  */
 export async function amdCollateral(bytes: Uint8Array, table: Uint8Array, context: AttestContext): Promise<Parts> {
@@ -45,7 +45,7 @@ async function fetchChain(
   { fetch, sources }: AttestContext,
 ): Promise<[Product, Uint8Array[]]> {
   if (leaf === undefined && report.signingKey === "VLEK")
-    throw unavailable("The host provides no certificate of its VLEK, and AMD gives it to nobody else.");
+    throw unavailable("The host provides no certificate of its VLEK, and only the host can get it from AMD.");
   let failure: unknown;
   for (const product of productsOf(bytes)) {
     try {
@@ -77,7 +77,7 @@ function addressOf({ chipId, tcb }: SnpReport, product: Product): string {
   return `${id}?${versions.join("&")}`;
 }
 
-/** From version 3 on a report has the processor's family and model. Before, only trying tells. */
+/** Reports of version 3 and later name the processor's family and model. For older ones each product is tried. */
 function productsOf(report: Uint8Array): readonly Product[] {
   const [version = 0, family, model = 0] = [report[0], report[0x188], report[0x189]];
   if (version < 3) return ["Milan", "Genoa"];
@@ -90,7 +90,7 @@ function productOfRoot(ark: Uint8Array): Product {
   return products.find((product) => commonName.includes(product)) ?? "Milan";
 }
 
-/** Entries of a GUID, an offset and a length, up to one of zeros. */
+/** Each entry has a GUID, an offset and a length. An all-zero entry ends the table. */
 function readTable(table: Uint8Array): Map<string, Uint8Array> {
   const found = new Map<string, Uint8Array>();
   const view = new DataView(table.buffer, table.byteOffset, table.length);

@@ -1,16 +1,16 @@
-/** Fetches collateral, and keeps it: a device without a line uses what it fetched last, which is valid for some weeks. */
+/** Fetches and caches collateral. An offline device uses the cached copy, which is valid for some weeks. */
 import { createHash } from "node:crypto";
 import { mkdirSync, readFileSync, renameSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { type Fetch, type Fetched, unavailable } from "../reading.ts";
 
-/** Milliseconds for which it is not fetched again. */
+/** Cache lifetime in milliseconds. */
 const freshFor = 12 * 3600 * 1000;
 /** Milliseconds: the start of a recording waits for it. */
 const timeout = 5000;
-const mostBytes = 1024 * 1024;
-/** Milliseconds for which a server that did not answer is not asked again: the next recording need not wait as well. */
-const restFor = 600_000;
+const maxBytes = 1024 * 1024;
+/** Milliseconds until an unresponsive server is asked again, so that the next recording need not wait too. */
+const retryDelay = 600_000;
 
 export function openCollateralCache(folder: string): Fetch {
   const silent = new Map<string, number>();
@@ -25,7 +25,7 @@ export function openCollateralCache(folder: string): Fetch {
       write(folder, path, fetched);
       return fetched;
     } catch (error) {
-      silent.set(origin, performance.now() + restFor);
+      silent.set(origin, performance.now() + retryDelay);
       if (kept !== undefined) return kept;
       const { message, cause } = error as Error & { cause?: Error };
       throw unavailable(`Collateral cannot be fetched from ${origin}: ${cause?.message ?? message}.`, error);
@@ -37,7 +37,7 @@ async function fetchOnce(url: string, header: string): Promise<Fetched> {
   const response = await fetch(url, { signal: AbortSignal.timeout(timeout), redirect: "error" });
   const bytes = new Uint8Array(await response.arrayBuffer());
   if (!response.ok) throw new Error(`status ${response.status}`);
-  if (bytes.length > mostBytes) throw new Error("the answer is too long");
+  if (bytes.length > maxBytes) throw new Error("the response is too long");
   return { bytes, header: header === "" ? "" : decodeURIComponent(response.headers.get(header) ?? "") };
 }
 
@@ -50,7 +50,7 @@ function read(path: string): (Fetched & { readonly time: number }) | undefined {
   }
 }
 
-/** What cannot be kept is fetched again the next time. */
+/** If caching fails, the collateral is fetched again next time. */
 function write(folder: string, path: string, { bytes, header }: Fetched): void {
   try {
     mkdirSync(folder, { recursive: true, mode: 0o700 });

@@ -3,7 +3,7 @@ import { AttestryError, decodeUtf8, encodeUtf8, isAttestryError } from "@attestr
 import { collateralParts, machineOf, parseMakerChain, parseQuote } from "@attestry/core/evidence";
 import { type AttestContext, type Fetched, type Parts, unavailable } from "../reading.ts";
 
-/** Nothing, and `onTrouble` told, when it cannot be had: the quote itself can still be checked. */
+/** If it is unavailable, returns nothing and calls `onTrouble`: the quote itself can still be checked. */
 export async function intelCollateral(quote: Uint8Array, context: AttestContext): Promise<Parts> {
   try {
     return await fetchAll(quote, context);
@@ -42,17 +42,17 @@ async function fetchAll(quote: Uint8Array, { fetch, sources }: AttestContext): P
   });
 }
 
-/** The signature covers the member's text as it is in the answer, which has no white space. */
+/** The signature covers the member's exact text in the response, which has no white space. */
 function signedMember({ bytes }: Fetched, name: string): { readonly text: Uint8Array; readonly signature: Uint8Array } {
   const answer = decodeUtf8(bytes);
   const { [name]: member, signature } = JSON.parse(answer) as Record<string, unknown>;
   const text = JSON.stringify(member);
   if (typeof signature !== "string" || text === undefined || !answer.includes(text))
-    throw unavailable(`Intel's service gave no ${name} in the form that it signs.`);
+    throw unavailable(`Intel's service returned no ${name} in its signed form.`);
   return { text: encodeUtf8(text), signature: new Uint8Array(Buffer.from(signature, "hex")) };
 }
 
-/** A cache gives revocation lists as hexadecimal text. */
+/** A cache returns revocation lists as hexadecimal text. */
 function derOf({ bytes }: Fetched): Uint8Array {
   return bytes[0] === 0x30 && (bytes[1] ?? 0) >= 0x80 ? bytes : new Uint8Array(Buffer.from(decodeUtf8(bytes), "hex"));
 }

@@ -1,4 +1,4 @@
-/** How a recorder is: what its page, its metrics and its report to the notary say. */
+/** A recorder's health, for its status page, its metrics and its report to the notary. */
 import { statfsSync } from "node:fs";
 import type { Running } from "../running.ts";
 import type { Uploads } from "../uploads.ts";
@@ -7,27 +7,27 @@ export interface SourceHealth {
   readonly name: string;
   /** Why nothing can be recorded; undefined while it can. */
   readonly trouble?: string | undefined;
-  /** Since the recorder was started, as all counts here. */
+  /** Since the recorder started, like all counts here. */
   readonly segments: number;
   readonly bytes: number;
   readonly gaps: number;
   /** RFC 3339, by the device's clock. */
   readonly lastSegment?: string | undefined;
-  /** Segments that are signed and not registered yet, and seconds for which the oldest has waited. */
+  /** Segments that are signed but not registered yet, and the age of the oldest in seconds. */
   readonly waiting: number;
   readonly waitedFor: number;
-  /** Seconds from a segment's end to its receipt, of the last 1,800: 99 in 100 took no longer. */
+  /** Seconds from a segment's end to its receipt: the 99th percentile of the last 1,800. */
   readonly receiptAfter?: number | undefined;
 }
 
 export interface RecorderHealth {
-  /** What somebody should see to, each a sentence. */
+  /** Problems that need attention, one sentence each. */
   readonly problems: readonly string[];
   readonly sources: readonly SourceHealth[];
-  /** What is still to be stored in the vault. */
+  /** Pending uploads to the vault. */
   readonly uploads: { readonly recordings: number; readonly bytes: number };
   readonly disk: { readonly free: number; readonly size: number };
-  /** Seconds by which the device's clock is ahead of the log's; behind it if negative; 0 when it is about right, or not known. */
+  /** Seconds by which the device's clock is ahead of the log's; negative if behind; 0 if about right or unknown. */
   readonly clockAhead: number;
 }
 
@@ -38,9 +38,9 @@ export interface HealthParts {
   clockError(): number;
 }
 
-/** A bus may be in a garage without a line for some hours. */
+/** A bus may be offline in a garage for some hours. */
 const longWait = 24 * 3600;
-const leastFree = 0.05;
+const minFreeFraction = 0.05;
 
 export function lookAtHealth({ folder, running, uploads, clockError }: HealthParts): RecorderHealth {
   const { bavail, blocks, bsize } = statfsSync(folder);
@@ -50,11 +50,11 @@ export function lookAtHealth({ folder, running, uploads, clockError }: HealthPar
   const waitedFor = Math.max(0, ...sources.map((one) => one.waitedFor));
   const why = running.map(({ device }) => device.status().trouble).find((one) => one !== undefined);
   const problems = [
-    ...sources.flatMap(({ name, trouble }) => (trouble === undefined ? [] : [`${name} does not record: ${trouble}.`])),
+    ...sources.flatMap(({ name, trouble }) => (trouble === undefined ? [] : [`${name} is not recording: ${trouble}.`])),
     ...(waitedFor > longWait || why?.facts.retry === false // what was refused is not over by itself
       ? [`Nothing was registered for ${duration(waitedFor)}. ${why?.message ?? ""}`.trim()]
       : []),
-    ...(disk.free < leastFree * disk.size ? ["The disk is almost full."] : []),
+    ...(disk.free < minFreeFraction * disk.size ? ["The disk is almost full."] : []),
     ...(clockAhead === 0
       ? []
       : [`The clock is ${clockAhead > 0 ? "ahead" : "behind"} by ${duration(Math.abs(clockAhead))}.`]),

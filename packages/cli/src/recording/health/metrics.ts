@@ -14,19 +14,19 @@ const ofSources: readonly Metric<SourceHealth>[] = [
     ({ lastSegment }) => (lastSegment === undefined ? undefined : Date.parse(lastSegment) / 1000),
   ],
   ["waiting_segments", "Segments that are not registered yet.", ({ waiting }) => waiting],
-  ["waiting_seconds", "How long the oldest of them has waited.", ({ waitedFor }) => waitedFor],
+  ["waiting_seconds", "Age of the oldest unregistered segment.", ({ waitedFor }) => waitedFor],
   [
     "receipt_seconds",
-    "From a segment's end to its receipt: 99 in 100 took no longer.",
+    "99th percentile of the time from a segment's end to its receipt.",
     ({ receiptAfter }) => receiptAfter,
   ],
 ];
 
 const ofAll: readonly Metric<RecorderHealth>[] = [
   ["uploads_waiting", "Recordings that are not in the vault yet.", ({ uploads }) => uploads.recordings],
-  ["uploads_waiting_bytes", "Bytes of them.", ({ uploads }) => uploads.bytes],
-  ["disk_free_bytes", "Free on the disk for recordings.", ({ disk }) => disk.free],
-  ["clock_ahead_seconds", "By how much the device's clock is ahead of the log's.", ({ clockAhead }) => clockAhead],
+  ["uploads_waiting_bytes", "Bytes that are not in the vault yet.", ({ uploads }) => uploads.bytes],
+  ["disk_free_bytes", "Free space on the disk for recordings.", ({ disk }) => disk.free],
+  ["clock_ahead_seconds", "How far the device's clock is ahead of the log's.", ({ clockAhead }) => clockAhead],
 ];
 
 export function metricsText(health: RecorderHealth): string {

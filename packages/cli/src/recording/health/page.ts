@@ -1,4 +1,4 @@
-/** A recorder's page for whoever stands before the device: is it recording, and what waits. It needs no script. */
+/** A recorder's status page for staff on site: whether it is recording, and its backlog. It needs no script. */
 import { duration, type RecorderHealth, type SourceHealth } from "./health.ts";
 
 const style = `
@@ -16,11 +16,11 @@ const numbers: ReadonlySet<string> = new Set(["Segments", "Recorded", "Gaps"]);
 export function healthPage({ problems, sources, uploads, disk, clockAhead }: RecorderHealth): string {
   const state =
     problems.length === 0
-      ? '<p class="state">Recording. Nothing needs to be done.</p>'
+      ? '<p class="state">Recording. No action needed.</p>'
       : `<div class="state problem">${problems.map((one) => `<p>${escaped(one)}</p>`).join("")}</div>`;
   const facts = [
     ["Waiting for the vault", uploads.recordings === 0 ? "nothing" : `${uploads.recordings} (${size(uploads.bytes)})`],
-    ["Free on the disk", `${size(disk.free)} of ${size(disk.size)}`],
+    ["Free disk space", `${size(disk.free)} of ${size(disk.size)}`],
     ["Clock", clockAhead === 0 ? "right" : `${duration(Math.abs(clockAhead))} ${clockAhead > 0 ? "ahead" : "behind"}`],
   ];
   return `<!doctype html>
@@ -43,12 +43,12 @@ ${sources.map(row).join("\n")}
 
 function row({ name, lastSegment, segments, bytes, gaps, waiting, waitedFor }: SourceHealth): string {
   const last = lastSegment === undefined ? "none yet" : `${lastSegment.slice(0, 19).replace("T", " ")} UTC`;
-  const registered = waiting === 0 || waitedFor < 5 ? "up to date" : `${waiting} wait for ${duration(waitedFor)}`;
+  const registered = waiting === 0 || waitedFor < 5 ? "up to date" : `${waiting} pending for ${duration(waitedFor)}`;
   const values = [escaped(name), last, segments, size(bytes), gaps, registered];
   return `<tr>${columns.map((column, at) => cell("td", column, values[at])).join("")}</tr>`;
 }
 
-/** On a narrow screen, where each row is a list, the column's name stands beside the value. */
+/** On a narrow screen each row is a list, with the column's name beside the value. */
 function cell(kind: "td" | "th", column: (typeof columns)[number], value: string | number | undefined): string {
   const style = numbers.has(column) ? ' class="number"' : "";
   return `<${kind}${style} data-name="${column}">${value}</${kind}>`;

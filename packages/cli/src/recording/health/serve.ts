@@ -1,4 +1,4 @@
-/** Serves how a recorder is: a page at `/`, JSON at `/health` (503 when somebody should see to it), and `/metrics`. */
+/** Serves a recorder's health: a page at `/`, JSON at `/health` (503 when it needs attention), and `/metrics`. */
 import { once } from "node:events";
 import { createServer, type Server } from "node:http";
 import type { AddressInfo } from "node:net";
@@ -19,7 +19,7 @@ const answers: Readonly<Record<string, readonly [type: string, body: (health: Re
   "/metrics": ["text/plain; version=0.0.4; charset=utf-8", metricsText],
 };
 
-/** @throws USAGE when the address cannot be had */
+/** @throws USAGE when the address cannot be bound */
 export async function serveHealth({ host, port }: HealthAddress, look: () => RecorderHealth): Promise<HealthServer> {
   const server: Server = createServer((request, response) => {
     const path = (request.url ?? "/").split("?")[0] ?? "/";
@@ -40,7 +40,7 @@ export async function serveHealth({ host, port }: HealthAddress, look: () => Rec
   try {
     await once(server.listen(port, host), "listening");
   } catch (cause) {
-    const message = `The health page cannot be at ${host}:${port}: ${(cause as Error).message}. Name another port.`;
+    const message = `The health page cannot listen on ${host}:${port}: ${(cause as Error).message}. Choose another port.`;
     throw new AttestryError("USAGE", message, { cause });
   }
   const { port: taken } = server.address() as AddressInfo;
