@@ -82,7 +82,8 @@ function describe({
   finalTime,
   problem,
 }: AnchorTargetSummary): string {
-  const covered = finalTime === undefined ? "nothing final yet" : `${count(finalSize)} of them by ${finalTime}`;
+  const covered =
+    finalTime === undefined ? "nothing final yet" : `${count(finalSize)} of them anchored as of ${finalTime}`;
   const states = [`${count(final)} final`, `${count(submitted + included)} pending`, `${count(lost)} lost`];
   return `${name}: ${covered} (${states.join(", ")})${problem === undefined ? "" : `. ${problem}`}`;
 }

@@ -59,7 +59,7 @@ test("what happened to a recording is named with its seconds, and told apart fro
     ["missing", seconds.slice(2, -1), /Missing: 0:00 to 0:02, 0:14 to 0:15\./],
     ["altered", seconds.with(1, other), /Altered: 0:01 to 0:02\./],
     ["moved", [...seconds.toSpliced(1, 1), seconds[1] as Uint8Array], /Out of order: 0:01 to 0:02\./],
-    ["repeated", [...seconds, seconds[2] as Uint8Array], /There more than once: 0:02 to 0:03\./],
+    ["repeated", [...seconds, seconds[2] as Uint8Array], /Repeated: 0:02 to 0:03\./],
     ["added", seconds.toSpliced(3, 0, other), /Put in: 0:03\./],
   ];
   for (const [kind, parts, expected] of cases) {
