@@ -60,7 +60,7 @@ test("a code lets a recorder in, the one with a problem comes first, and a lost 
   await page.reload();
   await page.getByText("Recorders: 2. With a problem: 1.").waitFor();
   const [first = "", second = ""] = await page.locator(".fleet tbody tr").allInnerTexts();
-  assert.match(first, /^drone-2\s+Has a problem.*Nothing.*Its disk is almost full\. Give it a connection/s);
+  assert.match(first, /^drone-2\s+Has a problem.*Nothing.*Its disk is almost full\. Connect it so that/s);
   assert.match(second, /^cam-7\s+Records.*Recordings to upload: 2 \(340 MB\).*None/s);
   await look(page, "admin-devices");
 

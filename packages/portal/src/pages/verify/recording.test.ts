@@ -60,7 +60,7 @@ test("what happened to a recording is named with its seconds, and told apart fro
     ["altered", seconds.with(1, other), /Altered: 0:01 to 0:02\./],
     ["moved", [...seconds.toSpliced(1, 1), seconds[1] as Uint8Array], /Out of order: 0:01 to 0:02\./],
     ["repeated", [...seconds, seconds[2] as Uint8Array], /Repeated: 0:02 to 0:03\./],
-    ["added", seconds.toSpliced(3, 0, other), /Put in: 0:03\./],
+    ["added", seconds.toSpliced(3, 0, other), /Inserted: 0:03\./],
   ];
   for (const [kind, parts, expected] of cases) {
     await drop(page, made(...parts), proof);

@@ -31,7 +31,7 @@ export const recording = {
     altered: "Altered",
     moved: "Out of order",
     repeated: "Repeated",
-    added: "Put in",
+    added: "Inserted",
     gap: "Nothing recorded",
   },
   meanings: {

@@ -118,7 +118,7 @@ test("a flight log shows its strip, its track with the second that is chosen, an
   await page.getByRole("button", { name: "Show here" }).click();
   const here = page.locator(".track-map__here");
   const first = await here.getAttribute("transform");
-  await page.getByText("0:30 to 0:35. Nothing came").waitFor();
+  await page.getByText("0:30 to 0:35. No data").waitFor();
   const strip = page.getByRole("slider", { name: "Position in the recording" });
   await strip.press("End");
   await page.waitForFunction(
