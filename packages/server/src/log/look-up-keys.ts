@@ -47,5 +47,6 @@ export function issuerKey(issuer: string): Uint8Array {
 }
 
 function hashedKey(field: number, value: Uint8Array): Uint8Array {
-  return sha256(concatBytes(Uint8Array.of(field), value)).subarray(0, keyLength);
+  // A copy: a view would make V8 move the hash out of its heap.
+  return sha256(concatBytes(Uint8Array.of(field), value)).slice(0, keyLength);
 }

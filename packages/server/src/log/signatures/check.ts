@@ -3,8 +3,10 @@
  * signature. It is most of the work and can run on any thread; whether the issuer may register is decided later.
  */
 import {
+  type AttestryError,
   encodeCbor,
   encodeHex,
+  isAttestryError,
   leafHash,
   type PublicKey,
   parseStatement,
@@ -22,6 +24,13 @@ export interface CheckedStatement extends AdmittedEntry, Pick<Statement, "issuer
   /** Identifies the certificates in its signed header; empty without any. */
   readonly chainId: string;
 }
+
+interface Refused {
+  readonly error: AttestryError;
+}
+
+/** The result for one statement. */
+export type Checked = CheckedStatement | Refused;
 
 /** Public keys by the thumbprint that statements name them by; a thumbprint always means the same key. */
 export interface KnownKeys {
@@ -48,22 +57,39 @@ export function createKnownKeys(): KnownKeys {
 /** @throws as `parseStatement` */
 export async function checkStatement(bytes: Uint8Array, known: KnownKeys): Promise<CheckedStatement> {
   const statement = parseStatement(bytes);
+  return toChecked(statement, await checkSignature(statement, known));
+}
+
+/**
+ * As `checkStatement` for each, with refusals as results. Each step is done for all statements before the next one
+ * starts, so that its code and tables stay in the processor's cache.
+ */
+export async function checkStatements(statements: readonly Uint8Array[], known: KnownKeys): Promise<Checked[]> {
+  const parsed = statements.map(parseOrRefuse);
+  const signed = await Promise.all(parsed.map((one) => ("error" in one ? undefined : checkSignature(one, known))));
+  return parsed.map((one, at) => ("error" in one ? one : toChecked(one, signed[at])));
+}
+
+function parseOrRefuse(bytes: Uint8Array): Statement | Refused {
+  try {
+    return parseStatement(bytes);
+  } catch (error) {
+    if (isAttestryError(error)) return { error };
+    throw error;
+  }
+}
+
+function checkSignature(statement: Statement, known: KnownKeys): Promise<boolean> | undefined {
+  const publicKey = known.get(statement.key.thumbprint);
+  // RFC 9053 §2: the algorithm is the key's, never just the header's claim.
+  if (publicKey?.algorithm !== statement.algorithm) return undefined;
+  return verifySignature(publicKey, statement.toBeSigned, statement.signature);
+}
+
+function toChecked(statement: Statement, isSigned: boolean | undefined): CheckedStatement {
   // Statements without a time are indexed under 0.
   const { entry, issuedAt = 0, issuer, algorithm, key, signedChain } = statement;
   const chainId = signedChain === undefined ? "" : encodeHex(sha256(encodeCbor([...signedChain])));
-  const publicKey = known.get(key.thumbprint);
-  // RFC 9053 §2: the algorithm is the key's, never just the header's claim.
-  const isKey = publicKey?.algorithm === algorithm;
-  const isSigned = isKey ? await verifySignature(publicKey, statement.toBeSigned, statement.signature) : undefined;
-  return {
-    entry,
-    leafHash: leafHash(entry),
-    issuedAt,
-    keys: lookUpKeys(statement),
-    issuer,
-    algorithm,
-    key,
-    chainId,
-    isSigned,
-  };
+  const keys = lookUpKeys(statement);
+  return { entry, leafHash: leafHash(entry), issuedAt, keys, issuer, algorithm, key, chainId, isSigned };
 }

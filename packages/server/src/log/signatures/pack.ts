@@ -6,12 +6,11 @@ import {
   type ErrorCode,
   encodeCbor,
   encodeHex,
-  isAttestryError,
   type PublicKey,
   publicKey,
   type Statement,
 } from "@attestry/core/statement";
-import type { CheckedStatement } from "./check.ts";
+import type { Checked } from "./check.ts";
 
 export type LearntKey = readonly [thumbprint: Uint8Array, key: PublicKey];
 
@@ -20,9 +19,6 @@ export interface Work {
   readonly keys: readonly LearntKey[];
   readonly statements: readonly Uint8Array[];
 }
-
-/** The result for one statement. */
-export type Checked = CheckedStatement | { readonly error: AttestryError };
 
 export function packWork({ keys, statements }: Work): Uint8Array<ArrayBuffer> {
   const learnt = keys.map(([thumbprint, { algorithm, bytes }]): CborValue => [thumbprint, algorithm, bytes]);
@@ -62,7 +58,7 @@ export function unpackChecked(message: Uint8Array): Checked[] {
   return rows.map((row): Checked => {
     if (row.length === 2) return { error: new AttestryError(row[0], row[1]) };
     const [entry, leafHash, issuedAt, keys, position, chainId, isSigned] = row;
-    const { issuer, algorithm, key } = signers[position] as Omit<Signer, "place">;
+    const { issuer, algorithm, key } = signers[position] as Omit<Signer, "position">;
     return { entry, leafHash, issuedAt, keys, issuer, algorithm, key, chainId, isSigned: isSigned ?? undefined };
   });
 }
@@ -91,12 +87,4 @@ type Fields = [
 
 function encode(value: CborValue): Uint8Array<ArrayBuffer> {
   return encodeCbor(value) as Uint8Array<ArrayBuffer>; // a copy, so that its buffer can be transferred
-}
-
-/** One statement's result as a value. @throws errors that are not refusals */
-export async function settle(checking: Promise<CheckedStatement>): Promise<Checked> {
-  return checking.catch((error: unknown) => {
-    if (isAttestryError(error)) return { error };
-    throw error;
-  });
 }

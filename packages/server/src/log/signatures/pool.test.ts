@@ -5,8 +5,8 @@ import { Worker } from "node:worker_threads";
 import { keyThumbprint, leafHash, parseStatement } from "@attestry/core";
 import { createIssuer, refusal } from "../../../test-kit/notary.ts";
 import { lookUpKeys } from "../look-up-keys.ts";
-import { type CheckedStatement, checkStatement, createKnownKeys } from "./check.ts";
-import { type Checked, packChecked, packWork, settle, unpackChecked, unpackWork } from "./pack.ts";
+import { type Checked, type CheckedStatement, checkStatement, checkStatements, createKnownKeys } from "./check.ts";
+import { packChecked, packWork, unpackChecked, unpackWork } from "./pack.ts";
 import { type CheckOutcome, type CheckPool, createCheckPool } from "./pool.ts";
 
 const issuers = [createIssuer("P-256"), createIssuer("P-384"), createIssuer("ed25519"), createIssuer("P-256")];
@@ -55,7 +55,7 @@ test("messages to and from a thread are encoded without loss", async () => {
   assert.deepEqual(unpackWork(packWork({ keys, statements: samples })), { keys, statements: samples });
   const known = createKnownKeys();
   for (const [thumbprint, key] of keys) known.add(thumbprint, key);
-  const checked = await Promise.all(samples.map((bytes) => settle(checkStatement(bytes, known))));
+  const checked = await checkStatements(samples, known);
   assertChecked(checked);
   const arrived = unpackChecked(packChecked(checked));
   assertChecked(arrived);

@@ -56,9 +56,9 @@ export function unpackBatch({ expectedSize, tiles, head, numbers, bytes }: Packe
   };
   const entries: AdmittedEntry[] = [];
   for (let at = 0; at < numbers.length; at += 3) {
-    const [issuedAt = 0, length = 0, keysLength = 0] = numbers.subarray(at, at + 3);
-    const [entry, leafHash] = [take(length), take(hashLength)];
-    entries.push({ entry, leafHash, issuedAt, keys: take(keysLength) });
+    const entry = take(numbers[at + 1] as number);
+    const leafHash = take(hashLength);
+    entries.push({ entry, leafHash, issuedAt: numbers[at] as number, keys: take(numbers[at + 2] as number) });
   }
   return { expectedSize, entries, tiles, head };
 }

@@ -2,10 +2,12 @@
  * The thread that writes the embedded log, on its own connection, so that only this thread waits for the disk. It
  * imports very little, since a thread loads its own copy of everything.
  */
+import type { SQLInputValue } from "node:sqlite";
 import { parentPort, workerData } from "node:worker_threads";
 import { type AdmittedEntry, type Batch, entriesPerRun, splitKeys } from "../log-store.ts";
 import { unpackBatch, type WriterAnswer, type WriterOrder } from "./batch.ts";
 import { connect, transaction } from "./connection.ts";
+import { prepareInsertRows } from "./insert-rows.ts";
 import { openWriteAhead } from "./write-ahead.ts";
 
 type Writing = ReturnType<typeof openWriting>;
@@ -15,9 +17,9 @@ function openWriting(folder: string) {
   return {
     db,
     size: db.prepare("SELECT size FROM head ORDER BY size DESC LIMIT 1"),
-    putEntry: db.prepare("INSERT INTO entry VALUES (?, ?)"),
-    putSeen: db.prepare("INSERT INTO seen VALUES (?, ?, ?)"),
-    putLookUp: db.prepare("INSERT OR IGNORE INTO look_up VALUES (?, ?, ?)"),
+    putEntries: prepareInsertRows(db, "entry", 2, "FAIL"),
+    putSeen: prepareInsertRows(db, "seen", 3, "FAIL"),
+    putLookUps: prepareInsertRows(db, "look_up", 3, "IGNORE"),
     putTile: db.prepare("INSERT INTO tile VALUES (?, ?, ?) ON CONFLICT DO UPDATE SET hashes = excluded.hashes"),
     putHead: db.prepare("INSERT INTO head VALUES (?, ?, ?, ?, ?, ?)"),
     putNote: db.prepare("UPDATE log SET note = ?"),
@@ -32,20 +34,25 @@ function writeBatch(sql: Writing, { expectedSize, entries, tiles, head }: Batch)
   const stored = sql.size.get()?.["size"] as number | undefined;
   if ((stored ?? 0) !== expectedSize || stored === head.size)
     return { conflict: { expected: expectedSize, found: stored ?? 0 } };
-  entries.forEach((entry, at) => {
-    writeEntry(sql, expectedSize + at, entry);
-  });
+  writeEntries(sql, expectedSize, entries);
   for (const { level, index, hashes } of tiles) sql.putTile.run(level, index, hashes);
   sql.putHead.run(head.size, head.rootHash, head.time, head.noteSignature, head.receiptSignature, expectedSize);
   sql.putNote.run(head.note);
   return "done";
 }
 
-function writeEntry(sql: Writing, index: number, { entry, leafHash, issuedAt, keys }: AdmittedEntry): void {
-  const run = Math.floor(index / entriesPerRun);
-  sql.putEntry.run(index, entry);
-  sql.putSeen.run(issuedAt, leafHash, index);
-  for (const key of splitKeys(keys)) sql.putLookUp.run(run, key, index);
+function writeEntries(sql: Writing, first: number, entries: readonly AdmittedEntry[]): void {
+  const values: Record<"entries" | "seen" | "lookUps", SQLInputValue[]> = { entries: [], seen: [], lookUps: [] };
+  entries.forEach(({ entry, leafHash, issuedAt, keys }, at) => {
+    const index = first + at;
+    const run = Math.floor(index / entriesPerRun);
+    values.entries.push(index, entry);
+    values.seen.push(issuedAt, leafHash, index);
+    for (const key of splitKeys(keys)) values.lookUps.push(run, key, index);
+  });
+  sql.putEntries(values.entries);
+  sql.putSeen(values.seen);
+  sql.putLookUps(values.lookUps);
 }
 
 /** Without a checkpoint. */

@@ -1,0 +1,30 @@
+/** Inserts many rows with few statements: running a statement costs more than a short row does. */
+import type { DatabaseSync, SQLInputValue } from "node:sqlite";
+
+/** Larger statements are no faster. */
+const rowsAtOnce = 32;
+
+/**
+ * Call it inside a transaction that is rolled back on an error: a failed call may have inserted some of its rows.
+ * @param values the columns of the first row, then those of the second, and so on
+ */
+export type InsertRows = (values: readonly SQLInputValue[]) => void;
+
+/** @param onConflict not SQLite's default, ABORT, which copies each page that it changes so as to undo one statement */
+export function prepareInsertRows(
+  db: DatabaseSync,
+  table: string,
+  columns: number,
+  onConflict: "FAIL" | "IGNORE",
+): InsertRows {
+  const row = `(${new Array(columns).fill("?").join()})`;
+  const statements = [rowsAtOnce, 1].map((rows) => ({
+    length: rows * columns,
+    insert: db.prepare(`INSERT OR ${onConflict} INTO ${table} VALUES ${new Array(rows).fill(row).join()}`),
+  }));
+  return (values) => {
+    let at = 0;
+    for (const { length, insert } of statements)
+      for (; at + length <= values.length; at += length) insert.run(...values.slice(at, at + length));
+  };
+}
