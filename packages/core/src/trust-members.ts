@@ -17,7 +17,8 @@ export function parseJson(text: string): unknown {
     value = JSON.parse(text);
   } catch (cause) {
     const position = /line \d+ column \d+/.exec(String(cause)); // the rest of the message quotes the file
-    refuse("the file", position === null ? "it is not JSON" : `it is not JSON at ${position[0]}`, cause);
+    const where = position === null ? "" : ` at ${position[0]}`;
+    refuse("the file", `it is not JSON${where}. Correct it, or get a complete copy from its publisher`, cause);
   }
   const repeated = repeatedMember(text);
   if (repeated !== undefined) refuse("the file", `an object in it has the member "${repeated}" twice`);

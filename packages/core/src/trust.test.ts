@@ -140,3 +140,8 @@ test("a contract that keeps a register vouches for no checkpoint, and one for ch
     /registers\[0\]\.chainId/,
   );
 });
+
+test("the error for a file that is not JSON says what to do", () => {
+  for (const text of ['{"logs":', '{"logs":[],}'])
+    assert.throws(() => parseTrustFile(text), /it is not JSON.*\. Correct it, or get a complete copy/);
+});
