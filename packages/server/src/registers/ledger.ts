@@ -4,7 +4,7 @@
  * progress is stored, so after a crash at any point the same queries resume the work, and nothing is done twice.
  */
 import { setTimeout as sleep } from "node:timers/promises";
-import { encodeHex, isAttestryError, type Signer, sha256 } from "@attestry/core";
+import { encodeHex, sha256 } from "@attestry/core";
 import {
   type Approval,
   type Decision,
@@ -22,11 +22,11 @@ import {
   signApproval,
   stepHash,
 } from "@attestry/core/register";
-import { admissionSeconds, type LedgerVersion, type RegisterLedger, type SentStep } from "@attestry/ledger";
-import type { Logger } from "pino";
+import type { LedgerVersion, RegisterLedger, SentStep } from "@attestry/ledger";
 import type { NotaryIssuer } from "../access/notary-issuer.ts";
 import type { Notary } from "../notary.ts";
 import { createAppliedSteps } from "./applied.ts";
+import { createLedgerQueue, type LedgerQueue, type LedgerQueueParts } from "./ledger-queue.ts";
 
 /** The reason shown while a step waits for the ledger. */
 export const awaitsLedger = "The ledger has not taken the step yet.";
@@ -56,7 +56,7 @@ export interface Taken {
   readonly entered: number;
 }
 
-export interface RegisterLedgers {
+export interface RegisterLedgers extends Pick<LedgerQueue, "endsFrom" | "problemOf"> {
   /** Uses that ledger for its register from now on. */
   use(register: string, ledger: RegisterLedger): void;
   of(register: string): RegisterLedger | undefined;
@@ -76,13 +76,6 @@ export interface RegisterLedgers {
   adopt(rules: Rules, records: readonly LedgerRecord[]): Promise<void>;
   /** Announces a step on the ledger, if the step has a notice period for objections. */
   announce(rules: Rules, step: Step): void;
-  /**
-   * When an application in flight can be ended, in seconds of Unix time. Until then the ledger, which refuses it now,
-   * could still accept it. Undefined until the ledger has refused it.
-   */
-  endsFrom(register: string, application: number): number | undefined;
-  /** Why the ledger refuses an application, if it gave a reason. */
-  problemOf(register: string, application: number): string | undefined;
   /** Whether steps of the register are in flight. */
   isBusy(register: string): boolean;
   /** Resolves once nothing is in flight, or after the given milliseconds. */
@@ -90,56 +83,20 @@ export interface RegisterLedgers {
   close(): Promise<void>;
 }
 
-export interface RegisterLedgersParts {
+export interface RegisterLedgersParts extends LedgerQueueParts {
   readonly issuer: NotaryIssuer;
   readonly notary: Pick<Notary, "find">;
   /** Whether other notaries keep the same registers. */
   readonly isShared: boolean;
-  /** The log's own key. */
-  readonly signer: Signer;
-  readonly logger: Logger;
-  /** Whole seconds of Unix time. */
-  readonly now: () => number;
-  /** Called when the ledger has newer rules than the register; as `RegisterContext.renewRules`. */
-  renewRules(register: string): Promise<void>;
-  /** Re-evaluates an application once its earlier writes are durable. */
-  onTaken(register: string, application: number): Promise<void>;
 }
-
-interface Waiting {
-  readonly application: number;
-  readonly rules: Rules;
-  readonly sent: SentStep;
-  readonly after: LedgerRecord;
-  /** How often it was sent and came too early. */
-  misses: number;
-}
-
-/** Seconds after which a sent step can no longer be accepted; a ledger's clock may differ by as much again. */
-const openFor = 2 * admissionSeconds;
-
-/**
- * Milliseconds to wait: between polls of a block that is not final, after a step came too early, and after a failure.
- */
-const pause = { look: 200, early: 1000, failure: 5000 } as const;
-
-/** The contract accepts no step before the time at which it was lodged, and its clock may be some seconds behind. */
-const mostMisses = 10;
 
 export function createRegisterLedgers(parts: RegisterLedgersParts): RegisterLedgers {
-  const { signer, logger, now, onTaken, renewRules } = parts;
-  const begun = now();
+  const { signer, logger, now, onTaken } = parts;
   const ledgers = new Map<string, RegisterLedger>();
-  const waiting = new Map<string, Waiting>();
-  const problems = new Map<string, string>();
+  const queue = createLedgerQueue(ledgers, parts);
   const applied = createAppliedSteps(parts);
-  const sentAt = new Map<string, number>(); // by application: the last signature of the log for it, in seconds of Unix time
   const announced = new Set<Hash>();
-  const stopping = new AbortController();
-  let working: Promise<void> | undefined;
   let waking = 0;
-  let isAway = false; // it will be tried again later
-  const nameOf = (register: string, application: number): string => `${register} ${application}`;
 
   interface Looked extends Taken {
     readonly asked: Question;
@@ -166,110 +123,17 @@ export function createRegisterLedgers(parts: RegisterLedgersParts): RegisterLedg
     return found?.state === "final" && found.head === headOf(after);
   }
 
-  /** Sends all waiting steps, and polls until they are final. */
-  async function work(): Promise<void> {
-    while (waiting.size > 0 && !stopping.signal.aborted) {
-      const byRegister = Map.groupBy([...waiting.values()], ({ rules }) => rules.register);
-      for (const [register, steps] of byRegister) {
-        const ledger = ledgers.get(register);
-        if (ledger === undefined) continue;
-        try {
-          await sendAll(ledger, steps);
-        } catch (error) {
-          isAway = true;
-          await recover(register, steps, error);
-          isAway = false;
-        }
-      }
-      if ([...byRegister.keys()].every((register) => !ledgers.has(register))) return;
-    }
-  }
-
-  async function recover(register: string, steps: readonly Waiting[], error: unknown): Promise<void> {
-    if (isAttestryError(error) && error.data["reason"] === "other-rules") {
-      await renewRules(register);
-      return rest(pause.look);
-    }
-    const message = isAttestryError(error) ? error.message : "The ledger request failed; see the server's log.";
-    logger.warn({ err: error, register }, "register steps could not be sent to the ledger");
-    for (const { application } of steps) problems.set(nameOf(register, application), message);
-    await rest(pause.failure);
-  }
-
-  async function sendAll(ledger: RegisterLedger, steps: readonly Waiting[]): Promise<void> {
-    const [{ rules }] = steps as [Waiting];
-    await ledger.follow(rules);
-    const find = (): Promise<(LedgerVersion | undefined)[]> =>
-      Promise.all(steps.map(({ after }) => ledger.read(after.name, after.version)));
-    const there = await find();
-    const absent = steps.filter((_, at) => there[at] === undefined);
-    if (absent.length > 0) {
-      await ledger
-        .send(rules, absent.map(({ sent }) => sent), signer) // biome-ignore format: one line
-        .finally(() => noteSent(absent));
-    }
-    let isAnyEarly = false;
-    for (const [at, found] of (await find()).entries()) {
-      const one = steps[at] as Waiting;
-      const key = nameOf(rules.register, one.application);
-      if (found?.state === "included" || waiting.get(key) !== one) continue;
-      if (found === undefined) {
-        if (await keepIfEarly(ledger, one)) isAnyEarly = true;
-        continue;
-      }
-      waiting.delete(key);
-      problems.delete(key);
-      await onTaken(rules.register, one.application);
-    }
-    if (steps.some(({ application }) => waiting.has(nameOf(rules.register, application))))
-      await rest(isAnyEarly ? pause.early : pause.look);
-  }
-
-  /** Asks why the ledger has not accepted a step. Only one that may have come too early is sent again at once. */
-  async function keepIfEarly(ledger: RegisterLedger, one: Waiting): Promise<boolean> {
-    const { application, rules, sent } = one;
-    const key = nameOf(rules.register, application);
-    const reason = await ledger.ask(rules, sent, signer).finally(() => noteSent([one]));
-    if (waiting.get(key) !== one) return false; // it was looked at anew meanwhile
-    if ((reason === undefined || reason === "NOTICE") && ++one.misses < mostMisses) return true;
-    waiting.delete(key);
-    problems.set(key, `The ledger does not take the step: ${reason ?? "it will be sent again"}.`);
-    logger.error({ application, reason }, "the ledger refuses a step that the rules allow");
-    return false;
-  }
-
-  function noteSent(steps: readonly Waiting[]): void {
-    for (const { application, rules } of steps) sentAt.set(nameOf(rules.register, application), now());
-  }
-
-  /** Ends early when the notary stops. */
-  function rest(milliseconds: number): Promise<void> {
-    return sleep(milliseconds, undefined, { signal: stopping.signal, ref: false }).catch(() => {});
-  }
-
-  function start(): void {
-    working ??= work()
-      .catch((error: unknown) => logger.error({ err: error }, "register steps are waiting for the ledger"))
-      .finally(() => {
-        working = undefined;
-        const isMore = [...waiting.values()].some(({ rules }) => ledgers.has(rules.register));
-        if (isMore && !stopping.signal.aborted) start(); // it came while the last look ended
-      });
-  }
-
   /** Clears the application's in-flight state. */
   function settled({ step, application }: Asked, { decision, approvals, entered }: Looked): Taken {
-    const key = nameOf(parseStep(step).register, application);
     applied.forget(step);
-    sentAt.delete(key);
-    problems.delete(key);
+    queue.forget(parseStep(step).register, application);
     return { decision, approvals, entered };
   }
 
   return {
     use(register, ledger) {
       ledgers.set(register, ledger);
-      start();
+      queue.start();
     },
     of: (register) => ledgers.get(register),
     wake(register, application) {
@@ -282,9 +146,9 @@ export function createRegisterLedgers(parts: RegisterLedgersParts): RegisterLedg
     },
     async take(asked) {
       const { application, step } = asked;
-      const key = nameOf(parseStep(step).register, application);
-      waiting.delete(key);
-      problems.delete(key);
+      const { register } = parseStep(step);
+      queue.remove(register, application);
+      queue.setProblem(register, application, undefined);
       const known = await applied.find(step);
       let looked = known && (await look(asked, known));
       if (!looked) {
@@ -300,18 +164,17 @@ export function createRegisterLedgers(parts: RegisterLedgersParts): RegisterLedg
       if (found?.state === "final") {
         // Another step came first. Once that is registered, this one is decided again.
         const message = "The ledger has another version of the record than the register. Run attestry audit.";
-        problems.set(key, message);
+        queue.setProblem(register, application, message);
         return "underway";
       }
       const sent: SentStep = { ...ledgerStep(question), step, approvals };
-      waiting.set(key, { application, rules, sent, after, misses: 0 });
-      start();
+      queue.add({ application, rules, sent, after });
       return "underway";
     },
     async conclude(asked) {
       const known = await applied.find(asked.step);
       const looked = known && (await look(asked, known));
-      waiting.delete(nameOf(parseStep(asked.step).register, asked.application));
+      queue.remove(parseStep(asked.step).register, asked.application);
       return looked && isTaken(looked) ? settled(asked, looked) : "void";
     },
     adopt: async (rules, records) => ledgers.get(rules.register)?.adopt(rules, records, signer),
@@ -327,21 +190,13 @@ export function createRegisterLedgers(parts: RegisterLedgersParts): RegisterLedg
         logger.warn({ err: error }, "a notice could not be sent to the ledger");
       });
     },
-    endsFrom(register, application) {
-      const key = nameOf(register, application);
-      if (!problems.has(key) || waiting.has(key)) return undefined;
-      return (sentAt.get(key) ?? begun) + openFor;
-    },
-    problemOf: (register, application) => problems.get(nameOf(register, application)),
-    isBusy: (register) => waking > 0 || [...waiting.values()].some(({ rules }) => rules.register === register),
+    endsFrom: queue.endsFrom,
+    problemOf: queue.problemOf,
+    isBusy: (register) => waking > 0 || queue.has(register),
     async idle(longest) {
       const end = Date.now() + longest;
-      const isWorking = (): boolean => waking > 0 || (working !== undefined && ledgers.size > 0 && !isAway);
-      while (isWorking() && Date.now() < end) await rest(20);
+      while ((waking > 0 || queue.isSending()) && Date.now() < end) await sleep(20, undefined, { ref: false });
     },
-    async close() {
-      stopping.abort();
-      await working;
-    },
+    close: queue.close,
   };
 }
