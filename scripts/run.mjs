@@ -59,7 +59,7 @@ const options = isNotary ? readFileSync(join(root, "packages/cli/bin/up.options"
 // The IPC channel closes when this process ends, however it ends, and lets a server detect that.
 const cache = join(process.env.XDG_CACHE_HOME || join(homedir(), ".cache"), "attestry");
 const env = isNotary
-  ? { NODE_COMPILE_CACHE: cache, MALLOC_ARENA_MAX: String(3 * cpus().length), ...process.env }
+  ? { NODE_COMPILE_CACHE: cache, MALLOC_ARENA_MAX: String(cpus().length), ...process.env }
   : process.env;
 const stdio = ["inherit", "inherit", "inherit", "ipc"];
 const imports = join(root, "packages/cli/bin/imports.cjs");

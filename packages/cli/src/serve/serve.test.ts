@@ -55,7 +55,7 @@ describe("up, witness, audit and key", { concurrency: 2 }, () => {
       const commands = processes.map((pid) => readFileSync(`/proc/${pid}/cmdline`, "utf8").split("\0"));
       const notary = commands.find(([, first]) => first === options[0]) ?? assert.fail(command);
       const environment = readFileSync(`/proc/${processes[commands.indexOf(notary)]}/environ`, "utf8").split("\0");
-      assert.ok(environment.includes(`MALLOC_ARENA_MAX=${3 * cpus().length}`), command);
+      assert.ok(environment.includes(`MALLOC_ARENA_MAX=${cpus().length}`), command);
       assert.deepEqual(notary.slice(1, 1 + options.length), options);
       child.kill("SIGTERM");
       await once(child, "exit");
