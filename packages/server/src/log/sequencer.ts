@@ -13,7 +13,7 @@ export interface SequencerOptions extends LogWriterOptions {
   /** The most entries in one write. */
   readonly maxBatch?: number;
   /**
-   * The most milliseconds that a request waits for others that are being checked. Default 15: a head costs as much
+   * The most milliseconds that a request waits for others that are being checked. Default 10: a head costs as much
    * processor time as some ten statements.
    */
   readonly maxGathering?: number;
@@ -52,7 +52,7 @@ export async function createSequencer(options: SequencerOptions): Promise<Sequen
   const writer = await createLogWriter(options);
   const queue: Waiting[] = [];
   const queued = { entries: 0, bytes: 0 };
-  const requests = createGathering(options.maxGathering ?? 15);
+  const requests = createGathering(options.maxGathering ?? 10);
   let draining: Promise<void> | undefined;
   let closed = false;
   let failed: { readonly error: AttestryError; readonly at: number } | undefined;
