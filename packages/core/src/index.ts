@@ -19,6 +19,7 @@ export type { FabricAnchor } from "./anchor/fabric/anchor.ts";
 export { checkFabricAnchor } from "./anchor/fabric/kind.ts";
 export type { FabricLedger } from "./anchor/fabric/ledger.ts";
 export type { AnchorFinding, TrustedLedger } from "./anchor/finding.ts";
+export { parseTrustedLedger, trustEntryFromStatus } from "./anchor/trusted.ts";
 export {
   concatBytes,
   decodeBase64,

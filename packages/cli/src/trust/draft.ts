@@ -51,10 +51,11 @@ export async function draftTrustFile(contact: Contact, options: DraftOptions): P
       .filter((one) => !named.includes(one) && !roots.includes(one.thumbprint) && !isKept(one))
       .map(issuerLeftOut),
   );
-  for (const { kind, name } of status.anchoring?.places ?? [])
+  const targets = status.anchoring?.places ?? [];
+  for (const { kind, name } of targets)
     if (kind === "authority" && (timeStampRoots ?? earlier["timeStampRoots"]) === undefined)
       leftOut.push(`The time stamps of ${name} do not count. Add its root with --time-stamp-root.`);
-  const ledgers = ledgersOf(status, options.ledgerFile ?? [], earlier, leftOut);
+  const ledgers = ledgersOf(targets, options.ledgerFile ?? [], earlier, leftOut);
   const keepsWitnesses = "witnesses" in earlier && (options.policy ?? options.quorum) === undefined;
   const file = {
     logs: trustFileLogs(status),

@@ -1,7 +1,7 @@
 /** The member `ledgers` of a new trust file. */
-import { AttestryError } from "@attestry/core";
-import type { AnchorTargetSummary, NotaryStatus } from "@attestry/core/client";
-import { readText } from "../settings/settings.ts";
+import { AttestryError, ledgerFacts, parseTrustedLedger, trustEntryFromStatus } from "@attestry/core";
+import type { AnchorTargetSummary } from "@attestry/core/client";
+import { optionValue, readText } from "../settings/settings.ts";
 
 type Entry = Readonly<Record<string, unknown>>;
 
@@ -9,30 +9,41 @@ type Entry = Readonly<Record<string, unknown>>;
  * The entries in the earlier trust file and in the files, and those of the notary's other ledgers as far as it shows them.
  * @param leftOut receives a sentence for each ledger whose anchors will not count
  */
-export function ledgersOf(status: NotaryStatus, files: readonly string[], earlier: Entry, leftOut: string[]): Entry[] {
+export function ledgersOf(
+  targets: readonly Pick<AnchorTargetSummary, "kind" | "name" | "about">[],
+  files: readonly string[],
+  earlier: Entry,
+  leftOut: string[],
+): Entry[] {
   const entries = [...((earlier["ledgers"] ?? []) as Entry[]), ...files.flatMap(readEntries)];
-  for (const place of status.anchoring?.places ?? []) {
-    if (place.kind !== "ledger" || entries.some((entry) => isOf(entry, place))) continue;
-    const { name, about } = place;
-    const { channel, chaincode, configuration } = about;
-    if (configuration !== undefined)
-      entries.push({ kind: "fabric", name, channel, chaincode, configurations: [configuration] });
+  for (const { kind, name, about } of targets) {
+    if (kind !== "ledger" || entries.some((entry) => isSameLedger(entry, about))) continue;
+    const entry = trustEntryFromStatus(name, about);
+    if (entry !== undefined) entries.push(entry);
     else leftOut.push(`The anchors on ${name} do not count. Add the ledger with --ledger-file (docs/trust.md).`);
   }
   return entries;
 }
 
-function isOf(entry: Entry, { about }: AnchorTargetSummary): boolean {
-  const has = (member: string): boolean =>
-    member in about && `${entry[member]}`.toLowerCase() === `${about[member]}`.toLowerCase();
-  return (has("chainId") && has("contract")) || has("channel") || (entry["kind"] === "corda" && "notary" in about);
+/** Ignores case: addresses are written with and without a checksum. */
+function isSameLedger(entry: Entry, about: AnchorTargetSummary["about"]): boolean {
+  return Object.entries(ledgerFacts(parseTrustedLedger(entry, "ledger"))).every(
+    ([member, value]) => `${value}`.toLowerCase() === `${about[member]}`.toLowerCase(),
+  );
 }
 
-/** One entry or a list; their members are checked with the whole trust file. */
+/** One entry or a list. @throws USAGE, USAGE_FILE */
 function readEntries(path: string): Entry[] {
+  const entries = [readJson(path)].flat();
+  for (const [at, entry] of entries.entries())
+    optionValue(`--ledger-file ${path}`, () => parseTrustedLedger(entry, `ledgers[${at}]`));
+  return entries as Entry[];
+}
+
+function readJson(path: string): unknown {
   const text = readText(path);
   try {
-    return [JSON.parse(text)].flat().map((entry: Entry) => ({ ...entry }));
+    return JSON.parse(text);
   } catch (cause) {
     throw new AttestryError(
       "USAGE",

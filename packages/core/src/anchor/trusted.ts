@@ -2,7 +2,7 @@
 import { refuse } from "../trust-members.ts";
 import { parseCordaLedger } from "./corda/trusted.ts";
 import { parseEvmLedger } from "./evm/trusted.ts";
-import { parseFabricLedger } from "./fabric/trusted.ts";
+import { fabricEntry, parseFabricLedger } from "./fabric/trusted.ts";
 import type { TrustedLedger } from "./finding.ts";
 
 const parsers: Readonly<Record<TrustedLedger["kind"], (value: unknown, jsonPath: string) => TrustedLedger>> = {
@@ -18,4 +18,15 @@ export function parseTrustedLedger(value: unknown, jsonPath: string): TrustedLed
     return parsers[kind as TrustedLedger["kind"]](value, jsonPath);
   const known = Object.keys(parsers).map((name) => `"${name}"`);
   return refuse(`${jsonPath}.kind`, `the kind of ledger is ${known.join(" or ")}`);
+}
+
+/**
+ * A trust file's entry for a ledger in a notary's status. Undefined where the status does not show who vouches for the
+ * ledger's blocks.
+ */
+export function trustEntryFromStatus(
+  name: string,
+  about: Readonly<Record<string, string | number>>,
+): Readonly<Record<string, unknown>> | undefined {
+  return fabricEntry(name, about);
 }

@@ -2,6 +2,15 @@
 import { asHexes, asObject, asString } from "../../trust-members.ts";
 import type { FabricLedger } from "./ledger.ts";
 
+/** The entry for a channel that a notary shows in its status. Undefined for other ledgers. */
+export function fabricEntry(
+  name: string,
+  { channel, chaincode, configuration }: Readonly<Record<string, unknown>>,
+): Readonly<Record<string, unknown>> | undefined {
+  if (configuration === undefined) return undefined;
+  return { kind: "fabric", name, channel, chaincode, configurations: [configuration] };
+}
+
 /** @throws MALFORMED_TRUST_FILE */
 export function parseFabricLedger(value: unknown, jsonPath: string): FabricLedger {
   const ledger = asObject(value, jsonPath, ["kind", "name", "channel", "chaincode", "configurations"]);
