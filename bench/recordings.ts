@@ -36,12 +36,12 @@ export const benchRecordings: Bench = async ({ folder, quick }) => {
     segment: "10s",
   }));
   const [out, config] = [join(folder, "recordings"), join(folder, "recorder.json")];
-  const place = { server: notary.url, data, out, health: String(await freePort()) };
-  writeFileSync(config, JSON.stringify({ ...place, sources: [{ name: "cam", source: camera.url }, ...sources] }));
+  const settings = { server: notary.url, data, out, health: String(await freePort()) };
+  writeFileSync(config, JSON.stringify({ ...settings, sources: [{ name: "cam", source: camera.url }, ...sources] }));
   const recorder = spawn(command, ["record", "--config", config], { stdio: ["ignore", "ignore", "inherit"] });
   stack.defer(() => void recorder.kill("SIGKILL"));
   const measured = await measure(recorder.pid ?? 0, minutes * 60);
-  const health = (await (await fetch(`http://127.0.0.1:${place.health}/health`)).json()) as {
+  const health = (await (await fetch(`http://127.0.0.1:${settings.health}/health`)).json()) as {
     readonly sources: readonly { readonly segments: number; readonly receiptAfter?: number }[];
   };
   const ended = new Promise((resolve) => recorder.once("exit", resolve));

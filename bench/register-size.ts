@@ -21,9 +21,9 @@ const asked = 200;
 export const benchRegisterSize: Bench = async ({ folder, quick }) => {
   const count = quick ? 100_000 : 1_000_000;
   const data = join(folder, "register-size");
-  const place = createDataFolder(data);
-  await importSome(place);
-  copyRecords(place.registers, count / imported);
+  const paths = createDataFolder(data);
+  await importSome(paths);
+  copyRecords(paths.registers, count / imported);
   const figures = await askAll(data, `register of ${count} records`, count);
   const server = await startPostgres();
   if (server === undefined) {
@@ -67,12 +67,12 @@ async function askAll(data: string, name: string, count: number, database?: stri
   }
 }
 
-async function importSome(place: DataFolder, database?: string): Promise<void> {
-  const notary = await createNotary({ data: place.folder, ...(database === undefined ? {} : { database }) });
+async function importSome(paths: DataFolder, database?: string): Promise<void> {
+  const notary = await createNotary({ data: paths.folder, ...(database === undefined ? {} : { database }) });
   const now = (): number => Math.floor(Date.now() / 1000);
-  const issuer = await openNotaryIssuer({ notary, path: place.custodyKey, now });
+  const issuer = await openNotaryIssuer({ notary, path: paths.custodyKey, now });
   const logger = pino({ level: "silent" });
-  const registers = await openRegisters({ folder: place, database, notary, issuer, now, logger });
+  const registers = await openRegisters({ folder: paths, database, notary, issuer, now, logger });
   const records = Array.from({ length: imported }, (_, at) => ({
     number: numberOf(at),
     holders: [{ name: `Holder ${at}`, share: [1, 1] as const }],

@@ -45,13 +45,13 @@ async function withRegisters(
   data: string,
   measure: (registers: Registers, checks: number, path: string) => Promise<Figure[]>,
 ): Promise<Figure[]> {
-  const place = createDataFolder(data);
+  const paths = createDataFolder(data);
   const notary = await createNotary({ data });
   const now = (): number => Math.floor(Date.now() / 1000);
-  const issuer = await openNotaryIssuer({ notary, path: place.custodyKey, now });
-  const registers = await openRegisters({ folder: place, notary, issuer, now, logger: pino({ level: "silent" }) });
+  const issuer = await openNotaryIssuer({ notary, path: paths.custodyKey, now });
+  const registers = await openRegisters({ folder: paths, notary, issuer, now, logger: pino({ level: "silent" }) });
   try {
-    return await measure(registers, await p256VerifyRate(), place.registers);
+    return await measure(registers, await p256VerifyRate(), paths.registers);
   } finally {
     await registers.close();
     await notary.close();
@@ -195,8 +195,8 @@ async function benchEngine(
   const store = openRegisterStore(path, { readOnly: true });
   const now = Math.floor(Date.now() / 1000);
   const applications = await Promise.all(
-    asked.map(async ({ number: record, ...about }, place) => {
-      const at = { number: 1_000_000_000 + place, time: now };
+    asked.map(async ({ number: record, ...about }, index) => {
+      const at = { number: 1_000_000_000 + index, time: now };
       const step = { ...about, register: "land", rules: rules.hash, record, instruments: ["1".repeat(64)], at };
       const approvals = await Promise.all(signers.map((signer) => signApproval(stepHash(step), signer)));
       return { rules, record: await store.readRecord("land", record), step, approvals, now };

@@ -25,7 +25,7 @@ const access = { who: "bench", purpose: "measuring" };
 
 export const benchVault: Bench = async ({ folder, quick }) => {
   const mebibytes = quick ? 256 : 2048;
-  const place = await openPlace(join(folder, "vault"));
+  const fixture = await openFixture(join(folder, "vault"));
   try {
     const rates: number[] = [];
     const limits: Record<"SHA-256" | "AES-256-GCM" | "the disk", number[]> = {
@@ -39,16 +39,16 @@ export const benchVault: Bench = async ({ folder, quick }) => {
       limits["AES-256-GCM"].push(cipherRate(mebibytes));
       const plain = join(folder, "vault", "plain");
       limits["the disk"].push(Math.max(diskRate(plain, mebibytes), await directRate(plain, mebibytes)));
-      if (id !== "") await place.vault.erase(id, "the bench", access);
+      if (id !== "") await fixture.vault.erase(id, "the bench", access);
       const taken = await seconds(async () => {
-        id = await place.store(mebibytes);
+        id = await fixture.store(mebibytes);
       });
       rates.push(mebibytes / taken);
     }
     const [slowest] = Object.entries(limits)
       .map(([name, values]) => ({ name, value: median(values) }))
       .sort((a, b) => a.value - b.value);
-    const { segments, milliseconds } = await readRanges(place, id, mebibytes * mebibyte);
+    const { segments, milliseconds } = await readRanges(fixture, id, mebibytes * mebibyte);
     return [
       {
         name: `vault: store ${mebibytes} MiB, hashed, encrypted and durable`,
@@ -66,11 +66,11 @@ export const benchVault: Bench = async ({ folder, quick }) => {
       { name: `vault: read 1 MB of ${mebibytes} MiB, p99`, value: percentile(milliseconds, 0.99), unit: "ms" },
     ];
   } finally {
-    await place.close();
+    await fixture.close();
   }
 };
 
-interface Place {
+interface VaultFixture {
   readonly vault: Vault;
   /** Stores new content of that many mebibytes; returns the object's id. */
   store(mebibytes: number): Promise<string>;
@@ -79,7 +79,7 @@ interface Place {
   close(): Promise<void>;
 }
 
-async function openPlace(data: string): Promise<Place> {
+async function openFixture(data: string): Promise<VaultFixture> {
   const folder = createDataFolder(data);
   const notary = await createNotary({ data });
   const signer = await openOrCreateSigner(folder.issuerKey);
@@ -137,7 +137,7 @@ function counted(store: ObjectStore): { readonly objects: ObjectStore; readSegme
 }
 
 async function readRanges(
-  { vault, readSegments }: Place,
+  { vault, readSegments }: VaultFixture,
   id: string,
   size: number,
 ): Promise<{ readonly segments: number[]; readonly milliseconds: number[] }> {

@@ -76,7 +76,7 @@ async function refusalOf(scene: Scene, name: string, database: string): Promise<
 }
 
 /** The options for commands that use a notary, as the local user of the first. */
-const placeOf = ({ folder }: Scene, notary: RunningNotary): string[] => [
+const notaryArgs = ({ folder }: Scene, notary: RunningNotary): string[] => [
   ...["--server", notary.url],
   ...["--data", join(folder, "one/notary")],
 ];
@@ -90,7 +90,7 @@ function writeRecords(scene: Scene, prefix: string, count: number): string[] {
 }
 
 async function notarize(scene: Scene, notary: RunningNotary, files: readonly string[]): Promise<number | null> {
-  return (await run(["notarize", ...files, ...placeOf(scene, notary)], { home: scene.folder })).code;
+  return (await run(["notarize", ...files, ...notaryArgs(scene, notary)], { home: scene.folder })).code;
 }
 
 async function sizeOf(notary: RunningNotary): Promise<number> {
@@ -136,7 +136,7 @@ async function lagging(scene: Scene): Promise<void> {
   await primary.start();
   step("the way out: the failed primary is started again, with all that it had");
   const back = await startOne(scene, "two");
-  const verified = await run(["verify", ...early, ...late, ...placeOf(scene, back)], { home: scene.folder });
+  const verified = await run(["verify", ...early, ...late, ...notaryArgs(scene, back)], { home: scene.folder });
   promise("every record verifies", verified.code === 0, verified.stdout + verified.stderr);
   promise("records are notarized again", (await notarize(scene, back, writeRecords(scene, "again", 1))) === 0);
 }
@@ -161,7 +161,7 @@ async function synchronous(scene: Scene): Promise<void> {
     (await ask("SELECT count(*) FROM pg_stat_activity WHERE wait_event = 'SyncRep' AND query LIKE '%new_entry%'")) !==
     "0";
   for (const [at, notary] of [one, two, three].entries()) {
-    const child = start(["notarize", second, ...placeOf(scene, notary)], { home: scene.folder });
+    const child = start(["notarize", second, ...notaryArgs(scene, notary)], { home: scene.folder });
     scene.after(() => void child.kill("SIGKILL"));
     if (at === 0) {
       await until(async () => child.exitCode !== null || (await isWaiting()));
@@ -188,7 +188,7 @@ async function synchronous(scene: Scene): Promise<void> {
   step("the primary dies for good, and the standby takes over");
   const promoted = database.replace(`:${primary.port}/`, `:${standby.port}/`);
   const again = await startOne(scene, "one", promoted);
-  const verified = await run(["verify", ...files, ...placeOf(scene, again)], { home: scene.folder });
+  const verified = await run(["verify", ...files, ...notaryArgs(scene, again)], { home: scene.folder });
   promise("every record that has a proof is there", verified.code === 0, verified.stdout + verified.stderr);
   for (const name of ["two", "three"]) {
     const refusal = await refusalOf(scene, name, promoted);

@@ -34,15 +34,15 @@ export async function killRecorders({ kills, seed, folder, disk, onFolder }: Kil
   const env = { ...process.env, NODE_COMPILE_CACHE: join(folder, "cache") };
   for (let [killed, round] = [0, 0]; killed < kills; round++) {
     const isFull = disk !== undefined && round % 2 === 1;
-    const place = join(isFull ? disk : folder, `round-${round}`);
-    mkdirSync(place);
+    const roundFolder = join(isFull ? disk : folder, `round-${round}`);
+    mkdirSync(roundFolder);
     const [seeds, acknowledged]: [number[], string[]] = [[], []];
     for (let run = 0; run < killsInFolder; run++) {
       const content = 1 + round * killsInFolder + run;
       const clock = [0, year, -year][random(3)];
       const way = ["cut", "slow", "good"][random(3)];
       const args = [content, 1 + random(steps), clock, way, ...(isFull ? [random(contentLength)] : [])].map(String);
-      const child = spawn(process.execPath, [join(import.meta.dirname, "kill-child.ts"), place, ...args], {
+      const child = spawn(process.execPath, [join(import.meta.dirname, "kill-child.ts"), roundFolder, ...args], {
         env,
         stdio: ["ignore", "pipe", "pipe"],
       });
@@ -54,9 +54,9 @@ export async function killRecorders({ kills, seed, folder, disk, onFolder }: Kil
       seeds.push(content);
       acknowledged.push(...out.split("\n").filter((line) => line !== "" && line !== "began"));
     }
-    rmSync(join(place, ".filler"), { force: true });
-    await check(place, seeds, acknowledged);
-    if (isFull) rmSync(place, { recursive: true });
+    rmSync(join(roundFolder, ".filler"), { force: true });
+    await check(roundFolder, seeds, acknowledged);
+    if (isFull) rmSync(roundFolder, { recursive: true });
     onFolder?.(killed);
   }
 }

@@ -29,7 +29,7 @@ after(() => Promise.all(emulators.map((emulator) => emulator.stop())));
 type Context = { after(clean: () => void | Promise<void>): void };
 
 /** A catalogue on the local disk, and what an administrator of the storage does behind its back. */
-function place(
+function fixture(
   t: Context,
   openObjects: () => Promise<ObjectStore>,
   dropSegment: (id: string, index: number) => Promise<void>,
@@ -52,7 +52,7 @@ if (missing === undefined) {
     const container = BlobServiceClient.fromConnectionString(options.connectionString).getContainerClient(
       options.container,
     );
-    return place(
+    return fixture(
       t,
       () => openBlobStore(options),
       async (id, index) => void (await container.deleteBlob(`${id}/${name(index)}`)),
@@ -66,7 +66,7 @@ if (missing === undefined) {
     const client = new CosmosClient({ endpoint: options.endpoint, key: options.key, connectionPolicy });
     t.after(() => client.dispose());
     const container = client.database(options.database).container(options.container);
-    return place(
+    return fixture(
       t,
       () => openCosmosStore(options),
       async (id, index) => void (await container.item(name(index), id).delete()),

@@ -43,10 +43,10 @@ test("Azure Blob: accounts as agencies have them", { skip: missing ?? false }, a
   });
   await once(proxy.listen(0, "127.0.0.1"), "listening");
   t.after(() => proxy.close().closeAllConnections());
-  const place = () => blobFixture((proxy.address() as AddressInfo).port);
+  const fixture = () => blobFixture((proxy.address() as AddressInfo).port);
 
   await t.test("a listing takes as long as it needs, and goes on after an empty page", async (t) => {
-    const store = await openBlobStore(place());
+    const store = await openBlobStore(fixture());
     const timeouts: AbortController[] = [];
     t.mock.method(AbortSignal, "timeout", () => timeouts[timeouts.push(new AbortController()) - 1]?.signal);
     intercept = ({ url = "" }) => {
@@ -63,7 +63,7 @@ test("Azure Blob: accounts as agencies have them", { skip: missing ?? false }, a
   });
 
   await t.test("folders of a hierarchical namespace are no findings, and go with their objects", async () => {
-    const [options, id] = [place(), newObjectId()];
+    const [options, id] = [fixture(), newObjectId()];
     const store = await openBlobStore(options);
     await storeObject(store, id, [randomSegment(10)]);
     const { BlockBlobClient } = loadSdk<typeof Blobs>("@azure/storage-blob");
@@ -75,7 +75,7 @@ test("Azure Blob: accounts as agencies have them", { skip: missing ?? false }, a
   });
 
   await t.test("a busy account is asked until it answers, or the time is up", async (t) => {
-    const [store, id] = [await openBlobStore(place()), newObjectId()];
+    const [store, id] = [await openBlobStore(fixture()), newObjectId()];
     let asked = 0;
     intercept = () => (++asked <= 4 ? refusal(503, "ServerBusy") : undefined);
     await storeObject(store, id, [randomSegment(10)]);
@@ -90,7 +90,7 @@ test("Azure Blob: accounts as agencies have them", { skip: missing ?? false }, a
   });
 
   await t.test("under retention a write may be repeated, but not changed", async () => {
-    const [store, id, segment] = [await openBlobStore(place()), newObjectId(), randomSegment(10)];
+    const [store, id, segment] = [await openBlobStore(fixture()), newObjectId(), randomSegment(10)];
     await store.writeSegment(id, 0, segment);
     intercept = ({ method }) => (method === "PUT" ? refusal(409, "BlobImmutableDueToPolicy") : undefined);
     await store.writeSegment(id, 0, segment);
@@ -98,7 +98,7 @@ test("Azure Blob: accounts as agencies have them", { skip: missing ?? false }, a
   });
 
   await t.test("under retention an erasure succeeds, and the content is kept until the policy ends", async (t) => {
-    const [data, { connectionString, container }] = [temporaryFolder(t), place()];
+    const [data, { connectionString, container }] = [temporaryFolder(t), fixture()];
     const objects = { kind: "azure-blob", connectionStringFile: "secret", container };
     writeFileSync(join(data, "vault.json"), JSON.stringify({ objects }));
     writeFileSync(join(data, "secret"), connectionString, { mode: 0o600 });

@@ -73,10 +73,10 @@ describe("a clock that is ahead", { concurrency: 1 }, () => {
     const corrected = await startNotary(t, home, ["--no-ledger", "--clock-is-right"]);
     assert.equal((await notarize(home, corrected, "b.txt")).code, 0);
     assert.ok((await checkpointAhead(corrected.url)) <= 1);
-    const place = ["--server", corrected.url, "--data", corrected.data];
-    const refreshed = await run(["proof", "refresh", "a.txt", "quoting.txt", ...place], { home });
+    const notaryArgs = ["--server", corrected.url, "--data", corrected.data];
+    const refreshed = await run(["proof", "refresh", "a.txt", "quoting.txt", ...notaryArgs], { home });
     assert.equal(refreshed.code, 0, refreshed.stderr);
-    const verified = await run(["verify", "a.txt", "quoting.txt", "b.txt", ...place], { home });
+    const verified = await run(["verify", "a.txt", "quoting.txt", "b.txt", ...notaryArgs], { home });
     assert.equal(verified.code, 0, verified.stdout);
     const found = await runJson(["find", "--subject", "clock", "--server", corrected.url], { home });
     assert.match(found.stdout, /"index":2\b/, "the act is in the log");

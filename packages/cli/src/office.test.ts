@@ -16,7 +16,7 @@ import { bearerToken } from "./settings/administrator.ts";
 import { parseTime } from "./settings/time.ts";
 import { readProof } from "./verify/proof.ts";
 
-const { home, notary, place } = await startSuite(["--no-ledger"]);
+const { home, notary, notaryArgs } = await startSuite(["--no-ledger"]);
 const treeSize = async (): Promise<number> => (await createNotaryClient(notary).status()).treeSize;
 
 /** Each file holds its own path. */
@@ -38,12 +38,12 @@ test("nothing is registered whose proof cannot be written, or whose time every v
     ["-", "--out", "taken"],
     [long],
   ]) {
-    const { code, stderr } = await run(["notarize", ...args, ...place], here);
+    const { code, stderr } = await run(["notarize", ...args, ...notaryArgs], here);
     assert.match(stderr, /\.proof cannot be written/);
     assert.equal(code, 2);
   }
   const env = { NODE_OPTIONS: `--import=${import.meta.resolve("../test-kit/clock.ts")}`, CLOCK_AHEAD: "-86400" };
-  const slow = await run(["notarize", "deed", ...place], { ...here, env });
+  const slow = await run(["notarize", "deed", ...notaryArgs], { ...here, env });
   assert.match(slow.stderr, /This computer's clock says .* Nothing was registered\. Set the date/);
   assert.deepEqual([slow.code, await treeSize()], [2, before]);
 });
@@ -51,7 +51,7 @@ test("nothing is registered whose proof cannot be written, or whose time every v
 test("a folder: .git and exclusions are skipped and named, and the output is fit for a case file", async () => {
   const here = folder("case", ["s/a", "s/in/b", "s/.git/HEAD", "s/in/.c.TMP", "s/drafts/d"]);
   const exclude = ["--exclude", "*.tmp", "--exclude", "s/drafts/"];
-  const made = await runJson(["notarize", "s", ...exclude, ...place], here);
+  const made = await runJson(["notarize", "s", ...exclude, ...notaryArgs], here);
   assert.deepEqual(
     made.values.map(({ file }) => file),
     ["s/a", "s/in/b"],
@@ -67,9 +67,9 @@ test("a folder: .git and exclusions are skipped and named, and the output is fit
   );
   const lost = await run(["verify", "s/a", "--offline", "--proof", "s/drafts"], here);
   assert.match(lost.stdout, new RegExp(`no proof at s/drafts/a\\.proof.*\n  SHA-256 +${sum}\n  checked at +2.* UTC\n`));
-  const refreshed = await runJson(["proof", "refresh", "s", ...place], here);
+  const refreshed = await runJson(["proof", "refresh", "s", ...notaryArgs], here);
   assert.deepEqual([refreshed.code, refreshed.values.map(({ proof }) => proof)], [0, ["s/a.proof", "s/in/b.proof"]]);
-  const watched = await runJson(["watch", "s", "--once", "--settle", "1", ...exclude, ...place], here);
+  const watched = await runJson(["watch", "s", "--once", "--settle", "1", ...exclude, ...notaryArgs], here);
   assert.deepEqual([watched.code, watched.values.filter(({ status }) => status === "notarized")], [0, []]);
 });
 
@@ -78,7 +78,7 @@ test("--list gives each file its record number, from a table as a spreadsheet sa
   const here = folder("list", [...names.map((name) => `s/in/${name.normalize("NFD")}`), "stored"]);
   const rows = names.map((name, at) => `00${at}\u00a0;in\\${name};\r\n`).join("");
   writeFileSync(join(here.home, "s/index.csv"), `Monday's scans;;\r\nRecord no.;File name;\r\n${rows};;\r\n`, "latin1");
-  const made = await runJson(["notarize", "--list", "s/index.csv", ...place], here);
+  const made = await runJson(["notarize", "--list", "s/index.csv", ...notaryArgs], here);
   const subjectOf = (path: string): string => readProof(join(here.home, path)).statement.subject;
   assert.equal(made.code, 0, made.stdout);
   for (const [at, name] of names.entries()) assert.equal(subjectOf(`s/in/${name.normalize("NFD")}`), `00${at}`);
@@ -95,7 +95,7 @@ test("--list gives each file its record number, from a table as a spreadsheet sa
       "--store",
       "--out",
       "p",
-      ...place,
+      ...notaryArgs,
     ],
     here,
   );
@@ -145,7 +145,7 @@ test("a trust file and vault.json are read in Windows-1252", async () => {
 test("the program's own output is good input: a saved token, and a time as it is shown", async () => {
   const tokenFile = join(home, "token");
   for (const json of [[], ["--json"]]) {
-    const { stdout } = await run(["token", "add", `saved${json.length}`, "--role", "reader", ...json, ...place], {
+    const { stdout } = await run(["token", "add", `saved${json.length}`, "--role", "reader", ...json, ...notaryArgs], {
       home,
     });
     writeFileSync(tokenFile, `\ufeff${stdout.replaceAll("\n", "\r\n")}`, "utf16le"); // PowerShell's >
@@ -176,7 +176,7 @@ test("many files are asked about at once, with the reports that asking one by on
     "many",
     Array.from({ length: 150 }, (_, at) => `s/${at}`),
   );
-  await run(["notarize", "s", ...place], here);
+  await run(["notarize", "s", ...notaryArgs], here);
   const clerk = await enrol(notary, "https://clerk.example.gov");
   const { proof, leaf, index } = await clerk.enter(readFileSync(join(here.home, "s/7"), "utf8"));
   writeFileSync(join(here.home, "s/7.proof"), proof);
@@ -219,8 +219,8 @@ test("many files are asked about at once, with the reports that asking one by on
 
 test("a notary whose keys are known as stolen cannot say that nothing was revoked, in a batch either", async () => {
   const here = folder("stolen", ["deed"]);
-  await run(["notarize", "deed", ...place], here);
-  await run(["trust", "new", "--out", "trust.json", ...place], here);
+  await run(["notarize", "deed", ...notaryArgs], here);
+  await run(["trust", "new", "--out", "trust.json", ...notaryArgs], here);
   const path = join(here.home, "deed.proof");
   const [proof, trust] = [readProof(path), parseTrustFile(readFileSync(join(here.home, "trust.json"), "utf8"))];
   const report = await verifyProof({ proof: readFileSync(path), digest: proof.statement.digest, trust });

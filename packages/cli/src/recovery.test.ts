@@ -123,9 +123,9 @@ describe("a log restored from an older copy", { concurrency: 1 }, () => {
     await assertStopped(home, old, 1, /started with --serve-only/);
     const status = await run(["status", "--server", old.url], { home });
     assert.match(status.stdout, /^Registration is unavailable\. .*--serve-only/m);
-    const place = ["--server", old.url, "--data", old.data];
-    assert.equal((await run(["verify", "a.txt", ...place], { home })).code, 0);
-    assert.match((await run(["verify", "b.txt", ...place], { home })).stderr, /no longer has it/);
+    const notaryArgs = ["--server", old.url, "--data", old.data];
+    assert.equal((await run(["verify", "a.txt", ...notaryArgs], { home })).code, 0);
+    assert.match((await run(["verify", "b.txt", ...notaryArgs], { home })).stderr, /no longer has it/);
     const begun = await startNotary(t, home, ["--no-ledger", "--data", "new"]);
     const missing = join(old.data, "missing.checkpoint");
     const { values } = await runJson(["notarize", missing, "--server", begun.url, "--data", "new"], { home });

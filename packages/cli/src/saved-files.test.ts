@@ -11,7 +11,7 @@ const cases = join(import.meta.dirname, "../../../../shared/cases");
 const skip = existsSync(cases) ? false : "people's files are not beside this checkout (../shared/cases)";
 const at = (name: string): string => join(cases, name);
 
-const { home, notary, place } = await startSuite(["--no-ledger"]);
+const { home, notary, notaryArgs } = await startSuite(["--no-ledger"]);
 
 function folder(name: string, files: Record<string, string> = {}): { home: string } {
   mkdirSync(join(home, name));
@@ -45,9 +45,18 @@ describe("saved files", { concurrency: 2 }, () => {
       const file = at(`keys/passphrase-${name}.txt`);
       const passphrase = readFileSync(file, "utf8").replace(/\r?\n$/, "");
       await createKeyFile(join(here.home, `${name}.pem`), { passphrase });
-      const enrolled = await run(["issuer", "add", "--key", `${name}.pem`, ...place], here);
+      const enrolled = await run(["issuer", "add", "--key", `${name}.pem`, ...notaryArgs], here);
       assert.equal(enrolled.code, 0, enrolled.stderr);
-      const args = ["notarize", "deed.txt", "--force", "--key", `${name}.pem`, "--passphrase-file", file, ...place];
+      const args = [
+        "notarize",
+        "deed.txt",
+        "--force",
+        "--key",
+        `${name}.pem`,
+        "--passphrase-file",
+        file,
+        ...notaryArgs,
+      ];
       const signed = await run(args, here);
       assert.equal(signed.code, 0, `${name}: ${signed.stderr}`);
     }
@@ -92,7 +101,7 @@ describe("saved files", { concurrency: 2 }, () => {
     for (const name of ["nfd", "no-break-space", "trailing-space"]) {
       writeFileSync(join(here.home, name), `subject ${name}`);
       const made = await run(
-        ["notarize", name, "--subject", readFileSync(at(`subjects/${name}`), "utf8"), ...place],
+        ["notarize", name, "--subject", readFileSync(at(`subjects/${name}`), "utf8"), ...notaryArgs],
         here,
       );
       assert.equal(made.code, 0, made.stderr);
@@ -152,7 +161,7 @@ describe("ordinary folders", { concurrency: 2 }, () => {
   }, async () => {
     const here = folder("names");
     cpSync(at("names"), here.home, { recursive: true });
-    const made = await runJson(["notarize", ".", ...place], here);
+    const made = await runJson(["notarize", ".", ...notaryArgs], here);
     assert.deepEqual([made.code, made.values.length], [0, 2], made.stdout);
     const composed = "contr\u00f4le.txt";
     renameSync(join(here.home, composed), join(here.home, composed.normalize("NFD")));
@@ -163,12 +172,12 @@ describe("ordinary folders", { concurrency: 2 }, () => {
   test("system files in folders are skipped, unless they are named", { skip }, async () => {
     const here = folder("litter");
     cpSync(at("litter"), here.home, { recursive: true });
-    const made = await run(["notarize", ".", ...place], here);
+    const made = await run(["notarize", ".", ...notaryArgs], here);
     assert.match(made.stderr, /\.DS_Store is skipped/);
     assert.equal(existsSync(join(here.home, ".DS_Store.proof")), false);
-    assert.equal((await run(["notarize", ".DS_Store", ...place], here)).code, 0);
+    assert.equal((await run(["notarize", ".DS_Store", ...notaryArgs], here)).code, 0);
     writeFileSync(join(here.home, ".DS_Store"), "Finder was here");
-    const { code, values } = await runJson(["verify", ".", ...place], here);
+    const { code, values } = await runJson(["verify", ".", ...notaryArgs], here);
     assert.deepEqual([code, values.length], [0, 1]);
   });
 });
@@ -177,7 +186,9 @@ describe("certificate files", { concurrency: 2 }, () => {
   test("a root is enrolled as DER, and as PEM with a byte order mark", { skip }, async () => {
     const ids = await Promise.all(
       ["root.cer", "root-bom.pem"].map(async (name) => {
-        const { code, values } = await runJson(["issuer", "add", "--root", at(`certs/${name}`), ...place], { home });
+        const { code, values } = await runJson(["issuer", "add", "--root", at(`certs/${name}`), ...notaryArgs], {
+          home,
+        });
         assert.equal(code, 0, JSON.stringify(values));
         return values[0].id;
       }),
@@ -205,7 +216,7 @@ describe("certificate files", { concurrency: 2 }, () => {
     openssl("crl2pkcs7 -nocrl -certfile root-first.pem -out chain.p7b");
     openssl("crl2pkcs7 -nocrl -certfile root-first.pem -outform DER -out chain-der.p7b");
     assert.equal((await run(["key", "import", "clerk.key", "--no-passphrase", "--out", "own.pem"], here)).code, 0);
-    assert.equal((await run(["issuer", "add", "--root", "root.pem", ...place], here)).code, 0);
+    assert.equal((await run(["issuer", "add", "--root", "root.pem", ...notaryArgs], here)).code, 0);
     const notarize = (chain: string) =>
       run(["notarize", "deed.txt", "--force", "--key", "own.pem", "--chain", chain, "--server", notary.url], here);
     for (const chain of ["chain.p7b", "chain-der.p7b", "root-first.pem"]) {

@@ -12,13 +12,13 @@ export async function readStatus(url: string): Promise<Json> {
   return (await fetch(`${url}/v1/status`)).json();
 }
 
-/** The notary's n-th place once so many entries are covered there for good. */
+/** The notary's n-th ledger or authority, once a final anchor there covers so many entries. */
 export async function covered(url: string, entries: number, at = 0): Promise<Json> {
-  const places = await eventually(
+  const targets = await eventually(
     async () => (await readStatus(url)).anchoring.places,
     (all: Json) => all[at]?.finalSize >= entries,
   );
-  return places[at];
+  return targets[at];
 }
 
 /** Asks a ledger's node. */

@@ -119,10 +119,10 @@ export async function startNotary(
   };
 }
 
-/** One notary for all tests of a file, in `home`, below which each works in a folder of its own; `place` are the options that name it. */
+/** One notary for all tests of a file, in `home`, below which each works in a folder of its own; `notaryArgs` are the options that name it. */
 export async function startSuite(
   args: readonly string[] = [],
-): Promise<{ suite: Scope; home: string; notary: RunningNotary; place: string[] }> {
+): Promise<{ suite: Scope; home: string; notary: RunningNotary; notaryArgs: string[] }> {
   const cleanups: (() => void | Promise<void>)[] = [];
   after(async () => {
     for (const done of cleanups) await done();
@@ -130,7 +130,7 @@ export async function startSuite(
   const suite: Scope = { after: (done) => void cleanups.unshift(done) };
   const home = temporaryHome(suite);
   const notary = await startNotary(suite, home, args);
-  return { suite, home, notary, place: ["--server", notary.url, "--data", notary.data] };
+  return { suite, home, notary, notaryArgs: ["--server", notary.url, "--data", notary.data] };
 }
 
 /** The first line that a process prints. @throws with what it said instead when it ends before */

@@ -23,10 +23,10 @@ const file = {
   revokers: ["https://court.example.gov"],
 };
 
-const refuses = (change: object, place: string): void =>
+const refuses = (change: object, jsonPath: string): void =>
   assert.throws(
     () => parseTrustFile(JSON.stringify({ ...file, ...change })),
-    (error) => isAttestryError(error) && error.code === "MALFORMED_TRUST_FILE" && error.data["place"] === place,
+    (error) => isAttestryError(error) && error.code === "MALFORMED_TRUST_FILE" && error.data["place"] === jsonPath,
     JSON.stringify(change),
   );
 

@@ -46,7 +46,7 @@ export async function amdPlatform(from: number): Promise<AmdPlatform> {
       report.writeUInt32LE(1, 0x34);
       report.set(data, 0x50);
       report.set(code, 0x90);
-      for (const [at, place] of [0, 1, 6, 7].entries()) report[0x180 + place] = firmware[at] ?? 0;
+      for (const [at, offset] of [0, 1, 6, 7].entries()) report[0x180 + offset] = firmware[at] ?? 0;
       report[0x188] = 0x19; // the family of Milan, whose models begin with 0
       report.set(chipId, 0x1a0);
       const key = KeyObject.from(vcek.keys.privateKey);

@@ -10,8 +10,8 @@ export function codeOf(action: Promise<unknown>): Promise<string> {
 }
 
 /** The same bytes with one bit changed. */
-export function withChangedByte(bytes: Uint8Array, place: number): Uint8Array {
+export function withChangedByte(bytes: Uint8Array, offset: number): Uint8Array {
   const copy = Uint8Array.from(bytes);
-  copy[place] = (copy[place] ?? 0) ^ 1;
+  copy[offset] = (copy[offset] ?? 0) ^ 1;
   return copy;
 }

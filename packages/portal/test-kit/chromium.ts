@@ -1,7 +1,7 @@
 /** Where this machine's Chromium is. The project never downloads one. */
 import { accessSync, constants } from "node:fs";
 
-const places = [
+const candidates = [
   "/usr/bin/chromium",
   "/usr/bin/chromium-browser",
   "/usr/bin/google-chrome",
@@ -14,7 +14,7 @@ const places = [
 /** CHROMIUM_PATH, or where it usually is; undefined when this machine has none. */
 export function chromiumPath(): string | undefined {
   const named = process.env["CHROMIUM_PATH"];
-  return (named === undefined || named === "" ? places : [named]).find(isExecutable);
+  return (named === undefined || named === "" ? candidates : [named]).find(isExecutable);
 }
 
 function isExecutable(path: string): boolean {

@@ -5,7 +5,7 @@ import { AttestryError, type QuotedCheckpoint, verify } from "@attestry/core";
 import { createNotaryClient, type NotaryClient, type NotaryStatus } from "@attestry/core/client";
 import { startTestServer, type TestServer, trustIn } from "../test-kit/notary.ts";
 
-interface Place {
+interface Endpoint {
   readonly notary: NotaryClient;
   /** What the client asked for so far. */
   readonly asked: string[];
@@ -14,7 +14,7 @@ interface Place {
 }
 
 /** One client, and an address behind which notaries change. */
-function placeOf(first: TestServer, checkKeys?: (status: NotaryStatus) => void): Place {
+function endpointOf(first: TestServer, checkKeys?: (status: NotaryStatus) => void): Endpoint {
   let behind = first;
   const asked: string[] = [];
   const through: typeof fetch = (input, init) => {
@@ -43,66 +43,66 @@ async function servers(t: TestContext, origins: readonly string[]): Promise<[Tes
   return (await Promise.all(started)) as [TestServer, TestServer, TestServer];
 }
 
-const keysAsked = ({ asked }: Place): number => asked.filter((path) => path === "/.well-known/scitt-keys").length;
+const keysAsked = ({ asked }: Endpoint): number => asked.filter((path) => path === "/.well-known/scitt-keys").length;
 
 test("a log's new keys are requested once, and then used", async (t) => {
   const [old, now] = await servers(t, [origin, origin]);
-  const place = placeOf(old);
-  const { notary } = place;
+  const endpoint = endpointOf(old);
+  const { notary } = endpoint;
   await notary.register([await old.issuer.statement()]);
-  place.moveTo(now);
+  endpoint.moveTo(now);
   const answers = await Promise.all([
     notary.register([await now.issuer.statement()]),
     notary.register([await now.issuer.statement()]),
     notary.newestCheckpoint(),
   ]);
-  assert.equal(keysAsked(place), 2);
+  assert.equal(keysAsked(endpoint), 2);
   const [registration] = answers[0];
   assert.ok(registration !== undefined && "proof" in registration);
   const { verdict } = await verify({ proof: registration.proof, trust: trustIn(now.notary) });
   assert.equal(verdict, "incomplete", "all holds, but there was no file");
   assert.equal((await notary.receiptKey()).bytes.toHex(), now.notary.receiptKey.bytes.toHex());
   await notary.register([await now.issuer.statement()]);
-  assert.equal(keysAsked(place), 2);
+  assert.equal(keysAsked(endpoint), 2);
 });
 
 test("keys are requested at most once a minute, whatever a notary answers", async (t) => {
   const [old, now, next] = await servers(t, [origin, origin, origin]);
-  const place = placeOf(old);
-  const { notary } = place;
+  const endpoint = endpointOf(old);
+  const { notary } = endpoint;
   const newest = (): Promise<QuotedCheckpoint | undefined> => notary.newestCheckpoint();
   let clock = 1_000_000;
   t.mock.method(performance, "now", () => clock);
   await newest();
-  place.moveTo(now);
+  endpoint.moveTo(now);
   await newest();
-  place.moveTo(next);
+  endpoint.moveTo(next);
   for (let turn = 0; turn < 5; turn++) await assert.rejects(newest(), { code: "VERIFY_UNTRUSTED" });
   await assert.rejects(notary.register([await next.issuer.statement()]), { code: "VERIFY_UNTRUSTED" });
-  assert.equal(keysAsked(place), 2);
+  assert.equal(keysAsked(endpoint), 2);
   clock += 60_000;
   await newest();
-  assert.equal(keysAsked(place), 3);
+  assert.equal(keysAsked(endpoint), 3);
 });
 
 test("refused new keys are not used, and the old ones stay valid", async (t) => {
   const [old, now] = await servers(t, [origin, origin]);
   const met: string[] = [];
-  const place = placeOf(old, ({ receiptKey }) => {
+  const endpoint = endpointOf(old, ({ receiptKey }) => {
     met.push(receiptKey);
     if (receiptKey !== old.notary.receiptKeyUri) throw new AttestryError("VERIFY_UNTRUSTED", "Not the noted keys.");
   });
-  const { notary } = place;
+  const { notary } = endpoint;
   const refused = { code: "VERIFY_UNTRUSTED", message: "Not the noted keys." };
   await notary.newestCheckpoint();
-  place.moveTo(now);
+  endpoint.moveTo(now);
   await assert.rejects(notary.newestCheckpoint(), refused);
   await assert.rejects(notary.register([await now.issuer.statement()]), refused);
   assert.deepEqual(met, [old.notary.receiptKeyUri, now.notary.receiptKeyUri]);
-  place.moveTo(old);
+  endpoint.moveTo(old);
   assert.equal((await notary.newestCheckpoint())?.size, 1);
 
-  const fresh = placeOf(now, () => {
+  const fresh = endpointOf(now, () => {
     throw new AttestryError("VERIFY_UNTRUSTED", "Not the noted keys.");
   });
   await assert.rejects(fresh.notary.register([await now.issuer.statement()]), refused);
@@ -112,12 +112,12 @@ test("refused new keys are not used, and the old ones stay valid", async (t) => 
 test("another log at the same address is not a change of keys", async (t) => {
   const [old, other] = await servers(t, [origin, "log.example/b"]);
   const met: string[] = [];
-  const place = placeOf(old, (status) => void met.push(status.origin));
-  await place.notary.newestCheckpoint();
-  place.moveTo(other);
+  const endpoint = endpointOf(old, (status) => void met.push(status.origin));
+  await endpoint.notary.newestCheckpoint();
+  endpoint.moveTo(other);
   const refused = { code: "VERIFY_UNTRUSTED", message: /another log: log\.example\/b instead of log\.example\/a/ };
-  await assert.rejects(place.notary.newestCheckpoint(), refused);
-  await assert.rejects(place.notary.register([await other.issuer.statement()]), refused);
+  await assert.rejects(endpoint.notary.newestCheckpoint(), refused);
+  await assert.rejects(endpoint.notary.register([await other.issuer.statement()]), refused);
   assert.deepEqual(met, [origin], "and is not shown to who notes keys");
 });
 

@@ -12,11 +12,11 @@ import {
 } from "@attestry/core";
 import {
   createNotaryClient,
+  entryIndexesOf,
   findInherited,
   findProof,
   type NotaryClient,
   pinnedLog,
-  placesOf,
   withinRate,
 } from "@attestry/core/client";
 import type { Command } from "commander";
@@ -131,7 +131,7 @@ async function refreshOne(path: string, notary: NotaryClient, options: Options):
   const bytes = readProofBytes(path);
   const before = parseProofAt(path, bytes);
   const report = await verify({ proof: bytes, trust: trustIn([before], options).trust });
-  const indexes = placesOf(before, report);
+  const indexes = entryIndexesOf(before, report);
   if (indexes.length === 0)
     throw new AttestryError("NOT_FOUND", `${path} has no receipt, so its entry is unknown. Notarize the file again.`);
   const fetched = await askFor(notary, before, indexes);

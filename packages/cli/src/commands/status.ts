@@ -57,9 +57,9 @@ function linesOf(status: NotaryStatus, output: Output): [string, string][] {
       "witness",
       `${good(one.healthy)} ${plain(one.name)}: cosigned ${count(one.lastSize)} of them${whyNot(one)}`,
     ]),
-    ...(anchoring?.places ?? []).map((place): [string, string] => [
-      place.kind === "ledger" ? "ledger" : "stamps",
-      `${good(place.problem === undefined)} ${plain(describe(place))}`,
+    ...(anchoring?.places ?? []).map((target): [string, string] => [
+      target.kind === "ledger" ? "ledger" : "stamps",
+      `${good(target.problem === undefined)} ${plain(describe(target))}`,
     ]),
     ...(problem === undefined ? [] : ([["anchoring", `${good(false)} ${plain(problem)}`]] as [string, string][])),
   ];

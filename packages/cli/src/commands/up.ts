@@ -193,7 +193,7 @@ function quorumOf(text: string, witnesses: number): number {
 
 function welcome(
   { url, notary, noRegisters, makePortalLink }: RunningServer,
-  places: readonly LedgerConfig[],
+  targets: readonly LedgerConfig[],
   {
     data,
     database,
@@ -203,7 +203,7 @@ function welcome(
 ): void {
   const { head, trouble } = notary.status;
   const { size } = head;
-  const anchoring = places.map(({ kind, name }) => ({ kind, name }));
+  const anchoring = targets.map(({ kind, name }) => ({ kind, name }));
   // a service's output is stored and read by others, so it must not contain a link that gives full access
   const isOpen = publicUrl !== undefined || !isLoopback(url);
   const portalLink = !isOpen || process.stdout.isTTY ? makePortalLink() : undefined;
@@ -246,7 +246,7 @@ Notarize something, in another terminal:
   log       ${name}, ${count(size)} ${size === 1 ? "entry" : "entries"}
   data      ${plain(data)}
   records   ${plain(recordsLine(data, database))}
-${noRegisters === undefined ? "" : `  registers none: ${plain(noRegisters)}\n`}${places.map((place) => `  ${plain(describeLedger(place))}\n`).join("")}
+${noRegisters === undefined ? "" : `  registers none: ${plain(noRegisters)}\n`}${targets.map((target) => `  ${plain(describeLedger(target))}\n`).join("")}
 ${opening}
 ${nextStep}
 Ctrl-C stops it; starting it again continues.`);

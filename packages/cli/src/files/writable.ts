@@ -30,7 +30,7 @@ export function checkWritable(path: string, tried: Set<string> = new Set()): voi
 }
 
 /** Why a proof could not be written there, with the cure; undefined when it can. */
-export function proofPlaceProblem(path: string, tried?: Set<string>): AttestryError | undefined {
+export function proofPathProblem(path: string, tried?: Set<string>): AttestryError | undefined {
   try {
     checkWritable(path, tried);
     return undefined;

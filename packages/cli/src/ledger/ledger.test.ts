@@ -12,8 +12,8 @@ async function ask(node: string, method: string, ...params: unknown[]): Promise<
   return ((await response.json()) as Json).result;
 }
 
-/** The notary's places once each has the problem that its expression describes; `undefined`: none. */
-async function places(url: string, ...problems: readonly (RegExp | undefined)[]): Promise<Json[]> {
+/** The notary's ledgers once each has the problem that its expression describes; `undefined`: none. */
+async function ledgersWith(url: string, ...problems: readonly (RegExp | undefined)[]): Promise<Json[]> {
   return eventually(
     async () => ((await (await fetch(`${url}/v1/status`)).json()) as Json).anchoring.places,
     (all: Json[]) =>
@@ -93,21 +93,21 @@ describe("ledgers on the command line", { concurrency: 2 }, () => {
       /^Unexpected contract code at 0x7{40}:/,
     ];
     const unfunded = new RegExp(`^The account ${poor} has 0 wei, but up to \\d+ are needed`);
-    const [first0] = await places(notary.url, unfunded, ...lasting);
+    const [first0] = await ledgersWith(notary.url, unfunded, ...lasting);
     const shown = await run(["status", "--server", notary.url], { home });
     assert.ok(
       shown.stdout.includes(`! ${first0.name}: nothing final yet (0 final, 0 pending, 0 lost). ${first0.problem}\n`),
     );
 
     await ask(node.url, "anvil_setBalance", poor, ten);
-    await places(notary.url, undefined, ...lasting);
+    await ledgersWith(notary.url, undefined, ...lasting);
     const port = Number(new URL(node.url).port);
     await node.close();
     await notarize("b.txt");
-    await places(notary.url, /^The node at http:\/\/127\.0\.0\.1:\d+ cannot be reached \(ECONNREFUSED\)\.$/);
+    await ledgersWith(notary.url, /^The node at http:\/\/127\.0\.0\.1:\d+ cannot be reached \(ECONNREFUSED\)\.$/);
     const stranger = await startAnvil({ port, moreArguments: ["--chain-id", "5"] });
     t.after(() => stranger.close());
-    await places(
+    await ledgersWith(
       notary.url,
       /^The node at http:\/\/127\.0\.0\.1:\d+ is on chain 5, not on 31337\. Nothing was sent\.$/,
     );
@@ -196,7 +196,7 @@ describe("ledgers on the command line", { concurrency: 2 }, () => {
     const notary = await startNotary(t, home, [...at, ...settings]);
     writeFileSync(join(home, "a.txt"), "a");
     assert.equal((await run(["notarize", "a.txt", "--server", notary.url, "--data", notary.data], { home })).code, 0);
-    await places(notary.url, /^The contract does not know this log\./);
+    await ledgersWith(notary.url, /^The contract does not know this log\./);
 
     const decide = async (...change: string[]): Promise<string> => {
       const proposed = await run(["ledger", "propose", "set-log-key", ...change, ...at, "--key", "a.key"], { home });
@@ -208,7 +208,7 @@ describe("ledgers on the command line", { concurrency: 2 }, () => {
     const registered = await decide("--notary", notary.url);
     const { receiptKey } = (await (await fetch(`${notary.url}/v1/status`)).json()) as Json;
     assert.equal(registered, `Approved and carried out: set-log-key ${receiptKey} for ${notary.origin}.\n`);
-    await places(notary.url, undefined);
+    await ledgersWith(notary.url, undefined);
     const keyOf = async (): Promise<string> =>
       /^log {7}(?:.*), anchored up to 1 entries, key (urn:\S+)$/m.exec(
         (await run(["ledger", "status", ...at], { home })).stdout,
@@ -229,11 +229,11 @@ describe("ledgers on the command line", { concurrency: 2 }, () => {
     assert.equal(await keyOf(), next);
     writeFileSync(join(home, "b.txt"), "b");
     assert.equal((await run(["notarize", "b.txt", "--server", notary.url, "--data", notary.data], { home })).code, 0);
-    await places(notary.url, /^The contract has another key for .* than the notary's\. Rotate it there\.$/);
+    await ledgersWith(notary.url, /^The contract has another key for .* than the notary's\. Rotate it there\.$/);
 
     assert.match(await decide("--origin", notary.origin, "--log-key", "other.pem"), new RegExp(other));
     assert.match(await decide("--notary", notary.url), new RegExp(receiptKey));
-    await places(notary.url, undefined);
+    await ledgersWith(notary.url, undefined);
   });
 
   test("invalid settings are refused before anything starts", async (t) => {

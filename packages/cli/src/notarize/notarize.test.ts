@@ -18,7 +18,7 @@ import { buffer } from "node:stream/consumers";
 import { describe, test } from "node:test";
 import { type Json, run, runJson, start, startSuite } from "../../test-kit/program.ts";
 
-const { suite, home, notary, place } = await startSuite();
+const { suite, home, notary, notaryArgs } = await startSuite();
 
 function folder(name: string, files: Record<string, string> = {}): { home: string } {
   const path = join(home, name);
@@ -46,7 +46,7 @@ async function entriesOf(file: string, at: { home: string }): Promise<number> {
 describe("notarize", { concurrency: 2 }, () => {
   test("files, folders and globs are notarized together, each proof beside its file", async () => {
     const at = folder("together", { "a.pdf": "a", "in/b.txt": "b", "in/deep/c": "c", "x1.mp4": "x1", "x2.mp4": "x2" });
-    const { code, values, stderr } = await runJson(["notarize", "a.pdf", "in", "*.mp4", ...place], at);
+    const { code, values, stderr } = await runJson(["notarize", "a.pdf", "in", "*.mp4", ...notaryArgs], at);
     assert.equal(code, 0, stderr);
     assert.deepEqual(byStatus(values), { notarized: ["a.pdf", "in/b.txt", "in/deep/c", "x1.mp4", "x2.mp4"] });
     for (const { file, proof, hash, index } of values) {
@@ -66,12 +66,12 @@ describe("notarize", { concurrency: 2 }, () => {
 
   test("files with a proof are skipped; --force renews the proof and keeps the earlier one", async () => {
     const at = folder("again", { "a.pdf": "again a", "b.pdf": "again b" });
-    await run(["notarize", "a.pdf", ...place], at);
+    await run(["notarize", "a.pdf", ...notaryArgs], at);
     const second = await runJson(["notarize", ".", "--data", notary.data, "--server", notary.url], { home: at.home });
     assert.deepEqual(byStatus(second.values), { already: ["a.pdf"], notarized: ["b.pdf"] });
     assert.equal(await entriesOf("a.pdf", at), 1);
     const earlier = readFileSync(join(at.home, "a.pdf.proof"));
-    const forced = await runJson(["notarize", "a.pdf", "--force", ...place], at);
+    const forced = await runJson(["notarize", "a.pdf", "--force", ...notaryArgs], at);
     assert.equal(forced.values[0].kept, "a.pdf.proof.1");
     assert.deepEqual(readFileSync(join(at.home, "a.pdf.proof.1")), earlier);
     assert.notDeepEqual(readFileSync(join(at.home, "a.pdf.proof")), earlier);
@@ -82,11 +82,11 @@ describe("notarize", { concurrency: 2 }, () => {
       "changed",
       Object.fromEntries(Array.from({ length: 40 }, (_, n) => [`${n}.txt`, `changed ${n}`])),
     );
-    assert.equal((await run(["notarize", ".", ...place], at)).code, 0);
+    assert.equal((await run(["notarize", ".", ...notaryArgs], at)).code, 0);
     const earlier = readFileSync(join(at.home, "7.txt.proof"));
     writeFileSync(join(at.home, "7.txt"), "owner B");
     writeFileSync(join(at.home, "new.txt"), "one more");
-    const { code, stdout, stderr } = await run(["notarize", ".", ...place], at);
+    const { code, stdout, stderr } = await run(["notarize", ".", ...notaryArgs], at);
     assert.equal(code, 1);
     assert.match(
       stderr,
@@ -94,18 +94,18 @@ describe("notarize", { concurrency: 2 }, () => {
     );
     assert.match(stdout, /\n1 file notarized at .*; 39 files had a proof already; 1 file changed since its proof\.\n$/);
     assert.deepEqual(readFileSync(join(at.home, "7.txt.proof")), earlier);
-    const json = await runJson(["notarize", "7.txt", ...place], at);
+    const json = await runJson(["notarize", "7.txt", ...notaryArgs], at);
     assert.deepEqual([json.code, json.values[0].status, json.values[0].error.code], [1, "changed", "VERIFY_DIGEST"]);
-    const replaced = ["notarize", "7.txt", "--supersedes", "7.txt.proof", "--reason", "sold", ...place];
+    const replaced = ["notarize", "7.txt", "--supersedes", "7.txt.proof", "--reason", "sold", ...notaryArgs];
     assert.equal((await run(replaced, at)).code, 0);
-    assert.equal((await run(["verify", "7.txt", ...place], at)).code, 0);
+    assert.equal((await run(["verify", "7.txt", ...notaryArgs], at)).code, 0);
   });
 
   test("options for a file that has a proof are applied or refused, never ignored", async () => {
     const at = folder("asked", { "a.txt": "asked" });
-    await run(["notarize", "a.txt", "--subject", "16", ...place], at);
+    await run(["notarize", "a.txt", "--subject", "16", ...notaryArgs], at);
     await run(["key", "new", "--no-passphrase", "--out", "other.pem"], at);
-    await run(["issuer", "add", "--key", "other.pem", ...place], at);
+    await run(["issuer", "add", "--key", "other.pem", ...notaryArgs], at);
     const asked = [
       [["--subject", "17"], /with the record number 16\./],
       [["--type", "text/csv"], /with the type text\/plain\./],
@@ -114,26 +114,26 @@ describe("notarize", { concurrency: 2 }, () => {
       [["--store", "--subject", "17"], /with the record number 16\./],
     ] as const;
     for (const [options, why] of asked) {
-      const { code, stderr } = await run(["notarize", "a.txt", ...options, ...place], at);
+      const { code, stderr } = await run(["notarize", "a.txt", ...options, ...notaryArgs], at);
       assert.deepEqual([code, why.test(stderr), /Add --force/.test(stderr)], [2, true, true], stderr);
     }
     assert.equal(await entriesOf("a.txt", at), 1);
-    const same = await runJson(["notarize", "a.txt", "--subject", "16", "--type", "text/plain", ...place], at);
+    const same = await runJson(["notarize", "a.txt", "--subject", "16", "--type", "text/plain", ...notaryArgs], at);
     assert.deepEqual([same.code, same.values[0].status], [0, "already"]);
-    assert.equal((await run(["notarize", "a.txt", "--subject", "17", "--force", ...place], at)).code, 0);
+    assert.equal((await run(["notarize", "a.txt", "--subject", "17", "--force", ...notaryArgs], at)).code, 0);
     assert.equal((await runJson(["inspect", "a.txt"], at)).values[0].statement.subject, "17");
   });
 
   test("a proof of other content is kept, never overwritten", async () => {
     const at = folder("kept", { "a.pdf": "first" });
-    await run(["notarize", "a.pdf", ...place], at);
+    await run(["notarize", "a.pdf", ...notaryArgs], at);
     const earlier = readFileSync(join(at.home, "a.pdf.proof"));
     writeFileSync(join(at.home, "a.pdf"), "second");
-    const text = await run(["notarize", "a.pdf", "--force", ...place], at);
+    const text = await run(["notarize", "a.pdf", "--force", ...notaryArgs], at);
     assert.match(text.stdout, /its earlier proof is kept as a\.pdf\.proof\.1/);
     assert.deepEqual(readFileSync(join(at.home, "a.pdf.proof.1")), earlier);
     writeFileSync(join(at.home, "a.pdf.proof"), "no proof at all");
-    const third = await runJson(["notarize", "a.pdf", ...place], at);
+    const third = await runJson(["notarize", "a.pdf", ...notaryArgs], at);
     assert.equal(third.values[0].kept, "a.pdf.proof.2");
     assert.equal(readFileSync(join(at.home, "a.pdf.proof.2"), "utf8"), "no proof at all");
   });
@@ -142,7 +142,7 @@ describe("notarize", { concurrency: 2 }, () => {
     const at = folder("partly", { "a.pdf": "partly a", "in/b.pdf": "partly b" });
     spawnSync("mkfifo", [join(at.home, "pipe")]);
     const { code, values } = await runJson(
-      ["notarize", "missing.pdf", "a.pdf", "pipe", "in", "nothing*", ...place],
+      ["notarize", "missing.pdf", "a.pdf", "pipe", "in", "nothing*", ...notaryArgs],
       at,
     );
     assert.equal(code, 2);
@@ -150,7 +150,7 @@ describe("notarize", { concurrency: 2 }, () => {
       failed: ["missing.pdf", "nothing*", "pipe"],
       notarized: ["a.pdf", "in/b.pdf"],
     });
-    const text = await run(["notarize", "missing.pdf", "a.pdf", "pipe", ...place], at);
+    const text = await run(["notarize", "missing.pdf", "a.pdf", "pipe", ...notaryArgs], at);
     assert.match(text.stderr, /^✗ missing\.pdf cannot be read: the file does not exist\.\n/);
     assert.match(text.stderr, /\n✗ pipe is not a file\.\n/);
     assert.match(text.stdout, /1 file had a proof already; 2 files without a proof\.\n$/);
@@ -160,7 +160,7 @@ describe("notarize", { concurrency: 2 }, () => {
     const at = folder("moving", { "still.pdf": "still" });
     const file = join(at.home, "moving.mp4");
     writeFileSync(file, Buffer.alloc(300_000_000));
-    const child = start(["notarize", "moving.mp4", "still.pdf", "--json", ...place], at);
+    const child = start(["notarize", "moving.mp4", "still.pdf", "--json", ...notaryArgs], at);
     const writer = setInterval(() => appendFileSync(file, "x"), 2);
     let out = "";
     child.stdout?.on("data", (piece) => {
@@ -186,7 +186,7 @@ describe("notarize", { concurrency: 2 }, () => {
     if (spawnSync("mount", ["-t", "tmpfs", "-o", "size=12k", "tmpfs", out]).status !== 0)
       return t.skip("nothing can be mounted here");
     try {
-      const { code, values } = await runJson(["notarize", "a.pdf", "b.pdf", "--out", "out", ...place], at);
+      const { code, values } = await runJson(["notarize", "a.pdf", "b.pdf", "--out", "out", ...notaryArgs], at);
       assert.equal(code, 3);
       assert.deepEqual(byStatus(values), { notarized: ["a.pdf"], failed: ["b.pdf"] });
       const { error } = values.find(({ status }) => status === "failed");
@@ -196,7 +196,7 @@ describe("notarize", { concurrency: 2 }, () => {
     } finally {
       spawnSync("umount", [out]);
     }
-    const again = await runJson(["notarize", "a.pdf", "b.pdf", "--out", "out", ...place], at);
+    const again = await runJson(["notarize", "a.pdf", "b.pdf", "--out", "out", ...notaryArgs], at);
     assert.equal(again.code, 0);
   });
 
@@ -275,7 +275,7 @@ describe("notarize", { concurrency: 2 }, () => {
     assert.equal(notarized.length + failed.length, names.length);
     assert.ok(notarized.length >= 1 && failed.length >= 512, `${notarized.length} and ${failed.length}`);
     for (const name of names) assert.equal(existsSync(join(at.home, `${name}.proof`)), notarized.includes(name), name);
-    const again = await runJson(["notarize", ".", ...place], at);
+    const again = await runJson(["notarize", ".", ...notaryArgs], at);
     assert.equal(again.code, 0);
     assert.deepEqual(byStatus(again.values), { already: notarized, notarized: failed });
   });
@@ -283,7 +283,7 @@ describe("notarize", { concurrency: 2 }, () => {
   test("of a thousand files in folders, every one has a proof that verifies", async () => {
     const names = Array.from({ length: 1000 }, (_, at) => `${at % 7}/f${at}.txt`);
     const at = folder("many", Object.fromEntries(names.map((name) => [name, `many ${name}`])));
-    const { code, stdout } = await run(["notarize", ".", "--out", join(home, "many-proofs"), ...place], at);
+    const { code, stdout } = await run(["notarize", ".", "--out", join(home, "many-proofs"), ...notaryArgs], at);
     assert.equal(code, 0);
     assert.match(stdout, /\n {2}… and more like this\n1,000 files notarized at /);
     const verified = await run(
@@ -335,7 +335,7 @@ describe("notarize", { concurrency: 2 }, () => {
     });
     assert.equal(made.code, 0, made.stderr);
     assert.match(readFileSync(join(at.home, "clerk.pem"), "utf8"), /^-----BEGIN ENCRYPTED PRIVATE KEY-----/);
-    await run(["issuer", "add", "--key", "clerk.pem", ...place], at);
+    await run(["issuer", "add", "--key", "clerk.pem", ...notaryArgs], at);
     const withPassphrase = (passphrase: string) => ({ ...at, env: { ATTESTRY_PASSPHRASE: passphrase } });
     const wrong = await runJson(["notarize", "a.pdf", ...key, "--server", notary.url], withPassphrase("wrong"));
     assert.deepEqual([wrong.code, wrong.values[0].error.code], [2, "USAGE_PASSPHRASE"]);
@@ -390,7 +390,7 @@ describe("notarize", { concurrency: 2 }, () => {
     const certified = ["notarize", "a.pdf", "--key", "own.pem", "--chain", "chain.pem", "--server", notary.url];
     const early = await run(certified, at);
     assert.match(early.stderr, /attestry issuer add --root/);
-    assert.equal((await run(["issuer", "add", "--root", "root.pem", ...place], at)).code, 0);
+    assert.equal((await run(["issuer", "add", "--root", "root.pem", ...notaryArgs], at)).code, 0);
     const made = await run(certified, at);
     assert.equal(made.code, 0, made.stderr);
     const trust = { logs: [], issuerRoots: [readFileSync(join(at.home, "root.pem"), "utf8")] };
@@ -399,7 +399,7 @@ describe("notarize", { concurrency: 2 }, () => {
     assert.deepEqual([plain.code, plain.values[0].statement.issuer], [0, "https://clerk.agency.gov"], plain.stdout);
     const inspected = await runJson(["inspect", "a.pdf"], at);
     assert.match(inspected.values[0].certificates[0].subject, /CN=Clerk/);
-    const strange = await runJson(["notarize", "a.pdf", "--chain", "chain.pem", ...place], at);
+    const strange = await runJson(["notarize", "a.pdf", "--chain", "chain.pem", ...notaryArgs], at);
     assert.equal(strange.values.at(-1).error.code, "VERIFY_KEY_MISMATCH");
   });
 
@@ -410,7 +410,7 @@ describe("notarize", { concurrency: 2 }, () => {
       ["--subject", "x".repeat(600)],
       ["--type", ""],
     ]) {
-      const { code, stderr } = await run(["notarize", "a.pdf", ...args, ...place], at);
+      const { code, stderr } = await run(["notarize", "a.pdf", ...args, ...notaryArgs], at);
       assert.notEqual(code, 0, args.join(" "));
       assert.match(stderr, /^attestry: .*must have 1 to 512 characters/);
     }

@@ -9,7 +9,7 @@ import { asAttestryError } from "../errors.ts";
 import { type HashOutcome, hashFiles } from "../files/hash-pool.ts";
 import type { SigningContext } from "../files/hash-worker.ts";
 import type { FoundFile } from "../files/walk.ts";
-import { proofPlaceProblem } from "../files/writable.ts";
+import { proofPathProblem } from "../files/writable.ts";
 import { keepCopy, writeFileWhole } from "../files/write-file.ts";
 import { loadKeys } from "../settings/load-keys.ts";
 import { endsTheRun, registerAs } from "./registration.ts";
@@ -91,15 +91,15 @@ async function runPipeline(
     events.onOutcome(file, outcome);
   };
   const writable = new Set<string>();
-  const hasPlace = ({ file }: Signed): boolean => {
-    const error = proofPlaceProblem(proofPathFor(file, options.out), writable);
+  const canWriteProof = ({ file }: Signed): boolean => {
+    const error = proofPathProblem(proofPathFor(file, options.out), writable);
     if (error !== undefined) settle(file, { status: "failed", error });
     return error === undefined;
   };
   const batches = createBatches(options, settle);
   for await (const outcomes of hashFiles(tracked(files, open), events.onBytes, openSigningContext(options))) {
     const signed = await Promise.all(outcomes.map((outcome) => sign(outcome, options, settle)));
-    await batches.add(signed.filter((one) => one !== undefined).filter(hasPlace));
+    await batches.add(signed.filter((one) => one !== undefined).filter(canWriteProof));
     if (batches.stopped() !== undefined) break;
   }
   await batches.finish();

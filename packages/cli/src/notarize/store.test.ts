@@ -12,7 +12,7 @@ import { run, runJson, start, startNotary, startSuite } from "../../test-kit/pro
 
 const started = await startSuite(["--no-ledger"]);
 const { suite, home } = started;
-let { notary, place } = started;
+let { notary, notaryArgs } = started;
 
 const hashOf = (content: string | Uint8Array): string => createHash("sha256").update(content).digest("hex");
 
@@ -48,26 +48,30 @@ async function startBadLine(
 describe("the vault from the command line", { concurrency: 1 }, () => {
   test("a new record class applies to records stored from then on", async () => {
     writeFileSync(join(home, "clip.txt"), "clip");
-    const unknown = await runJson(["notarize", "--store", "clip.txt", "--record-class", "clips", ...place], { home });
+    const unknown = await runJson(["notarize", "--store", "clip.txt", "--record-class", "clips", ...notaryArgs], {
+      home,
+    });
     assert.deepEqual([unknown.code, unknown.values[0].error.code], [2, "USAGE"]);
     assert.match(unknown.values[0].error.message, /^--record-class takes general.*, not "clips"\.$/);
     for (const keep of ["-1", "1.5", "long"]) {
-      const refused = await runJson(["vault", "set-class", "clips", `--keep=${keep}`, ...place], { home });
+      const refused = await runJson(["vault", "set-class", "clips", `--keep=${keep}`, ...notaryArgs], { home });
       assert.deepEqual([refused.code, refused.values[0].error.code], [2, "USAGE"], keep);
     }
-    const set = await run(["vault", "set-class", "clips", "--keep", "730", ...place], { home });
+    const set = await run(["vault", "set-class", "clips", "--keep", "730", ...notaryArgs], { home });
     assert.deepEqual([set.code, set.stderr], [0, ""]);
     assert.match(set.stdout, /^clips +keeps for 730 days$/m);
-    const stored = await runJson(["notarize", "--store", "clip.txt", "--record-class", "clips", ...place], { home });
+    const stored = await runJson(["notarize", "--store", "clip.txt", "--record-class", "clips", ...notaryArgs], {
+      home,
+    });
     assert.equal(stored.code, 0, stored.stderr);
-    const forever = await runJson(["vault", "set-class", "clips", "--keep", "forever", ...place], { home });
+    const forever = await runJson(["vault", "set-class", "clips", "--keep", "forever", ...notaryArgs], { home });
     assert.deepEqual(forever.values[0].recordClasses.at(-1), { name: "clips", retention: "forever" });
-    const { values } = await runJson(["vault", "list", "clip.txt", ...place], { home });
+    const { values } = await runJson(["vault", "list", "clip.txt", ...notaryArgs], { home });
     assert.equal(Date.parse(values[0].retainUntil) - Date.parse(values[0].storedAt), 730 * 86_400_000);
-    await run(["vault", "set-class", "deeds", "--keep", "forever", ...place], { home });
+    await run(["vault", "set-class", "deeds", "--keep", "forever", ...notaryArgs], { home });
     const move = (name: string): string[] => ["vault", "reclassify", "clip.txt", "--class", name, "--purpose", "p"];
-    assert.match((await run([...move("deeds"), ...place], { home })).stdout, /^ {2}class +deeds, kept forever$/m);
-    const nowhere = await run([...move("nowhere"), ...place], { home });
+    assert.match((await run([...move("deeds"), ...notaryArgs], { home })).stdout, /^ {2}class +deeds, kept forever$/m);
+    const nowhere = await run([...move("nowhere"), ...notaryArgs], { home });
     assert.match(nowhere.stderr, /^attestry: --class nowhere: There is no such record class; .*general, /);
     assert.equal(nowhere.code, 2);
   });
@@ -76,20 +80,22 @@ describe("the vault from the command line", { concurrency: 1 }, () => {
     const secret = `secret ${randomBytes(24).toString("hex")}`;
     writeFileSync(join(home, "deed.txt"), secret);
     const { values, code, stderr } = await runJson(
-      ["notarize", "--store", "deed.txt", "--subject", "2026-17", "--purpose", "intake", ...place],
+      ["notarize", "--store", "deed.txt", "--subject", "2026-17", "--purpose", "intake", ...notaryArgs],
       { home },
     );
     assert.deepEqual([code, stderr], [0, ""]);
     const [{ status, hash, object, index }] = values;
     assert.deepEqual([status, hash], ["notarized", hashOf(secret)]);
-    const verified = await runJson(["verify", "deed.txt", ...place], { home });
+    const verified = await runJson(["verify", "deed.txt", ...notaryArgs], { home });
     assert.deepEqual([verified.code, verified.values[0].verdict], [0, "verified"]);
-    const listed = await runJson(["vault", "list", "--subject", "2026-17", ...place], { home });
+    const listed = await runJson(["vault", "list", "--subject", "2026-17", ...notaryArgs], { home });
     assert.deepEqual([listed.values[0].id, listed.values[0].entryIndex], [object, index]);
-    const got = await run(["vault", "get", object, "--out", "copy.txt", "--purpose", "request 88", ...place], { home });
+    const got = await run(["vault", "get", object, "--out", "copy.txt", "--purpose", "request 88", ...notaryArgs], {
+      home,
+    });
     assert.equal(got.code, 0, got.stderr);
     assert.equal(readFileSync(join(home, "copy.txt"), "utf8"), secret);
-    const again = await run(["vault", "get", object, "--out", "copy.txt", "--purpose", "x", ...place], { home });
+    const again = await run(["vault", "get", object, "--out", "copy.txt", "--purpose", "x", ...notaryArgs], { home });
     assert.match(again.stderr, /copy\.txt already exists/);
     await notary.stop(); // what SQLite has in its write-ahead log is in the file then
     for (const file of readdirSync(notary.data, { recursive: true, withFileTypes: true })) {
@@ -98,17 +104,17 @@ describe("the vault from the command line", { concurrency: 1 }, () => {
       assert.ok(!content.includes(secret) && !content.includes(Buffer.from(secret).toString("base64")), file.name);
     }
     notary = await startNotary(suite, home, ["--no-ledger"]);
-    place = ["--server", notary.url, "--data", notary.data];
+    notaryArgs = ["--server", notary.url, "--data", notary.data];
   });
 
   test("stored content is not sent again; notarized files are stored under their first entry", async () => {
     writeFileSync(join(home, "first.txt"), "notarized first");
-    const notarized = await runJson(["notarize", "first.txt", ...place], { home });
-    const stored = await runJson(["notarize", "--store", "first.txt", ...place], { home });
+    const notarized = await runJson(["notarize", "first.txt", ...notaryArgs], { home });
+    const stored = await runJson(["notarize", "--store", "first.txt", ...notaryArgs], { home });
     assert.deepEqual([stored.values[0].status, stored.values[0].index], ["notarized", notarized.values[0].index]);
-    const again = await runJson(["notarize", "--store", "first.txt", ...place], { home });
+    const again = await runJson(["notarize", "--store", "first.txt", ...notaryArgs], { home });
     assert.deepEqual([again.values[0].status, again.values[0].object], ["already", stored.values[0].object]);
-    const listed = await runJson(["vault", "list", "first.txt", ...place], { home });
+    const listed = await runJson(["vault", "list", "first.txt", ...notaryArgs], { home });
     assert.equal(listed.values.length, 1);
   });
 
@@ -119,7 +125,7 @@ describe("the vault from the command line", { concurrency: 1 }, () => {
     const args = ["notarize", "--store", "video.mp4", "--server", line.url, "--data", notary.data];
     const { values, code } = await runJson(args, { home });
     assert.deepEqual([code, values[0].hash], [0, hashOf(content)]);
-    const events = await runJson(["custody", "video.mp4", ...place], { home });
+    const events = await runJson(["custody", "video.mp4", ...notaryArgs], { home });
     assert.deepEqual(
       events.values[0].events.map(({ action, status }: { action: string; status: string }) => [action, status]),
       [["stored", "holds"]],
@@ -159,7 +165,7 @@ describe("the vault from the command line", { concurrency: 1 }, () => {
     const { id } = JSON.parse(readFileSync(open, "utf8"));
     await notary.kill();
     notary = await startNotary(suite, home, ["--no-ledger"]);
-    place = ["--server", notary.url, "--data", notary.data];
+    notaryArgs = ["--server", notary.url, "--data", notary.data];
     seen = Number.NEGATIVE_INFINITY;
     const { values, code, stdout } = await runJson([...args, url], { home });
     assert.equal(code, 0, stdout);
@@ -201,10 +207,12 @@ describe("the vault from the command line", { concurrency: 1 }, () => {
 
   test("custody and audit report an event that was edited in the database", async () => {
     writeFileSync(join(home, "case.txt"), "case file");
-    await run(["notarize", "--store", "case.txt", ...place], { home });
-    const held = await run(["vault", "hold", "case.txt", "--order", "case 7", "--purpose", "suit", ...place], { home });
+    await run(["notarize", "--store", "case.txt", ...notaryArgs], { home });
+    const held = await run(["vault", "hold", "case.txt", "--order", "case 7", "--purpose", "suit", ...notaryArgs], {
+      home,
+    });
     assert.match(held.stdout, /held by\s+case 7/);
-    const before = await run(["custody", "case.txt", ...place], { home });
+    const before = await run(["custody", "case.txt", ...notaryArgs], { home });
     assert.equal(before.code, 0, before.stdout + before.stderr);
     assert.match(before.stdout, /✓ \S+ {2}held .* by administrator: suit, order case 7/);
     const database = new DatabaseSync(join(notary.data, "vault.db"), { timeout: 60_000 });
@@ -215,33 +223,42 @@ describe("the vault from the command line", { concurrency: 1 }, () => {
     edited.write("gift", edited.indexOf("suit"));
     const update = database.prepare("UPDATE vault_custody SET event = ? WHERE object_id = ? AND sequence = ?");
     update.run(edited, row["object_id"] ?? "", row["sequence"] ?? 0);
-    const { code, stdout } = await run(["custody", "case.txt", ...place], { home });
+    const { code, stdout } = await run(["custody", "case.txt", ...notaryArgs], { home });
     assert.equal(code, 1);
     assert.match(stdout, /✗ \S+ {2}held .*gift.*\n\s+It was edited:/);
     const audited = await run(["audit", "--data", notary.data], { home });
     assert.equal(audited.code, 1, audited.stdout);
     update.run(row["event"] ?? null, row["object_id"] ?? "", row["sequence"] ?? 0);
     database.close();
-    assert.equal((await run(["custody", "case.txt", ...place], { home })).code, 0);
+    assert.equal((await run(["custody", "case.txt", ...notaryArgs], { home })).code, 0);
     const clean = await run(["audit", "--data", notary.data], { home });
     assert.equal(clean.code, 0, clean.stdout);
   });
 
   test("erasing needs confirmation, is refused under a hold, and leaves custody and hash", async () => {
     writeFileSync(join(home, "sealed.txt"), "to be sealed");
-    await run(["notarize", "--store", "sealed.txt", ...place], { home });
-    const erase = ["vault", "erase", "sealed.txt", "--order", "order 12", "--purpose", "sealed by court", ...place];
+    await run(["notarize", "--store", "sealed.txt", ...notaryArgs], { home });
+    const erase = [
+      "vault",
+      "erase",
+      "sealed.txt",
+      "--order",
+      "order 12",
+      "--purpose",
+      "sealed by court",
+      ...notaryArgs,
+    ];
     const asked = await run(erase, { home });
     assert.deepEqual([asked.code, /Add --yes/.test(asked.stderr)], [2, true]);
-    await run(["vault", "hold", "sealed.txt", "--order", "c", "--purpose", "p", ...place], { home });
+    await run(["vault", "hold", "sealed.txt", "--order", "c", "--purpose", "p", ...notaryArgs], { home });
     const held = await runJson([...erase, "--yes"], { home });
     assert.deepEqual([held.code, held.values[0].error.data.holds], [2, ["c"]]);
-    await run(["vault", "release", "sealed.txt", "--order", "c", "--purpose", "p", ...place], { home });
+    await run(["vault", "release", "sealed.txt", "--order", "c", "--purpose", "p", ...notaryArgs], { home });
     const erased = await run([...erase, "--yes"], { home });
     assert.match(erased.stdout, /erased\s+\d{4}-/);
     assert.match(erased.stderr, /attestry backup now/);
-    assert.equal((await run(["verify", "sealed.txt", ...place], { home })).code, 0);
-    const { values } = await runJson(["custody", "sealed.txt.proof", ...place], { home });
+    assert.equal((await run(["verify", "sealed.txt", ...notaryArgs], { home })).code, 0);
+    const { values } = await runJson(["custody", "sealed.txt.proof", ...notaryArgs], { home });
     assert.deepEqual(
       values[0].events.map(({ action }: { action: string }) => action),
       ["stored", "held", "released", "erased"],
@@ -250,7 +267,7 @@ describe("the vault from the command line", { concurrency: 1 }, () => {
 
   test("each role has only its own permissions", async () => {
     const tokenFile = async (name: string, role: string): Promise<string[]> => {
-      const { values } = await runJson(["token", "add", name, "--role", role, ...place], { home });
+      const { values } = await runJson(["token", "add", name, "--role", role, ...notaryArgs], { home });
       writeFileSync(join(home, `${role}.token`), `${values[0].token}\n`);
       return ["--token-file", `${role}.token`, "--server", notary.url];
     };
@@ -273,9 +290,9 @@ describe("the vault from the command line", { concurrency: 1 }, () => {
   });
 
   test("records open after a key rotation; a missing keyring is not replaced", async () => {
-    const rotated = await runJson(["vault", "rotate", "--forget", ...place], { home });
+    const rotated = await runJson(["vault", "rotate", "--forget", ...notaryArgs], { home });
     assert.deepEqual([rotated.code, rotated.values[0].rotation.state, rotated.values[0].pending], [0, "done", 0]);
-    const got = await run(["vault", "get", "first.txt", "--out", "out.txt", "--purpose", "x", ...place], { home });
+    const got = await run(["vault", "get", "first.txt", "--out", "out.txt", "--purpose", "x", ...notaryArgs], { home });
     assert.equal(got.code, 0, got.stderr);
     await notary.stop();
     const keyring = join(notary.data, "keys", "vault.keyring");

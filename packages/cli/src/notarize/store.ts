@@ -13,7 +13,7 @@ import { hashFile } from "../files/hash-file.ts";
 import { mediaType } from "../files/media-type.ts";
 import { openParts, type PartReader } from "../files/part-reader.ts";
 import type { FoundFile } from "../files/walk.ts";
-import { proofPlaceProblem } from "../files/writable.ts";
+import { proofPathProblem } from "../files/writable.ts";
 import { readProof } from "../verify/proof.ts";
 import {
   type Connection,
@@ -117,7 +117,7 @@ async function store(storing: Storing): Promise<Outcome> {
       return { status: "already", proofPath, digest, object: known.id };
     needsProof = standing !== "proven" || readProof(proofPath).statement.issuer !== connection.identity.issuer;
   }
-  const error = needsProof ? proofPlaceProblem(proofPath) : undefined;
+  const error = needsProof ? proofPathProblem(proofPath) : undefined;
   if (error !== undefined) return { status: "failed", error };
   const { entry, digest } = await upload(storing, known?.stored === undefined ? known : undefined);
   const { statement, isProven } = await statementFor(storing, entry, digest);

@@ -19,7 +19,7 @@ import { text } from "node:stream/consumers";
 import { describe, type TestContext, test } from "node:test";
 import { type Json, run, runJson, start, startNotary, startSuite } from "../../test-kit/program.ts";
 
-const { home, notary, place } = await startSuite();
+const { home, notary, notaryArgs } = await startSuite();
 
 /** How many entries the log has of a file's content. */
 async function entriesOf(file: string): Promise<number> {
@@ -31,7 +31,7 @@ async function entriesOf(file: string): Promise<number> {
 function watch(
   t: TestContext,
   name: string,
-  args: readonly string[] = place,
+  args: readonly string[] = notaryArgs,
 ): { child: ChildProcess; folder: string; next(): Promise<Json> } {
   const folder = join(home, name);
   mkdirSync(folder, { recursive: true });
@@ -235,7 +235,7 @@ describe("watch", { concurrency: 4 }, () => {
     mkdirSync(folder);
     for (let at = 0; at < 40; at++) writeFileSync(join(folder, `${at}.txt`), `once ${at}`);
     writeFileSync(join(folder, ".41.txt.part"), "a copy under way"); // names with a dot in front are left alone
-    const args = ["watch", folder, "--once", "--settle", "1", "--out", join(home, "once-proofs"), ...place];
+    const args = ["watch", folder, "--once", "--settle", "1", "--out", join(home, "once-proofs"), ...notaryArgs];
     const first = await runJson(args, { home });
     assert.equal(first.code, 0, first.stderr);
     assert.equal(first.values.length, 40);

@@ -9,7 +9,7 @@ import { testPlatform } from "../../../core/test-kit/intel-platform.ts";
 import { noise } from "../../../core/test-kit/recording.ts";
 import { run, runJson, startSuite } from "../../test-kit/program.ts";
 
-const { suite, home, notary, place } = await startSuite();
+const { suite, home, notary, notaryArgs } = await startSuite();
 const code = new Uint8Array(32).fill(6);
 
 test("a recording that is signed in an enclave says so, and by which code", { skip: lacksPipes }, async () => {
@@ -18,7 +18,7 @@ test("a recording that is signed in an enclave says so, and by which code", { sk
   const { url } = await intelService(suite, platform);
   const out = join(home, "inside");
   const attest = ["--attest", "sgx", "--attest-from", path, "--collateral", url];
-  const ran = await run(["record", "-", "--name", "cam", "--out", out, ...attest, ...place], {
+  const ran = await run(["record", "-", "--name", "cam", "--out", out, ...attest, ...notaryArgs], {
     home,
     input: noise(5000),
   });
@@ -48,11 +48,23 @@ async function receiptKeys(): Promise<string[]> {
 
 test("a machine without the hardware is told what it lacks, and nothing is recorded", async () => {
   const out = join(home, "none");
-  const args = ["record", "-", "--name", "cam", "--out", out, "--attest", "tdx", "--attest-from", "/nowhere", ...place];
+  const args = [
+    "record",
+    "-",
+    "--name",
+    "cam",
+    "--out",
+    out,
+    "--attest",
+    "tdx",
+    "--attest-from",
+    "/nowhere",
+    ...notaryArgs,
+  ];
   const { code: exit, stderr } = await run(args, { home, input: "x" });
   assert.match(stderr, /There is no hardware evidence: \/nowhere is missing/);
   assert.equal(exit, 3);
   assert.deepEqual(readdirSync(out), []);
-  const wrong = await run([...args.slice(0, 6), "--attest", "sgx2", ...place], { home, input: "x" });
+  const wrong = await run([...args.slice(0, 6), "--attest", "sgx2", ...notaryArgs], { home, input: "x" });
   assert.match(wrong.stderr, /--attest takes none, sgx, tdx, sev-snp/);
 });

@@ -15,7 +15,7 @@ export function addAttestOptions(command: Command): Command {
   return command
     .option("--attest <kind>", `get hardware evidence for your key: ${attesterKinds.join(", ")} (default: none)`)
     .option(
-      "--attest-from <place>",
+      "--attest-from <source>",
       "a folder, a TPM key's handle, or the address of an Azure Attestation service (docs/evidence.md)",
     )
     .option("--collateral <url>", "a cache of the manufacturers' collateral (default: their own services)");

@@ -10,7 +10,7 @@ import { fragmentsOf } from "./recording.ts";
 
 const hasFfmpeg = spawnSync("ffmpeg", ["-version"]).status === 0;
 const skip = hasFfmpeg ? false : "ffmpeg is not installed";
-const { home, notary, place } = await startSuite();
+const { home, notary, notaryArgs } = await startSuite();
 
 function ffmpeg(...args: readonly string[]): string {
   return execFileSync("ffmpeg", ["-loglevel", "error", "-nostdin", ...args], { cwd: home, encoding: "utf8" });
@@ -31,9 +31,12 @@ describe("video", { skip }, () => {
       "ultrafast",
     ];
     ffmpeg(...picture, "-g", "10", "-movflags", "+frag_keyframe+empty_moov+default_base_moof", "drive.mp4");
-    const recorded = await run(["record", "drive.mp4", "--name", "car", "--out", home, "--segment", "1s", ...place], {
-      home,
-    });
+    const recorded = await run(
+      ["record", "drive.mp4", "--name", "car", "--out", home, "--segment", "1s", ...notaryArgs],
+      {
+        home,
+      },
+    );
     assert.equal(recorded.code, 0, recorded.stderr);
     const clip = ["clip", "drive.mp4", "--from", "4s", "--to", "7s", "--out", "part.mp4"];
     const { values } = await runJson(clip, { home });
@@ -57,7 +60,7 @@ describe("video", { skip }, () => {
     ffmpeg(...picture, ...flags, "made.mp4");
     const folder = join(home, "piped");
     const input = readFileSync(join(home, "made.mp4"));
-    const args = ["record", "-", "--name", "cam", "--out", folder, ...place];
+    const args = ["record", "-", "--name", "cam", "--out", folder, ...notaryArgs];
     assert.equal((await run(args, { home, input })).code, 0);
     const [name = ""] = readdirSync(folder).filter((file) => file.endsWith("Z.mp4"));
     const clip = ["clip", join(folder, name), "--from", "10s", "--to", "14s", "--out", "piped.mp4"];
@@ -71,7 +74,7 @@ describe("video", { skip }, () => {
     const encoder = ["-t", "8", "-c:v", "libx264", "-preset", "ultrafast", "-g", "10"];
     const flags = ["-movflags", "+frag_keyframe+empty_moov+default_base_moof+separate_moof"];
     ffmpeg(...pictures, ...tracks, ...encoder, ...flags, "bus.mp4");
-    const args = ["record", "bus.mp4", "--name", "bus", "--out", home, "--channels", ...place];
+    const args = ["record", "bus.mp4", "--name", "bus", "--out", home, "--channels", ...notaryArgs];
     const recorded = await run(args, { home });
     assert.equal(recorded.code, 0, recorded.stderr);
     const clip = ["clip", "bus.mp4", "--channels", "1,3", "--without", "4s-6s", "--out", "release.mp4"];
@@ -116,10 +119,10 @@ describe("video", { skip }, () => {
     const encoder = ["-t", "6", "-c:v", "libx264", "-preset", "ultrafast", "-pix_fmt", "yuv420p", "-g", "10"];
     const flags = ["-movflags", "+frag_keyframe+empty_moov+default_base_moof+separate_moof"];
     ffmpeg(...pictures, ...tracks, ...encoder, ...flags, "tram.mp4");
-    const args = ["record", "tram.mp4", "--name", "tram", "--out", home, "--channels", ...place];
+    const args = ["record", "tram.mp4", "--name", "tram", "--out", home, "--channels", ...notaryArgs];
     assert.equal((await run(args, { home })).code, 0);
     ffmpeg("-i", "tram.mp4", "-map", "0", "-c", "copy", "-c:v:1", "libx264", "-filter:v:1", "boxblur=8", "blurred.mp4");
-    const clip = ["clip", "tram.mp4", "--redacted", "blurred.mp4", "--out", "handed-out.mp4", ...place];
+    const clip = ["clip", "tram.mp4", "--redacted", "blurred.mp4", "--out", "handed-out.mp4", ...notaryArgs];
     const clipped = await run(clip, { home });
     assert.equal(clipped.code, 0, clipped.stderr);
     const { values } = await runJson(["verify", "handed-out.mp4", "--offline", "--data", notary.data], { home });
@@ -133,8 +136,8 @@ describe("video", { skip }, () => {
     ffmpeg("-xerror", "-i", "handed-out.mp4", "-map", "0", "-f", "null", "-");
     ffmpeg("-i", "tram.mp4", "-map", "0:1", "-c:v", "libx264", "-g", "10", "-filter:v", "boxblur=8", "second.mp4");
     const alone = ["clip", "tram.mp4", "--redacted", "second.mp4", "--out", "cut.mp4", "--from", "2s", "--to", "4s"];
-    assert.match((await run([...alone, ...place], { home })).stderr, /Name the channels .* --changed 2/);
-    const cut = await runJson([...alone, "--changed", "2", ...place], { home });
+    assert.match((await run([...alone, ...notaryArgs], { home })).stderr, /Name the channels .* --changed 2/);
+    const cut = await runJson([...alone, "--changed", "2", ...notaryArgs], { home });
     assert.deepEqual(cut.values[0].changed, [{ from: 2, to: 4, channel: 2 }]);
     const hashes = (file: string): string[] =>
       ffmpeg("-i", file, "-map", "0", "-c", "copy", "-f", "streamhash", "-").trim().split("\n");
@@ -145,7 +148,7 @@ describe("video", { skip }, () => {
     ffmpeg("-f", "lavfi", "-i", "testsrc=size=160x120:rate=10", "-t", "2", "camera.mkv");
     const address = pathToFileURL(join(home, "camera.mkv")).href;
     const folder = join(home, "streamed");
-    const { code, stderr } = await run(["record", address, "--name", "cam", "--out", folder, ...place], { home });
+    const { code, stderr } = await run(["record", address, "--name", "cam", "--out", folder, ...notaryArgs], { home });
     assert.equal(code, 0, stderr);
     const [name = ""] = readdirSync(folder).filter((file) => file.endsWith("Z.mp4"));
     const { values } = await runJson(["verify", join(folder, name), "--offline", "--data", notary.data], { home });
@@ -154,7 +157,7 @@ describe("video", { skip }, () => {
 });
 
 test("without ffmpeg an address is refused with what to do", async () => {
-  const args = ["record", "rtsp://camera.invalid/main", "--name", "cam", "--out", home, ...place];
+  const args = ["record", "rtsp://camera.invalid/main", "--name", "cam", "--out", home, ...notaryArgs];
   const tools = join(home, "tools"); // what starts the program, and nothing else
   mkdirSync(tools);
   symlinkSync(execFileSync("sh", ["-c", "command -v readlink"], { encoding: "utf8" }).trim(), join(tools, "readlink"));

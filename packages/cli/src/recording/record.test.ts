@@ -9,13 +9,13 @@ import { test } from "node:test";
 import { noise } from "../../../core/test-kit/recording.ts";
 import { type Json, run, runJson, start, startSuite } from "../../test-kit/program.ts";
 
-const { home, notary, place } = await startSuite();
+const { home, notary, notaryArgs } = await startSuite();
 const content = noise(1_000_000, 5);
 
 /** A new folder, with the content of standard input recorded into it: 16 segments of 64 KiB. */
 async function recorded(
   name: string,
-  options: readonly string[] = place,
+  options: readonly string[] = notaryArgs,
 ): Promise<{ folder: string; file: string; code: number | null }> {
   const folder = join(home, name);
   const args = ["record", "-", "--name", name, "--segment", "64k", "--out", folder, ...options];
@@ -85,7 +85,7 @@ test("of a file that is there only the proof is written, and a changed recording
   const file = join(home, "dashcam.bin");
   writeFileSync(file, content);
   const folder = join(home, "proofs");
-  const args = ["record", file, "--name", "car-3", "--segment", "64k", "--out", folder, ...place];
+  const args = ["record", file, "--name", "car-3", "--segment", "64k", "--out", folder, ...notaryArgs];
   assert.equal((await run(args, { home })).code, 0);
   assert.deepEqual(
     readdirSync(folder).filter((name) => !name.startsWith(".")),
@@ -114,7 +114,7 @@ test("of a file that is there only the proof is written, and a changed recording
 test("a file that is copied into the folder is named by its own seconds, not by those of the copy", async (t) => {
   const [camera, out] = [join(home, "camera"), join(home, "camera-proofs")];
   mkdirSync(camera);
-  const child = start(["record", camera, "--name", "drone", "--out", out, ...place], { home });
+  const child = start(["record", camera, "--name", "drone", "--out", out, ...notaryArgs], { home });
   t.after(() => child.kill("SIGKILL"));
   await once(child.stderr as Readable, "data"); // it watches
   const packets = Array.from({ length: 60 }, (_, second) => {
@@ -140,10 +140,12 @@ test("without a line it records all the same, and the next run registers it", as
   const away = ["--server", `http://127.0.0.1:${(cut.address() as AddressInfo).port}`, "--data", notary.data];
   const { file, folder, code } = await recorded("offline", away);
   assert.equal(code, 3);
-  const open = (await runJson(["verify", file, ...place], { home })).values[0];
+  const open = (await runJson(["verify", file, ...notaryArgs], { home })).values[0];
   assert.equal(open.verdict, "incomplete");
   assert.doesNotMatch(JSON.stringify(open.checks), /serves another log/);
-  const { code: later, values } = await runJson(["record", "--name", "offline", "--out", folder, ...place], { home });
+  const { code: later, values } = await runJson(["record", "--name", "offline", "--out", folder, ...notaryArgs], {
+    home,
+  });
   assert.deepEqual([later, values[0].status], [0, "registered"]);
   assert.equal((await verified(file)).verdict, "verified");
 });
@@ -152,7 +154,7 @@ test("after a power cut the next run proves what is on the disk, and says that i
   const folder = join(home, "killed");
   mkdirSync(folder);
   const changes = watch(folder);
-  const common = ["--name", "killed", "--out", folder, ...place];
+  const common = ["--name", "killed", "--out", folder, ...notaryArgs];
   const child = start(["record", "-", "--segment", "64k", ...common], { home });
   t.after(() => child.kill("SIGKILL"));
   child.stdin?.write(content);
@@ -162,7 +164,7 @@ test("after a power cut the next run proves what is on the disk, and says that i
   child.kill("SIGKILL");
   await once(child, "exit");
   writeFileSync(join(folder, "killed-now"), "what is not signed yet");
-  const open = await run(["verify", join(folder, "killed-now"), ...place], { home });
+  const open = await run(["verify", join(folder, "killed-now"), ...notaryArgs], { home });
   assert.match(open.stderr, /is still being recorded, or was interrupted/);
   assert.equal(open.code, 1);
   assert.equal((await run(["record", ...common], { home })).code, 0);
@@ -177,7 +179,7 @@ test("after a power cut the next run proves what is on the disk, and says that i
 test("what cannot be is told before anything is recorded", async () => {
   const out = ["--name", "x", "--out", join(home, "none")];
   const wrong: [string[], RegExp][] = [
-    [["record", "nowhere", ...out, ...place], /nowhere cannot be recorded: the file does not exist/],
+    [["record", "nowhere", ...out, ...notaryArgs], /nowhere cannot be recorded: the file does not exist/],
     [["record", "-", "--name", "a/b", "--out", "o"], /--name takes 1 to 64 letters/],
     [["record", "-", ...out, "--segment", "2x"], /--segment takes seconds from 0.1s to 60s, or bytes/],
     [["record", "-"], /required option '--name/],

@@ -12,7 +12,7 @@ const skip = spawnSync("ffmpeg", ["-version"]).status === 0 ? lacksRtsp() : "ffm
 test("a camera that restarts is recorded again, in the next recording, which names the one before", {
   skip,
 }, async () => {
-  const { suite, home, notary, place } = await startSuite();
+  const { suite, home, notary, notaryArgs } = await startSuite();
   const video = join(home, "film.mp4");
   const picture = ["-f", "lavfi", "-i", "testsrc=size=160x120:rate=10", "-t", "60", "-pix_fmt", "yuv420p"];
   execFileSync("ffmpeg", [
@@ -30,7 +30,9 @@ test("a camera that restarts is recorded again, in the next recording, which nam
   const first = await startRtspCamera(video);
   suite.after(first.stop);
   const out = join(home, "recordings");
-  const recorder = start(["record", first.url, "--name", "cam-7", "--out", out, "--segment", "1s", ...place], { home });
+  const recorder = start(["record", first.url, "--name", "cam-7", "--out", out, "--segment", "1s", ...notaryArgs], {
+    home,
+  });
   suite.after(() => void recorder.kill("SIGKILL"));
   let said = "";
   recorder.stderr?.on("data", (text) => {

@@ -6,7 +6,7 @@ import { test } from "node:test";
 import { noise } from "../../../core/test-kit/recording.ts";
 import { run, runJson, startSuite } from "../../test-kit/program.ts";
 
-const { home, notary, place } = await startSuite();
+const { home, notary, notaryArgs } = await startSuite();
 
 /** A flight log of twenty seconds: two packets a second, 220 bytes each. */
 const log = Buffer.concat(
@@ -21,7 +21,7 @@ const from = (first: number, last: number): Buffer => log.subarray(first * 440, 
 test("removed, reordered, repeated, replaced, cut at either end", async () => {
   const path = (name: string): string => join(home, `${name}.tlog`);
   writeFileSync(path("whole"), log);
-  const recorded = await run(["record", path("whole"), "--name", "drone", "--out", home, ...place], { home });
+  const recorded = await run(["record", path("whole"), "--name", "drone", "--out", home, ...notaryArgs], { home });
   assert.equal(recorded.code, 0, recorded.stderr);
   const done: Readonly<Record<string, [content: Buffer[], name: string, spans: [number, number][]]>> = {
     removed: [[from(0, 4), from(6, 20)], "missing", [[4, 6]]],
@@ -50,7 +50,7 @@ test("removed, reordered, repeated, replaced, cut at either end", async () => {
 test("a recording that was taken out of the row is missed, and the first of a device is not", async () => {
   const out = join(home, "row");
   for (const input of ["one", "two", "three"])
-    await run(["record", "-", "--name", "cam", "--out", out, ...place], { home, input: Buffer.from(input) });
+    await run(["record", "-", "--name", "cam", "--out", out, ...notaryArgs], { home, input: Buffer.from(input) });
   const names = readdirSync(out).filter((name) => !name.startsWith(".") && !name.endsWith(".proof"));
   const ages = names.sort((a, b) => statSync(join(out, a)).mtimeMs - statSync(join(out, b)).mtimeMs);
   const verify = ["verify", out, "--offline", "--data", notary.data];

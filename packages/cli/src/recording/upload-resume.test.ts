@@ -8,11 +8,11 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { noise } from "../../../core/test-kit/recording.ts";
 import { runJson, start, startSuite } from "../../test-kit/program.ts";
 
-const { suite, home, notary, place } = await startSuite();
+const { suite, home, notary, notaryArgs } = await startSuite();
 
 test("an upload that was cut off goes on where it stopped when the recorder is started again", async () => {
   const out = join(home, "recordings");
-  const common = ["--name", "cam", "--out", out, "--store", ...place];
+  const common = ["--name", "cam", "--out", out, "--store", ...notaryArgs];
   const first = start(["record", "-", ...common, "--bandwidth", "200k"], { home });
   suite.after(() => void first.kill("SIGKILL"));
   first.stdin?.end(noise(600_000));

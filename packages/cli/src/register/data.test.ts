@@ -6,9 +6,9 @@ import { DatabaseSync } from "node:sqlite";
 import { test } from "node:test";
 import { type Json, run, runJson, startNotary, startSuite, temporaryHome } from "../../test-kit/program.ts";
 
-const { notary, place } = await startSuite(["--no-ledger"]);
+const { notary, notaryArgs } = await startSuite(["--no-ledger"]);
 
-async function register(home: string, args: readonly string[], at: readonly string[] = place): Promise<Json> {
+async function register(home: string, args: readonly string[], at: readonly string[] = notaryArgs): Promise<Json> {
   const { values, code, stderr } = await runJson(["register", ...args, ...at], { home });
   assert.ok(values.length > 0, stderr);
   return { ...values.at(-1), code };

@@ -5,11 +5,11 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { type Json, run, runJson, startSuite, temporaryHome } from "../../test-kit/program.ts";
 
-const { suite, notary, place } = await startSuite(["--no-ledger"]);
+const { suite, notary, notaryArgs } = await startSuite(["--no-ledger"]);
 
 /** Runs `attestry register …` with `--json`, as the holder of the notary's data folder. */
 async function register(home: string, ...args: string[]): Promise<Json> {
-  const { values, code, stderr } = await runJson(["register", ...args, ...place], { home });
+  const { values, code, stderr } = await runJson(["register", ...args, ...notaryArgs], { home });
   assert.ok(values.length > 0, stderr);
   return { ...values.at(-1), code };
 }
@@ -113,7 +113,7 @@ test("a share is sold when all have signed whom the rules name; the extract prov
   writeFileSync(join(home, "titles.csv"), "number,holder,share\n8301,A. Moreau,1/1\n");
   writeFileSync(join(home, "deed.txt"), "one half of 8301 to B. Diaz");
   assert.equal((await register(home, "import", "land", "titles.csv")).imported, 1);
-  const extract = await run(["register", "extract", "land", "8301", "--out", "old.pdf", ...place], { home });
+  const extract = await run(["register", "extract", "land", "8301", "--out", "old.pdf", ...notaryArgs], { home });
   assert.equal(extract.code, 0, extract.stderr);
   const [owner, buyer, [officer, senior]] = [await key("owner"), await key("buyer"), await officers()];
   const apply = (step: string, by: string, ...change: string[]): Promise<Json> =>
@@ -146,14 +146,14 @@ test("a share is sold when all have signed whom the rules name; the extract prov
     [3, ["A. Moreau 1/2", "B. Diaz 1/2"]],
   );
 
-  await run(["register", "extract", "land", "8301", "--out", "new.pdf", ...place], { home });
+  await run(["register", "extract", "land", "8301", "--out", "new.pdf", ...notaryArgs], { home });
   const offline = await runJson(["verify", "new.pdf", "--offline", "--data", notary.data], { home });
   assert.equal(offline.values[0].verdict, "verified");
   const rules = offline.values[0].checks.find(({ name }: Json) => name === "register");
   assert.equal(rules.status, "pass");
   assert.match(rules.detail, /Each of its 3 steps .* Holders: 1\/2 A\. Moreau; 1\/2 B\. Diaz/);
   assert.match(rules.trust, /no ledger/);
-  const old = await runJson(["verify", "old.pdf", ...place], { home });
+  const old = await runJson(["verify", "old.pdf", ...notaryArgs], { home });
   assert.equal(old.values[0].verdict, "superseded");
   assert.match(old.values[0].summary, /no longer current: land \S+ has changed since/);
 
@@ -209,7 +209,7 @@ test("what a court froze is not sold; the sale that waited goes through once it 
   const sale = await act("transfer", [owner, officer], "--from", "E. Okoye", "--to", buyer, "--name", "F. Lind");
   assert.deepEqual([sale.state, sale.reason], ["waiting", "APPROVALS"]);
   assert.equal((await act("freeze", [judge], "--add", "freeze")).state, "registered");
-  const told = await runJson(["register", "follow", "land", "8501", "--once", ...place], { home });
+  const told = await runJson(["register", "follow", "land", "8501", "--once", ...notaryArgs], { home });
   assert.deepEqual(
     told.values.slice(-3).map(({ step, type }) => `${step} ${type}`),
     ["transfer lodged", "freeze lodged", "freeze registered"],

@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { type Json, run, runJson, startSuite, temporaryHome } from "../../test-kit/program.ts";
 
-const { suite, place } = await startSuite(["--no-ledger"]);
+const { suite, notaryArgs } = await startSuite(["--no-ledger"]);
 const home = temporaryHome(suite);
 writeFileSync(join(home, "paper.pdf"), "a document");
 writeFileSync(
@@ -16,7 +16,7 @@ const columns = ["number", "holder", "share", "parcel", "area"].map((name) => [n
 writeFileSync(join(home, "columns.json"), JSON.stringify(Object.fromEntries(columns)));
 
 async function register(...args: string[]): Promise<Json> {
-  const { values, stderr } = await runJson(["register", ...args, ...place], { home });
+  const { values, stderr } = await runJson(["register", ...args, ...notaryArgs], { home });
   assert.ok(values.length > 0, stderr);
   return values.at(-1);
 }

@@ -76,7 +76,7 @@ export async function configureLedgers(options: AnchoringOptions, data: string):
     throw new AttestryError("USAGE", "--member names a member of a network: give --network as well.");
   }
   const network = options.network === undefined ? undefined : await openNetwork(options.network, options.member);
-  const isElsewhere = [nodes, channels, bridges].some((places) => places.length > 0) || network !== undefined;
+  const isElsewhere = [nodes, channels, bridges].some((given) => given.length > 0) || network !== undefined;
   const isLocal = options.ledger !== false && !isElsewhere;
   const { ledgerKey } = options; // a missing file that was named may be a typing error
   const account =

@@ -61,8 +61,8 @@ test("a notary continues while the disk of its log file is full", {
     await Promise.race([once(child.stdout ?? child, "data"), once(child, "exit")]);
   const url = /address {3}(\S+)/.exec(shown)?.[1] ?? assert.fail(shown);
   writeFileSync(join(home, "a.txt"), "a");
-  const place = ["--server", url, "--data", "n"];
-  const { code, stderr } = await run(["notarize", "a.txt", ...place], { home });
+  const notaryArgs = ["--server", url, "--data", "n"];
+  const { code, stderr } = await run(["notarize", "a.txt", ...notaryArgs], { home });
   assert.equal(code, 0, stderr);
   for (const [path, status] of [
     ["/v1/nothing", 404],

@@ -207,8 +207,8 @@ describe("up, witness, audit and key", { concurrency: 2 }, () => {
       witness.verifierKeys.flatMap((vkey) => ["--witness", `${vkey}=${witness.url}`]),
     );
     writeFileSync(join(home, "a.pdf"), "witnessed");
-    const place = ["--server", notary.url, "--data", notary.data];
-    assert.equal((await run(["notarize", "a.pdf", ...place], { home })).code, 0);
+    const notaryArgs = ["--server", notary.url, "--data", notary.data];
+    assert.equal((await run(["notarize", "a.pdf", ...notaryArgs], { home })).code, 0);
     const inspected = await runJson(["inspect", "a.pdf"], { home });
     const [receipt] = inspected.values[0].receipts;
     const trust = {
@@ -216,7 +216,7 @@ describe("up, witness, audit and key", { concurrency: 2 }, () => {
       witnesses: witness.verifierKeys,
     };
     writeFileSync(join(home, "trust.json"), JSON.stringify(trust));
-    const { code, values } = await runJson(["verify", "a.pdf", "--trust", "trust.json", ...place], { home });
+    const { code, values } = await runJson(["verify", "a.pdf", "--trust", "trust.json", ...notaryArgs], { home });
     assert.deepEqual([code, values[0].verdict], [0, "verified"]);
     assert.equal(values[0].notAfter.independent, true);
     assert.match(values[0].notAfter.basis, /w\.example\/1/);

@@ -14,14 +14,14 @@ describe("HTTPS", { concurrency: 2 }, () => {
     const notary = await startNotary(t, home, tls);
     assert.match(notary.url, /^https:/);
     writeFileSync(join(home, "a.pdf"), "a");
-    const place = ["--server", notary.url, "--data", notary.data];
-    const trusting = await run(["notarize", "a.pdf", ...place], {
+    const notaryArgs = ["--server", notary.url, "--data", notary.data];
+    const trusting = await run(["notarize", "a.pdf", ...notaryArgs], {
       home,
       env: { NODE_EXTRA_CA_CERTS: join(home, "cert.pem") },
     });
     assert.equal(trusting.code, 0, trusting.stderr);
     writeFileSync(join(home, "b.pdf"), "b");
-    const strange = await runJson(["notarize", "b.pdf", ...place], { home });
+    const strange = await runJson(["notarize", "b.pdf", ...notaryArgs], { home });
     assert.deepEqual([strange.code, strange.values[0].error.code], [3, "UNAVAILABLE_SERVER"]);
     assert.match(strange.values[0].error.message, /was reached, and its certificate is not accepted \(DEPTH_ZERO_/);
   });

@@ -6,26 +6,26 @@ import { describe, test } from "node:test";
 import { noOpenssl } from "../../../core/test-kit/openssl.ts";
 import { firstLine, run, runJson, start, startSuite } from "../../test-kit/program.ts";
 
-const { home, notary, place } = await startSuite();
+const { home, notary, notaryArgs } = await startSuite();
 
 describe("attestry token", { concurrency: 2 }, () => {
   const asked = async (path: string, token: string): Promise<number> =>
     (await fetch(notary.url + path, { headers: { authorization: `Bearer ${token}` } })).status;
 
   test("a token is shown once, has its roles' permissions, and none once it is revoked", async () => {
-    const added = await run(["token", "add", "camera 7", "--role", "auditor", "creator", ...place], { home });
+    const added = await run(["token", "add", "camera 7", "--role", "auditor", "creator", ...notaryArgs], { home });
     assert.equal(added.code, 0, added.stderr);
     const token = /^ {2}(atk_[\w-]{43})$/m.exec(added.stdout)?.[1] ?? "";
     assert.match(added.stdout, /camera 7: auditor, creator \(token; until 20.*, not used yet\)/);
     assert.deepEqual([await asked("/v1/actions", token), await asked("/v1/tokens", token)], [200, 403]);
-    const listed = await run(["token", "list", ...place], { home });
+    const listed = await run(["token", "list", ...notaryArgs], { home });
     assert.match(listed.stdout, /camera 7: .* last used 20/);
     assert.ok(!listed.stdout.includes(token.slice(4)));
     const id = /^([\w-]{16}) {2}camera 7/m.exec(listed.stdout)?.[1] ?? "";
-    const revoked = await run(["token", "revoke", id, ...place], { home });
+    const revoked = await run(["token", "revoke", id, ...notaryArgs], { home });
     assert.match(revoked.stdout, /camera 7: .*; revoked 20/);
     assert.equal(await asked("/v1/actions", token), 401);
-    const again = await runJson(["token", "revoke", id, ...place], { home });
+    const again = await runJson(["token", "revoke", id, ...notaryArgs], { home });
     assert.deepEqual([again.code, again.values[0].error.code], [1, "NOT_FOUND"]);
   });
 
@@ -38,17 +38,20 @@ describe("attestry token", { concurrency: 2 }, () => {
       ["issuer", "revoke", ...reason, `--${"b".repeat(41)}`],
     ];
     for (const [command = "", revoke = "", ...rest] of revocations) {
-      const ran = await run([command, revoke, ...place, ...rest], { home });
+      const ran = await run([command, revoke, ...notaryArgs, ...rest], { home });
       assert.deepEqual([ran.code, /^attestry: No (token|issuer) has this id/.test(ran.stderr)], [1, true], ran.stderr);
     }
-    const file = await run(["notarize", `-x${"a".repeat(41)}`, ...place], { home });
+    const file = await run(["notarize", `-x${"a".repeat(41)}`, ...notaryArgs], { home });
     assert.deepEqual([file.code, /unknown option/.test(file.stderr)], [2, true], file.stderr);
   });
 
   test("a token expires after the given days", async () => {
-    const { code, values } = await runJson(["token", "add", "short", "--role", "reader", "--days", "1", ...place], {
-      home,
-    });
+    const { code, values } = await runJson(
+      ["token", "add", "short", "--role", "reader", "--days", "1", ...notaryArgs],
+      {
+        home,
+      },
+    );
     assert.equal(code, 0);
     const hours = (Date.parse(values[0].expiresAt) - Date.now()) / 3_600_000;
     assert.ok(hours > 23 && hours <= 24, String(hours));
@@ -57,13 +60,13 @@ describe("attestry token", { concurrency: 2 }, () => {
   test("invalid input and missing permissions are refused with a remedy", async () => {
     writeFileSync(join(home, "no.token"), "two words\n");
     const wrong: [string[], number, RegExp][] = [
-      [["token", "add", "x", "--role", "root", ...place], 2, /--role takes reader, creator, .*, not "root"/],
-      [["token", "add", "x", ...place], 2, /--role/],
-      [["token", "add", "x", "--role", "reader", "--days", "0", ...place], 2, /--days takes a whole number/],
+      [["token", "add", "x", "--role", "root", ...notaryArgs], 2, /--role takes reader, creator, .*, not "root"/],
+      [["token", "add", "x", ...notaryArgs], 2, /--role/],
+      [["token", "add", "x", "--role", "reader", "--days", "0", ...notaryArgs], 2, /--days takes a whole number/],
       [["token", "list", "--server", notary.url], 2, /administrator's token, but there is none in/],
-      [["token", "list", "--token-file", "no.token", ...place], 2, /^attestry: no\.token has no valid token\. /],
+      [["token", "list", "--token-file", "no.token", ...notaryArgs], 2, /^attestry: no\.token has no valid token\. /],
       [
-        ["token", "add", "administrator", "--role", "reader", ...place],
+        ["token", "add", "administrator", "--role", "reader", ...notaryArgs],
         2,
         /token add: A name has .* is not "administrator"/,
       ],
@@ -73,14 +76,14 @@ describe("attestry token", { concurrency: 2 }, () => {
       assert.equal(ran.code, code, args.join(" "));
       assert.match(ran.stderr, words);
     }
-    const empty = await run(["token", "list", ...place], { home, env: { ATTESTRY_TOKEN: "" } });
+    const empty = await run(["token", "list", ...notaryArgs], { home, env: { ATTESTRY_TOKEN: "" } });
     assert.deepEqual([empty.code, /^attestry: \$ATTESTRY_TOKEN has no valid token\. /.test(empty.stderr)], [2, true]);
     const other = await runJson(["token", "list", "--server", notary.url], { home, env: { ATTESTRY_TOKEN: "wrong" } });
     assert.deepEqual([other.code, other.values[0].error.code], [2, "POLICY_UNAUTHORISED"]);
   });
 
   test("a link signs in at the portal, once", async () => {
-    const { code, stdout } = await run(["token", "link", ...place], { home });
+    const { code, stdout } = await run(["token", "link", ...notaryArgs], { home });
     assert.equal(code, 0);
     const url = stdout.trim();
     assert.ok(url.startsWith(`${notary.url}/auth/local?code=`), url);
@@ -138,7 +141,7 @@ describe("attestry token", { concurrency: 2 }, () => {
     const empty = await runJson(["up", "--data", "tls", "--port", "0", ...tls, "--client-ca", "empty.pem"], { home });
     assert.equal(empty.values[0].error.code, "MALFORMED_CERTIFICATE");
     const certificate = ["--certificate", "CN=gateway,O=Kent County"];
-    const added = await run(["token", "add", "gateway", "--role", "reader", ...certificate, ...place], { home });
+    const added = await run(["token", "add", "gateway", "--role", "reader", ...certificate, ...notaryArgs], { home });
     assert.match(added.stdout, /gateway: reader \(certificate CN=gateway,O=Kent County; until/);
     assert.ok(!added.stdout.includes("atk_"));
   });

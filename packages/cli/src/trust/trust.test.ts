@@ -19,31 +19,31 @@ import { readStatus } from "../../test-kit/anchors.ts";
 import { serve } from "../../test-kit/http.ts";
 import { firstLine, type Json, run, runJson, start, startNotary, startSuite } from "../../test-kit/program.ts";
 
-const { home, notary, place } = await startSuite(["--no-ledger"]);
+const { home, notary, notaryArgs } = await startSuite(["--no-ledger"]);
 const write = (name: string, text: string): void => writeFileSync(join(home, name), text);
 const attestry = async (line: string, ...more: string[]): Promise<Json> =>
   (await runJson([...line.split(" "), ...more], { home })).values[0];
 write("deed", "a deed");
-await attestry("notarize deed", ...place);
+await attestry("notarize deed", ...notaryArgs);
 
 test("a new trust file has what its options name, verifies the notary's proofs, and is not overwritten", async () => {
   write("root.pem", rootCertificates[0] ?? "");
   write("ledger.json", JSON.stringify({ kind: "evm", name: "counties", chainId: 7, contract: `0x${"ab".repeat(20)}` }));
   const options =
     "--issuers --issuer-root root.pem --time-stamp-root root.pem --revoker court --ledger-file ledger.json --quorum 0";
-  const { leftOut, ...made } = await attestry(`trust new --out all.json ${options}`, ...place);
+  const { leftOut, ...made } = await attestry(`trust new --out all.json ${options}`, ...notaryArgs);
   assert.deepEqual(
     [made.issuerRoots.length, made.timeStampRoots.length, made.ledgers.length, made.revokers, leftOut],
     [1, 1, 1, ["court"], []],
   );
   assert.equal(made.fingerprint, hash("sha256", readFileSync(join(home, "all.json"))));
-  assert.equal((await attestry("trust new --out all.json", ...place)).error.code, "CONFLICT_EXISTS");
+  assert.equal((await attestry("trust new --out all.json", ...notaryArgs)).error.code, "CONFLICT_EXISTS");
   assert.deepEqual(await attestry("trust show all.json"), made);
   const { verdict, vouchedBy } = await attestry("verify deed --offline --trust all.json");
   assert.deepEqual([verdict, vouchedBy.signer], ["verified", "trust_file"]);
   write("ledger.json", '{"kind":"evm"}');
   assert.match(
-    (await attestry("trust new --out bad.json --ledger-file ledger.json", ...place)).error.message,
+    (await attestry("trust new --out bad.json --ledger-file ledger.json", ...notaryArgs)).error.message,
     /chainId/,
   );
   assert.equal(existsSync(join(home, "bad.json")), false);
@@ -58,14 +58,14 @@ test("--from keeps a predecessor, a theft, and what no option replaces; stolen k
     "earlier.json",
     JSON.stringify({ logs, revokers: ["court"], witnesses: [testWitness("w", 1).verifierKey.text] }),
   );
-  const made = await attestry("trust new --from earlier.json --out next.json --revoker archive", ...place);
+  const made = await attestry("trust new --from earlier.json --out next.json --revoker archive", ...notaryArgs);
   assert.match(made.logs.join("\n"), /^predecessor .*stolen since 2020.*\nattestry.*stolen since 2020.*$/);
   assert.deepEqual([made.revokers, made.quorum], [["archive"], ["w"]]);
   assert.match((await run(["trust", "export", "next.json"], { home })).stderr, /only stolen keys/);
 });
 
 test("a witness learns of the log from a list, the notary of the witness from a policy, and the proof travels as text", async (t) => {
-  await attestry("trust new", ...place);
+  await attestry("trust new", ...notaryArgs);
   const list = await run("trust export trust.json --format log-list --contact it --per-day 24".split(" "), { home });
   assert.equal(list.stdout, `logs/v0\n\nvkey ${notary.verifierKeys[0]}\nqpd 24\ncontact it\n`);
   const other = createNoteSigner("other", testSigner("EdDSA"), signatureType.ed25519);

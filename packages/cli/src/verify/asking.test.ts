@@ -16,7 +16,7 @@ import {
 import { type Entered, enrol, type TestIssuer, trustFile } from "../../test-kit/issuers.ts";
 import { type Json, runJson, startSuite } from "../../test-kit/program.ts";
 
-const { home, notary, place } = await startSuite();
+const { home, notary, notaryArgs } = await startSuite();
 const clerk = await enrol(notary, "https://clerk.example.gov");
 const court = await enrol(notary, "https://court.example.gov");
 const mallory = await enrol(notary, "https://mallory.example.com");
@@ -65,9 +65,9 @@ describe("asking the notary", { concurrency: 2 }, () => {
     const { home, file, index } = deed;
     await clerk.enter("decoy", { relation: about(deed, "revokes", "forged") });
     putDecoys(`${file}.proof`, [index + 1, 999_999]);
-    const { code, values } = await runJson(["verify", file, ...place], { home });
+    const { code, values } = await runJson(["verify", file, ...notaryArgs], { home });
     assert.deepEqual([code, values[0].verdict, values[0].warnings], [1, "revoked", []], values[0].summary);
-    const refreshed = await runJson(["proof", "refresh", `${file}.proof`, ...place], { home });
+    const refreshed = await runJson(["proof", "refresh", `${file}.proof`, ...notaryArgs], { home });
     assert.deepEqual([refreshed.code, refreshed.values[0].changed], [0, true], refreshed.stdout);
   });
 

@@ -52,8 +52,15 @@ async function dossier(t: TestContext): Promise<{ home: string; proof: Buffer; b
   const witness = JSON.parse(await firstLine(child)) as { url: string; verifierKeys: string[] };
   assert.equal(await first.stop(), 0);
   const witnesses = witness.verifierKeys.flatMap((vkey) => ["--witness", `${vkey}=${witness.url}`]);
-  const places = ["--ledger", node.url, "--contract", contract, "--tsa", `${stamps.url}=${join(home, "tsa.pem")}`];
-  const notary = await startNotary(t, home, [...places, ...witnesses, "--anchor-every", "1"]);
+  const anchoringArgs = [
+    "--ledger",
+    node.url,
+    "--contract",
+    contract,
+    "--tsa",
+    `${stamps.url}=${join(home, "tsa.pem")}`,
+  ];
+  const notary = await startNotary(t, home, [...anchoringArgs, ...witnesses, "--anchor-every", "1"]);
 
   for (const file of ["other.pdf", "deed.pdf"]) {
     writeFileSync(join(home, file), content(file));
@@ -163,8 +170,8 @@ test("a record is proven offline, and each changed byte is refused for the right
     const start = bytes.lastIndexOf(part);
     assert.ok(start > 0 && part.length > 0, "the part stands in the proof");
     const changed = Buffer.from(bytes);
-    const place = at < 0 ? start + part.length + at : start + at;
-    changed[place] = (changed[place] ?? 0) ^ 1;
+    const offset = at < 0 ? start + part.length + at : start + at;
+    changed[offset] = (changed[offset] ?? 0) ^ 1;
     return changed;
   };
   /** In a line of the note that begins so: a character of the signature that stays one when its last bit changes. */

@@ -10,7 +10,7 @@ import type { Relation } from "@attestry/core";
 import { type Entered, enrol } from "../../test-kit/issuers.ts";
 import { type Json, run, runJson, startSuite } from "../../test-kit/program.ts";
 
-const { home, notary, place } = await startSuite();
+const { home, notary, notaryArgs } = await startSuite();
 const clerk = await enrol(notary, "https://clerk.example.gov");
 const mallory = await enrol(notary, "https://mallory.example.com");
 
@@ -19,7 +19,7 @@ async function verify(content: string): Promise<Json> {
   const folder = join(home, content);
   mkdirSync(folder, { recursive: true });
   writeFileSync(join(folder, "deed.txt"), content);
-  const { code, values, stderr } = await runJson(["verify", "deed.txt", ...place], { home: folder });
+  const { code, values, stderr } = await runJson(["verify", "deed.txt", ...notaryArgs], { home: folder });
   assert.equal(values.length, 1, stderr);
   return { code, ...values[0] };
 }
@@ -39,7 +39,7 @@ describe("looking up a file without its proof", { concurrency: 2 }, () => {
     assert.deepEqual([code, verdict, statement.issuer], [1, "revoked", clerk.name]);
     assert.equal(warnings.length, 1);
     assert.match(warnings[0], /also registered by https:\/\/mallory\.example\.com/);
-    const { stderr } = await run(["verify", "deed.txt", ...place], { home: join(home, "masked") });
+    const { stderr } = await run(["verify", "deed.txt", ...notaryArgs], { home: join(home, "masked") });
     assert.match(stderr, /^WARNING: the same content was also registered/m);
   });
 

@@ -254,8 +254,8 @@ test("the first run shows the signer's name", async (t) => {
   const home = temporaryHome(t);
   const server = await startTestServer(t, { data: join(home, ".attestry") });
   writeFileSync(join(home, "deed.txt"), "deed 4711: lot 12 to A. Moreau");
-  const place = ["--server", server.url];
-  assert.equal((await run(["notarize", "deed.txt", ...place], { home })).code, 0);
-  const { stdout } = await run(["verify", "deed.txt", ...place], { home });
+  const notaryArgs = ["--server", server.url];
+  assert.equal((await run(["notarize", "deed.txt", ...notaryArgs], { home })).code, 0);
+  const { stdout } = await run(["verify", "deed.txt", ...notaryArgs], { home });
   assert.match(stdout, new RegExp(`^  signed by +local user of ${server.notary.origin}$`, "m"));
 });

@@ -114,7 +114,7 @@ async function reportOn(
   const checks = report.checks.map((check) => (check.name === "later" ? explainLater(check, answer.why) : check));
   const verdict: FileVerdict = answer.outcome === "issuer_revoked" ? "issuer_revoked" : report.verdict;
   const { segments } = question;
-  const summary = withPlaces(summaryOf(answer, report, who), verdict, segments, report);
+  const summary = withSegments(summaryOf(answer, report, who), verdict, segments, report);
   const told = { ...report, verdict, summary, checks, proof: source ?? who, ended, ownEntry, segments, warnings };
   if (verdict !== "verified" || !isUnanswered(answer, report)) return told;
   const caveat = `It may have been revoked or replaced since. ${answer.why ?? ""}`.trimEnd();
@@ -126,7 +126,7 @@ function isUnanswered({ contact }: Answer, { checks }: Report): boolean {
 }
 
 /** The sentence about a recording, with the positions concerned. */
-function withPlaces(
+function withSegments(
   summary: string,
   verdict: FileVerdict,
   segments: SegmentsReport | undefined,
@@ -138,8 +138,8 @@ function withPlaces(
     return verdict === "verified" ? `${summary} ${describeRedacted(segments, name, signer)}` : summary;
   }
   if (verdict === "verified") return `${summary} ${describeExtent(segments, statement?.subject ?? "it")}`.trimEnd();
-  const places = verdict === "altered" ? describeSegments(segments) : undefined;
-  return places === undefined ? summary : `This is not the recording as it was signed. ${places}`;
+  const differences = verdict === "altered" ? describeSegments(segments) : undefined;
+  return differences === undefined ? summary : `This is not the recording as it was signed. ${differences}`;
 }
 
 function summaryOf({ ended, ownEntry, outcome }: Answer, { summary }: Report, who: string): string {

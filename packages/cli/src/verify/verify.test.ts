@@ -10,7 +10,7 @@ import { encodeProofFile, parseProofFile, withTreeEvidence } from "@attestry/cor
 import { type RunningNotary, run, runJson, startNotary, startSuite } from "../../test-kit/program.ts";
 
 // One notary serves all of these tests; each has a folder of its own below `home`.
-const { suite, home, notary, place } = await startSuite();
+const { suite, home, notary, notaryArgs } = await startSuite();
 
 /** A folder with one notarized file. */
 async function notarized(name: string): Promise<{ home: string; file: string; proof: string }> {
@@ -18,7 +18,7 @@ async function notarized(name: string): Promise<{ home: string; file: string; pr
   mkdirSync(folder);
   const file = join(folder, "deed.pdf");
   writeFileSync(file, `the deed of ${name}`);
-  const { code, stderr } = await run(["notarize", file, ...place], { home: folder });
+  const { code, stderr } = await run(["notarize", file, ...notaryArgs], { home: folder });
   assert.equal(code, 0, stderr);
   return { home: folder, file, proof: `${file}.proof` };
 }
@@ -49,14 +49,14 @@ describe("verify", { concurrency: 2 }, () => {
 
   test("the notary is asked for later statements, and a revocation is shown with its reason", async () => {
     const { home, file } = await notarized("revoked");
-    const before = await runJson(["verify", file, ...place], { home });
+    const before = await runJson(["verify", file, ...notaryArgs], { home });
     assert.equal(before.values[0].checks.at(-1).status, "pass");
-    const revoked = await run(["revoke", file, "--reason", "issued in error", ...place], { home });
+    const revoked = await run(["revoke", file, "--reason", "issued in error", ...notaryArgs], { home });
     assert.equal(revoked.code, 0, revoked.stderr);
-    const { code, values } = await runJson(["verify", file, ...place], { home });
+    const { code, values } = await runJson(["verify", file, ...notaryArgs], { home });
     assert.deepEqual({ code, verdict: values[0].verdict }, { code: 1, verdict: "revoked" });
     assert.equal(values[0].later[0].reason, "issued in error");
-    assert.match((await run(["verify", file, ...place], { home })).stdout, /REVOKED\. .*issued in error/);
+    assert.match((await run(["verify", file, ...notaryArgs], { home })).stdout, /REVOKED\. .*issued in error/);
     const saved = join(home, "revocation.proof");
     const { index } = values[0].later[0];
     const answer = await fetch(`${notary.url}/v1/entries/${index}/proof`);
@@ -67,22 +67,22 @@ describe("verify", { concurrency: 2 }, () => {
 
   test("a revocation covers all of the issuer's entries of a document; another issuer's record of it needs confirmation", async () => {
     const { home, file, proof } = await notarized("document");
-    assert.equal((await run(["notarize", file, "--force", ...place], { home })).code, 0);
-    const revoked = await runJson(["revoke", file, "--reason", "issued in error", ...place], { home });
+    assert.equal((await run(["notarize", file, "--force", ...notaryArgs], { home })).code, 0);
+    const revoked = await runJson(["revoke", file, "--reason", "issued in error", ...notaryArgs], { home });
     assert.deepEqual([revoked.code, revoked.values[0].also.length], [0, 1], revoked.stdout);
     for (const one of [proof, `${proof}.1`]) {
-      const { values } = await runJson(["verify", file, "--proof", one, ...place], { home });
+      const { values } = await runJson(["verify", file, "--proof", one, ...notaryArgs], { home });
       assert.equal(values[0].verdict, "revoked", one);
     }
     const other = await notarized("two-records");
-    assert.equal((await run(["notarize", other.file, "--force", "--subject", "17", ...place], other)).code, 0);
-    const revoke = ["revoke", `${other.proof}.1`, "--reason", "wrong number", ...place];
+    assert.equal((await run(["notarize", other.file, "--force", "--subject", "17", ...notaryArgs], other)).code, 0);
+    const revoke = ["revoke", `${other.proof}.1`, "--reason", "wrong number", ...notaryArgs];
     const refused = await run(revoke, other);
     assert.equal(refused.code, 2);
     assert.match(refused.stderr, /entry \d+ \(record 17\)\. Nothing was revoked\. Add --all .*--only/);
     assert.equal((await run([...revoke, "--only"], other)).code, 0);
     const verdictOf = async (path: string): Promise<string> =>
-      (await runJson(["verify", other.file, "--proof", path, ...place], other)).values[0].verdict;
+      (await runJson(["verify", other.file, "--proof", path, ...notaryArgs], other)).values[0].verdict;
     assert.deepEqual([await verdictOf(`${other.proof}.1`), await verdictOf(other.proof)], ["revoked", "verified"]);
   });
 
@@ -91,8 +91,8 @@ describe("verify", { concurrency: 2 }, () => {
     const second = join(home, "deed-2.pdf");
     writeFileSync(second, "a better deed");
     const args = ["notarize", second, "--supersedes", proof, "--reason", "boundary corrected"];
-    assert.equal((await run([...args, ...place], { home })).code, 0);
-    const { code, values } = await runJson(["verify", file, second, ...place], { home });
+    assert.equal((await run([...args, ...notaryArgs], { home })).code, 0);
+    const { code, values } = await runJson(["verify", file, second, ...notaryArgs], { home });
     assert.equal(code, 1);
     assert.deepEqual(
       values.map(({ verdict }) => verdict),
@@ -103,7 +103,7 @@ describe("verify", { concurrency: 2 }, () => {
   test("a changed file is altered; a changed proof is invalid; neither depends on the network", async () => {
     const { home, file, proof } = await notarized("altered");
     writeFileSync(file, "another deed");
-    for (const where of [["--offline"], place]) {
+    for (const where of [["--offline"], notaryArgs]) {
       const { code, values } = await runJson(["verify", file, ...where], { home });
       assert.deepEqual({ code, verdict: values[0].verdict }, { code: 1, verdict: "altered" });
     }
@@ -125,7 +125,7 @@ describe("verify", { concurrency: 2 }, () => {
   test("without a proof file the notary's is used; unknown content is not found; without a notary there is no verdict", async () => {
     const { home, file, proof } = await notarized("without");
     renameSync(proof, join(home, "aside"));
-    const found = await runJson(["verify", file, ...place], { home });
+    const found = await runJson(["verify", file, ...notaryArgs], { home });
     assert.deepEqual([found.code, found.values[0].verdict], [0, "verified"]);
     assert.equal(found.values[0].proof, `the notary at ${notary.url}`);
     const offline = await runJson(["verify", file, "--offline"], { home });
@@ -140,7 +140,7 @@ describe("verify", { concurrency: 2 }, () => {
       status.stderr,
     );
     writeFileSync(file, "never seen");
-    const unknown = await runJson(["verify", file, ...place], { home });
+    const unknown = await runJson(["verify", file, ...notaryArgs], { home });
     assert.deepEqual([unknown.code, unknown.values[0].verdict], [1, "not_found"]);
     const named = await runJson(["verify", file, "--offline", "--proof", join(home, "nowhere")], { home });
     assert.deepEqual([named.code, named.values[0].error.code], [2, "USAGE_FILE"]);
@@ -209,24 +209,24 @@ describe("verify", { concurrency: 2 }, () => {
   });
 
   test("a missing or replaced entry is reported as a rewritten log", async () => {
-    const place = join(home, "rewritten");
-    mkdirSync(join(place, "copy"), { recursive: true });
-    const files = ["a", "b", "c"].map((name) => join(place, `${name}.pdf`));
+    const root = join(home, "rewritten");
+    mkdirSync(join(root, "copy"), { recursive: true });
+    const files = ["a", "b", "c"].map((name) => join(root, `${name}.pdf`));
     for (const file of files) writeFileSync(file, `rewritten ${file}`);
     const [a = "", b = "", c = ""] = files;
-    const honest = await startNotary(suite, place);
+    const honest = await startNotary(suite, root);
     const at = (notary: RunningNotary): string[] => ["--server", notary.url, "--data", notary.data];
-    await run(["notarize", a, ...at(honest)], { home: place });
+    await run(["notarize", a, ...at(honest)], { home: root });
     await honest.stop();
-    cpSync(honest.data, join(place, "copy/notary"), { recursive: true });
-    const longer = await startNotary(suite, place);
-    await run(["notarize", b, ...at(longer)], { home: place });
+    cpSync(honest.data, join(root, "copy/notary"), { recursive: true });
+    const longer = await startNotary(suite, root);
+    await run(["notarize", b, ...at(longer)], { home: root });
     await longer.stop();
-    const forked = await startNotary(suite, join(place, "copy"));
-    const lost = await runJson(["verify", b, ...at(forked)], { home: place });
-    await run(["notarize", c, ...at(forked)], { home: place });
-    const replaced = await runJson(["verify", b, ...at(forked)], { home: place });
-    const kept = await runJson(["verify", a, ...at(forked)], { home: place });
+    const forked = await startNotary(suite, join(root, "copy"));
+    const lost = await runJson(["verify", b, ...at(forked)], { home: root });
+    await run(["notarize", c, ...at(forked)], { home: root });
+    const replaced = await runJson(["verify", b, ...at(forked)], { home: root });
+    const kept = await runJson(["verify", a, ...at(forked)], { home: root });
     await forked.stop();
     for (const { code, values } of [lost, replaced]) {
       assert.deepEqual([code, values[0].verdict], [0, "verified"]);
@@ -260,7 +260,7 @@ describe("verify", { concurrency: 2 }, () => {
     mkdirSync(join(folder, "in/a"), { recursive: true });
     writeFileSync(join(folder, "in/a/deed.pdf"), "deed elsewhere");
     const options = { home: folder };
-    assert.equal((await run(["notarize", "in", "--out", "proofs", ...place], options)).code, 0);
+    assert.equal((await run(["notarize", "in", "--out", "proofs", ...notaryArgs], options)).code, 0);
     assert.deepEqual(readdirSync(join(folder, "proofs/a")), ["deed.pdf.proof"]);
     assert.equal((await run(["verify", "in", "--proof", "proofs", "--offline"], options)).code, 0);
     const one = await run(["verify", "in", "--proof", "proofs/a/deed.pdf.proof", "--offline"], options);
@@ -273,12 +273,12 @@ describe("verify", { concurrency: 2 }, () => {
     mkdirSync(join(folder, "in"), { recursive: true });
     for (const name of ["a", "b", "c"]) writeFileSync(join(folder, "in", `${name}.txt`), `missing ${name}`);
     const options = { home: folder };
-    assert.equal((await run(["notarize", "in", ...place], options)).code, 0);
-    assert.equal((await run(["notarize", "in", "--out", "proofs", ...place], options)).code, 0);
+    assert.equal((await run(["notarize", "in", ...notaryArgs], options)).code, 0);
+    assert.equal((await run(["notarize", "in", "--out", "proofs", ...notaryArgs], options)).code, 0);
     renameSync(join(folder, "in/a.txt"), join(folder, "in/renamed.txt"));
-    assert.equal((await run(["verify", "in", ...place], options)).code, 0);
+    assert.equal((await run(["verify", "in", ...notaryArgs], options)).code, 0);
     rmSync(join(folder, "in/b.txt"));
-    const { code, values } = await runJson(["verify", "in", ...place], options);
+    const { code, values } = await runJson(["verify", "in", ...notaryArgs], options);
     assert.equal(code, 1);
     assert.deepEqual(
       values.filter(({ verdict }) => verdict !== "verified").map(({ file, verdict }) => [file, verdict]),
@@ -286,7 +286,7 @@ describe("verify", { concurrency: 2 }, () => {
     );
     rmSync(join(folder, "in/b.txt.proof"));
     // a folder of proofs may have those of other files as well
-    const apart = await runJson(["verify", "in", "--proof", "proofs", ...place], options);
+    const apart = await runJson(["verify", "in", "--proof", "proofs", ...notaryArgs], options);
     assert.deepEqual(
       [apart.code, apart.values.at(-1).file, apart.values.at(-1).verdict],
       [3, "proofs/b.txt", "incomplete"],
@@ -300,7 +300,7 @@ describe("verify", { concurrency: 2 }, () => {
       writeFileSync(join(folder, day, "0001.txt"), `scan of ${day}`);
     }
     const options = { home: folder };
-    assert.equal((await run(["notarize", "monday", "tuesday", "--out", "p", ...place], options)).code, 0);
+    assert.equal((await run(["notarize", "monday", "tuesday", "--out", "p", ...notaryArgs], options)).code, 0);
     assert.deepEqual(readdirSync(join(folder, "p")).sort(), ["0001.txt.proof", "0001.txt@tuesday.proof"]);
     for (const days of [
       ["monday", "tuesday"],
@@ -309,7 +309,7 @@ describe("verify", { concurrency: 2 }, () => {
       const { code, values } = await runJson(["verify", ...days, "--proof", "p", "--offline"], options);
       assert.deepEqual([code, values.map(({ verdict }) => verdict)], [0, ["verified", "verified"]]);
     }
-    const again = await runJson(["notarize", "tuesday", "monday", "--out", "p", ...place], options);
+    const again = await runJson(["notarize", "tuesday", "monday", "--out", "p", ...notaryArgs], options);
     assert.deepEqual(
       again.values.map(({ status }) => status),
       ["already", "already"],
@@ -323,21 +323,21 @@ describe("verify", { concurrency: 2 }, () => {
       writeFileSync(join(folder, week, "0001.txt"), `scan of the ${week} week`);
     }
     const options = { home: folder };
-    assert.equal((await run(["notarize", "first", "--out", "p", ...place], options)).code, 0);
-    const refused = await run(["notarize", "second", "--out", "p", ...place], options);
+    assert.equal((await run(["notarize", "first", "--out", "p", ...notaryArgs], options)).code, 0);
+    const refused = await run(["notarize", "second", "--out", "p", ...notaryArgs], options);
     assert.equal(refused.code, 1);
     assert.match(
       refused.stderr,
       /p\/0001\.txt\.proof is a proof of other content than .*second\/0001\.txt.*another folder.*another --out/,
     );
-    assert.equal((await run(["notarize", "second", "--out", "p", "--force", ...place], options)).code, 0);
+    assert.equal((await run(["notarize", "second", "--out", "p", "--force", ...notaryArgs], options)).code, 0);
     const { code, stdout } = await run(["verify", "first", "--proof", "p", "--offline"], options);
     assert.equal(code, 1);
     assert.match(stdout, /^✗ first\/0001\.txt: HAS ANOTHER PROOF\./);
     const next = /attestry (verify .*0001\.txt\.proof\.1)$/m.exec(stdout)?.[1] ?? stdout;
     assert.equal((await run([...next.split(" "), "--offline"], options)).code, 0);
     rmSync(join(folder, "p/0001.txt.proof.1"));
-    const asked = await run(["verify", "first", "--proof", "p", ...place], options);
+    const asked = await run(["verify", "first", "--proof", "p", ...notaryArgs], options);
     assert.match(asked.stdout, /HAS ANOTHER PROOF\..*its own entry.*attestry find first\/0001\.txt --save FILE/);
   });
 
@@ -345,21 +345,21 @@ describe("verify", { concurrency: 2 }, () => {
     const folder = join(home, "input");
     mkdirSync(folder);
     const input = Buffer.alloc(3_000_000, "piped");
-    const made = await run(["notarize", "-", "--out", ".", ...place], { home: folder, input });
+    const made = await run(["notarize", "-", "--out", ".", ...notaryArgs], { home: folder, input });
     assert.equal(made.code, 0, made.stderr);
     const good = await runJson(["verify", "-", "--proof", "standard-input.proof", "--offline"], {
       home: folder,
       input,
     });
     assert.deepEqual([good.code, good.values[0].verdict, good.values[0].file], [0, "verified", "-"]);
-    const looked = await runJson(["verify", "-", ...place], { home: folder, input });
+    const looked = await runJson(["verify", "-", ...notaryArgs], { home: folder, input });
     assert.equal(looked.values[0].verdict, "verified");
     const bad = await runJson(["verify", "-", "--proof", "standard-input.proof", "--offline"], {
       home: folder,
       input: "x",
     });
     assert.deepEqual([bad.code, bad.values[0].verdict], [1, "altered"]);
-    const piped = await run(["notarize", "-", ...place], { home: folder, input: "to standard output" });
+    const piped = await run(["notarize", "-", ...notaryArgs], { home: folder, input: "to standard output" });
     assert.equal(piped.code, 0);
     assert.equal(piped.stderr, "");
   });
@@ -406,7 +406,7 @@ describe("verify", { concurrency: 2 }, () => {
 
   test("find saves the valid proof, after a revocation too, and overwrites nothing", async () => {
     const { home, file, proof } = await notarized("save");
-    assert.equal((await run(["revoke", file, "--reason", "entered twice", ...place], { home })).code, 0);
+    assert.equal((await run(["revoke", file, "--reason", "entered twice", ...notaryArgs], { home })).code, 0);
     const other = join(home, "notes.txt");
     writeFileSync(other, "notes that nobody else has");
     const { code, values } = await runJson(["find", file, "--save", other, "--server", notary.url], { home });
@@ -444,8 +444,8 @@ describe("verify", { concurrency: 2 }, () => {
     await once(server, "listening");
     const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
     for (const args of [["find", file], ["status"], ["notarize", file, "--force"], ["proof", "refresh", file]]) {
-      for (const place of [url, `${url}/any`]) {
-        const { code, values } = await runJson([...args, "--server", place], { home });
+      for (const address of [url, `${url}/any`]) {
+        const { code, values } = await runJson([...args, "--server", address], { home });
         const { error } = values[0];
         assert.deepEqual([code, error.code], [3, "UNAVAILABLE_SERVER"], args.join(" "));
         assert.match(
@@ -467,7 +467,7 @@ describe("verify", { concurrency: 2 }, () => {
     const { home, file, proof } = await notarized("interval");
     const second = join(home, "map.pdf");
     writeFileSync(second, "the map of interval");
-    const forced = await run(["notarize", file, second, "--force", ...place], { home });
+    const forced = await run(["notarize", file, second, "--force", ...notaryArgs], { home });
     assert.equal(forced.code, 0, forced.stderr);
     const inspected = await runJson(["inspect", file], { home });
     const { signedAfter } = inspected.values[0].statement;
@@ -493,7 +493,7 @@ describe("verify", { concurrency: 2 }, () => {
     writeFileSync(proof, encodeProofFile({ ...bare, evidence, receipts }));
     const open = await runJson(["verify", file, "--offline"], { home });
     assert.deepEqual([open.values[0].verdict, open.values[0].notBefore], ["verified", undefined]);
-    const refreshed = await runJson(["proof", "refresh", proof, ...place], { home });
+    const refreshed = await runJson(["proof", "refresh", proof, ...notaryArgs], { home });
     assert.equal(refreshed.values[0].changed, true);
     assert.ok((await runJson(["verify", file, "--offline"], { home })).values[0].notBefore !== undefined);
   });
@@ -523,7 +523,11 @@ describe("verify", { concurrency: 2 }, () => {
       ["plain.txt", none],
       ["the clerk's.txt", /attestry find 'the clerk'\\''s\.txt' --save 'the clerk'\\''s\.txt\.proof'\n$/],
     ] as const) {
-      for (const args of [["inspect"], ["revoke", "--reason", "x", ...place], ["proof", "refresh", ...place]]) {
+      for (const args of [
+        ["inspect"],
+        ["revoke", "--reason", "x", ...notaryArgs],
+        ["proof", "refresh", ...notaryArgs],
+      ]) {
         const { code, stderr } = await run([...args, name], { home });
         assert.deepEqual([code, words.test(stderr), /CBOR/.test(stderr)], [1, true, false], stderr);
       }

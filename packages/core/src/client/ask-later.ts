@@ -33,7 +33,7 @@ export type News =
 /** Never throws for what the notary answers. */
 export async function askLater(notary: NotaryClient, status: NotaryStatus, verified: Verified): Promise<News> {
   const { proof, report, trust } = verified;
-  const indexes = placesOf(proof, report, status.origin);
+  const indexes = entryIndexesOf(proof, report, status.origin);
   const isSuccessor = indexes.length === 0 && shareKeys(followKeys(trust, status), status.origin, report.entry?.origin);
   if (indexes.length === 0 && !isSuccessor) return { kind: "another_log" };
   if (!showsTrustedKeys(status, trust)) return { kind: "other_keys" };
@@ -83,7 +83,7 @@ export function showsTrustedKeys(shown: KeyHistory, trust: Trust): boolean {
 }
 
 /** The entry's proven indexes; when none is proven, those that the proof claims. In one log, or in any. */
-export function placesOf({ receipts }: ProofFile, report: Report, origin?: string): readonly number[] {
+export function entryIndexesOf({ receipts }: ProofFile, report: Report, origin?: string): readonly number[] {
   const said = receipts.map(({ claims, index }) => ({ origin: claims.iss, index }));
   const entries = isInLog(report) && report.entry !== undefined ? [report.entry] : said;
   const ofLog = entries.filter((entry) => origin === undefined || entry.origin === origin);

@@ -3,10 +3,11 @@
 export type { LedgerNode } from "../anchor/evm/nodes.ts";
 export {
   askLater,
+  entryIndexesOf,
+  entryIndexesOf as placesOf,
   findProof,
   isInLog,
   type News,
-  placesOf,
   showsTrustedKeys,
   type Verified,
 } from "./ask-later.ts";

@@ -184,7 +184,7 @@ export interface ImportAnswer {
   readonly imported: number;
   /** In the register already, and the same. */
   readonly unchanged: number;
-  /** `at`: its place among those that were sent. */
+  /** `at`: its index among those that were sent. */
   readonly refused: readonly {
     readonly at: number;
     readonly number: string;

@@ -50,7 +50,7 @@ export function readCustody(ref: string, { events }: Custody): ReadEvent[] {
   const next = new Map<string, number>();
   return events.map((given) => {
     const event = tryParse(given);
-    const problem = event === undefined ? "malformed" : checkPlace(ref, event, next);
+    const problem = event === undefined ? "malformed" : checkSequence(ref, event, next);
     return { given, event, ...(problem !== undefined && { problem }) };
   });
 }
@@ -64,7 +64,7 @@ function tryParse({ event }: CustodyEntry): CustodyEvent | undefined {
   }
 }
 
-function checkPlace(ref: string, event: CustodyEvent, next: Map<string, number>): CustodyProblem | undefined {
+function checkSequence(ref: string, event: CustodyEvent, next: Map<string, number>): CustodyProblem | undefined {
   const { objectId, contentHash, sequence } = event;
   const expected = next.get(objectId) ?? 0;
   next.set(objectId, sequence + 1);

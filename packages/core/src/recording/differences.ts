@@ -63,13 +63,13 @@ export function nameDifferences(
     if (first.has(segment)) repeated.push(segment);
     else first.set(segment, at);
   }
-  const inPlace = longestRise([...first.keys()]);
-  const isInPlace = new Set(inPlace);
-  const moved = [...first.keys()].filter((segment) => !isInPlace.has(segment));
+  const inOrder = longestRise([...first.keys()]);
+  const isInOrder = new Set(inOrder);
+  const moved = [...first.keys()].filter((segment) => !isInOrder.has(segment));
   const [missing, altered, added]: [number[], number[], Span[]] = [[], [], []];
   // Compares expected and actual content between segments that are in position, and before the first and after the
   // last.
-  const corners = [-1, ...inPlace, lengths.length];
+  const corners = [-1, ...inOrder, lengths.length];
   for (const [at, right] of corners.entries()) {
     const left = corners[at - 1];
     if (left === undefined) continue;

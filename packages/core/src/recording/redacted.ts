@@ -146,12 +146,12 @@ function nameTracks(
   for (const fragment of fragments) {
     const { track, segment, from, duration } = fragment;
     const start = Math.max(0, secondsOf(fragment, from) - began);
-    const place =
+    const span =
       segment === undefined
         ? { from: rounded(start), to: rounded(start + secondsOf(fragment, duration)) }
         : { from: segment.from / 1000, to: (segment.from + segment.duration) / 1000 };
     const own = spans.get(track) ?? [];
-    own.push({ ...place, channel: channels.get(track) ?? 0 });
+    own.push({ ...span, channel: channels.get(track) ?? 0 });
     spans.set(track, own);
   }
   const spansOf = (ids: readonly number[]): Span[] => ids.flatMap((id) => joinSpans(spans.get(id) ?? []));

@@ -52,14 +52,14 @@ export function checkContinuity(before: Rules, next: Rules): void {
   if (turned !== undefined) refuseRules("held", `whether records that are "${turned}" have holders cannot change`);
   const kind = Object.keys(before.entries).find((name) => !(name in next.entries));
   if (kind !== undefined) refuseRules("entries", `"${kind}" is missing, and records may have one`);
-  if (before.ledger !== undefined) checkPlaces(before, next);
+  if (before.ledger !== undefined) checkPositions(before, next);
 }
 
 /**
  * A ledger identifies states and entry kinds by position, so reordering them would make its records differ from the
  * log's.
  */
-function checkPlaces(before: Rules, next: Rules): void {
+function checkPositions(before: Rules, next: Rules): void {
   const kinds = Object.keys(next.entries);
   const moved = (names: readonly string[], now: readonly string[]): string | undefined =>
     names.find((name, at) => now[at] !== name);

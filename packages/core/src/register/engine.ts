@@ -5,7 +5,7 @@
 import { carryOut } from "./change.ts";
 import { deadline } from "./days.ts";
 import { checkCommitment } from "./ledger/commitment.ts";
-import { longestWait, withPlaces } from "./ledger/place.ts";
+import { longestWait, withLedgerVersions } from "./ledger/version.ts";
 import { findMissing, isConcerned, listMissing, type Missing, readSigning, type Signing } from "./needs.ts";
 import type { SealedOrder } from "./order.ts";
 import { type RefusalReason, Refused, refuse, type WaitReason } from "./reasons.ts";
@@ -147,7 +147,7 @@ function answer(question: Question): Decision {
   const notice = deadline(step.at.time, rule.notice, rules.holidays);
   if (now < notice) return wait("NOTICE", "Until then anybody may object.", notice);
   const entered = withReliance(signing, withoutUsed(signing, outcome.record));
-  const [own, ...others] = withPlaces(question, [entered, ...outcome.closed, ...outcome.opened]);
+  const [own, ...others] = withLedgerVersions(question, [entered, ...outcome.closed, ...outcome.opened]);
   return { decision: "register", record: own ?? entered, others };
 }
 

@@ -148,16 +148,16 @@ function wanted(signing: Signing, need: Need): Missing[] {
 /** Assigns a distinct person to as many slots as possible (augmenting paths). */
 export function fill(seats: readonly (readonly Party[])[]): Map<Party, number> {
   const seatOf = new Map<Party, number>();
-  const seat = (place: number, tried: Set<Party>): boolean =>
-    (seats[place] ?? []).some((party) => {
+  const seat = (seatIndex: number, tried: Set<Party>): boolean =>
+    (seats[seatIndex] ?? []).some((party) => {
       if (tried.has(party)) return false;
       tried.add(party);
       const other = seatOf.get(party);
       if (other !== undefined && !seat(other, tried)) return false;
-      seatOf.set(party, place);
+      seatOf.set(party, seatIndex);
       return true;
     });
-  for (const place of seats.keys()) seat(place, new Set());
+  for (const seatIndex of seats.keys()) seat(seatIndex, new Set());
   return seatOf;
 }
 

@@ -531,14 +531,14 @@ test("no byte of a token can change, go, come or be cut off unnoticed", async ()
     for (const changed of [byte ^ 1, byte ^ 0x80, (byte * 5 + i) & 0xff].filter((value) => value !== byte))
       await refused(token.with(i, changed), `byte ${i} to ${changed}`);
   }
-  const place = fc.nat(token.length - 1);
-  const insertion = fc.asyncProperty(place, fc.uint8Array({ minLength: 1, maxLength: 4 }), async (at, bytes) =>
+  const offset = fc.nat(token.length - 1);
+  const insertion = fc.asyncProperty(offset, fc.uint8Array({ minLength: 1, maxLength: 4 }), async (at, bytes) =>
     refused(concatBytes(token.subarray(0, at), bytes, token.subarray(at)), `${bytes} at ${at}`),
   );
-  const deletion = fc.asyncProperty(place, fc.nat(4), async (at, length) =>
+  const deletion = fc.asyncProperty(offset, fc.nat(4), async (at, length) =>
     refused(concatBytes(token.subarray(0, at), token.subarray(at + length + 1)), `${length + 1} gone at ${at}`),
   );
-  const cut = fc.asyncProperty(place, async (at) => refused(token.subarray(0, at), `cut at ${at}`));
+  const cut = fc.asyncProperty(offset, async (at) => refused(token.subarray(0, at), `cut at ${at}`));
   await fc.assert(insertion, { numRuns: 300 });
   await fc.assert(deletion, { numRuns: 300 });
   await fc.assert(cut, { numRuns: 300 });

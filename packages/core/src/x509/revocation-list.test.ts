@@ -25,9 +25,9 @@ test("a revocation list counts while it is valid, when its issuer signed it and 
   assert.equal(await check(other.der, from + 1), "VERIFY_CERTIFICATE", "the same name and another key");
   const unable = await issue({ subject: "CN=CA", ca: {}, keys: ca.keys });
   assert.equal(await check(unable.der, from + 1), "VERIFY_CERTIFICATE", "its key may sign certificates only");
-  for (let place = 0; place < der.length; place += 3) {
+  for (let offset = 0; offset < der.length; offset += 3) {
     const changed = async (): Promise<void> =>
-      checkRevocationList(parseRevocationList(withChangedByte(der, place)), parseCertificate(ca.der), from + 1);
-    assert.notEqual(await codeOf(changed()), "accepted", `${place}`);
+      checkRevocationList(parseRevocationList(withChangedByte(der, offset)), parseCertificate(ca.der), from + 1);
+    assert.notEqual(await codeOf(changed()), "accepted", `${offset}`);
   }
 });

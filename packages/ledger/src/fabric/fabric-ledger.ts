@@ -37,7 +37,7 @@ export function createFabricLedger(options: FabricLedgerOptions): FabricLedgerDr
     },
     async readAnchor(target: AnchorTarget): Promise<AnchorPosition> {
       const found = await stored(target);
-      return found === undefined ? { state: "absent" } : { state: "final", place: await placeOf(channel, found) };
+      return found === undefined ? { state: "absent" } : { state: "final", place: await readPosition(channel, found) };
     },
     async collectProof(target: AnchorTarget): Promise<ProvenAnchor> {
       const found = await stored(target);
@@ -54,7 +54,7 @@ export function createFabricLedger(options: FabricLedgerOptions): FabricLedgerDr
   };
 }
 
-async function placeOf(channel: Channel, { transaction, time }: StoredAnchor): Promise<AnchorPlace> {
+async function readPosition(channel: Channel, { transaction, time }: StoredAnchor): Promise<AnchorPlace> {
   const block = await channel.blockOf(transaction);
   return { block: block.number, id: encodeHex(fabricBlockHash(block)), time };
 }

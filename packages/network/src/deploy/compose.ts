@@ -8,10 +8,10 @@ import type { Deployment, Program } from "./deployment.ts";
 import {
   type Alias,
   aliasesOf,
+  assignMachines,
   containerLayout,
   inFolder,
   type Machine,
-  placeNodes,
   portTest,
   printHosts,
   programFiles,
@@ -28,10 +28,10 @@ const subnet = "172.30.71";
 
 export function composeFiles(deployment: Deployment): MadeFiles {
   if (deployment.nodes.every(({ host }) => host === undefined)) {
-    const all = placeNodes(deployment, (_, at) => `${subnet}.${at + 10}`);
+    const all = assignMachines(deployment, (_, at) => `${subnet}.${at + 10}`);
     return projectOf(deployment, all, all, undefined);
   }
-  const machines = placeNodes(deployment);
+  const machines = assignMachines(deployment);
   const projects = machines.map((own) => {
     const others = aliasesOf(
       deployment,

@@ -10,10 +10,10 @@ import type { Configuration, Deployment, Port, Program } from "./deployment.ts";
 import {
   type Alias,
   aliasesOf,
+  assignMachines,
   containerLayout,
   inFolder,
   openPorts,
-  placeNodes,
   protocolsOf,
   publicFiles,
   yaml,
@@ -22,7 +22,7 @@ import { monitoringFiles, scrapedOf } from "./monitoring.ts";
 
 export function kubernetesFiles(deployment: Deployment): MadeFiles {
   const isTrial = deployment.nodes.every(({ host }) => host === undefined);
-  const machines = placeNodes(deployment, isTrial ? ({ name }) => name : undefined);
+  const machines = assignMachines(deployment, isTrial ? ({ name }) => name : undefined);
   const folders = [...Map.groupBy(machines, ({ member }) => member)].map(([member, own]) => {
     const programs = own.flatMap((machine) => machine.programs);
     const objects = [

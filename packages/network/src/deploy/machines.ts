@@ -12,7 +12,7 @@ export type Machine = PlacedNode & { readonly programs: readonly Program[] };
  * @param hostOf gives a node its address where the plan has none
  * @throws USAGE where a node has no address, or two share one
  */
-export function placeNodes(deployment: Deployment, hostOf?: (node: MemberNode, at: number) => string): Machine[] {
+export function assignMachines(deployment: Deployment, hostOf?: (node: MemberNode, at: number) => string): Machine[] {
   const taken = new Map<string, string>();
   const nodes = deployment.nodes.map((node, at) => {
     const host = node.host ?? hostOf?.(node, at);

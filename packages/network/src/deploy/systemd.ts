@@ -8,10 +8,10 @@ import type { Deployment, Layout, Program } from "./deployment.ts";
 import { installScript } from "./install.ts";
 import {
   aliasesOf,
+  assignMachines,
   inFolder,
   type Machine,
   openPorts,
-  placeNodes,
   programFiles,
   protocolsOf,
   publicFiles,
@@ -20,7 +20,7 @@ import {
 import { monitoringFiles, scrapedOf } from "./monitoring.ts";
 
 export function systemdFiles(deployment: Deployment): MadeFiles {
-  const machines = placeNodes(deployment);
+  const machines = assignMachines(deployment);
   const aliases = aliasesOf(deployment, machines);
   const folders = machines.map((machine) =>
     inFolder(

@@ -1,8 +1,8 @@
-/** GPX 1.1 (topografix.com/GPX/1/1): the points of tracks; where there are none, of routes and places. */
+/** GPX 1.1 (topografix.com/GPX/1/1): the points of tracks; where there are none, of routes and waypoints. */
 import type { Sighting } from "./position.ts";
 
 export function* readGpx(content: Uint8Array): Generator<Sighting> {
-  const text = new TextDecoder("latin1").decode(content); // a character a byte, so that places in it are places in the content
+  const text = new TextDecoder("latin1").decode(content); // a character a byte, so that its offsets are those of the content
   for (const name of ["trkpt", "rtept", "wpt"]) {
     let count = 0;
     for (let at = text.indexOf(`<${name}`); at >= 0; ) {

@@ -89,10 +89,10 @@ test("a proven entry that the notary no longer has is reported as a rewritten lo
   const other = (await register(server)).proof.buffer;
   const headers = { "content-type": "application/problem+json" };
   const gone = (): Response => new Response('{"code":"NOT_FOUND"}', { status: 404, headers });
-  const ask = (inItsPlace: () => Response): Promise<Answer> =>
-    judge(question(server, { hash, proof: record.proof.buffer }), except(/\/entries\/0\/proof$/, inItsPlace));
-  for (const inItsPlace of [gone, () => new Response(Uint8Array.from(other))]) {
-    const answer = await ask(inItsPlace);
+  const ask = (respond: () => Response): Promise<Answer> =>
+    judge(question(server, { hash, proof: record.proof.buffer }), except(/\/entries\/0\/proof$/, respond));
+  for (const respond of [gone, () => new Response(Uint8Array.from(other))]) {
+    const answer = await ask(respond);
     assert.deepEqual([answer.outcome, answer.warnings], ["verified", ["entry_lost"]]);
   }
   for (const gateways of [null, "{}", '{"message":"no Route matched"}']) {

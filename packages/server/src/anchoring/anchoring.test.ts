@@ -89,16 +89,16 @@ interface LedgerJson {
   readonly problem?: string;
 }
 
-async function readPlaces(server: TestServer): Promise<LedgerJson[]> {
+async function readTargets(server: TestServer): Promise<LedgerJson[]> {
   const { anchoring } = (await (await server.fetch("/v1/status")).json()) as { anchoring: { places: LedgerJson[] } };
   return anchoring.places;
 }
 
-/** The n-th place once it is so. */
-const placeOnce = (server: TestServer, at: number, holds: (place: LedgerJson) => boolean): Promise<LedgerJson> =>
+/** The n-th ledger or authority, once `holds` is true of it. */
+const targetOnce = (server: TestServer, at: number, holds: (target: LedgerJson) => boolean): Promise<LedgerJson> =>
   eventually(
-    async () => (await readPlaces(server))[at] as LedgerJson,
-    (place) => holds(place),
+    async () => (await readTargets(server))[at] as LedgerJson,
+    (target) => holds(target),
   );
 
 async function readMetrics(server: TestServer, name: string): Promise<Record<string, number>> {
@@ -197,17 +197,17 @@ test("a failing or silent ledger delays neither the others, nor registration, no
   const { index } = await register(server);
   await provenBy(server, index, 1);
   assert.equal((await register(server)).index, 1);
-  const live = await placeOnce(server, 2, ({ finalSize }) => finalSize === 2);
-  const dead = await placeOnce(server, 0, ({ problem }) => problem !== undefined);
-  const refused = await placeOnce(server, 3, ({ problem }) => problem !== undefined);
+  const live = await targetOnce(server, 2, ({ finalSize }) => finalSize === 2);
+  const dead = await targetOnce(server, 0, ({ problem }) => problem !== undefined);
+  const refused = await targetOnce(server, 3, ({ problem }) => problem !== undefined);
   assert.deepEqual(live.about, { chainId: 31337, contract, account: account.address });
   assert.deepEqual([live.kind, live.final, live.problem], ["ledger", 2, undefined]);
   assert.ok(Math.abs(Date.parse(live.finalTime ?? "") - Date.now()) < 3_600_000);
   assert.match(dead.problem ?? "", /^The node at http:\/\/127\.0\.0\.1:1 cannot be reached \(.*\)\.$/);
   assert.match(refused.problem ?? "", /^The time stamp authority at .* answered with status 403\.$/);
-  assert.doesNotMatch(JSON.stringify(await readPlaces(server)), /secret/);
+  assert.doesNotMatch(JSON.stringify(await readTargets(server)), /secret/);
 
-  const names = (await readPlaces(server)).map(({ name }) => name);
+  const names = (await readTargets(server)).map(({ name }) => name);
   assert.deepEqual(names.slice(0, 3), [
     `127.0.0.1:1 ${contract}`,
     `chain 31337 0x${"12".repeat(20)}`,
@@ -233,18 +233,18 @@ test("a ledger that is unreachable at the start, or has no contract yet, is used
     anchoring: [evmLedger({ url, contract: firstContract, account, ...soon })],
   });
   const { index } = await register(server);
-  await placeOnce(server, 0, ({ problem }) => /cannot be reached/.test(problem ?? ""));
+  await targetOnce(server, 0, ({ problem }) => /cannot be reached/.test(problem ?? ""));
   assert.deepEqual(await readMetrics(server, "attestry_anchors_final"), {
     [`127.0.0.1:${line.port} ${firstContract}`]: 0,
   });
   line.mend();
-  const without = await placeOnce(server, 0, ({ problem }) =>
+  const without = await targetOnce(server, 0, ({ problem }) =>
     /^There is no AttestryAnchors contract at/.test(problem ?? ""),
   );
   assert.equal(without.name, `chain 31337 ${firstContract.toLowerCase()}`);
   await deployContract({ url, chainId: 31337, account });
   await provenBy(server, index, 1);
-  assert.equal((await readPlaces(server))[0]?.problem, undefined);
+  assert.equal((await readTargets(server))[0]?.problem, undefined);
   assert.deepEqual(await readMetrics(server, "attestry_anchors_final"), { [without.name]: 1 }, "and no other name");
 });
 
@@ -268,7 +268,7 @@ test("anchoring continues after a restart, and proofs keep the anchors of former
   await second.close();
 
   const third = await startTestServer(t, { data, anchoring: [onChain()] });
-  await placeOnce(third, 0, ({ final }) => final === 1);
+  await targetOnce(third, 0, ({ final }) => final === 1);
   const kept = (await listAnchors(third)).find(({ kind }) => kind === "ledger");
   assert.deepEqual(kept, before[0], "nothing is anchored twice");
   const next = await register(third);
@@ -297,7 +297,7 @@ test("the local chain is used, continued, and replaced if it was lost", async (t
   };
   const first = await open();
   const old = await anchorNext(first);
-  const about = (await readPlaces(first))[0]?.about ?? {};
+  const about = (await readTargets(first))[0]?.about ?? {};
   assert.deepEqual([about["contract"], about["chainId"]], [firstContract, 31337]);
   assert.equal(
     (await judge(old.proof, { ...trustIn(first.notary), ledgers: await pinBlocks(String(about["url"]), old.proof) }))
@@ -308,8 +308,8 @@ test("the local chain is used, continued, and replaced if it was lost", async (t
 
   const second = await open();
   const more = await anchorNext(second);
-  const [place] = await readPlaces(second);
-  const block = await ask(String(place?.about["url"]), "eth_getBlockByNumber", "latest", false);
+  const [target] = await readTargets(second);
+  const block = await ask(String(target?.about["url"]), "eth_getBlockByNumber", "latest", false);
   assert.ok(Number(block["number"]) >= 3, "a deployment and two anchors: it is the same chain");
   await second.close();
 
@@ -326,7 +326,7 @@ test("GET /v1/anchors lists the newest first, up to the limit", async (t) => {
   assert.deepEqual(await listAnchors(server), []);
   for (const size of [1, 2]) {
     await register(server);
-    await placeOnce(server, 0, ({ finalSize }) => finalSize === size);
+    await targetOnce(server, 0, ({ finalSize }) => finalSize === size);
   }
   const [newest, oldest, ...others] = await listAnchors(server);
   assert.deepEqual([newest?.["size"], oldest?.["size"], others], [2, 1, []]);
@@ -352,7 +352,7 @@ test("an account that may not anchor is reported before the first anchor", async
   const server = await startTestServer(t, {
     anchoring: [evmLedger({ url: chain.url, contract, account: stranger })],
   });
-  const { problem, submitted } = await placeOnce(server, 0, (place) => place.problem !== undefined);
+  const { problem, submitted } = await targetOnce(server, 0, (target) => target.problem !== undefined);
   assert.match(
     problem ?? "",
     /^The account 0x\w+ is not a writer of the contract\. The account 0x\w+ does not have enough funds for an anchor\.$/,
@@ -363,12 +363,12 @@ test("an account that may not anchor is reported before the first anchor", async
 test("a ledger that is configured twice is used once, and the status says so", async (t) => {
   const server = await startTestServer(t, { anchoring: [onChain(), onChain()] });
   await register(server);
-  const places = await eventually(
-    () => readPlaces(server),
+  const targets = await eventually(
+    () => readTargets(server),
     (all) => all.some(({ finalSize }) => finalSize === 1) && all.some(({ problem }) => problem !== undefined),
   );
-  assert.deepEqual(places.map(({ final }) => final).sort(), [0, 1]);
-  assert.match(places.find(({ problem }) => problem)?.problem ?? "", /configured twice/);
+  assert.deepEqual(targets.map(({ final }) => final).sort(), [0, 1]);
+  assert.match(targets.find(({ problem }) => problem)?.problem ?? "", /configured twice/);
 });
 
 async function putAnchors(data: string, anchors: readonly AnchorRecord[]): Promise<void> {

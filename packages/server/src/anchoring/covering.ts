@@ -5,7 +5,7 @@ import type { LedgerKind } from "@attestry/ledger";
  * The first anchor on a ledger that covers an entry. `time`: whole seconds of Unix time, by the ledger or authority.
  */
 export interface CoveringAnchor {
-  readonly place: string;
+  readonly ledger: string;
   readonly kind: LedgerKind;
   readonly time: number;
 }

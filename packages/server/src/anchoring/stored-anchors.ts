@@ -71,7 +71,7 @@ export function storedAnchors({ store, origin, ledgers, logger }: StoredAnchorsO
     async covering(index: number): Promise<CoveringAnchor[]> {
       const found = await ofEach((name) => firstOf(name, index, ["included", "final"]));
       return found.flatMap(({ ledger, kind, place }) =>
-        place === undefined ? [] : [{ place: ledger, kind, time: place.time }],
+        place === undefined ? [] : [{ ledger, kind, time: place.time }],
       );
     },
 

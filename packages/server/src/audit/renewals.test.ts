@@ -25,7 +25,7 @@ const firstOf = (path: string): string => join(dirname(path), "1.db");
 const backdated = (path: string): void => reseal(path, { time: 1, timeStamps: [] });
 const unsigned = (path: string): void => reseal(path, { signatures: [], timeStamps: [] });
 const otherStamp = (path: string): void => reseal(path, { timeStamps: sealOf(firstOf(path)).timeStamps });
-const firstInItsPlace = (path: string): void => copyFileSync(firstOf(path), path);
+const replaceByFirst = (path: string): void => copyFileSync(firstOf(path), path);
 const firstDeleted = (path: string): void => deleted(firstOf(path));
 const firstDamaged = (path: string): void => edit(firstOf(path), "UPDATE blocks SET proofs = x'00'");
 
@@ -52,7 +52,7 @@ test("the audit names each kind of tampering in a renewal", async (t) => {
       [backdated, /2\.db has a seal that is not valid: .*signature/],
       [otherStamp, /2\.db has a seal that is not valid: .*other data/],
       [unsigned, /2\.db has a seal without any signature/],
-      [firstInItsPlace, /2\.db does not cover the one before it/],
+      [replaceByFirst, /2\.db does not cover the one before it/],
       [firstDeleted, /1\.db is missing/],
       [firstDamaged, /1\.db is damaged at entry 0/],
       [pageOverwritten, /2\.db is damaged/],

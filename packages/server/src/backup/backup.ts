@@ -17,7 +17,7 @@ import { isDatabase, listFiles, storeFiles } from "./files.ts";
 import { hasOwnEntries, type KeptLog, openKeptLog } from "./kept-log.ts";
 import { lock } from "./lock.ts";
 import { findLostFiles } from "./lost-files.ts";
-import { erasedRecords, openObjects, placeOf, type RecordSource, storeRecord, wholeRecords } from "./records.ts";
+import { erasedRecords, openObjects, type RecordSource, storageIdOf, storeRecord, wholeRecords } from "./records.ts";
 import { isAddress } from "./repository/open-store.ts";
 import { type BackupLocation, openRepository } from "./repository/repository.ts";
 import { listSnapshots, readNewest, type Snapshot, writeSnapshot } from "./repository/snapshot.ts";
@@ -101,7 +101,7 @@ export async function backUp(options: BackupOptions): Promise<BackupResult> {
   // Before the snapshot, which says that it was done.
   if (isFinal && whyRetired(data) === undefined) await retire(data, `${moved} on ${time.slice(0, 10)}.`);
   await writeSnapshot(repository, snapshot);
-  await writer.removeRecords(new Set(erasedRecords(copy).map(placeOf)));
+  await writer.removeRecords(new Set(erasedRecords(copy).map(storageIdOf)));
   if (options.keep !== undefined && problems.length === 0) await writer.prune(options.keep);
   if (problems.length === 0) await noteBackup(data, time);
   const { bytes: bytesWritten, repaired } = writer.done;

@@ -12,7 +12,7 @@ import { openReadOnly } from "../storage/sqlite/read-only.ts";
 import { exportTables } from "./database/copy.ts";
 import { openSession, type Session } from "./database/session.ts";
 import { movedFiles } from "./database/tables.ts";
-import { isDatabase, listFiles, placeFor } from "./files.ts";
+import { isDatabase, listFiles, preparePath } from "./files.ts";
 
 /** Files that must agree with the databases. Others, such as log files, may be a moment older. */
 const isSetting = (path: string): boolean => /^(keys\/.*|notary\.mark|(vault|audit)\.json)$/.test(path);
@@ -36,9 +36,9 @@ export async function copyFolder(data: string, database: string | undefined, cop
       isDatabase(data, path) ? "databases" : "others",
     );
     checkSpace(data, [...databases, ...others], dirname(copy));
-    for (const path of others) copyFile(join(data, path), placeFor(copy, path));
+    for (const path of others) copyFile(join(data, path), preparePath(copy, path));
     using opened = new DisposableStack();
-    const readers = databases.map((path) => openReader(join(data, path), placeFor(copy, path), opened));
+    const readers = databases.map((path) => openReader(join(data, path), preparePath(copy, path), opened));
     await beginTogether(readers, session, deadline);
     if (state() === before) {
       for (const reader of readers) await reader.copy();

@@ -32,7 +32,7 @@ export function isDatabase(folder: string, path: string): boolean {
 }
 
 /** Creates the folders above a file, and returns its path. */
-export function placeFor(folder: string, path: string): string {
+export function preparePath(folder: string, path: string): string {
   mkdirSync(dirname(join(folder, path)), { recursive: true, mode: 0o700 });
   return join(folder, path);
 }
@@ -62,7 +62,7 @@ export async function storeFiles(folder: string, writer: Writer): Promise<Snapsh
 /** Durable when it resolves. @throws FATAL_CORRUPT when a chunk is missing or damaged */
 export async function restoreFiles(repository: Repository, { files }: Snapshot, folder: string): Promise<void> {
   for (const { path, chunks } of files) {
-    await using file = await open(placeFor(folder, path), "wx", 0o600);
+    await using file = await open(preparePath(folder, path), "wx", 0o600);
     await together(chunks.entries(), async ([at, name]) => {
       const content = await repository.read(name);
       if (content === undefined) {

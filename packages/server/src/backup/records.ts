@@ -27,7 +27,7 @@ export interface RecordRow {
   readonly wrapper_id: string;
 }
 
-export const placeOf = ({ id, place }: RecordRow): string => place ?? id;
+export const storageIdOf = ({ id, place }: RecordRow): string => place ?? id;
 
 /** Such an upload becomes a record when the notary starts. */
 const isCommitted = "id IN (SELECT object_id FROM vault_custody)";
@@ -69,21 +69,21 @@ export async function storeRecord(
   { objects, keys }: RecordSource,
   writer: Writer,
 ): Promise<"stored" | "missing" | "damaged"> {
-  const place = placeOf(row);
+  const storageId = storageIdOf(row);
   const lacking = new Set<number>();
-  for (let at = 0; at < row.segments; at++) if (!(await writer.has(segmentName(place, at)))) lacking.add(at);
+  for (let at = 0; at < row.segments; at++) if (!(await writer.has(segmentName(storageId, at)))) lacking.add(at);
   if (lacking.size === 0) return "stored";
   const { unwrap } = await keys();
   try {
     const stream = createStream(await unwrap(row.wrapped_key, row.id), row.id, row.header);
     const hash = createHash("sha256");
     for (let at = 0; at < row.segments; at++) {
-      const segment = await objects.readSegment(place, at);
+      const segment = await objects.readSegment(storageId, at);
       if (segment === undefined) return "missing";
       const isLast = at === row.segments - 1;
       hash.update(stream.openSegment(at, segment, isLast));
       if (isLast && hash.digest("hex") !== row.content_hash) return "damaged";
-      if (lacking.has(at)) await writer.add(segmentName(place, at), segment);
+      if (lacking.has(at)) await writer.add(segmentName(storageId, at), segment);
     }
     return "stored";
   } catch (error) {
@@ -94,13 +94,13 @@ export async function storeRecord(
 
 /** Copies a record into the object store, unless it is there. @returns false when the backup lacks a part of it */
 export async function restoreRecord(row: RecordRow, repository: Repository, objects: ObjectStore): Promise<boolean> {
-  const place = placeOf(row);
-  if ((await objects.stat(place))?.sealed !== undefined) return true;
+  const storageId = storageIdOf(row);
+  if ((await objects.stat(storageId))?.sealed !== undefined) return true;
   for (let at = 0; at < row.segments; at++) {
-    const segment = await repository.read(segmentName(place, at));
+    const segment = await repository.read(segmentName(storageId, at));
     if (segment === undefined) return false;
-    await objects.writeSegment(place, at, segment);
+    await objects.writeSegment(storageId, at, segment);
   }
-  await objects.seal(place, row.segments);
+  await objects.seal(storageId, row.segments);
   return true;
 }

@@ -16,7 +16,7 @@ import { restoreFiles } from "./files.ts";
 import { openKeptLog } from "./kept-log.ts";
 import { lock } from "./lock.ts";
 import { findMissing, type Missing, type Sources } from "./missing.ts";
-import { dropUploads, erasedRecords, openObjects, placeOf, restoreRecord, wholeRecords } from "./records.ts";
+import { dropUploads, erasedRecords, openObjects, restoreRecord, storageIdOf, wholeRecords } from "./records.ts";
 import { type BackupLocation, noBackup, openRepository, type Repository } from "./repository/repository.ts";
 import { listSnapshots, readNewest, readSnapshot, type Snapshot } from "./repository/snapshot.ts";
 import { beginSuccessor, type Successor } from "./successor.ts";
@@ -173,13 +173,13 @@ async function restoreRecords(
       erased.push({ object: row.id, subject: row.subject });
       gone.push(row);
     } else if (keepObjectStore) {
-      if ((await objects.stat(placeOf(row))) === undefined)
+      if ((await objects.stat(storageIdOf(row))) === undefined)
         problems.push(`The stored record ${row.id} is not in the object store. It may have been erased since.`);
     } else if (!(await restoreRecord(row, repository, objects)))
       problems.push(`The stored record ${row.id} is missing or damaged in the backup.`);
     onRecord?.();
   });
-  if (!keepObjectStore) await together(gone.map(placeOf), objects.remove); // an earlier attempt may have copied them
+  if (!keepObjectStore) await together(gone.map(storageIdOf), objects.remove); // an earlier attempt may have copied them
   eraseKeysAgain(
     data,
     erased.flatMap((one) => ("object" in one ? one.object : [])),

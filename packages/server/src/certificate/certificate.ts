@@ -161,11 +161,11 @@ function logRows(facts: CertificateFacts, { words: { log }, time }: Text): Row[]
 
 function anchorRows({ anchors, timeStamps }: CertificateFacts, { words: { anchors: said }, time }: Text): Row[] {
   return [
-    ...anchors.map(({ place, blockHash, time: at }) => ({
+    ...anchors.map(({ facts, blockHash, time: at }) => ({
       label: said.ledger,
-      value: printable(said.anchor(place, time(at))),
+      value: printable(said.anchor(facts, time(at))),
       note:
-        place["transaction"] === undefined
+        facts["transaction"] === undefined
           ? said.blockHash(`0x${encodeHex(blockHash)}`)
           : said.transaction(encodeHex(blockHash)),
     })),

@@ -66,7 +66,7 @@ export interface IssuerCertificate {
 
 export interface AnchorFact {
   /** What identifies the ledger, and where on it the anchor is, as core names them: `{ chainId: 1, contract: "0x…", block: 12 }`. */
-  readonly place: Readonly<Record<string, string | number>>;
+  readonly facts: Readonly<Record<string, string | number>>;
   readonly blockHash: Uint8Array;
   readonly time: number;
   /** Size of the anchored tree. */
@@ -148,7 +148,7 @@ async function readAnchorFact(bytes: Uint8Array): Promise<AnchorFact | undefined
   if (laterAnchorKind(bytes) !== undefined) return undefined;
   const found = await readAnchor(bytes);
   const { ledger, blockHash, time, checkpoint } = found;
-  return { place: { ...ledgerFacts(ledger), ...positionFacts(found) }, blockHash, time, size: checkpoint.size };
+  return { facts: { ...ledgerFacts(ledger), ...positionFacts(found) }, blockHash, time, size: checkpoint.size };
 }
 
 /** As with anchors, the reader decides whether to trust the authority. */

@@ -100,13 +100,13 @@ export const runningChecks: Checks<RunningNotary> = {
   anchors({ status: { anchoring } }) {
     const cure = "See attestry anchors, and docs/ledgers.md.";
     if (anchoring?.problem !== undefined) return warn(anchoring.problem, cure);
-    const places = (anchoring?.places ?? []).filter(({ name }) => name !== "local");
-    if (places.length === 0)
+    const targets = (anchoring?.places ?? []).filter(({ name }) => name !== "local");
+    if (targets.length === 0)
       return warn(
         "No independent ledger or authority confirms the log's age.",
         "Add --ledger or --tsa (docs/ledgers.md).",
       );
-    return places.map(({ name, problem, finalSize }) =>
+    return targets.map(({ name, problem, finalSize }) =>
       problem === undefined
         ? pass(`${name} covers the log up to size ${finalSize}.`)
         : warn(`${name}: ${problem}`, cure),

@@ -81,12 +81,12 @@ const mutated = fc
   )
   .map(([which, edits]) => {
     let statement = Uint8Array.from(seeds[which] as Uint8Array);
-    for (const [kind, place, value] of edits) {
-      const at = place % statement.length;
+    for (const [kind, offset, value] of edits) {
+      const at = offset % statement.length;
       if (kind === 0) statement[at] = value;
       else if (kind === 1) statement = statement.slice(0, at);
       else if (kind === 2)
-        statement = Uint8Array.from([...statement.slice(0, at), ...statement.slice(place % (at + 1))]);
+        statement = Uint8Array.from([...statement.slice(0, at), ...statement.slice(offset % (at + 1))]);
       else statement = Uint8Array.from([...statement.slice(0, at), value, ...statement.slice(at)]);
       if (statement.length === 0) return Uint8Array.of(value);
     }

@@ -24,10 +24,10 @@ const wish = Type.Object(
   { additionalProperties: false },
 );
 
-const place = { name: Type.String(), member: Type.String(), region: Type.String() };
+const nodeMembers = { name: Type.String(), member: Type.String(), region: Type.String() };
 
 const advice = Type.Object({
-  nodes: Type.Array(Type.Object(place)),
+  nodes: Type.Array(Type.Object(nodeMembers)),
   spareNodes: Type.Integer({ description: "How many nodes can fail at once without stopping the network" }),
   survivesRegion: Type.Optional(Type.Boolean({ description: "Absent if all nodes are in one region" })),
   warning: Type.Optional(Type.String()),
@@ -38,7 +38,7 @@ const state = Type.Object({
   nodes: Type.Optional(
     Type.Array(
       Type.Object({
-        ...place,
+        ...nodeMembers,
         height: Type.Union([Type.Integer(), Type.Null()]),
         peers: Type.Union([Type.Integer(), Type.Null()]),
         healthy: Type.Boolean(),

@@ -165,7 +165,7 @@ export const issuerSchema: TSchema = Type.Object({
 });
 export const issuerList: TSchema = Type.Object({ issuers: Type.Array(issuerSchema) });
 
-const placeSchema = Type.Object({
+const anchorTargetSchema = Type.Object({
   name: Type.String(),
   kind: Type.Union([Type.Literal("ledger"), Type.Literal("authority")]),
   about: Type.Record(Type.String(), Type.Union([Type.String(), Type.Number()])),
@@ -229,5 +229,5 @@ export const statusSchema: TSchema = Type.Object({
     }),
   ),
   queue: Type.Object({ entries: uint, bytes: uint }),
-  anchoring: Type.Object({ problem: Type.Optional(Type.String()), places: Type.Array(placeSchema) }),
+  anchoring: Type.Object({ problem: Type.Optional(Type.String()), places: Type.Array(anchorTargetSchema) }),
 });

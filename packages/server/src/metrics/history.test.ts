@@ -35,7 +35,7 @@ function imagined(heads: readonly { readonly size: number; readonly time: number
     },
     covering: async (index): Promise<CoveringAnchor[]> => {
       const time = (headOf(index)?.time ?? 0) + delay;
-      return time <= clock.at ? [{ place: "chain 7", kind: "ledger", time }] : [];
+      return time <= clock.at ? [{ ledger: "chain 7", kind: "ledger", time }] : [];
     },
     now: () => clock.at * 1000,
   };

@@ -70,15 +70,15 @@ async function delays(
   covering: HistoryParts["covering"],
 ): Promise<StatusHistory["anchors"]> {
   const steps = sizes.slice(1);
-  const places = new Map<string, { place: string; kind: CoveringAnchor["kind"]; delay: (number | null)[] }>();
+  const byLedger = new Map<string, { place: string; kind: CoveringAnchor["kind"]; delay: (number | null)[] }>();
   for (const [at, size] of steps.entries()) {
     if (size === sizes[at]) continue;
     const head = await store.readHeadOf(size - 1);
-    for (const { place, kind, time } of await covering(size - 1)) {
-      const known = places.get(place) ?? { place, kind, delay: steps.map(() => null) };
-      places.set(place, known);
+    for (const { ledger, kind, time } of await covering(size - 1)) {
+      const known = byLedger.get(ledger) ?? { place: ledger, kind, delay: steps.map(() => null) };
+      byLedger.set(ledger, known);
       if (head !== undefined) known.delay[at] = Math.max(0, time - head.time); // a ledger's clock may be behind
     }
   }
-  return [...places.values()].sort((a, b) => (a.place < b.place ? -1 : 1));
+  return [...byLedger.values()].sort((a, b) => (a.place < b.place ? -1 : 1));
 }

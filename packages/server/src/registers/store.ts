@@ -230,7 +230,7 @@ export interface RegisterStore extends CaseworkStore, SecretStore {
   /** Stored records, ordered by number. */
   scanRecords(register: string, after: string, limit: number): Promise<KeptRecord[]>;
   /** The number of the record at this offset after another one; undefined if there are too few. */
-  skipRecords(register: string, after: string, places: number): Promise<string | undefined>;
+  skipRecords(register: string, after: string, count: number): Promise<string | undefined>;
   /** All steps that changed a record, in log order, which may differ from the order of arrival. */
   readSteps(register: string, record: string): Promise<KeptStep[]>;
   /** As `readSteps` and `keysOf`, for many records at once. */

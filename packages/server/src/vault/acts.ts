@@ -73,7 +73,7 @@ export function createActs(parts: ActParts): Pick<Vault, "hold" | "release" | "e
         checkErasable(before, now());
         return { action: "erased", order };
       });
-      const isGone = await discard(objects, (await lookUp.latest(object.id)).place); // ciphertext whose key is destroyed
+      const isGone = await discard(objects, (await lookUp.latest(object.id)).storageId); // ciphertext whose key is destroyed
       await parts.catalogue.removeLabel(object.id);
       return isGone ? object : { ...object, keptByStorage: true };
     },

@@ -4,7 +4,7 @@ import { AttestryError, encodeHex, isAttestryError } from "@attestry/core";
 import {
   access,
   collect,
-  localPlace,
+  localLocation,
   openTestVault,
   sampleContent,
   sampleKeys,
@@ -65,14 +65,14 @@ async function again<T>(step: () => Promise<T>): Promise<T> {
 
 test("after any failed storage call a retry succeeds, and nothing is left over", async (t) => {
   const folder = temporaryFolder(t);
-  const place = localPlace(folder);
+  const location = localLocation(folder);
   let reach: Reach = () => {};
   const keys = rotatingKeys();
   const vault = await openTestVault(t, {
     folder,
     keys,
-    catalogue: tellSteps("catalogue", await place.openCatalogue(), (step) => reach(step)),
-    objects: tellSteps("objects", await place.openObjects(), (step) => reach(step)),
+    catalogue: tellSteps("catalogue", await location.openCatalogue(), (step) => reach(step)),
+    objects: tellSteps("objects", await location.openObjects(), (step) => reach(step)),
   });
   const seen = new Set<string>();
   const play = (seed: number): Promise<string> => {
@@ -83,10 +83,10 @@ test("after any failed storage call a retry succeeds, and nothing is left over",
   reach = (step) => void steps.push(step);
   await play(0);
   // Each call where it first comes, and where it comes last.
-  const places = steps.flatMap((step, at) =>
+  const faultPoints = steps.flatMap((step, at) =>
     steps.indexOf(step) === at || steps.lastIndexOf(step) === at ? [at] : [],
   );
-  for (const at of places) {
+  for (const at of faultPoints) {
     const expected = steps[at] ?? "";
     let left = steps.slice(0, at).filter((step) => step === expected).length;
     reach = (step) => {
@@ -104,7 +104,7 @@ test("after any failed storage call a retry succeeds, and nothing is left over",
     assert.deepEqual(actions, ["stored", "read", "held", "released", "erased"], expected);
     assert.equal(await vault.objects.stat(id), undefined, expected);
   }
-  t.diagnostic(`${places.length} faults at ${seen.size} kinds of steps`);
+  t.diagnostic(`${faultPoints.length} faults at ${seen.size} kinds of steps`);
   assert.equal(seen.size, new Set(steps).size);
   vault.clock.now += 8 * 86_400_000;
   await vault.sweep();

@@ -28,7 +28,7 @@ export function createHousekeeping(
   async function recover(): Promise<void> {
     for (const { id, state } of await recorder.recover()) {
       const object = state === "erased" ? await catalogue.readObject(id) : undefined;
-      if (object !== undefined) await discard(objects, object.place);
+      if (object !== undefined) await discard(objects, object.storageId);
     }
   }
 
@@ -44,7 +44,7 @@ export function createHousekeeping(
     let count = 0;
     const ids = pages(async (after) => (await objects.list(after, pageSize)).map((id) => ({ id })));
     for await (const { id } of ids) {
-      if (await catalogue.usesPlace(id)) continue;
+      if (await catalogue.usesStorageId(id)) continue;
       if (await discard(objects, id)) count += 1;
     }
     return count;

@@ -110,14 +110,16 @@ test("a vault that is killed at any step loses nothing acknowledged, and continu
   const lines = await run(temporaryFolder(t), "");
   const steps = lines.filter((line) => line.startsWith("step ")).map((line) => line.slice(5));
   const counts = new Map<string, number>();
-  const places = steps.map((step) => {
+  const killPoints = steps.map((step) => {
     counts.set(step, (counts.get(step) ?? 0) + 1);
     return `${step}:${counts.get(step)}`;
   });
   // After each change: until the next one, every moment is the same. Of each kind where it first comes and where it comes last.
-  const changes = places.filter((place) => /^after /.test(place) && !/\.(read|list|stat|find|count|sign)/.test(place));
-  const kept = changes.filter((place) => {
-    const [step = "", count] = place.split(":");
+  const changes = killPoints.filter(
+    (point) => /^after /.test(point) && !/\.(read|list|stat|find|count|sign)/.test(point),
+  );
+  const kept = changes.filter((point) => {
+    const [step = "", count] = point.split(":");
     return count === "1" || Number(count) === counts.get(step);
   });
   const check = async (step: string): Promise<void> => {

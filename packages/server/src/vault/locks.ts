@@ -90,8 +90,8 @@ export function createLocks(parts: LockParts): Locks {
       locked(id, async (held) => {
         const { row, holder, keep } = held;
         if (row.content !== undefined) throw endedAt(row.content.size);
-        const savePlace: Opening["savePlace"] = (copy) => catalogue.savePlace(id, holder, copy);
-        const session = await sessions.take(row, { holder, keep, savePlace });
+        const saveCopy: Opening["saveCopy"] = (copy) => catalogue.saveCopy(id, holder, copy);
+        const session = await sessions.take(row, { holder, keep, saveCopy });
         try {
           return await run({ row, session, holder, keep });
         } finally {
@@ -135,11 +135,11 @@ function createSessions(parts: SessionParts): Sessions {
    */
   async function claim(session: Session, row: LockedUpload, { holder }: Opening): Promise<boolean> {
     if (session.isBusy || session.hasFailed || (row.leftBy ?? holder) !== holder) return false;
-    if (session.place !== row.place || !isSameTail(session.savedTail, row.tail)) return false;
+    if (session.storageId !== row.storageId || !isSameTail(session.savedTail, row.tail)) return false;
     session.isBusy = true; // at once: while the store is asked, other requests arrive, and idle sessions may be dropped for them
     let isCurrent = false;
     try {
-      isCurrent = ((await parts.objects.stat(row.place))?.written ?? 0) === session.segments;
+      isCurrent = ((await parts.objects.stat(row.storageId))?.written ?? 0) === session.segments;
     } finally {
       session.isBusy = isCurrent;
     }

@@ -81,8 +81,8 @@ export function createLookUp(catalogue: Catalogue, notary: Pick<Notary, "entry">
   };
 }
 
-/** Everything except the key and the place. */
+/** Everything except the key and the storage id. */
 export function toVaultObject(object: VaultObject & Partial<StoredObject>): VaultObject {
-  const { wrappedKey, wrapperId, header, place, ...facts } = object;
+  const { wrappedKey, wrapperId, header, storageId, ...facts } = object;
   return facts;
 }

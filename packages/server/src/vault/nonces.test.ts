@@ -168,8 +168,8 @@ test("no nonce is reused after any crash, and nothing acknowledged is lost", asy
     { numRuns: 25 },
   );
   await base.sweep();
-  const places = (await base.catalogue.listObjects(undefined, 100)).map(({ place }) => place).sort();
-  assert.deepEqual(await base.objects.list(undefined, 100), places, "nothing is left of copies");
+  const storageIds = (await base.catalogue.listObjects(undefined, 100)).map(({ storageId }) => storageId).sort();
+  assert.deepEqual(await base.objects.list(undefined, 100), storageIds, "nothing is left of copies");
   t.diagnostic(`${nonces.count()} nonces`);
 });
 

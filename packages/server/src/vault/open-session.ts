@@ -14,12 +14,12 @@ import { createWindow } from "./window.ts";
 
 /** The lock under which an upload is opened. */
 export interface Opening {
-  /** The lock's name, which is also the place of a copy. */
+  /** The lock's name, which is also the storage id of a copy. */
   readonly holder: string;
   /** Renews the lock when it is time. @throws CONFLICT_LOCKED when it was lost */
   keep(): Promise<unknown> | undefined;
   /** Makes the copy the upload's content, durably. */
-  savePlace(copy: Pick<UploadRow, "place" | "header" | "tail">): Promise<void>;
+  saveCopy(copy: Pick<UploadRow, "storageId" | "header" | "tail">): Promise<void>;
 }
 
 /**
@@ -39,7 +39,7 @@ export async function openSession(row: LockedUpload, parts: SessionParts, openin
     stored.hash.drop();
   }
   // The remains of a copy after a crash.
-  if (row.leftBy !== undefined && row.leftBy !== row.place) await discard(objects, row.leftBy);
+  if (row.leftBy !== undefined && row.leftBy !== row.storageId) await discard(objects, row.leftBy);
   return copySession(begin, opening);
 }
 
@@ -60,7 +60,7 @@ async function readStored(
 ): Promise<Stored> {
   const hash = createContentHash(row.declaredSize);
   const fetch = (index: number): Promise<Uint8Array | undefined> => {
-    const segment = objects.readSegment(row.place, index);
+    const segment = objects.readSegment(row.storageId, index);
     segment.catch(() => {}); // a caller that stops here does not wait for it
     return segment;
   };
@@ -105,26 +105,26 @@ function readTail({ id }: UploadRow, dataKey: Uint8Array, { index, ciphertext }:
 }
 
 /**
- * Copies the stored content to a new place, where nobody else writes, under a header that was never used for
+ * Copies the stored content to a new storage id, which nobody else writes, under a header that was never used for
  * encryption. Nothing is deleted before the copy is complete and the catalogue names it.
  */
 async function copySession(from: Begin, opening: Opening): Promise<Session> {
   const { row, objects, memory, dataKey } = from;
-  const place = opening.holder;
-  if (place === row.place) throw lockLost(); // the previous copy is there; the next lock has another name
+  const storageId = opening.holder;
+  if (storageId === row.storageId) throw lockLost(); // the previous copy is there; the next lock has another name
   const stream = createStream(dataKey, row.id);
   const window = createWindow(memory);
-  await objects.remove(place); // from an earlier attempt
+  await objects.remove(storageId); // from an earlier attempt
   try {
     const stored = await readStored(from, opening, (index, plaintext) =>
-      window.begin((into) => objects.writeSegment(place, index, stream.sealSegment(index, plaintext, false, into))),
+      window.begin((into) => objects.writeSegment(storageId, index, stream.sealSegment(index, plaintext, false, into))),
     ).finally(() => window.drain());
     const tail = encryptTail(row.id, dataKey, stored.index, stored.tail);
-    await opening.savePlace({ place, header: stream.header, tail });
-    await objects.remove(row.place).catch(() => {}); // it is removed by the clean-up
-    return createSession({ ...from, ...stored, stream, row: { ...row, place, header: stream.header, tail } });
+    await opening.saveCopy({ storageId, header: stream.header, tail });
+    await objects.remove(row.storageId).catch(() => {}); // it is removed by the clean-up
+    return createSession({ ...from, ...stored, stream, row: { ...row, storageId, header: stream.header, tail } });
   } catch (error) {
-    await objects.remove(place).catch(() => {});
+    await objects.remove(storageId).catch(() => {});
     throw error;
   }
 }

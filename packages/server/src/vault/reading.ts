@@ -87,13 +87,13 @@ async function* readContent(
   start: number,
   end: number,
 ): AsyncGenerator<Uint8Array> {
-  const { id, place, segments } = object;
+  const { id, storageId, segments } = object;
   const dataKey = await keys.unwrap(object.wrappedKey, id);
   const stream = createStream(dataKey, id, object.header);
   dataKey.fill(0);
   const slices = segmentsOfRange(start, end);
   const fetch = (slice: SegmentSlice | undefined) => {
-    const segment = slice && objects.readSegment(place, slice.index);
+    const segment = slice && objects.readSegment(storageId, slice.index);
     segment?.catch(() => {}); // a caller that stops reading does not wait for it
     return { slice, segment };
   };

@@ -20,7 +20,7 @@ import { createWindow, type SegmentMemory, type Window } from "./window.ts";
 export interface Session {
   readonly id: string;
   /** As of the upload. */
-  readonly place: string;
+  readonly storageId: string;
   /** Whether a request is writing with it. */
   isBusy: boolean;
   /** True after an error, or once it was wiped: it accepts nothing more, and the upload continues from storage. */
@@ -88,7 +88,7 @@ export interface SessionState {
 
 export function createSession(state: SessionState): Session {
   const { row, objects, dataKey, stream, hash, tail } = state;
-  const { id, place } = row;
+  const { id, storageId } = row;
   let filled = tail?.length ?? 0;
   if (tail !== undefined) hash.memory.set(tail);
   const window: Window = createWindow(state.memory);
@@ -114,7 +114,7 @@ export function createSession(state: SessionState): Session {
     const plaintext = hash.memory.subarray(0, filled);
     await window.begin((memory) => {
       checkGood(); // wiped meanwhile, the memory has zeros
-      return objects.writeSegment(place, index, stream.sealSegment(index, plaintext, isLast, memory));
+      return objects.writeSegment(storageId, index, stream.sealSegment(index, plaintext, isLast, memory));
     });
     await hash.update(filled); // on another thread, while this one encrypts the next and the store writes
     index += 1;
@@ -142,13 +142,13 @@ export function createSession(state: SessionState): Session {
   async function end(): Promise<Content> {
     if (!isEnded) await seal(true);
     await window.drain();
-    await objects.seal(place, index);
+    await objects.seal(storageId, index);
     return { hash: await hash.digest(), size, segments: index };
   }
 
   return {
     id,
-    place,
+    storageId,
     isBusy: false,
     savedTail: row.tail,
     get hasFailed() {

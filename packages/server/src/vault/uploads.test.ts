@@ -8,7 +8,7 @@ import {
   collect,
   finishUpload,
   inPieces,
-  localPlace,
+  localLocation,
   openTestVault,
   sampleContent,
   type TestVault,
@@ -165,7 +165,7 @@ for (const { length, last, where } of [
 ])
   test(`a writer that hung in the storage past its time, ${where}, stores nothing once another has taken over`, async (t) => {
     const folder = temporaryFolder(t);
-    const objects = { ...(await localPlace(folder).openObjects()), writesAtOnce: 8 };
+    const objects = { ...(await localLocation(folder).openObjects()), writesAtOnce: 8 };
     const vault = await openTestVault(t, { folder, objects });
     const sealed = watchSeals(vault);
     const content = sampleContent(length);
@@ -300,7 +300,7 @@ test("storage is read only to resume uploads of another process", async (t) => {
 
 test("simultaneous uploads share the limit of segments in memory, and all complete", async (t) => {
   const folder = temporaryFolder(t);
-  const objects = { ...(await localPlace(folder).openObjects()), writesAtOnce: 3 };
+  const objects = { ...(await localLocation(folder).openObjects()), writesAtOnce: 3 };
   const vault = await openTestVault(t, { folder, objects });
   const { writeSegment } = vault.objects;
   let [running, most, failing] = [0, 0, 4];

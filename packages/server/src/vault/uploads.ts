@@ -161,7 +161,7 @@ async function begin(parts: UploadParts & { readonly locks: Locks }, options: Be
     header,
     wrappedKey,
     wrapperId: wrapperIdOf(wrappedKey),
-    place: id,
+    storageId: id,
     recordClass,
     contentType,
     declaredSize: size,
@@ -180,9 +180,9 @@ async function begin(parts: UploadParts & { readonly locks: Locks }, options: Be
 /** The row first: leftover segments are cleaned up, but a leftover row would be resumed. */
 async function remove({ catalogue, objects }: UploadParts, id: string): Promise<boolean> {
   if ((await catalogue.readEvents(id)).length > 0) return false; // it is about to become an object
-  const place = (await catalogue.readUpload(id))?.place ?? id;
+  const storageId = (await catalogue.readUpload(id))?.storageId ?? id;
   await catalogue.removeUpload(id);
-  await discard(objects, place);
+  await discard(objects, storageId);
   await catalogue.removeLabel(id);
   return true;
 }

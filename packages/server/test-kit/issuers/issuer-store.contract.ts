@@ -5,7 +5,7 @@ import { sha256 } from "@attestry/core";
 import type { Issuer, IssuerStore } from "../../src/access/issuer-store.ts";
 import { refusal } from "../notary.ts";
 
-/** Where a test's issuers are kept: `open` opens the same place each time. */
+/** Where a test's issuers are kept: `open` opens the same storage each time. */
 export interface IssuerFixture {
   open(): Promise<IssuerStore>;
 }
@@ -25,14 +25,14 @@ export function testIssuerStore(
   createFixture: (t: TestContext) => Promise<IssuerFixture>,
   skip?: string | undefined,
 ): void {
-  const promise = (behaviour: string, run: (place: Place) => Promise<void>): void =>
+  const promise = (behaviour: string, run: (fixture: Reopenable) => Promise<void>): void =>
     void test(`${driver}: ${behaviour}`, { skip: skip ?? false }, async (t) => {
-      const place = await createFixture(t);
-      let store = await place.open();
+      const fixture = await createFixture(t);
+      let store = await fixture.open();
       t.after(() => store.close());
       const reopen = async (): Promise<IssuerStore> => {
         await store.close();
-        store = await place.open();
+        store = await fixture.open();
         return store;
       };
       await run({ store, reopen });
@@ -68,7 +68,7 @@ export function testIssuerStore(
   });
 }
 
-interface Place {
+interface Reopenable {
   readonly store: IssuerStore;
   reopen(): Promise<IssuerStore>;
 }

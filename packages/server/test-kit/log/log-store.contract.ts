@@ -117,15 +117,15 @@ export function testLogStore(
   });
 
   promise("everything is there after closing and opening", async (t) => {
-    const place = await createFixture(t);
-    const first = await place.open();
+    const fixture = await createFixture(t);
+    const first = await fixture.open();
     await appendEntries(first, sampleEntries(700));
     const head = await appendEntries(first, sampleEntries(5, "more"));
     await first.putCosigned(705, head.note);
     const before = await readAll(first);
     await first.close();
     await assert.rejects(first.readHead());
-    const second = await place.open();
+    const second = await fixture.open();
     t.after(() => second.close());
     assert.equal(second.origin, first.origin);
     assert.deepEqual(await second.readHead(), head);

@@ -5,7 +5,7 @@ import { AttestryError, encodeHex, encodeUtf8, sha256 } from "@attestry/core";
 import { encodeErasure, encodeStep, type Hash, type RecordState } from "@attestry/core/register";
 import type { Application, NewPending, Pending, RegisterStore, Secret } from "../../src/registers/store.ts";
 
-/** Where a test's registers are kept: `open` opens the same place each time. */
+/** Where a test's registers are kept: `open` opens the same storage each time. */
 export interface RegisterFixture {
   open(): Promise<RegisterStore>;
 }
@@ -112,15 +112,15 @@ export function testRegisterStore(
   createFixture: (t: TestContext) => Promise<RegisterFixture>,
   skip?: string | undefined,
 ): void {
-  type Run = (store: RegisterStore, place: RegisterFixture) => Promise<void>;
+  type Run = (store: RegisterStore, fixture: RegisterFixture) => Promise<void>;
   const promise = (behaviour: string, run: Run): void =>
     void test(`${driver}: ${behaviour}`, { skip: skip ?? false }, async (t) => {
-      const place = await createFixture(t);
-      const store = await place.open();
+      const fixture = await createFixture(t);
+      const store = await fixture.open();
       t.after(() => store.close());
       await store.durably(() =>
         store.inTurn(
-          () => run(store, place),
+          () => run(store, fixture),
           async () => {},
         ),
       );
@@ -411,7 +411,7 @@ export function testRegisterStore(
     assert.deepEqual(await store.findAlike(register, "4", 9), ["3"]);
   });
 
-  promise("of writes that come together, one that fails takes no other with it", async (store, place) => {
+  promise("of writes that come together, one that fails takes no other with it", async (store, fixture) => {
     const one = { id: "1", url: "", time: 1 };
     const outcomes = await Promise.allSettled([
       store.addFollow(one, register),
@@ -426,7 +426,7 @@ export function testRegisterStore(
     assert.equal(await store.countFollows(), 3);
     await store.durably(async () => {});
     if (!store.isShared) return;
-    const other = await place.open();
+    const other = await fixture.open();
     assert.equal(await other.countFollows(), 3);
     await other.close();
   });

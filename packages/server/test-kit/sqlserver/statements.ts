@@ -112,8 +112,8 @@ async function catalogueStatements(): Promise<NamedStatement[]> {
       await catalogue.unlockUpload(id, "a", false);
     },
     saveTail: () => catalogue.saveTail(id, "a", tail),
-    savePlace: () => catalogue.savePlace(id, "a", { place: "p", header: key.wrappedKey, tail }),
-    usesPlace: () => catalogue.usesPlace(id),
+    saveCopy: () => catalogue.saveCopy(id, "a", { storageId: "p", header: key.wrappedKey, tail }),
+    usesStorageId: () => catalogue.usesStorageId(id),
     saveContent: () => catalogue.saveContent(id, "a", content),
     removeUpload: () => catalogue.removeUpload(id),
     listUploads: () => catalogue.listUploads(undefined, 5),

@@ -20,7 +20,7 @@ export function sampleUpload(changes: Partial<UploadRow> = {}): UploadRow {
   const id = changes.id ?? newObjectId();
   return {
     id,
-    place: id,
+    storageId: id,
     header: bytes(40),
     wrappedKey: bytes(72),
     wrapperId: "wrapper-1",
@@ -71,7 +71,7 @@ export async function addObject(catalogue: Catalogue, changes: Partial<ObjectFac
 async function factsOf(catalogue: Catalogue, id: string): Promise<ObjectFacts | undefined> {
   const object = await catalogue.readObject(id);
   if (object === undefined) return undefined;
-  const { header, wrappedKey, wrapperId, place, ...facts } = object;
+  const { header, wrappedKey, wrapperId, storageId, ...facts } = object;
   return facts;
 }
 
@@ -163,31 +163,34 @@ export function testCatalogue(driver: string, createFixture: (t: TestContext) =>
     assert.equal(await lock("d", 2002), undefined);
   });
 
-  test(name("an upload's content can be at another place, and the object's is there too"), async (t) => {
+  test(name("an upload's content can have another storage id, and the object has it too"), async (t) => {
     const catalogue = await openNew(t);
     const { id } = sampleUpload();
     const [copy, other] = [newObjectId(), newObjectId()];
     await catalogue.addUpload(sampleUpload({ id }));
-    const uses = async (): Promise<boolean[]> => [await catalogue.usesPlace(id), await catalogue.usesPlace(copy)];
+    const uses = async (): Promise<boolean[]> => [
+      await catalogue.usesStorageId(id),
+      await catalogue.usesStorageId(copy),
+    ];
     assert.deepEqual(await uses(), [true, false]);
     await catalogue.lockUpload(id, { holder: copy, now: 1000, until: 2000 });
     assert.deepEqual(await uses(), [true, true], "its writer may be copying to it");
-    const place = { place: copy, header: bytes(40), tail: { index: 3, ciphertext: bytes(100) } };
-    await assert.rejects(catalogue.savePlace(id, other, place), { code: "CONFLICT_LOCKED" });
-    await catalogue.savePlace(id, copy, place);
+    const copied = { storageId: copy, header: bytes(40), tail: { index: 3, ciphertext: bytes(100) } };
+    await assert.rejects(catalogue.saveCopy(id, other, copied), { code: "CONFLICT_LOCKED" });
+    await catalogue.saveCopy(id, copy, copied);
     await catalogue.unlockUpload(id, copy, true);
     assert.deepEqual(await uses(), [false, true]);
-    const { place: found, header, tail } = (await catalogue.readUpload(id)) ?? assert.fail();
-    assert.deepEqual({ place: found, header, tail }, place);
+    const { storageId: found, header, tail } = (await catalogue.readUpload(id)) ?? assert.fail();
+    assert.deepEqual({ storageId: found, header, tail }, copied);
     const facts = sampleFacts(id, { storedIndex: 9 });
     await catalogue.addEvent({ objectId: id, sequence: 0, event: bytes(90), statement: bytes(300) });
     await catalogue.settleEvent(id, 0, 9, facts);
     assert.deepEqual(await uses(), [false, true]);
-    assert.equal((await catalogue.readObject(id))?.place, copy);
+    assert.equal((await catalogue.readObject(id))?.storageId, copy);
     await catalogue.addEvent({ objectId: id, sequence: 1, event: bytes(90), statement: bytes(300) });
     await catalogue.settleEvent(id, 1, 10, { ...facts, state: "erased", erasedAt: 1_700_000_001, events: 2 });
     assert.deepEqual(await uses(), [false, false]);
-    assert.equal((await catalogue.readObject(id))?.place, copy, "what is left there is still to be removed");
+    assert.equal((await catalogue.readObject(id))?.storageId, copy, "what is left there is still to be removed");
   });
 
   test(name("an event that is settled makes the upload the object, under the upload's key"), async (t) => {
@@ -202,8 +205,8 @@ export function testCatalogue(driver: string, createFixture: (t: TestContext) =>
     const facts = sampleFacts(upload.id, { storedIndex: 9 });
     for (let again = 0; again < 2; again++) {
       await catalogue.settleEvent(upload.id, 0, 9, facts);
-      const { header, wrappedKey, wrapperId, place } = upload;
-      assert.deepEqual(await catalogue.readObject(upload.id), { ...facts, header, wrappedKey, wrapperId, place });
+      const { header, wrappedKey, wrapperId, storageId } = upload;
+      assert.deepEqual(await catalogue.readObject(upload.id), { ...facts, header, wrappedKey, wrapperId, storageId });
       assert.equal(await catalogue.readUpload(upload.id), undefined);
       assert.deepEqual(await catalogue.listPending(10), []);
       const settled = { ...event, statement: new Uint8Array(), entryIndex: 9 };
@@ -212,10 +215,10 @@ export function testCatalogue(driver: string, createFixture: (t: TestContext) =>
   });
 
   test(name("an event that is settled by two at once makes one object"), async (t) => {
-    const place = await createFixture(t);
-    const one = await place.open();
+    const fixture = await createFixture(t);
+    const one = await fixture.open();
     t.after(() => one.close());
-    const two = place.isShared ? await place.open() : one;
+    const two = fixture.isShared ? await fixture.open() : one;
     if (two !== one) t.after(() => two.close());
     for (let round = 0; round < 10; round++) {
       const upload = sampleUpload();
@@ -316,15 +319,15 @@ export function testCatalogue(driver: string, createFixture: (t: TestContext) =>
     await catalogue.addEvent({ objectId: one.id, sequence: 1, event: bytes(50), statement: bytes(50) });
     await catalogue.settleEvent(one.id, 1, 7_000_000_000, { ...one, events: 2 });
     await catalogue.addEvent({ objectId: two.id, sequence: 1, event: bytes(50), statement: bytes(50) });
-    const places = (rows: { objectId: string; entryIndex: number }[]) =>
+    const positions = (rows: { objectId: string; entryIndex: number }[]) =>
       rows.map((row) => [row.objectId, row.entryIndex]);
     const all = [
       [one.id, 2],
       [two.id, 5],
       [one.id, 7_000_000_000],
     ];
-    assert.deepEqual(places(await catalogue.scanEvents(-1, 10)), all);
-    assert.deepEqual(places(await catalogue.scanEvents(2, 1)), all.slice(1, 2));
+    assert.deepEqual(positions(await catalogue.scanEvents(-1, 10)), all);
+    assert.deepEqual(positions(await catalogue.scanEvents(2, 1)), all.slice(1, 2));
     assert.deepEqual(
       (await catalogue.listPending(10)).map(({ objectId }) => objectId),
       [two.id],
@@ -376,14 +379,14 @@ export function testCatalogue(driver: string, createFixture: (t: TestContext) =>
   });
 
   test(name("everything is there after closing and opening, and nothing is wrong with it"), async (t) => {
-    const place = await createFixture(t);
-    const first = await place.open();
+    const fixture = await createFixture(t);
+    const first = await fixture.open();
     const facts = await addObject(first);
     const upload = sampleUpload();
     await first.addUpload(upload);
     await first.close();
     await assert.rejects(first.readObject(facts.id));
-    const second = await place.open();
+    const second = await fixture.open();
     t.after(() => second.close());
     assert.deepEqual(await factsOf(second, facts.id), facts);
     assert.deepEqual(await second.readUpload(upload.id), upload);

@@ -26,7 +26,7 @@ export interface CrashDisk {
 interface Change {
   readonly kind: "write" | "name";
   /** What a sync makes durable: a file's number, or a folder's path. */
-  readonly place: string;
+  readonly target: string;
   undo(): void;
   /** Gives up what `undo` needs. */
   drop(): void;
@@ -58,7 +58,7 @@ export function tapDisk(attic: string): CrashDisk {
   }
 
   const noteName = (path: string, undo: () => void) =>
-    void changes.push({ kind: "name", place: dirname(path), undo, drop: () => {} });
+    void changes.push({ kind: "name", target: dirname(path), undo, drop: () => {} });
   function settle(isSettled: (change: Change) => boolean): void {
     for (const change of changes.filter(isSettled)) change.drop();
     changes = changes.filter((change) => !isSettled(change));
@@ -67,10 +67,10 @@ export function tapDisk(attic: string): CrashDisk {
   function tapHandle(handle: FileHandle, path: string): FileHandle {
     const armed = run;
     const isFolder = fs.fstatSync(handle.fd).isDirectory();
-    const place = isFolder ? resolve(path) : `inode ${fs.fstatSync(handle.fd).ino}`;
+    const target = isFolder ? resolve(path) : `inode ${fs.fstatSync(handle.fd).ino}`;
     handle.sync = async () => {
       await reach(armed);
-      const covered = new Set(changes.filter((change) => change.place === place));
+      const covered = new Set(changes.filter((change) => change.target === target));
       // Others go on meanwhile; a folder's sync is the slower one, so that nobody gets away with not waiting for it.
       for (let turn = isFolder ? 30 : 3; turn > 0; turn--) await setImmediate();
       if (!armed.isDown) settle((change) => covered.has(change));
@@ -80,13 +80,13 @@ export function tapDisk(attic: string): CrashDisk {
       await reach(armed);
       const { size } = fs.fstatSync(handle.fd);
       const changed = keepRange(handle.fd, Math.min(length, size), Math.abs(size - length));
-      changes.push({ kind: "write", place, ...changed });
+      changes.push({ kind: "write", target, ...changed });
       fs.ftruncateSync(handle.fd, length);
     };
     const change = async (position: number, length: number, make: (length: number) => number): Promise<number> => {
       const isWhole = await reach(armed, true);
       const part = isWhole ? length : Math.floor(length / 2);
-      changes.push({ kind: "write", place, ...keepRange(handle.fd, position, part) });
+      changes.push({ kind: "write", target, ...keepRange(handle.fd, position, part) });
       try {
         const bytesWritten = make(part);
         if (isWhole) return bytesWritten;

@@ -26,8 +26,8 @@ export function testKeyWrapper(driver: string, createFixture: (t: TestContext) =
   }
 
   test(name("a data key that was wrapped is unwrapped, by whoever opens the same keys"), async (t) => {
-    const place = await createFixture(t);
-    const [wrapper, other] = [await place.open(), await place.open()];
+    const fixture = await createFixture(t);
+    const [wrapper, other] = [await fixture.open(), await fixture.open()];
     assert.equal(other.id, wrapper.id);
     for (const dataKey of [newDataKey(), new Uint8Array(32), new Uint8Array(32).fill(255)]) {
       const wrapped = await wrapper.wrap(dataKey, newObjectId());
@@ -66,7 +66,7 @@ export function testKeyWrapper(driver: string, createFixture: (t: TestContext) =
     const wrapped = await wrapper.wrap(newDataKey(), context);
     const { body } = parseWrapped(wrapped);
     for (let at = 0; at < wrapped.length; at += 1) {
-      const changed = Uint8Array.from(wrapped, (byte, place) => (place === at ? byte ^ (1 << (at % 8)) : byte));
+      const changed = Uint8Array.from(wrapped, (byte, offset) => (offset === at ? byte ^ (1 << (at % 8)) : byte));
       // Where the id stands, the change may make it the name of a key that is not here.
       const codes = at < wrapped.length - body.length ? ["FATAL_CORRUPT", "UNAVAILABLE_KEYS"] : ["FATAL_CORRUPT"];
       await assert.rejects(
@@ -111,14 +111,14 @@ export function testKeyWrapper(driver: string, createFixture: (t: TestContext) =
   });
 
   test(name("after a rotation the new key wraps, and both unwrap"), async (t) => {
-    const place = await createFixture(t);
-    const first = await place.open();
+    const fixture = await createFixture(t);
+    const first = await fixture.open();
     const [dataKey, context] = [newDataKey(), newObjectId()];
     const old = await first.wrap(dataKey, context);
     const seen = [wrapperIdOf(old)];
     for (let round = 0; round < 2; round += 1) {
-      await place.rotate();
-      const wrapper = await place.open();
+      await fixture.rotate();
+      const wrapper = await fixture.open();
       assert.ok(!seen.includes(wrapper.id));
       seen.push(wrapper.id);
       const again = await wrapper.wrap(await wrapper.unwrap(old, context), context);

@@ -1,7 +1,7 @@
 /** What an `ObjectStore` driver that talks to a server must do when the connection is lost half way. */
 import assert from "node:assert/strict";
 import { newObjectId, segmentLength } from "../../src/vault/objects/object-store.ts";
-import type { ObjectFixture, TestContext } from "./object-place.ts";
+import type { ObjectFixture, TestContext } from "./object-fixture.ts";
 import { assertSegments, digest, full, listAll, randomSegment } from "./segments.ts";
 
 export function testLine(
@@ -11,10 +11,10 @@ export function testLine(
   const unavailable = { code: "UNAVAILABLE_STORAGE" };
 
   promise("when the line is cut half way, what was acknowledged is there and the rest can be sent again", async (t) => {
-    const place = await createFixture(t);
-    const { line } = place;
+    const fixture = await createFixture(t);
+    const { line } = fixture;
     assert.ok(line !== undefined);
-    const store = await place.open();
+    const store = await fixture.open();
     t.after(() => store.close());
     const segments = [...Array.from({ length: 5 }, full), randomSegment(99)];
     for (const afterBytes of [0, 100, 700_000, segmentLength * 2 + 5000, segmentLength * 4]) {
@@ -37,10 +37,10 @@ export function testLine(
   });
 
   promise("while the line is down every call says so, and goes on when it is back", async (t) => {
-    const place = await createFixture(t);
-    const { line } = place;
+    const fixture = await createFixture(t);
+    const { line } = fixture;
     assert.ok(line !== undefined);
-    const store = await place.open();
+    const store = await fixture.open();
     t.after(() => store.close());
     const id = newObjectId();
     const segments = [full(), randomSegment(7)];
@@ -61,10 +61,10 @@ export function testLine(
   promise(
     "an object whose sealing or removal is cut off is made whole or removed by the same call again",
     async (t) => {
-      const place = await createFixture(t);
-      const { line } = place;
+      const fixture = await createFixture(t);
+      const { line } = fixture;
       assert.ok(line !== undefined);
-      const store = await place.open();
+      const store = await fixture.open();
       t.after(() => store.close());
       for (const afterBytes of [1, 60, 150, 300, 600, 1200, 2500]) {
         const id = newObjectId();

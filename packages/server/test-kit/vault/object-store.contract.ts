@@ -3,9 +3,9 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import fc from "fast-check";
 import { newObjectId, type ObjectStore, segmentLength } from "../../src/vault/objects/object-store.ts";
+import type { ContractOptions, ObjectFixture, TestContext } from "./object-fixture.ts";
 import { testLine } from "./object-line.contract.ts";
 import { createModel } from "./object-model.ts";
-import type { ContractOptions, ObjectFixture, TestContext } from "./object-place.ts";
 import { assertSegments, digest, full, listAll, randomSegment, storeObject } from "./segments.ts";
 
 export function testObjectStore(
@@ -201,8 +201,8 @@ export function testObjectStore(
   });
 
   promise("everything is there after closing and opening", async (t) => {
-    const place = await createFixture(t);
-    const first = await place.open();
+    const fixture = await createFixture(t);
+    const first = await fixture.open();
     const [whole, partial, gone] = [newObjectId(), newObjectId(), newObjectId()];
     const segments = [full(), randomSegment(50)];
     await storeObject(first, whole, segments);
@@ -213,7 +213,7 @@ export function testObjectStore(
     await assert.rejects(first.readSegment(whole, 0));
     await assert.rejects(first.writeSegment(partial, 1, full()));
 
-    const second = await place.open();
+    const second = await fixture.open();
     t.after(() => second.close());
     assert.deepEqual(await listAll(second), [whole, partial].sort());
     await assertSegments(second, whole, segments);
@@ -227,9 +227,9 @@ export function testObjectStore(
     assert.deepEqual(await second.check(), []);
   });
 
-  promise("two stores of one place see each other's objects, and one of them makes an object whole", async (t) => {
-    const place = await createFixture(t);
-    const [a, b] = [await place.open(), await place.open()];
+  promise("two stores of one storage see each other's objects, and one of them makes an object whole", async (t) => {
+    const fixture = await createFixture(t);
+    const [a, b] = [await fixture.open(), await fixture.open()];
     t.after(() => a.close());
     t.after(() => b.close());
     const id = newObjectId();
@@ -299,8 +299,8 @@ export function testObjectStore(
   });
 
   promise("any history of calls leaves what a model in memory has", async (t) => {
-    const place = await createFixture(t);
-    let store = await place.open();
+    const fixture = await createFixture(t);
+    let store = await fixture.open();
     t.after(() => store.close());
     const step = fc.oneof(
       { weight: 6, arbitrary: fc.record({ act: fc.constant("write" as const), object: fc.nat(1), index: fc.nat(2) }) },
@@ -317,7 +317,7 @@ export function testObjectStore(
           const id = ids[object] as string;
           if (act === "open") {
             await store.close();
-            store = await place.open();
+            store = await fixture.open();
           } else if (act === "remove") {
             model.remove(id);
             await store.remove(id);

@@ -38,13 +38,13 @@ export interface TestVault extends Vault {
   store(content: Uint8Array, options?: { subject?: string; recordClass?: string }): Promise<VaultObject>;
   /** The clerk's signed statement about content. */
   statementOf(content: Uint8Array, subject?: string): Promise<Uint8Array>;
-  /** Closes vault and notary, and opens them again over the same places. */
+  /** Closes vault and notary, and opens them again over the same storage. */
   reopen(): Promise<TestVault>;
 }
 
 export interface TestVaultOptions extends Partial<Omit<VaultOptions, "clock" | "notary" | "issuer">> {
   readonly folder?: string;
-  readonly place?: VaultLocation;
+  readonly location?: VaultLocation;
   readonly clerk?: Issuer;
   readonly clock?: { now: number };
   readonly tellIssuer?: (issuer: NotaryIssuer) => NotaryIssuer;
@@ -59,7 +59,7 @@ export function temporaryFolder(t: TestContext): string {
 }
 
 /** The embedded storages in a folder. */
-export function localPlace(folder: string): VaultLocation {
+export function localLocation(folder: string): VaultLocation {
   return {
     openCatalogue: () => openSqliteCatalogue({ folder }),
     openObjects: () => openFsStore({ folder: join(folder, "objects") }),
@@ -68,7 +68,7 @@ export function localPlace(folder: string): VaultLocation {
 
 export async function openTestVault(t: TestContext, options: TestVaultOptions = {}): Promise<TestVault> {
   const folder = options.folder ?? temporaryFolder(t);
-  const { place = localPlace(folder), clerk = createIssuer(), clock = { now: Date.now() } } = options;
+  const { location = localLocation(folder), clerk = createIssuer(), clock = { now: Date.now() } } = options;
   const read = (): number => clock.now;
   const notary = await createNotary({ data: folder, clock: read });
   await notary.issuers.addKey(clerk.signer.publicKey);
@@ -76,8 +76,8 @@ export async function openTestVault(t: TestContext, options: TestVaultOptions = 
   const now = (): number => Math.floor(clock.now / 1000);
   const path = join(folder, "keys", "custody.pem");
   const parts = {
-    catalogue: options.catalogue ?? (await place.openCatalogue()),
-    objects: options.objects ?? (await place.openObjects()),
+    catalogue: options.catalogue ?? (await location.openCatalogue()),
+    objects: options.objects ?? (await location.openObjects()),
     keys: options.keys ?? sampleKeys(1),
     notary,
     issuer: (options.tellIssuer ?? ((issuer) => issuer))(await openNotaryIssuer({ notary, path, now })),
@@ -109,7 +109,7 @@ export async function openTestVault(t: TestContext, options: TestVaultOptions = 
     async reopen(): Promise<TestVault> {
       await close();
       const { catalogue, objects, ...kept } = options;
-      return openTestVault(t, { ...kept, folder, place, clerk, clock });
+      return openTestVault(t, { ...kept, folder, location, clerk, clock });
     },
   };
 }

@@ -46,10 +46,10 @@ type Expected = (scene: Scene) => readonly string[];
 
 export function testTampering(driver: string, createFixture: (t: TestContext) => Promise<TamperFixture>): void {
   test(`${driver}: the audit names each thing that was tampered with, and nothing else`, async (t) => {
-    const place = await createFixture(t);
-    const scene = await setScene(t, place);
+    const fixture = await createFixture(t);
+    const scene = await setScene(t, fixture);
     assert.deepEqual(await findings(scene), [], "before");
-    for (const [name, [tamper, expected]] of [...Object.entries(tamperings), ...holes(place)]) {
+    for (const [name, [tamper, expected]] of [...Object.entries(tamperings), ...holes(fixture)]) {
       await t.test(name, async () => {
         const undo = await tamper(scene);
         const lines = await findings(scene).finally(undo);
@@ -60,9 +60,9 @@ export function testTampering(driver: string, createFixture: (t: TestContext) =>
   });
 }
 
-async function setScene(t: TestContext, place: TamperFixture): Promise<Scene> {
-  const vault = await openTestVault(t, { place });
-  const db = await place.openTables();
+async function setScene(t: TestContext, fixture: TamperFixture): Promise<Scene> {
+  const vault = await openTestVault(t, { location: fixture });
+  const db = await fixture.openTables();
   t.after(() => db.destroy());
   const store = (length: number, seed: number, subject: string) =>
     vault.store(sampleContent(length, seed), { subject });
@@ -102,8 +102,8 @@ async function findings({ vault, deed, film, gone }: Scene): Promise<string[]> {
 
 function lineOf({ record, problem, at, found = "" }: Finding, names: ReadonlyMap<string, string>): string {
   const name = at["subject"] ?? names.get(String(at["object"])) ?? "?";
-  const [id = "", place] = problem === "moved" && record === "segment" ? found.split(" ") : [];
-  const origin = place === undefined ? "" : ` is ${names.get(id)} ${place}`;
+  const [id = "", index] = problem === "moved" && record === "segment" ? found.split(" ") : [];
+  const origin = index === undefined ? "" : ` is ${names.get(id)} ${index}`;
   const where = ["segment", "field", "sequence"].filter((key) => at[key] !== undefined).map((key) => ` ${at[key]}`);
   return `${record} ${problem} ${name}${where.join("")}${origin}`;
 }
@@ -153,8 +153,8 @@ function stored(
 
 function flipped(segment: Uint8Array | undefined, at: number): Uint8Array {
   const copy = Uint8Array.from(segment ?? []);
-  const place = at < 0 ? copy.length + at : at;
-  copy[place] = (copy[place] ?? 0) ^ 1;
+  const offset = at < 0 ? copy.length + at : at;
+  copy[offset] = (copy[offset] ?? 0) ^ 1;
   return copy;
 }
 

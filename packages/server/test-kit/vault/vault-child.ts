@@ -5,7 +5,7 @@
  */
 import { writeSync } from "node:fs";
 import { flushCompileCache } from "node:module";
-import { localPlace, openTestVault, sampleContent, sampleKeys } from "./sample-vault.ts";
+import { localLocation, openTestVault, sampleContent, sampleKeys } from "./sample-vault.ts";
 import { playScenario, tellSteps } from "./steps.ts";
 
 const [folder = "", begun] = process.argv.slice(2);
@@ -30,15 +30,15 @@ const keys = {
   wrap: (dataKey: Uint8Array, context: string) => sampleKeys(newest).wrap(dataKey, context),
   unwrap: (wrapped: Uint8Array, context: string) => sampleKeys(2).unwrap(wrapped, context),
 };
-const place = localPlace(folder);
+const location = localLocation(folder);
 const cleaning: (() => void | Promise<void>)[] = [];
 const vault = await openTestVault(
   { after: (clean) => void cleaning.unshift(clean) },
   {
     folder,
     keys,
-    catalogue: tellSteps("catalogue", await place.openCatalogue(), reach),
-    objects: tellSteps("objects", await place.openObjects(), reach),
+    catalogue: tellSteps("catalogue", await location.openCatalogue(), reach),
+    objects: tellSteps("objects", await location.openObjects(), reach),
     tellIssuer: (issuer) => tellSteps("log", issuer, reach),
   },
 );

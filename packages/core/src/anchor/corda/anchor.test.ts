@@ -122,7 +122,7 @@ test("an anchor with any one byte changed is refused", { skip }, async () => {
 
 test("a trust file names a Corda network strictly", { skip }, () => {
   const [county] = (trusted as { members: readonly object[] }).members;
-  for (const [change, place] of [
+  for (const [change, jsonPath] of [
     [{ quorum: 3 }, "quorum"],
     [{ members: [county, county] }, "members"],
     [{ notary: { name: "O=Notary", key: "Notary" } }, "notary.key"],
@@ -130,7 +130,7 @@ test("a trust file names a Corda network strictly", { skip }, () => {
     [{ validators: [] }, "unknown member"],
   ] as const) {
     const file = JSON.stringify({ ledgers: [{ ...trusted, ...change }] });
-    assert.throws(() => parseTrustFile(file), { code: "MALFORMED_TRUST_FILE", message: new RegExp(place) });
+    assert.throws(() => parseTrustFile(file), { code: "MALFORMED_TRUST_FILE", message: new RegExp(jsonPath) });
   }
   assert.throws(() => parseTrustFile(JSON.stringify({ registers: [trusted] })), { code: "MALFORMED_TRUST_FILE" });
 });

@@ -65,7 +65,7 @@ test("an anchor on a channel that the trust file leaves out, or names without it
 });
 
 test("a mistake in a channel's entry is refused, and named", () => {
-  for (const [mistake, place] of [
+  for (const [mistake, jsonPath] of [
     [{ chaincode: undefined }, "ledgers[0].chaincode"],
     [{ configurations: ["0x12"] }, "ledgers[0].configurations"],
     [{ chainId: 1 }, "ledgers[0]"],
@@ -73,6 +73,7 @@ test("a mistake in a channel's entry is refused, and named", () => {
   ] as const)
     assert.throws(
       () => parseTrustFile(JSON.stringify({ ledgers: [{ ...entry, ...mistake }] })),
-      (error) => isAttestryError(error) && error.code === "MALFORMED_TRUST_FILE" && error.message.includes(`${place}:`),
+      (error) =>
+        isAttestryError(error) && error.code === "MALFORMED_TRUST_FILE" && error.message.includes(`${jsonPath}:`),
     );
 });

@@ -33,7 +33,7 @@ export async function listAnchors(
 ): Promise<AnchorSummary[]> {
   try {
     const listed = await withinRate(() => notary.anchors(mostListed));
-    const checked = (place: string): number => before.find((one) => one.place === place)?.size ?? 0;
+    const checked = (ledger: string): number => before.find((one) => one.place === ledger)?.size ?? 0;
     const oldest = listed[mostListed - 1];
     if (oldest !== undefined && oldest.size > checked(oldest.place))
       observed.notCovered.push(`Anchors before the newest ${mostListed}.`);
@@ -55,14 +55,14 @@ export async function checkAnchors(
   context: AnchorsContext,
   observed: Observed,
 ): Promise<void> {
-  for (const [place, anchors] of Map.groupBy(listed, ({ place }) => place)) {
+  for (const [ledger, anchors] of Map.groupBy(listed, ({ place }) => place)) {
     let newest: CheckedAnchor | undefined;
     for (const anchor of anchors) newest = (await checkOne(log, anchor, context, observed)) ?? newest;
     if (newest === undefined) continue;
     observed.anchors.push(newest);
     if (!newest.isTrusted)
       observed.notCovered.push(
-        `Whether the anchors on ${place} are real: they fit the log, and nothing trusted vouches for them.`,
+        `Whether the anchors on ${ledger} are real: they fit the log, and nothing trusted vouches for them.`,
       );
   }
   const covered = Math.max(0, ...observed.anchors.map(({ size }) => size));
@@ -86,7 +86,7 @@ async function checkOne(
     const checks = await examine(log, anchor, rootHash, context);
     const failed = checks.find(({ status }) => status === "fail");
     if (failed !== undefined) return report("alarm", `is not valid: ${failed.detail}`);
-    // Several places may have anchored one tree; their times tell the proofs apart. In doubt the weakest counts.
+    // Several ledgers may have anchored one tree; their times tell the proofs apart. In doubt the weakest counts.
     const own = checks.filter(({ facts }) => facts?.["time"] === Date.parse(anchor.time ?? "") / 1000);
     const candidates = own.length > 0 ? own : checks;
     const check = candidates.find(({ status }) => status !== "pass") ?? candidates[0];

@@ -33,8 +33,8 @@ test("no byte of a real report can be changed, nor the certificate of another ch
   skip: lacksEvidence,
 }, async () => {
   const [report, collateral] = sampleOf("report2.bin", "report2-vcek.der");
-  for (let place = 0; place < report.length; place += 13)
-    assert.notEqual(await codeOf(appraiseSnpReport(withChangedByte(report, place), collateral, options)), "accepted");
+  for (let offset = 0; offset < report.length; offset += 13)
+    assert.notEqual(await codeOf(appraiseSnpReport(withChangedByte(report, offset), collateral, options)), "accepted");
   const [, other] = sampleOf("report2.bin", "milan-vcek.der");
   assert.equal(await codeOf(appraiseSnpReport(report, other, options)), "VERIFY_EVIDENCE_SIGNATURE");
 });

@@ -30,8 +30,8 @@ test("no part of it can be changed, or be another machine's", { skip: lacksEvide
   const [own, other] = [azureSample("snp-evidence-v2"), azureSample("snp-evidence-genoa")];
   const refuses = async (change: Partial<typeof own>): Promise<void> =>
     assert.notEqual(await codeOf(appraiseAzureMachine({ ...own, ...change }, options)), "accepted");
-  for (let place = 33; place < own.hclReport.length; place += 97)
-    await refuses({ hclReport: withChangedByte(own.hclReport, place) });
+  for (let offset = 33; offset < own.hclReport.length; offset += 97)
+    await refuses({ hclReport: withChangedByte(own.hclReport, offset) });
   for (const part of ["quote", "signature", "pcrs"] as const)
     await refuses({ tpm: { ...own.tpm, [part]: withChangedByte(own.tpm[part], 70) } });
   await refuses({ tpm: other.tpm });

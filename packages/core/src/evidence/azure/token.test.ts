@@ -23,9 +23,9 @@ test("a real token holds while it is valid, under the service's key that the tru
     ["VERIFY_CERTIFICATE", () => appraiseToken(evidence, { at, roots: new Set() })],
   ];
   for (const [expected, outcome] of refused) assert.equal(await codeOf(outcome()), expected);
-  for (let place = 2; place < evidence.token.length; place += 101) {
-    const token = withChangedByte(evidence.token, place);
-    assert.notEqual(await codeOf(appraiseToken({ ...evidence, token }, { at, roots })), "accepted", `${place}`);
+  for (let offset = 2; offset < evidence.token.length; offset += 101) {
+    const token = withChangedByte(evidence.token, offset);
+    assert.notEqual(await codeOf(appraiseToken({ ...evidence, token }, { at, roots })), "accepted", `${offset}`);
   }
 });
 
@@ -41,8 +41,8 @@ function tokenOf(service: Issued, claims: object): Uint8Array {
 /** A report in the form of Windows; its own signature is checked by the service alone. */
 function vbsReport(imageId: Buffer, authorId: Buffer, flags = 0): Uint8Array {
   const bytes = Buffer.alloc(24 + 224 + 256);
-  for (const [place, value] of [bytes.length, 1, 1, 224, 256, 0, 224, 1].entries())
-    bytes.writeUInt32LE(value, 4 * place);
+  for (const [offset, value] of [bytes.length, 1, 1, 224, 256, 0, 224, 1].entries())
+    bytes.writeUInt32LE(value, 4 * offset);
   authorId.copy(bytes, 24 + 136);
   imageId.copy(bytes, 24 + 184);
   bytes.writeUInt32LE(flags, 24 + 212);

@@ -54,16 +54,16 @@ test("no byte of a real quote or its collateral can be changed", { skip: lacksEv
   const { collateral, at } = intelSample("tdx/collateral.json");
   const options = { at, roots };
   const quote = sample("tdx/quote-v4.bin");
-  for (let place = 3; place < quote.length; place += 61)
+  for (let offset = 3; offset < quote.length; offset += 61)
     assert.notEqual(
-      await codeOf(appraiseQuote(withChangedByte(quote, place), collateral, options)),
+      await codeOf(appraiseQuote(withChangedByte(quote, offset), collateral, options)),
       "accepted",
-      `${place}`,
+      `${offset}`,
     );
   for (const [part, bytes] of Object.entries(collateral))
-    for (const place of [5, bytes.length >> 1, bytes.length - 2]) {
-      const other = { ...collateral, [part]: withChangedByte(bytes, place) };
-      assert.notEqual(await codeOf(appraiseQuote(quote, other, options)), "accepted", `${part} ${place}`);
+    for (const offset of [5, bytes.length >> 1, bytes.length - 2]) {
+      const other = { ...collateral, [part]: withChangedByte(bytes, offset) };
+      assert.notEqual(await codeOf(appraiseQuote(quote, other, options)), "accepted", `${part} ${offset}`);
     }
 });
 

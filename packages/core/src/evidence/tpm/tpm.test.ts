@@ -16,8 +16,8 @@ test("a real TPM's quote counts when the trust file names its key", { skip: lack
   assert.equal(code, "2304510eb15046d5c940e957b6ac93bc805e3ffcadb38e0a1b95442e552cb004");
   assert.equal(await codeOf(appraiseTpmQuote(evidence, { at: 0, roots: new Set() })), "VERIFY_EVIDENCE_PLATFORM");
   for (const part of ["quote", "signature", "pcrs"] as const)
-    for (const place of [0, 20, tpm[part].length - 1]) {
-      const changed = { ...evidence, [part]: withChangedByte(tpm[part], place) };
-      assert.notEqual(await codeOf(appraiseTpmQuote(changed, options)), "accepted", `${part} ${place}`);
+    for (const offset of [0, 20, tpm[part].length - 1]) {
+      const changed = { ...evidence, [part]: withChangedByte(tpm[part], offset) };
+      assert.notEqual(await codeOf(appraiseTpmQuote(changed, options)), "accepted", `${part} ${offset}`);
     }
 });

@@ -27,8 +27,8 @@ test("what a camera signed is told, and a changed frame too", { skip: video ? fa
     /vouches for\.$/,
   );
   const changed = Buffer.from(video as Buffer);
-  const place = changed.indexOf("mdat") + 40_000;
-  changed[place] = (changed[place] ?? 0) ^ 1;
+  const offset = changed.indexOf("mdat") + 40_000;
+  changed[offset] = (changed[offset] ?? 0) ^ 1;
   const found = await findCameraSignature(contentOf(changed), options);
   assert.equal(found?.status, "bad");
   assert.match(found.detail, /^255 of 256 frames are as the camera signed them; changed, moved or missing: 1\./);

@@ -69,8 +69,8 @@ function checkEntries(
       if (had.some(({ id }) => id === entry.id)) continue;
       if (at > 0 || (change.keeps && list === "rights")) throw new NotTaken("CHANGE");
       const kind = kinds[entry.kind];
-      const isInPlace = kind !== undefined && isStop(rules, kind) === (list === "stops");
-      if (!isInPlace || entry.amount >> 88n !== 0n) throw new NotTaken("CHANGE");
+      const isInRightList = kind !== undefined && isStop(rules, kind) === (list === "stops");
+      if (!isInRightList || entry.amount >> 88n !== 0n) throw new NotTaken("CHANGE");
       check("add", entry);
     }
   }

@@ -82,8 +82,8 @@ export function ledgerName({ register, number }: Pick<RecordState, "register" | 
 
 /** The ledger's view of a record. An imported record with no step on the ledger yet is at version 1. */
 export function ledgerRecord(rules: Rules, record: RecordState): LedgerRecord {
-  const place = isSameAddress(record.ledger, rules.ledger) ? record.ledger : undefined;
-  const { version, made, steps } = place ?? { version: 1, made: nobody, steps: nobody };
+  const onLedger = isSameAddress(record.ledger, rules.ledger) ? record.ledger : undefined;
+  const { version, made, steps } = onLedger ?? { version: 1, made: nobody, steps: nobody };
   const kinds = Object.keys(rules.entries);
   return {
     name: ledgerName(record),

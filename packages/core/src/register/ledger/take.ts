@@ -11,8 +11,8 @@ import { checkAllowed } from "./allowed.ts";
 import type { LedgerChange } from "./change.ts";
 import { NotTaken } from "./not-taken.ts";
 import { ledgerOutcome } from "./outcome.ts";
-import { longestWait, nextPlace } from "./place.ts";
 import { type LedgerEntry, type LedgerRecord, maxWhole, nobody } from "./record.ts";
+import { longestWait, nextVersion } from "./version.ts";
 
 export interface LedgerStepContext {
   readonly rules: Rules;
@@ -103,8 +103,8 @@ function describe(
 function settle({ rules, before, change, dropped, step, now }: LedgerStepContext, at: number): LedgerRecord {
   const after = change.after[at] as LedgerRecord;
   const old = before[at];
-  const place = nextPlace(old, step, change.keeps);
-  if (old === undefined) return { ...after, ...place };
+  const next = nextVersion(old, step, change.keeps);
+  if (old === undefined) return { ...after, ...next };
   const isOver = ({ id, until, kind }: LedgerEntry): boolean => {
     if (!dropped.includes(id)) return false;
     if ((until > 0 && until <= now) || entryRule(rules, kind)?.reserves !== undefined) return true;
@@ -114,7 +114,7 @@ function settle({ rules, before, change, dropped, step, now }: LedgerStepContext
   const stops = kept.map((e) =>
     e.party === change.replaced && e.party !== nobody ? { ...e, party: change.applicant } : e,
   );
-  return { ...after, ...place, stops: [...stops, ...after.stops] };
+  return { ...after, ...next, stops: [...stops, ...after.stops] };
 }
 
 function entryRule({ entries }: Rules, kind: number): Rules["entries"][string] | undefined {

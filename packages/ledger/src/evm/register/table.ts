@@ -140,8 +140,8 @@ function mask<T>(items: readonly T[], fits: (item: T) => boolean): bigint {
   return items.reduce((bits, item, at) => (fits(item) ? bits | (1n << BigInt(at)) : bits), 0n);
 }
 
-function limit(place: string, count: number, most: number): void {
+function limit(jsonPath: string, count: number, most: number): void {
   if (count <= most) return;
-  const message = `The rule file cannot be stored on a ledger: ${place}: the contract has room for ${most}, and there are ${count}.`;
-  throw new AttestryError("MALFORMED_RULES", message, { data: { place } });
+  const message = `The rule file cannot be stored on a ledger: ${jsonPath}: the contract has room for ${most}, and there are ${count}.`;
+  throw new AttestryError("MALFORMED_RULES", message, { data: { place: jsonPath } });
 }

@@ -3,7 +3,7 @@ import { AttestryError } from "@attestry/core";
 import type { FileOptions, MadeFiles } from "../../kind.ts";
 import type { Plan, PlannedNode } from "../../plan.ts";
 import type { Deployment, Key } from "../deployment.ts";
-import { aliasesOf, inFolder, json, type Machine, placeNodes, publicFiles } from "../machines.ts";
+import { aliasesOf, assignMachines, inFolder, json, type Machine, publicFiles } from "../machines.ts";
 import { dashboardOf } from "../monitoring.ts";
 import { makeForm } from "./form.ts";
 import { nodeScript } from "./node-machine.ts";
@@ -12,7 +12,7 @@ import { makeTemplate } from "./template.ts";
 /** Nodes with a `host` in the plan run elsewhere. A member gives its keys when it deploys, and they go into its key vault. */
 export function azureFiles(deployment: Deployment, plan: Plan, { withNotary = false }: FileOptions): MadeFiles {
   const { metrics } = deployment;
-  const all = placeNodes(deployment, (node) => nameOnAzure(deployment, node));
+  const all = assignMachines(deployment, (node) => nameOnAzure(deployment, node));
   const onAzure = all.filter((_, at) => deployment.nodes[at]?.host === undefined);
   if (onAzure.length === 0) {
     throw new AttestryError("USAGE", 'Every node has a "host" in network.yaml. Delete it for those that run on Azure.');

@@ -17,7 +17,7 @@ interface Health {
 const every = 5000;
 
 export function Anchoring({ context }: { readonly context: AdminContext }): VNode {
-  const words = context.words.places;
+  const words = context.words.anchoring;
   const { notary } = context;
   const { value, problem } = useReading(
     async (): Promise<Health> => {
@@ -37,7 +37,7 @@ export function Anchoring({ context }: { readonly context: AdminContext }): VNod
   );
 }
 
-type Words = AdminWords["places"];
+type Words = AdminWords["anchoring"];
 
 function Witnesses({ words, status }: { readonly words: Words; readonly status: NotaryStatus }): VNode {
   const count = useCount();
@@ -70,18 +70,18 @@ function Witnesses({ words, status }: { readonly words: Words; readonly status: 
 function Ledgers({ words, status }: { readonly words: Words; readonly status: NotaryStatus }): VNode {
   const count = useCount();
   const { treeSize, anchoring } = status;
-  const places = anchoring?.places ?? [];
+  const targets = anchoring?.places ?? [];
   return (
     <>
       <h3>{words.ledgers}</h3>
-      {places.length === 0 && anchoring?.problem === undefined && <p>{words.noLedgers}</p>}
+      {targets.length === 0 && anchoring?.problem === undefined && <p>{words.noLedgers}</p>}
       {anchoring?.problem !== undefined && (
         <p>
           {words.paused}: <span lang="en">{anchoring.problem}</span>
         </p>
       )}
       <ul class="listed">
-        {places.map(({ name, kind, finalSize, finalTime, submitted, included, final, lost, problem }) => (
+        {targets.map(({ name, kind, finalSize, finalTime, submitted, included, final, lost, problem }) => (
           <li key={name} class="listed__one">
             <div class="listed__words">
               <h4>{ledgerName(name)}</h4>

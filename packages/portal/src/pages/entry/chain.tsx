@@ -162,8 +162,8 @@ function AnchorRows({ words, contents: { anchors, timeStamps } }: ChainProps): V
   return (
     <Rows
       rows={[
-        ...anchors.map(({ place: { block, ...place }, time }) => {
-          const [ledger, ...others] = Object.entries(place).map(([fact, value]) => ({
+        ...anchors.map(({ facts: { block, ...ledgerFacts }, time }) => {
+          const [ledger, ...others] = Object.entries(ledgerFacts).map(([fact, value]) => ({
             name: said.facts[fact] ?? fact,
             value: String(value),
           }));

@@ -53,7 +53,7 @@ export interface CosignatureContents {
 
 export interface AnchorContents {
   /** What identifies the ledger, and where on it the anchor is, as core names them: `{ chainId: 1, contract: "0x…", block: 12 }`. */
-  readonly place: Readonly<Record<string, string | number>>;
+  readonly facts: Readonly<Record<string, string | number>>;
   readonly time: number;
 }
 
@@ -114,7 +114,7 @@ async function timeOf(note: Note, name: string, status: NotaryStatus | undefined
 async function readAnchorContents(bytes: Uint8Array): Promise<AnchorContents | undefined> {
   try {
     const found = await readAnchor(bytes);
-    return { place: { ...ledgerFacts(found.ledger), ...positionFacts(found) }, time: found.time };
+    return { facts: { ...ledgerFacts(found.ledger), ...positionFacts(found) }, time: found.time };
   } catch (error) {
     if (isAttestryError(error)) return undefined;
     throw error;

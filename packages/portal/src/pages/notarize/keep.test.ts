@@ -62,9 +62,9 @@ async function contentOf(server: VaultServer, { id }: Kept): Promise<Buffer> {
 }
 
 test("files go into the vault as they are notarized, with their record number and class", async (t) => {
-  const place = await enter(t);
-  if (place === undefined) return;
-  const { server, page } = place;
+  const signedIn = await enter(t);
+  if (signedIn === undefined) return;
+  const { server, page } = signedIn;
   await page.getByLabel("Record class").selectOption("deeds");
   await checkAccessibility(page);
   const large = testFile("Deed 1.pdf", randomBytes(9_000_000));
@@ -88,9 +88,9 @@ test("files go into the vault as they are notarized, with their record number an
 });
 
 test("after a tab was closed during an upload, the same file resumes it", async (t) => {
-  const place = await enter(t);
-  if (place === undefined) return;
-  const { server, page } = place;
+  const signedIn = await enter(t);
+  if (signedIn === undefined) return;
+  const { server, page } = signedIn;
   const file = testFile("Bodycam 7.mp4", randomBytes(9_000_000));
   const offsets: number[] = [];
   let isCut = true;
@@ -121,9 +121,9 @@ test("after a tab was closed during an upload, the same file resumes it", async 
 });
 
 test("an interrupted upload is listed as unfinished until it is resumed or cancelled", async (t) => {
-  const place = await enter(t);
-  if (place === undefined) return;
-  const { server, page } = place;
+  const signedIn = await enter(t);
+  if (signedIn === undefined) return;
+  const { server, page } = signedIn;
   const whole = testFile("Whole.txt", randomBytes(1000));
   await drop(page, whole);
   await kept(page, "Whole.txt").waitFor();
@@ -151,9 +151,9 @@ test("an interrupted upload is listed as unfinished until it is resumed or cance
 });
 
 test("uploads resume after the session has ended and the person signs in again", async (t) => {
-  const place = await enter(t);
-  if (place === undefined) return;
-  const { server, page } = place;
+  const signedIn = await enter(t);
+  if (signedIn === undefined) return;
+  const { server, page } = signedIn;
   const cookies = await page.context().cookies();
   await page.context().clearCookies();
   const files = [1, 2, 3].map((at) => testFile(`${at}.txt`, randomBytes(1000)));
@@ -167,9 +167,9 @@ test("uploads resume after the session has ended and the person signs in again",
 });
 
 test("a lost last response makes no second object; an ended session is shown, and the upload resumes after the next sign-in", async (t) => {
-  const place = await enter(t);
-  if (place === undefined) return;
-  const { server, page } = place;
+  const signedIn = await enter(t);
+  if (signedIn === undefined) return;
+  const { server, page } = signedIn;
   const unheard = testFile("Unheard.txt", randomBytes(1000));
   await page.route("**/commit?**", async (route) => {
     await route.fetch();
@@ -198,9 +198,9 @@ test("a lost last response makes no second object; an ended session is shown, an
 });
 
 test("work continues while other pages of the portal are open, which link to it", async (t) => {
-  const place = await enter(t);
-  if (place === undefined) return;
-  const { server, page } = place;
+  const signedIn = await enter(t);
+  if (signedIn === undefined) return;
+  const { server, page } = signedIn;
   const held = Promise.withResolvers<void>();
   // What is signed quotes the checkpoint: until it is there, nothing is signed.
   await page.route("**/log/checkpoint", async (route) => {

@@ -8,15 +8,15 @@ import { useShell } from "../../shell.ts";
 import type { StatusWords } from "./context.ts";
 
 export function Ledgers({ status, words }: { readonly status: NotaryStatus; readonly words: StatusWords }): VNode {
-  const { places: said } = words;
-  const { places = [], problem } = status.anchoring ?? {};
+  const { ledgers: said } = words;
+  const { places: ledgers = [], problem } = status.anchoring ?? {};
   return (
-    <section aria-labelledby="places">
-      <h2 id="places">{said.heading}</h2>
-      <p>{places.length === 0 ? (problem === undefined ? said.none : said.paused) : said.intro}</p>
-      {places.length > 0 && (
+    <section aria-labelledby="ledgers">
+      <h2 id="ledgers">{said.heading}</h2>
+      <p>{ledgers.length === 0 ? (problem === undefined ? said.none : said.paused) : said.intro}</p>
+      {ledgers.length > 0 && (
         <ul class="cards">
-          {places.map((ledger) => (
+          {ledgers.map((ledger) => (
             <Ledger key={ledger.name} ledger={ledger} treeSize={status.treeSize} words={words} />
           ))}
         </ul>
@@ -31,7 +31,7 @@ interface LedgerProps {
   readonly words: StatusWords;
 }
 
-function Ledger({ ledger, treeSize, words: { places: said } }: LedgerProps): VNode {
+function Ledger({ ledger, treeSize, words: { ledgers: said } }: LedgerProps): VNode {
   const { language } = useShell();
   const count = (value: number): string => value.toLocaleString(language);
   const behind = treeSize - ledger.finalSize;

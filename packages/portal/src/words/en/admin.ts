@@ -170,7 +170,7 @@ export const words = {
     endTitle: "Sign this person out?",
     endText: "Unsent work is lost. They can sign in again as long as their provider permits it.",
   },
-  places: {
+  anchoring: {
     intro: "Who else vouches for the log, and whether that works.",
     witnesses: "Witnesses",
     noWitnesses: "No witness is asked to cosign the log.",

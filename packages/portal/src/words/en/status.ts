@@ -35,7 +35,7 @@ export const words = {
     none: "No witness is asked to cosign this log.",
     raw: "The checkpoint as programs read it",
   },
-  places: {
+  ledgers: {
     heading: "Anchors and time stamps",
     intro: "The log's checkpoints are committed on independent ledgers, and stamped by time stamp authorities.",
     none: "This log is not anchored.",

@@ -179,7 +179,7 @@ export const words: typeof en = {
     endText:
       "Pierde lo que no haya enviado. Puede volver a iniciar sesión mientras su proveedor de identidad lo permita.",
   },
-  places: {
+  anchoring: {
     intro: "Quién responde por la bitácora además de este servicio, y si todo marcha.",
     witnesses: "Testigos",
     noWitnesses: "No se pide a ningún testigo que cofirme la bitácora.",

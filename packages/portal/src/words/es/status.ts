@@ -38,7 +38,7 @@ export const words: typeof en = {
     none: "No se pide a ningún testigo que cofirme esta bitácora.",
     raw: "El punto de control como lo leen los programas",
   },
-  places: {
+  ledgers: {
     heading: "Anclajes y sellos de tiempo",
     intro:
       "Los puntos de control se asientan en libros mayores que otros llevan, y los sellan autoridades de sellado de tiempo.",

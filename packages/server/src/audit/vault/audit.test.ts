@@ -5,7 +5,7 @@ import { DatabaseSync } from "node:sqlite";
 import { test } from "node:test";
 import {
   access,
-  localPlace,
+  localLocation,
   openTestVault,
   sampleContent,
   temporaryFolder,
@@ -17,7 +17,7 @@ import { auditData } from "../data-folder.ts";
 
 testTampering("SQLite and the local disk", async (t) => {
   const folder = temporaryFolder(t);
-  return { ...localPlace(folder), openTables: async () => sqliteTables(new DatabaseSync(join(folder, "vault.db"))) };
+  return { ...localLocation(folder), openTables: async () => sqliteTables(new DatabaseSync(join(folder, "vault.db"))) };
 });
 
 test("the audit covers log and vault while the notary runs, and decrypts content with the passphrase", async (t) => {

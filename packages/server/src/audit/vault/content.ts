@@ -27,7 +27,7 @@ const maxDamage = 1000;
 /** Decrypts and hashes an object's content. Of an erased one nothing may be left. */
 export async function checkContent(audit: VaultAudit, object: DerivedObject, damage: DamageList): Promise<void> {
   const { facts, row } = object;
-  const state = await audit.objects.stat(placeOf(object));
+  const state = await audit.objects.stat(storageIdOf(object));
   const name = `Object ${facts.id} (${facts.subject})`;
   const report = (finding: Omit<Finding, "at">, at: object = {}) =>
     void audit.found.push({ ...finding, at: { ...nameOf(facts), ...at } });
@@ -66,7 +66,7 @@ export async function checkContent(audit: VaultAudit, object: DerivedObject, dam
 }
 
 /** Its id in the store, if known. */
-const placeOf = ({ facts, row }: DerivedObject): string => row?.place ?? facts.id;
+const storageIdOf = ({ facts, row }: DerivedObject): string => row?.storageId ?? facts.id;
 
 /** Checks that the content's statement is in the log, at the entry that the first event names. */
 async function checkStatement({ log, found }: VaultAudit, facts: ObjectFacts): Promise<void> {
@@ -103,7 +103,7 @@ async function openStream(
     }
     return undefined;
   }
-  const first = await objects.readSegment(row.place, 0);
+  const first = await objects.readSegment(row.storageId, 0);
   const streams = [row.header, first && headerOf(first)].flatMap((header) => {
     const stream = header && streamOf(dataKey, facts.id, header);
     return stream === undefined ? [] : [stream];
@@ -148,7 +148,7 @@ async function openSegment(
   damage: DamageList,
 ): Promise<Uint8Array | undefined> {
   const { facts, row } = object;
-  const stored = await audit.objects.readSegment(placeOf(object), segment);
+  const stored = await audit.objects.readSegment(storageIdOf(object), segment);
   const at = { ...nameOf(facts), segment };
   const name = `Segment ${segment} of object ${facts.id} (${facts.subject})`;
   if (stored === undefined) {
@@ -176,7 +176,7 @@ export async function* nameDamage(audit: VaultAudit, damage: DamageList): AsyncG
   const others = await otherObjects(audit, damage);
   for (const { object, segment } of damage.items) {
     const { facts } = object;
-    const stored = await audit.objects.readSegment(placeOf(object), segment);
+    const stored = await audit.objects.readSegment(storageIdOf(object), segment);
     const origin = stored && (await findOrigin(audit, stored, object, segment, others));
     const name = `Segment ${segment} of object ${facts.id} (${facts.subject})`;
     const at = { ...nameOf(facts), segment };
@@ -221,8 +221,9 @@ async function findOrigin(
     const stream = await streamFor(audit, object);
     if (stream === undefined) continue;
     const tries = facts.id === own.facts.id ? maxTries : maxTriesElsewhere;
-    for (const place of nearest(segment, facts.segments, tries)) {
-      if (opens(stream, place, stored, place === facts.segments - 1)) return { object: facts.id, segment: place };
+    for (const candidate of nearest(segment, facts.segments, tries)) {
+      if (opens(stream, candidate, stored, candidate === facts.segments - 1))
+        return { object: facts.id, segment: candidate };
     }
   }
   return undefined;
@@ -238,6 +239,6 @@ async function streamFor({ keys }: VaultAudit, { facts, row }: Opened): Promise<
 /** Up to this many positions of an object of `count` segments, nearest to the given one first. */
 function nearest(segment: number, count: number, tries: number): number[] {
   const first = Math.max(0, Math.min(segment - Math.floor(tries / 2), count - tries));
-  const places = Array.from({ length: Math.min(count, tries) }, (_, i) => first + i);
-  return places.sort((a, b) => Math.abs(a - segment) - Math.abs(b - segment));
+  const candidates = Array.from({ length: Math.min(count, tries) }, (_, i) => first + i);
+  return candidates.sort((a, b) => Math.abs(a - segment) - Math.abs(b - segment));
 }

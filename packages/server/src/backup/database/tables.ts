@@ -73,7 +73,7 @@ function sharedName(file: string, name: string): string {
   return found;
 }
 
-export function unknownTable(place: string, name: string): AttestryError {
-  const message = `This version cannot copy the table ${name} of ${place}. Use the notary's own version.`;
+export function unknownTable(database: string, name: string): AttestryError {
+  const message = `This version cannot copy the table ${name} of ${database}. Use the notary's own version.`;
   return new AttestryError("FATAL_VERSION", message);
 }

@@ -8,12 +8,13 @@ export interface Writer extends Pick<Repository, "idOf"> {
   has(name: string): Promise<boolean>;
   add(name: string, content: Uint8Array): Promise<void>;
   /** Removes the segments of the records at these locations. */
-  removeRecords(places: ReadonlySet<string>): Promise<void>;
+  removeRecords(storageIds: ReadonlySet<string>): Promise<void>;
   /** Removes all but the newest snapshots, and the chunks that only the others had. */
   prune(keep: number): Promise<void>;
 }
 
-export const segmentName = (place: string, index: number): string => `objects/${place.slice(0, 2)}/${place}.${index}`;
+export const segmentName = (storageId: string, index: number): string =>
+  `objects/${storageId.slice(0, 2)}/${storageId}.${index}`;
 
 /** The chunks of keys are kept apart. */
 export const chunkName = (id: string, isKey: boolean): string =>
@@ -46,7 +47,7 @@ export async function openWriter(repository: Repository, reread: boolean): Promi
       names.add(name);
       done.bytes += content.length;
     },
-    removeRecords: (places) => removeAll((name) => places.has(segmentForm.exec(name)?.[1] ?? "")),
+    removeRecords: (storageIds) => removeAll((name) => storageIds.has(segmentForm.exec(name)?.[1] ?? "")),
     async prune(keep) {
       const numbers = await listSnapshots(repository);
       const needed = new Set<string>();

@@ -67,8 +67,8 @@ export interface CertificateWords {
     readonly meaning: string;
     readonly none: string;
     readonly ledger: string;
-    /** @param place as core names it: a chain with its contract, a channel with its chaincode … */
-    readonly anchor: (place: Readonly<Record<string, string | number>>, time: string) => string;
+    /** @param facts as core names them: a chain with its contract, a channel with its chaincode … */
+    readonly anchor: (facts: Readonly<Record<string, string | number>>, time: string) => string;
     readonly blockHash: (hash: string) => string;
     readonly transaction: (id: string) => string;
     readonly stampedBy: string;

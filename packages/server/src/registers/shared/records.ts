@@ -99,14 +99,14 @@ export function recordMethods({ db, kind }: Parts): RecordMethods {
         .orderBy("record");
       return take(kind, query, limit).execute();
     },
-    async skipRecords(register, after, places) {
+    async skipRecords(register, after, count) {
       const query = db
         .selectFrom("register_record")
         .select("record")
         .where("register", "=", register)
         .where("record", ">", after)
         .orderBy("record")
-        .offset(places - 1)
+        .offset(count - 1)
         .fetch(1);
       return (await query.execute())[0]?.record;
     },

@@ -71,7 +71,7 @@ export function recordMethods({ get, all }: Queries, hasErasures: boolean): Reco
       return [...new Set(found.map((row) => row["record"] as string))].slice(0, limit);
     },
     scanRecords: (register, after, limit) => records(register, after, limit) as never[],
-    skipRecords: (register, after, places) => skipped(register, after, places - 1)?.["record"] as string | undefined,
+    skipRecords: (register, after, count) => skipped(register, after, count - 1)?.["record"] as string | undefined,
     readHistories: (register, records) =>
       new Map(
         records.map((number) => [

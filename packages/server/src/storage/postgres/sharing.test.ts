@@ -139,12 +139,12 @@ test("three processes share one log, and killing them in turn loses nothing", {
   const alive = [start("a"), start("b"), start("c")];
   await Promise.all(alive.map((writer) => untilAnswers(writer, 30)));
   for (let life = 0; life < 6; life++) {
-    const place = life % 3;
-    await kill(alive[place] as Writer);
-    const others = alive.filter((_, at) => at !== place);
+    const slot = life % 3;
+    await kill(alive[slot] as Writer);
+    const others = alive.filter((_, at) => at !== slot);
     await Promise.all(others.map((writer) => untilAnswers(writer, 50)));
-    alive[place] = start(`life-${life}`);
-    await untilAnswers(alive[place], 30);
+    alive[slot] = start(`life-${life}`);
+    await untilAnswers(alive[slot], 30);
   }
   await Promise.all(alive.map((writer) => untilAnswers(writer, 100)));
   await Promise.all(alive.map(end));

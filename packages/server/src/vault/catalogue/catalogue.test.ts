@@ -42,7 +42,7 @@ test("SQLite: a catalogue of the previous version is migrated", async (t) => {
   database.close();
   for (let again = 0; again < 2; again++) {
     const catalogue = await openSqliteCatalogue({ folder });
-    assert.equal((await catalogue.readObject(id))?.place, id);
+    assert.equal((await catalogue.readObject(id))?.storageId, id);
     await catalogue.close();
   }
 });

@@ -44,8 +44,8 @@ export interface WrappedKey {
 export interface StoredObject extends ObjectFacts, WrappedKey {
   /** The header of the object's ciphertext, so that a segment can be decrypted without the first one. Not secret. */
   readonly header: Uint8Array;
-  /** Its id in the object store: its own id, unless the upload was copied (`Catalogue.savePlace`). */
-  readonly place: string;
+  /** Its id in the object store: its own id, unless the upload was copied (`Catalogue.saveCopy`). */
+  readonly storageId: string;
 }
 
 /** Complete, hashed content without a statement. */
@@ -66,7 +66,7 @@ export interface Tail {
 export interface UploadRow extends WrappedKey {
   /** Of the future object. */
   readonly header: Uint8Array;
-  readonly place: string;
+  readonly storageId: string;
   readonly recordClass: string;
   readonly contentType: string | undefined;
   readonly declaredSize: number | undefined;
@@ -138,16 +138,16 @@ export interface Catalogue {
   unlockUpload(id: string, holder: string, isSettled: boolean): Promise<void>;
   /** @throws CONFLICT_LOCKED when the holder has lost the lock, or the upload does not exist any more */
   saveTail(id: string, holder: string, tail: Tail | undefined): Promise<void>;
-  /** Replaces the content so far by a copy, with its own header and place. @throws CONFLICT_LOCKED as `saveTail` */
-  savePlace(id: string, holder: string, copy: Pick<UploadRow, "place" | "header" | "tail">): Promise<void>;
+  /** Replaces the content so far by a copy, with its own header and storage id. @throws CONFLICT_LOCKED as `saveTail` */
+  saveCopy(id: string, holder: string, copy: Pick<UploadRow, "storageId" | "header" | "tail">): Promise<void>;
   /** Marks the content as complete, without a tail. @throws CONFLICT_LOCKED as `saveTail` */
   saveContent(id: string, holder: string, content: Content): Promise<void>;
   removeUpload(id: string): Promise<void>;
   /** Ordered by id, after the given one. */
   listUploads(after: string | undefined, limit: number): Promise<UploadRow[]>;
 
-  /** Whether an object or upload is stored at that place, or a writer of that name may be copying to it. */
-  usesPlace(place: string): Promise<boolean>;
+  /** Whether an object or upload is stored under that id, or a writer of that name may be copying to it. */
+  usesStorageId(storageId: string): Promise<boolean>;
   readObject(id: string): Promise<StoredObject | undefined>;
   /** Ordered by id, after the given one. */
   listObjects(after: string | undefined, limit: number): Promise<StoredObject[]>;

@@ -68,7 +68,7 @@ export function toObject(row: ObjectTable): StoredObject {
     header: toBytes(row.header),
     wrappedKey: toBytes(row.wrapped_key),
     wrapperId: row.wrapper_id,
-    place: row.place ?? row.id,
+    storageId: row.place ?? row.id,
   };
 }
 
@@ -99,7 +99,7 @@ export function toUpload(row: UploadTable): UploadRow {
     header: toBytes(row.header),
     wrappedKey: toBytes(row.wrapped_key),
     wrapperId: row.wrapper_id,
-    place: row.place ?? row.id,
+    storageId: row.place ?? row.id,
     recordClass: row.record_class,
     contentType: row.content_type ?? undefined,
     declaredSize: row.declared_size === null ? undefined : toCount(row.declared_size),
@@ -148,7 +148,7 @@ export function fromUpload(upload: UploadRow): UploadTable {
     header: fromBytes(upload.header),
     wrapped_key: fromBytes(upload.wrappedKey),
     wrapper_id: upload.wrapperId,
-    place: upload.place === upload.id ? null : upload.place,
+    place: upload.storageId === upload.id ? null : upload.storageId,
   };
 }
 

@@ -1,4 +1,4 @@
-/** The catalogue's uploads in SQL: their rows, the lock of their writer, and the places of their content. */
+/** The catalogue's uploads in SQL: their rows, the lock of their writer, and the storage ids of their content. */
 import { AttestryError } from "@attestry/core";
 import { type RawBuilder, sql } from "kysely";
 import type { Catalogue, Content, Lock, LockedUpload, Tail, UploadRow } from "./catalogue.ts";
@@ -12,11 +12,11 @@ type UploadMethods = Pick<
   | "lockUpload"
   | "unlockUpload"
   | "saveTail"
-  | "savePlace"
+  | "saveCopy"
   | "saveContent"
   | "removeUpload"
   | "listUploads"
-  | "usesPlace"
+  | "usesStorageId"
 >;
 
 export function sqlUploads({ db, flavour }: CatalogueDatabase): UploadMethods {
@@ -55,8 +55,8 @@ export function sqlUploads({ db, flavour }: CatalogueDatabase): UploadMethods {
     },
 
     saveTail: (id: string, holder: string, tail: Tail | undefined) => save(id, holder, fromTail(tail)),
-    savePlace: (id, holder, { place, header, tail }) =>
-      save(id, holder, { place: place === id ? null : place, header: fromBytes(header), ...fromTail(tail) }),
+    saveCopy: (id, holder, { storageId, header, tail }) =>
+      save(id, holder, { place: storageId === id ? null : storageId, header: fromBytes(header), ...fromTail(tail) }),
     saveContent: (id: string, holder: string, content: Content) =>
       save(id, holder, { ...fromTail(undefined), ...fromContent(content) }),
     removeUpload: async (id) => void (await db.deleteFrom("vault_upload").where("id", "=", id).execute()),
@@ -70,20 +70,20 @@ export function sqlUploads({ db, flavour }: CatalogueDatabase): UploadMethods {
       return (await take(flavour, query, limit).execute()).map(toUpload);
     },
 
-    async usesPlace(place: string): Promise<boolean> {
+    async usesStorageId(storageId: string): Promise<boolean> {
       // In this order: an upload becomes an object, never the other way round.
-      const uploads = db.selectFrom("vault_upload").select("id").where(isAt(place, "lock_holder"));
+      const uploads = db.selectFrom("vault_upload").select("id").where(isAt(storageId, "lock_holder"));
       if ((await uploads.executeTakeFirst()) !== undefined) return true;
-      const objects = db.selectFrom("vault_object").select("id").where("state", "=", "whole").where(isAt(place));
+      const objects = db.selectFrom("vault_object").select("id").where("state", "=", "whole").where(isAt(storageId));
       return (await objects.executeTakeFirst()) !== undefined;
     },
   };
 }
 
-/** Rows whose place, or whose `also`, has that value. */
-function isAt(place: string, also?: string): RawBuilder<boolean> {
-  const other = also === undefined ? sql`` : sql` or ${sql.ref(also)} = ${place}`;
-  return sql<boolean>`((id = ${place} and place is null) or place = ${place}${other})`;
+/** Rows whose storage id (the column `place`), or whose `also`, has that value. */
+function isAt(storageId: string, also?: string): RawBuilder<boolean> {
+  const other = also === undefined ? sql`` : sql` or ${sql.ref(also)} = ${storageId}`;
+  return sql<boolean>`((id = ${storageId} and place is null) or place = ${storageId}${other})`;
 }
 
 function lost(id: string): AttestryError {

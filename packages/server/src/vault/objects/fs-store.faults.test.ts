@@ -38,7 +38,7 @@ const full = (): Uint8Array => {
   return aligned;
 };
 
-function places(t: TestContext): { folder: string; attic: string } {
+function folders(t: TestContext): { folder: string; attic: string } {
   const home = temporaryFolder(t);
   const [folder, attic] = [join(home, "objects"), join(home, "attic")];
   mkdirSync(attic);
@@ -56,7 +56,7 @@ async function checkAndGoOn(folder: string, acknowledged: number): Promise<void>
 
 test("filesystem: a power cut at any step loses nothing that was acknowledged", async (t) => {
   if (process.platform !== "linux") return t.skip("the simulated power cut reads /proc, which is Linux's");
-  const { folder, attic } = places(t);
+  const { folder, attic } = folders(t);
   const disk = tapDisk(attic);
   let cuts = 0;
   for (const [cut, probability] of [
@@ -109,7 +109,7 @@ test("filesystem: acknowledged data survives repeated crashes at any step", asyn
   let kills = 0;
   // Each life goes some steps further than the one before it, so that all of the history is met.
   const live = async (stride: number, cut: "before" | "half") => {
-    const { folder, attic } = places(t);
+    const { folder, attic } = folders(t);
     for (let acknowledged = 0; ; ) {
       const step = 1 + Math.floor(Math.random() * stride);
       const life = await runChild(folder, attic, acknowledged, step, cut);
@@ -127,7 +127,7 @@ test("filesystem: acknowledged data survives repeated crashes at any step", asyn
 });
 
 test("filesystem: two processes can write to one store", async (t) => {
-  const { folder, attic } = places(t);
+  const { folder, attic } = folders(t);
   const writing = runChild(folder, attic, 0, 0, "before");
   const store = await openFsStore({ folder });
   t.after(() => store.close());
@@ -222,7 +222,7 @@ test("filesystem: a read-only disk refuses changes, allows reads, and continues 
 });
 
 test("filesystem: a truncated file never returns a partial segment", async (t) => {
-  const { folder } = places(t);
+  const { folder } = folders(t);
   const store = await openFsStore({ folder });
   t.after(() => store.close());
   const id = newObjectId();
@@ -256,7 +256,7 @@ test("filesystem: a truncated file never returns a partial segment", async (t) =
 });
 
 test("filesystem: a complete object is one private file of its segments", async (t) => {
-  const { folder } = places(t);
+  const { folder } = folders(t);
   const umask = process.umask(0);
   t.after(() => void process.umask(umask));
   const store = await openFsStore({ folder });
@@ -274,7 +274,7 @@ test("filesystem: a complete object is one private file of its segments", async 
 });
 
 test("filesystem: the check finds foreign files and files that others can read", async (t) => {
-  const { folder } = places(t);
+  const { folder } = folders(t);
   const store = await openFsStore({ folder });
   t.after(() => store.close());
   const id = newObjectId();
@@ -295,7 +295,7 @@ test("filesystem: the check finds foreign files and files that others can read",
 });
 
 test("filesystem: an object with a short segment before its last is not completed", async (t) => {
-  const store = await openFsStore({ folder: places(t).folder });
+  const store = await openFsStore({ folder: folders(t).folder });
   t.after(() => store.close());
   const id = newObjectId();
   await store.writeSegment(id, 0, randomSegment(segmentLength - 1));

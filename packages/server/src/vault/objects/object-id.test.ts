@@ -17,8 +17,8 @@ test("object names have 26 safe characters, can be parsed, and are unique", () =
 
 test("every character of a name varies, so all 128 bits are random", () => {
   const ids = Array.from({ length: 3000 }, newObjectId);
-  for (let place = 0; place < 26; place += 1) {
-    assert.equal(new Set(ids.map((id) => id[place])).size, place === 25 ? 8 : 32, `place ${place}`);
+  for (let offset = 0; offset < 26; offset += 1) {
+    assert.equal(new Set(ids.map((id) => id[offset])).size, offset === 25 ? 8 : 32, `offset ${offset}`);
   }
 });
 

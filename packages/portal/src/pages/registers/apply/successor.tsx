@@ -94,26 +94,26 @@ export function SuccessorFields(props: SuccessorFieldsProps): VNode {
 function Parcels({ words, at, part, onChange, isTried }: SuccessorFieldsProps & { readonly isTried: boolean }): VNode {
   const { apply } = words;
   const { succeed } = apply;
-  const put = (place: number, some: Partial<ParcelTyped>): void =>
-    onChange({ parcels: part.parcels.map((one, index) => (index === place ? { ...one, ...some } : one)) });
+  const put = (row: number, some: Partial<ParcelTyped>): void =>
+    onChange({ parcels: part.parcels.map((one, index) => (index === row ? { ...one, ...some } : one)) });
   return (
     <>
-      {part.parcels.map(({ number, area }, place) => (
-        <div key={`parcel-${place}`} class="parcel-fields">
+      {part.parcels.map(({ number, area }, row) => (
+        <div key={`parcel-${row}`} class="parcel-fields">
           <TextField
-            id={`part-${at}-parcel-${place}`}
+            id={`part-${at}-parcel-${row}`}
             label={succeed.parcel}
             hint={succeed.parcelHint}
             value={number}
-            onInput={(typed) => put(place, { number: typed })}
+            onInput={(typed) => put(row, { number: typed })}
           />
           <TextField
-            id={`part-${at}-area-${place}`}
+            id={`part-${at}-area-${row}`}
             label={succeed.area}
             hint=""
             error={isTried && readArea(area) === undefined ? succeed.areaWrong : undefined}
             value={area}
-            onInput={(typed) => put(place, { area: typed })}
+            onInput={(typed) => put(row, { area: typed })}
           />
         </div>
       ))}

@@ -17,7 +17,7 @@ export function SuccessionPart(props: PartWithPeopleProps): VNode {
   const { words, form, draft, change } = props;
   const { succeed } = words.apply;
   const put = (at: number, part: Partial<PartTyped>): void =>
-    change({ parts: draft.parts.map((one, place) => (place === at ? { ...one, ...part } : one)) });
+    change({ parts: draft.parts.map((one, index) => (index === at ? { ...one, ...part } : one)) });
   const place = draft.parts[0]?.place ?? "";
   return (
     <>

@@ -2,10 +2,10 @@
 import type { ObjectStore } from "../../src/vault/objects/object-store.ts";
 import type { Line } from "./line.ts";
 
-/** Where a test's objects are kept: `open` opens the same place each time. */
+/** Where a test's objects are kept: `open` opens the same storage each time. */
 export interface ObjectFixture {
   open(): Promise<ObjectStore>;
-  /** What all stores of this place talk through, when there is a server to talk to: then `hasLine` is true. */
+  /** What all stores of this fixture talk through, when there is a server to talk to: then `hasLine` is true. */
   readonly line?: Line;
 }
 
@@ -14,7 +14,7 @@ export interface ContractOptions {
   readonly bigSegments?: number;
   /** How many random histories are played; 12 unless told. */
   readonly histories?: number;
-  /** Whether places have a line to cut. */
+  /** Whether fixtures have a line to cut. */
   readonly hasLine?: boolean;
   /** Why the tests cannot run here; they are skipped with it. */
   readonly skip?: string | undefined;

@@ -14,7 +14,7 @@ export const longestWait: number = 365 * 86_400;
 type Version = Pick<LedgerRecordState, "version" | "made" | "steps">;
 
 /** @param old undefined: the step opens the record @param keeps as `LedgerChange.keeps` */
-export function nextPlace(old: Version | undefined, step: Hash, keeps: boolean): Version {
+export function nextVersion(old: Version | undefined, step: Hash, keeps: boolean): Version {
   const { version, made, steps } = old ?? { version: 0, made: nobody, steps: nobody };
   return {
     version: version + 1,
@@ -24,7 +24,7 @@ export function nextPlace(old: Version | undefined, step: Hash, keeps: boolean):
 }
 
 /** The records after the step, each with its new state on the step's ledger. */
-export function withPlaces(
+export function withLedgerVersions(
   question: {
     readonly rules: Rules;
     readonly step: Step;
@@ -41,10 +41,10 @@ export function withPlaces(
     const old = [own, ...others].find((one) => one?.number === record.number);
     // The record was imported unchanged.
     const first = { version: 1, made: nobody, steps: nobody };
-    const place = old && (old.ledger && isSameAddress(old.ledger, ledger) ? old.ledger : first);
+    const current = old && (old.ledger && isSameAddress(old.ledger, ledger) ? old.ledger : first);
     const next: LedgerRecordState = {
       ...ledger,
-      ...nextPlace(place, hash, old !== undefined && record.base !== record.version),
+      ...nextVersion(current, hash, old !== undefined && record.base !== record.version),
     };
     return { ...record, ledger: next };
   });
