@@ -33,18 +33,28 @@ export function decodeUtf8(bytes: Uint8Array, code: ErrorCode = "MALFORMED_REQUE
   }
 }
 
+/** Node 24 and browsers from before 2025 lack `toHex`, `toBase64` and their inverses; only this module may call them. */
+const hasNativeCodecs = "fromBase64" in (Uint8Array as object);
+
 export function encodeHex(bytes: Uint8Array): string {
-  return bytes.toHex();
+  if (hasNativeCodecs) return bytes.toHex();
+  let text = "";
+  for (const byte of bytes) text += byte.toString(16).padStart(2, "0");
+  return text;
 }
 
 /** Lower-case hexadecimal of an even length. @throws the given code otherwise. */
 export function decodeHex(text: string, code: ErrorCode = "MALFORMED_REQUEST"): Uint8Array {
   if (!/^(?:[0-9a-f]{2})*$/.test(text)) throw new AttestryError(code, "The text is not lower-case hexadecimal.");
-  return Uint8Array.fromHex(text);
+  if (hasNativeCodecs) return Uint8Array.fromHex(text);
+  return new Uint8Array(text.length / 2).map((_, at) => Number.parseInt(text.slice(2 * at, 2 * at + 2), 16));
 }
 
 export function encodeBase64(bytes: Uint8Array): string {
-  return bytes.toBase64();
+  if (hasNativeCodecs) return bytes.toBase64();
+  let binary = "";
+  for (const byte of bytes) binary += String.fromCharCode(byte);
+  return btoa(binary);
 }
 
 /** RFC 4648 §4, padded and canonical: unused bits are zero. @throws the given code otherwise. */
@@ -53,7 +63,8 @@ export function decodeBase64(text: string, code: ErrorCode = "MALFORMED_REQUEST"
 }
 
 export function encodeBase64Url(bytes: Uint8Array): string {
-  return bytes.toBase64({ alphabet: "base64url", omitPadding: true });
+  if (hasNativeCodecs) return bytes.toBase64({ alphabet: "base64url", omitPadding: true });
+  return encodeBase64(bytes).replaceAll("+", "-").replaceAll("/", "_").replaceAll("=", "");
 }
 
 /** RFC 4648 §5 without padding, canonical. @throws the given code otherwise. */
@@ -61,17 +72,30 @@ export function decodeBase64Url(text: string, code: ErrorCode = "MALFORMED_REQUE
   return decodeStrictly(text, "base64url", code);
 }
 
-function decodeStrictly(text: string, alphabet: "base64" | "base64url", code: ErrorCode): Uint8Array {
+function decodeStrictly(text: string, alphabet: Alphabet, code: ErrorCode): Uint8Array {
   try {
-    const isPadded = alphabet === "base64";
-    const bytes = Uint8Array.fromBase64(text, { alphabet, lastChunkHandling: isPadded ? "strict" : "loose" });
-    const tail = bytes.length % 3;
-    const length = isPadded ? 4 * Math.ceil(bytes.length / 3) : Math.ceil((4 * bytes.length) / 3);
-    // Of another length it has white space in it, or padding where there is none; loosely read, the last character may have stray bits.
-    const isCanonical = isPadded || tail === 0 || text.endsWith(encodeBase64Url(bytes.subarray(bytes.length - tail)));
-    if (text.length === length && isCanonical) return bytes;
+    const bytes = hasNativeCodecs ? decodeNatively(text, alphabet) : decodeWithAtob(text, alphabet);
+    if (bytes !== undefined) return bytes;
   } catch {
     // falls through to the one refusal below
   }
   throw new AttestryError(code, `The text is not canonical ${alphabet}.`);
+}
+
+type Alphabet = "base64" | "base64url";
+
+function decodeNatively(text: string, alphabet: Alphabet): Uint8Array | undefined {
+  const isPadded = alphabet === "base64";
+  const bytes = Uint8Array.fromBase64(text, { alphabet, lastChunkHandling: isPadded ? "strict" : "loose" });
+  const tail = bytes.length % 3;
+  const length = isPadded ? 4 * Math.ceil(bytes.length / 3) : Math.ceil((4 * bytes.length) / 3);
+  // Of another length it has white space in it, or padding where there is none; loosely read, the last character may have stray bits.
+  const isCanonical = isPadded || tail === 0 || text.endsWith(encodeBase64Url(bytes.subarray(bytes.length - tail)));
+  return text.length === length && isCanonical ? bytes : undefined;
+}
+
+function decodeWithAtob(text: string, alphabet: Alphabet): Uint8Array | undefined {
+  const binary = atob(text.replaceAll("-", "+").replaceAll("_", "/"));
+  const bytes = new Uint8Array(binary.length).map((_, at) => binary.charCodeAt(at));
+  return (alphabet === "base64" ? encodeBase64 : encodeBase64Url)(bytes) === text ? bytes : undefined;
 }

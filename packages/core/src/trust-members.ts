@@ -1,4 +1,5 @@
 /** Reads the members of a trust file strictly; each error names the JSON path. All throw MALFORMED_TRUST_FILE. */
+import { decodeHex } from "./bytes.ts";
 import { AttestryError } from "./errors.ts";
 import { repeatedMember } from "./json.ts";
 
@@ -67,7 +68,7 @@ export function asHex(value: unknown, jsonPath: string, length: number): Uint8Ar
   const hex = asString(value, jsonPath);
   if (!/^0x[0-9a-fA-F]+$/.test(hex) || hex.length !== 2 + 2 * length)
     refuse(jsonPath, `it is 0x and ${length} bytes in hexadecimal`);
-  return Uint8Array.fromHex(hex.slice(2));
+  return decodeHex(hex.slice(2).toLowerCase());
 }
 
 export function asHexes(value: unknown, jsonPath: string, length: number): Uint8Array[] {

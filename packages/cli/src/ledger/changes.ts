@@ -1,5 +1,5 @@
 /** Changes that a contract's members decide together: how users type them, and how they are shown for approval. */
-import { AttestryError, keyThumbprint, type PublicKey, publicKey, thumbprintUri } from "@attestry/core";
+import { AttestryError, decodeHex, keyThumbprint, type PublicKey, publicKey, thumbprintUri } from "@attestry/core";
 import type { ConsortiumAction, Hex, LogKey, Proposal } from "@attestry/ledger/evm";
 import { publicKeyFrom } from "../settings/public-key.ts";
 import { optionValue, serverUrl } from "../settings/settings.ts";
@@ -111,7 +111,7 @@ export function describeChange(change: ConsortiumAction | undefined): string {
 
 /** The key's RFC 9679 thumbprint, as in /v1/status and trust files. */
 export function describeKey({ x, y }: LogKey): string {
-  const point = Uint8Array.fromHex(`04${x.slice(2)}${y.slice(2)}`);
+  const point = decodeHex(`04${x.slice(2)}${y.slice(2)}`.toLowerCase());
   return thumbprintUri(keyThumbprint(publicKey("ES256", point)));
 }
 

@@ -1,6 +1,6 @@
 /** Lists, exports and changes the records in a notary's vault. */
 import { existsSync } from "node:fs";
-import { AttestryError, isAttestryError, spellingsOf } from "@attestry/core";
+import { AttestryError, decodeHex, isAttestryError, spellingsOf } from "@attestry/core";
 import { type ObjectQuery, recordClassName, type VaultClient, type VaultObject } from "@attestry/core/client";
 import type { ExitCode } from "../command.ts";
 import { receiveFile } from "../files/receive-file.ts";
@@ -25,7 +25,7 @@ export async function listRecords(options: VaultOptions, ref: string | undefined
   const query: ObjectQuery = {
     ...(recordClass === undefined ? {} : { recordClass }),
     ...(state === undefined ? {} : { state }),
-    ...(named?.length === 64 ? { hash: Uint8Array.fromHex(named) } : {}),
+    ...(named?.length === 64 ? { hash: decodeHex(named.toLowerCase()) } : {}),
   };
   const found: VaultObject[] = named?.length === 26 ? [await vault.object(named)] : [];
   if (named?.length !== 26) {
@@ -86,7 +86,7 @@ export async function changeRecord(
   const named = await objectRef(ref);
   const object = await change(vault, named, options).catch(async (error: unknown) => {
     if (!isAttestryError(error) || error.code !== "CONFLICT_EXISTS" || named.length !== 64) throw error;
-    const { objects } = await vault.find({ hash: Uint8Array.fromHex(named), state: "whole" });
+    const { objects } = await vault.find({ hash: decodeHex(named.toLowerCase()), state: "whole" });
     const ids = objects.map(({ id }) => id);
     const message = `Several records have this content. Name one by its id: ${ids.join(", ")}.`;
     throw new AttestryError(error.code, message, { data: { ids }, cause: error });

@@ -2,7 +2,7 @@
  * A notary's vault: uploads that can be resumed (tus 1.0.0), objects, reading by range, and custody. It takes a token with the role
  * for each call; every act is recorded under the token's name.
  */
-import { encodeHex, encodeUtf8 } from "../bytes.ts";
+import { decodeHex, encodeBase64, encodeHex, encodeUtf8 } from "../bytes.ts";
 import { AttestryError, isAttestryError } from "../errors.ts";
 import { createSend, createStreamingSend, type HttpOptions } from "./http.ts";
 import { getJson, postJson } from "./notary-client.ts";
@@ -228,13 +228,13 @@ function toState({ headers }: Response): UploadState {
   const hash = headers.get("attestry-content-hash");
   if (!/^\d{1,15}$/.test(offset) || (hash !== null && !/^[0-9a-f]{64}$/.test(hash)))
     throw new AttestryError("MALFORMED_REQUEST", "The notary's answer has no upload offset.");
-  return { offset: Number(offset), ...(hash === null ? {} : { hash: Uint8Array.fromHex(hash) }) };
+  return { offset: Number(offset), ...(hash === null ? {} : { hash: decodeHex(hash) }) };
 }
 
 /** tus 1.0.0, Upload-Metadata. */
 function encodeMetadata(pairs: Readonly<Record<string, string | undefined>>): string {
   return Object.entries(pairs)
-    .flatMap(([key, value]) => (value === undefined ? [] : [`${key} ${encodeUtf8(value).toBase64()}`]))
+    .flatMap(([key, value]) => (value === undefined ? [] : [`${key} ${encodeBase64(encodeUtf8(value))}`]))
     .join(",");
 }
 

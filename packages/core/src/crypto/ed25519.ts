@@ -2,6 +2,7 @@
  * Which Ed25519 points are accepted, as keys and in signatures: canonical encodings of points on the curve that are not of small
  * order (RFC 8032 §5.1.3). OpenSSL checks none of this when it reads a key.
  */
+import { encodeHex } from "../bytes.ts";
 
 // y coordinates of the eight points whose order divides 8; the sign bit is cleared before the comparison.
 const smallOrderY = new Set([
@@ -25,12 +26,12 @@ function yOf(bytes: Uint8Array): Uint8Array {
 export function isStrongEd25519(bytes: Uint8Array): boolean {
   const y = yOf(bytes);
   const canonical = !(y[31] === 0x7f && y.subarray(1, 31).every((byte) => byte === 0xff) && (y[0] ?? 0) >= 0xed);
-  return canonical && !smallOrderY.has(y.toHex());
+  return canonical && !smallOrderY.has(encodeHex(y));
 }
 
 /** Whether the curve has a point with this y coordinate: x² = (y² − 1) / (d y² + 1) has a solution (RFC 8032 §5.1.3 step 2). */
 export function isOnEd25519(bytes: Uint8Array): boolean {
-  const y = BigInt(`0x${yOf(bytes).reverse().toHex()}`);
+  const y = BigInt(`0x${encodeHex(yOf(bytes).reverse())}`);
   const numerator = (y * y - 1n + p) % p;
   const denominator = (d * y * y + 1n) % p;
   return jacobi((numerator * denominator) % p, p) !== -1; // u / v is a square exactly when u v is

@@ -1,4 +1,5 @@
 /** Whether a point is on P-256 or P-384 (SEC 1 §3.2.2.1). Web Crypto checks that too, but not synchronously. */
+import { encodeHex } from "../bytes.ts";
 
 /** y² = x³ − 3x + b modulo p (SP 800-186 §3.2.1). */
 const curves: Readonly<Record<"ES256" | "ES384", { readonly p: bigint; readonly b: bigint }>> = {
@@ -16,7 +17,7 @@ const curves: Readonly<Record<"ES256" | "ES384", { readonly p: bigint; readonly 
 export function isOnCurve(algorithm: keyof typeof curves, point: Uint8Array): boolean {
   const { p, b } = curves[algorithm];
   const middle = (point.length + 1) / 2;
-  const x = BigInt(`0x${point.subarray(1, middle).toHex()}`);
-  const y = BigInt(`0x${point.subarray(middle).toHex()}`);
+  const x = BigInt(`0x${encodeHex(point.subarray(1, middle))}`);
+  const y = BigInt(`0x${encodeHex(point.subarray(middle))}`);
   return x < p && y < p && (y * y - x ** 3n + 3n * x - b) % p === 0n;
 }

@@ -2,7 +2,7 @@
  * `@attestry/core/signing`: what signing a statement and reading its proof file takes, without the verifier. Each thread
  * of `notarize` loads it in place of the whole package.
  */
-export { concatBytes, decodeBase64Url, equalBytes } from "../bytes.ts";
+export { concatBytes, decodeBase64Url, decodeHex, encodeBase64, equalBytes } from "../bytes.ts";
 export { type Algorithm, type PublicKey, publicKey, type Signer } from "../crypto/index.ts";
 export { AttestryError, type ErrorCode } from "../errors.ts";
 export type { QuotedCheckpoint } from "../note/quoted.ts";

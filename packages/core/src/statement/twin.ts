@@ -2,7 +2,7 @@
  * ECDSA signatures are malleable: from (r, s) anybody can make (r, n − s), which is valid too (SEC 1 §4.1.4), and so
  * register a second entry. A revocation therefore covers both entries.
  */
-import { concatBytes, encodeHex } from "../bytes.ts";
+import { concatBytes, decodeHex, encodeHex } from "../bytes.ts";
 import { leafHash } from "../merkle/hash.ts";
 import type { Statement } from "./statement.ts";
 
@@ -23,7 +23,7 @@ export function entryHashes({ entry, algorithm, signature }: Statement): [Uint8A
   if (signature.length !== 2 * length) return [own];
   const s = BigInt(`0x${encodeHex(signature.subarray(length))}`);
   if (s >= order) return [own];
-  const mirrored = Uint8Array.fromHex((order - s).toString(16).padStart(2 * length, "0"));
+  const mirrored = decodeHex((order - s).toString(16).padStart(2 * length, "0"));
   // an entry ends with its signature (COSE_Sign1, RFC 9052 §4.2)
   return [own, leafHash(concatBytes(entry.subarray(0, -length), mirrored))];
 }

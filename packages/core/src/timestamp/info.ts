@@ -1,4 +1,5 @@
 /** TSTInfo, what a time stamp says (RFC 3161 §2.4.2). */
+import { encodeHex } from "../bytes.ts";
 import { isAttestryError } from "../errors.ts";
 import { checkDer, DerReader, tag } from "../x509/der.ts";
 import { decodeAscii } from "../x509/distinguished-name.ts";
@@ -30,7 +31,7 @@ export function parseTimeStampInfo(der: Uint8Array): TimeStampInfo {
   if (reader.smallUnsigned() !== 1) throw malformed("The time stamp is not of version 1.");
   const policy = reader.oid();
   const imprint = ownImprint(reader.inside());
-  const serial = reader.unsigned().toHex();
+  const serial = encodeHex(reader.unsigned());
   const time = parseTime(reader.element(tag.generalizedTime).value);
   const accuracy = reader.peek() === tag.sequence ? parseAccuracy(reader.inside()) : undefined;
   reader.booleanOrFalse(); // ordering, which says nothing about one token alone

@@ -1,5 +1,5 @@
 /** Writes DER (X.690 §8 to §11), as far as time stamps and the certificates of an authority need it. */
-import { concatBytes, encodeUtf8 } from "../bytes.ts";
+import { concatBytes, decodeHex, encodeUtf8 } from "../bytes.ts";
 import { AttestryError } from "../errors.ts";
 
 /** One element with that tag octet, whose contents are the parts one after another. */
@@ -54,7 +54,7 @@ export function integerContents(bytes: Uint8Array): Uint8Array {
 
 function numberBytes(value: number): Uint8Array {
   const digits = value.toString(16);
-  return Uint8Array.fromHex(digits.padStart(digits.length + (digits.length % 2), "0"));
+  return decodeHex(digits.padStart(digits.length + (digits.length % 2), "0"));
 }
 
 /** @throws USAGE when the text is not an object identifier such as `1.2.840.113549` */

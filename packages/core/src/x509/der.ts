@@ -2,6 +2,7 @@
  * Reads DER (X.690 §10), as far as certificates use it. Every value has one encoding, and every longer form is refused.
  * (asn1js accepts BER and writes it back unchanged.)
  */
+import { encodeHex } from "../bytes.ts";
 import { AttestryError } from "../errors.ts";
 
 export const tag = {
@@ -106,8 +107,8 @@ export class DerReader {
    */
   serialNumber(): string {
     const { value, whole } = this.element(tag.integer);
-    if ((value[0] ?? 0) < 0x80) return new DerReader(whole).unsigned().toHex();
-    const magnitude = 2n ** BigInt(value.length * 8) - BigInt(`0x${value.toHex()}`);
+    if ((value[0] ?? 0) < 0x80) return encodeHex(new DerReader(whole).unsigned());
+    const magnitude = 2n ** BigInt(value.length * 8) - BigInt(`0x${encodeHex(value)}`);
     const digits = magnitude.toString(16);
     return `-${digits.padStart(digits.length + (digits.length % 2), "0")}`;
   }

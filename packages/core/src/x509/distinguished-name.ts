@@ -1,5 +1,5 @@
 /** X.501 names as text (RFC 4514), the way people and `iss` claims write them. */
-import { decodeUtf8, encodeUtf8 } from "../bytes.ts";
+import { decodeUtf8, encodeHex, encodeUtf8 } from "../bytes.ts";
 import { unseen } from "../unseen.ts";
 import { type DerElement, DerReader, malformed, tag } from "./der.ts";
 
@@ -47,7 +47,7 @@ export function parseDistinguishedName(name: DerElement): DistinguishedName {
       if (type === "2.5.4.3" && text !== undefined) commonName = text;
       const short = shortNames.get(type);
       // RFC 4514 §2.4: a type without a short name, or a value that is not text, is written as # and its DER.
-      if (short === undefined || text === undefined) texts.push(`${short ?? type}=#${value.whole.toHex()}`);
+      if (short === undefined || text === undefined) texts.push(`${short ?? type}=#${encodeHex(value.whole)}`);
       else texts.push(`${short}=${escapeText(text)}`);
     } while (!attributes.atEnd);
     parts.push(texts.join("+"));
@@ -84,6 +84,6 @@ function escapeText(text: string): string {
   return text
     .replace(/["+,;<>\\]|^[ #]| $/g, "\\$&")
     .replace(new RegExp(unseen, "gu"), (character) =>
-      encodeUtf8(character).toHex().toUpperCase().replace(/../g, "\\$&"),
+      encodeHex(encodeUtf8(character)).toUpperCase().replace(/../g, "\\$&"),
     );
 }

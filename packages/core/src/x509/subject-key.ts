@@ -1,4 +1,5 @@
 /** The key that a certificate is about: SubjectPublicKeyInfo (RFC 5280 §4.1.2.7, RFC 5480, RFC 8410, RFC 8017 §A.1.1). */
+import { encodeHex } from "../bytes.ts";
 import { type PublicKey, publicKey } from "../crypto/index.ts";
 import { isAttestryError } from "../errors.ts";
 import { type DerElement, DerReader, malformed, tag } from "./der.ts";
@@ -36,7 +37,7 @@ export function parseSubjectKey(element: DerElement): SubjectKey {
   const id = new DerReader(algorithm.value).oid();
   const bytes = reader.octetAlignedBits();
   reader.end();
-  const kind = id === rsassaPss ? "RSA-PSS" : (kinds.get(algorithm.whole.toHex()) ?? "other");
+  const kind = id === rsassaPss ? "RSA-PSS" : (kinds.get(encodeHex(algorithm.whole)) ?? "other");
   const signs = kind === "P-256" || kind === "P-384" || kind === "Ed25519";
   return {
     kind,

@@ -4,7 +4,7 @@
  */
 import { randomBytes } from "node:crypto";
 import { open, readFile, stat } from "node:fs/promises";
-import { AttestryError } from "@attestry/core";
+import { AttestryError, decodeHex } from "@attestry/core";
 import { type PrivateKeyAccount, privateKeyToAccount } from "viem/accounts";
 
 /** Signs transactions; exposes its `address`, but not its key. */
@@ -58,7 +58,7 @@ export async function openAccountFile(path: string): Promise<EvmAccount> {
       `${path} is not a key file: it must have one key of 64 hexadecimal digits.`,
     );
   }
-  return createAccount(Uint8Array.fromHex(text.slice(-64)));
+  return createAccount(decodeHex(text.slice(-64).toLowerCase()));
 }
 
 function fileError(error: unknown, path: string): AttestryError {

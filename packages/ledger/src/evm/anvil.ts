@@ -10,7 +10,7 @@ import { createRequire } from "node:module";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { fileURLToPath } from "node:url";
-import { AttestryError } from "@attestry/core";
+import { AttestryError, decodeHex } from "@attestry/core";
 import type { Listening } from "./anvil-keeper.ts";
 
 export interface AnvilOptions {
@@ -40,7 +40,7 @@ export const anvilChainId = 31337;
  * Key of the first account that anvil funds, 32 bytes: public and the same on every machine, so only suitable for a
  * chain on this machine.
  */
-export const anvilAccountKey: Uint8Array = Uint8Array.fromHex(
+export const anvilAccountKey: Uint8Array = decodeHex(
   "ac0974bec39a17e36ba4a6b4d238ff944bacb478cbed5efcae784d7bf4f2ff80",
 );
 

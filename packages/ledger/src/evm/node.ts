@@ -1,4 +1,5 @@
 /** Ledgers' nodes, reached by JSON-RPC, in the form that core uses to check anchors. */
+import { decodeHex } from "@attestry/core";
 import type { LedgerNode } from "@attestry/core/client";
 import { openRpc, parseQuantity, toQuantity } from "./rpc.ts";
 
@@ -15,7 +16,7 @@ function openLedgerNode(url: string): LedgerNode {
     async blockHash(number) {
       const block = await rpc.call("eth_getBlockByNumber", [toQuantity(number), false]);
       const hash = typeof block === "object" && block !== null && "hash" in block ? block.hash : undefined;
-      return typeof hash === "string" && /^0x[0-9a-f]{64}$/.test(hash) ? Uint8Array.fromHex(hash.slice(2)) : undefined;
+      return typeof hash === "string" && /^0x[0-9a-f]{64}$/.test(hash) ? decodeHex(hash.slice(2)) : undefined;
     },
   };
 }

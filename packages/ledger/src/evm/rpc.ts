@@ -1,7 +1,7 @@
 /**
  * JSON-RPC 2.0 requests to an Ethereum node (https://ethereum.github.io/execution-apis/), with errors mapped to ours.
  */
-import { AttestryError } from "@attestry/core";
+import { AttestryError, decodeHex } from "@attestry/core";
 
 /** The error in a node's answer. */
 export interface RpcError {
@@ -110,7 +110,7 @@ export function parseQuantity(value: unknown, what: string): bigint {
 
 /** DATA of the JSON-RPC encoding as bytes. @throws UNAVAILABLE_LEDGER when it is not valid */
 export function parseData(value: unknown, what: string): Uint8Array {
-  if (typeof value === "string" && /^0x(?:[0-9a-f]{2})*$/i.test(value)) return Uint8Array.fromHex(value.slice(2));
+  if (typeof value === "string" && /^0x(?:[0-9a-f]{2})*$/i.test(value)) return decodeHex(value.slice(2).toLowerCase());
   throw new AttestryError("UNAVAILABLE_LEDGER", `The node's answer is not valid: ${what}.`);
 }
 

@@ -1,5 +1,5 @@
 /** The driver for Hyperledger Fabric: a block is final as soon as a peer has it. */
-import { AttestryError, encodeHex, type PublicKey } from "@attestry/core";
+import { AttestryError, decodeHex, encodeHex, type PublicKey } from "@attestry/core";
 import { fabricBlockHash } from "@attestry/core/fabric";
 import type { AnchorPlace, AnchorPosition, AnchorTarget, Ledger, ProvenAnchor, Submission } from "../ledger.ts";
 import { type Channel, type ChannelOptions, checkChannel, openChannel } from "./channel.ts";
@@ -47,7 +47,7 @@ export function createFabricLedger(options: FabricLedgerOptions): FabricLedgerDr
     },
     async readNewest(origin: string): Promise<Pick<AnchorTarget, "size" | "rootHash"> | undefined> {
       const newest = await readNewest(channel, logKey, origin);
-      return newest && { size: newest.size, rootHash: Uint8Array.fromHex(newest.root) };
+      return newest && { size: newest.size, rootHash: decodeHex(newest.root) };
     },
     health: () => readHealth(channel, options, logKey),
     close: () => channel.close(),

@@ -1,7 +1,7 @@
 /** What the members know of each other. The cards in a member's folder are its network map. */
 import { verify } from "node:crypto";
 import { existsSync } from "node:fs";
-import { AttestryError } from "@attestry/core";
+import { AttestryError, decodeBase64, encodeBase64 } from "@attestry/core";
 import { type NetworkFolder, pathsOf, readJson } from "../folder.ts";
 import type { Member } from "../plan.ts";
 import { legalName, parseCertificate } from "./certificates.ts";
@@ -25,7 +25,7 @@ export interface NodeCard extends NamedNode {
 export function describeNode(authority: string, node: Omit<NodeCard, "signatures">, site: Site): Uint8Array {
   return encodeNodeInfo(
     addressOf(node, site),
-    [authority, node.certificate].map((one) => Uint8Array.fromBase64(one)),
+    [authority, node.certificate].map((one) => decodeBase64(one, "USAGE_FILE")),
   );
 }
 
@@ -69,7 +69,12 @@ export function parseCard(value: unknown, member: Member): Card {
     };
     const own = parseCertificate(certificate);
     const isSigned = (site: Site): boolean =>
-      verify(null, describeNode(authority, node, site), own.publicKey, Uint8Array.fromBase64(node.signatures[site]));
+      verify(
+        null,
+        describeNode(authority, node, site),
+        own.publicKey,
+        decodeBase64(node.signatures[site], "USAGE_FILE"),
+      );
     const isIssued = isNamed(own.subject, name) && own.checkIssued(issuer) && own.verify(issuer.publicKey);
     if (isIssued && Number.isInteger(port) && port > 1023 && port < 65_500 && sites.every(isSigned)) return node;
     throw new AttestryError("USAGE_FILE", `A node on the card of ${member.name} is not validly signed.`);
@@ -88,7 +93,7 @@ export function formatNetworkMap(cards: readonly Card[], site: Site): string {
   const nodes = cards.flatMap((card) =>
     card.nodes.map((node) => ({
       name: node.name,
-      info: describeNode(card.authority, node, site).toBase64(),
+      info: encodeBase64(describeNode(card.authority, node, site)),
       signature: node.signatures[site],
     })),
   );

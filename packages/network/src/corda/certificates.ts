@@ -8,6 +8,7 @@ import {
   sign,
   X509Certificate,
 } from "node:crypto";
+import { encodeBase64 } from "@attestry/core";
 import {
   derBits,
   derCertificateTime,
@@ -81,7 +82,7 @@ function certify(use: keyof typeof uses, name: string, key: KeyObject, member: s
     derContext(3, derSequence(...extensionsOf(use, name))),
   );
   const certificate = derSequence(content, algorithm, derBits(sign("sha256", content, signer)));
-  return { key: key.export({ type: "pkcs8", format: "der" }).toBase64(), certificate: certificate.toBase64() };
+  return { key: encodeBase64(key.export({ type: "pkcs8", format: "der" })), certificate: encodeBase64(certificate) };
 }
 
 function extensionsOf(use: keyof typeof uses, name: string): Uint8Array[] {

@@ -3,7 +3,7 @@ import { randomBytes, sign } from "node:crypto";
 import { existsSync } from "node:fs";
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
-import { AttestryError } from "@attestry/core";
+import { AttestryError, encodeBase64, encodeHex } from "@attestry/core";
 import { type NetworkFolder, pathsOf, readJson, writeJson, writeWhole } from "../folder.ts";
 import type { Member } from "../plan.ts";
 import { type Card, describeNode, type NodeCard } from "./cards.ts";
@@ -72,11 +72,11 @@ export async function makeKeys(
   hasNotary: boolean,
 ): Promise<Card> {
   const authority = makeAuthority(member);
-  const token = randomBytes(24).toHex();
+  const token = encodeHex(randomBytes(24));
   const write = (secret: keyof typeof files, text: string) =>
     writeWhole(secretFile(path, member, secret), `${text}\n`, 0o600);
   await write("authority", JSON.stringify(authority));
-  await write("password", randomBytes(24).toHex());
+  await write("password", encodeHex(randomBytes(24)));
   await write("token", token);
   await write("access", `${token}\n${parseCertificate(authority.certificate).toString().trim()}`);
   const named = [
@@ -123,6 +123,6 @@ async function certifyNode(path: string, authority: Authority, node: NamedNode, 
   await writeWhole(keyFile(path, authority.member, node.name), `${JSON.stringify(keys)}\n`, 0o600);
   const described = { ...node, certificate: keys.identity.certificate };
   const signed = (site: Site): string =>
-    sign(null, describeNode(authority.certificate, described, site), privateKeyOf(keys.identity)).toBase64();
+    encodeBase64(sign(null, describeNode(authority.certificate, described, site), privateKeyOf(keys.identity)));
   return { ...described, signatures: { trial: signed("trial"), machines: signed("machines") } };
 }

@@ -5,7 +5,7 @@
  */
 import { sign, verify } from "node:crypto";
 import { rename } from "node:fs/promises";
-import { AttestryError } from "@attestry/core";
+import { AttestryError, decodeBase64, encodeBase64 } from "@attestry/core";
 import { createFolder, type NetworkFolder, pathsOf } from "../folder.ts";
 import type { Membership } from "../kind.ts";
 import { type Card, notaryOf, parseCard, readCards } from "./cards.ts";
@@ -54,13 +54,13 @@ export const membership: Membership = {
 
   requests: {
     sign: async ({ path }, member, content) =>
-      sign("sha256", content, privateKeyOf(await readAuthority(path, member))).toBase64(),
+      encodeBase64(sign("sha256", content, privateKeyOf(await readAuthority(path, member)))),
     verify: async (card, content, signature) =>
       verify(
         "sha256",
         content,
         parseCertificate(String(card["authority"])).publicKey,
-        Uint8Array.fromBase64(signature),
+        decodeBase64(signature, "USAGE_FILE"),
       ),
   },
 };

@@ -1,4 +1,5 @@
 /** A node's description of itself (`NodeInfo`), as Corda serialises it (AMQP 1.0 §1.6). So a member signs it without Java. */
+import { decodeBase64 } from "@attestry/core";
 import { joinSerialized } from "@attestry/core/corda";
 import { derSequence } from "@attestry/core/timestamp";
 
@@ -18,7 +19,7 @@ export function encodeNodeInfo({ host, port }: Address, path: readonly Uint8Arra
   const identities = typed("aWe8j2aAdn/K21a2A3CKmA==", typed("GaPpq/rL9KtfTOQDN9ZCbA==", certificates));
   const serial = Uint8Array.of(0x55, 1); // a node's memory of the others is cleared when one of them changes
   const object = typed("ncUcZzvT9YGn0ItdoWW3QQ==", addresses, identities, integer(platformVersion), serial);
-  return joinSerialized({ object, schema: Uint8Array.fromBase64(schema.join("")) });
+  return joinSerialized({ object, schema: decodeBase64(schema.join("")) });
 }
 
 /** A list, described by the fingerprint of its class. */

@@ -3,6 +3,7 @@
  * hosts. Each program has a fixed address, a persistent disk, and keys from secrets.
  */
 import { isIP } from "node:net";
+import { encodeBase64 } from "@attestry/core";
 import type { MadeFiles } from "../kind.ts";
 import { watchCronJobs } from "./backup/alerts.ts";
 import { snapshotObjects } from "./backup/snapshots.ts";
@@ -91,7 +92,9 @@ function objectsOf(program: Program, host: string | undefined): object[] {
   const configuration = program.configure(containerLayout(program));
   const files = Object.entries(configuration.files);
   const texts = files.flatMap(([path, text]) => (typeof text === "string" ? [[keyOf(path), text]] : []));
-  const others = files.flatMap(([path, bytes]) => (typeof bytes === "string" ? [] : [[keyOf(path), bytes.toBase64()]]));
+  const others = files.flatMap(([path, bytes]) =>
+    typeof bytes === "string" ? [] : [[keyOf(path), encodeBase64(bytes)]],
+  );
   const [firstOpen] = openPorts(program);
   const open = portsOf(openPorts(program));
   // A node is ready when it has peers, so they have to reach it before that.

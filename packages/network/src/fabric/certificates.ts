@@ -1,5 +1,6 @@
 /** A member's own certificate authorities and what they issue (RFC 5280), with P-256 keys, as Fabric's programs take them. */
 import { createPublicKey, generateKeyPairSync, type KeyObject, randomBytes, sign, X509Certificate } from "node:crypto";
+import { encodeBase64 } from "@attestry/core";
 import {
   DerReader,
   derBits,
@@ -147,6 +148,6 @@ export function signLow(data: Uint8Array, key: KeyObject): Uint8Array {
 
 function signedPem(label: string, content: Uint8Array, key: KeyObject): string {
   const der = derSequence(content, algorithm, derBits(signLow(content, key)));
-  const lines = der.toBase64().match(/.{1,64}/g) ?? [];
+  const lines = encodeBase64(der).match(/.{1,64}/g) ?? [];
   return [`-----BEGIN ${label}-----`, ...lines, `-----END ${label}-----`, ""].join("\n");
 }

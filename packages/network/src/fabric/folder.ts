@@ -2,7 +2,7 @@
 import { existsSync } from "node:fs";
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
-import { AttestryError } from "@attestry/core";
+import { AttestryError, decodeBase64, encodeBase64 } from "@attestry/core";
 import { type NetworkFolder, writeWhole } from "../folder.ts";
 import { nodesOf, type PlannedNode, runsElsewhere } from "../plan.ts";
 import { type FabricCard, type FabricNodeCard, hasKeys, openMembers } from "./members.ts";
@@ -28,7 +28,7 @@ export const blockFile = (folder: string, which: "first" | "trial" | "latest" | 
 export const latestFile = ({ path, isTrial }: Pick<FabricNetwork, "path" | "isTrial">): string =>
   blockFile(path, isTrial ? "trial-latest" : "latest");
 
-export const blockText = (block: Uint8Array): string => block.toBase64().replace(/.{1,100}/g, "$&\n");
+export const blockText = (block: Uint8Array): string => encodeBase64(block).replace(/.{1,100}/g, "$&\n");
 
 export const writeBlock = (file: string, block: Uint8Array): Promise<void> => writeWhole(file, blockText(block));
 
@@ -36,7 +36,7 @@ export const writeBlock = (file: string, block: Uint8Array): Promise<void> => wr
 export async function readBlock(file: string): Promise<Uint8Array> {
   if (!existsSync(file)) throw new AttestryError("NOT_FOUND", `${file} is missing: the channel's first block.`);
   try {
-    return Uint8Array.fromBase64(await readFile(file, "utf8"));
+    return decodeBase64((await readFile(file, "utf8")).replace(/\s/g, ""));
   } catch (cause) {
     throw new AttestryError("USAGE_FILE", `${file} is damaged. Copy it from another member.`, { cause });
   }

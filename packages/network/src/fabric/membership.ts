@@ -1,6 +1,6 @@
 /** Who joins and leaves a channel, and who gets new certificates: by updates that more than half of the members sign. */
 import { verify, X509Certificate } from "node:crypto";
-import { AttestryError, encodeHex, sha256 } from "@attestry/core";
+import { AttestryError, decodeBase64, encodeBase64, encodeHex, sha256 } from "@attestry/core";
 import { parseConfiguration, parseFabricBlock } from "@attestry/core/fabric";
 import { asList, wrong } from "../fields.ts";
 import { createFolder, pathsOf } from "../folder.ts";
@@ -32,7 +32,7 @@ export const membership: Required<Membership> = {
     const network = await openFabric(folder);
     const { block } = await readChannel(await openClients(network));
     const { members: cards, isTrial, firstBlock } = network;
-    return { cards, isTrial, firstBlock: firstBlock.toBase64(), latestBlock: block.toBase64() };
+    return { cards, isTrial, firstBlock: encodeBase64(firstBlock), latestBlock: encodeBase64(block) };
   },
 
   async join({ path, plan }, member, invitation) {
@@ -91,20 +91,20 @@ export const membership: Required<Membership> = {
   },
 
   requests: {
-    sign: async ({ path }, member, content) => signLow(content, await readKey(path, member, "admin")).toBase64(),
+    sign: async ({ path }, member, content) => encodeBase64(signLow(content, await readKey(path, member, "admin"))),
     async verify(card, content, signature) {
       return verify(
         "sha256",
         content,
         new X509Certificate(String(card["admin"])).publicKey,
-        Uint8Array.fromBase64(signature),
+        decodeBase64(signature, "USAGE_FILE"),
       );
     },
   },
 };
 
 function readGivenBlock(invitation: Fields, field: string, channel: unknown): Uint8Array {
-  const block = Uint8Array.fromBase64(String(invitation[field]));
+  const block = decodeBase64(String(invitation[field]), "USAGE_FILE");
   if (parseConfiguration(parseFabricBlock(block, "USAGE_FILE")).channel === channel) return block;
   throw wrong();
 }

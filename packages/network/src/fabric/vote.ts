@@ -1,5 +1,5 @@
 /** Fabric collects no votes: signatures go from member to member, and whoever completes a majority sends the update. */
-import { AttestryError, encodeHex, equalBytes, sha256 } from "@attestry/core";
+import { AttestryError, decodeBase64, encodeBase64, encodeHex, equalBytes, sha256 } from "@attestry/core";
 import { type ChannelConfiguration, parseConfiguration, parseFabricBlock } from "@attestry/core/fabric";
 import { asList, asObject, match } from "../fields.ts";
 import type { Ballot, Fields } from "../kind.ts";
@@ -56,7 +56,7 @@ export async function vote(
     if (first === undefined) return { decided: true };
     const votes = tallies.map(({ on, signatures, needed }) => ({ on, given: signatures.length, needed }));
     const carry = Object.fromEntries(
-      tallies.map(({ id, signatures }) => [id, signatures.map((one) => one.toBase64())]),
+      tallies.map(({ id, signatures }) => [id, signatures.map((one) => encodeBase64(one))]),
     );
     if (first.signatures.length < first.needed) return { decided: false, votes, carry };
     const next = await send(first, clients, state);
@@ -76,7 +76,7 @@ function count(change: Change, own: readonly Administrator[], carried: Fields, {
   const id = encodeHex(sha256(update));
   const given = asList(carried[id] ?? [])
     .slice(0, voters.length)
-    .map((one) => Uint8Array.fromBase64(match(one, /^.{1,8000}$/)));
+    .map((one) => decodeBase64(match(one, /^.{1,8000}$/), "USAGE_FILE"));
   const all = [...given, ...own.map((one) => signUpdate(one, update))];
   const bySigner = new Map(all.map((signature) => [signerOf(signature, update, configuration), signature]));
   const signatures = voters.map((voter) => bySigner.get(voter)).filter((one) => one !== undefined);

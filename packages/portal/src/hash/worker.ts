@@ -17,7 +17,8 @@ if (!isSecureContext) loadHashInPieces().catch(reportError);
 async function hashAtOnce(blob: Blob): Promise<string> {
   const bytes = await blob.arrayBuffer();
   if (bytes.byteLength !== blob.size) throw new DOMException("The file changed while it was read.", "NotReadableError");
-  return new Uint8Array(await crypto.subtle.digest("SHA-256", bytes)).toHex();
+  const digest = new Uint8Array(await crypto.subtle.digest("SHA-256", bytes));
+  return Array.from(digest, (byte) => byte.toString(16).padStart(2, "0")).join(""); // without core, to stay small
 }
 
 /** @throws when the code cannot be loaded, which is not the file's fault */

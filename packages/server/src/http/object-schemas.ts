@@ -1,5 +1,5 @@
 /** JSON schemas of the vault: objects, custody, and requests. */
-import { encodeHex } from "@attestry/core";
+import { encodeBase64, encodeHex } from "@attestry/core";
 import { type TSchema, Type } from "typebox";
 import { isoTime } from "../iso-time.ts";
 import type { RecordClasses, Retention } from "../vault/retention.ts";
@@ -190,5 +190,13 @@ export function toCustodyJson({ event, bytes, entryIndex, isInLog }: CustodyReco
   const { contentHash, salt, time: at, ...facts } = event;
   const retained = "retainUntil" in event ? { retainUntil: isoTime(event.retainUntil) } : {};
   const stored = event.action === "stored" ? { statementIndex: event.entryIndex } : {};
-  return { ...facts, ...retained, ...stored, time: isoTime(at), entryIndex, inLog: isInLog, event: bytes.toBase64() };
+  return {
+    ...facts,
+    ...retained,
+    ...stored,
+    time: isoTime(at),
+    entryIndex,
+    inLog: isInLog,
+    event: encodeBase64(bytes),
+  };
 }

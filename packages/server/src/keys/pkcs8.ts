@@ -18,6 +18,8 @@ import {
   AttestryError,
   concatBytes,
   decodeBase64Url,
+  decodeHex,
+  encodeBase64,
   type PublicKey,
   publicKey,
 } from "@attestry/core/signing";
@@ -25,11 +27,11 @@ import { checkScryptAllowed, deriveKey, newCost } from "./derivation.ts";
 import { normalPassphrase, passphraseForms } from "./passphrase-forms.ts";
 
 const oid = {
-  pbes2: Uint8Array.fromHex("06092a864886f70d01050d"),
-  scrypt: Uint8Array.fromHex("06092b06010401da47040b"),
-  pbkdf2: Uint8Array.fromHex("06092a864886f70d01050c"),
-  hmacSha256: Uint8Array.fromHex("06082a864886f70d0209"),
-  aes256Cbc: Uint8Array.fromHex("060960864801650304012a"),
+  pbes2: decodeHex("06092a864886f70d01050d"),
+  scrypt: decodeHex("06092b06010401da47040b"),
+  pbkdf2: decodeHex("06092a864886f70d01050c"),
+  hmacSha256: decodeHex("06082a864886f70d0209"),
+  aes256Cbc: decodeHex("060960864801650304012a"),
 } as const;
 
 /** Makes a new private key. */
@@ -151,6 +153,6 @@ function integer(value: number): Uint8Array {
 }
 
 function pem(label: string, der: Uint8Array): string {
-  const lines = der.toBase64().match(/.{1,64}/g) ?? [];
+  const lines = encodeBase64(der).match(/.{1,64}/g) ?? [];
   return `-----BEGIN ${label}-----\n${lines.join("\n")}\n-----END ${label}-----\n`;
 }

@@ -3,7 +3,7 @@
  * client supports; `openssl ts`, for one, refuses Ed25519.
  */
 import { randomBytes } from "node:crypto";
-import { AttestryError, equalBytes, isAttestryError, type Signer } from "@attestry/core";
+import { AttestryError, decodeHex, equalBytes, isAttestryError, type Signer } from "@attestry/core";
 import {
   type Certificate,
   checkAuthorityCertificate,
@@ -129,7 +129,7 @@ async function encodeSigner(info: Uint8Array, certificate: Certificate, signer: 
   const signature = await signer.sign(attributes);
   return derSequence(
     derInteger(1),
-    derSequence(certificate.raw.issuer, derInteger(Uint8Array.fromHex(certificate.serialNumber))),
+    derSequence(certificate.raw.issuer, derInteger(decodeHex(certificate.serialNumber.toLowerCase()))),
     encodeDigestAlgorithm("SHA-256"),
     Uint8Array.of(0xa0, ...attributes.subarray(1)), // signed as a SET, sent as [0] (§5.4)
     derSequence(derOid("1.2.840.10045.4.3.2")), // ecdsa-with-SHA256, RFC 5758 §3.2

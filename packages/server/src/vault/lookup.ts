@@ -1,5 +1,5 @@
 /** Finds objects and their custody events by id, or by the hash of the content. */
-import { AttestryError, equalBytes, parseCustodyEvent, sha256 } from "@attestry/core";
+import { AttestryError, decodeHex, equalBytes, parseCustodyEvent, sha256 } from "@attestry/core";
 import type { Notary } from "../notary.ts";
 import type { Catalogue, ObjectQuery, StoredObject } from "./catalogue/catalogue.ts";
 import { isObjectId } from "./objects/object-store.ts";
@@ -29,7 +29,7 @@ export function createLookUp(catalogue: Catalogue, notary: Pick<Notary, "entry">
     }
     if (!/^[0-9a-f]{64}$/.test(ref))
       throw new AttestryError("MALFORMED_REQUEST", "This is neither an object's id nor a hash.");
-    const found = await catalogue.findObjects({ contentHash: Uint8Array.fromHex(ref), limit: maxSame });
+    const found = await catalogue.findObjects({ contentHash: decodeHex(ref), limit: maxSame });
     return [...found.filter(({ state }) => state === "whole"), ...found.filter(({ state }) => state !== "whole")];
   }
 

@@ -2,6 +2,7 @@
  * Anchor proofs of Corda: a torn-off transaction that shows the log's newest checkpoint and the time window, with the signatures of the
  * notary and the members.
  */
+import { decodeHex, encodeHex } from "../../bytes.ts";
 import { asArray, asBytes, asMap, type CborValue, decodeCbor, encodeCbor } from "../../cose/cbor.ts";
 import { AttestryError } from "../../errors.ts";
 import { malformed } from "./amqp.ts";
@@ -52,7 +53,7 @@ export function encodeCordaAnchor({ groups, signatures }: TornTransaction): Uint
   const schemas: string[] = [];
   const pack = (serialized: Uint8Array): CborValue[] => {
     const { object, schema } = splitSerialized(serialized);
-    const name = schema.toHex();
+    const name = encodeHex(schema);
     if (!schemas.includes(name)) schemas.push(name);
     return [schemas.indexOf(name), object];
   };
@@ -66,8 +67,8 @@ export function encodeCordaAnchor({ groups, signatures }: TornTransaction): Uint
     ]),
   ];
   const named = schemas.map((name) => {
-    const known = knownSchemas.findIndex((schema) => schema.toHex() === name);
-    return known === -1 ? Uint8Array.fromHex(name) : known;
+    const known = knownSchemas.findIndex((schema) => encodeHex(schema) === name);
+    return known === -1 ? decodeHex(name) : known;
   });
   const values = [kindFor(named), ...packed, named];
   const bytes = encodeCbor(new Map(members.map((member, at) => [member, values[at] ?? null])));

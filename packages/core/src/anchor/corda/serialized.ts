@@ -1,5 +1,5 @@
 /** A value as Corda serialises it, in its two parts: the object, which differs each time, and its schema, which does not. */
-import { concatBytes, equalBytes } from "../../bytes.ts";
+import { concatBytes, decodeHex, equalBytes } from "../../bytes.ts";
 import { AmqpReader, type AmqpValue, Described, malformed } from "./amqp.ts";
 import { knownSchemas } from "./schemas.ts";
 
@@ -10,7 +10,7 @@ export interface Serialized {
 }
 
 /** "corda", the format's version, and the head of the envelope: a list of object, schema and changes. */
-const head = Uint8Array.fromHex("636f7264610100000080c562000000000001d0");
+const head = decodeHex("636f7264610100000080c562000000000001d0");
 const parts = 3;
 const objectAt = head.length + 8;
 

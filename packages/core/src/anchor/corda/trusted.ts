@@ -1,5 +1,5 @@
 /** A Corda network in a trust file. */
-import { decodeBase64 } from "../../bytes.ts";
+import { decodeBase64, encodeHex } from "../../bytes.ts";
 import { asList, asObject, asString, attempt, refuse } from "../../trust-members.ts";
 import { type CordaLedger, type CordaParty, cordaContract } from "./ledger.ts";
 
@@ -9,7 +9,7 @@ export function parseCordaLedger(value: unknown, jsonPath: string): CordaLedger 
   const members = asList(ledger["members"], `${jsonPath}.members`).map((member, at) =>
     parseParty(member, `${jsonPath}.members[${at}]`),
   );
-  if (new Set(members.map(({ key }) => key.toHex())).size < members.length)
+  if (new Set(members.map(({ key }) => encodeHex(key))).size < members.length)
     refuse(`${jsonPath}.members`, "two of them share a key");
   const { quorum = Math.floor(members.length / 2) + 1 } = ledger; // as the CorDapp's own rule has it
   if (typeof quorum !== "number" || !Number.isSafeInteger(quorum) || quorum < 1 || quorum > Math.max(members.length, 1))

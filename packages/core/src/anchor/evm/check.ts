@@ -1,6 +1,6 @@
 /** Checks anchor proofs of Ethereum-family ledgers, offline. */
 import { keccak_256 } from "@noble/hashes/sha3.js";
-import { concatBytes, encodeHex, encodeUtf8, equalBytes } from "../../bytes.ts";
+import { concatBytes, decodeHex, encodeHex, encodeUtf8, equalBytes } from "../../bytes.ts";
 import { sha256 } from "../../crypto/index.ts";
 import { AttestryError, isAttestryError } from "../../errors.ts";
 import type { Checkpoint } from "../../note/checkpoint.ts";
@@ -155,7 +155,7 @@ export function anchorStorageSlot(origin: string, size: number): Uint8Array {
 /** ERC-7201: keccak256(keccak256(id) − 1) with the last byte cleared. */
 function namespaceSlot(id: string): Uint8Array {
   const less = BigInt(`0x${encodeHex(keccak_256(encodeUtf8(id)))}`) - 1n;
-  return keccak_256(Uint8Array.fromHex(less.toString(16).padStart(64, "0"))).fill(0, 31);
+  return keccak_256(decodeHex(less.toString(16).padStart(64, "0"))).fill(0, 31);
 }
 
 function padded(bytes: Uint8Array): Uint8Array {

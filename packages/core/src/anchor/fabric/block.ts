@@ -2,7 +2,7 @@
  * Blocks of Hyperledger Fabric: what their hash covers, and what orderers sign (`protoutil/blockutils.go` and
  * `orderer/consensus/smartbft/signature.go` of Fabric 3.1).
  */
-import { concatBytes, equalBytes } from "../../bytes.ts";
+import { concatBytes, decodeHex, equalBytes } from "../../bytes.ts";
 import { sha256 } from "../../crypto/index.ts";
 import { AttestryError, type ErrorCode } from "../../errors.ts";
 import { parseProto } from "./protobuf.ts";
@@ -52,7 +52,7 @@ export function parseFabricBlock(bytes: Uint8Array, code: ErrorCode): FabricBloc
 /** DER: SEQUENCE { number INTEGER, previous hash OCTET STRING, data hash OCTET STRING }. All lengths are below 128. */
 export function headerBytes({ number, previousHash, transactions }: FabricBlock): Uint8Array {
   const digits = number.toString(16);
-  const whole = Uint8Array.fromHex(digits.length % 2 === 0 ? digits : `0${digits}`);
+  const whole = decodeHex(digits.length % 2 === 0 ? digits : `0${digits}`);
   const integer = (whole[0] ?? 0) < 0x80 ? whole : concatBytes(Uint8Array.of(0), whole);
   // `protoutil.ComputeBlockDataHash`: one hash over all of them, with no lengths between.
   const dataHash = sha256(concatBytes(...transactions));

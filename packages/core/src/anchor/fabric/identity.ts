@@ -1,5 +1,5 @@
 /** Members of a channel who signed something: `msp.SerializedIdentity`, and the rules that Fabric's peers check them by. */
-import { decodeUtf8 } from "../../bytes.ts";
+import { decodeUtf8, encodeHex } from "../../bytes.ts";
 import { verifySignature } from "../../crypto/index.ts";
 import { AttestryError, type ErrorCode, isAttestryError } from "../../errors.ts";
 import { type Certificate, checkChain, parseCertificate } from "../../x509/chain.ts";
@@ -69,6 +69,6 @@ export async function isSignedByMember(
 ): Promise<boolean> {
   const key = certificate.publicKey;
   const raw = rawEcdsaSignature(signature, 32);
-  if (raw === undefined || key?.algorithm !== "ES256" || raw.subarray(32).toHex() > halfOrder) return false;
+  if (raw === undefined || key?.algorithm !== "ES256" || encodeHex(raw.subarray(32)) > halfOrder) return false;
   return verifySignature(key, data, raw);
 }

@@ -3,7 +3,7 @@
  * that they took effect, so this checks what peers check (`core/common/validation/msgvalidation.go` of Fabric 3.1). The
  * chaincode reads nothing, so no other transaction can have undone this one.
  */
-import { concatBytes, decodeUtf8, encodeHex, equalBytes } from "../../bytes.ts";
+import { concatBytes, decodeHex, decodeUtf8, encodeHex, equalBytes } from "../../bytes.ts";
 import { sha256 } from "../../crypto/index.ts";
 import { AttestryError } from "../../errors.ts";
 import type { FabricAnchor } from "./anchor.ts";
@@ -102,7 +102,7 @@ export function parseAnchorKey(key: string): Pick<FabricAnchor, "origin" | "size
   const [first, type, origin = "", , descending = "", root = "", last, ...more] = key.split("\u0000");
   const isAnchor = first === "" && type === "anchor" && last === "" && more.length === 0;
   if (!isAnchor || !/^\d{16}$/.test(descending) || !/^[0-9a-f]{64}$/.test(root)) return undefined;
-  return { origin, size: mostSize - Number(descending), rootHash: Uint8Array.fromHex(root) };
+  return { origin, size: mostSize - Number(descending), rootHash: decodeHex(root) };
 }
 
 /** Keys hold this value minus the size, so that the largest size sorts first. */

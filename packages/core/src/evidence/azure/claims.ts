@@ -1,5 +1,5 @@
 /** The claims of Azure Attestation tokens, by attestation type (learn.microsoft.com/azure/attestation/claim-sets). */
-import { decodeBase64Url, encodeHex } from "../../bytes.ts";
+import { decodeBase64Url, decodeHex, encodeHex } from "../../bytes.ts";
 import { type Appraisal, type Level, levels } from "../appraisal.ts";
 import { malformed } from "../reader.ts";
 
@@ -82,7 +82,7 @@ function text(claims: Claims, name: string): string {
 
 function bytes(claims: Claims, name: string): Uint8Array {
   const value = text(claims, name);
-  return /^(?:[0-9a-fA-F]{2})+$/.test(value) ? Uint8Array.fromHex(value) : lacking(name);
+  return /^(?:[0-9a-fA-F]{2})+$/.test(value) ? decodeHex(value.toLowerCase()) : lacking(name);
 }
 
 function hex(claims: Claims, name: string): string {

@@ -2,7 +2,7 @@
  * Intel's collateral, each part valid for some thirty days: TCB info, the quoting enclave's identity and revocation lists (Intel's
  * Provisioning Certification Service, version 4).
  */
-import { decodeUtf8 } from "../../bytes.ts";
+import { decodeHex, decodeUtf8 } from "../../bytes.ts";
 import { verifySignature } from "../../crypto/index.ts";
 import { AttestryError } from "../../errors.ts";
 import type { Certificate } from "../../x509/certificate.ts";
@@ -213,7 +213,7 @@ function asNumber(value: unknown): number {
 function asHex(value: unknown): Uint8Array {
   const text = asText(value);
   if (!/^(?:[0-9A-Fa-f]{2})+$/.test(text)) throw lacking();
-  return Uint8Array.fromHex(text);
+  return decodeHex(text.toLowerCase());
 }
 
 function timeOf(value: unknown): number {

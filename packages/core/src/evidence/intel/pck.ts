@@ -1,4 +1,5 @@
 /** The SGX extension of a machine's PCK certificate (Intel SGX PCK Certificate and CRL Profile Specification, section 1.3.5). */
+import { encodeHex } from "../../bytes.ts";
 import type { Certificate } from "../../x509/certificate.ts";
 import { DerReader, tag } from "../../x509/der.ts";
 import { findExtension } from "../../x509/extensions.ts";
@@ -24,7 +25,7 @@ export function machineOf(certificate: Certificate): Machine {
   const hex = (id: string): string => {
     const element = facts.get(id);
     if (element?.tag !== tag.octetString) throw malformed("The PCK certificate lacks a value.");
-    return element.value.toHex().toUpperCase();
+    return encodeHex(element.value).toUpperCase();
   };
   const number = (at: number): number => {
     const element = tcb.get(`${sgx}.2.${at}`);

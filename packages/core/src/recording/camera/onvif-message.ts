@@ -1,4 +1,5 @@
 /** One message of ONVIF Media Signing in a video: fields of a tag, a length of two bytes and a value, after its UUID and a byte of flags. */
+import { decodeHex } from "../../bytes.ts";
 
 export interface Message {
   /** The bytes that its signature covers; for an unsigned message, the bytes that a later message hashes. */
@@ -19,7 +20,7 @@ export interface GroupFacts {
   readonly hash: Uint8Array;
 }
 
-const uuid = Uint8Array.fromHex("005bc93f2d715e95ada4796f90877a6f");
+const uuid = decodeHex("005bc93f2d715e95ada4796f90877a6f");
 const tag = { general: 1, hashes: 2, signature: 3, certificates: 6, last: 7 } as const;
 const flag = { certificate: 0x80, escaped: 0x40 } as const;
 const hashLength = 32;

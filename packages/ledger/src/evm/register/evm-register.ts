@@ -1,6 +1,6 @@
 /** The `RegisterLedger` of the EVM family: an `AttestryRegister` contract, and a node to reach it through. */
 import { setTimeout as sleep } from "node:timers/promises";
-import { AttestryError, type Signer } from "@attestry/core";
+import { AttestryError, decodeHex, type Signer } from "@attestry/core";
 import type { LedgerReason, LedgerRecord, Rules } from "@attestry/core/register";
 import { decodeErrorResult, encodeDeployData, encodeEventTopics, encodeFunctionData, hexToString } from "viem";
 import artifact from "../../../contracts/AttestryRegister.json" with { type: "json" };
@@ -183,7 +183,7 @@ export async function openRegisterLedger(
     async prove(subject, version, head) {
       const final = await readFinalBlock(rpc, finality);
       const place = await readBlockPosition(rpc, final === undefined ? "latest" : toQuantity(final));
-      const target = { origin: subject, size: version, rootHash: Uint8Array.fromHex(head) };
+      const target = { origin: subject, size: version, rootHash: decodeHex(head) };
       return createProver(`chain ${chainId}`).collect(connection, target, place);
     },
   };

@@ -1,5 +1,5 @@
 /** One record: its state, its facts, viewing and export, its custody, and the actions on it. */
-import { encodeHex, readCustody } from "@attestry/core";
+import { decodeHex, encodeHex, readCustody } from "@attestry/core";
 import type { Custody, VaultObject } from "@attestry/core/client";
 import type { VNode } from "preact";
 import { useRef, useState } from "preact/hooks";
@@ -138,7 +138,7 @@ function Same({
   readonly object: VaultObject;
 }): VNode | null {
   const { words } = context;
-  const { value } = useRemote(() => context.vault.find({ hash: Uint8Array.fromHex(hash), limit: 100 }), hash);
+  const { value } = useRemote(() => context.vault.find({ hash: decodeHex(hash), limit: 100 }), hash);
   const others = value?.objects.filter((other) => other.id !== id) ?? [];
   if (others.length === 0) return null;
   return (

@@ -4,6 +4,7 @@
  * first, as writers do, so that it is consistent with and without READ_COMMITTED_SNAPSHOT.
  */
 
+import { encodeHex } from "@attestry/core";
 import { type Batch, entriesPerRun, splitKeys } from "../log-store.ts";
 import { headColumns, type KeyValue } from "../rows.ts";
 import type { LogSql } from "../shared/log-sql.ts";
@@ -75,7 +76,7 @@ function batchValues({ expectedSize, entries, tiles, head }: Batch, fence: numbe
 
 /** A repeated key counts once. */
 function distinct(keys: readonly Uint8Array[]): Uint8Array[] {
-  return [...new Map(keys.map((key) => [key.toHex(), key])).values()];
+  return [...new Map(keys.map((key) => [encodeHex(key), key])).values()];
 }
 
 const findSeen = `

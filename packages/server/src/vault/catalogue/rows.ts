@@ -3,7 +3,7 @@
  * FATAL_CORRUPT.
  */
 import { Buffer } from "node:buffer";
-import { AttestryError, encodeHex } from "@attestry/core";
+import { AttestryError, decodeHex, encodeHex } from "@attestry/core";
 import type { Content, CustodyRow, ObjectFacts, StoredObject, Tail, UploadRow } from "./catalogue.ts";
 import type { CustodyTable, ObjectTable, UploadTable } from "./flavours.ts";
 
@@ -31,7 +31,7 @@ export function fromBytes(bytes: Uint8Array): Uint8Array {
 }
 
 function toHash(value: unknown): Uint8Array {
-  if (typeof value === "string" && /^[0-9a-f]{64}$/.test(value)) return Uint8Array.fromHex(value);
+  if (typeof value === "string" && /^[0-9a-f]{64}$/.test(value)) return decodeHex(value);
   throw new AttestryError("FATAL_CORRUPT", "The vault's catalogue has an invalid hash.");
 }
 

@@ -3,6 +3,7 @@
  * `.proof`.
  */
 import {
+  decodeHex,
   equalBytes,
   isAttestryError,
   isWhole,
@@ -54,7 +55,7 @@ export function listOf(proof: Uint8Array, { hash }: VaultObject): SegmentList | 
   return {
     proof,
     recording: parsed.recording,
-    isSame: equalBytes(parsed.statement.digest, Uint8Array.fromHex(hash)),
+    isSame: equalBytes(parsed.statement.digest, decodeHex(hash)),
   };
 }
 
