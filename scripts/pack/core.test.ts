@@ -64,10 +64,11 @@ suite("@attestry/core, packed and installed alone", { skip: offline ?? false }, 
   });
 
   for (const [name, path, ...args] of [
-    ["Deno", "@deno/linux-x64-glibc/deno", "run", "--no-prompt", "--cached-only"],
-    ["Bun", "@oven/bun-linux-x64/bin/bun", "run", "--no-install"],
+    ["Node 24.0", "older/node_modules/node-24.0/bin/node", "--no-warnings"],
+    ["Deno", "runtimes/node_modules/@deno/linux-x64-glibc/deno", "run", "--no-prompt", "--cached-only"],
+    ["Bun", "runtimes/node_modules/@oven/bun-linux-x64/bin/bun", "run", "--no-install"],
   ] as const) {
-    const program = join(root, ".nodes/runtimes/node_modules", path);
+    const program = join(root, ".nodes", path);
     const skip = existsSync(program) ? false : `${name} is not here: .ci/tools gets it`;
     test(`verifies the published proofs in ${name}`, { skip }, () => {
       assert.match(run(program, ...args, "consumer.ts"), allRight);

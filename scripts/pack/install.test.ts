@@ -1,8 +1,8 @@
 import assert from "node:assert/strict";
-import { type ChildProcess, execFileSync, spawn, spawnSync } from "node:child_process";
+import { type ChildProcess, execFileSync, type SpawnSyncReturns, spawn, spawnSync } from "node:child_process";
 import { once } from "node:events";
-import { existsSync, readdirSync, writeFileSync } from "node:fs";
-import { join } from "node:path";
+import { existsSync, readdirSync, symlinkSync, writeFileSync } from "node:fs";
+import { delimiter, join } from "node:path";
 import { createInterface } from "node:readline";
 import { suite, test } from "node:test";
 import { pathToFileURL } from "node:url";
@@ -24,6 +24,16 @@ suite("attestry, installed in an empty folder", { skip: offline ?? false }, () =
     await works(folder);
     checkTypes(folder);
     asksForAddOns(folder);
+    const node24 = join(root, ".nodes/older/node_modules/node-24.15/bin");
+    const skip = !existsSync(node24) && "Node 24 is not here: .ci/tools gets it";
+    await t.test("on Node 24, without the pinned runtime", { skip }, async (t) => {
+      const home = emptyProject(t);
+      symlinkSync(join(folder, "node_modules"), join(home, "node_modules"));
+      const PATH = `${node24}${delimiter}${process.env["PATH"]}`;
+      await works(home, { ...environment(home), PATH, XDG_CACHE_HOME: join(home, "cache") });
+      const downloaded = readdirSync(join(home, "cache/attestry")).filter((name) => name.startsWith("node-"));
+      assert.deepEqual(downloaded, []);
+    });
   });
 
   test("from a Git URL", async (t) => {
@@ -33,9 +43,9 @@ suite("attestry, installed in an empty folder", { skip: offline ?? false }, () =
   });
 });
 
-function attestry(folder: string, ...args: string[]): { status: number | null; stdout: string; stderr: string } {
+function attestry(folder: string, args: string[], env = environment(folder)): SpawnSyncReturns<string> {
   const binary = join(folder, "node_modules/.bin/attestry");
-  return spawnSync(binary, args, { cwd: folder, encoding: "utf8", env: environment(folder) });
+  return spawnSync(binary, args, { cwd: folder, encoding: "utf8", env });
 }
 
 /** A home of its own, but for the machine's cache: there the pinned Node is, where this machine's is too old. */
@@ -44,16 +54,16 @@ function environment(folder: string): NodeJS.ProcessEnv {
   return { ...outsideNpm(), HOME: folder, XDG_CACHE_HOME: cache, ATTESTRY_DATA: join(folder, "data") };
 }
 
-async function works(folder: string): Promise<void> {
+async function works(folder: string, env = environment(folder)): Promise<void> {
   await using running = new AsyncDisposableStack(); // the notary stops before its folder is removed
-  const server = await startNotary(running, folder);
+  const server = await startNotary(running, folder, env);
   const page = await (await fetch(server)).text();
   const [, script = ""] = /<script type="module" crossorigin src="([^"]+)"/.exec(page) ?? [];
   assert.equal((await fetch(`${server}${script}`)).status, 200);
   writeFileSync(join(folder, "deed.txt"), "deed 4711\n");
-  const notarized = attestry(folder, "notarize", "--store", "deed.txt", "--server", server);
+  const notarized = attestry(folder, ["notarize", "--store", "deed.txt", "--server", server], env);
   assert.equal(notarized.status, 0, notarized.stderr);
-  const { stdout } = attestry(folder, "verify", "deed.txt", "--offline", "--json");
+  const { stdout } = attestry(folder, ["verify", "deed.txt", "--offline", "--json"], env);
   assert.equal(JSON.parse(stdout).verdict, "verified");
   const certificate = await fetch(`${server}/v1/entries/0/certificate.pdf`); // set by a thread, with fonts
   assert.match(await certificate.text(), /^%PDF-/);
@@ -67,10 +77,10 @@ async function works(folder: string): Promise<void> {
   );
 }
 
-async function startNotary(running: AsyncDisposableStack, folder: string): Promise<string> {
+async function startNotary(running: AsyncDisposableStack, folder: string, env: NodeJS.ProcessEnv): Promise<string> {
   const binary = join(folder, "node_modules/.bin/attestry");
   const notary: ChildProcess = spawn(binary, ["up", "--port", "0"], {
-    env: environment(folder),
+    env,
     stdio: ["ignore", "pipe", "inherit"],
   });
   running.defer(async () => {
@@ -110,10 +120,10 @@ function checkTypes(folder: string): void {
 /** The driver is not there, the error names a command, and that command brings it. */
 function asksForAddOns(folder: string): void {
   const up = (): string =>
-    attestry(folder, "up", "--data", "other", "--database", "postgres://nobody@127.0.0.1:1/none").stderr;
+    attestry(folder, ["up", "--data", "other", "--database", "postgres://nobody@127.0.0.1:1/none"]).stderr;
   const [, name = ""] = /attestry install (\w+)/.exec(up()) ?? assert.fail("no command is named");
   assert.equal(existsSync(join(folder, "node_modules/pg")), false);
-  const { status, stderr } = attestry(folder, "install", name);
+  const { status, stderr } = attestry(folder, ["install", name]);
   assert.equal(status, 0, stderr);
   assert.match(up(), /cannot be reached|refused/i); // the database itself, which is not there
 }

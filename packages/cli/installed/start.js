@@ -1,4 +1,4 @@
-// Starts attestry on this Node, or, where it is older than 24, on the pinned one, which npm gets once into the user's own cache.
+// Starts attestry on this Node, or, where it is too old, on the pinned one, which npm gets once into the user's own cache.
 // Runs on old versions of Node, so it is plain JavaScript.
 import { spawn, spawnSync } from "node:child_process";
 import {
@@ -16,9 +16,11 @@ import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
 
 const here = dirname(fileURLToPath(import.meta.url));
-const oldest = 24;
+const [major, minor] = process.versions.node.split(".").map(Number);
+// In earlier versions, SQLite's binding stores some empty blobs as NULL.
+const isRecent = major >= 26 || (major === 25 && minor >= 9) || (major === 24 && minor >= 15);
 
-if (Number.parseInt(process.versions.node, 10) >= oldest) await import("./main.js");
+if (isRecent) await import("./main.js");
 else runOn(pinnedNode());
 
 function pinnedNode() {
@@ -27,7 +29,7 @@ function pinnedNode() {
   const folder = join(cache, `node-${version}`);
   const executable = join(folder, "bin", process.platform === "win32" ? "node.exe" : "node");
   if (existsSync(executable)) return executable;
-  console.error(`attestry: getting Node ${version}, for this one is ${process.version} (once; about 60 MB)`);
+  console.error(`attestry: Node ${process.version} is too old; downloading Node ${version} (once; about 60 MB)`);
   try {
     install(cache, folder);
   } catch (error) {
@@ -35,7 +37,7 @@ function pinnedNode() {
   }
   if (existsSync(executable)) return executable;
   console.error(
-    `attestry: Node ${version} could not be downloaded. Install Node ${oldest} or later, or check the network and try again.`,
+    `attestry: Node ${version} could not be downloaded. Install it or the latest Node 24, or check the network and try again.`,
   );
   process.exit(3);
 }

@@ -2,7 +2,7 @@
  * `node:crypto` behind the crypto port. Signatures are checked on the calling thread: the round trip to the thread pool
  * would add up to a third. Callers with thousands of checks run their own threads.
  */
-import { createHash, createPublicKey, hash, type KeyObject, verify } from "node:crypto";
+import { createHash, createPublicKey, getFips, hash, type KeyObject, verify } from "node:crypto";
 import type { CryptoProvider, Hasher, PublicKey } from "./port.ts";
 import { strictProvider } from "./strict.ts";
 
@@ -31,6 +31,23 @@ function keyObject(key: PublicKey): KeyObject {
   return object;
 }
 
+function canImport(key: PublicKey): boolean {
+  try {
+    keyObject(key);
+    return true;
+  } catch {
+    return false;
+  }
+}
+
+/**
+ * Every 1,312 bytes are an ML-DSA-44 key, so a Node that cannot import one lacks the algorithm (before 24.6). noble then
+ * stands in, except in FIPS mode.
+ */
+function needsNoble(key: PublicKey): boolean {
+  return key.algorithm === "ML-DSA-44" && getFips() === 0 && !canImport(key);
+}
+
 // A Buffer's slice() shares memory where a Uint8Array's copies: let no Buffer out.
 const plain = (buffer: Buffer): Uint8Array => new Uint8Array(buffer.buffer, buffer.byteOffset, buffer.length);
 
@@ -52,16 +69,10 @@ export const provider: CryptoProvider = strictProvider({
   },
 
   async verifySignature(key: PublicKey, data: Uint8Array, signature: Uint8Array): Promise<boolean> {
+    if (needsNoble(key)) return (await import("./noble-common.ts")).verifyMlDsa(key, data, signature);
     const options = { key: keyObject(key), dsaEncoding: "ieee-p1363" as const };
     return verify(digestOf[key.algorithm], data, options, signature);
   },
 
-  isValidPublicKey(key: PublicKey): boolean {
-    try {
-      keyObject(key);
-      return true;
-    } catch {
-      return false;
-    }
-  },
+  isValidPublicKey: (key: PublicKey): boolean => canImport(key) || needsNoble(key),
 });
