@@ -48,7 +48,10 @@ test("errors show the service's status and code, and nothing else of the request
   const cosmos = { name: "Error", code: 429, body: { message: "secret" } };
   const line = { name: "RestError", code: "ECONNREFUSED", message: "connect secret" };
   for (const [error, message] of [
-    [blob, "Azure refused (403 AuthorizationFailure)."],
+    [
+      blob,
+      "Azure refused (403 AuthorizationFailure). Check the key, or the roles of this machine's identity (docs/azure.md).",
+    ],
     [cosmos, "Azure refused (429 Error)."],
     [line, "Azure cannot be reached (ECONNREFUSED)."],
     [{ name: "AbortError" }, "Azure cannot be reached (AbortError)."],

@@ -53,6 +53,8 @@ export function answerOf(error: unknown): Answer {
 
 /** Describes a service's failure in one sentence. */
 export function saidOf(service: string, { status, reason }: Answer): string {
+  if (status === 401 || status === 403)
+    return `${service} refused (${status} ${reason}). Check the key, or the roles of this machine's identity (docs/azure.md).`;
   if (status !== undefined) return `${service} refused (${status} ${reason}).`;
   if (!/^(CredentialUnavailable|(Aggregate)?Authentication(Required)?)Error$/.test(reason))
     return `${service} cannot be reached (${reason}).`;

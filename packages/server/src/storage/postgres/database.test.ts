@@ -30,6 +30,7 @@ test("a wrong password or database is reported at once, without the password", s
       (error) => error,
     );
     codes.push(error.code);
+    if (error.code === "UNAVAILABLE_STORAGE") assert.match(error.message, /\(ECONNREFUSED\)\. Check that its server/);
     const lines: string[] = [];
     pino({}, { write: (line: string) => void lines.push(line) }).error({ err: error }, "failed");
     const all = [inspect(error, { depth: 20, showHidden: true }), error.stack, error.cause?.stack, ...lines].join("\n");

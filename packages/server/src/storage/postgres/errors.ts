@@ -3,9 +3,10 @@
  * the driver attaches its client to errors, and the client has the password.
  */
 import { AttestryError, type ErrorCode, isAttestryError } from "@attestry/core";
+import { unreachable, withConnectionAdvice } from "../shared/unreachable.ts";
 
 const messages = {
-  UNAVAILABLE_STORAGE: "The database cannot be reached, or refuses temporarily. No partial write occurred.",
+  UNAVAILABLE_STORAGE: unreachable,
   FATAL_CORRUPT: "The database's content is damaged. Run attestry audit, then restore a backup.",
   FATAL_INTERNAL: "The database failed unexpectedly.",
 } as const satisfies Partial<Record<ErrorCode, string>>;
@@ -20,7 +21,7 @@ export function translateError(error: unknown): AttestryError {
 
 /** An error when opening, which the operator sees and can correct: also USAGE, with what to do. */
 export function translateOpenError(error: unknown): AttestryError {
-  if (isAttestryError(error) && error.data["sqlState"] === undefined) return error;
+  if (isAttestryError(error) && error.data["sqlState"] === undefined) return withConnectionAdvice(error);
   const sqlState = sqlStateOf(error) ?? "";
   const advice = sqlState.startsWith("28")
     ? "The database refuses this user or password. Set them in the address, or the password in PGPASSWORD."
@@ -32,7 +33,7 @@ export function translateOpenError(error: unknown): AttestryError {
           ? "The server's TLS certificate cannot be verified. Name the authority that issued it: sslrootcert=FILE."
           : undefined;
   return advice === undefined
-    ? translateError(error)
+    ? withConnectionAdvice(translateError(error))
     : new AttestryError("USAGE", advice, { cause: plainCause(error), data: sqlState ? { sqlState } : {} });
 }
 

@@ -3,10 +3,11 @@
  * connectivity"). Only the cause's number and message are kept, without the values that messages repeat.
  */
 import { AttestryError, type ErrorCode, isAttestryError } from "@attestry/core";
+import { unreachable, withConnectionAdvice } from "../shared/unreachable.ts";
 import type { ConnectionError } from "./driver.ts";
 
 const messages = {
-  UNAVAILABLE_STORAGE: "The database cannot be reached, or refuses temporarily. No partial write occurred.",
+  UNAVAILABLE_STORAGE: unreachable,
   FATAL_CORRUPT: "The database's content is damaged. Run attestry audit, then restore a backup.",
   FATAL_INTERNAL: "The database failed unexpectedly.",
 } as const satisfies Partial<Record<ErrorCode, string>>;
@@ -40,11 +41,11 @@ function codeFor(error: unknown, sqlError: number | undefined): keyof typeof mes
 
 /** An error when opening, which the operator sees and can correct: also USAGE, with what to do. */
 export function translateOpenError(error: unknown): AttestryError {
-  if (isAttestryError(error) && error.data["sqlError"] === undefined) return error;
+  if (isAttestryError(error) && error.data["sqlError"] === undefined) return withConnectionAdvice(error);
   const sqlError = numberOf(error);
   const advice = adviceFor(error, sqlError);
   return advice === undefined
-    ? translateError(error)
+    ? withConnectionAdvice(translateError(error))
     : new AttestryError("USAGE", advice, { cause: plainCause(error), data: dataOf(sqlError) });
 }
 

@@ -1,0 +1,14 @@
+/** The error for a database that cannot be reached. */
+import { AttestryError } from "@attestry/core";
+
+export const unreachable = "The database cannot be reached, or refuses temporarily. No partial write occurred.";
+
+/** For an operator who opens the database: adds the system's error code and what to check. Other errors are unchanged. */
+export function withConnectionAdvice(error: AttestryError): AttestryError {
+  if (error.message !== unreachable) return error;
+  const { code, cause, data } = error;
+  const [reason] = /^E[A-Z_]{3,}\b/.exec(cause instanceof Error ? cause.message : "") ?? [];
+  const what = `The database cannot be reached, or refuses temporarily${reason === undefined ? "" : ` (${reason})`}.`;
+  const cure = "Check that its server is running, and the host and port in the address.";
+  return new AttestryError(code, `${what} ${cure}`, { cause, data });
+}
