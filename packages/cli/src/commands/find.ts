@@ -43,7 +43,7 @@ export function configure(command: Command): void {
     .option("--limit <n>", "show at most this many", "100")
     .option(
       "--save <file>",
-      "write the proof file of the first entry that is not a revocation; an existing file is kept as FILE.1",
+      "write the proof file of the newest entry that is not a revocation (for a file: by its first signer); an existing file is kept as FILE.1",
     )
     .option("--server <url>", "the notary (default: $ATTESTRY_SERVER or http://127.0.0.1:8080)")
     .option("--json", "print one JSON object with the entries")
@@ -70,7 +70,7 @@ async function find({ output }: Context, options: Options, what: string | undefi
   const all = found.flatMap(({ entries }) => entries).sort((a, b) => b.index - a.index);
   const entries = all.slice(0, limit);
   const more = all.length > limit || found.some((one) => one.more);
-  const saved = options.save === undefined ? undefined : await save(notary, entries, options.save);
+  const saved = options.save === undefined ? undefined : await save(notary, entryToSave(entries, what), options.save);
   output.value({ entries, more });
   for (const entry of entries) printEntry(entry, output);
   if (more) output.note(`There are more. Use a --limit above ${count(limit)} to see them.`);
@@ -83,10 +83,17 @@ async function find({ output }: Context, options: Options, what: string | undefi
 }
 
 /**
- * The entry to save; undefined if there is none. A revocation has the file's hash too, but does not vouch for the file.
+ * A revocation has the file's hash too, but does not vouch for the file. And any issuer can register a copy of a file
+ * later, so a search by content saves an entry of the first signer.
+ * @param entries newest first
  */
-async function save(notary: NotaryClient, entries: readonly EntrySummary[], path: string): Promise<string | undefined> {
-  const entry = entries.find(({ relation }) => relation?.kind !== "revokes") ?? entries[0];
+function entryToSave(entries: readonly EntrySummary[], what: string | undefined): EntrySummary | undefined {
+  const records = entries.filter(({ relation }) => relation?.kind !== "revokes");
+  return records.find(({ issuer }) => what === undefined || issuer === records.at(-1)?.issuer) ?? entries[0];
+}
+
+/** Returns a note for the user; undefined without an entry. */
+async function save(notary: NotaryClient, entry: EntrySummary | undefined, path: string): Promise<string | undefined> {
   if (entry === undefined) return undefined;
   const proof = await notary.proofFile(entry.index);
   if (statSync(path, { throwIfNoEntry: false })?.isFile() === false) throw fileError(fault(notAFile), path, "written");

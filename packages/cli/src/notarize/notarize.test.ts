@@ -136,6 +136,10 @@ describe("notarize", { concurrency: 2 }, () => {
     const third = await runJson(["notarize", "a.pdf", ...notaryArgs], at);
     assert.equal(third.values[0].kept, "a.pdf.proof.2");
     assert.equal(readFileSync(join(at.home, "a.pdf.proof.2"), "utf8"), "no proof at all");
+    assert.doesNotMatch(text.stdout, /damaged/);
+    writeFileSync(join(at.home, "a.pdf.proof"), earlier.subarray(0, 200));
+    const fourth = await run(["notarize", "a.pdf", ...notaryArgs], at);
+    assert.match(fourth.stdout, /kept as a\.pdf\.proof\.3\. That one is damaged; .*: attestry find a\.pdf$/m);
   });
 
   test("unusable files are reported, the others are notarized, and the exit code is 1", async () => {

@@ -13,7 +13,7 @@ import { proofPathProblem } from "../files/writable.ts";
 import { keepCopy, writeFileWhole } from "../files/write-file.ts";
 import { loadKeys } from "../settings/load-keys.ts";
 import { endsTheRun, registerAs } from "./registration.ts";
-import { refusal, type Wanted } from "./standing.ts";
+import { refusal, standingOf, type Wanted } from "./standing.ts";
 import {
   optionsFor,
   proofPathFor,
@@ -35,8 +35,16 @@ export interface NotarizeOptions extends StatementOptions {
 
 /** The result for a file. */
 export type Outcome =
-  /** Its proof was written; an earlier one of that name was kept as `kept`. */
-  | { status: "notarized"; proofPath: string; digest: Uint8Array; index: number; kept?: string; object?: string }
+  /** Its proof was written; an earlier one of that name was kept as `kept`, and `wasDamaged` if it is no valid proof file. */
+  | {
+      status: "notarized";
+      proofPath: string;
+      digest: Uint8Array;
+      index: number;
+      kept?: string;
+      wasDamaged?: true;
+      object?: string;
+    }
   /** It already had a proof of this content. `object`: its id in the vault. */
   | { status: "already"; proofPath: string; digest: Uint8Array; object?: string }
   /** Its proof is of other content, or differs from the options; nothing was changed. */
@@ -216,7 +224,9 @@ export function writeProof(
   try {
     const kept = keepCopy(proofPath);
     writeFileWhole(proofPath, proof);
-    return { status: "notarized", proofPath, digest, index, ...(kept === undefined ? {} : { kept }) };
+    const outcome = { status: "notarized", proofPath, digest, index } as const;
+    if (kept === undefined) return outcome;
+    return standingOf(kept, digest, {}) === "open" ? { ...outcome, kept, wasDamaged: true } : { ...outcome, kept };
   } catch (error) {
     return { status: "failed", error: asAttestryError(error) };
   }

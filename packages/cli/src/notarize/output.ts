@@ -2,7 +2,7 @@
 import { type AttestryError, encodeHex } from "@attestry/core";
 import type { ExitCode } from "../command.ts";
 import type { FoundFile, WalkEvents } from "../files/walk.ts";
-import { type Output, plain } from "../terminal/output.ts";
+import { type Output, plain, quoted } from "../terminal/output.ts";
 import { count, type Progress } from "../terminal/progress.ts";
 import type { NotarizeEvents, Outcome } from "./notarize.ts";
 
@@ -72,7 +72,10 @@ function outcomeLine(path: string, outcome: Outcome, output: Output): string {
       const kept = outcome.kept === undefined ? "" : `; its earlier proof is kept as ${plain(outcome.kept)}`;
       const stored = outcome.object === undefined ? "" : `; stored as ${plain(outcome.object)}`;
       const proof = `${plain(outcome.proofPath)} (entry ${outcome.index})${stored}${kept}`;
-      return `${output.style("green", "✓")} ${plain(path)} → ${proof}`;
+      const damaged = outcome.wasDamaged
+        ? `. That one is damaged; the notary may have an older entry: attestry find ${plain(quoted(path))}`
+        : "";
+      return `${output.style("green", "✓")} ${plain(path)} → ${proof}${damaged}`;
     }
     case "already":
       return `  ${plain(path)} ${outcome.object === undefined ? "has its proof" : "is stored and has its proof"} already`;

@@ -72,9 +72,13 @@ function remedy(path: string): string {
     const find = `attestry find ${given} --save ${quoted(`${path}.proof`)}`;
     return `, and there is no ${path}.proof beside it. Notarize it (attestry notarize ${given}), or get its proof again: ${find}`;
   }
+  return `: it is damaged, cut short, or another kind of file. Get the proof again: ${commandToRestore(path)}`;
+}
+
+/** The command that writes a proof file again. @param path ends in `.proof` */
+export function commandToRestore(path: string): string {
   const file = path.slice(0, -".proof".length);
-  const find = `attestry find ${isFile(file) ? quoted(file) : "FILE"} --save ${quoted(path)}`;
-  return `: it is damaged, cut short, or another kind of file. Get the proof again: ${find}`;
+  return `attestry find ${isFile(file) ? quoted(file) : "FILE"} --save ${quoted(path)}`;
 }
 
 function isFile(path: string): boolean {

@@ -404,6 +404,22 @@ describe("verify", { concurrency: 2 }, () => {
     assert.equal((await run(["verify", file, "--offline"], { home })).code, 0);
   });
 
+  test("a damaged proof is restored by the command that verify names, though another issuer registered a copy", async () => {
+    const { home, file, proof } = await notarized("copied");
+    const entryOf = () => parseProofFile(readFileSync(proof)).statement.entry;
+    const own = entryOf();
+    await run(["key", "new", "--data", "other", "--no-passphrase"], { home });
+    await run(["issuer", "add", "--key", "other/keys/issuer.pem", ...notaryArgs], { home });
+    const copy = await run(["notarize", file, "--force", "--server", notary.url, "--data", "other"], { home });
+    assert.equal(copy.code, 0, copy.stderr);
+    assert.notDeepEqual(entryOf(), own);
+    writeFileSync(proof, readFileSync(proof).subarray(0, 200));
+    const { summary } = (await runJson(["verify", file, "--offline"], { home })).values[0];
+    assert.ok(summary.endsWith(`attestry find ${file} --save ${proof}`), summary);
+    await run(["find", file, "--save", proof, "--server", notary.url], { home });
+    assert.deepEqual(entryOf(), own);
+  });
+
   test("find saves the valid proof, after a revocation too, and overwrites nothing", async () => {
     const { home, file, proof } = await notarized("save");
     assert.equal((await run(["revoke", file, "--reason", "entered twice", ...notaryArgs], { home })).code, 0);
