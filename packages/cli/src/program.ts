@@ -47,7 +47,11 @@ export const commands: readonly Entry[] = [
   { name: "network", summary: "run a ledger network of several members", load: () => import("./commands/network.ts") },
   { name: "witness", summary: "run a witness that cosigns checkpoints", load: () => import("./commands/witness.ts") },
   { name: "vault", summary: "list, get, hold and erase stored records", load: () => import("./commands/vault.ts") },
-  { name: "register", summary: "keep registers of land by rules", load: () => import("./commands/register.ts") },
+  {
+    name: "register",
+    summary: "keep registers of land, births and court orders",
+    load: () => import("./commands/register.ts"),
+  },
   { name: "custody", summary: "show who did what to a record", load: () => import("./commands/custody.ts") },
   { name: "backup", summary: "back up a notary while it runs", load: () => import("./commands/backup.ts") },
   { name: "restore", summary: "restore or move a notary from its backup", load: () => import("./commands/restore.ts") },

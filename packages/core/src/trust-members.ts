@@ -76,8 +76,13 @@ export function asHexes(value: unknown, jsonPath: string, length: number): Uint8
 }
 
 export function refuse(jsonPath: string, what: string, cause?: unknown): never {
-  throw new AttestryError("MALFORMED_TRUST_FILE", `The trust file cannot be used: ${jsonPath}: ${what}.`, {
-    data: { place: jsonPath },
-    cause,
-  });
+  const where = jsonPath === "the file" ? "" : `${jsonPath}: `;
+  throw new AttestryError(
+    "MALFORMED_TRUST_FILE",
+    `The trust file cannot be used: ${where}${what.replace(/\.$/, "")}.`,
+    {
+      data: { place: jsonPath },
+      cause,
+    },
+  );
 }

@@ -83,7 +83,7 @@ function describe({
   problem,
 }: AnchorTargetSummary): string {
   const covered =
-    finalTime === undefined ? "nothing final yet" : `${count(finalSize)} of them anchored as of ${finalTime}`;
+    finalTime === undefined ? "nothing final yet" : `anchored up to size ${count(finalSize)} as of ${finalTime}`;
   const states = [`${count(final)} final`, `${count(submitted + included)} pending`, `${count(lost)} lost`];
   return `${name}: ${covered} (${states.join(", ")})${problem === undefined ? "" : `. ${problem}`}`;
 }

@@ -115,7 +115,7 @@ async function makeTrustFile({ output }: Context, options: NewOptions): Promise<
   writeFileWhole(out, encodeUtf8(text), { durable: true });
   showTrustFile(out, output, leftOut);
   output.line(
-    "\nPublish the file, and its fingerprint by another way, such as the official gazette. Then anybody can run:",
+    "\nPublish the file. Publish its fingerprint separately, for example in the official gazette. Then anybody can run:",
   );
   output.line(plain(`  attestry verify deed.pdf --trust ${quoted(out)}`));
   return 0;

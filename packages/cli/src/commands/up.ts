@@ -52,7 +52,7 @@ const portal = fileURLToPath(new URL("../../../portal/dist/", import.meta.url));
 
 export function configure(command: Command): void {
   command.description(
-    "Starts a notary on this machine, over a data folder that is created at the first start. Ctrl-C stops it; starting it again " +
+    "Starts a notary on this machine. Its data folder is created at the first start. Ctrl-C stops it; starting it again " +
       "continues. On a loopback address your own key is enrolled automatically; elsewhere enroll issuers with attestry issuer add.",
   );
   addAnchoringOptions(addServingOptions(command, "8080"))

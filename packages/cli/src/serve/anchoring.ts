@@ -47,7 +47,7 @@ export function addAnchoringOptions(command: Command): Command {
     )
     .option(
       "--ledger-registers <name...>",
-      "registers (land) whose steps count only once the first ledger accepts them; each gets a contract there",
+      "run these registers (e.g. land) as contracts on the first ledger; a change takes effect once the contract accepts it",
     )
     .option("--tsa <url=roots...>", "request time stamps from this RFC 3161 authority; roots: a PEM file")
     .option(

@@ -44,7 +44,10 @@ describe("anchors on the command line", { concurrency: 2 }, () => {
     ]);
     assert.match(list.stdout, /^final {5}the first 1 entry: local, block \d+, 20\d\d-/);
     assert.match(status.stdout, /^entries {3}1, the last at /m);
-    assert.match(status.stdout, /^ledger {4}✓ local: 1 of them anchored as of 20.* \(1 final, 0 pending, 0 lost\)$/m);
+    assert.match(
+      status.stdout,
+      /^ledger {4}✓ local: anchored up to size 1 as of 20.* \(1 final, 0 pending, 0 lost\)$/m,
+    );
     assert.match(refreshed.stdout, /^✓ a\.txt\.proof: refreshed \(1 ledger anchor, 0 time stamps\)\n$/);
 
     const verify = (ledger: string): Promise<Ran> =>

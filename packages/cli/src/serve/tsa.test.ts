@@ -39,5 +39,5 @@ test("the guide's client and another notary get time stamps from a notary", {
   const refreshed = await run(["proof", "refresh", "a.txt", ...at], { home: other });
   assert.match(refreshed.stdout, /refreshed \(0 ledger anchors, 1 time stamp\)/);
   const shown = await run(["status", ...at], { home: other });
-  assert.match(shown.stdout, /^stamps {4}✓ tsa 127\.0\.0\.1:\d+\/tsa: 1 of them anchored as of 20/m);
+  assert.match(shown.stdout, /^stamps {4}✓ tsa 127\.0\.0\.1:\d+\/tsa: anchored up to size 1 as of 20/m);
 });

@@ -54,7 +54,7 @@ export async function draftTrustFile(contact: Contact, options: DraftOptions): P
   const targets = status.anchoring?.places ?? [];
   for (const { kind, name } of targets)
     if (kind === "authority" && (timeStampRoots ?? earlier["timeStampRoots"]) === undefined)
-      leftOut.push(`The time stamps of ${name} do not count. Add its root with --time-stamp-root.`);
+      leftOut.push(`Time stamps of ${name} are not trusted. Add its root with --time-stamp-root.`);
   const ledgers = ledgersOf(targets, options.ledgerFile ?? [], earlier, leftOut);
   const keepsWitnesses = "witnesses" in earlier && (options.policy ?? options.quorum) === undefined;
   const file = {

@@ -21,7 +21,10 @@ const targets = [
 function draft(ledgers: readonly object[]): { readonly added: object[]; readonly leftOut: string[] } {
   const leftOut: string[] = [];
   const added = ledgersOf(targets, [], { ledgers }, leftOut).slice(ledgers.length);
-  return { added, leftOut: leftOut.map((line) => /^The anchors on (.*) do not count/.exec(line)?.[1] ?? line) };
+  return {
+    added,
+    leftOut: leftOut.map((line) => /^Anchors on the ledger "(.*)" are not trusted/.exec(line)?.[1] ?? line),
+  };
 }
 
 const fromStatus = { ...fabric, name: "records", configurations: [configuration] };

@@ -20,7 +20,7 @@ export function ledgersOf(
     if (kind !== "ledger" || entries.some((entry) => isSameLedger(entry, about))) continue;
     const entry = trustEntryFromStatus(name, about);
     if (entry !== undefined) entries.push(entry);
-    else leftOut.push(`The anchors on ${name} do not count. Add the ledger with --ledger-file (docs/trust.md).`);
+    else leftOut.push(`Anchors on the ledger "${name}" are not trusted. Add it with --ledger-file (docs/trust.md).`);
   }
   return entries;
 }

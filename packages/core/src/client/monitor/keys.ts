@@ -70,7 +70,7 @@ function checkChange({ keys, checkpoint }: MonitorState, shown: LogKeys, trust: 
     followed.stolenSince === undefined
       ? "The notary shows other keys than before, and the old ones did not sign them."
       : `The log's keys may have been stolen since ${followed.stolenSince}, so their signature does not confirm the new ones.`;
-  const cure = "Get a new trust file from the agency by another way, and monitor with that.";
+  const cure = "Get a new trust file from the agency through another channel, and monitor with that.";
   throw new Alarm("keys", `${what} Their fingerprint is ${keysFingerprint(shown)}. ${cure}`);
 }
 
