@@ -19,7 +19,6 @@ import type { ShownCredential } from "@attestry/core/credential";
 import type { ExitCode } from "../command.ts";
 import { describeExtent, describeRedacted, describeSegments } from "../recording/segments.ts";
 import { changedKeysWarning, type NotedLogs } from "./pins.ts";
-import { commandToRestore } from "./proof.ts";
 
 export interface VerifyContext {
   /** The trust file's content; without one, logs are trusted by their pins. */
@@ -117,8 +116,6 @@ async function reportOn(
   const { segments } = question;
   const summary = withSegments(summaryOf(answer, report, who), verdict, segments, report);
   const told = { ...report, verdict, summary, checks, proof: source ?? who, ended, ownEntry, segments, warnings };
-  if (source?.endsWith(".proof") && isUnreadable(report))
-    return { ...told, summary: `${summary} Run: ${commandToRestore(source)}` };
   if (verdict !== "verified" || !isUnanswered(answer, report)) return told;
   const caveat = `It may have been revoked or replaced since. ${answer.why ?? ""}`.trimEnd();
   return { ...told, summary: `${summary} ${caveat}`, unanswered: true };
@@ -143,10 +140,6 @@ function withSegments(
   if (verdict === "verified") return `${summary} ${describeExtent(segments, statement?.subject ?? "it")}`.trimEnd();
   const differences = verdict === "altered" ? describeSegments(segments) : undefined;
   return differences === undefined ? summary : `This is not the recording as it was signed. ${differences}`;
-}
-
-function isUnreadable({ checks, statement }: Report): boolean {
-  return statement === undefined && checks.some(({ code }) => code?.startsWith("MALFORMED_"));
 }
 
 function summaryOf({ ended, ownEntry, outcome }: Answer, { summary }: Report, who: string): string {

@@ -160,7 +160,7 @@ function findProgram(): string {
   try {
     return createRequire(import.meta.url).resolve(`@foundry-rs/anvil-${machine}/bin/${name}`);
   } catch (cause) {
-    const message = `The local ledger (anvil) does not support ${machine}. Use another ledger, or none.`;
+    const message = `The local ledger (anvil) is not installed, or has no build for ${machine}. Install Attestry without --omit=optional, or use --ledger or --no-ledger.`;
     throw new AttestryError("UNAVAILABLE_LEDGER", message, { cause });
   }
 }
