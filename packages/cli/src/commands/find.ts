@@ -30,6 +30,9 @@ interface Options {
   readonly server?: string;
 }
 
+/** Entries of one content that are searched for the oldest. */
+const maxEntriesOfFile = 10_000;
+
 export function configure(command: Command): void {
   command
     .description(
@@ -43,7 +46,7 @@ export function configure(command: Command): void {
     .option("--limit <n>", "show at most this many", "100")
     .option(
       "--save <file>",
-      "write the proof file of the newest entry that is not a revocation (for a file: by its first signer); an existing file is kept as FILE.1",
+      "write a proof file: of a file's oldest entry that is not revoked, otherwise of the newest entry found; an existing file is kept as FILE.1",
     )
     .option("--server <url>", "the notary (default: $ATTESTRY_SERVER or http://127.0.0.1:8080)")
     .option("--json", "print one JSON object with the entries")
@@ -66,11 +69,13 @@ async function find({ output }: Context, options: Options, what: string | undefi
   const queries = await queriesOf(options, what);
   const url = serverUrl(options.server);
   const notary = createNotaryClient({ url });
-  const found = await Promise.all(queries.map((query) => collectEntries(notary, query, limit)));
+  const restores = what !== undefined && options.save !== undefined;
+  const wanted = restores ? Math.max(limit, maxEntriesOfFile) : limit;
+  const found = await Promise.all(queries.map((query) => collectEntries(notary, query, wanted)));
   const all = found.flatMap(({ entries }) => entries).sort((a, b) => b.index - a.index);
   const entries = all.slice(0, limit);
   const more = all.length > limit || found.some((one) => one.more);
-  const saved = options.save === undefined ? undefined : await save(notary, entryToSave(entries, what), options.save);
+  const saved = options.save === undefined ? undefined : await save(notary, entryToSave(all, restores), options.save);
   output.value({ entries, more });
   for (const entry of entries) printEntry(entry, output);
   if (more) output.note(`There are more. Use a --limit above ${count(limit)} to see them.`);
@@ -79,17 +84,20 @@ async function find({ output }: Context, options: Options, what: string | undefi
     for (const number of await similarNumbers(url, options.subject))
       output.line(`It has a similar record number: attestry find --subject ${plain(quoted(number))}`);
   if (saved !== undefined) output.note(saved);
+  if (restores && all.length > 1) output.note("To save another entry, add --issuer, --subject, --from or --to.");
   return entries.length === 0 ? 1 : 0;
 }
 
 /**
- * A revocation has the file's hash too, but does not vouch for the file. And any issuer can register a copy of a file
- * later, so a search by content saves an entry of the first signer.
+ * A revocation has the file's hash too, but does not vouch for the file. A lost proof is restored from the oldest entry
+ * in force: it has the earliest time, and any issuer can register a copy later.
  * @param entries newest first
  */
-function entryToSave(entries: readonly EntrySummary[], what: string | undefined): EntrySummary | undefined {
+function entryToSave(entries: readonly EntrySummary[], restores: boolean): EntrySummary | undefined {
   const records = entries.filter(({ relation }) => relation?.kind !== "revokes");
-  return records.find(({ issuer }) => what === undefined || issuer === records.at(-1)?.issuer) ?? entries[0];
+  const ended = new Set(entries.map(({ relation }) => relation?.target));
+  const oldest = restores ? records.findLast(({ leafHash }) => !ended.has(leafHash)) : undefined;
+  return oldest ?? records[0] ?? entries[0];
 }
 
 /** Returns a note for the user; undefined without an entry. */

@@ -27,7 +27,7 @@ import { createInventory } from "../verify/missing.ts";
 import { withOwnProof } from "../verify/own-proof.ts";
 import { patientFetch } from "../verify/patience.ts";
 import { openPins } from "../verify/pins.ts";
-import { orExported, readProofBytes } from "../verify/proof.ts";
+import { orExported, readProofBytes, withRestoreHint } from "../verify/proof.ts";
 import { detailLines, hashLines, reportJson, verdictLine } from "../verify/report-text.ts";
 import { createSummary } from "../verify/summary.ts";
 import {
@@ -246,13 +246,14 @@ async function judge(
     return withCredential({ ...told, hash: whole }, credential);
   }
   const proof = readProofBytes(location.path);
-  const report = await verifyWithProof(
+  const verified = await verifyWithProof(
     proof,
     location.path,
     digest,
     verifying,
     await findSegments(proof, path, digest),
   );
+  const report = withRestoreHint(verified, location.path, path);
   const at = report.statement?.issuedAt ?? Date.now() / 1000;
   const camera = path && (await cameraSignature(path, verifying.trust, at));
   const told = { ...report, hash: whole, ...(camera && { camera }) };

@@ -137,9 +137,22 @@ describe("notarize", { concurrency: 2 }, () => {
     assert.equal(third.values[0].kept, "a.pdf.proof.2");
     assert.equal(readFileSync(join(at.home, "a.pdf.proof.2"), "utf8"), "no proof at all");
     assert.doesNotMatch(text.stdout, /damaged/);
-    writeFileSync(join(at.home, "a.pdf.proof"), earlier.subarray(0, 200));
-    const fourth = await run(["notarize", "a.pdf", ...notaryArgs], at);
-    assert.match(fourth.stdout, /kept as a\.pdf\.proof\.3\. That one is damaged; .*: attestry find a\.pdf$/m);
+  });
+
+  test("a cut or empty proof is reported, with the command that gets the first entry's proof back", async () => {
+    const at = folder("damaged", { "a.pdf": "its proof gets damaged" });
+    const path = join(at.home, "a.pdf.proof");
+    const { index } = (await runJson(["notarize", "a.pdf", ...notaryArgs], at)).values[0];
+    for (const length of [200, 0]) {
+      writeFileSync(path, readFileSync(path).subarray(0, length));
+      const { stdout } = await run(["notarize", "a.pdf", ...notaryArgs], at);
+      assert.match(stdout, /The earlier proof was damaged\. .*: attestry find a\.pdf --save a\.pdf\.proof$/m);
+    }
+    const { stderr } = await run(
+      ["find", "a.pdf", "--save", "a.pdf.proof", "--limit", "1", "--server", notary.url],
+      at,
+    );
+    assert.match(stderr, new RegExp(`Wrote the proof of entry ${index} `));
   });
 
   test("unusable files are reported, the others are notarized, and the exit code is 1", async () => {

@@ -3,6 +3,7 @@
  * written as soon as its batch is acknowledged. Stops only when continuing is useless, and then reports the files
  * without a proof.
  */
+import { existsSync } from "node:fs";
 import type { AttestryError } from "@attestry/core";
 import type { NotaryClient } from "@attestry/core/client";
 import { asAttestryError } from "../errors.ts";
@@ -35,7 +36,7 @@ export interface NotarizeOptions extends StatementOptions {
 
 /** The result for a file. */
 export type Outcome =
-  /** Its proof was written; an earlier one of that name was kept as `kept`, and `wasDamaged` if it is no valid proof file. */
+  /** Its proof was written; an earlier one of that name was kept as `kept` unless it was empty. `wasDamaged`: that one was not a valid proof file. */
   | {
       status: "notarized";
       proofPath: string;
@@ -222,11 +223,11 @@ export function writeProof(
 ): Extract<Outcome, { status: "notarized" | "failed" }> {
   const proofPath = proofPathFor(file, out);
   try {
+    const wasDamaged = existsSync(proofPath) && standingOf(proofPath, digest, {}) === "open";
     const kept = keepCopy(proofPath);
     writeFileWhole(proofPath, proof);
-    const outcome = { status: "notarized", proofPath, digest, index } as const;
-    if (kept === undefined) return outcome;
-    return standingOf(kept, digest, {}) === "open" ? { ...outcome, kept, wasDamaged: true } : { ...outcome, kept };
+    const earlier = { ...(kept === undefined ? {} : { kept }), ...(wasDamaged ? { wasDamaged } : {}) };
+    return { status: "notarized", proofPath, digest, index, ...earlier };
   } catch (error) {
     return { status: "failed", error: asAttestryError(error) };
   }

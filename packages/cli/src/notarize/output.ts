@@ -73,7 +73,7 @@ function outcomeLine(path: string, outcome: Outcome, output: Output): string {
       const stored = outcome.object === undefined ? "" : `; stored as ${plain(outcome.object)}`;
       const proof = `${plain(outcome.proofPath)} (entry ${outcome.index})${stored}${kept}`;
       const damaged = outcome.wasDamaged
-        ? `. That one is damaged; the notary may have an older entry: attestry find ${plain(quoted(path))}`
+        ? `. The earlier proof was damaged. To get the oldest entry: attestry find ${plain(quoted(path))} --save ${plain(quoted(outcome.proofPath))}`
         : "";
       return `${output.style("green", "✓")} ${plain(path)} → ${proof}${damaged}`;
     }
