@@ -38,23 +38,19 @@ const hasNativeCodecs = "fromBase64" in (Uint8Array as object);
 
 export function encodeHex(bytes: Uint8Array): string {
   if (hasNativeCodecs) return bytes.toHex();
-  let text = "";
-  for (const byte of bytes) text += byte.toString(16).padStart(2, "0");
-  return text;
+  return Array.from(bytes, (byte) => byte.toString(16).padStart(2, "0")).join("");
 }
 
 /** Lower-case hexadecimal of an even length. @throws the given code otherwise. */
 export function decodeHex(text: string, code: ErrorCode = "MALFORMED_REQUEST"): Uint8Array {
   if (!/^(?:[0-9a-f]{2})*$/.test(text)) throw new AttestryError(code, "The text is not lower-case hexadecimal.");
   if (hasNativeCodecs) return Uint8Array.fromHex(text);
-  return new Uint8Array(text.length / 2).map((_, at) => Number.parseInt(text.slice(2 * at, 2 * at + 2), 16));
+  return Uint8Array.from(text.match(/../g) ?? [], (pair) => Number.parseInt(pair, 16));
 }
 
 export function encodeBase64(bytes: Uint8Array): string {
   if (hasNativeCodecs) return bytes.toBase64();
-  let binary = "";
-  for (const byte of bytes) binary += String.fromCharCode(byte);
-  return btoa(binary);
+  return btoa(Array.from(bytes, (byte) => String.fromCharCode(byte)).join(""));
 }
 
 /** RFC 4648 §4, padded and canonical: unused bits are zero. @throws the given code otherwise. */
@@ -72,30 +68,15 @@ export function decodeBase64Url(text: string, code: ErrorCode = "MALFORMED_REQUE
   return decodeStrictly(text, "base64url", code);
 }
 
-function decodeStrictly(text: string, alphabet: Alphabet, code: ErrorCode): Uint8Array {
+function decodeStrictly(text: string, alphabet: "base64" | "base64url", code: ErrorCode): Uint8Array {
   try {
-    const bytes = hasNativeCodecs ? decodeNatively(text, alphabet) : decodeWithAtob(text, alphabet);
-    if (bytes !== undefined) return bytes;
+    const bytes = hasNativeCodecs
+      ? Uint8Array.fromBase64(text, { alphabet })
+      : Uint8Array.from(atob(text.replaceAll("-", "+").replaceAll("_", "/")), (byte) => byte.charCodeAt(0));
+    // Both decoders forgive white space, missing padding and stray bits; only the canonical text encodes to itself.
+    if ((alphabet === "base64" ? encodeBase64 : encodeBase64Url)(bytes) === text) return bytes;
   } catch {
     // falls through to the one refusal below
   }
   throw new AttestryError(code, `The text is not canonical ${alphabet}.`);
-}
-
-type Alphabet = "base64" | "base64url";
-
-function decodeNatively(text: string, alphabet: Alphabet): Uint8Array | undefined {
-  const isPadded = alphabet === "base64";
-  const bytes = Uint8Array.fromBase64(text, { alphabet, lastChunkHandling: isPadded ? "strict" : "loose" });
-  const tail = bytes.length % 3;
-  const length = isPadded ? 4 * Math.ceil(bytes.length / 3) : Math.ceil((4 * bytes.length) / 3);
-  // Of another length it has white space in it, or padding where there is none; loosely read, the last character may have stray bits.
-  const isCanonical = isPadded || tail === 0 || text.endsWith(encodeBase64Url(bytes.subarray(bytes.length - tail)));
-  return text.length === length && isCanonical ? bytes : undefined;
-}
-
-function decodeWithAtob(text: string, alphabet: Alphabet): Uint8Array | undefined {
-  const binary = atob(text.replaceAll("-", "+").replaceAll("_", "/"));
-  const bytes = new Uint8Array(binary.length).map((_, at) => binary.charCodeAt(at));
-  return (alphabet === "base64" ? encodeBase64 : encodeBase64Url)(bytes) === text ? bytes : undefined;
 }
