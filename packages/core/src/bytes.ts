@@ -72,11 +72,18 @@ function decodeStrictly(text: string, alphabet: "base64" | "base64url", code: Er
   try {
     const bytes = hasNativeCodecs
       ? Uint8Array.fromBase64(text, { alphabet })
-      : Uint8Array.from(atob(text.replaceAll("-", "+").replaceAll("_", "/")), (byte) => byte.charCodeAt(0));
-    // Both decoders forgive white space, missing padding and stray bits; only the canonical text encodes to itself.
-    if ((alphabet === "base64" ? encodeBase64 : encodeBase64Url)(bytes) === text) return bytes;
+      : Uint8Array.from(atob(toStandard(text, alphabet)), (byte) => byte.charCodeAt(0));
+    // Both decoders forgive white space, missing padding and stray bits. The length and the last group reveal them.
+    const whole = Math.floor(bytes.length / 3);
+    const last = (alphabet === "base64" ? encodeBase64 : encodeBase64Url)(bytes.subarray(3 * whole));
+    if (text.length === 4 * whole + last.length && text.endsWith(last)) return bytes;
   } catch {
     // falls through to the one refusal below
   }
   throw new AttestryError(code, `The text is not canonical ${alphabet}.`);
+}
+
+/** Swaps the two characters in which the alphabets differ, so that `atob` refuses those of the wrong one. */
+function toStandard(text: string, alphabet: "base64" | "base64url"): string {
+  return alphabet === "base64" ? text : text.replace(/[-_+/]/g, (found) => "+/-_".charAt("-_+/".indexOf(found)));
 }

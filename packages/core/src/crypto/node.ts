@@ -45,7 +45,7 @@ function canImport(key: PublicKey): boolean {
  * stands in, except in FIPS mode.
  */
 function needsNoble(key: PublicKey): boolean {
-  return key.algorithm === "ML-DSA-44" && getFips() === 0 && !canImport(key);
+  return key.algorithm === "ML-DSA-44" && !canImport(key) && getFips() === 0;
 }
 
 // A Buffer's slice() shares memory where a Uint8Array's copies: let no Buffer out.

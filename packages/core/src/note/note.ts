@@ -85,15 +85,21 @@ export function encodeSignatureLines(signatures: readonly NoteSignature[]): stri
 /** One signature line or more, each ended by a newline. @throws MALFORMED_NOTE */
 export function parseSignatureLines(text: string): NoteSignature[] {
   if (!text.endsWith("\n")) throw refuse("The signatures do not end with a newline.");
-  const lines = text.slice(0, -1).split("\n", maxSignatures + 1);
+  // Here and below without `split`, which is slow on lines as long as ML-DSA's.
+  const lines: string[] = [];
+  for (let at = 0; at < text.length && lines.length <= maxSignatures; ) {
+    const end = text.indexOf("\n", at);
+    lines.push(text.slice(at, end));
+    at = end + 1;
+  }
   checkCount(lines.length);
   return lines.map(parseSignatureLine);
 }
 
 function parseSignatureLine(line: string): NoteSignature {
-  const [dash, name = "", base64 = "", ...rest] = line.split(" ");
-  if (dash !== "\u2014" || !isSignerName(name) || rest.length > 0) throw refuse("A signature line is malformed.");
-  const bytes = decodeBase64(base64, "MALFORMED_NOTE");
+  const [start = "", name = ""] = /^\u2014 ([^ ]*) /.exec(line) ?? [];
+  if (!isSignerName(name)) throw refuse("A signature line is malformed.");
+  const bytes = decodeBase64(line.slice(start.length), "MALFORMED_NOTE");
   if (bytes.length <= keyIdLength) throw refuse("A signature line has no signature.");
   return { name, keyId: bytes.subarray(0, keyIdLength), signature: bytes.subarray(keyIdLength) };
 }
