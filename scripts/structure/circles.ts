@@ -1,0 +1,56 @@
+/**
+ * Finds circles among folders, at every depth. The rule: whatever lies side by side in a folder can be put in an order
+ * in which imports run one way.
+ *
+ * - A subfolder counts as one part, with all the files in it and below it.
+ * - Towards its own subfolders, each file of a folder is a part by itself. So drivers in subfolders may import their
+ *   port from the parent, and another file of the parent may list the drivers; the port may not import a driver.
+ * - Entry points and barrels get no exemption. They are files like any other.
+ */
+import type { Import } from "./imports.ts";
+
+/** From the importing part to the imported one, with the imports that connect them. */
+type Graph = Map<string, Map<string, Import[]>>;
+
+export interface Link {
+  /** A file, or a folder with a closing slash. */
+  readonly from: string;
+  readonly to: string;
+  readonly imports: readonly Import[];
+}
+
+/** For each part that lies on a circle, the shortest such circle; each circle once. */
+export function findCircles(imports: readonly Import[]): Link[][] {
+  const graph: Graph = new Map();
+  for (const one of imports) {
+    const [from, to] = siblings(one);
+    const targets = graph.get(from) ?? new Map<string, Import[]>();
+    graph.set(from, targets.set(to, [...(targets.get(to) ?? []), one]));
+  }
+  const circles = new Map<string, Link[]>();
+  for (const part of graph.keys()) {
+    const circle = shortestCircle(graph, part);
+    if (circle) circles.set(String(circle.map(({ from }) => from).sort()), circle);
+  }
+  return [...circles.values()];
+}
+
+/** The two parts, side by side in one folder, that an import connects. */
+function siblings({ from, to }: Import): [string, string] {
+  const [importing, imported] = [from.split(/(?<=\/)/), to.split(/(?<=\/)/)];
+  const depth = importing.findIndex((name, index) => name !== imported[index]) + 1;
+  return [importing.slice(0, depth).join(""), imported.slice(0, depth).join("")];
+}
+
+function shortestCircle(graph: Graph, start: string): Link[] | undefined {
+  // A map's iteration visits what is added meanwhile, which makes this a breadth-first search.
+  const paths = new Map<string, Link[]>([[start, []]]);
+  for (const [from, path] of paths) {
+    for (const [to, imports] of graph.get(from) ?? []) {
+      const longer = [...path, { from, to, imports }];
+      if (to === start) return longer;
+      if (!paths.has(to)) paths.set(to, longer);
+    }
+  }
+  return undefined;
+}

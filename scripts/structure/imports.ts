@@ -1,0 +1,40 @@
+/** Reads which source file of a package imports which other, type imports and `import()` included. */
+import { globSync, readFileSync } from "node:fs";
+import { join, posix, sep } from "node:path";
+import { parseSync, Visitor } from "rolldown/utils";
+
+/** Both paths are relative to the package's `src/`, with forward slashes. */
+export interface Import {
+  readonly from: string;
+  readonly to: string;
+}
+
+/** Tests are left out: they may use whatever they need. So are test kits, which lie outside `src/`. */
+export function readImports(source: string): Import[] {
+  return globSync("**/*.{ts,tsx}", { cwd: source })
+    .filter((path) => !/\.test\.tsx?$/.test(path))
+    .map((path) => path.replaceAll(sep, "/"))
+    .sort()
+    .flatMap((from) =>
+      specifiersIn(join(source, from))
+        .filter((specifier) => specifier.startsWith("."))
+        .map((specifier) => ({ from, to: posix.join(posix.dirname(from), specifier) })),
+    );
+}
+
+function specifiersIn(file: string): string[] {
+  const { program, errors } = parseSync(file, readFileSync(file, "utf8"));
+  if (errors[0]) throw new Error(`${file} cannot be parsed: ${errors[0].message}`);
+  const found = new Set<string>();
+  const note = ({ source }: { source: object | null }): void => {
+    if (source && "value" in source && typeof source.value === "string") found.add(source.value);
+  };
+  new Visitor({
+    ImportDeclaration: note,
+    ImportExpression: note,
+    TSImportType: note,
+    ExportAllDeclaration: note,
+    ExportNamedDeclaration: note,
+  }).visit(program);
+  return [...found];
+}

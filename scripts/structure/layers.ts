@@ -1,0 +1,34 @@
+/** The server's layers: plumbing ← the log ← features ← the app. An import never runs to a higher layer. */
+import type { Import } from "./imports.ts";
+
+const plumbing = ["db", "http", "keys"];
+const layers = ["plumbing", "the log", "a feature", "the app"] as const;
+
+/**
+ * Any other folder is a feature. A file directly in `src/` has no layer: it is an entry point or a small helper, and
+ * `findUpwardImports` looks through it.
+ */
+function layerOf(path: string): number | undefined {
+  const [folder = "", ...rest] = path.split("/");
+  if (rest.length === 0 || folder === "..") return undefined;
+  if (plumbing.includes(folder)) return 0;
+  if (folder === "log") return 1;
+  return folder === "app" ? 3 : 2;
+}
+
+/** One sentence for each import that runs upward, directly or through files that have no layer. */
+export function findUpwardImports(imports: readonly Import[]): string[] {
+  const byFile = Map.groupBy(imports, ({ from }) => from);
+  return [...byFile].flatMap(([file, own]) => {
+    const layer = layerOf(file);
+    if (layer === undefined) return [];
+    const reached = new Set(own.map(({ to }) => to));
+    for (const path of reached) {
+      if (layerOf(path) === undefined) for (const { to } of byFile.get(path) ?? []) reached.add(to);
+    }
+    return [...reached].flatMap((path) => {
+      const other = layerOf(path) ?? layer;
+      return other > layer ? [`${file} (${layers[layer]}) depends on ${path} (${layers[other]})`] : [];
+    });
+  });
+}

@@ -1,0 +1,36 @@
+/**
+ * `npm run structure [-- PACKAGE_FOLDER…]`: fails on a circle among the folders of a package (circles.ts), and on an
+ * import against the server's layers (layers.ts).
+ */
+import { globSync } from "node:fs";
+import { basename, dirname, join } from "node:path";
+import { findCircles, type Link } from "./circles.ts";
+import { readImports } from "./imports.ts";
+import { findUpwardImports } from "./layers.ts";
+
+const importsShown = 4;
+
+function describe(circle: readonly Link[]): string {
+  const lines = circle.flatMap(({ imports }) => [
+    ...imports.slice(0, importsShown).map(({ from, to }) => `${from} imports ${to}`),
+    ...(imports.length > importsShown ? [`  and ${imports.length - importsShown} more`] : []),
+  ]);
+  return [`circle: ${[...circle, ...circle.slice(0, 1)].map(({ from }) => from).join(" → ")}`, ...lines].join("\n    ");
+}
+
+function faultsOf(folder: string): string[] {
+  const name = basename(folder);
+  const imports = readImports(join(folder, "src"));
+  if (imports.length === 0) return [`${folder} has no sources that import each other; name a package's folder`];
+  const faults = [...findCircles(imports).map(describe), ...(name === "server" ? findUpwardImports(imports) : [])];
+  return faults.map((fault) => `${name}: ${fault}`);
+}
+
+const named = process.argv.slice(2);
+const folders = named.length > 0 ? named : globSync(join(import.meta.dirname, "../../packages/*/src")).map(dirname);
+const faults = folders.sort().flatMap(faultsOf);
+for (const fault of faults) console.error(fault);
+if (faults.length > 0) {
+  console.error("\nMove what both sides need into the lower folder, or what needs both into a higher one.");
+  process.exitCode = 1;
+}

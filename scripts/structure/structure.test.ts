@@ -1,0 +1,84 @@
+import assert from "node:assert/strict";
+import { spawnSync } from "node:child_process";
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { dirname, join } from "node:path";
+import { type TestContext, test } from "node:test";
+import { findCircles } from "./circles.ts";
+import { type Import, readImports } from "./imports.ts";
+import { findUpwardImports } from "./layers.ts";
+
+/** Returns the folder of a package named `server` with these sources. */
+function writePackage(t: TestContext, sources: Record<string, string>): string {
+  const root = mkdtempSync(join(tmpdir(), "attestry-structure-"));
+  t.after(() => rmSync(root, { recursive: true }));
+  for (const [name, text] of Object.entries(sources)) {
+    const path = join(root, "server/src", name);
+    mkdirSync(dirname(path), { recursive: true });
+    writeFileSync(path, text);
+  }
+  return join(root, "server");
+}
+
+/** Each pair is the importing file, a space and the imported one. */
+function importsOf(...pairs: string[]): Import[] {
+  return pairs.map((pair) => pair.split(" ")).map(([from = "", to = ""]) => ({ from, to }));
+}
+
+function circlesOf(...pairs: string[]): string[] {
+  return findCircles(importsOf(...pairs)).map((circle) => String(circle.map(({ from }) => from).sort()));
+}
+
+test("every form of import is read, but no comment, other package or test", (t) => {
+  const folder = writePackage(t, {
+    "a/one.ts": `
+      import type { A } from "../type.ts";
+      import "./effect.ts";
+      import { join } from "node:path";
+      export * from "./all.ts";
+      export type { B } from "./named.ts";
+      export const later = () => import("./later.ts");
+      export type C = import("./inline.ts").C;
+      // import "./comment.ts";`,
+    "a/one.test.ts": `import "../b/two.ts";`,
+  });
+  assert.deepEqual(
+    readImports(join(folder, "src")).map(({ to }) => to),
+    ["type.ts", "a/effect.ts", "a/all.ts", "a/named.ts", "a/later.ts", "a/inline.ts"],
+  );
+});
+
+test("a circle of folders is found at any depth and length, though no files form one", () => {
+  assert.deepEqual(circlesOf("a/1 b/1", "b/2 a/2"), ["a/,b/"]);
+  assert.deepEqual(circlesOf("a/x/1 b/1", "b/2 c/1", "c/2 a/y/1"), ["a/,b/,c/"]);
+  assert.deepEqual(circlesOf("a/x/1 a/y/1", "a/y/2 a/x/2"), ["a/x/,a/y/"]);
+  assert.deepEqual(circlesOf("a/1 b/1", "b/1 c/1", "a/1 c/1"), []);
+});
+
+test("a parent may list the drivers of its port, but the port may not import one", () => {
+  assert.deepEqual(circlesOf("drivers evm/driver", "evm/driver port"), []);
+  assert.deepEqual(circlesOf("port evm/types", "evm/driver port"), ["evm/,port"]);
+});
+
+test("an import of a higher layer is found, also through a file that has no layer", () => {
+  const order = ["db/1", "log/1", "vault/1", "app/1"];
+  for (const [i, from] of order.entries()) {
+    for (const [j, to] of order.entries()) {
+      assert.equal(findUpwardImports([{ from, to }]).length, j > i ? 1 : 0, `${from} imports ${to}`);
+    }
+  }
+  assert.deepEqual(findUpwardImports(importsOf("http/1 helper", "helper vault/1", "index app/1")), [
+    "http/1 (plumbing) depends on vault/1 (a feature)",
+  ]);
+});
+
+test("the command fails on a circle and names its imports, and passes without one", (t) => {
+  const check = (sources: Record<string, string>) =>
+    spawnSync(process.execPath, [join(import.meta.dirname, "main.ts"), writePackage(t, sources)], { encoding: "utf8" });
+  const downward = { "vault/store.ts": `import "../log/heads.ts";` };
+  assert.equal(check(downward).status, 0);
+  const { status, stderr } = check({ ...downward, "log/search.ts": `import type { A } from "../vault/labels.ts";` });
+  assert.equal(status, 1);
+  assert.match(stderr, /server: circle: vault\/ → log\/ → vault\/[\s\S]*log\/search.ts imports vault\/labels.ts/);
+  assert.match(stderr, /log\/search.ts \(the log\) depends on vault\/labels.ts \(a feature\)/);
+});
