@@ -17,9 +17,9 @@ import {
 } from "@attestry/core/register";
 import { pino } from "pino";
 import { openNotaryIssuer } from "../packages/server/src/access/notary-issuer.ts";
-import { checkRecords } from "../packages/server/src/audit/registers/threads.ts";
-import { createNotary } from "../packages/server/src/create-notary.ts";
-import { createDataFolder } from "../packages/server/src/data-folder.ts";
+import { createDataFolder } from "../packages/server/src/folder/data-folder.ts";
+import { createNotary } from "../packages/server/src/notary/create-notary.ts";
+import { checkRecords } from "../packages/server/src/registers/audit/threads.ts";
 import { openRegisters } from "../packages/server/src/registers/open.ts";
 import type { Registers } from "../packages/server/src/registers/registers.ts";
 import { openRegisterStore } from "../packages/server/src/registers/sqlite/store.ts";

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { type TestContext, test } from "node:test";
 import { inspect } from "node:util";
 import { issue, noon, pem } from "../../core/test-kit/certificates.ts";
-import { type Database, openDatabase } from "../../server/src/storage/sqlserver/database.ts";
+import { type Database, openDatabase } from "../../server/src/db/sqlserver/database.ts";
 import { temporaryFolder } from "../test-kit/emulators.ts";
 import { type Asked, type Reply, startTdsServer, type TdsOptions, type TdsServer } from "../test-kit/tds.ts";
 import { hasSdk } from "./sdk.ts";

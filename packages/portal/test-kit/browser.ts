@@ -8,7 +8,7 @@ import { createRequire } from "node:module";
 import { join } from "node:path";
 import { after, type TestContext } from "node:test";
 import { type Browser, type BrowserContextOptions, chromium, type Page } from "playwright-core";
-import type { ServerOptions } from "../../server/src/server.ts";
+import type { ServerOptions } from "../../server/src/app/server.ts";
 import { startTestServer, type TestServer } from "../../server/test-kit/notary.ts";
 import { buildIfNeeded, distFolder } from "../build.ts";
 import { chromiumPath } from "./chromium.ts";

@@ -28,13 +28,11 @@ export {
   timeStampAuthority,
   timeStampAuthority as authorityPlace,
 } from "./anchoring/time-stamps.ts";
-export { type AuditDataOptions, auditData, type DataAuditSummary } from "./audit/data-folder.ts";
-export type { Finding, Finding as VaultFinding } from "./audit/finding.ts";
-export type { AuditSummary } from "./audit/log/audit.ts";
-export type { VaultAuditSummary } from "./audit/vault/audit.ts";
-export { createNotary } from "./create-notary.ts";
-export { createDataFolder, type DataFolder, dataFolder } from "./data-folder.ts";
-export { type AppOptions, createApp } from "./http/app.ts";
+export { type AppOptions, createApp } from "./app/app.ts";
+export { type AuditDataOptions, auditData, type DataAuditSummary } from "./app/audit/data-folder.ts";
+export type { NetworkAdvice, NetworkNode, NetworkRequest, Networks } from "./app/networks.ts";
+export { defaultRateLimits, type RunningServer, type ServerOptions, startServer } from "./app/server.ts";
+export { createDataFolder, type DataFolder, dataFolder } from "./folder/data-folder.ts";
 export { passphraseWanted } from "./http/listen.ts";
 export type { RateLimit } from "./http/rate-limit.ts";
 export {
@@ -47,9 +45,11 @@ export {
   type Passphrase,
 } from "./keys/file-signer.ts";
 export { publicKeyOf } from "./keys/pkcs8.ts";
-export type { Outcome, Registered } from "./log/registration.ts";
-export type { NetworkAdvice, NetworkNode, NetworkRequest, Networks } from "./networks.ts";
-export type { Notary, NotaryOptions, NotaryStatus, WitnessOption } from "./notary.ts";
-export { defaultRateLimits, type RunningServer, type ServerOptions, startServer } from "./server.ts";
-export { version } from "./version.ts";
+export type { AuditSummary } from "./log/audit/audit.ts";
+export type { Finding, Finding as VaultFinding } from "./log/audit/finding.ts";
+export { createNotary } from "./notary/create-notary.ts";
+export type { Notary, NotaryOptions, NotaryStatus, WitnessOption } from "./notary/notary.ts";
+export type { Outcome, Registered } from "./notary/registration.ts";
+export { version } from "./system/version.ts";
+export type { VaultAuditSummary } from "./vault/audit/audit.ts";
 export { type RunningWitness, startWitness, type WitnessServerOptions } from "./witness/server.ts";

@@ -1,6 +1,6 @@
 /** Is killed while it replaces the registers' key, at the first statement that has the text: `node doomed-key.ts DATA TEXT`. */
 import { StatementSync } from "node:sqlite";
-import { replaceRegistersKey } from "../src/keys/replace-registers-key.ts";
+import { replaceRegistersKey } from "../src/app/keys/replace-registers-key.ts";
 
 const [data = "", text = ""] = process.argv.slice(2);
 for (const method of ["run", "get"] as const) {

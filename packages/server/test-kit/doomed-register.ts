@@ -2,7 +2,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { localLedger } from "../src/anchoring/evm/local.ts";
-import { startServer } from "../src/server.ts";
+import { startServer } from "../src/app/server.ts";
 import { awaitLedger, sellTitle } from "./register-sale.ts";
 
 const [data = "", moment] = process.argv.slice(2);

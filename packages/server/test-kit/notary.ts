@@ -22,9 +22,9 @@ import {
   type Trust,
   thumbprintUri,
 } from "@attestry/core";
+import { type RunningServer, type ServerOptions, startServer } from "../src/app/server.ts";
 import { publicKeyOf } from "../src/keys/pkcs8.ts";
-import type { Notary } from "../src/notary.ts";
-import { type RunningServer, type ServerOptions, startServer } from "../src/server.ts";
+import type { Notary } from "../src/notary/notary.ts";
 
 export function temporaryFolder(t: TestContext): string {
   const folder = mkdtempSync(join(tmpdir(), "attestry-server-"));

@@ -15,7 +15,7 @@ import {
   type Step,
   signApproval,
 } from "@attestry/core/register";
-import type { ServerOptions } from "../src/server.ts";
+import type { ServerOptions } from "../src/app/server.ts";
 import { createIssuer, signerOf, startTestServer, type TestServer } from "./notary.ts";
 
 export interface Person {

@@ -4,7 +4,7 @@ import { cpSync, readFileSync, rmSync, statSync, truncateSync, writeFileSync } f
 import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
 import type { TestContext } from "node:test";
-import { auditData } from "../src/audit/data-folder.ts";
+import { auditData } from "../src/app/audit/data-folder.ts";
 import { temporaryFolder } from "./notary.ts";
 
 /** SQL, or a change of the file itself; and what the audit says. */

@@ -19,8 +19,8 @@ import { parsePolicy } from "@attestry/core/tlog";
 import { startWitness } from "@attestry/server";
 import { testLog, testWitness } from "../../../core/test-kit/log.ts";
 import { eventually } from "../../../ledger/test-kit/chain.ts";
-import { beginSuccessor } from "../../../server/src/backup/successor.ts";
-import { replaceLogKeys } from "../../../server/src/log/replace-keys.ts";
+import { beginSuccessor } from "../../../server/src/app/backup/successor.ts";
+import { replaceLogKeys } from "../../../server/src/app/keys/replace-log-keys.ts";
 import {
   createIssuer,
   now,

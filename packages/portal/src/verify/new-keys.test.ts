@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { generateKeyPairSync } from "node:crypto";
 import { test } from "node:test";
 import { sha256, trustFileLogs } from "@attestry/core";
-import { replaceLogKeys } from "../../../server/src/log/replace-keys.ts";
+import { replaceLogKeys } from "../../../server/src/app/keys/replace-log-keys.ts";
 import { createSealer, nativeHash, renewLog } from "../../../server/src/renewal/index.ts";
 import { startTestServer } from "../../../server/test-kit/notary.ts";
 import { register } from "../../test-kit/records.ts";

@@ -2,8 +2,8 @@
 import assert from "node:assert/strict";
 import { readdirSync } from "node:fs";
 import { test } from "node:test";
-import { en } from "../../../server/src/certificate/words/en.ts";
-import { es } from "../../../server/src/certificate/words/es.ts";
+import { en } from "../../../server/src/documents/words/en.ts";
+import { es } from "../../../server/src/documents/words/es.ts";
 
 /** Every text by its key. Of a function: the literal parts of its source. */
 function textsOf(value: unknown, key: string): [key: string, text: string][] {

@@ -4,9 +4,9 @@
  */
 
 import type { Logger } from "pino";
-import type { DataFolder } from "../data-folder.ts";
+import type { DataFolder } from "../folder/data-folder.ts";
 import { readOwnKeys } from "../keys/own-keys.ts";
-import type { Notary } from "../notary.ts";
+import type { Notary } from "../notary/notary.ts";
 import { type CookieJar, createCookie, type PublicAddress } from "./browser.ts";
 import { type Credentials, createCredentials } from "./credentials.ts";
 import { createIdentify, type Identify } from "./identify.ts";

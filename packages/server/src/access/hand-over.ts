@@ -11,9 +11,9 @@ import {
   thumbprintUri,
 } from "@attestry/core";
 import type { Logger } from "pino";
-import type { DataFolder } from "../data-folder.ts";
+import type { DataFolder } from "../folder/data-folder.ts";
 import { hasKeptKeys, keepOwnKeys, namesOf, readOwnKeys } from "../keys/own-keys.ts";
-import type { Notary } from "../notary.ts";
+import type { Notary } from "../notary/notary.ts";
 import type { NotaryIssuer } from "./notary-issuer.ts";
 
 /** An earlier key, and the entry in which a later one replaced it. */

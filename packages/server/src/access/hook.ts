@@ -5,9 +5,9 @@
 import type { TLSSocket } from "node:tls";
 import { AttestryError, type ErrorCode, isAttestryError } from "@attestry/core";
 import type { FastifyInstance, FastifyRequest } from "fastify";
+import { logRefusals } from "../http/security-hook.ts";
 import type { Identify } from "./identify.ts";
 import { can, type Permission, type Principal } from "./roles.ts";
-import { logRefusals } from "./security-hook.ts";
 
 declare module "fastify" {
   interface FastifyContextConfig {

@@ -1,10 +1,10 @@
 /** Keeps `DIR/notary.mark` up to date while the notary runs. */
 import type { PublicKey } from "@attestry/core";
 import type { Logger } from "pino";
-import { replacePrivateFile } from "../keys/private-file.ts";
-import type { Notary } from "../notary.ts";
+import type { Issuer } from "../log/issuers/issuer-store.ts";
+import type { Notary } from "../notary/notary.ts";
+import { replacePrivateFile } from "../system/private-file.ts";
 import { actionSubject } from "./action-event.ts";
-import type { Issuer } from "./issuer-store.ts";
 import type { NotaryIssuer } from "./notary-issuer.ts";
 import {
   encodeMark,

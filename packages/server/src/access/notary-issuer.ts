@@ -13,8 +13,8 @@ import {
   thumbprintUri,
 } from "@attestry/core";
 import { openOrCreateSigner } from "../keys/file-signer.ts";
-import type { Outcome } from "../log/registration.ts";
-import type { Notary } from "../notary.ts";
+import type { Notary } from "../notary/notary.ts";
+import type { Outcome } from "../notary/registration.ts";
 
 export interface NotaryIssuer {
   /** The statements' `iss`: the key's thumbprint URI. */

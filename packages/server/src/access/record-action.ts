@@ -4,7 +4,7 @@
  */
 import { sha256 } from "@attestry/core";
 import { findNewest } from "../log/search.ts";
-import type { Notary } from "../notary.ts";
+import type { Notary } from "../notary/notary.ts";
 import {
   type ActionName,
   actionContentType,

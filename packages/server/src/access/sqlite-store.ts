@@ -1,7 +1,7 @@
 /** The embedded `AccessStore`: one SQLite file; every write is synced before it returns. */
 import type { DatabaseSync, SQLOutputValue } from "node:sqlite";
 import { AttestryError } from "@attestry/core";
-import { guard, type OpenOptions, openSqliteFile, type SqliteFile } from "../storage/sqlite/file.ts";
+import { guard, type OpenOptions, openSqliteFile, type SqliteFile } from "../db/sqlite/file.ts";
 import { isRole, type Role } from "./roles.ts";
 import type { AccessStore, Action, Credential, Invitation, Session } from "./store.ts";
 

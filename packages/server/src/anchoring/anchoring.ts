@@ -8,7 +8,7 @@ import type { Signer } from "@attestry/core";
 import { type AnchorRecord, type AnchorStore, openSqliteAnchorStore } from "@attestry/ledger";
 import type { Logger } from "pino";
 import type { SeenHead } from "../log/continuity.ts";
-import type { CurrentHead } from "../storage/log-store.ts";
+import type { CurrentHead } from "../log/store/log-store.ts";
 import { checkKeptProof } from "./check.ts";
 import type { LedgerConfig, LedgerDetails } from "./ledger-config.ts";
 import {

@@ -1,6 +1,6 @@
 /** A Hyperledger Fabric channel as a ledger that a log can be anchored on. */
 import type { ChannelOptions, FabricLibraries } from "@attestry/ledger/fabric";
-import { loadAddOn } from "../add-ons.ts";
+import { loadAddOn } from "../system/add-ons.ts";
 import type { LedgerConfig, OpenLedger, Schedule } from "./ledger-config.ts";
 
 export interface FabricLedgerSettings extends Omit<ChannelOptions, "libraries">, Partial<Schedule> {}

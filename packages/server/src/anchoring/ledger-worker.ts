@@ -16,7 +16,7 @@ import {
 } from "@attestry/ledger";
 import type { Logger } from "pino";
 import type { SeenHead } from "../log/continuity.ts";
-import type { CurrentHead } from "../storage/log-store.ts";
+import type { CurrentHead } from "../log/store/log-store.ts";
 import { checkHealth, type HealthCheck } from "./health.ts";
 import type { LedgerConfig, LedgerDetails, OpenLedger } from "./ledger-config.ts";
 

@@ -1,17 +1,11 @@
 /** Reads the stored anchors of a log: those that cover an entry, and the newest. */
+
 import { encodeHex } from "@attestry/core";
 import type { AnchorRecord, AnchorState, AnchorStore, LedgerKind } from "@attestry/ledger";
 import type { Logger } from "pino";
+import type { AnchoredHead } from "../log/anchored-head.ts";
 import { createProofCheck } from "./check.ts";
 import type { CoveringAnchor } from "./covering.ts";
-
-/** The anchors of one head of the log. */
-export interface AnchoredHead {
-  readonly size: number;
-  readonly rootHash: Uint8Array;
-  readonly anchors: readonly Uint8Array[];
-  readonly timeStamps: readonly Uint8Array[];
-}
 
 export interface StoredAnchorsOptions {
   readonly store: AnchorStore;

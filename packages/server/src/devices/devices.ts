@@ -6,10 +6,10 @@
 import { AttestryError, encodeBase64Url, keyThumbprint, type PublicKey } from "@attestry/core";
 import type { DeviceReport } from "@attestry/core/client";
 import type { Access } from "../access/access.ts";
-import type { Issuers } from "../access/issuers.ts";
 import type { Principal } from "../access/roles.ts";
 import { hashSecret, newSecret } from "../access/secrets.ts";
 import type { Credential } from "../access/store.ts";
+import type { Issuers } from "../log/issuers/issuers.ts";
 
 export interface Device {
   readonly credential: Credential;

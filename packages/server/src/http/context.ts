@@ -1,11 +1,4 @@
-/** What all groups of routes share. */
-import type { Access } from "../access/access.ts";
-import type { Auditing } from "../audit/schedule.ts";
-import type { Networks } from "../networks.ts";
-import type { Notary } from "../notary.ts";
-import type { Registers } from "../registers/registers.ts";
-import type { OpenedAuthority } from "../tsa/open.ts";
-import type { Vault } from "../vault/vault.ts";
+/** What every group of routes gets. Each feature adds its own parts. */
 import type { Intake } from "./body.ts";
 import type { RateLimiter } from "./rate-limit.ts";
 
@@ -16,27 +9,12 @@ export interface Limits {
   readonly batchStatements: number;
 }
 
-export interface RouteContext {
-  readonly notary: Notary;
-  /** The notary's own time stamp authority. */
-  readonly authority: OpenedAuthority | undefined;
+export interface HttpContext {
   readonly intake: Intake;
   readonly limits: Limits;
   /** Counts statements; undefined: not limited. */
   readonly registering: RateLimiter | undefined;
   readonly isStopping: () => boolean;
-  /** Tokens, sessions, sign-in; without it only the administrator's token is accepted. */
-  readonly access: Access | undefined;
-  /** Content off-chain; without it its routes do not exist. */
-  readonly vault: Vault | undefined;
-  /** Undefined where several notaries share the log. */
-  readonly registers: Registers | undefined;
-  /** Why there are none. */
-  readonly noRegisters: string | undefined;
-  /** Audits of the notary's own data. */
-  readonly auditing: Auditing | undefined;
-  /** Plans ledger networks. */
-  readonly networks: Networks | undefined;
   /**
    * The notary's public address: an origin such as `https://notary.example.gov`. Undefined: the one that the client
    * used.

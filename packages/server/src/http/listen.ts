@@ -1,5 +1,5 @@
 /** Starting and stopping the HTTP servers of the notary and the witness. */
-import { type AddressInfo, isIPv4 } from "node:net";
+import type { AddressInfo } from "node:net";
 import { AttestryError } from "@attestry/core";
 import type { FastifyInstance } from "fastify";
 
@@ -42,9 +42,4 @@ export async function stop(app: FastifyInstance, timeout: number): Promise<void>
   } finally {
     clearTimeout(timer);
   }
-}
-
-/** Whether only this machine can reach the address. */
-export function isLoopback(host: string): boolean {
-  return host === "localhost" || host === "::1" || (isIPv4(host) && host.startsWith("127."));
 }

@@ -11,7 +11,7 @@ import {
   isAttestryError,
 } from "@attestry/core";
 import type { FastifyError, FastifyReply, FastifyRequest } from "fastify";
-import { isoTime } from "../iso-time.ts";
+import { isoTime } from "../system/iso-time.ts";
 
 /** SCRAPI's addresses, also those that no route has. */
 export const scrapiPath: RegExp = /^\/(entries|\.well-known\/scitt-[a-z]+)([/?]|$)/;

@@ -6,8 +6,8 @@ import { createPublicKey, type KeyObject, sign } from "node:crypto";
 import { readdir, readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { type Algorithm, AttestryError, type ErrorCode, type PublicKey, type Signer } from "@attestry/core/signing";
+import { readPrivateFile, writePrivateFile } from "../system/private-file.ts";
 import { encodeKeyPem, generatePrivateKey, parseKeyPem, publicKeyOf } from "./pkcs8.ts";
-import { readPrivateFile, writePrivateFile } from "./private-file.ts";
 
 export interface Passphrase {
   readonly passphrase?: string | undefined;

@@ -15,9 +15,9 @@ import {
   parseCoseKey,
   thumbprintUri,
 } from "@attestry/core";
-import type { DataFolder } from "../data-folder.ts";
+import type { DataFolder } from "../folder/data-folder.ts";
+import { replacePrivateFile } from "../system/private-file.ts";
 import { listKeyFiles } from "./file-signer.ts";
-import { replacePrivateFile } from "./private-file.ts";
 
 /** One COSE_Key (RFC 9052 §7) a line, in base64. */
 const knownKeys = "custody.pub";

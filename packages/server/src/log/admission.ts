@@ -13,10 +13,10 @@ import {
   sha256,
   thumbprintUri,
 } from "@attestry/core";
-import type { Issuers } from "../access/issuers.ts";
-import type { AdmittedEntry } from "../storage/log-store.ts";
+import type { Issuers } from "./issuers/issuers.ts";
 import type { CheckedStatement } from "./signatures/check.ts";
 import type { CheckOutcome, CheckPool } from "./signatures/pool.ts";
+import type { AdmittedEntry } from "./store/log-store.ts";
 
 export interface AdmissionOptions {
   readonly issuers: Issuers;

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { LookUpRange } from "../storage/log-store.ts";
 import { findCandidates } from "./candidates.ts";
+import type { LookUpRange } from "./store/log-store.ts";
 
 const size = 3_000_000;
 

@@ -2,7 +2,7 @@
  * The entries that are under all of several look-up keys, newest first. Each key skips ahead to the other keys' next
  * entry (a leapfrog join), so the work depends on the rarest key, whichever that is.
  */
-import type { LogStore } from "../storage/log-store.ts";
+import type { LogStore } from "./store/log-store.ts";
 
 export interface Candidates {
   /** The next index; undefined at the end, and when the limit of work is reached. */

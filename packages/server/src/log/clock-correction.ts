@@ -12,9 +12,9 @@ import {
   thumbprintUri,
   verifySignature,
 } from "@attestry/core";
-import type { AdmittedEntry, Head } from "../storage/log-store.ts";
 import type { HeadSigner, HeadVerifier } from "./heads.ts";
 import { checkStatement, createKnownKeys } from "./signatures/check.ts";
+import type { AdmittedEntry, Head } from "./store/log-store.ts";
 
 /** The `sub` of such statements. */
 export const correctionSubject = "clock";

@@ -5,10 +5,10 @@
 import { rm } from "node:fs/promises";
 import { AttestryError, checkConsistency, encodeUtf8, isAttestryError } from "@attestry/core";
 import type { Logger } from "pino";
-import { readPrivateFile, replacePrivateFile } from "../keys/private-file.ts";
-import type { Head, LogStore } from "../storage/log-store.ts";
+import { readPrivateFile, replacePrivateFile } from "../system/private-file.ts";
 import type { HeadVerifier } from "./heads.ts";
 import { createLogReader } from "./reader.ts";
+import type { Head, LogStore } from "./store/log-store.ts";
 
 /** A head that the log once published. */
 export type SeenHead = Pick<Head, "size" | "rootHash">;

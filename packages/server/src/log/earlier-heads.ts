@@ -11,9 +11,9 @@ import {
   type KeyChange,
   parseNote,
 } from "@attestry/core";
-import type { CurrentHead, SignedHead } from "../storage/log-store.ts";
 import type { HeadSigner } from "./heads.ts";
 import type { LogReader } from "./reader.ts";
+import type { CurrentHead, SignedHead } from "./store/log-store.ts";
 
 export interface EarlierHeads {
   /** Whether earlier keys signed the stored head of that size. */

@@ -1,9 +1,9 @@
 /** Tells of many entries whether later statements may be about them, without building their proofs. */
 import { encodeHex, entryHashes } from "@attestry/core";
 import type { EntryState } from "@attestry/core/client";
-import type { LogStore } from "../storage/log-store.ts";
 import { targetKey } from "./look-up-keys.ts";
 import { readEntry } from "./search.ts";
+import type { LogStore } from "./store/log-store.ts";
 
 /** Few, so that one request leaves a database's other connections to registrations. */
 const atOnce = 4;

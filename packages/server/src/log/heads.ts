@@ -32,8 +32,8 @@ import {
   verifySignature,
 } from "@attestry/core";
 import { createFileSigner, openOrCreateSigner, type Passphrase, readPublicKey } from "../keys/file-signer.ts";
-import type { CurrentHead, Head, SignedHead } from "../storage/log-store.ts";
 import { readKeyChanges } from "./key-changes.ts";
+import type { CurrentHead, Head, SignedHead } from "./store/log-store.ts";
 
 export interface LogKeys {
   readonly ed25519: Signer;

@@ -19,9 +19,9 @@ import {
   sha256,
   thumbprintUri,
 } from "@attestry/core";
-import { readPrivateFile, replacePrivateFile } from "../keys/private-file.ts";
-import type { LogStore, SignedHead } from "../storage/log-store.ts";
+import { readPrivateFile, replacePrivateFile } from "../system/private-file.ts";
 import { issuerKey } from "./look-up-keys.ts";
+import type { LogStore, SignedHead } from "./store/log-store.ts";
 
 export const changesFile = "log.changes";
 export const keyFiles: KeySet<string> = {

@@ -8,8 +8,8 @@ import { after, test } from "node:test";
 import { checkConsistency, checkInclusion, decodeHex } from "@attestry/core";
 import { checkWholeLog, readAll } from "../../test-kit/log/check-whole-log.ts";
 import { collectAudit, temporaryFolder } from "../../test-kit/log/sample-log.ts";
-import { openSqliteStore } from "../storage/sqlite/log-store.ts";
 import { createLogReader } from "./reader.ts";
+import { openSqliteStore } from "./store/sqlite/log-store.ts";
 
 const compileCache = mkdtempSync(join(tmpdir(), "attestry-kill-"));
 after(() => rmSync(compileCache, { recursive: true, force: true }));

@@ -4,8 +4,8 @@
  * it has nothing to write.
  */
 import { AttestryError, encodeHex, equalBytes, isAttestryError } from "@attestry/core";
-import type { AdmittedEntry, Batch, CurrentHead, Head, LogStore } from "../storage/log-store.ts";
 import { createNewestHead } from "./newest-head.ts";
+import type { AdmittedEntry, Batch, CurrentHead, Head, LogStore } from "./store/log-store.ts";
 import { growTree, type LoadedTree, loadTree, type Tree } from "./tree.ts";
 
 export interface Sequenced {

@@ -3,7 +3,7 @@
  * can collide, so a search reads each entry and compares the full value.
  */
 import { concatBytes, encodeUtf8, type StatementClaims, sha256 } from "@attestry/core/statement";
-import { keyLength } from "../storage/log-store.ts";
+import { keyLength } from "./store/log-store.ts";
 
 /** All keys of an entry. The order is fixed, since the audit derives them again. */
 export function lookUpKeys(claims: Omit<StatementClaims, "issuedAt">): Uint8Array {

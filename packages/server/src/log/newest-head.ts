@@ -3,8 +3,8 @@
  * and it extends the known one, so a restored or forked store is detected at once.
  */
 import { AttestryError, checkConsistency, equalBytes } from "@attestry/core";
-import type { CurrentHead, Head, LogStore } from "../storage/log-store.ts";
 import { createLogReader } from "./reader.ts";
+import type { CurrentHead, Head, LogStore } from "./store/log-store.ts";
 
 export interface NewestHead {
   /** Undefined only before the first head of a new log. */

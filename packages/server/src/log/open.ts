@@ -1,12 +1,10 @@
 /** Opens a notary's log with its keys and issuers, and checks that they belong together. */
 
 import { AttestryError, isAttestryError } from "@attestry/core";
-import type { IssuerStore } from "../access/issuer-store.ts";
-import type { DataFolder } from "../data-folder.ts";
-import type { LogStore, SignedHead } from "../storage/log-store.ts";
-import { openStorage } from "../storage/open.ts";
-import { lockFolder } from "../storage/sqlite/database.ts";
-import type { Storage } from "../storage/storage.ts";
+import { openStorage } from "../app/storage/open.ts";
+import type { Storage } from "../app/storage/storage.ts";
+import { lockFolder } from "../db/sqlite/database.ts";
+import type { DataFolder } from "../folder/data-folder.ts";
 import {
   createHeadSigner,
   createHeadVerifier,
@@ -15,7 +13,9 @@ import {
   openLogKeys,
   readLogPublicKeys,
 } from "./heads.ts";
+import type { IssuerStore } from "./issuers/issuer-store.ts";
 import { checkLastChange, finishKeyChange } from "./key-changes.ts";
+import type { LogStore, SignedHead } from "./store/log-store.ts";
 
 export interface OpenLogOptions {
   readonly origin?: string;

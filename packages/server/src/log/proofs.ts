@@ -21,16 +21,16 @@ import {
 } from "@attestry/core";
 import type { EntryState } from "@attestry/core/client";
 import type { Logger } from "pino";
-import type { Issuers } from "../access/issuers.ts";
-import type { AnchoredHead } from "../anchoring/stored-anchors.ts";
-import type { CurrentHead, LogStore } from "../storage/log-store.ts";
-import { createKeptNotes } from "../witness/kept.ts";
+import type { AnchoredHead } from "./anchored-head.ts";
+import { createKeptNotes } from "./cosigned.ts";
 import { createEarlierHeads } from "./earlier-heads.ts";
 import { readEntryStates } from "./entry-states.ts";
 import type { HeadSigner } from "./heads.ts";
+import type { Issuers } from "./issuers/issuers.ts";
 import { targetByKey, targetKey } from "./look-up-keys.ts";
 import type { LogReader } from "./reader.ts";
 import { type FoundEntry, readEntry } from "./search.ts";
+import type { CurrentHead, LogStore } from "./store/log-store.ts";
 
 /** Writes the receipt of one entry of a list, as a byte string. */
 export type WriteReceipt = (writer: CborWriter, at: number) => void;

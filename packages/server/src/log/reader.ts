@@ -13,7 +13,7 @@ import {
   type TileAddress,
   tileWidth,
 } from "@attestry/core";
-import type { LogStore } from "../storage/log-store.ts";
+import type { LogStore } from "./store/log-store.ts";
 
 export interface LogReader {
   /** The inclusion proof of an entry in the tree of `size` leaves, from the leaf's sibling up. */

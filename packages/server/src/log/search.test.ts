@@ -6,11 +6,11 @@ import { after, before, test } from "node:test";
 import { leafHash, parseStatement, type Relation, type StatementClaims } from "@attestry/core";
 import fc from "fast-check";
 import { createIssuer, randomDigest } from "../../test-kit/notary.ts";
-import { createNotary } from "../create-notary.ts";
-import type { Notary } from "../notary.ts";
-import type { LogStore, LookUpRange } from "../storage/log-store.ts";
+import { createNotary } from "../notary/create-notary.ts";
+import type { Notary } from "../notary/notary.ts";
 import { targetByKey } from "./look-up-keys.ts";
 import { type EntryQuery, findEntries } from "./search.ts";
+import type { LogStore, LookUpRange } from "./store/log-store.ts";
 
 interface Known {
   readonly claims: Omit<StatementClaims, "issuedAt">;

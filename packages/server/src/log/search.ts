@@ -2,10 +2,10 @@
  * Searches entries by file hash, issuer, subject, relation and time of registration. Newest first, a page at a time.
  */
 import { AttestryError, equalBytes, leafHash, parseStatement, type Statement } from "@attestry/core";
-import type { LogStore } from "../storage/log-store.ts";
 import { findCandidates } from "./candidates.ts";
 import { digestKey, issuerKey, subjectKey, targetByKey, targetKey } from "./look-up-keys.ts";
 import { sizeBefore } from "./size-before.ts";
+import type { LogStore } from "./store/log-store.ts";
 
 export interface EntryQuery {
   /** SHA-256 of the file. */

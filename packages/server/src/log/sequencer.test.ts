@@ -13,9 +13,9 @@ import {
   temporaryFolder,
   testClock,
 } from "../../test-kit/log/sample-log.ts";
-import type { AdmittedEntry, Batch, Head, LogStore } from "../storage/log-store.ts";
-import { openSqliteStore } from "../storage/sqlite/log-store.ts";
 import type { Sequenced, Sequencer } from "./sequencer.ts";
+import type { AdmittedEntry, Batch, Head, LogStore } from "./store/log-store.ts";
+import { openSqliteStore } from "./store/sqlite/log-store.ts";
 
 function openStore(t: TestContext): LogStore {
   const store = openSqliteStore({ folder: temporaryFolder(t), origin });

@@ -3,9 +3,9 @@
  * one gathers; each batch needs one signed head.
  */
 import { AttestryError, isAttestryError } from "@attestry/core";
-import type { AdmittedEntry, CurrentHead } from "../storage/log-store.ts";
 import { createGathering } from "./gathering.ts";
 import { createLogWriter, type LogWriterOptions, type Sequenced } from "./log-writer.ts";
+import type { AdmittedEntry, CurrentHead } from "./store/log-store.ts";
 
 export type { Sequenced } from "./log-writer.ts";
 

@@ -1,5 +1,5 @@
 /** The log's size at a given time, also across a correction of its clock. */
-import type { LogStore } from "../storage/log-store.ts";
+import type { LogStore } from "./store/log-store.ts";
 
 /** The size of the last head before `time`, whole seconds of Unix time. */
 export async function sizeBefore(store: Pick<LogStore, "sizeAt" | "readHeadOf">, time: number): Promise<number> {

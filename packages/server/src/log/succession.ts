@@ -1,8 +1,8 @@
 /** The entry with which a successor log names its predecessor (docs/format/backup.md). */
 import { createHash } from "node:crypto";
 import { createReadStream } from "node:fs";
-import type { LogStore } from "../storage/log-store.ts";
 import { findEntries } from "./search.ts";
+import type { LogStore } from "./store/log-store.ts";
 
 export const successionKind = {
   subject: "predecessor",

@@ -9,8 +9,8 @@ import {
   hashLength,
   leafHash,
 } from "@attestry/core";
-import type { CurrentHead, LogStore, Tile } from "../storage/log-store.ts";
 import { createLogReader } from "./reader.ts";
+import type { CurrentHead, LogStore, Tile } from "./store/log-store.ts";
 
 /** What appending needs: the roots of the complete subtrees, and for each level the hashes of its unfinished tile. */
 export interface Tree {

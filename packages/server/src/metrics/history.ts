@@ -5,7 +5,7 @@
 import type { StatusHistory as HistoryJson, HistorySpan } from "@attestry/core/client";
 import type { CoveringAnchor } from "../anchoring/covering.ts";
 import { sizeBefore } from "../log/size-before.ts";
-import type { LogStore } from "../storage/log-store.ts";
+import type { LogStore } from "../log/store/log-store.ts";
 import type { Latency } from "./latency.ts";
 
 /** Length of a step in seconds, and number of steps. */

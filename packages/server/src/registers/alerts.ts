@@ -8,7 +8,7 @@ import { AttestryError, encodeBase64, encodeBase64Url, encodeUtf8 } from "@attes
 import type { NewFollow, RegisterNews } from "@attestry/core/client";
 import { parseStep } from "@attestry/core/register";
 import type { Logger } from "pino";
-import { isoTime } from "../iso-time.ts";
+import { isoTime } from "../system/iso-time.ts";
 import { noRecord, type RegisterContext } from "./context.ts";
 import { isPublicStep } from "./discretion.ts";
 import type { Delivery, NewsItem } from "./news-store.ts";

@@ -4,9 +4,9 @@ import { test } from "node:test";
 import { type Change, newVersion, parseRules } from "@attestry/core/register";
 import { person, startRegister } from "../../test-kit/register.ts";
 import { openNotaryIssuer } from "../access/notary-issuer.ts";
-import { auditData } from "../audit/data-folder.ts";
-import { createNotary } from "../create-notary.ts";
-import { dataFolder } from "../data-folder.ts";
+import { auditData } from "../app/audit/data-folder.ts";
+import { dataFolder } from "../folder/data-folder.ts";
+import { createNotary } from "../notary/create-notary.ts";
 import { createRegisterRecorder } from "./recording.ts";
 import { openRegisterStore } from "./sqlite/store.ts";
 

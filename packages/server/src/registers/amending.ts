@@ -19,7 +19,7 @@ import {
   shippedRules,
   withApprovals,
 } from "@attestry/core/register";
-import { isoTime } from "../iso-time.ts";
+import { isoTime } from "../system/iso-time.ts";
 import type { RegisterContext } from "./context.ts";
 import { partiesOf } from "./kept-approval.ts";
 import type { RuleFile } from "./rule-book.ts";

@@ -5,7 +5,7 @@
 import { encodeBase64Url } from "@attestry/core";
 import type { ApplicationState, ApplicationSummary } from "@attestry/core/client";
 import { type Decision, type Missing, type Party, parseStep, type Rules } from "@attestry/core/register";
-import { isoTime } from "../iso-time.ts";
+import { isoTime } from "../system/iso-time.ts";
 import type { RegisterContext } from "./context.ts";
 import { createDecider } from "./decider.ts";
 import { signedBy } from "./kept-approval.ts";

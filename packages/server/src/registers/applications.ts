@@ -15,7 +15,7 @@ import {
   recordsOf,
   type Step,
 } from "@attestry/core/register";
-import { isoTime } from "../iso-time.ts";
+import { isoTime } from "../system/iso-time.ts";
 import { isDecided, outlookOf, stateOf } from "./application-state.ts";
 import type { RegisterContext } from "./context.ts";
 import { checkNamed } from "./court-steps.ts";

@@ -6,7 +6,7 @@ import { encodeHex, parseStatement, sha256 } from "@attestry/core";
 import { type Hash, parseStep, recordSubject } from "@attestry/core/register";
 import type { NotaryIssuer } from "../access/notary-issuer.ts";
 import { findNewest } from "../log/search.ts";
-import type { Notary } from "../notary.ts";
+import type { Notary } from "../notary/notary.ts";
 
 /** The content type of those statements. */
 export const appliedContentType = "application/vnd.attestry.register-application+cbor";

@@ -2,7 +2,7 @@
 import type { PublicKey } from "@attestry/core";
 import { claimsOf, credentialContentType, issueCredential, signedPart } from "@attestry/core/credential";
 import { recordSubject } from "@attestry/core/register";
-import type { Notary } from "../notary.ts";
+import type { Notary } from "../notary/notary.ts";
 import type { RegisterContext } from "./context.ts";
 import { checkInForce } from "./extracting.ts";
 import { describeRecord } from "./reading.ts";

@@ -8,7 +8,7 @@ import { createRegisterClient } from "@attestry/core/client";
 import type { Change } from "@attestry/core/register";
 import { startTestServer } from "../../test-kit/notary.ts";
 import { person, startRegister } from "../../test-kit/register.ts";
-import { auditData } from "../audit/data-folder.ts";
+import { auditData } from "../app/audit/data-folder.ts";
 
 test("records that are missing are derived from their steps, and a register that is lost is not begun anew", async (t) => {
   const { server, apply, ownTitle, officer, registrar } = await startRegister(t);

@@ -25,10 +25,10 @@ import {
   recordSubject,
   standing,
 } from "@attestry/core/register";
-import type { CertificateLanguage } from "../certificate/words.ts";
-import { isoTime } from "../iso-time.ts";
+import type { CertificateLanguage } from "../documents/words.ts";
 import { findNewest } from "../log/search.ts";
-import type { Notary } from "../notary.ts";
+import type { Notary } from "../notary/notary.ts";
+import { isoTime } from "../system/iso-time.ts";
 import { noRecord, type RegisterContext } from "./context.ts";
 import { describeRecord } from "./reading.ts";
 import { relatedSteps } from "./related-steps.ts";

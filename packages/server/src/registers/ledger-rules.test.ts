@@ -24,9 +24,9 @@ import {
 import { createIssuer, temporaryFolder } from "../../test-kit/notary.ts";
 import { hashOf, type Person, person } from "../../test-kit/register.ts";
 import { openNotaryIssuer } from "../access/notary-issuer.ts";
-import { auditData } from "../audit/data-folder.ts";
-import { createNotary } from "../create-notary.ts";
-import { dataFolder } from "../data-folder.ts";
+import { auditData } from "../app/audit/data-folder.ts";
+import { dataFolder } from "../folder/data-folder.ts";
+import { createNotary } from "../notary/create-notary.ts";
 import { openRegisters } from "./open.ts";
 import type { Registers } from "./registers.ts";
 import { openRegisterStore } from "./sqlite/store.ts";

@@ -24,7 +24,7 @@ import {
 } from "@attestry/core/register";
 import type { LedgerVersion, RegisterLedger, SentStep } from "@attestry/ledger";
 import type { NotaryIssuer } from "../access/notary-issuer.ts";
-import type { Notary } from "../notary.ts";
+import type { Notary } from "../notary/notary.ts";
 import { createAppliedSteps } from "./applied.ts";
 import { createLedgerQueue, type LedgerQueue, type LedgerQueueParts } from "./ledger-queue.ts";
 

@@ -2,7 +2,7 @@
 import { tidyText } from "@attestry/core";
 import type { OldEntry, OldHolder, OldRecord } from "@attestry/core/client";
 import { charges, isByName, isNameField, type Party, type RecordState } from "@attestry/core/register";
-import { isoTime } from "../iso-time.ts";
+import { isoTime } from "../system/iso-time.ts";
 import type { Names } from "./reading.ts";
 
 /** @param record its current state */

@@ -4,11 +4,11 @@ import { parseStep, partyOf, rulesSubject, shippedRules } from "@attestry/core/r
 import type { Logger } from "pino";
 import type { EarlierIssuer } from "../access/hand-over.ts";
 import type { NotaryIssuer } from "../access/notary-issuer.ts";
-import { isLoopback } from "../http/listen.ts";
+import { openStorage } from "../app/storage/open.ts";
+import { poll } from "../db/shared/poll.ts";
 import { findNewest } from "../log/search.ts";
-import type { Notary } from "../notary.ts";
-import { openStorage } from "../storage/open.ts";
-import { poll } from "../storage/shared/poll.ts";
+import type { Notary } from "../notary/notary.ts";
+import { isLoopback } from "../system/loopback.ts";
 import { createAlerts } from "./alerts.ts";
 import { type RegisterContext, turnOf } from "./context.ts";
 import { deriveRecords } from "./deriving.ts";

@@ -9,7 +9,7 @@ import {
   parseStep,
   type RecordState,
 } from "@attestry/core/register";
-import { isoTime } from "../iso-time.ts";
+import { isoTime } from "../system/iso-time.ts";
 import { noRecord, type RegisterContext } from "./context.ts";
 import { describeDecider } from "./deciding.ts";
 import { describeFreezes } from "./frozen.ts";

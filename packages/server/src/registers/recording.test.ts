@@ -10,9 +10,9 @@ import { recordSubject } from "@attestry/core/register";
 import { pino } from "pino";
 import { startTestServer, type TestServer, temporaryFolder, trustIn } from "../../test-kit/notary.ts";
 import { openNotaryIssuer } from "../access/notary-issuer.ts";
-import { auditData } from "../audit/data-folder.ts";
-import { createNotary } from "../create-notary.ts";
-import { dataFolder } from "../data-folder.ts";
+import { auditData } from "../app/audit/data-folder.ts";
+import { dataFolder } from "../folder/data-folder.ts";
+import { createNotary } from "../notary/create-notary.ts";
 import { openRegisters } from "./open.ts";
 
 const title = (number: string, name = "A. Moreau") => ({ number, holders: [{ name, share: [1, 1] as const }] });

@@ -13,7 +13,7 @@ import {
 } from "@attestry/core/register";
 import type { EventKind, NotaryIssuer } from "../access/notary-issuer.ts";
 import { findNewest } from "../log/search.ts";
-import type { Notary } from "../notary.ts";
+import type { Notary } from "../notary/notary.ts";
 import type { NewPending, Pending, RegisterStore, Secret } from "./store.ts";
 
 /** The content type of statements that mark an extract as outdated; they are about its entry's leaf hash. */

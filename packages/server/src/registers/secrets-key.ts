@@ -1,7 +1,7 @@
 /** The key that encrypts names and values: stored with them, and wrapped by the newest key of `keys/registers.keyring`. */
 import { existsSync } from "node:fs";
 import { AttestryError, equalBytes } from "@attestry/core";
-import type { DataFolder } from "../data-folder.ts";
+import type { DataFolder } from "../folder/data-folder.ts";
 import { newDataKey } from "../vault/format/stream.ts";
 import { wrapperIdOf } from "../vault/keys/key-wrapper.ts";
 import type { Keyring } from "../vault/keys/local-keyring.ts";

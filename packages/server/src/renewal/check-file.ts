@@ -11,8 +11,8 @@ import {
   renewalTree,
 } from "@attestry/core/renewal";
 import { checkTokenByItself } from "../anchoring/check.ts";
-import type { LogStore } from "../storage/log-store.ts";
-import { openReadOnly } from "../storage/sqlite/read-only.ts";
+import { openReadOnly } from "../db/sqlite/read-only.ts";
+import type { LogStore } from "../log/store/log-store.ts";
 import { nativeHash } from "./seal.ts";
 import { blockLength, blockTree, readBlock } from "./stored.ts";
 

@@ -30,7 +30,7 @@ import {
 import { testLog } from "../../../core/test-kit/log.ts";
 import { createIssuer, now, refusal, startTestServer, temporaryFolder, trustIn } from "../../test-kit/notary.ts";
 import { serveAnswers, testAuthority } from "../../test-kit/tsa.ts";
-import { auditData } from "../audit/data-folder.ts";
+import { auditData } from "../app/audit/data-folder.ts";
 import { requestTimeStamp } from "../tsa/client.ts";
 import { renewLog } from "./renew-log.ts";
 import { createSealer, nativeHash, type Sealer, type SealerOptions } from "./seal.ts";

@@ -10,7 +10,7 @@ import {
   renewalToBeSigned,
 } from "@attestry/core/renewal";
 import { encodeKeyPem, parseKeyPem } from "../keys/pkcs8.ts";
-import { readPrivateFile, writePrivateFile } from "../keys/private-file.ts";
+import { readPrivateFile, writePrivateFile } from "../system/private-file.ts";
 import { requestTimeStamp } from "../tsa/client.ts";
 
 export interface Sealer {

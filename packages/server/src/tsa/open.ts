@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { encodeBase64, isAttestryError, parsePemCertificates, type Signer } from "@attestry/core";
 import type { Logger } from "pino";
 import { openOrCreateSigner, type Passphrase } from "../keys/file-signer.ts";
-import { readPrivateFile, writePrivateFile } from "../keys/private-file.ts";
+import { readPrivateFile, writePrivateFile } from "../system/private-file.ts";
 import { createTimeStampAuthority, type TimeStampAuthority } from "./authority.ts";
 import { createAuthorityCertificates } from "./certificates.ts";
 

@@ -1,12 +1,13 @@
 /** `POST /tsa`: the time stamp authority over HTTP (RFC 3161 §3.4). */
 import type { FastifyInstance } from "fastify";
 import { takeBytes } from "../http/body.ts";
-import type { RouteContext } from "../http/context.ts";
+import type { HttpContext } from "../http/context.ts";
+import type { OpenedAuthority } from "./open.ts";
 
 /** Refusals are answers too: status 200, with the reason in the body. */
 export async function timeStampRoutes(
   app: FastifyInstance,
-  { authority, intake }: Pick<RouteContext, "authority" | "intake">,
+  { authority, intake }: Pick<HttpContext, "intake"> & { readonly authority: OpenedAuthority | undefined },
 ): Promise<void> {
   if (authority === undefined) return;
   takeBytes(app, ["application/timestamp-query"], intake);

@@ -5,7 +5,7 @@
 import { resolve } from "node:path";
 import { AttestryError } from "@attestry/core";
 import { type TObject, Type } from "typebox";
-import { readSecretFile } from "../keys/private-file.ts";
+import { readSecretFile } from "../system/private-file.ts";
 import type { Forms } from "./config-check.ts";
 import type { KeyWrapper } from "./keys/key-wrapper.ts";
 import type { ObjectStore } from "./objects/object-store.ts";

@@ -6,7 +6,7 @@
 import { existsSync, readFileSync } from "node:fs";
 import { AttestryError, decodeSavedText } from "@attestry/core";
 import { type TObject, Type } from "typebox";
-import { replacePrivateFile } from "../keys/private-file.ts";
+import { replacePrivateFile } from "../system/private-file.ts";
 import { type AzureObjectsConfig, azureObjectsForms, type KeyVaultConfig, keyVaultForm } from "./azure.ts";
 import { type Forms, problemIn } from "./config-check.ts";
 import { defaultRecordClasses, maxRetentionDays, type RecordClasses, type Retention } from "./retention.ts";

@@ -18,7 +18,7 @@ import {
 import { createNotaryClient, createVaultClient } from "@attestry/core/client";
 import { randomContent, startVaultServer, type VaultServer } from "../../test-kit/http/vault.ts";
 import { temporaryFolder, trustIn } from "../../test-kit/notary.ts";
-import { auditData } from "../audit/data-folder.ts";
+import { auditData } from "../app/audit/data-folder.ts";
 import { createFileSigner } from "../keys/file-signer.ts";
 
 async function custodyOf(server: VaultServer, id: string): Promise<string[]> {

@@ -12,9 +12,9 @@ import {
   temporaryFolder,
 } from "../../test-kit/vault/sample-vault.ts";
 import { playScenario, type Reach, tellSteps } from "../../test-kit/vault/steps.ts";
-import { auditedLog } from "../audit/read-log.ts";
-import { auditVault } from "../audit/vault/audit.ts";
-import { openSqliteStore } from "../storage/sqlite/log-store.ts";
+import { auditedLog } from "../log/audit/read-log.ts";
+import { openSqliteStore } from "../log/store/sqlite/log-store.ts";
+import { auditVault } from "./audit/audit.ts";
 import { createVault } from "./create-vault.ts";
 import { type KeyWrapper, wrapperIdOf } from "./keys/key-wrapper.ts";
 import type { ObjectStore } from "./objects/object-store.ts";

@@ -6,7 +6,7 @@ import { after, test } from "node:test";
 import { randomContent, startVaultServer, type VaultServer } from "../../test-kit/http/vault.ts";
 import { refusal, temporaryFolder } from "../../test-kit/notary.ts";
 import { makeToken, missingHsm, softHsm } from "../../test-kit/vault/softhsm.ts";
-import { auditData } from "../audit/data-folder.ts";
+import { auditData } from "../app/audit/data-folder.ts";
 
 const token = "attestry-test";
 const ownNonces = join(import.meta.dirname, "../../test-kit/vault/own-nonces.ts");

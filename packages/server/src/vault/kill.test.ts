@@ -16,9 +16,9 @@ import {
   temporaryFolder,
 } from "../../test-kit/vault/sample-vault.ts";
 import { playScenario } from "../../test-kit/vault/steps.ts";
-import { auditedLog } from "../audit/read-log.ts";
-import { auditVault } from "../audit/vault/audit.ts";
-import { openSqliteStore } from "../storage/sqlite/log-store.ts";
+import { auditedLog } from "../log/audit/read-log.ts";
+import { openSqliteStore } from "../log/store/sqlite/log-store.ts";
+import { auditVault } from "./audit/audit.ts";
 
 const compileCache = mkdtempSync(join(tmpdir(), "attestry-kill-"));
 after(() => rmSync(compileCache, { recursive: true, force: true }));

@@ -1,6 +1,6 @@
 /** Finds objects and their custody events by id, or by the hash of the content. */
 import { AttestryError, decodeHex, equalBytes, parseCustodyEvent, sha256 } from "@attestry/core";
-import type { Notary } from "../notary.ts";
+import type { Notary } from "../notary/notary.ts";
 import type { Catalogue, ObjectQuery, StoredObject } from "./catalogue/catalogue.ts";
 import { isObjectId } from "./objects/object-store.ts";
 import type { CustodyRecord, FoundObjects, Vault, VaultObject } from "./vault.ts";

@@ -2,10 +2,10 @@
 import type { Logger } from "pino";
 import { handOver } from "../access/hand-over.ts";
 import type { NotaryIssuer } from "../access/notary-issuer.ts";
-import type { DataFolder } from "../data-folder.ts";
-import type { Notary } from "../notary.ts";
-import { openStorage } from "../storage/open.ts";
-import type { Storage } from "../storage/storage.ts";
+import { openStorage } from "../app/storage/open.ts";
+import type { Storage } from "../app/storage/storage.ts";
+import type { DataFolder } from "../folder/data-folder.ts";
+import type { Notary } from "../notary/notary.ts";
 import type { Catalogue } from "./catalogue/catalogue.ts";
 import { readVaultConfig, writeRecordClass } from "./config.ts";
 import { createVault } from "./create-vault.ts";

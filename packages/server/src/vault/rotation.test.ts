@@ -5,7 +5,7 @@ import { AttestryError } from "@attestry/core";
 import { pino } from "pino";
 import { refusal, temporaryFolder } from "../../test-kit/notary.ts";
 import { collect, openTestVault, sampleContent, type TestVault } from "../../test-kit/vault/sample-vault.ts";
-import { createDataFolder } from "../data-folder.ts";
+import { createDataFolder } from "../folder/data-folder.ts";
 import { createKeyring } from "./keys/local-keyring.ts";
 import { openLocalKeyring } from "./open-keys.ts";
 import { createRotation, type Rotation } from "./rotation.ts";

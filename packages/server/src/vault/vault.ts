@@ -7,7 +7,7 @@ import type { CustodyEvent } from "@attestry/core";
 import type { Logger } from "pino";
 import type { EarlierIssuer } from "../access/hand-over.ts";
 import type { NotaryIssuer } from "../access/notary-issuer.ts";
-import type { Notary } from "../notary.ts";
+import type { Notary } from "../notary/notary.ts";
 import type { Catalogue, Content, ObjectFacts, ObjectQuery } from "./catalogue/catalogue.ts";
 import type { KeyWrapper } from "./keys/key-wrapper.ts";
 import type { Labels } from "./labels.ts";

@@ -18,7 +18,7 @@ import {
   sha256,
   type VerifierKey,
 } from "@attestry/core";
-import type { CurrentHead } from "../storage/log-store.ts";
+import type { CurrentHead } from "../log/store/log-store.ts";
 
 export interface WitnessTarget {
   /** Submission prefix; `/add-checkpoint` is appended. */

@@ -6,7 +6,7 @@
 import { type ErrorCode, encodeNote, encodeUtf8, isAttestryError, type NoteSignature, parseNote } from "@attestry/core";
 import { satisfies, type WitnessGroup } from "@attestry/core/tlog";
 import type { Logger } from "pino";
-import type { CurrentHead } from "../storage/log-store.ts";
+import type { CurrentHead } from "../log/store/log-store.ts";
 import { askWitness, type WitnessTarget } from "./ask.ts";
 
 export type { WitnessTarget } from "./ask.ts";

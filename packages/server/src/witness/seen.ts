@@ -5,7 +5,7 @@
 import { isAttestryError } from "@attestry/core";
 import type { Logger } from "pino";
 import type { Continuity } from "../log/continuity.ts";
-import type { LogStore } from "../storage/log-store.ts";
+import type { LogStore } from "../log/store/log-store.ts";
 import { readLatest, type WitnessTarget } from "./ask.ts";
 
 export interface WitnessesSeenOptions {

@@ -2,7 +2,7 @@
 import { dirname } from "node:path";
 import { DatabaseSync } from "node:sqlite";
 import { AttestryError, type KeyHistory } from "@attestry/core";
-import { cannotBeUsed, folderInUse } from "../storage/sqlite/database.ts";
+import { cannotBeUsed, folderInUse } from "../db/sqlite/database.ts";
 
 export interface WitnessedHead {
   readonly size: number;

@@ -40,7 +40,7 @@ import {
   trustIn,
 } from "../../test-kit/notary.ts";
 import { until } from "../../test-kit/postgres/until.ts";
-import { startServer } from "../server.ts";
+import { startServer } from "../app/server.ts";
 import { type RunningWitness, startWitness } from "./server.ts";
 import { openWitnessState } from "./state.ts";
 

@@ -3,14 +3,14 @@ import { createHash } from "node:crypto";
 import { once } from "node:events";
 import { type IncomingMessage, request } from "node:http";
 import { encodeHex } from "@attestry/core";
-import { startServer } from "../../src/server.ts";
+import { startServer } from "../../src/app/server.ts";
 import { createIssuer, postCose } from "../notary.ts";
 
 const [data = ""] = process.argv.slice(2);
 const server = await startServer({ data, port: 0 });
 const issuer = createIssuer();
 await server.notary.issuers.addKey(issuer.signer.publicKey);
-const { readPrivateFile } = await import("../../src/keys/private-file.ts");
+const { readPrivateFile } = await import("../../src/system/private-file.ts");
 const token = (await readPrivateFile(`${data}/admin.token`)).trim();
 const authorization = `Bearer ${token}`;
 

@@ -4,7 +4,7 @@ import { randomBytes } from "node:crypto";
 import type { TestContext } from "node:test";
 import { encodeHex, sha256 } from "@attestry/core";
 import type { Role } from "../../src/access/roles.ts";
-import type { ServerOptions } from "../../src/server.ts";
+import type { ServerOptions } from "../../src/app/server.ts";
 import { postJson, startTestServer, type TestServer } from "../notary.ts";
 
 export interface VaultServer extends TestServer {

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
 import { sha256 } from "@attestry/core";
-import type { Issuer, IssuerStore } from "../../src/access/issuer-store.ts";
+import type { Issuer, IssuerStore } from "../../src/log/issuers/issuer-store.ts";
 import { refusal } from "../notary.ts";
 
 /** Where a test's issuers are kept: `open` opens the same storage each time. */

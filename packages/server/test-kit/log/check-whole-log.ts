@@ -4,7 +4,7 @@
  */
 import assert from "node:assert/strict";
 import { createHash } from "node:crypto";
-import { entriesPerRun, type LogRows, type LogStore, splitKeys } from "../../src/storage/log-store.ts";
+import { entriesPerRun, type LogRows, type LogStore, splitKeys } from "../../src/log/store/log-store.ts";
 import { checkHead, checkNote, deriveEntry } from "./sample-log.ts";
 
 /** Gives the leaf hashes, in hexadecimal and in order. @throws AssertionError at the first thing that does not hold */

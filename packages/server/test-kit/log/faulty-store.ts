@@ -1,6 +1,6 @@
 /** A store that fails on command: before the wrapped store was asked, or after it has done what it was asked. */
 import { AttestryError } from "@attestry/core";
-import type { LogStore } from "../../src/storage/log-store.ts";
+import type { LogStore } from "../../src/log/store/log-store.ts";
 
 export type Step = "readHead" | "append" | "findSeen" | "readEntries" | "readTile";
 

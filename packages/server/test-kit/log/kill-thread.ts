@@ -1,3 +1,3 @@
 /** The thread that writes the log of `kill-child.ts`. */
 import "./kill-steps.ts";
-import "../../src/storage/sqlite/writer-thread.ts";
+import "../../src/log/store/sqlite/writer-thread.ts";

@@ -3,9 +3,9 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { encodeHex } from "@attestry/core";
 import fc from "fast-check";
+import type { AdmittedEntry, Batch, CurrentHead, LogStore } from "../../src/log/store/log-store.ts";
+import { entriesPerRun } from "../../src/log/store/log-store.ts";
 import { growTree, loadTree } from "../../src/log/tree.ts";
-import type { AdmittedEntry, Batch, CurrentHead, LogStore } from "../../src/storage/log-store.ts";
-import { entriesPerRun } from "../../src/storage/log-store.ts";
 import { checkWholeLog, readAll } from "./check-whole-log.ts";
 import { lookUpKey, sampleEntries, sampleEntry, signHead } from "./sample-log.ts";
 

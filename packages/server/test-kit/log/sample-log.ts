@@ -4,11 +4,11 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { AttestryError, concatBytes, decodeUtf8, encodeHex, encodeUtf8, leafHash, sha256 } from "@attestry/core";
-import type { Finding } from "../../src/audit/finding.ts";
-import { type AuditSummary, auditLog } from "../../src/audit/log/audit.ts";
-import type { AuditOptions } from "../../src/audit/log/context.ts";
+import { type AuditSummary, auditLog } from "../../src/log/audit/audit.ts";
+import type { AuditOptions } from "../../src/log/audit/context.ts";
+import type { Finding } from "../../src/log/audit/finding.ts";
 import { createSequencer, type Sequencer, type SequencerOptions } from "../../src/log/sequencer.ts";
-import type { AdmittedEntry, CurrentHead, Head, LogStore, SignedHead } from "../../src/storage/log-store.ts";
+import type { AdmittedEntry, CurrentHead, Head, LogStore, SignedHead } from "../../src/log/store/log-store.ts";
 
 export const origin = "log.example/sample";
 

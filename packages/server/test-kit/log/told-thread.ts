@@ -15,4 +15,4 @@ channel.onmessage = ({ data }): void => {
   channel.postMessage(writing?.prepare(String(data)).all());
 };
 
-await import("../../src/storage/sqlite/writer-thread.ts");
+await import("../../src/log/store/sqlite/writer-thread.ts");

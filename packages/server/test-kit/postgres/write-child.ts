@@ -5,7 +5,7 @@
 import { writeSync } from "node:fs";
 import { flushCompileCache } from "node:module";
 import { encodeHex } from "@attestry/core";
-import { openPostgresStorage } from "../../src/storage/postgres/storage.ts";
+import { openPostgresStorage } from "../../src/app/storage/postgres/storage.ts";
 import { openSequencer, origin, sampleEntry } from "../log/sample-log.ts";
 
 const [url = "", word = ""] = process.argv.slice(2);

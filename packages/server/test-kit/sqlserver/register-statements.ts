@@ -11,10 +11,10 @@ import {
 } from "kysely";
 import type { Parts } from "../../src/registers/shared/rows.ts";
 import { registersPart } from "../../src/registers/shared/schema.ts";
+import { registerKind, registerTurn } from "../../src/registers/shared/sqlserver.ts";
 import { allMethods } from "../../src/registers/shared/store.ts";
 import type { Tables, Writing } from "../../src/registers/shared/tables.ts";
 import type { Application, Pending } from "../../src/registers/store.ts";
-import { registerKind, registerTurn } from "../../src/storage/sqlserver/registers.ts";
 import type { NamedStatement } from "./named-statement.ts";
 
 const hash = "a".repeat(64);

@@ -2,12 +2,13 @@
  * The SQL Server of the tests: the one whose database ATTESTRY_TEST_SQLSERVER names, as `sqlserver://USER:PASSWORD@HOST/NAMEtest`. None
  * can be started here, so without it the tests are skipped and say so.
  */
-import { isLoopback } from "../../src/http/listen.ts";
+
+import { openSqlServerStorage } from "../../src/app/storage/sqlserver/storage.ts";
+import type { Storage } from "../../src/app/storage/storage.ts";
+import { openDatabase } from "../../src/db/sqlserver/database.ts";
+import { parseSqlServerUrl } from "../../src/db/sqlserver/settings.ts";
 import { registerTables } from "../../src/registers/shared/schema.ts";
-import { openDatabase } from "../../src/storage/sqlserver/database.ts";
-import { parseSqlServerUrl } from "../../src/storage/sqlserver/settings.ts";
-import { openSqlServerStorage } from "../../src/storage/sqlserver/storage.ts";
-import type { Storage } from "../../src/storage/storage.ts";
+import { isLoopback } from "../../src/system/loopback.ts";
 
 export interface TestSqlServer {
   /** Why tests cannot run here. */

@@ -1,15 +1,15 @@
 /** Every statement that the drivers for SQL Server run, by name, for tests that look at their T-SQL. */
 import { type CompiledQuery, DummyDriver, Kysely, MssqlAdapter, MssqlIntrospector, MssqlQueryCompiler } from "kysely";
-import { scannedTables } from "../../src/storage/rows.ts";
-import { begin, commit, readServer, rollback, sessionSettings } from "../../src/storage/sqlserver/database.ts";
-import { issuerSql, issuersPart } from "../../src/storage/sqlserver/issuer-sql.ts";
-import { logPart, logSql, turn } from "../../src/storage/sqlserver/log-sql.ts";
-import { objectSql, objectsPart } from "../../src/storage/sqlserver/object-sql.ts";
-import { schemaSql } from "../../src/storage/sqlserver/schema.ts";
+import { begin, commit, readServer, rollback, sessionSettings } from "../../src/db/sqlserver/database.ts";
+import { schemaSql } from "../../src/db/sqlserver/schema.ts";
+import { issuerSql, issuersPart } from "../../src/log/issuers/sqlserver-sql.ts";
+import { scannedTables } from "../../src/log/store/rows.ts";
+import { logPart, logSql, turn } from "../../src/log/store/sqlserver/log-sql.ts";
 import { type CatalogueTables, changeTables, createTables, sqlServer } from "../../src/vault/catalogue/flavours.ts";
 import { addListingIndexes } from "../../src/vault/catalogue/listing-indexes.ts";
 import { fromFacts } from "../../src/vault/catalogue/rows.ts";
 import { parts } from "../../src/vault/catalogue/sql-catalogue.ts";
+import { objectSql, objectsPart } from "../../src/vault/objects/sqlserver-sql.ts";
 import { nextBatch } from "../log/log-store.contract.ts";
 import { sampleEntries } from "../log/sample-log.ts";
 import { sampleFacts, sampleUpload } from "../vault/catalogue.contract.ts";

@@ -12,7 +12,7 @@ import { createAccount, deployContract } from "@attestry/ledger/evm";
 import type { Locator, Page } from "playwright-core";
 import { issue, pem } from "../../../../core/test-kit/certificates.ts";
 import { evmLedger } from "../../../../server/src/anchoring/evm/contract.ts";
-import type { ServerOptions } from "../../../../server/src/server.ts";
+import type { ServerOptions } from "../../../../server/src/app/server.ts";
 import { startWitness } from "../../../../server/src/witness/server.ts";
 import {
   claimsOf,

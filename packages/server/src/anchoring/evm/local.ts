@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { isAttestryError } from "@attestry/core";
 import { type Anvil, anvilAccountKey, anvilChainId, fundOnAnvil, startAnvil } from "@attestry/ledger";
 import type { EvmAccount } from "@attestry/ledger/evm";
-import { writePrivateFile } from "../../keys/private-file.ts";
+import { writePrivateFile } from "../../system/private-file.ts";
 import type { AnchoredLog, LedgerConfig, OpenLedger, RegisterHost } from "../ledger-config.ts";
 import { defaultSchedule } from "../settings.ts";
 import { type Evm, loadEvm, registerHost } from "./contract.ts";

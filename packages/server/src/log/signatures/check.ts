@@ -14,8 +14,8 @@ import {
   sha256,
   verifySignature,
 } from "@attestry/core/statement";
-import type { AdmittedEntry } from "../../storage/log-store.ts";
 import { lookUpKeys } from "../look-up-keys.ts";
+import type { AdmittedEntry } from "../store/log-store.ts";
 
 /** A well-formed statement. */
 export interface CheckedStatement extends AdmittedEntry, Pick<Statement, "issuer" | "algorithm" | "key"> {

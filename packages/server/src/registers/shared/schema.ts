@@ -1,5 +1,5 @@
 /** The schema of the register tables in a shared database. */
-import type { SchemaPart } from "../../storage/shared/schema.ts";
+import type { SchemaPart } from "../../db/shared/schema.ts";
 import type { ColumnType, RegisterKind, TableName } from "./tables.ts";
 
 interface TableShape {

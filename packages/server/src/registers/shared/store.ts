@@ -1,6 +1,6 @@
 /** The `RegisterStore` of databases that several notaries share: the same statements for all kinds, with kysely. */
 import type { AttestryError } from "@attestry/core";
-import type { Database } from "../../storage/shared/database.ts";
+import type { Database } from "../../db/shared/database.ts";
 import type { RegisterStore } from "../store.ts";
 import { applicationMethods } from "./applications.ts";
 import { likenessMethods, objectionMethods, orderMethods, placeMethods, proposalMethods } from "./casework.ts";

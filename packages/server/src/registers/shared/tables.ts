@@ -1,6 +1,6 @@
 /** The tables of registers in databases that several notaries share, and how databases differ there. */
 import type { Kysely, RawBuilder, Transaction } from "kysely";
-import type { Querier } from "../../storage/shared/database.ts";
+import type { Querier } from "../../db/shared/database.ts";
 import type { Flavour } from "../../vault/catalogue/flavours.ts";
 
 /** `name`: at most 128 characters, `key`: 160, both compared by their code points. `digest`: at most 32 bytes. */

@@ -1,7 +1,7 @@
 /** Turns on a database in memory that fails when it is told to. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { Database } from "../../storage/shared/database.ts";
+import type { Database } from "../../db/shared/database.ts";
 import type { Reading, RegisterKind } from "./tables.ts";
 import { createSharedTurns, type SharedTurns } from "./turns.ts";
 

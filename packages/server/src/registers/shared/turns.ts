@@ -6,7 +6,7 @@
  */
 import { randomUUID } from "node:crypto";
 import { AttestryError } from "@attestry/core";
-import type { Database, Querier } from "../../storage/shared/database.ts";
+import type { Database, Querier } from "../../db/shared/database.ts";
 import type { Reading, RegisterKind, Writing } from "./tables.ts";
 
 export interface SharedTurns {

@@ -1,6 +1,6 @@
 /** Statements on `registers.db`, with errors converted to ours. */
 import type { DatabaseSync, SQLInputValue, SQLOutputValue, StatementSync } from "node:sqlite";
-import { guard, type SqliteFile } from "../../storage/sqlite/file.ts";
+import { guard, type SqliteFile } from "../../db/sqlite/file.ts";
 import type { WriteGroup } from "./write-group.ts";
 
 export type Row = Record<string, SQLOutputValue>;

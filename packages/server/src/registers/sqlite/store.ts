@@ -1,7 +1,7 @@
 /** The embedded `RegisterStore`: one SQLite file, with group commit. */
 import type { DatabaseSync } from "node:sqlite";
-import { transaction } from "../../storage/sqlite/connection.ts";
-import { guard, type OpenOptions, openSqliteFile, type SqliteFile } from "../../storage/sqlite/file.ts";
+import { transaction } from "../../db/sqlite/connection.ts";
+import { guard, type OpenOptions, openSqliteFile, type SqliteFile } from "../../db/sqlite/file.ts";
 import { othersOf } from "../related-steps.ts";
 import type { Application, RegisterStore } from "../store.ts";
 import { applicationMethods } from "./applications.ts";

@@ -7,7 +7,7 @@ import { type TestContext, test } from "node:test";
 import { inspect } from "node:util";
 import { encodeCbor, isAttestryError } from "@attestry/core";
 import { testKeyWrapper } from "../../../test-kit/vault/key-wrapper.contract.ts";
-import { writePrivateFile } from "../../keys/private-file.ts";
+import { writePrivateFile } from "../../system/private-file.ts";
 import { newDataKey } from "../format/stream.ts";
 import { combineWrappers, encodeWrapped, type KeyWrapper, parseWrapped, wrapperIdOf } from "./key-wrapper.ts";
 import { newLock, parseKeyring, sealKeyring, unlock } from "./keyring-file.ts";

@@ -6,7 +6,7 @@
 import { createCipheriv, createDecipheriv, createSecretKey, type KeyObject, randomBytes } from "node:crypto";
 import { AttestryError, concatBytes } from "@attestry/core";
 import { normalPassphrase, passphraseForms } from "../../keys/passphrase-forms.ts";
-import { readPrivateFile, replacePrivateFile, writePrivateFile } from "../../keys/private-file.ts";
+import { readPrivateFile, replacePrivateFile, writePrivateFile } from "../../system/private-file.ts";
 import {
   checkDataKey,
   damagedWrapping,

@@ -4,7 +4,7 @@
  */
 import { randomBytes } from "node:crypto";
 import { AttestryError, isAttestryError } from "@attestry/core";
-import { readPrivateFile, writePrivateFile } from "../../keys/private-file.ts";
+import { readPrivateFile, writePrivateFile } from "../../system/private-file.ts";
 
 /**
  * The file's passphrase, its first line. If the file does not exist, one with 192 random bits is created, mode 0600.

@@ -3,7 +3,7 @@
  * installation, so it is an optional add-on, loaded on demand.
  */
 import { AttestryError } from "@attestry/core";
-import { loadAddOn } from "../../add-ons.ts";
+import { loadAddOn } from "../../system/add-ons.ts";
 
 /** Handle of a session, a slot or an object. */
 export type Handle = Buffer;

@@ -1,0 +1,106 @@
+/** Audits administrative actions: `access.db` must have exactly those whose hashes are in the log, unchanged. */
+import { AttestryError, encodeHex, equalBytes, sha256 } from "@attestry/core";
+import type { Finding } from "../../log/audit/finding.ts";
+import type { AuditedLog } from "../../log/audit/read-log.ts";
+import { parseAction, type RecordedAction } from "../action-event.ts";
+import type { AccessStore, Action } from "../store.ts";
+
+export interface Acts {
+  /** The valid ones, oldest first. */
+  readonly list: readonly RecordedAction[];
+  /** Whether none is missing: then anything without an action was done without permission. */
+  readonly isWhole: boolean;
+  /** How many are not here, where another notary with the same keys may have them. */
+  readonly elsewhere: number;
+  /** How many were signed by a key that is not in the data folder. They prove nothing. */
+  readonly foreign: number;
+}
+
+const pageSize = 500;
+const cure = "Restore access.db from a backup.";
+
+/**
+ * @param own names of the notary's own keys, including earlier ones
+ * @param isShared whether other notaries sign with them, and keep their actions in their own data folders
+ */
+export async function checkActs(
+  store: Pick<AccessStore, "listActions" | "listPendingActions">,
+  log: AuditedLog,
+  own: readonly string[],
+  found: Finding[],
+  isShared: boolean,
+): Promise<Acts> {
+  const rows = new Map<number, Action>();
+  for await (const row of allActions(store)) {
+    const { entryIndex: entry } = row;
+    if (entry === undefined) continue;
+    const other = rows.get(entry);
+    if (other !== undefined && !equalBytes(other.event, row.event)) {
+      const message = `access.db has several administrative actions for entry ${entry} of the log. ${cure}`;
+      found.push({ record: "act", problem: "extra", at: { entry }, message });
+    }
+    rows.set(entry, row);
+  }
+  const list: RecordedAction[] = [];
+  let [isWhole, elsewhere, foreign] = [true, 0, 0];
+  for await (const { index, statement } of log.acts(own)) {
+    const row = rows.get(index);
+    rows.delete(index);
+    const act = row && equalBytes(sha256(row.event), statement.digest) ? readAct(row) : undefined;
+    if (act !== undefined) {
+      list.push(act);
+      continue;
+    }
+    if (row === undefined && (await isPending(store, statement.digest))) continue; // it is being recorded
+    isWhole = false;
+    if (row === undefined && isShared) {
+      elsewhere += 1;
+      continue;
+    }
+    const what = row === undefined ? "is missing from access.db" : "differs from the one in access.db";
+    const message = `The administrative action whose hash is entry ${index} of the log ${what}. ${cure}`;
+    const hashes = row && { expected: encodeHex(statement.digest), found: encodeHex(sha256(row.event)) };
+    found.push({ record: "act", problem: row ? "changed" : "missing", at: { entry: index }, ...hashes, message });
+  }
+  for (const [index, { event }] of rows) {
+    isWhole = false;
+    const statement = await log.entry(index);
+    if (statement === undefined && index >= 0 && index < (await log.size())) continue; // the log's audit reports it
+    if (statement !== undefined && equalBytes(statement.digest, sha256(event))) {
+      foreign += 1;
+      continue;
+    }
+    const which = statement === undefined ? "does not exist" : "is a different one";
+    const message = `access.db has an administrative action for entry ${index} of the log, which ${which}. ${cure}`;
+    found.push({ record: "act", problem: "extra", at: { entry: index }, message });
+  }
+  return { list, isWhole, elsewhere, foreign };
+}
+
+async function* allActions(store: Pick<AccessStore, "listActions">): AsyncGenerator<Action> {
+  for (let before: number | undefined; ; ) {
+    const page = await store.listActions(before, pageSize);
+    yield* page;
+    if (page.length < pageSize) return;
+    before = page.at(-1)?.sequence;
+  }
+}
+
+async function isPending(store: Pick<AccessStore, "listPendingActions">, digest: Uint8Array): Promise<boolean> {
+  return (await store.listPendingActions()).some(({ event }) => equalBytes(sha256(event), digest));
+}
+
+/** The notary signed its hash, so the form is correct, unless a later version wrote it. */
+function readAct(row: Action): RecordedAction {
+  try {
+    return parseAction(row);
+  } catch (cause) {
+    throw new AttestryError(
+      "FATAL_VERSION",
+      "A newer Attestry recorded an administrative action. Audit with that version.",
+      {
+        cause,
+      },
+    );
+  }
+}

@@ -1,0 +1,150 @@
+/** Audits the enrolled issuers against the actions in the log, and against the notary's own enrollments. */
+import { encodeBase64Url, keyThumbprint, parseCoseKey, sha256 } from "@attestry/core";
+import type { Finding } from "../../log/audit/finding.ts";
+import type { Issuer } from "../../log/issuers/issuer-store.ts";
+import { isoTime } from "../../system/iso-time.ts";
+import type { NotaryMark } from "../notary-mark.ts";
+import { type ExpectedIssuer, nameOfKey } from "./expected.ts";
+
+export interface IssuerAuditParts {
+  readonly stored: readonly Issuer[];
+  readonly acts: ReadonlyMap<string, ExpectedIssuer>;
+  readonly mark: NotaryMark | undefined;
+  /** Ids of the keys in the notary's own folder, which it enrolls itself. */
+  readonly ownIds: ReadonlySet<string>;
+  /** Its name for the local user's key, unless it used the thumbprint. */
+  readonly ownName: string;
+  /** Whether actions and mark cover every legitimate enrollment and revocation; not when notaries share a database. */
+  readonly isWhole: boolean;
+  /** The name of the issuers' store in messages. */
+  readonly location: string;
+}
+
+/** Seconds from the action to the row that it changes, at most. */
+const delay = 60;
+
+const restore = (location: string): string => `Restore ${location} from a backup`;
+
+/** Adds inconsistencies to `found`, and returns the issuers that cannot be checked against anything. */
+export function checkIssuers(parts: IssuerAuditParts, found: Finding[]): string[] {
+  const { stored, acts, mark, location } = parts;
+  const unknown: string[] = [];
+  for (const issuer of stored) {
+    const expected = expectedOf(issuer.id, parts, issuer.issuer);
+    if (expected !== undefined) checkIssuer(issuer, expected, parts, found);
+    else if (parts.isWhole) found.push(extra(issuer, location));
+    else unknown.push(issuer.issuer ?? issuer.id);
+  }
+  const ids = new Set(stored.map(({ id }) => id));
+  for (const id of new Set([...acts.keys(), ...(mark?.issuers.keys() ?? [])])) {
+    if (ids.has(id)) continue;
+    const { issuer, addedBy } = expectedOf(id, parts) ?? {};
+    const by = addedBy === undefined ? "was enrolled" : `was enrolled by entry ${addedBy}`;
+    const message = `Issuer ${issuer ?? id} ${by}, but is missing from ${location}. ${restore(location)}, or enroll it again: attestry issuer add.`;
+    found.push({
+      record: "issuer",
+      problem: "missing",
+      at: { issuer: id, name: issuer ?? id, ...entryOf(addedBy) },
+      message,
+    });
+  }
+  return unknown;
+}
+
+/** According to the actions; if they do not cover it, to the mark, or as a key of the notary's own. */
+function expectedOf(
+  id: string,
+  { acts, mark, ownIds, ownName }: IssuerAuditParts,
+  name?: string,
+): ExpectedIssuer | undefined {
+  const act = acts.get(id);
+  const marked = mark?.issuers.get(id);
+  const revoked = act?.revoked ?? (marked?.isRevoked ? { by: undefined, reason: undefined } : undefined);
+  if (act?.addedBy !== undefined) return { ...act, revoked };
+  if (marked !== undefined) return { issuer: marked.issuer, addedBy: undefined, revoked };
+  if (ownIds.has(id)) return { issuer: name === ownName ? ownName : nameOfKey(id), addedBy: undefined, revoked };
+  return undefined;
+}
+
+function checkIssuer(stored: Issuer, expected: ExpectedIssuer, parts: IssuerAuditParts, found: Finding[]): void {
+  const { id, issuer = "every name in its certificates", revoked } = stored;
+  const { location } = parts;
+  const name = expected.issuer ?? (stored.kind === "root" ? "every name in its certificates" : nameOfKey(id));
+  const told = expected.addedBy === undefined ? "it was enrolled" : `entry ${expected.addedBy} enrolled it`;
+  const at = { issuer: id, name: issuer, ...entryOf(expected.addedBy) };
+  if (idOf(stored) !== id) {
+    const message = `Issuer ${issuer} (${id}) has another key in ${location} than the enrolled one. ${restore(location)}.`;
+    found.push({ record: "issuer", problem: "changed", at: { ...at, field: "key" }, message });
+  }
+  if (issuer !== name) {
+    const message = `Issuer ${id} was renamed in ${location}: ${told} for ${name}, but it registers for ${issuer}. ${restore(location)}.`;
+    found.push({
+      record: "issuer",
+      problem: "changed",
+      at: { ...at, field: "name" },
+      expected: name,
+      found: issuer,
+      message,
+    });
+  }
+  if (expected.revoked !== undefined && revoked === undefined) {
+    const { by } = expected.revoked;
+    const who = by === undefined ? "" : ` by entry ${by}`;
+    const message =
+      `Issuer ${issuer} was revoked${who}, but may register again: its revocation was removed from ${location}. ` +
+      `Revoke it again: attestry issuer revoke ${id} --reason TEXT; and check what it has registered since.`;
+    const differing = { expected: "revoked", found: "enrolled" };
+    found.push({
+      record: "issuer",
+      problem: "changed",
+      at: { ...at, ...entryOf(by), field: "revoked" },
+      ...differing,
+      message,
+    });
+  } else if (revoked !== undefined && Math.abs((expected.revoked?.at ?? revoked.at) - revoked.at) > delay) {
+    const [wanted, stands] = [expected.revoked?.at ?? 0, revoked.at].map(isoTime);
+    const message = `Issuer ${issuer} is revoked as of ${stands} in ${location}, and as of ${wanted} by the log: what it registered in between is judged wrongly. ${restore(location)}.`;
+    found.push({
+      record: "issuer",
+      problem: "changed",
+      at: { ...at, ...entryOf(expected.revoked?.by), field: "revoked" },
+      expected: wanted ?? "",
+      found: stands ?? "",
+      message,
+    });
+  } else if (expected.revoked === undefined && revoked !== undefined && parts.isWhole) {
+    const message = `Issuer ${issuer} is revoked in ${location}, but no administrator revoked it. ${restore(location)}.`;
+    const differing = { expected: "enrolled", found: "revoked" };
+    found.push({ record: "issuer", problem: "changed", at: { ...at, field: "revoked" }, ...differing, message });
+  } else if (
+    revoked !== undefined &&
+    expected.revoked?.reason !== undefined &&
+    expected.revoked.reason !== revoked.reason
+  ) {
+    const message = `Issuer ${issuer} is revoked for another reason in ${location} than the log recorded. ${restore(location)}.`;
+    const differing = { expected: expected.revoked.reason, found: revoked.reason };
+    found.push({ record: "issuer", problem: "changed", at: { ...at, field: "reason" }, ...differing, message });
+  }
+}
+
+function extra({ id, issuer }: Issuer, location: string): Finding {
+  const message =
+    `Issuer ${issuer ?? id} is enrolled, but no administrator enrolled it: it was inserted into ${location}. ` +
+    `Revoke it: attestry issuer revoke ${id} --reason TEXT; and check what it has registered.`;
+  return { record: "issuer", problem: "extra", at: { issuer: id, name: issuer ?? id }, message };
+}
+
+/** The id that the stored key or certificate must have. */
+function idOf({ kind, material }: Issuer): string | undefined {
+  try {
+    // A key's thumbprint is the hash of its encoding too, so only the form tells them apart: a key is a CBOR map.
+    if (kind === "root" && (material[0] ?? 0) >> 5 === 5) return undefined;
+    return encodeBase64Url(kind === "key" ? keyThumbprint(parseCoseKey(material)) : sha256(material));
+  } catch {
+    return undefined;
+  }
+}
+
+function entryOf(entry: number | undefined): { entry?: number } {
+  return entry === undefined ? {} : { entry };
+}

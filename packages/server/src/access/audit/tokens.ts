@@ -1,0 +1,86 @@
+/** Audits credentials: tokens and client certificates against the actions in the log. */
+
+import type { Finding } from "../../log/audit/finding.ts";
+import type { Credential } from "../store.ts";
+import type { ExpectedToken } from "./expected.ts";
+
+export interface TokenAuditParts {
+  readonly stored: readonly Credential[];
+  readonly acts: ReadonlyMap<string, ExpectedToken>;
+  /** Whether the actions cover every token that was created or revoked. */
+  readonly isWhole: boolean;
+}
+
+/** Adds inconsistencies to `found`, and returns the names of tokens whose secret cannot be checked against anything. */
+export function checkTokens({ stored, acts, isWhole }: TokenAuditParts, found: Finding[]): string[] {
+  const unknown: string[] = [];
+  for (const token of stored) {
+    const expected = acts.get(token.id);
+    if (expected === undefined) {
+      if (isWhole && token.revokedAt === undefined) found.push(extra(token));
+      continue;
+    }
+    checkToken(token, expected, isWhole, found);
+    if (expected.key === undefined && token.revokedAt === undefined) unknown.push(token.name);
+  }
+  const ids = new Set(stored.map(({ id }) => id));
+  for (const [id, { name, addedBy, revokedBy }] of acts) {
+    if (ids.has(id) || revokedBy !== undefined) continue; // a revoked one gives no access, with or without its row
+    const message = `The token "${name}" was created by entry ${addedBy}, but is missing from access.db. Restore access.db from a backup.`;
+    found.push({ record: "token", problem: "missing", at: { token: id, name, entry: addedBy }, message });
+  }
+  return unknown;
+}
+
+function checkToken(token: Credential, expected: ExpectedToken, isWhole: boolean, found: Finding[]): void {
+  const { id, name, kind } = token;
+  const what = kind === "token" ? "token" : "certificate";
+  const revoke = `attestry token revoke ${id}`;
+  const { addedBy, revokedBy } = expected;
+  if (revokedBy !== undefined) {
+    if (token.revokedAt !== undefined) return;
+    const message =
+      `The ${what} "${name}" was revoked by entry ${revokedBy}, but is accepted again: its revocation was removed from access.db. ` +
+      `Revoke it again: ${revoke}`;
+    const at = { token: id, name, entry: revokedBy, field: "revoked" };
+    found.push({ record: "token", problem: "changed", at, expected: "revoked", found: "valid", message });
+    return;
+  }
+  if (token.revokedAt !== undefined) {
+    const message = `The ${what} "${name}" is revoked in access.db, but no administrator revoked it. Create another: attestry token add`;
+    const at = { token: id, name, entry: addedBy, field: "revoked" };
+    if (isWhole) found.push({ record: "token", problem: "changed", at, expected: "valid", found: "revoked", message });
+    return;
+  }
+  const differing = [
+    ["name", expected.name, name],
+    ["roles", [...expected.roles].sort().join(" "), [...token.roles].sort().join(" ")],
+    ["expiry", timeOf(expected.expiresAt), timeOf(token.expiresAt)],
+    ["secret", expected.key ?? token.key, token.key],
+  ] as const;
+  for (const [field, wanted, is] of differing) {
+    if (wanted === is) continue;
+    const message =
+      `The ${what} "${name}" was changed in access.db: entry ${addedBy} recorded another value of its ${field}. ` +
+      `Revoke it and create another: ${revoke}`;
+    found.push({
+      record: "token",
+      problem: "changed",
+      at: { token: id, name, entry: addedBy, field },
+      expected: wanted,
+      found: is,
+      message,
+    });
+  }
+}
+
+function extra({ id, name, roles }: Credential): Finding {
+  const message =
+    `The token "${name}" (${roles.join(", ")}) is accepted, but no administrator created it: it was inserted into access.db. ` +
+    `Revoke it: attestry token revoke ${id}`;
+  return { record: "token", problem: "extra", at: { token: id, name }, message };
+}
+
+function timeOf(seconds: number | undefined): string {
+  return seconds === undefined ? "none" : (new Date(seconds * 1000).toJSON() ?? String(seconds));
+}

@@ -1,0 +1,167 @@
+/** Signing in to and out of the portal: OpenID providers, the local one-time link, and the portal's session. */
+import { AttestryError, isAttestryError } from "@attestry/core";
+import type { FastifyInstance, FastifyReply, FastifyRequest } from "fastify";
+import { forbidCaching } from "../../http/no-store.ts";
+import { sendProblem, toProblem } from "../../http/problem.ts";
+import { createRateLimiter } from "../../http/rate-limit.ts";
+import { failures } from "../../http/schemas.ts";
+import { logSecurity } from "../../http/security-hook.ts";
+import { isoTime } from "../../system/iso-time.ts";
+import type { Access } from "../access.ts";
+import { originOf } from "../browser.ts";
+import { sendProblemPage } from "../problem-page.ts";
+import { permissionsOf } from "../roles.ts";
+import { newSecret } from "../secrets.ts";
+import type { SignInResult } from "../sign-in.ts";
+import type { AccessRouteContext } from "./context.ts";
+import { type SessionJson, sessionSchema } from "./schemas.ts";
+
+/**
+ * Sign-in requests that one client may make; a sign-in takes two. A whole office may share an address and start at
+ * nine.
+ */
+const attempts = { perSecond: 5, burst: 100 };
+
+interface ProviderParams {
+  readonly provider: string;
+}
+
+export async function sessionRoutes(app: FastifyInstance, context: AccessRouteContext): Promise<void> {
+  const { access } = context;
+  if (access === undefined) return;
+  const limiter = createRateLimiter(attempts);
+  forbidCaching(app);
+
+  app.get("/v1/session", {
+    schema: {
+      tags: ["access"],
+      summary: "The current session, its permissions, and the sign-in methods",
+      response: { 200: sessionSchema, ...failures },
+    },
+    handler: (request) => describeSession(request, access),
+  });
+
+  // A change like others: it requires the session's CSRF token, so that no other site can sign users out.
+  app.post("/auth/logout", { schema: { hide: true } }, async (request, reply) => ({
+    next: await signOut(request, reply, access),
+  }));
+
+  await app.register(async (pages) => {
+    pages.addHook("onRequest", async (request) => limiter.take(request.ip, 1));
+    pages.setErrorHandler((error, request, reply) => refuse(error, request, reply, context));
+    addSignInPages(pages, access);
+  });
+}
+
+function addSignInPages(pages: FastifyInstance, access: Access): void {
+  const { signIn, signInCookie } = access;
+  const options = { schema: { hide: true }, exposeHeadRoute: false }; // link previews (HEAD) must not use up the one-time code
+
+  pages.get<{ Querystring: { code?: string } }>("/auth/local", options, async (request, reply) => {
+    const { code } = request.query;
+    return enter(request, reply, signIn.useLocalCode(typeof code === "string" ? code : ""), access);
+  });
+
+  pages.get<{ Params: ProviderParams; Querystring: { to?: string } }>(
+    "/auth/:provider/login",
+    options,
+    async (request, reply) => {
+      // one secret for all sign-ins of a browser, so that two tabs do not interfere
+      const browser = signInCookie.read(request) ?? newSecret();
+      const redirectUri = callbackOf(request, access).href;
+      const returnTo = pathOfOurs(request.query.to);
+      const url = await signIn.start(request.params.provider, { browser, redirectUri, returnTo });
+      signInCookie.set(request, reply, browser);
+      return reply.redirect(url, 303);
+    },
+  );
+
+  pages.get<{ Params: ProviderParams }>("/auth/:provider/callback", options, async (request, reply) => {
+    const cameBackTo = callbackOf(request, access);
+    cameBackTo.search = new URL(request.url, cameBackTo).search;
+    const way = await signIn.finish(request.params.provider, cameBackTo, signInCookie.read(request));
+    return enter(request, reply, way, access);
+  });
+}
+
+/** Starts a session under a new id, whatever id the browser sent: that prevents session fixation. */
+async function enter(
+  request: FastifyRequest,
+  reply: FastifyReply,
+  way: SignInResult,
+  access: Access,
+): Promise<FastifyReply> {
+  const { sessions, sessionCookie } = access;
+  const before = sessionCookie.read(request);
+  if (before !== undefined) await sessions.end(before);
+  sessionCookie.set(request, reply, await sessions.start(way.who));
+  const { name, roles, provider } = way.who;
+  request.log.info({ who: name, roles, provider, ip: request.ip }, "signed in");
+  logSecurity(request, { event: "signed-in", who: name, roles, provider });
+  return reply.redirect(way.returnTo, 303);
+}
+
+/** @returns where the browser goes next: to the provider, to sign out there too, or to the front page */
+async function signOut(request: FastifyRequest, reply: FastifyReply, access: Access): Promise<string> {
+  const { sessions, sessionCookie, signIn, address } = access;
+  await access.identify(request); // throws when another site sent the request
+  const id = sessionCookie.read(request);
+  const live = id === undefined ? undefined : await sessions.find(id);
+  if (id !== undefined) await sessions.end(id);
+  sessionCookie.clear(request, reply);
+  if (live === undefined) return "/";
+  request.log.info({ who: live.principal.name, ip: request.ip }, "signed out");
+  logSecurity(request, { event: "signed-out", who: live.principal.name });
+  const provider = live.provider;
+  const next = provider === undefined ? undefined : await signIn.endUrl(provider, `${originOf(request, address)}/`);
+  return next ?? "/";
+}
+
+async function describeSession(request: FastifyRequest, access: Access): Promise<SessionJson> {
+  const { principal } = request;
+  const providers = access.signIn.providers.map(({ id, label }) => ({ id, label, path: `/auth/${id}/login` }));
+  if (principal === undefined) return { signedIn: false, roles: [], permissions: [], providers };
+  const { name, kind, roles } = principal;
+  const id = kind === "session" ? access.sessionCookie.read(request) : undefined;
+  const live = id === undefined ? undefined : await access.sessions.find(id);
+  return {
+    signedIn: true,
+    name,
+    roles: [...roles],
+    permissions: permissionsOf(principal),
+    ...(live === undefined ? {} : { csrf: live.csrf, endsAt: isoTime(live.endsAt) }),
+    providers,
+  };
+}
+
+/** Browsers get a page that says what to do; programs a problem document. */
+function refuse(
+  error: unknown,
+  request: FastifyRequest,
+  reply: FastifyReply,
+  context: AccessRouteContext,
+): FastifyReply {
+  const { status, code, retryAfter } = toProblem(error);
+  const why = isAttestryError(error) ? error.data["why"] : undefined;
+  const { provider } = request.params as Partial<ProviderParams>;
+  context.notary.metrics.refusals.inc({ code });
+  request.log.warn({ route: request.routeOptions.url, provider, ip: request.ip, code, why }, "sign-in refused");
+  const { accept = "", "accept-language": accepts = "" } = request.headers;
+  if (!accept.includes("text/html") || status === 500) return sendProblem(error, request, reply);
+  if (retryAfter !== undefined) reply.header("retry-after", String(retryAfter));
+  const known = context.access?.signIn.providers.some(({ id }) => id === provider);
+  return sendProblemPage(reply, { status, code, again: known ? `/auth/${provider}/login` : undefined, accepts });
+}
+
+/** @throws MALFORMED_REQUEST when the request's Host header is not valid */
+function callbackOf(request: FastifyRequest<{ Params: ProviderParams }>, { address }: Access): URL {
+  const path = `/auth/${encodeURIComponent(request.params.provider)}/callback`;
+  const url = URL.parse(path, originOf(request, address));
+  if (url === null) throw new AttestryError("MALFORMED_REQUEST", "The request's Host header is not valid.");
+  return url;
+}
+
+/** A path on this server, or the front page: a link on another site must not redirect elsewhere. */
+function pathOfOurs(to: unknown): string {
+  return typeof to === "string" && /^\/(?![/\\])[\x21-\x5b\x5d-\x7e]{0,500}$/.test(to) ? to : "/";
+}

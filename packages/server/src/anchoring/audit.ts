@@ -1,0 +1,89 @@
+/** Audits the stored anchors and time stamps: each is valid by itself, and of a tree that the log had. */
+import { existsSync } from "node:fs";
+import { join } from "node:path";
+import { encodeHex, equalBytes } from "@attestry/core";
+import { type AnchorRecord, type AnchorStore, openSqliteAnchorStore } from "@attestry/ledger";
+import { openReadOnly } from "../db/sqlite/read-only.ts";
+import type { Finding } from "../log/audit/finding.ts";
+import { reasonOf } from "../log/audit/scan.ts";
+import type { LogStore } from "../log/store/log-store.ts";
+import { checkKeptProof } from "./check.ts";
+
+export interface AnchorAuditOptions {
+  /** Folder of `anchors.db`, if there is one. */
+  readonly folder: string;
+  readonly log: Pick<LogStore, "origin" | "readHeadOf">;
+}
+
+const perPage = 256;
+
+/**
+ * Stored final anchors and time stamps, by the name of their ledger or authority; undefined when they cannot be read.
+ */
+export type KeptAnchors = ReadonlyMap<string, number> | undefined;
+
+/** Yields each inconsistency, and returns the summary. Changes nothing, and may run beside the notary. */
+export async function* auditAnchors({ folder, log }: AnchorAuditOptions): AsyncGenerator<Finding, KeptAnchors> {
+  const counts = new Map<string, number>();
+  if (!existsSync(join(folder, "anchors.db"))) return counts;
+  let store: AnchorStore | undefined;
+  try {
+    store = openSqliteAnchorStore(folder, { readOnly: true, open: openReadOnly });
+    for await (const record of finalAnchors(store, log.origin)) {
+      counts.set(record.ledger, (counts.get(record.ledger) ?? 0) + 1);
+      for (const finding of [await checkProof(record), await checkHead(record, log)]) {
+        if (finding !== undefined) yield finding;
+      }
+    }
+  } catch (error) {
+    const message = `The anchors cannot be read: ${reasonOf(error)} Restore anchors.db from a backup.`;
+    yield { record: "anchor", problem: "unreadable", at: {}, message };
+    return undefined;
+  } finally {
+    await store?.close();
+  }
+  return counts;
+}
+
+async function* finalAnchors(store: AnchorStore, origin: string): AsyncGenerator<AnchorRecord> {
+  for (const ledger of await store.ledgers(origin)) {
+    let page: AnchorRecord[];
+    let covering = -1;
+    do {
+      page = await store.list(ledger, origin, { covering, states: ["final"], limit: perPage, order: "ascending" });
+      yield* page;
+      covering = page.at(-1)?.size ?? covering;
+    } while (page.length === perPage);
+  }
+}
+
+async function checkProof(record: AnchorRecord): Promise<Finding | undefined> {
+  try {
+    await checkKeptProof(record);
+    return undefined;
+  } catch (error) {
+    const message = `${describe(record)} is not valid: ${reasonOf(error)}`;
+    return { record: "anchor", problem: "changed", at: locate(record), message };
+  }
+}
+
+async function checkHead(record: AnchorRecord, log: AnchorAuditOptions["log"]): Promise<Finding | undefined> {
+  const { size, rootHash } = record;
+  const head = await log.readHeadOf(size - 1);
+  if (head?.size === size && equalBytes(head.rootHash, rootHash)) return undefined;
+  const at = locate(record);
+  if (head?.size !== size) {
+    return { record: "anchor", problem: "extra", at, message: `${describe(record)} matches no head of the log.` };
+  }
+  const hashes = { expected: encodeHex(head.rootHash), found: encodeHex(rootHash) };
+  const message = `${describe(record)} has another root hash than the log's head.`;
+  return { record: "anchor", problem: "changed", at, ...hashes, message };
+}
+
+function locate({ ledger, size }: AnchorRecord): Finding["at"] {
+  return { ledger, size };
+}
+
+function describe({ ledger, size }: AnchorRecord): string {
+  return `The anchor of size ${size} on ${ledger}`;
+}

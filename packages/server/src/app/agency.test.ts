@@ -1,0 +1,29 @@
+import assert from "node:assert/strict";
+import { writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { test } from "node:test";
+import { temporaryFolder } from "../../test-kit/notary.ts";
+import { readAgency } from "./agency.ts";
+
+test("agency.json is read as Windows saves it, and each mistake is named", (t) => {
+  const folder = temporaryFolder(t);
+  const path = join(folder, "agency.json");
+  assert.equal(readAgency(path), undefined);
+  writeFileSync(path, '\ufeff{ "name": "Doña Ana County " }\r\n', "utf16le");
+  assert.equal(readAgency(path)?.name, "Doña Ana County");
+  writeFileSync(path, '{ "name": "Cañon City" }', "latin1");
+  assert.equal(readAgency(path)?.name, "Cañon City");
+  writeFileSync(join(folder, "large.png"), Buffer.alloc(1024 * 1024 + 1));
+  for (const [content, message] of [
+    ['{ "name": "A", }', /agency\.json: .*JSON/],
+    ["null", /"name" is missing/],
+    ['{ "name": "A", "logo": "a.png" }', /"logo" is unknown\. It takes name, seal/],
+    ['{ "name": "A", "website": "javascript:alert(1)" }', /"website" must be an address/],
+    ['{ "name": "A", "seal": "admin.token" }', /"seal" must be the name of a PNG/],
+    ['{ "name": "A", "seal": "lost.png" }', /lost\.png cannot be read/],
+    ['{ "name": "A", "seal": "large.png" }', /larger than 1 MiB/],
+  ] as const) {
+    writeFileSync(path, content);
+    assert.throws(() => readAgency(path), { message });
+  }
+});

@@ -1,0 +1,140 @@
+/** The notary's HTTP server: all groups of routes over one notary. */
+import type { FastifyInstance } from "fastify";
+import type { Access } from "../access/access.ts";
+import { addAccessHook } from "../access/hook.ts";
+import { createIdentify } from "../access/identify.ts";
+import { issuerRoutes } from "../access/routes/issuers.ts";
+import { sessionRoutes } from "../access/routes/sessions.ts";
+import { accessRoutes } from "../access/routes/tokens.ts";
+import { deviceRoutes } from "../devices/routes.ts";
+import { createIntake } from "../http/body.ts";
+import { createHttp, type HttpOptions } from "../http/fastify.ts";
+import { createRateLimiter, type RateLimit } from "../http/rate-limit.ts";
+import { addSecurityHook } from "../http/security-hook.ts";
+import type { SecurityLog } from "../http/security-log.ts";
+import type { Notary } from "../notary/notary.ts";
+import { anchorRoutes } from "../notary/routes/anchors.ts";
+import { certificateRoutes } from "../notary/routes/certificates.ts";
+import { entryRoutes, scrapiRoutes } from "../notary/routes/entries.ts";
+import { entryStateRoutes } from "../notary/routes/entry-states.ts";
+import { historyRoutes } from "../notary/routes/history.ts";
+import { logRoutes } from "../notary/routes/log.ts";
+import { batchRoutes, statementRoutes } from "../notary/routes/registration.ts";
+import { searchRoutes } from "../notary/routes/search.ts";
+import { statusRoutes } from "../notary/routes/status.ts";
+import type { Registers } from "../registers/registers.ts";
+import { registerRoutes } from "../registers/routes/routes.ts";
+import type { OpenedAuthority } from "../tsa/open.ts";
+import { timeStampRoutes } from "../tsa/route.ts";
+import { labelRoutes } from "../vault/routes/labels.ts";
+import { objectRoutes } from "../vault/routes/objects.ts";
+import { uploadRoutes } from "../vault/routes/uploads.ts";
+import { vaultRoutes } from "../vault/routes/vault.ts";
+import type { Vault } from "../vault/vault.ts";
+import type { Agency } from "./agency.ts";
+import type { Auditing } from "./audit/schedule.ts";
+import type { Networks } from "./networks.ts";
+import { auditRoutes } from "./routes/audits.ts";
+import type { RouteContext } from "./routes/context.ts";
+import { docsRoutes, homeRoutes } from "./routes/docs.ts";
+import { networkRoutes } from "./routes/networks.ts";
+import { openApi } from "./routes/openapi.ts";
+import { addPortal, hasPortal } from "./routes/portal.ts";
+
+export interface AppOptions extends HttpOptions {
+  readonly notary: Notary;
+  /** Answers POST /tsa; without it that route does not exist. */
+  readonly authority?: OpenedAuthority;
+  /** Tokens, certificates and sessions. */
+  readonly access?: Access;
+  /** Receives sign-ins and refusals. */
+  readonly securityLog?: SecurityLog;
+  /** Content off-chain; without it its routes do not exist. */
+  readonly vault?: Vault;
+  /** Registers; without them their routes do not exist. */
+  readonly registers?: Registers | undefined;
+  /** Why there are none. */
+  readonly noRegisters?: string | undefined;
+  /** Audits on request; without it their route does not exist. */
+  readonly auditing?: Auditing;
+  /** A token that allows everything; for an application without `access`. */
+  readonly adminToken?: string;
+  /** Limits for each client: registered statements, and read requests. Default: none. */
+  readonly rateLimits?: { readonly register: RateLimit; readonly read: RateLimit };
+  /** The notary's public address, for links in what it creates: an origin such as `https://notary.example.gov`. */
+  readonly publicUrl?: string;
+  /** Bytes of one batch. Default 16 MiB. */
+  readonly maxBatchBytes?: number;
+  /** Statements in one batch. Default 8,192. */
+  readonly maxBatchStatements?: number;
+  /** The most bytes of all request bodies in memory, before 503. Default 128 MiB. */
+  readonly maxIntakeBytes?: number;
+  /** Plans ledger networks; without it its routes do not exist. */
+  readonly networks?: Networks | undefined;
+  /** Folder of the built portal, served at `/`. Without it there is a plain front page. */
+  readonly portal?: string;
+  /** Whose portal it is. */
+  readonly agency?: Agency | undefined;
+}
+
+const groups = [
+  batchRoutes,
+  statementRoutes,
+  entryRoutes,
+  searchRoutes,
+  entryStateRoutes,
+  certificateRoutes,
+  issuerRoutes,
+  accessRoutes,
+  deviceRoutes,
+  sessionRoutes,
+  objectRoutes,
+  uploadRoutes,
+  labelRoutes,
+  vaultRoutes,
+  registerRoutes,
+  auditRoutes,
+  statusRoutes,
+  historyRoutes,
+  scrapiRoutes,
+  logRoutes,
+  anchorRoutes,
+  networkRoutes,
+  timeStampRoutes,
+  docsRoutes,
+];
+
+/** The application, not listening yet. Closing it does not close the notary. */
+export async function createApp(options: AppOptions): Promise<FastifyInstance> {
+  const { notary, rateLimits } = options;
+  const { app, isStopping } = createHttp(options, {
+    reading: rateLimits?.read,
+    onProblem: (code) => notary.metrics.refusals.inc({ code }),
+  });
+  const context: RouteContext = {
+    notary,
+    authority: options.authority,
+    intake: createIntake(options.maxIntakeBytes ?? 128 * 1024 * 1024),
+    limits: {
+      batchBytes: options.maxBatchBytes ?? 16 * 1024 * 1024,
+      batchStatements: options.maxBatchStatements ?? 8192,
+    },
+    registering: rateLimits && createRateLimiter(rateLimits.register),
+    isStopping,
+    publicUrl: options.publicUrl,
+    access: options.access,
+    vault: options.vault,
+    registers: options.registers,
+    noRegisters: options.noRegisters,
+    auditing: options.auditing,
+    networks: options.networks,
+  };
+  addAccessHook(app, options.access?.identify ?? createIdentify({ adminToken: options.adminToken }));
+  if (options.securityLog !== undefined) addSecurityHook(app, options.securityLog);
+  await openApi(app);
+  for (const routes of groups) await app.register(routes, context);
+  if (hasPortal(options.portal)) addPortal(app, options.portal, options.agency);
+  else await app.register(homeRoutes, context);
+  await app.ready();
+  return app;
+}

@@ -1,0 +1,178 @@
+/**
+ * Audits a data folder: the log against itself and its keys; then administrators' settings, anchors, marks and the
+ * vault against the log. It may run beside the notary, and needs the passphrase only to open the vault's content.
+ */
+
+import { parseStatement, parseVerifierKey } from "@attestry/core";
+import { auditAnchors, type KeptAnchors } from "../../anchoring/audit.ts";
+import { type DataFolder, dataFolder, isWitnessFolder } from "../../folder/data-folder.ts";
+import { namesOf, readOwnKeys } from "../../keys/own-keys.ts";
+import { type AuditSummary, auditLog } from "../../log/audit/audit.ts";
+import { checkFiles } from "../../log/audit/files.ts";
+import type { Finding } from "../../log/audit/finding.ts";
+import { auditKeyChanges } from "../../log/audit/key-changes.ts";
+import { createNoteChecker } from "../../log/audit/notes.ts";
+import { auditPredecessors } from "../../log/audit/predecessors.ts";
+import { auditedLog } from "../../log/audit/read-log.ts";
+import { isCorrection } from "../../log/clock-correction.ts";
+import { createHeadVerifier, readLogPublicKeys } from "../../log/heads.ts";
+import { lookUpKeys } from "../../log/look-up-keys.ts";
+import type { LogStore } from "../../log/store/log-store.ts";
+import { inheritedSize } from "../../log/succession.ts";
+import type { RegistersAuditSummary } from "../../registers/audit/audit.ts";
+import { auditRenewals } from "../../renewal/audit.ts";
+import type { VaultAuditSummary } from "../../vault/audit/audit.ts";
+import type { WitnessAuditSummary } from "../../witness/audit/audit.ts";
+import { openStorage } from "../storage/open.ts";
+import type { Storage } from "../storage/storage.ts";
+import { checkKept, readMark } from "./kept.ts";
+import { auditPart } from "./parts.ts";
+import { auditSettings } from "./settings.ts";
+
+export interface AuditDataOptions {
+  /** A notary's data folder: it has the log's keys, and the log unless that is in a database. Or a witness's. */
+  readonly data: string;
+  /** Address of the database with the log, if it is in one. */
+  readonly database?: string;
+  /** C2SP verifier keys of witnesses, whose cosignatures are then checked. */
+  readonly witnessKeys?: readonly string[];
+  /**
+   * The passphrase of the vault's keyring. Without it, and without a generated one beside the keyring, no content is
+   * checked.
+   */
+  readonly passphrase?: string | undefined;
+  /** Called now and then with the progress: entries done, and in all. */
+  readonly onProgress?: (done: number, total: number) => void;
+  /** Then the same for the vault: objects done, and in all. */
+  readonly onObjects?: (done: number) => void;
+}
+
+export interface DataAuditSummary extends AuditSummary {
+  /** Stored data that nothing can be checked against, as sentences; also in `limits`. */
+  readonly unknown: readonly string[];
+  /** Undefined when there is no vault. */
+  readonly vault: VaultAuditSummary | undefined;
+  /** Undefined when there is no register. */
+  readonly registers: RegistersAuditSummary | undefined;
+  /** Only of a witness's folder, which has none of the others. */
+  readonly witness?: WitnessAuditSummary;
+}
+
+/**
+ * Yields each inconsistency as it is found, and returns the summary.
+ * @throws NOT_FOUND when a log or one of its keys is missing, FATAL_CORRUPT when not even the newest head can be read,
+ *   FATAL_VERSION
+ */
+export async function* auditData(options: AuditDataOptions): AsyncGenerator<Finding, DataAuditSummary> {
+  const folder = dataFolder(options.data);
+  if (isWitnessFolder(folder)) {
+    const { found, logs, ...said } = await (await import("../../witness/audit/audit.ts")).auditWitness(folder);
+    yield* found;
+    const none = { head: undefined, vault: undefined, registers: undefined };
+    return { ...none, ...said, findings: found.length, witness: { logs } };
+  }
+  await using opened = new AsyncDisposableStack();
+  const storage = opened.adopt(await openStorage(folder, options.database), (one) => one.close());
+  const store = opened.adopt(await storage.openLog({ readOnly: true }), (one) => one.close());
+  let findings = 0;
+  const steps = auditAll(folder, storage, store, options);
+  for (;;) {
+    const step = await steps.next();
+    if (step.done) return { ...step.value, findings };
+    findings += 1;
+    yield step.value;
+  }
+}
+
+const parts = {
+  beside: { name: "issuers, tokens and anchors", files: ["issuers.db", "access.db", "anchors.db"] },
+  vault: { name: "the vault", files: ["vault.db"] },
+  registers: { name: "the registers", files: ["registers.db"] },
+};
+
+async function* auditAll(
+  folder: DataFolder,
+  storage: Storage,
+  store: LogStore,
+  { database, witnessKeys = [], passphrase, onProgress, onObjects }: AuditDataOptions,
+): AsyncGenerator<Finding, Omit<DataAuditSummary, "findings">> {
+  const verifier = createHeadVerifier(store.origin, await readLogPublicKeys(folder.keys));
+  yield* auditKeyChanges(store, verifier.keyChanges);
+  const notes = createNoteChecker(verifier, witnessKeys.map(parseVerifierKey));
+  const summary = yield* auditLog({
+    store,
+    deriveEntry(entry: Uint8Array) {
+      const statement = parseStatement(entry);
+      return { issuedAt: statement.issuedAt ?? 0, keys: lookUpKeys(statement) };
+    },
+    checkHead: verifier.check,
+    checkNote: notes.check,
+    isCorrection: (entry, before, head) => isCorrection(verifier.keysAt(head.size), entry, before, head),
+    ...(onProgress === undefined ? {} : { onProgress }),
+  });
+  const renewed = yield* auditRenewals(folder.folder, store);
+  const issuers = namesOf(await readOwnKeys(folder));
+  const { isShared } = storage;
+  const inherited = yield* auditPredecessors({ data: folder.folder, log: store, own: issuers, isShared });
+  const damage = checkFiles(folder.folder, isShared);
+  yield* damage;
+  const beside = (yield* auditPart(parts.beside, damage, auditBeside(folder, storage, store))) ?? {
+    unknown: [],
+    limits: [],
+  };
+  const { auditVaultData } = await import("../../vault/audit/open.ts");
+  const vaultSteps = auditVaultData({ folder, storage, passphrase, log: store, onProgress: onObjects });
+  const vault = yield* auditPart(parts.vault, damage, vaultSteps);
+  const { auditRegisters } = await import("../../registers/audit/audit.ts");
+  const registerSteps = auditRegisters({
+    storage,
+    location: { data: folder.folder, database },
+    log: auditedLog(store),
+    issuers,
+  });
+  const registers = yield* auditPart(parts.registers, damage, registerSteps);
+  const limits = [...beside.unknown, ...notes.limits(), ...beside.limits, ...summary.limits, ...(vault?.limits ?? [])];
+  if (registers !== undefined) limits.push(registersLimit);
+  limits.push(...renewed, ...inherited);
+  return { ...summary, limits, unknown: beside.unknown, vault, registers };
+}
+
+/** What is stored beside the log: administrators' settings, and data from ledgers, authorities and witnesses. */
+async function* auditBeside(
+  folder: DataFolder,
+  storage: Storage,
+  store: LogStore,
+): AsyncGenerator<Finding, { readonly unknown: readonly string[]; readonly limits: readonly string[] }> {
+  const found: Finding[] = [];
+  const keys = await readOwnKeys(folder);
+  // The mark and the actions are read first: a running notary can only add to what they list.
+  const mark = await readMark(folder, keys, found);
+  const settings = await auditSettings({
+    folder,
+    storage,
+    log: auditedLog(store),
+    own: namesOf(keys),
+    mark,
+    origin: store.origin,
+  });
+  yield* settings.findings;
+  const anchors = yield* auditAnchors({ folder: folder.folder, log: store });
+  // Earlier actions count a predecessor's anchors. Unreadable entries are reported by the log's own audit.
+  const inherited = await inheritedSize(store, namesOf(keys)).catch(() => 0);
+  const acts = settings.acts.filter(({ entryIndex }) => entryIndex >= inherited);
+  const unknown = await checkKept({ folder, log: store, isEmbedded: !storage.isShared, mark, acts, anchors }, found);
+  yield* found;
+  return { unknown: [...settings.unknown, ...unknown], limits: [anchorLimit(anchors), settingsLimit] };
+}
+
+const registersLimit =
+  "Applications to registers that are not decided yet, and the names in registers, were not checked.";
+
+const settingsLimit =
+  "Open sessions, and copies of admin.token or of the data folder's keys: the log does not record them.";
+
+function anchorLimit(anchors: KeptAnchors): string {
+  const count = [...(anchors?.values() ?? [])].reduce((sum, one) => sum + one, 0);
+  if (count === 0) return "Anchors: none are stored, so no ledger and no authority confirms the log's age.";
+  return `Ledgers and authorities were not asked: stored anchors and time stamps (${count}) were checked offline only.`;
+}

@@ -1,0 +1,112 @@
+/**
+ * Audits data whose loss shows only if its existence was recorded: anchors, cosigned checkpoints, and the marks
+ * themselves. `notary.mark`, signed by the notary's own key, and each administrative action record it.
+ */
+import { existsSync } from "node:fs";
+import { join } from "node:path";
+import type { PublicKey } from "@attestry/core";
+import type { RecordedAction } from "../../access/action-event.ts";
+import { type KeptMark, type NotaryMark, readNotaryMark } from "../../access/notary-mark.ts";
+import type { KeptAnchors } from "../../anchoring/audit.ts";
+import type { DataFolder } from "../../folder/data-folder.ts";
+import type { Finding } from "../../log/audit/finding.ts";
+import { reasonOf } from "../../log/audit/scan.ts";
+import { highWaterPath } from "../../log/store/high-water.ts";
+import type { LogStore } from "../../log/store/log-store.ts";
+
+/** The notary's mark; an invalid one is a finding, and counts as none. */
+export async function readMark(
+  { mark }: DataFolder,
+  keys: readonly PublicKey[],
+  found: Finding[],
+): Promise<NotaryMark | undefined> {
+  try {
+    return await readNotaryMark(mark, keys);
+  } catch (error) {
+    const message = `notary.mark is not valid: ${reasonOf(error)} Restore it from a backup.`;
+    found.push({ record: "mark", problem: "changed", at: {}, message });
+    return undefined;
+  }
+}
+
+export interface KeptAuditOptions {
+  readonly folder: DataFolder;
+  readonly log: Pick<LogStore, "readHead" | "readLatestCosigned">;
+  /** Whether the log is in the data folder. */
+  readonly isEmbedded: boolean;
+  readonly mark: NotaryMark | undefined;
+  readonly acts: readonly RecordedAction[];
+  readonly anchors: KeptAnchors;
+}
+
+/** Adds what is missing to `found`, and returns sentences about what nothing records. */
+export async function checkKept(options: KeptAuditOptions, found: Finding[]): Promise<string[]> {
+  const { folder, log, mark, acts, anchors } = options;
+  const unknown: string[] = [];
+  const told = acts.flatMap(({ kept, entryIndex }) => (kept === undefined ? [] : [{ ...kept, entryIndex }]));
+  const last = told.at(-1);
+  if (mark === undefined && last !== undefined && !existsSync(folder.mark)) {
+    const message =
+      `notary.mark is missing, although entry ${last.entryIndex} of the log recorded it. Restore it from a backup; ` +
+      "otherwise the notary creates a new one when it starts.";
+    found.push({ record: "mark", problem: "missing", at: { entry: last.entryIndex }, message });
+  }
+  const known = [...(mark ? [mark] : []), ...told];
+  if (anchors !== undefined) checkAnchors(anchors, known, found);
+  if (known.length === 0 && anchors?.size === 0 && existsSync(join(folder.folder, "ledger", "contract")))
+    unknown.push(
+      "No anchors are stored, although this notary has a ledger to anchor on: an earlier version did not record their number.",
+    );
+  await checkCosigned(log, known, found);
+  if (options.isEmbedded) await checkLogMark(options, found);
+  return unknown;
+}
+
+function checkAnchors(anchors: ReadonlyMap<string, number>, known: readonly KeptMark[], found: Finding[]): void {
+  const most = new Map<string, number>();
+  for (const [name, count] of known.flatMap((one) => [...one.anchors]))
+    most.set(name, Math.max(count, most.get(name) ?? 0));
+  for (const [ledger, count] of most) {
+    const is = anchors.get(ledger) ?? 0;
+    if (is >= count) continue;
+    const what = is === 0 ? "No anchors are stored" : `Only ${is} anchors are stored`;
+    const message = `${what} on ${ledger}, although this notary had ${count} there. Restore anchors.db from a backup.`;
+    found.push({
+      record: "anchor",
+      problem: "missing",
+      at: { ledger },
+      expected: String(count),
+      found: String(is),
+      message,
+    });
+  }
+}
+
+async function checkCosigned(
+  log: KeptAuditOptions["log"],
+  known: readonly KeptMark[],
+  found: Finding[],
+): Promise<void> {
+  const size = Math.max(0, ...known.map(({ cosigned }) => cosigned));
+  const is = (await log.readLatestCosigned().catch(() => undefined))?.size ?? 0;
+  if (is >= size) return;
+  const what = is === 0 ? "No cosigned checkpoints are stored" : `The newest cosigned checkpoint has size ${is}`;
+  const message = `${what}, although witnesses cosigned one of size ${size}. Restore the log from a backup; witnesses will cosign the next checkpoint.`;
+  found.push({
+    record: "cosigned",
+    problem: "missing",
+    at: { size },
+    expected: String(size),
+    found: String(is),
+    message,
+  });
+}
+
+async function checkLogMark({ folder, log }: KeptAuditOptions, found: Finding[]): Promise<void> {
+  const size = (await log.readHead())?.size ?? 0;
+  if (size === 0 || existsSync(highWaterPath(folder.folder))) return;
+  const message =
+    `log.mark is missing, which would show that the log was cut short. Compare the log's size (${size}) ` +
+    "with a witness or a newer receipt; the notary writes the file again with the next entry.";
+  found.push({ record: "mark", problem: "missing", at: { size }, message });
+}

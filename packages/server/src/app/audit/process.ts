@@ -1,0 +1,84 @@
+/**
+ * The process that runs one audit: the same as `attestry audit` beside the notary, controlled by messages. A process
+ * instead of a thread, since it needs its own storage, keys and memory, and runs at a lower priority than the notary.
+ */
+import { encodeHex, errorCatalogue, isAttestryError } from "@attestry/core";
+import type { Finding } from "../../log/audit/finding.ts";
+import { type AuditDataOptions, auditData, type DataAuditSummary } from "./data-folder.ts";
+import { type AuditReport, type AuditScope, maxNamed } from "./report.ts";
+
+export type AuditTask = Pick<AuditDataOptions, "data" | "database" | "witnessKeys" | "passphrase">;
+
+export interface AuditProgress {
+  /** Entries of the log done, and in all. */
+  readonly entries: number;
+  readonly total: number;
+  /** Stored objects done. */
+  readonly objects: number;
+  /** So far. */
+  readonly findings: number;
+}
+
+export type AuditMessage =
+  | { readonly progress: AuditProgress }
+  | { readonly finding: Finding }
+  | { readonly ended: Pick<AuditReport, "scope" | "limits" | "unknown" | "findings"> }
+  | { readonly problem: NonNullable<AuditReport["problem"]> };
+
+/** Milliseconds between two progress messages. */
+const interval = 200;
+
+async function audit(task: AuditTask): Promise<AuditMessage> {
+  let progress: AuditProgress = { entries: 0, total: 0, objects: 0, findings: 0 };
+  let told = 0;
+  const note = (change: Partial<AuditProgress>): void => {
+    progress = { ...progress, ...change };
+    if (Date.now() < told + interval) return;
+    told = Date.now();
+    tell({ progress });
+  };
+  const steps = auditData({
+    ...task,
+    onProgress: (entries, total) => note({ entries, total }),
+    onObjects: (objects) => note({ objects }),
+  });
+  for (;;) {
+    const step = await steps.next();
+    if (step.done) return { ended: { ...toEnd(step.value), findings: progress.findings } };
+    if (progress.findings < maxNamed) tell({ finding: step.value });
+    note({ findings: progress.findings + 1 });
+  }
+}
+
+function toEnd({
+  head,
+  vault,
+  limits,
+  unknown,
+}: DataAuditSummary): Pick<AuditReport, "limits" | "unknown"> & { scope: AuditScope } {
+  const { size = 0, rootHash, time } = head ?? {};
+  const newest = {
+    ...(rootHash && { rootHash: encodeHex(rootHash) }),
+    ...(time !== undefined && { checkpointTime: new Date(time * 1000).toISOString() }),
+  };
+  const stored = vault && { objects: vault.objects, events: vault.events, bytes: vault.bytes };
+  return { scope: { treeSize: size, ...newest, ...(stored && { vault: stored }) }, limits, unknown };
+}
+
+function tell(message: AuditMessage): void {
+  process.send?.(message);
+}
+
+/** The full error may contain paths, so it goes into the notary's log only. */
+function toProblem(error: unknown): AuditMessage {
+  console.error(error);
+  const code = isAttestryError(error) ? error.code : "FATAL_INTERNAL";
+  return { problem: { code, message: errorCatalogue[code].meaning } };
+}
+
+process.once("disconnect", () => process.exit(1)); // the notary has ended
+process.once("message", (task: AuditTask) => {
+  void audit(task)
+    .catch(toProblem)
+    .then((last) => process.send?.(last, () => process.exit(0)));
+});

@@ -1,0 +1,188 @@
+/**
+ * Audits that the notary runs while it serves, on request or on a schedule: one at a time, each recorded as an
+ * administrative action at its start and end. The last report is stored in the data folder.
+ */
+import { type ChildProcess, fork } from "node:child_process";
+import { constants, getPriority, setPriority } from "node:os";
+import { encodeHex, encodeUtf8, sha256 } from "@attestry/core";
+import type { Logger } from "pino";
+import type { ActionLog } from "../../access/record-action.ts";
+import type { Principal } from "../../access/roles.ts";
+import { replacePrivateFile } from "../../system/private-file.ts";
+import type { AuditMessage, AuditProgress, AuditTask } from "./process.ts";
+import { type AuditReport, readReport } from "./report.ts";
+
+export interface AuditState {
+  /** The running audit. */
+  readonly running?: AuditProgress & { readonly startedAt: string; readonly by: string };
+  /** The last finished one; absent when there was none. */
+  readonly last?: AuditReport;
+  /** When the next scheduled audit starts, ISO 8601; absent without a schedule. */
+  readonly next?: string;
+}
+
+export interface Auditing {
+  state(): AuditState;
+  /** Starts an audit, unless one is running. In the log when it resolves. @throws as `ActionLog.record` */
+  start(who: Principal): Promise<AuditState>;
+  /** Aborts the running audit, which leaves no report. */
+  close(): Promise<void>;
+}
+
+export interface AuditingParts {
+  readonly task: AuditTask;
+  /** File of the last report. */
+  readonly path: string;
+  readonly actions: ActionLog;
+  /** Whole seconds of Unix time. */
+  readonly now: () => number;
+  readonly logger: Logger;
+  /** Seconds between the end of one audit and the next scheduled one; undefined: no schedule. */
+  readonly every?: number | undefined;
+}
+
+/** The principal of scheduled audits. No token can have this name. */
+const schedule: Principal = { name: "notary (schedule)", kind: "local", roles: new Set(["auditor"]) };
+/** Delay in seconds after the notary's start, or after an audit that could not start. */
+const patience = 600;
+/** Milliseconds: a timer cannot wait longer than 24 days, and the clock may be changed. */
+const longestWait = 3_600_000;
+
+export function openAuditing({ task, path, actions, now, logger, every }: AuditingParts): Auditing {
+  let last = readReport(path);
+  let running: AuditState["running"];
+  let child: ChildProcess | undefined;
+  let beginning: Promise<void> | undefined;
+  let ending: Promise<void> = Promise.resolve();
+  let closed = false;
+  const toText = (seconds: number): string => new Date(seconds * 1000).toISOString();
+  const time = (): string => toText(now());
+  let due = every === undefined ? undefined : firstDue(last, every, now());
+  let timer: ReturnType<typeof setTimeout> | undefined;
+
+  function wait(): void {
+    if (due === undefined || closed) return;
+    timer = setTimeout(look, Math.min(longestWait, Math.max(0, due - now()) * 1000)).unref();
+  }
+
+  /** Whether the next audit is due. */
+  function look(): void {
+    if (due === undefined) return;
+    if (now() < due) {
+      wait();
+      return;
+    }
+    due = now() + patience; // replaced by its result at the end
+    start(schedule)
+      .catch((error: unknown) => logger.error({ err: error }, "a scheduled audit could not start"))
+      .then(wait);
+  }
+
+  async function start(who: Principal): Promise<AuditState> {
+    if (running === undefined && !closed) {
+      beginning ??= begin(who).finally(() => {
+        beginning = undefined;
+      });
+      await beginning;
+    }
+    return state();
+  }
+
+  async function begin(who: Principal): Promise<void> {
+    await actions.record(who, "audit-started", {});
+    if (closed) return;
+    running = { startedAt: time(), by: who.name, entries: 0, total: 0, objects: 0, findings: 0 };
+    child = startProcess();
+    ending = follow(child, who, running.startedAt).finally(() => {
+      running = undefined;
+    });
+    child.send(task);
+  }
+
+  function startProcess(): ChildProcess {
+    const process = fork(new URL("./process.ts", import.meta.url), {
+      stdio: ["ignore", "ignore", "pipe", "ipc"],
+      execArgv: [],
+      serialization: "advanced",
+    });
+    process.stderr?.on("data", (text: Buffer) => logger.error({ text: String(text) }, "audit"));
+    if (process.pid !== undefined) lowerPriority(process.pid);
+    return process;
+  }
+
+  async function follow(child: ChildProcess, who: Principal, startedAt: string): Promise<void> {
+    const named: AuditReport["named"][number][] = [];
+    let end: Pick<AuditReport, "scope" | "problem"> & Partial<Pick<AuditReport, "limits" | "unknown" | "findings">> = {
+      problem: { code: "FATAL_INTERNAL", message: "The audit was interrupted." },
+    };
+    child.on("message", (message: AuditMessage) => {
+      if ("finding" in message) named.push(message.finding);
+      else if ("progress" in message) running = { startedAt, by: who.name, ...message.progress };
+      else end = "ended" in message ? message.ended : message;
+    });
+    child.once("error", (error) => logger.error({ err: error }, "the audit's process failed"));
+    await new Promise((resolve) => child.once("close", resolve));
+    if (closed) return;
+    const findings = Math.max(running?.findings ?? 0, named.length);
+    await keep(who, { startedAt, endedAt: time(), by: who.name, findings, limits: [], ...end, named });
+  }
+
+  /** The report's hash is in the log, so it cannot be replaced by a better one. */
+  async function keep(who: Principal, report: AuditReport): Promise<void> {
+    const content = JSON.stringify(report);
+    const { findings, problem } = report;
+    last = report;
+    if (every !== undefined) due = now() + every;
+    clearTimeout(timer);
+    wait();
+    const told = { findings, problem: problem?.code, by: who.name };
+    if (findings > 0) logger.error({ ...told, first: report.named[0]?.message }, "the audit found inconsistencies");
+    else if (problem !== undefined) logger.error(told, "the audit did not finish");
+    else logger.info(told, "audit finished: no inconsistencies");
+    try {
+      await replacePrivateFile(path, content);
+      const facts = { findings, problem: problem?.code ?? null, report: encodeHex(sha256(encodeUtf8(content))) };
+      await actions.record(who, "audit-ended", facts);
+    } catch (error) {
+      logger.error({ err: error }, "the audit's report could not be stored or recorded");
+    }
+  }
+
+  const state = (): AuditState => ({
+    ...(running === undefined ? {} : { running }),
+    ...(last === undefined ? {} : { last }),
+    ...(due === undefined ? {} : { next: toText(due) }),
+  });
+
+  wait();
+  return {
+    state,
+    start,
+    async close(): Promise<void> {
+      closed = true;
+      clearTimeout(timer);
+      await beginning?.catch(() => {});
+      child?.kill("SIGKILL");
+      await ending;
+    },
+  };
+}
+
+/** An audit that was due while the notary was stopped runs after its start, but not during it. */
+function firstDue(last: AuditReport | undefined, every: number, now: number): number {
+  const ended = last === undefined ? Number.NaN : Date.parse(last.endedAt) / 1000;
+  return Math.max(now + patience, Number.isNaN(ended) ? 0 : Math.min(ended, now) + every);
+}
+
+/**
+ * Five steps of `nice` leave the audit a third of what a thread of the notary gets. At the lowest priority it gets a
+ * seventieth, so whoever keeps the notary busy could put off the audit's findings for days. Windows has steps of ten.
+ */
+function lowerPriority(pid: number): void {
+  const steps = process.platform === "win32" ? 10 : 5;
+  try {
+    setPriority(pid, Math.min(getPriority() + steps, constants.priority.PRIORITY_LOW));
+  } catch {
+    // the priority cannot be lowered: then it competes with the notary
+  }
+}

@@ -1,0 +1,150 @@
+/**
+ * Audits administrators' settings: issuers, credentials, retention periods. Each action is in the log before it is
+ * carried out, so the expected settings are derived from the actions and compared with the stored ones, in both
+ * directions.
+ */
+import { existsSync } from "node:fs";
+import { basename } from "node:path";
+import { setTimeout as sleep } from "node:timers/promises";
+import { encodeBase64Url, keyThumbprint } from "@attestry/core";
+import type { RecordedAction } from "../../access/action-event.ts";
+import { checkActs } from "../../access/audit/acts.ts";
+import { expectedAfter } from "../../access/audit/expected.ts";
+import { checkIssuers } from "../../access/audit/issuers.ts";
+import { checkTokens } from "../../access/audit/tokens.ts";
+import type { NotaryMark } from "../../access/notary-mark.ts";
+import { openSqliteAccessStore } from "../../access/sqlite-store.ts";
+import type { AccessStore } from "../../access/store.ts";
+import type { DataFolder } from "../../folder/data-folder.ts";
+import { listKeyFiles } from "../../keys/file-signer.ts";
+import type { Finding } from "../../log/audit/finding.ts";
+import type { AuditedLog } from "../../log/audit/read-log.ts";
+import type { IssuerStore } from "../../log/issuers/issuer-store.ts";
+import { localUserName } from "../../log/issuers/issuers.ts";
+import { readVaultConfig } from "../../vault/config.ts";
+import type { Storage } from "../storage/storage.ts";
+import { checkClasses } from "./classes.ts";
+
+export interface SettingsAuditOptions {
+  readonly folder: DataFolder;
+  readonly storage: Storage;
+  readonly log: AuditedLog;
+  /** Names of the notary's own keys, including earlier ones. */
+  readonly own: readonly string[];
+  readonly mark: NotaryMark | undefined;
+  readonly origin: string;
+}
+
+export interface SettingsAudit {
+  readonly findings: readonly Finding[];
+  /** Stored data that nothing can be checked against, as sentences. */
+  readonly unknown: readonly string[];
+  /** The valid ones, oldest first. */
+  readonly acts: readonly RecordedAction[];
+}
+
+/** Seconds in which a recorded action may not be carried out yet. */
+const underWay = 5;
+/** Where administrators never pause for so long, findings are reported after this many comparisons. */
+const maxRepeats = 20;
+
+/** Changes nothing, and may run beside the notary. @throws as `readVaultConfig`; UNAVAILABLE_STORAGE */
+export async function auditSettings(options: SettingsAuditOptions): Promise<SettingsAudit> {
+  for (let left = maxRepeats; ; left--) {
+    const audit = await compare(options);
+    const newest = audit.acts.at(-1)?.time ?? 0;
+    const isDone = Math.abs(Date.now() / 1000 - newest) > underWay;
+    if (audit.findings.length === 0 || isDone || left === 0) return audit;
+    await sleep(500); // the most recent actions may still be in progress
+  }
+}
+
+async function compare(options: SettingsAuditOptions): Promise<SettingsAudit> {
+  const { folder, storage, mark } = options;
+  const findings: Finding[] = [];
+  const unknown: string[] = [];
+  await using open = new AsyncDisposableStack();
+  const access = open.adopt(await openAccessStore(options, findings), (store) => store?.close());
+  const issuers = open.adopt(await openIssuers(options, findings), (store) => store?.close());
+  const acts = access
+    ? await checkActs(access, options.log, options.own, findings, storage.isShared)
+    : { list: [], isWhole: false, elsewhere: 0, foreign: 0 };
+  if (acts.foreign > 0)
+    unknown.push(
+      `Whether administrators created all tokens: access.db has ${acts.foreign} actions that no key of this notary signed. Review attestry token list.`,
+    );
+  if (acts.elsewhere > 0)
+    unknown.push(
+      `Administrative actions that are not in this data folder: ${acts.elsewhere}. Another notary of this database has them in its own: audit that, too.`,
+    );
+  const expected = expectedAfter(acts.list);
+  if (issuers !== undefined) {
+    const isWhole = !storage.isShared && acts.isWhole && mark?.isWhole === true;
+    const location = storage.isShared ? "the database" : "issuers.db";
+    const ownIds = await readKeyIds(folder);
+    const parts = {
+      stored: await issuers.list(),
+      acts: expected.issuers,
+      mark,
+      ownIds,
+      ownName: localUserName(options.origin),
+      isWhole,
+      location,
+    };
+    const untold = checkIssuers(parts, findings);
+    if (untold.length > 0) unknown.push(untoldIssuers(untold, storage.isShared));
+  }
+  if (access !== undefined) {
+    const parts = { stored: await access.listCredentials(), acts: expected.tokens, isWhole: acts.isWhole };
+    const untold = checkTokens(parts, findings);
+    if (untold.length > 0)
+      unknown.push(
+        `Whether these tokens still have their original secrets (an earlier version created them): ${names(untold)}.`,
+      );
+  }
+  const written = checkClasses(readVaultConfig(folder.vaultConfig).recordClasses, expected.classes, findings);
+  if (written.length > 0)
+    unknown.push(
+      `Whether these record classes are as the operator wrote them into vault.json, which no action records: ${names(written)}.`,
+    );
+  return { findings, unknown, acts: acts.list };
+}
+
+async function openAccessStore(
+  { folder, log, own }: SettingsAuditOptions,
+  found: Finding[],
+): Promise<AccessStore | undefined> {
+  if (existsSync(folder.access)) return openSqliteAccessStore(folder.access, { readOnly: true });
+  let count = 0;
+  for await (const _act of log.acts(own)) count += 1;
+  if (count === 0) return undefined;
+  const message = `access.db is missing, and the log has ${count} administrative actions that belong in it. Restore it from a backup.`;
+  found.push({ record: "storage", problem: "missing", at: {}, expected: `${count} acts`, message });
+  return undefined;
+}
+
+async function openIssuers({ storage, log }: SettingsAuditOptions, found: Finding[]): Promise<IssuerStore | undefined> {
+  if (await storage.hasIssuers()) return storage.openIssuers(true);
+  if ((await log.entry(0)) === undefined) return undefined;
+  const message = "issuers.db, the list of enrolled and revoked issuers, is missing. Restore it from a backup.";
+  found.push({ record: "storage", problem: "missing", at: {}, message });
+  return undefined;
+}
+
+/** The ids of the keys that the notary enrolls itself: the local user's, and its own. */
+async function readKeyIds({ keys }: DataFolder): Promise<Set<string>> {
+  const files = (await listKeyFiles(keys)).filter(({ path }) => /^(issuer|custody)/.test(basename(path)));
+  return new Set(files.flatMap(({ publicKey }) => (publicKey ? [encodeBase64Url(keyThumbprint(publicKey))] : [])));
+}
+
+function untoldIssuers(untold: readonly string[], isShared: boolean): string {
+  const why = isShared
+    ? "another notary of this database may have, whose actions are in its own data folder"
+    : "an earlier version did not record enrollments by programs";
+  return `Whether an administrator enrolled these issuers (${why}): ${names(untold)}. Revoke the unknown ones.`;
+}
+
+function names(all: readonly string[]): string {
+  const most = 20;
+  return all.length <= most ? all.join(", ") : `${all.slice(0, most).join(", ")} and ${all.length - most} more`;
+}

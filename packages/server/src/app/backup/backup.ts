@@ -1,0 +1,201 @@
+/** Adds a snapshot of a notary, running or not, to its backup (docs/restore.md). */
+import { existsSync, mkdirSync, realpathSync, rmSync } from "node:fs";
+import { basename, dirname, join, resolve, sep } from "node:path";
+import { DatabaseSync } from "node:sqlite";
+import { AttestryError, decodeHex, encodeHex } from "@attestry/core";
+import { dataFolder } from "../../folder/data-folder.ts";
+import { checkRestored, retire, retiredName, whyRetired } from "../../folder/folder-state.ts";
+import { noteBackup } from "../../folder/last-backup.ts";
+import { createFileSigner, listKeyFiles } from "../../keys/file-signer.ts";
+import { version } from "../../system/version.ts";
+import { fitOfKeyring, lackedByVault, lacksKey, vaultLacksKey } from "../../vault/keyring-fit.ts";
+import { openKeysToRead } from "../../vault/open-keys.ts";
+import { copyFolder } from "./copy-folder.ts";
+import { diskError } from "./disk-error.ts";
+import { listErasures } from "./erasures.ts";
+import { isDatabase, listFiles, storeFiles } from "./files.ts";
+import { hasOwnEntries, type KeptLog, openKeptLog } from "./kept-log.ts";
+import { lock } from "./lock.ts";
+import { findLostFiles } from "./lost-files.ts";
+import { erasedRecords, openObjects, type RecordSource, storageIdOf, storeRecord, wholeRecords } from "./records.ts";
+import { isAddress } from "./repository/open-store.ts";
+import { type BackupLocation, openRepository } from "./repository/repository.ts";
+import { listSnapshots, readNewest, type Snapshot, writeSnapshot } from "./repository/snapshot.ts";
+import { openWriter, type Writer } from "./repository/writer.ts";
+import { rowsOf } from "./rows.ts";
+import { together } from "./together.ts";
+
+export interface BackupOptions extends BackupLocation {
+  readonly data: string;
+  readonly database?: string | undefined;
+  /** A folder with room for a copy of the databases. Default: the data folder. */
+  readonly scratch?: string | undefined;
+  /** How many snapshots to keep. Default: all. */
+  readonly keep?: number | undefined;
+  /** Reads what earlier backups wrote, and replaces what is damaged. */
+  readonly reread?: boolean | undefined;
+  /** The notary is stopped, and must never register from this folder again. */
+  readonly isFinal?: boolean | undefined;
+  /** Called after each stored record. */
+  readonly onRecord?: (() => void) | undefined;
+}
+
+export interface BackupResult {
+  readonly snapshot: Snapshot;
+  readonly bytesWritten: number;
+  /** Damaged files of the backup that were found. */
+  readonly repaired: number;
+  /** False when the passphrase is stored next to the keys. */
+  readonly isProtected: boolean;
+}
+
+const moved = "This notary was moved";
+
+/**
+ * Damaged entries and records do not prevent it: the snapshot lists them, and no earlier snapshot is removed.
+ * @throws CONFLICT_EXISTS when the location has another log's backup; VERIFY_CONSISTENCY when it has entries that this log
+ * lacks; CONFLICT_LOCKED, USAGE_*, UNAVAILABLE_*, FATAL_*
+ */
+export async function backUp(options: BackupOptions): Promise<BackupResult> {
+  const { data, database, isFinal = false } = options;
+  await checkOptions(options);
+  await using live = await openKeptLog(data, database);
+  using held = new DisposableStack();
+  if (isFinal) held.defer(lock(data, "The notary is running. Stop it before the final backup."));
+  const scratch = join(options.scratch ?? data, "backup.tmp");
+  mkdirSync(scratch, { recursive: true, mode: 0o700 });
+  held.defer(lock(scratch, `Another backup is using ${scratch}. Wait until it finishes.`));
+  const copy = join(scratch, "copy");
+  held.defer(() => rmSync(copy, { recursive: true, force: true }));
+
+  const repository = await openRepository(options, "write");
+  const numbers = await listSnapshots(repository);
+  const previous = await readNewest(repository, numbers);
+  if (previous !== undefined) await checkContinues(live, previous, options.location);
+  const writer = await openWriter(repository, options.reread ?? false);
+  const { time, records, damaged } = await copyWithRecords(options, copy, writer);
+  // The copy of a retired folder is retired too, unless the final backup is being repeated.
+  if (isFinal && whyRetired(copy)?.startsWith(moved)) rmSync(join(copy, retiredName));
+  const files = await storeFiles(copy, writer);
+  await using log = await openKeptLog(copy);
+  const problems = [...(await checkCopy(copy, log)), ...(await findLostFiles(repository, files)), ...damaged];
+  const last = (await live.store.readHead()) ?? log.head;
+  if (isFinal && last.size > live.head.size)
+    throw new AttestryError("CONFLICT_LOCKED", "Another notary of the database is registering. Stop all of them.");
+
+  const snapshot: Snapshot = {
+    format: 1,
+    number: (numbers[0] ?? 0) + 1,
+    time,
+    version,
+    origin: log.store.origin,
+    treeSize: log.head.size,
+    rootHash: encodeHex(log.head.rootHash),
+    lastCheckpoint: new TextDecoder().decode(last.note),
+    isFinal,
+    records,
+    files,
+    erased: listErasures(copy),
+    problems,
+  };
+  // Before the snapshot, which says that it was done.
+  if (isFinal && whyRetired(data) === undefined) await retire(data, `${moved} on ${time.slice(0, 10)}.`);
+  await writeSnapshot(repository, snapshot);
+  await writer.removeRecords(new Set(erasedRecords(copy).map(storageIdOf)));
+  if (options.keep !== undefined && problems.length === 0) await writer.prune(options.keep);
+  if (problems.length === 0) await noteBackup(data, time);
+  const { bytes: bytesWritten, repaired } = writer.done;
+  return { snapshot, bytesWritten, repaired, isProtected: repository.isProtected };
+}
+
+async function checkOptions({ data, location, keysLocation = location, passphrase }: BackupOptions): Promise<void> {
+  checkRestored(data);
+  const real = (path: string): string =>
+    existsSync(path) || path === dirname(path) ? realpathSync(path) : join(real(dirname(path)), basename(path));
+  for (const one of [location, keysLocation])
+    if (!isAddress(one) && (real(resolve(one)) + sep).startsWith(real(resolve(data)) + sep))
+      throw new AttestryError(
+        "USAGE",
+        `${one} is in the data folder, and would be lost with it. Choose another location.`,
+      );
+  // A backup under a mistyped passphrase could never be read.
+  const keys = await listKeyFiles(dataFolder(data).keys);
+  const key = keys.find(({ path, encrypted }) => encrypted && basename(path).startsWith("log-"));
+  if (key !== undefined) await createFileSigner(key.path, { passphrase });
+}
+
+async function checkContinues(log: KeptLog, { origin, treeSize, rootHash }: Snapshot, location: string): Promise<void> {
+  if (origin !== log.store.origin) {
+    const message = `${location} has the backup of the log ${origin}. Use a separate location for ${log.store.origin}.`;
+    throw new AttestryError("CONFLICT_EXISTS", message);
+  }
+  if (await log.has({ size: treeSize, rootHash: decodeHex(rootHash) })) return;
+  const message = `${location} has ${treeSize} entries of this log, and this notary lacks some of them: it is an older copy, or a fork. The backup was not changed. See docs/restore.md.`;
+  throw new AttestryError("VERIFY_CONSISTENCY", message);
+}
+
+interface Copied extends Pick<Snapshot, "time" | "records"> {
+  /** Problems, as sentences. */
+  readonly damaged: readonly string[];
+}
+
+/**
+ * A record may be erased after the catalogue was copied but before its own content is. It counts as lost only if the
+ * next copy of the catalogue still lists it.
+ */
+async function copyWithRecords(options: BackupOptions, copy: string, writer: Writer): Promise<Copied> {
+  const { data, database, passphrase } = options;
+  await using opened = new AsyncDisposableStack();
+  const objects = opened.adopt(await openObjects(data, database, true), (one) => one.close());
+  const missing = new Set<string>();
+  for (;;) {
+    const time = `${new Date().toISOString().slice(0, 19)}Z`;
+    await copyFolder(data, database, copy).catch(diskError(dirname(copy)));
+    let opening: ReturnType<RecordSource["keys"]> | undefined;
+    const keys: RecordSource["keys"] = () => {
+      const needed = (): string[] => [...new Set(wholeRecords(copy).map((row) => row.wrapper_id))];
+      // The copy's keyring fits its catalogue; paths in vault.json are relative to the real folder.
+      opening ??= openKeysToRead({ folder: { ...dataFolder(copy), folder: data }, passphrase }, needed());
+      return opening;
+    };
+    const known = missing.size;
+    const damaged: string[] = [];
+    let records = 0;
+    await together(wholeRecords(copy), async (row) => {
+      const result = await storeRecord(row, { objects, keys }, writer);
+      if (result === "missing") missing.add(row.id);
+      if (result === "stored") records += 1;
+      else damaged.push(`The stored record ${row.id} is ${result} at the notary, and is not in the backup.`);
+      options.onRecord?.();
+    });
+    if (missing.size === known) return { time, records, damaged };
+  }
+}
+
+/** What is wrong with the copy's databases, as sentences. */
+async function checkCopy(copy: string, log: KeptLog): Promise<string[]> {
+  const problems: string[] = [];
+  for (const path of listFiles(copy).filter((one) => isDatabase(copy, one)))
+    if (!isSound(join(copy, path))) problems.push(`${path} has damaged pages.`);
+  if (problems.length === 0) problems.push(...checkKeyrings(copy));
+  if (!(await hasOwnEntries(log))) problems.push("The log's entries do not match its signed root hash.");
+  return problems;
+}
+
+/** One may be lost, or on a shared database be older than a key that was replaced at another notary. */
+function* checkKeyrings(copy: string): Generator<string> {
+  const folder = dataFolder(copy);
+  for (const { wrapped } of rowsOf<{ wrapped: Uint8Array }>(copy, "registers.db", "secrets_key"))
+    if (["missing", "other"].includes(fitOfKeyring(folder, wrapped))) yield lacksKey;
+  const isLacked = lackedByVault(folder);
+  if (wholeRecords(copy).some((row) => isLacked(row.wrapper_id))) yield vaultLacksKey;
+}
+
+function isSound(path: string): boolean {
+  using db = new DatabaseSync(path, { readOnly: true });
+  try {
+    return db.prepare("PRAGMA quick_check(1)").get()?.["quick_check"] === "ok";
+  } catch {
+    return false;
+  }
+}

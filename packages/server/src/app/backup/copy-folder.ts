@@ -1,0 +1,134 @@
+/**
+ * Takes a point-in-time copy of a running notary's data without stopping any writer. It opens a read transaction on
+ * every database, then checks that no database, key or setting changed meanwhile, and retries otherwise. The copy is
+ * crash-consistent: a notary recovers from it as after a power failure.
+ */
+import { chmodSync, copyFileSync, existsSync, rmSync, statfsSync, statSync } from "node:fs";
+import { dirname, join } from "node:path";
+import { backup, type DatabaseSync } from "node:sqlite";
+import { setTimeout as sleep } from "node:timers/promises";
+import { AttestryError } from "@attestry/core";
+import { openReadOnly } from "../../db/sqlite/read-only.ts";
+import { exportTables } from "./database/copy.ts";
+import { openSession, type Session } from "./database/session.ts";
+import { movedFiles } from "./database/tables.ts";
+import { isDatabase, listFiles, preparePath } from "./files.ts";
+
+/** Files that must agree with the databases. Others, such as log files, may be a moment older. */
+const isSetting = (path: string): boolean => /^(keys\/.*|notary\.mark|(vault|audit)\.json)$/.test(path);
+
+/** Milliseconds. */
+const patience = 60_000;
+
+/**
+ * @param copy a folder, which is replaced. The copy uses embedded databases, wherever the notary keeps its tables.
+ * @throws UNAVAILABLE_STORAGE, UNAVAILABLE_TIMEOUT, FATAL_CORRUPT
+ */
+export async function copyFolder(data: string, database: string | undefined, copy: string): Promise<void> {
+  await using session = database === undefined ? undefined : await openSession(database);
+  const list = (): string[] => listFiles(data).filter((path) => session === undefined || !movedFiles.includes(path));
+  const state = (): string => String(list().map((path) => (isSetting(path) ? stampOf(join(data, path)) : path)));
+  const deadline = performance.now() + patience;
+  do {
+    rmSync(copy, { recursive: true, force: true });
+    const before = state();
+    const { databases = [], others = [] } = Object.groupBy(list(), (path) =>
+      isDatabase(data, path) ? "databases" : "others",
+    );
+    checkSpace(data, [...databases, ...others], dirname(copy));
+    for (const path of others) copyFile(join(data, path), preparePath(copy, path));
+    using opened = new DisposableStack();
+    const readers = databases.map((path) => openReader(join(data, path), preparePath(copy, path), opened));
+    await beginTogether(readers, session, deadline);
+    if (state() === before) {
+      for (const reader of readers) await reader.copy();
+      if (session !== undefined) await exportTables(session, copy);
+      return;
+    }
+    await session?.commit();
+  } while (performance.now() < deadline);
+  throw neverStill();
+}
+
+async function beginTogether(
+  readers: readonly Reader[],
+  session: Session | undefined,
+  deadline: number,
+): Promise<void> {
+  const versions = (): string => String(readers.map((reader) => reader.version()));
+  do {
+    const before = versions();
+    for (const reader of readers) reader.begin();
+    if (session !== undefined) await session.beginSnapshot();
+    if (versions() === before) return;
+    for (const reader of readers) reader.end();
+    await session?.commit();
+    await sleep(1);
+  } while (performance.now() < deadline);
+  throw neverStill();
+}
+
+interface Reader {
+  /** Changes with each commit (https://sqlite.org/pragma.html#pragma_data_version). */
+  version(): unknown;
+  begin(): void;
+  end(): void;
+  /** Copies the open snapshot page by page, and closes it. */
+  copy(): Promise<void>;
+}
+
+function openReader(path: string, target: string, opened: DisposableStack): Reader {
+  function failed(cause: unknown): never {
+    const isDamaged = [11, 26].includes(Number((cause as { errcode?: number }).errcode) & 0xff);
+    const message = `${path} cannot be copied: ${(cause as Error).message}.`;
+    throw new AttestryError(isDamaged ? "FATAL_CORRUPT" : "UNAVAILABLE_STORAGE", message, { cause });
+  }
+  try {
+    const connect = (): DatabaseSync => opened.use(openReadOnly(path));
+    const reading = connect();
+    const first = reading.prepare("SELECT count(*) FROM sqlite_schema");
+    const version = connect().prepare("PRAGMA data_version");
+    const end = (): void => reading.exec("COMMIT");
+    return {
+      version: () => version.get()?.["data_version"],
+      begin() {
+        reading.exec("BEGIN");
+        first.get();
+      },
+      end,
+      copy: () => backup(reading, target, { rate: 2 ** 31 - 1 }).then(end, failed),
+    };
+  } catch (error) {
+    return failed(error);
+  }
+}
+
+function stampOf(path: string): string {
+  const facts = statSync(path, { throwIfNoEntry: false, bigint: true });
+  return `${path} ${facts?.ino} ${facts?.mtimeNs} ${facts?.size}`;
+}
+
+function copyFile(from: string, to: string): void {
+  try {
+    copyFileSync(from, to);
+    chmodSync(to, 0o600);
+  } catch (error) {
+    if (existsSync(from)) throw error; // one that was removed meanwhile changes the folder's state
+  }
+}
+
+/** Bytes that stay free, since the notary may be writing to the same disk. */
+const reserve = 100e6;
+
+function checkSpace(data: string, paths: readonly string[], scratch: string): void {
+  const sizeOf = (path: string): number => statSync(join(data, path), { throwIfNoEntry: false })?.size ?? 0;
+  const needed = paths.reduce((sum, path) => sum + sizeOf(path) + sizeOf(`${path}-wal`), reserve);
+  const { bavail, bsize } = statfsSync(scratch);
+  if (bavail * bsize >= needed) return;
+  const message = `The backup needs ${Math.ceil(needed / 1e6)} MB of free space in ${scratch}. Choose a folder on another disk: --scratch DIR.`;
+  throw new AttestryError("UNAVAILABLE_STORAGE", message);
+}
+
+function neverStill(): AttestryError {
+  return new AttestryError("UNAVAILABLE_TIMEOUT", "The data folder kept changing for a minute. Try again.");
+}

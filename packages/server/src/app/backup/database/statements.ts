@@ -1,0 +1,64 @@
+/** The statements that copy whole tables, for PostgreSQL and SQL Server. Names come from this program's schema only. */
+import type { Row, Statement } from "../../../db/shared/database.ts";
+
+export interface Dialect {
+  /** Its first read fixes the snapshot. */
+  readonly beginSnapshot: string;
+  readonly beginWriting: string;
+  readonly listTables: string;
+  /** The prefix of a parameter's number. */
+  readonly mark: "$" | "@";
+  /** Maximum parameters per statement. */
+  readonly mostValues: number;
+  /** The condition for rows whose key comes after the parameters. */
+  after(key: readonly string[]): string;
+}
+
+const patient = "SET LOCAL idle_in_transaction_session_timeout = 0";
+
+export const postgres: Dialect = {
+  beginSnapshot: `BEGIN ISOLATION LEVEL REPEATABLE READ READ ONLY; ${patient}; SELECT id FROM attestry.log`,
+  beginWriting: `BEGIN; ${patient}`,
+  listTables: "SELECT tablename FROM pg_tables WHERE schemaname = 'attestry'",
+  mark: "$",
+  mostValues: 30_000,
+  after: (key) => `(${key}) > (${key.map((_, at) => `$${at + 1}`)})`,
+};
+
+export const sqlServer: Dialect = {
+  beginSnapshot: "SET TRANSACTION ISOLATION LEVEL SNAPSHOT; BEGIN TRANSACTION; SELECT id FROM attestry.log",
+  beginWriting: "BEGIN TRANSACTION",
+  listTables: "SELECT name FROM sys.tables WHERE schema_id = SCHEMA_ID(N'attestry')",
+  mark: "@",
+  mostValues: 2000,
+  after(key) {
+    const upTo = (last: number): string[] =>
+      key.slice(0, last + 1).map((column, at) => `${column} ${at === last ? ">" : "="} @${at + 1}`);
+    return key.map((_, last) => `(${upTo(last).join(" AND ")})`).join(" OR ");
+  },
+};
+
+/** Maximum rows per statement: T-SQL's limit for VALUES. */
+export const mostRows = 1000;
+
+export const quoted = (names: readonly string[]): string[] => names.map((name) => `"${name}"`);
+
+export interface Shape {
+  readonly name: string;
+  readonly columns: readonly string[];
+  readonly key: readonly string[];
+}
+
+/** The rows after `last`, in the order of the key. */
+export function selectPage(dialect: Dialect, { name, columns, key }: Shape, last: Row | undefined): Statement {
+  const where = last === undefined ? "" : ` WHERE ${dialect.after(quoted(key))}`;
+  return {
+    text: `SELECT ${quoted(columns)} FROM attestry."${name}"${where} ORDER BY ${quoted(key)} OFFSET 0 ROWS FETCH NEXT ${mostRows} ROWS ONLY`,
+    values: last === undefined ? [] : key.map((column) => last[columns.indexOf(column)]),
+  };
+}
+
+export function insertRows({ mark }: Dialect, { name, columns }: Omit<Shape, "key">, rows: readonly Row[]): Statement {
+  const lists = rows.map((_, row) => `(${columns.map((_, at) => mark + (row * columns.length + at + 1))})`);
+  return { text: `INSERT INTO attestry."${name}" (${quoted(columns)}) VALUES ${lists}`, values: rows.flat() };
+}

@@ -1,0 +1,78 @@
+/** Selects the files of a data folder that belong in a backup, and stores and restores them in chunks. */
+import { existsSync, mkdirSync, readdirSync, statSync } from "node:fs";
+import { open } from "node:fs/promises";
+import { dirname, join } from "node:path";
+import { AttestryError } from "@attestry/core";
+import { syncFolder } from "../../db/sqlite/database.ts";
+import { lastBackupName } from "../../folder/last-backup.ts";
+import { readUpTo } from "../../vault/objects/fs-file.ts";
+import type { Repository } from "./repository/repository.ts";
+import type { Snapshot } from "./repository/snapshot.ts";
+import { chunkName, type Writer } from "./repository/writer.ts";
+import { together } from "./together.ts";
+
+/** Stored records are copied from the catalogue's list. The others are specific to this machine or this run. */
+const leftOut = new Set(["objects", "lock", "reserve", "clock.json", "lost+found", lastBackupName]);
+const temporary = /(\.(tmp|keeper)|^lock-journal|\.(db|sqlite)-(wal|shm|journal))$/;
+
+/** Everything else, known or not: paths with "/", in order. Symbolic links are followed. */
+export function listFiles(folder: string, below = ""): string[] {
+  const paths = readdirSync(join(folder, below)).map((name) => below + name);
+  return paths.sort().flatMap((path) => {
+    if (leftOut.has(path) || temporary.test(path)) return [];
+    const facts = statSync(join(folder, path), { throwIfNoEntry: false });
+    if (facts?.isDirectory()) return listFiles(folder, `${path}/`);
+    return facts?.isFile() ? [path] : [];
+  });
+}
+
+/** Decided by name: opening and closing the file would release this process's SQLite locks on it. */
+export function isDatabase(folder: string, path: string): boolean {
+  return /^[a-z-]+\.db$/.test(path) || existsSync(join(folder, `${path}-wal`));
+}
+
+/** Creates the folders above a file, and returns its path. */
+export function preparePath(folder: string, path: string): string {
+  mkdirSync(dirname(join(folder, path)), { recursive: true, mode: 0o700 });
+  return join(folder, path);
+}
+
+/** SQLite changes pages in place, so chunks at fixed offsets mostly stay the same. */
+const chunkLength = 256 * 1024;
+
+const isKey = (path: string): boolean => /(^|\/)keys\/|\.(key|pem|token|secret)$/.test(path);
+
+/** @param folder a copy that does not change */
+export async function storeFiles(folder: string, writer: Writer): Promise<Snapshot["files"]> {
+  const files: Snapshot["files"][number][] = [];
+  for (const path of listFiles(folder)) {
+    await using file = await open(join(folder, path));
+    const chunks = new Array<string>(Math.ceil((await file.stat()).size / chunkLength));
+    await together(chunks.keys(), async (at) => {
+      const content = await readUpTo(file, chunkLength, at * chunkLength);
+      const name = chunkName(writer.idOf(content), isKey(path));
+      if (!(await writer.has(name))) await writer.add(name, content);
+      chunks[at] = name;
+    });
+    files.push({ path, chunks });
+  }
+  return files;
+}
+
+/** Durable when it resolves. @throws FATAL_CORRUPT when a chunk is missing or damaged */
+export async function restoreFiles(repository: Repository, { files }: Snapshot, folder: string): Promise<void> {
+  for (const { path, chunks } of files) {
+    await using file = await open(preparePath(folder, path), "wx", 0o600);
+    await together(chunks.entries(), async ([at, name]) => {
+      const content = await repository.read(name);
+      if (content === undefined) {
+        const message = `The backup's file ${name}, a part of ${path}, is missing or damaged. Get it from another copy of the backup, or restore an earlier snapshot: --list, --snapshot N.`;
+        throw new AttestryError("FATAL_CORRUPT", message);
+      }
+      for (let done = 0; done < content.length; )
+        done += (await file.write(content, done, content.length - done, at * chunkLength + done)).bytesWritten;
+    });
+    await file.sync();
+    syncFolder(dirname(join(folder, path)));
+  }
+}

@@ -1,0 +1,71 @@
+/** What clients' proofs show of a log, compared with a restored copy of it. */
+import {
+  checkKeyChanges,
+  equalBytes,
+  isAttestryError,
+  leafHash,
+  type ProofFile,
+  type Receipt,
+  receiptRoot,
+} from "@attestry/core";
+import { createHeadVerifier, type HeadVerifier } from "../../log/heads.ts";
+import type { KeptLog, Seen } from "./kept-log.ts";
+
+export type HeldProofs = Iterable<{ readonly path: string; readonly proof: ProofFile }>;
+
+export interface LostProof {
+  readonly path: string;
+  readonly index: number;
+  readonly subject: string;
+}
+
+export interface ComparedProofs {
+  /** The largest head in the proofs, preferring heads that the copy lacks. */
+  readonly seen: Seen | undefined;
+  readonly lost: readonly LostProof[];
+  /** Paths of proofs that name this log and a tree that the copy lacks, without a checkpoint that confirms it. */
+  readonly unclear: readonly string[];
+}
+
+/** Receipts of other logs are skipped. */
+export async function compareProofs(log: KeptLog, proofs: HeldProofs): Promise<ComparedProofs> {
+  const largest: { held?: Seen; lacked?: Seen } = {};
+  const lost: LostProof[] = [];
+  const unclear = new Set<string>();
+  let { verifier } = log;
+  for (const { path, proof } of proofs) {
+    const { entry, subject } = proof.statement;
+    for (const receipt of proof.receipts.filter(({ claims }) => claims.iss === verifier.origin)) {
+      const { index, size } = receipt;
+      try {
+        const rootHash = receiptRoot(receipt, leafHash(entry));
+        if (await log.has({ size, rootHash })) {
+          if (size > (largest.held?.size ?? 0)) largest.held = { size, rootHash };
+          continue;
+        }
+        verifier = await withLaterKeys(verifier, receipt);
+        const note = receipt.evidence.checkpoint;
+        const seen = note && { ...(await verifier.readKept(note)), note };
+        if (seen?.size !== size || !equalBytes(seen.rootHash, rootHash)) {
+          unclear.add(path);
+          continue;
+        }
+        if (size > (largest.lacked?.size ?? 0)) largest.lacked = seen;
+        if (index >= log.head.size && lost.at(-1)?.path !== path) lost.push({ path, index, subject });
+      } catch (error) {
+        if (!isAttestryError(error) || !/^(VERIFY|MALFORMED)_/.test(error.code)) throw error;
+        unclear.add(path);
+      }
+    }
+  }
+  return { seen: largest.lacked ?? largest.held, lost, unclear: [...unclear] };
+}
+
+/** The log's keys may have been replaced after the snapshot. A receipt by the new ones carries the changes. */
+async function withLaterKeys(known: HeadVerifier, { evidence: { keyChanges = [] } }: Receipt): Promise<HeadVerifier> {
+  if (keyChanges.length <= known.keyChanges.length) return known;
+  const changes = await checkKeyChanges(keyChanges);
+  const last = changes.at(-1);
+  const isOwn = changes.some(({ from }) => equalBytes(from.es256.bytes, known.receiptKey.bytes));
+  return isOwn && last?.origin === known.origin ? createHeadVerifier(known.origin, { ...last.to, changes }) : known;
+}

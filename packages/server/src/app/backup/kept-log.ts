@@ -1,0 +1,67 @@
+/** The log of a data folder, opened to be read and compared. */
+import { AttestryError, createFrontier, equalBytes, isAttestryError, leafHash } from "@attestry/core";
+import { dataFolder } from "../../folder/data-folder.ts";
+import type { SeenHead } from "../../log/continuity.ts";
+import { createHeadVerifier, type HeadVerifier, readLogPublicKeys } from "../../log/heads.ts";
+import type { CurrentHead, LogStore } from "../../log/store/log-store.ts";
+import { openStorage } from "../storage/open.ts";
+
+export interface Seen extends SeenHead {
+  /** Signed by the log; ledgers and marks keep none. */
+  readonly note?: Uint8Array;
+}
+
+export interface KeptLog extends AsyncDisposable {
+  readonly store: LogStore;
+  readonly verifier: HeadVerifier;
+  /** As of the opening. The log's keys signed it. */
+  readonly head: CurrentHead;
+  /** Whether the log once had this head. */
+  has(seen: SeenHead): Promise<boolean>;
+}
+
+/** @throws USAGE_FILE when there is no log; VERIFY_SIGNATURE, FATAL_CORRUPT, FATAL_VERSION, UNAVAILABLE_STORAGE */
+export async function openKeptLog(data: string, database?: string): Promise<KeptLog> {
+  const folder = dataFolder(data);
+  await using opening = new AsyncDisposableStack();
+  const storage = opening.adopt(await openStorage(folder, database), (one) => one.close());
+  if (!(await storage.hasLog())) throw noLog(data);
+  const store = await storage.openLog({ readOnly: true });
+  opening.defer(store.close);
+  const head = await store.readHead();
+  if (head === undefined) throw noLog(data);
+  const verifier = createHeadVerifier(store.origin, await readLogPublicKeys(folder.keys));
+  await verifier.checkCurrent(head);
+  const opened = opening.move();
+  return {
+    store,
+    verifier,
+    head,
+    async has({ size, rootHash }) {
+      const own = await store.readHeadOf(size - 1);
+      return size === 0 || (own?.size === size && equalBytes(own.rootHash, rootHash));
+    },
+    [Symbol.asyncDispose]: () => opened.disposeAsync(),
+  };
+}
+
+function noLog(data: string): AttestryError {
+  const message = `${data} has no log. Name the notary's folder with --data and, where it has one, its database with --database.`;
+  return new AttestryError("USAGE_FILE", message);
+}
+
+const pageSize = 2048;
+
+/** Whether the entries lead to the root hash that the log signed. */
+export async function hasOwnEntries({ store, head }: KeptLog): Promise<boolean> {
+  const tree = createFrontier(0, []);
+  try {
+    while (tree.size < head.size) {
+      const entries = await store.readEntries(tree.size, Math.min(head.size, tree.size + pageSize));
+      for (const entry of entries) tree.append(leafHash(entry));
+    }
+  } catch (error) {
+    if (!isAttestryError(error) || error.code !== "FATAL_CORRUPT") throw error;
+  }
+  return equalBytes(tree.root(), head.rootHash);
+}

@@ -1,0 +1,13 @@
+/** One process at a time in a folder. */
+import { AttestryError, isAttestryError } from "@attestry/core";
+import { lockFolder } from "../../db/sqlite/database.ts";
+
+/** As `lockFolder`. @param taken the message when another process has the lock */
+export function lock(folder: string, taken: string): () => void {
+  try {
+    return lockFolder(folder);
+  } catch (cause) {
+    if (!isAttestryError(cause) || cause.code !== "CONFLICT_LOCKED") throw cause;
+    throw new AttestryError("CONFLICT_LOCKED", taken, { cause });
+  }
+}

@@ -1,0 +1,116 @@
+/**
+ * Finds what a restored copy lacks by asking those who have seen the log: the backup, witnesses, ledgers, and clients'
+ * proofs.
+ */
+import { existsSync, readFileSync } from "node:fs";
+import { setTimeout as sleep } from "node:timers/promises";
+import { decodeHex, encodeUtf8, equalBytes, parseCheckpoint, parseNote } from "@attestry/core";
+import type { LedgerConfig } from "../../anchoring/ledger-config.ts";
+import { dataFolder } from "../../folder/data-folder.ts";
+import { readHighWaterMark } from "../../log/store/high-water.ts";
+import { readLatest } from "../../witness/ask.ts";
+import { compareProofs, type HeldProofs, type LostProof } from "./held-proofs.ts";
+import type { KeptLog, Seen } from "./kept-log.ts";
+import type { Snapshot } from "./repository/snapshot.ts";
+
+export interface Sources {
+  /** Their addresses. Their keys are not needed: what they show has the log's own signature. */
+  readonly witnesses?: readonly string[] | undefined;
+  /** Called once the data folder has its files. */
+  readonly ledgers?: (() => Promise<readonly LedgerConfig[]>) | undefined;
+  readonly proofs?: HeldProofs | undefined;
+}
+
+/** What one source has seen, or why that is unknown. */
+export type Answer = { readonly who: string } & (
+  | { readonly treeSize: number; readonly isHeld: boolean }
+  | { readonly problem: string }
+);
+
+export interface Missing {
+  readonly answers: readonly Answer[];
+  /** Whether anybody but the backup itself was asked. */
+  readonly hasAskedOthers: boolean;
+  /** The largest head that the copy lacks; undefined when nobody knows one. */
+  readonly lacked: Seen | undefined;
+  /** The sources that know entries which the copy lacks. */
+  readonly lostProofs: readonly LostProof[];
+  /** Whether the log's keys are known to have changed after the snapshot. */
+  readonly hasOldKeys: boolean;
+}
+
+type Question = readonly [who: string, ask: () => Promise<Seen | undefined>];
+
+/** Milliseconds for an answer. */
+const patience = 15_000;
+
+/** Never throws for what a source answers. @param newest of the backup, whichever was restored */
+export async function findMissing(log: KeptLog, data: string, newest: Snapshot, sources: Sources): Promise<Missing> {
+  const { proofs, witnesses = [] } = sources;
+  const { seen: proven, lost: lostProofs, unclear } = await compareProofs(log, proofs ?? []);
+  const ledgers = ((await sources.ledgers?.()) ?? []).filter(({ kind, isLocal }) => kind === "ledger" && !isLocal);
+  const others: Question[] = [
+    ...witnesses.map((url): Question => [`the witness at ${url}`, () => askWitness(log, url)]),
+    ...ledgers.map((config): Question => [`the ledger ${config.name}`, () => askLedger(log, config)]),
+    ...(proofs === undefined ? [] : [["the proofs", async () => proven] as const]),
+  ];
+  const lacked: Seen[] = [];
+
+  async function answer([who, ask]: Question): Promise<Answer> {
+    try {
+      const seen = await ask();
+      if (seen === undefined) return { who, problem: "No checkpoint of this log is there." };
+      const isHeld = await log.has(seen);
+      if (!isHeld) lacked.push(seen);
+      return { who, treeSize: seen.size, isHeld };
+    } catch (error) {
+      return { who, problem: (error as Error).message };
+    }
+  }
+
+  const answers = await Promise.all([...ownQuestions(log, data, newest), ...others].map(answer));
+  const problem = "It reports entries that this copy lacks, and the log's signature on them cannot be confirmed.";
+  for (const path of unclear) answers.push({ who: path, problem });
+  const hasOldKeys = lacked.some(({ size, note }) => size > log.head.size && note && !isSignedBy(log, note));
+  lacked.sort((a, b) => b.size - a.size || Number("note" in b) - Number("note" in a));
+  return { answers, hasAskedOthers: others.length > 0, lacked: lacked[0], lostProofs, hasOldKeys };
+}
+
+function ownQuestions(log: KeptLog, data: string, newest: Snapshot): Question[] {
+  const note = encodeUtf8(newest.lastCheckpoint);
+  // The backup vouches for it, also where the log's keys have changed since.
+  const questions: Question[] = [["the backup", async () => ({ ...parseCheckpoint(parseNote(note).text), note })]];
+  const { missingCheckpoint } = dataFolder(data);
+  if (existsSync(missingCheckpoint))
+    questions.push(["missing.checkpoint", () => readSigned(log, readFileSync(missingCheckpoint))]);
+  const mark = readHighWaterMark(data);
+  if (mark !== undefined && mark.size > log.head.size)
+    questions.push(["log.mark", async () => ({ size: mark.size, rootHash: decodeHex(mark.rootHash) })]);
+  return questions;
+}
+
+async function readSigned({ verifier }: KeptLog, note: Uint8Array): Promise<Seen> {
+  return { ...(await verifier.readKept(note)), note };
+}
+
+async function askWitness(log: KeptLog, url: string): Promise<Seen | undefined> {
+  const note = await readLatest({ url }, log.store.origin, AbortSignal.timeout(patience));
+  return note && readSigned(log, note);
+}
+
+function askLedger({ verifier: { origin, receiptKey } }: KeptLog, config: LedgerConfig): Promise<Seen | undefined> {
+  const ask = async (): Promise<Seen | undefined> => {
+    const opened = await config.open({ origin, receiptKey });
+    try {
+      return await opened.ledger.readNewest?.(origin);
+    } finally {
+      await opened.close?.();
+    }
+  };
+  const silent = sleep(patience, 0, { ref: false }).then(() => Promise.reject(new Error("It does not answer.")));
+  return Promise.race([ask(), silent]);
+}
+
+function isSignedBy({ verifier }: KeptLog, note: Uint8Array): boolean {
+  return parseNote(note).signatures.some(({ keyId }) => equalBytes(keyId, verifier.verifierKeys[0].keyId));
+}

@@ -1,0 +1,106 @@
+/** Copies stored records into a backup and back. They stay encrypted, and each is copied once. */
+import { createHash } from "node:crypto";
+import { existsSync } from "node:fs";
+import { join } from "node:path";
+import { DatabaseSync } from "node:sqlite";
+import { isAttestryError } from "@attestry/core";
+import { dataFolder } from "../../folder/data-folder.ts";
+import { openAzureObjects } from "../../vault/azure.ts";
+import { readVaultConfig } from "../../vault/config.ts";
+import { createStream } from "../../vault/format/stream.ts";
+import type { KeyWrapper } from "../../vault/keys/key-wrapper.ts";
+import type { ObjectStore } from "../../vault/objects/object-store.ts";
+import { openStorage } from "../storage/open.ts";
+import type { Repository } from "./repository/repository.ts";
+import { segmentName, type Writer } from "./repository/writer.ts";
+import { rowsOf } from "./rows.ts";
+
+/** A row of the catalogue. */
+export interface RecordRow {
+  readonly id: string;
+  readonly place?: string | null;
+  readonly subject?: string;
+  readonly segments: number;
+  readonly content_hash: string;
+  readonly header: Uint8Array;
+  readonly wrapped_key: Uint8Array;
+  readonly wrapper_id: string;
+}
+
+export const storageIdOf = ({ id, place }: RecordRow): string => place ?? id;
+
+/** Such an upload becomes a record when the notary starts. */
+const isCommitted = "id IN (SELECT object_id FROM vault_custody)";
+
+/** The records of a copy that have content. */
+export function* wholeRecords(folder: string): Generator<RecordRow> {
+  yield* rowsOf<RecordRow>(folder, "vault.db", "vault_object", "state = 'whole'");
+  yield* rowsOf<RecordRow>(folder, "vault.db", "vault_upload", isCommitted);
+}
+
+export function erasedRecords(folder: string): RecordRow[] {
+  return [...rowsOf<RecordRow>(folder, "vault.db", "vault_object", "state = 'erased'")];
+}
+
+/** Their clients must restart: an upload that was resumed from an earlier state would use its nonces twice. */
+export function dropUploads(folder: string): void {
+  if (!existsSync(join(folder, "vault.db"))) return;
+  using db = new DatabaseSync(join(folder, "vault.db"));
+  db.exec(`PRAGMA secure_delete = ON; DELETE FROM vault_upload WHERE NOT ${isCommitted}`);
+}
+
+/** The object store that the folder's `vault.json` names, or that of its storage. */
+export async function openObjects(data: string, database: string | undefined, readOnly: boolean): Promise<ObjectStore> {
+  const folder = dataFolder(data);
+  const { objects } = readVaultConfig(folder.vaultConfig);
+  if (objects !== undefined) return openAzureObjects(objects, data);
+  const storage = await openStorage(folder, database);
+  return storage.openObjects(readOnly).finally(() => storage.close());
+}
+
+export interface RecordSource {
+  readonly objects: ObjectStore;
+  keys(): Promise<Pick<KeyWrapper, "unwrap">>;
+}
+
+/** Copies a record that the backup lacks. Each segment is decrypted first, so damage never replaces a good copy. */
+export async function storeRecord(
+  row: RecordRow,
+  { objects, keys }: RecordSource,
+  writer: Writer,
+): Promise<"stored" | "missing" | "damaged"> {
+  const storageId = storageIdOf(row);
+  const lacking = new Set<number>();
+  for (let at = 0; at < row.segments; at++) if (!(await writer.has(segmentName(storageId, at)))) lacking.add(at);
+  if (lacking.size === 0) return "stored";
+  const { unwrap } = await keys();
+  try {
+    const stream = createStream(await unwrap(row.wrapped_key, row.id), row.id, row.header);
+    const hash = createHash("sha256");
+    for (let at = 0; at < row.segments; at++) {
+      const segment = await objects.readSegment(storageId, at);
+      if (segment === undefined) return "missing";
+      const isLast = at === row.segments - 1;
+      hash.update(stream.openSegment(at, segment, isLast));
+      if (isLast && hash.digest("hex") !== row.content_hash) return "damaged";
+      if (lacking.has(at)) await writer.add(segmentName(storageId, at), segment);
+    }
+    return "stored";
+  } catch (error) {
+    if (isAttestryError(error) && error.code === "FATAL_CORRUPT") return "damaged";
+    throw error;
+  }
+}
+
+/** Copies a record into the object store, unless it is there. @returns false when the backup lacks a part of it */
+export async function restoreRecord(row: RecordRow, repository: Repository, objects: ObjectStore): Promise<boolean> {
+  const storageId = storageIdOf(row);
+  if ((await objects.stat(storageId))?.sealed !== undefined) return true;
+  for (let at = 0; at < row.segments; at++) {
+    const segment = await repository.read(segmentName(storageId, at));
+    if (segment === undefined) return false;
+    await objects.writeSegment(storageId, at, segment);
+  }
+  await objects.seal(storageId, row.segments);
+  return true;
+}

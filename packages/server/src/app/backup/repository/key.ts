@@ -1,0 +1,57 @@
+/** The key of a backup, in a keyring of the vault's format (docs/format/vault.md) under a passphrase. */
+import { randomBytes } from "node:crypto";
+import { AttestryError, encodeUtf8 } from "@attestry/core";
+import { keyLength, newLock, openSeal, parseKeyring, sealKeyring, unlock } from "../../../vault/keys/keyring-file.ts";
+import type { BackupStore } from "./store.ts";
+
+const keyringName = "keys/backup.keyring";
+/** Generated when the operator sets none, as the vault's is. */
+const passphraseName = "keys/backup.passphrase";
+
+export interface BackupKey {
+  readonly secret: Uint8Array;
+  /** False when its passphrase is stored next to it. */
+  readonly isProtected: boolean;
+}
+
+/** Undefined when the store has none. @throws USAGE_PASSPHRASE, FATAL_CORRUPT, FATAL_VERSION */
+export async function readKey(store: BackupStore, given: string | undefined): Promise<BackupKey | undefined> {
+  const text = await readText(store, keyringName);
+  if (text === undefined) return undefined;
+  const keyring = parseKeyring(text, keyringName);
+  const beside = await readText(store, passphraseName);
+  for (const passphrase of [beside?.trim(), given]) {
+    if (!passphrase) continue;
+    const key = await unlock(keyring.lock, passphrase.normalize("NFKC"));
+    try {
+      return { secret: openSeal(keyring, key), isProtected: beside === undefined };
+    } catch {
+      // the other one may fit
+    }
+  }
+  const message =
+    given === undefined
+      ? "The backup needs its passphrase: --passphrase-file FILE, or ATTESTRY_PASSPHRASE."
+      : "The backup has another passphrase: the one it was created with. After changing the passphrase, back up to a new location.";
+  throw new AttestryError("USAGE_PASSPHRASE", message);
+}
+
+/** Stores a key, by default a new one. */
+export async function writeKey(
+  store: BackupStore,
+  given: string | undefined,
+  secret: Uint8Array = randomBytes(keyLength),
+): Promise<BackupKey> {
+  const passphrase = given?.normalize("NFKC") ?? randomBytes(32).toString("base64url");
+  if (given === undefined) await store.put(passphraseName, encodeUtf8(`${passphrase}\n`));
+  const lock = newLock();
+  const name = { id: `local:${randomBytes(8).toString("hex")}`, created: `${new Date().toISOString().slice(0, 19)}Z` };
+  await store.put(keyringName, encodeUtf8(sealKeyring([name], secret, lock, await unlock(lock, passphrase))));
+  if (given !== undefined) await store.remove(passphraseName);
+  return { secret, isProtected: given !== undefined };
+}
+
+async function readText(store: BackupStore, name: string): Promise<string | undefined> {
+  const bytes = await store.get(name);
+  return bytes && new TextDecoder().decode(bytes);
+}

@@ -1,0 +1,47 @@
+/** Opens the location of a backup: a folder, or an address in Blob Storage, whose driver is loaded only then. */
+import { mkdir, readdir, readFile, rm } from "node:fs/promises";
+import { dirname, join, relative, resolve, sep } from "node:path";
+import { AttestryError, isAttestryError } from "@attestry/core";
+import { syncFolder } from "../../../db/sqlite/database.ts";
+import { replacePrivateFile } from "../../../system/private-file.ts";
+import { systemReason } from "../../../system/system-reason.ts";
+import type { BackupStore, BlobLocation } from "./store.ts";
+
+export function isAddress(location: string): boolean {
+  return /^[a-z][a-z0-9+.-]+:\/\//i.test(location);
+}
+
+/** Creates nothing. @throws USAGE for an address that cannot be used */
+export async function openStore(location: string, connectionString: string | undefined): Promise<BackupStore> {
+  if (!isAddress(location)) return folderStore(resolve(location));
+  // Resolved at run time, so that the type checker does not need the package.
+  const azure = (await import(import.meta.resolve("@attestry/azure"))) as {
+    openBlobBackup(location: BlobLocation): BackupStore;
+  };
+  return azure.openBlobBackup({ url: location, connectionString });
+}
+
+function folderStore(root: string): BackupStore {
+  function refused(cause: unknown): never {
+    if (isAttestryError(cause)) throw cause;
+    throw new AttestryError("UNAVAILABLE_STORAGE", `${root} cannot be used: ${systemReason(cause)}.`, { cause });
+  }
+  const unlessMissing = (error: NodeJS.ErrnoException): undefined =>
+    error.code === "ENOENT" ? undefined : refused(error);
+
+  return {
+    async put(name, bytes) {
+      const path = join(root, name);
+      const made = await mkdir(dirname(path), { recursive: true, mode: 0o700 }).catch(refused);
+      for (let at = dirname(path); made !== undefined && at.startsWith(made); at = dirname(at)) syncFolder(dirname(at));
+      await replacePrivateFile(path, bytes);
+    },
+    get: (name) => readFile(join(root, name)).catch(unlessMissing),
+    async list(folder) {
+      const found = await readdir(join(root, folder), { recursive: true, withFileTypes: true }).catch(unlessMissing);
+      const files = (found ?? []).filter((one) => one.isFile());
+      return files.map(({ parentPath, name }) => relative(root, join(parentPath, name)).replaceAll(sep, "/"));
+    },
+    remove: (name) => rm(join(root, name), { force: true }).catch(refused),
+  };
+}

@@ -1,0 +1,209 @@
+/** Makes a new data folder, and perhaps a database, from a backup (docs/restore.md). */
+import { mkdirSync, readdirSync, readFileSync, rmSync } from "node:fs";
+import { join } from "node:path";
+import { AttestryError, decodeSavedText } from "@attestry/core";
+import { syncFolder } from "../../db/sqlite/database.ts";
+import { createDataFolder, dataFolder } from "../../folder/data-folder.ts";
+import { restoringName, retire, retiredName, whyRetired } from "../../folder/folder-state.ts";
+import { checkOrigin } from "../../log/heads.ts";
+import { openHighWaterMark } from "../../log/store/high-water.ts";
+import { replacePrivateFile } from "../../system/private-file.ts";
+import { readVaultConfig } from "../../vault/config.ts";
+import { importTables, prepareDatabase } from "./database/copy.ts";
+import { diskError } from "./disk-error.ts";
+import { eraseKeysAgain, eraseValuesAgain, type LaterErasure } from "./erasures.ts";
+import { restoreFiles } from "./files.ts";
+import { openKeptLog } from "./kept-log.ts";
+import { lock } from "./lock.ts";
+import { findMissing, type Missing, type Sources } from "./missing.ts";
+import { dropUploads, erasedRecords, openObjects, restoreRecord, storageIdOf, wholeRecords } from "./records.ts";
+import { type BackupLocation, noBackup, openRepository, type Repository } from "./repository/repository.ts";
+import { listSnapshots, readNewest, readSnapshot, type Snapshot } from "./repository/snapshot.ts";
+import { beginSuccessor, type Successor } from "./successor.ts";
+import { together } from "./together.ts";
+
+export interface RestoreOptions extends BackupLocation, Sources {
+  /** A new or empty folder, or that of an unfinished restore. */
+  readonly data: string;
+  /** An empty database. Default: files in the data folder. */
+  readonly database?: string | undefined;
+  /** Default: the newest. */
+  readonly snapshot?: number | undefined;
+  /** The origin of a new log that takes over. */
+  readonly successor?: string | undefined;
+  /** Keeps the object store that `vault.json` names, and writes nothing to it. */
+  readonly keepObjectStore?: boolean | undefined;
+  /** Only copies stored records, so that the next restore into this folder has less to do. */
+  readonly prepare?: boolean | undefined;
+  /** Called after each stored record. */
+  readonly onRecord?: (() => void) | undefined;
+}
+
+export interface RestoreResult {
+  readonly snapshot: Snapshot;
+  /** Up to when erasures are known: the time of the newest snapshot. */
+  readonly erasuresUntil: string;
+  /** Left out, because they were erased after the snapshot. */
+  readonly erased: readonly LaterErasure[];
+  /** What could not be restored, as sentences. */
+  readonly problems: readonly string[];
+  /** Whether `vault.json` named an object store, and no longer does. */
+  readonly hasLeftObjectStore: boolean;
+  /** Undefined when it was only prepared, as are the following. */
+  readonly missing?: Missing;
+  readonly successor?: Successor | undefined;
+  /** Whether a notary will register from this copy. */
+  readonly registers?: boolean;
+}
+
+/** The snapshots of a backup, the oldest first; only the number of a damaged one. @throws as `restore` */
+export async function* readSnapshots(where: BackupLocation): AsyncGenerator<Snapshot | number> {
+  const repository = await openRepository(where, "read");
+  const numbers = await listSnapshots(repository);
+  if (numbers.length === 0) throw noBackup(where.location);
+  for (const number of numbers.reverse()) yield (await readSnapshot(repository, number)) ?? number;
+}
+
+/**
+ * No notary starts on the folder before this has resolved. After an interruption it can be called again.
+ * @throws CONFLICT_EXISTS when folder or database are in use; FATAL_CORRUPT when the backup is damaged; USAGE_*,
+ * UNAVAILABLE_STORAGE, FATAL_VERSION
+ */
+export function restore(options: RestoreOptions): Promise<RestoreResult> {
+  return restoreFolder(options).catch(diskError(options.data));
+}
+
+async function restoreFolder(options: RestoreOptions): Promise<RestoreResult> {
+  const { data, database, successor: origin, passphrase } = options;
+  if (origin !== undefined) checkOrigin(origin);
+  const repository = await openRepository(options, "read");
+  const { snapshot, newest, unread } = await choose(repository, options);
+  using held = new DisposableStack();
+  claimFolder(data, held);
+  if (database !== undefined) await prepareDatabase(data, database);
+  await restoreFiles(repository, snapshot, data);
+  const retired = whyRetired(data);
+  rmSync(join(data, retiredName), { force: true });
+  dropUploads(data);
+  const hasLeftObjectStore = await leaveObjectStore(options);
+  const { erased, problems } = await restoreRecords(repository, newest, options);
+  erased.push(...eraseValuesAgain(data, newest.erased, snapshot.treeSize));
+  problems.push(...snapshot.problems, ...unread);
+  const result = { snapshot, erasuresUntil: newest.time, erased, problems, hasLeftObjectStore };
+  if (options.prepare === true) return result;
+
+  const missing = await compare(newest, options);
+  const successor = origin === undefined ? undefined : await beginSuccessor(data, origin, missing.lacked, passphrase);
+  const doubt = successor === undefined ? (doubtOf(missing, snapshot, unread.length > 0) ?? retired) : undefined;
+  if (doubt !== undefined) await retire(data, doubt);
+  if (database !== undefined) await importTables(data, database);
+  held.dispose();
+  rmSync(join(data, restoringName), { recursive: true });
+  syncFolder(data);
+  return { ...result, missing, successor, registers: doubt === undefined };
+}
+
+interface Chosen {
+  readonly snapshot: Snapshot;
+  /** The newest that can be read. */
+  readonly newest: Snapshot;
+  /** A sentence for each after that. */
+  readonly unread: readonly string[];
+}
+
+async function choose(repository: Repository, options: RestoreOptions): Promise<Chosen> {
+  const numbers = await listSnapshots(repository);
+  const newest = await readNewest(repository, numbers);
+  if (newest === undefined) throw noBackup(options.location);
+  const number = options.snapshot ?? numbers[0] ?? 0;
+  if (!numbers.includes(number))
+    throw new AttestryError("USAGE", `The backup has no snapshot ${number}. --list shows the available snapshots.`);
+  const snapshot = await readSnapshot(repository, number);
+  if (snapshot === undefined)
+    throw new AttestryError(
+      "FATAL_CORRUPT",
+      `Snapshot ${number} is damaged. Restore another: --snapshot ${newest.number}.`,
+    );
+  const unread = numbers
+    .filter((one) => one > newest.number)
+    .map((one) => `Snapshot ${one} is damaged: its entries and erasures are unknown.`);
+  return { snapshot, newest, unread };
+}
+
+/** Marks the folder as unfinished. Only the stored records of an earlier attempt are kept. */
+function claimFolder(data: string, held: DisposableStack): void {
+  createDataFolder(data);
+  const names = readdirSync(data).filter((name) => name !== "lost+found");
+  if (names.length > 0 && !names.includes(restoringName))
+    throw new AttestryError(
+      "CONFLICT_EXISTS",
+      `${data} is not empty, and a restore never overwrites files. Choose a new folder.`,
+    );
+  mkdirSync(join(data, restoringName), { recursive: true, mode: 0o700 });
+  syncFolder(data);
+  held.defer(lock(join(data, restoringName), `Another restore is writing to ${data}.`));
+  for (const name of names)
+    if (name !== restoringName && name !== "objects") rmSync(join(data, name), { recursive: true });
+}
+
+/** A notary removes objects that its catalogue lacks. So a copy must not share a store with a notary that still runs. */
+async function leaveObjectStore({ data, keepObjectStore }: RestoreOptions): Promise<boolean> {
+  const { vaultConfig } = dataFolder(data);
+  const isNamed = readVaultConfig(vaultConfig).objects !== undefined;
+  if (keepObjectStore === true && !isNamed)
+    throw new AttestryError("USAGE", "The backup's vault.json names no object store. Leave out --keep-object-store.");
+  if (keepObjectStore === true || !isNamed) return false;
+  const settings: object = JSON.parse(decodeSavedText(readFileSync(vaultConfig), "guess"));
+  await replacePrivateFile(vaultConfig, `${JSON.stringify({ ...settings, objects: undefined }, undefined, 2)}\n`);
+  return true;
+}
+
+async function restoreRecords(
+  repository: Repository,
+  newest: Snapshot,
+  { data, database, keepObjectStore = false, onRecord }: RestoreOptions,
+): Promise<{ erased: LaterErasure[]; problems: string[] }> {
+  await using opened = new AsyncDisposableStack();
+  const objects = opened.adopt(await openObjects(data, database, false), (one) => one.close());
+  const erasedSince = new Set(newest.erased.objects);
+  const gone = erasedRecords(data);
+  const [erased, problems]: [LaterErasure[], string[]] = [[], []];
+  await together(wholeRecords(data), async (row) => {
+    if (erasedSince.has(row.id)) {
+      erased.push({ object: row.id, subject: row.subject });
+      gone.push(row);
+    } else if (keepObjectStore) {
+      if ((await objects.stat(storageIdOf(row))) === undefined)
+        problems.push(`The stored record ${row.id} is not in the object store. It may have been erased since.`);
+    } else if (!(await restoreRecord(row, repository, objects)))
+      problems.push(`The stored record ${row.id} is missing or damaged in the backup.`);
+    onRecord?.();
+  });
+  if (!keepObjectStore) await together(gone.map(storageIdOf), objects.remove); // an earlier attempt may have copied them
+  eraseKeysAgain(
+    data,
+    erased.flatMap((one) => ("object" in one ? one.object : [])),
+  );
+  return { erased, problems };
+}
+
+/** Asks what is missing, and sets the folder's marks by the answers. */
+async function compare(newest: Snapshot, options: RestoreOptions): Promise<Missing> {
+  const { data } = options;
+  await using log = await openKeptLog(data);
+  const missing = await findMissing(log, data, newest, options);
+  const mark = openHighWaterMark(data);
+  mark.write(log.head);
+  mark.close();
+  const note = missing.lacked?.note;
+  if (note !== undefined) await replacePrivateFile(dataFolder(data).missingCheckpoint, note);
+  return missing;
+}
+
+/** Why the copy must not register. A source that gives no answer may know more. */
+function doubtOf({ lacked, answers }: Missing, { treeSize }: Snapshot, hasUnread: boolean): string | undefined {
+  const restored = `This copy was restored with ${treeSize} entries`;
+  if (lacked !== undefined) return `${restored}, and lacks the log's checkpoint of size ${lacked.size}.`;
+  const isOpen = hasUnread || answers.some((answer) => "problem" in answer);
+  return isOpen ? `${restored}, and it is unknown whether the log had more.` : undefined;
+}

@@ -1,0 +1,104 @@
+import assert from "node:assert/strict";
+import { once } from "node:events";
+import fs from "node:fs";
+import { createServer, type RequestListener } from "node:http";
+import type { AddressInfo } from "node:net";
+import { join } from "node:path";
+import { DatabaseSync } from "node:sqlite";
+import { type TestContext, test } from "node:test";
+import { postJson, refusal, startTestServer, temporaryFolder } from "../../../test-kit/notary.ts";
+import { noteBackup } from "../../folder/last-backup.ts";
+import { type DoctorOptions, diagnose } from "./doctor.ts";
+import { type RunningNotary, runningChecks } from "./running.ts";
+
+/** What does not pass. Each warning and failure must have its cure. */
+async function problemsOf(options: DoctorOptions): Promise<string[]> {
+  const problems = (await diagnose(options)).filter(({ result }) => result === "warn" || result === "fail");
+  assert.ok(problems.every(({ cure }) => cure));
+  return problems.map(({ check, result }) => `${check} ${result}`);
+}
+
+test("the doctor names each thing that is wrong, and nothing else", async (t) => {
+  const server = await startTestServer(t);
+  const { data, url } = server;
+  const disk = { ...fs.statfsSync(data), bsize: 1e6, blocks: 10_000, bavail: 5000 };
+  t.mock.method(fs, "statfsSync", () => disk);
+  const audited = (findings: number, endedAt = new Date().toISOString()) =>
+    fs.writeFileSync(
+      join(data, "audit.json"),
+      JSON.stringify({ startedAt: endedAt, endedAt, by: "a", findings, named: [], limits: [] }),
+    );
+  const dropIndex = (): void => {
+    using database = new DatabaseSync(join(data, "vault.db"));
+    database.exec("DROP INDEX vault_object_by_state");
+  };
+  const blockSecurityLog = (): void => {
+    fs.rmSync(join(data, "security.log"));
+    fs.mkdirSync(join(data, "security.log"));
+  };
+  assert.deepEqual(await problemsOf({ data, url }), [
+    "keys warn",
+    "backup warn",
+    "audit warn",
+    "witnesses warn",
+    "anchors warn",
+  ]);
+  audited(0);
+  await noteBackup(data, new Date(Date.now() - 3_600_000).toISOString());
+  assert.ok((await problemsOf({ data, url })).includes("backup warn"), "the keyring is newer");
+  for (const path of fs.globSync(`${data}/keys/*`)) fs.utimesSync(path, 0, 0);
+  const expiresAt = new Date(Date.now() + 86_400_000).toISOString();
+  let before = await problemsOf({ data, url });
+  for (const [expected, spoil] of [
+    ["backup warn", () => noteBackup(data, "2020-01-01T00:00:00Z")],
+    [
+      "leftovers warn",
+      () => fs.copyFileSync(join(data, "keys/log-es256.pem"), join(data, "keys/previous-log-es256.pem")),
+    ],
+    ["leftovers fail", () => fs.writeFileSync(join(data, "retired.txt"), "This notary was moved.")],
+    ["audit warn", () => audited(0, "2020-01-01T00:00:00Z")],
+    ["audit fail", () => audited(2)],
+    ["disk warn", () => Object.assign(disk, { bavail: 900 })],
+    ["disk fail", () => Object.assign(disk, { bavail: 90 })],
+    [
+      "tokens warn",
+      () => server.fetch("/v1/tokens", postJson({ name: "a", roles: ["reader"], expiresAt }, server.token)),
+    ],
+    ["permissions fail", () => fs.chmodSync(join(data, "keys/custody.pem"), 0o644)],
+    ["settings fail", () => fs.writeFileSync(join(data, "portal.json"), "{")],
+    ["indexes warn", dropIndex],
+    ["rotation warn", () => fs.truncateSync(join(data, "security.log"), 300e6)],
+    ["metrics fail", blockSecurityLog],
+    ["notary fail", () => server.close()],
+    ["log fail", () => fs.writeFileSync(join(data, "log.db"), "no database")],
+  ] as const) {
+    await spoil();
+    const now = await problemsOf({ data, url });
+    assert.deepEqual(
+      now.filter((one) => !before.includes(one)),
+      [expected],
+    );
+    before = now;
+  }
+  await assert.rejects(diagnose({ data: temporaryFolder(t), url }), refusal("USAGE_FILE"));
+});
+
+/** One check's results for a server that answers so. */
+async function check(t: TestContext, name: string, answer: RequestListener, more: object = {}): Promise<string> {
+  const server = createServer(answer).listen(0, "127.0.0.1");
+  t.after(() => server.close().closeAllConnections());
+  await once(server, "listening");
+  const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
+  return JSON.stringify(await runningChecks[name]?.({ url, timeout: 60_000, ...more } as RunningNotary));
+}
+
+test("a proxy that limits or buffers uploads, a wrong clock, an expired authority and a fork are named", async (t) => {
+  assert.match(await check(t, "uploads", (_, response) => response.writeHead(413).end()), /fail.*limits the size/);
+  assert.match(await check(t, "uploads", () => {}, { timeout: 20 }), /warn.*buffer/);
+  const date = new Date(Date.now() + 600_000).toUTCString();
+  assert.match(await check(t, "clock", (_, response) => response.writeHead(200, { date }).end()), /warn.*differ/);
+  const metrics = 'attestry_security_log_failures_total 0\nattestry_certificate_expiry_seconds{use="clients"} 5\n';
+  assert.match(await check(t, "metrics", (_, response) => response.end(metrics)), /fail.*--client-ca expired/);
+  const status = { witnesses: [{ name: "w", healthy: false, code: "VERIFY_CONSISTENCY" }] };
+  assert.match(await check(t, "witnesses", () => {}, { status }), /fail.*a different history/);
+});

@@ -1,0 +1,73 @@
+/** `@attestry/server/doctor`: examines how a notary is operated, by its data folder and its address. */
+import { existsSync } from "node:fs";
+import { join } from "node:path";
+import { AttestryError } from "@attestry/core";
+import { createNotaryClient } from "@attestry/core/client";
+import { type DataFolder, dataFolder } from "../../folder/data-folder.ts";
+import { openStorage } from "../storage/open.ts";
+import { type Diagnosis, fail, pass, runChecks } from "./diagnosis.ts";
+import { folderChecks, keyringChecks, storageChecks } from "./folder.ts";
+import { runningChecks } from "./running.ts";
+
+export type { Diagnosis };
+
+export interface DoctorOptions {
+  /** Undefined: only the running notary is examined. */
+  readonly data: string | undefined;
+  readonly database?: string | undefined;
+  /** Without a trailing slash. */
+  readonly url: string;
+  /** Milliseconds for each request. Default 10,000. */
+  readonly timeout?: number;
+}
+
+/** @throws USAGE_FILE when the folder is not a notary's */
+export async function diagnose({ data, database, url, timeout = 10_000 }: DoctorOptions): Promise<Diagnosis[]> {
+  if (data === undefined) {
+    const message = "Not checked: keys, disk, backup and audit. Name the data folder with --data.";
+    return [{ check: "folder", result: "unknown", message }, ...(await examineRunning(url, timeout))];
+  }
+  const folder = dataFolder(data);
+  if (!existsSync(folder.access) && !existsSync(join(data, "log.db")))
+    throw new AttestryError(
+      "USAGE_FILE",
+      `${data} is not a notary's data folder, or this user cannot read it. Name it with --data.`,
+    );
+  const { origin, diagnoses } = await examineStorage(folder, database);
+  return [...diagnoses, ...(await runChecks(folderChecks, folder)), ...(await examineRunning(url, timeout, origin))];
+}
+
+async function examineStorage(
+  folder: DataFolder,
+  database: string | undefined,
+): Promise<{ origin?: string; diagnoses: Diagnosis[] }> {
+  try {
+    await using opened = new AsyncDisposableStack();
+    const storage = opened.adopt(await openStorage(folder, database), (one) => one.close());
+    const log = opened.adopt(await storage.openLog({ readOnly: true }), (one) => one.close());
+    const message = `The log ${log.origin} can be read; its size is ${(await log.readHead())?.size ?? 0}.`;
+    return {
+      origin: log.origin,
+      diagnoses: [
+        { check: "log", ...pass(message) },
+        ...(await runChecks(storageChecks, storage)),
+        ...(await runChecks(keyringChecks, { folder, storage })),
+      ],
+    };
+  } catch (error) {
+    const cure = "If the log is in a database, check --database. Otherwise see docs/restore.md.";
+    return { diagnoses: [{ check: "log", ...fail((error as Error).message, cure) }] };
+  }
+}
+
+/** @param origin of the data folder's log */
+async function examineRunning(url: string, timeout: number, origin?: string): Promise<Diagnosis[]> {
+  const client = createNotaryClient({ url, timeout });
+  const absent = (message: string) => [
+    { check: "notary", ...fail(message, "Start the notary, or name its address with --server.") },
+  ];
+  const status = await client.status().catch((error: Error) => error);
+  if (status instanceof Error) return absent(status.message);
+  if (origin !== undefined && origin !== status.origin) return absent(`${url} serves another log: ${status.origin}.`);
+  return runChecks(runningChecks, { url, client, status, timeout });
+}

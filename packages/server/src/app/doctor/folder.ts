@@ -1,0 +1,198 @@
+/** The doctor's checks of a data folder. They need no passphrase, change no data, and may run beside the notary. */
+import { X509Certificate } from "node:crypto";
+import fs from "node:fs";
+import { basename, join } from "node:path";
+import { isAttestryError } from "@attestry/core";
+import { readSignInConfig } from "../../access/sign-in-config.ts";
+import { openSqliteAccessStore } from "../../access/sqlite-store.ts";
+import { writeAheadFiles } from "../../db/sqlite/write-ahead.ts";
+import type { DataFolder } from "../../folder/data-folder.ts";
+import { whyRetired } from "../../folder/folder-state.ts";
+import { readLastBackup } from "../../folder/last-backup.ts";
+import { networkShareOf } from "../../folder/network-share.ts";
+import { listKeyFiles } from "../../keys/file-signer.ts";
+import { isoTime } from "../../system/iso-time.ts";
+import { readVaultConfig } from "../../vault/config.ts";
+import { fitOfKeyring, lackedByVault, lacksKey, vaultLacksKey } from "../../vault/keyring-fit.ts";
+import { readAgency } from "../agency.ts";
+import { readReport } from "../audit/report.ts";
+import type { Storage } from "../storage/storage.ts";
+import { type Checks, checkExpiry, daysUntil, fail, pass, type Result, warn } from "./diagnosis.ts";
+
+export const folderChecks: Checks<DataFolder> = {
+  permissions({ folder, keys, adminToken }) {
+    if (process.platform === "win32") throw new Error("Windows uses access control lists. Review them yourself.");
+    const inside = (path: string): string[] => fs.readdirSync(path).map((name) => join(path, name));
+    const factsOf = (path: string) => fs.statSync(path, { throwIfNoEntry: false });
+    const open = [adminToken, ...inside(keys)].filter((path) => ((factsOf(path)?.mode ?? 0) & 0o077) !== 0);
+    const owner = fs.statSync(keys).uid;
+    const own = inside(folder).filter((path) => /\.(db(-wal|-shm)?|mark|log|time)$/.test(path));
+    const foreign = [...own, ...inside(keys)].filter((path) => (factsOf(path)?.uid ?? owner) !== owner);
+    const results = [
+      ...open.map((path) => fail(`Others can read or change ${path}.`, "Restrict it with chmod go=.")),
+      ...foreign.map((path) =>
+        fail(`${path} belongs to another user.`, `Fix it with chown ${owner}, and run commands as that user.`),
+      ),
+    ];
+    return results.length > 0 ? results : pass("Only the notary's user can read the keys.");
+  },
+
+  async keys({ keys, vaultPassphrase, registersPassphrase }) {
+    const plain = (await listKeyFiles(keys)).filter(
+      ({ path, encrypted }) => !encrypted && fs.readFileSync(path).includes("PRIVATE KEY"),
+    );
+    const exposed = [...plain.map(({ path }) => path), ...[vaultPassphrase, registersPassphrase].filter(fs.existsSync)];
+    if (exposed.length === 0) return pass("The keys are encrypted, and their passphrase is elsewhere.");
+    const message = `A copy of the folder exposes these secrets: ${exposed.map((path) => basename(path)).join(", ")}.`;
+    if (exposed.every((path) => basename(path) === "issuer.pem"))
+      return warn(message, "That is a user's key, which the notary does not need. Move it to that user's folder.");
+    return warn(message, "Set a passphrase, and keep it elsewhere: attestry key replace passphrase.");
+  },
+
+  leftovers({ folder, keys }) {
+    const results: Result[] = [];
+    const retired = whyRetired(folder);
+    if (retired !== undefined)
+      results.push(
+        fail(`${retired} It registers nothing.`, "Use the folder in which the log continues (docs/restore.md)."),
+      );
+    const previous = join(keys, "previous-log-es256.pem");
+    if (fs.existsSync(previous))
+      results.push(
+        warn(`${previous} is a replaced key.`, "Delete it once the ledgers have the new one (docs/keys.md)."),
+      );
+    return results;
+  },
+
+  async settings({ vaultConfig, portal, agency }) {
+    try {
+      readVaultConfig(vaultConfig);
+      readAgency(agency);
+      await readSignInConfig(portal);
+      return pass("The configuration files are valid.");
+    } catch (error) {
+      return fail((error as Error).message, "Fix this, or the next start will fail.");
+    }
+  },
+
+  disk({ folder }) {
+    const results = [checkSpace(folder)];
+    const objects = join(folder, "objects");
+    if (fs.existsSync(objects) && fs.statSync(objects).dev !== fs.statSync(folder).dev)
+      results.push(checkSpace(objects));
+    const share = networkShareOf(folder);
+    if (share !== undefined)
+      results.push(warn(`The folder is on a network share (${share}).`, "Move it to a local disk."));
+    for (const { database } of writeAheadFiles(folder).filter(({ bytes }) => bytes > 200e6))
+      results.push(
+        warn(
+          `${database}-wal is larger than 200 MB.`,
+          `Stop the program that holds a transaction open on ${database}.`,
+        ),
+      );
+    return results;
+  },
+
+  backup({ folder }) {
+    const time = readLastBackup(folder);
+    const cure = "Run attestry backup regularly (docs/deploy.md has a timer).";
+    if (time === undefined) return warn("No backup of this folder is known.", cure);
+    const message = `The last backup is from ${isoTime(time)}.`;
+    // These cannot be recreated.
+    const newer = fs
+      .globSync(["keys/log.changes", "keys/*.keyring", "renewals/*.db"], { cwd: folder })
+      .filter((path) => Math.floor(fs.statSync(join(folder, path)).mtimeMs / 1000) > time);
+    if (newer.length > 0) return warn(`${message} Newer: ${newer.join(", ")}.`, "Run attestry backup now.");
+    return daysUntil(time) < -26 / 24 ? warn(message, cure) : pass(message);
+  },
+
+  audit({ lastAudit }) {
+    const report = readReport(lastAudit);
+    const cure = "Start one at /admin/audit, and check --audit-every.";
+    if (report === undefined) return warn("The notary has not audited itself yet.", cure);
+    const { findings, problem, endedAt } = report;
+    if (findings > 0)
+      return fail(`Inconsistencies in the last audit: ${findings}.`, "Run attestry audit: it lists them.");
+    if (problem !== undefined) return fail(`The last audit did not finish: ${problem.message}`, "Run attestry audit.");
+    const message = `The last audit ended at ${endedAt} without findings.`;
+    return daysUntil(Date.parse(endedAt) / 1000) < -2 ? warn(message, cure) : pass(message);
+  },
+
+  async tokens({ access }) {
+    const store = openSqliteAccessStore(access, { readOnly: true });
+    const all = await store.listCredentials().finally(store.close);
+    // An expired one may have been left to expire on purpose.
+    const results = all.flatMap(({ name, revokedAt, expiresAt = 0 }) =>
+      revokedAt === undefined && daysUntil(expiresAt) > 0
+        ? [checkExpiry(`The token "${name}"`, expiresAt, "If it is still needed, replace it: attestry token add.")]
+        : [],
+    );
+    return problemsOr(results, "No token expires within two weeks.");
+  },
+
+  rotation({ securityLog }) {
+    const size = fs.statSync(securityLog, { throwIfNoEntry: false })?.size ?? 0;
+    return size > 200e6 ? warn(`${securityLog} is larger than 200 MB.`, "Rotate it (docs/security-log.md).") : [];
+  },
+};
+
+export const storageChecks: Checks<Storage> = {
+  async indexes(storage) {
+    const catalogue = await storage.openCatalogue(true);
+    const missing = await catalogue.missingIndexes().finally(catalogue.close);
+    if (missing.length === 0) return pass("The vault's catalogue has its indexes.");
+    const cure = storage.isShared
+      ? "Add them as the database's owner (docs/databases.md)."
+      : "Restart the notary: it adds them.";
+    return warn(`The vault's listings are slow without these indexes: ${missing.join(", ")}.`, cure);
+  },
+
+  async issuers(storage) {
+    const store = await storage.openIssuers(true);
+    const roots = (await store.list().finally(store.close)).filter(({ kind, revoked }) => kind === "root" && !revoked);
+    const results = roots.map(({ id, material }) => {
+      const cure = "Enroll its successor, and revoke it when it has expired: attestry issuer.";
+      return checkExpiry(
+        `The root certificate ${id}`,
+        new X509Certificate(material).validToDate.getTime() / 1000,
+        cure,
+      );
+    });
+    return problemsOr(results, "No enrolled root certificate expires within two weeks.");
+  },
+};
+
+export const keyringChecks: Checks<{ readonly folder: DataFolder; readonly storage: Storage }> = {
+  async vault({ folder, storage }) {
+    const catalogue = await storage.openCatalogue(true);
+    if (!(await catalogue.listWrappers().finally(catalogue.close)).some(lackedByVault(folder))) return [];
+    const from = storage.isShared ? "the notary that has the key" : "a backup";
+    return fail(vaultLacksKey, `Copy it from ${from}, and keep this file until an audit has passed.`);
+  },
+
+  async registers({ folder, storage }) {
+    const store = await storage.openRegisters(true).catch((error: unknown) => {
+      if (!isAttestryError(error) || error.code !== "NOT_FOUND") throw error;
+    });
+    const wrapped = await store?.readKey().finally(store.close);
+    if (wrapped === undefined) return [];
+    const fit = fitOfKeyring(folder, wrapped);
+    if (fit === "fits") return pass("The keyring has the key that encrypts names in the registers.");
+    if (fit === "unfinished")
+      return warn("The replacement of the registers' key was not finished.", "Run attestry key replace registers.");
+    return fail(lacksKey, storage.isShared ? "Copy the newest folder keys/ here." : "Restore it from a backup.");
+  },
+};
+
+function problemsOr(results: readonly Result[], otherwise: string): Result[] {
+  const problems = results.filter(({ result }) => result !== "pass");
+  return problems.length > 0 ? problems : [pass(otherwise)];
+}
+
+function checkSpace(folder: string): Result {
+  const { bavail, blocks, bsize } = fs.statfsSync(folder);
+  const message = `${folder} has ${((bavail * bsize) / 1e9).toFixed(1)} GB free (${Math.floor((100 * bavail) / blocks)}%).`;
+  const cure = "Free some space, or enlarge the disk. Registration stops when it is full.";
+  if (bavail * bsize < 100e6) return fail(message, cure);
+  return bavail < blocks / 10 ? warn(message, cure) : pass(message);
+}

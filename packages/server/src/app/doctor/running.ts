@@ -1,0 +1,154 @@
+/** The doctor's checks of a running notary, from where its clients are: through the proxy, if there is one. */
+import { once } from "node:events";
+import http, { type IncomingMessage } from "node:http";
+import https from "node:https";
+import type { TLSSocket } from "node:tls";
+import type { NotaryClient, NotaryStatus } from "@attestry/core/client";
+import { isLoopback } from "../../system/loopback.ts";
+import { version } from "../../system/version.ts";
+import { type Checks, checkExpiry, fail, pass, warn } from "./diagnosis.ts";
+
+export interface RunningNotary {
+  /** Without a trailing slash. */
+  readonly url: string;
+  readonly client: Pick<NotaryClient, "checkReady">;
+  readonly status: NotaryStatus;
+  /** Milliseconds for each request. */
+  readonly timeout: number;
+}
+
+const reload = "Renew it, then send SIGHUP to the notary, or reload its proxy.";
+
+/** By their label in the metrics. The one that clients see has its own check. */
+const certificates = [
+  ["clients", "A CA certificate in --client-ca", "Replace it in that file, then send SIGHUP to the notary."],
+  [
+    "time-stamps",
+    "The time stamp authority's certificate",
+    "Run attestry key replace time-stamp, and publish the new root.",
+  ],
+] as const;
+
+export const runningChecks: Checks<RunningNotary> = {
+  notary: ({ url, client }) =>
+    client.checkReady().then(
+      () => pass(`${url} accepts registrations.`),
+      ({ message }: Error) =>
+        fail(`Nothing is registered: ${message}`, 'See "When something is wrong" in docs/operate.md.'),
+    ),
+
+  version: ({ status }) =>
+    status.version === version
+      ? []
+      : warn(`The notary runs ${status.version}, and this is ${version}.`, "Restart it after an upgrade."),
+
+  async clock({ url, timeout }) {
+    const before = Date.now();
+    const time = Date.parse((await ask(`${url}/healthz`, timeout)).headers.date ?? "");
+    if (Number.isNaN(time)) throw new Error("The response has no Date header.");
+    const seconds = Math.round(Math.max(before - time, time - Date.now()) / 1000);
+    // No pass: on one machine it is the same clock.
+    return seconds > 30
+      ? warn(`The notary's clock and this machine's differ by ${seconds} seconds.`, "Synchronize both by NTP.")
+      : [];
+  },
+
+  async tls({ url, timeout }) {
+    const { certificate } = await ask(`${url}/healthz`, timeout);
+    if (certificate !== undefined)
+      return checkExpiry("The TLS certificate", certificate.validToDate.getTime() / 1000, reload);
+    if (isLoopback(new URL(url).hostname.replace(/[[\]]/g, "")))
+      throw new Error("This address is local. Name the public one with --server.");
+    return fail(
+      "Tokens and records cross the network unencrypted.",
+      "Use --tls-cert and --tls-key, or a proxy with TLS.",
+    );
+  },
+
+  /** Starts an upload of a terabyte without a token. The notary refuses it at once; a proxy that buffers never asks it. */
+  async uploads({ url, timeout }) {
+    const headers = {
+      "content-length": 1e12,
+      "content-type": "application/offset+octet-stream",
+      "tus-resumable": "1.0.0",
+    };
+    const cure = "Configure it as the examples do (docs/deploy.md).";
+    const answer = await ask(`${url}/v1/uploads/doctor`, timeout, { method: "PATCH", headers }).catch(
+      (error: Error) => {
+        if (error.name !== "AbortError") throw error;
+      },
+    );
+    if (answer === undefined) return warn("An upload got no response: a proxy seems to buffer it.", cure);
+    if (answer.status === 413) return fail("A proxy limits the size of uploads.", cure);
+    if (answer.headers["www-authenticate"]?.includes("attestry"))
+      return pass("An upload of 1 TB can reach the notary.");
+    throw new Error(`An upload was answered with status ${answer.status}.`);
+  },
+
+  witnesses({ status: { witnesses = [] } }) {
+    if (witnesses.length === 0)
+      return warn("No witness would notice an old copy or a fork of the log.", "Add one (docs/witness.md).");
+    return witnesses.map(({ name, url, healthy, code, lastSize }) => {
+      if (code === "VERIFY_CONSISTENCY")
+        return fail(`${name} has seen a different history of this log.`, "See docs/restore.md.");
+      if (!healthy) return warn(`${name} does not cosign (${code ?? "no answer"}).`, `Ask the operator of ${url}.`);
+      if (lastSize === 0) return { result: "unknown", message: `${name} has not cosigned anything yet.` } as const;
+      return pass(`${name} has cosigned the log at size ${lastSize}.`);
+    });
+  },
+
+  anchors({ status: { anchoring } }) {
+    const cure = "See attestry anchors, and docs/ledgers.md.";
+    if (anchoring?.problem !== undefined) return warn(anchoring.problem, cure);
+    const targets = (anchoring?.places ?? []).filter(({ name }) => name !== "local");
+    if (targets.length === 0)
+      return warn(
+        "No independent ledger or authority confirms the log's age.",
+        "Add --ledger or --tsa (docs/ledgers.md).",
+      );
+    return targets.map(({ name, problem, finalSize }) =>
+      problem === undefined
+        ? pass(`${name} covers the log up to size ${finalSize}.`)
+        : warn(`${name}: ${problem}`, cure),
+    );
+  },
+
+  async metrics({ url, timeout }) {
+    const response = await fetch(`${url}/metrics`, { signal: AbortSignal.timeout(timeout), redirect: "manual" });
+    const lines = (await response.text()).split("\n");
+    const read = (name: string): number =>
+      Number(lines.find((line) => line.startsWith(`${name} `))?.slice(name.length));
+    const failures = read("attestry_security_log_failures_total");
+    if (Number.isNaN(failures)) throw new Error("This address has no metrics. Name the notary's own with --server.");
+    return [
+      failures === 0
+        ? pass("The security log has lost no lines since the start.")
+        : fail(
+            `Lines missing from the security log: ${failures}.`,
+            "Check its disk and owner. The lines are on standard error.",
+          ),
+      ...certificates.flatMap(([use, what, cure]) => {
+        const time = read(`attestry_certificate_expiry_seconds{use="${use}"}`);
+        return Number.isNaN(time) ? [] : [checkExpiry(what, time, cure)];
+      }),
+    ];
+  },
+};
+
+/** The head of an answer, over a new connection. Of a body only the start is sent. */
+async function ask(url: string, timeout: number, options: http.RequestOptions = {}) {
+  const request = (url.startsWith("https:") ? https : http).request(url, {
+    ...options,
+    agent: false,
+    signal: AbortSignal.timeout(timeout),
+  });
+  request.on("error", () => {}); // also after the answer
+  if (options.method === undefined) request.end();
+  else request.write(new Uint8Array(8192));
+  try {
+    const [{ statusCode, headers, socket }] = (await once(request, "response")) as [IncomingMessage];
+    return { status: statusCode, headers, certificate: (socket as Partial<TLSSocket>).getPeerX509Certificate?.() };
+  } finally {
+    request.destroy();
+  }
+}

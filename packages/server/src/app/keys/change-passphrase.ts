@@ -1,0 +1,96 @@
+/** Encrypts the keys of a data folder with another passphrase. */
+import { existsSync } from "node:fs";
+import { readdir, readFile, rm } from "node:fs/promises";
+import { basename, join } from "node:path";
+import { AttestryError, isAttestryError } from "@attestry/core";
+import { dataFolder } from "../../folder/data-folder.ts";
+import { encodeKeyPem, parseKeyPem } from "../../keys/pkcs8.ts";
+import { replacePrivateFile } from "../../system/private-file.ts";
+import { openKeyring } from "../../vault/keys/local-keyring.ts";
+import { openOrCreatePassphrase } from "../../vault/keys/passphrase-file.ts";
+import { lockKeys } from "./replace.ts";
+
+export interface Passphrases {
+  /** Undefined where the keys have none. */
+  readonly current: string | undefined;
+  readonly next: string;
+}
+
+export interface ChangedPassphrase {
+  readonly changed: readonly string[];
+  /** Users' own keys that have another passphrase, or none. */
+  readonly left: readonly string[];
+}
+
+interface OpenedFile {
+  readonly path: string;
+  /** Undefined for a file that stays as it is. */
+  readonly write: (() => Promise<void>) | undefined;
+}
+
+/** The key files that a notary or a witness opens with its passphrase. */
+const serversKey = /^(log-|previous-log-|witness-|(custody|tsa|tsa-root)\.pem$)/;
+
+/**
+ * Opens every file before it writes any. A file that has the next passphrase already is accepted, so the same call
+ * finishes one that was interrupted.
+ * @throws USAGE_PASSPHRASE, CONFLICT_LOCKED, USAGE, USAGE_FILE, UNAVAILABLE_STORAGE, FATAL_CORRUPT
+ */
+export async function changePassphrase(data: string, passphrases: Passphrases): Promise<ChangedPassphrase> {
+  const folder = dataFolder(data);
+  using _ = lockKeys(folder);
+  const names = (await readdir(folder.keys)).filter((name) => /\.pem(\.next)?$/.test(name)).sort();
+  const opened = await Promise.all([
+    ...names.map((name) => openKeyFile(join(folder.keys, name), passphrases)),
+    openKeyringFile(folder.vaultKeyring, folder.vaultPassphrase, passphrases),
+    openKeyringFile(folder.registersKeyring, folder.registersPassphrase, passphrases),
+  ]);
+  const files = opened.filter((file) => file !== undefined);
+  for (const { write } of files) await write?.();
+  return {
+    changed: files.filter(({ write }) => write !== undefined).map(({ path }) => path),
+    left: files.filter(({ write }) => write === undefined).map(({ path }) => path),
+  };
+}
+
+async function openKeyFile(path: string, { current, next }: Passphrases): Promise<OpenedFile | undefined> {
+  const text = await readFile(path, "utf8");
+  if (!text.includes("PRIVATE KEY-----")) return undefined; // certificates
+  const isServers = serversKey.test(basename(path));
+  if (!isServers && !text.includes("ENCRYPTED")) return { path, write: undefined };
+  const key = await withEither([current, next], async (passphrase) => parseKeyPem(text, passphrase));
+  if (key === undefined && isServers) throw wrongPassphrase(path);
+  return { path, write: key && (async () => replacePrivateFile(path, await encodeKeyPem(key, next))) };
+}
+
+/** @param generated the file of a generated passphrase, which takes precedence as long as it exists */
+async function openKeyringFile(
+  path: string,
+  generated: string,
+  { current, next }: Passphrases,
+): Promise<OpenedFile | undefined> {
+  if (!existsSync(path)) return undefined;
+  const own = existsSync(generated) ? await openOrCreatePassphrase(generated) : current;
+  const keyring = await withEither([own, next], (passphrase) => openKeyring(path, passphrase));
+  if (keyring === undefined) throw wrongPassphrase(path);
+  return { path, write: () => keyring.changePassphrase(next).then(() => rm(generated, { force: true })) };
+}
+
+async function withEither<T>(
+  passphrases: readonly (string | undefined)[],
+  open: (passphrase: string) => Promise<T>,
+): Promise<T | undefined> {
+  for (const passphrase of passphrases) {
+    try {
+      if (passphrase !== undefined) return await open(passphrase);
+    } catch (error) {
+      if (!isAttestryError(error) || error.code !== "USAGE_PASSPHRASE") throw error;
+    }
+  }
+  return undefined;
+}
+
+function wrongPassphrase(path: string): AttestryError {
+  const message = `The current passphrase of ${path} is missing or wrong, so nothing was changed. Name its file: --passphrase-file.`;
+  return new AttestryError("USAGE_PASSPHRASE", message);
+}

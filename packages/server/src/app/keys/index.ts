@@ -1,0 +1,14 @@
+/**
+ * `@attestry/server/keys`: key files alone, for commands that sign and run no notary: loading the whole server takes
+ * long.
+ */
+export {
+  createFileSigner,
+  createKeyFile,
+  createThreadSigner,
+  importKeyFile,
+  type KeyFile,
+  listKeyFiles,
+  type Passphrase,
+  threadKey,
+} from "../../keys/file-signer.ts";

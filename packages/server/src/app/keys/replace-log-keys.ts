@@ -1,0 +1,144 @@
+/** Replaces the log's three keys in one batch: its entry is the key change, and its head the first that the new keys sign. */
+
+import { existsSync } from "node:fs";
+import { rename, rm } from "node:fs/promises";
+import { join } from "node:path";
+import {
+  AttestryError,
+  encodeBase64,
+  type KeyHistory,
+  keyChangeKind,
+  keyHistoryOf,
+  maxKeyChanges,
+  type Signer,
+  sha256,
+  signKeyChange,
+  signStatement,
+  thumbprintUri,
+} from "@attestry/core";
+import { type DataFolder, dataFolder } from "../../folder/data-folder.ts";
+import { whyRetired } from "../../folder/folder-state.ts";
+import { listKeyFiles, openOrCreateSigner } from "../../keys/file-signer.ts";
+import { createHeadSigner, type LogKeys, openLogKeys, readLogPublicKeys } from "../../log/heads.ts";
+import { changesFile, discardPrepared, finishKeyChange, keyFiles, preparedPath } from "../../log/key-changes.ts";
+import { timeAfter } from "../../log/log-writer.ts";
+import { type OpenLogOptions, openLog } from "../../log/open.ts";
+import { checkStatement, createKnownKeys } from "../../log/signatures/check.ts";
+import type { Head, LogStore } from "../../log/store/log-store.ts";
+import { growTree, loadTree } from "../../log/tree.ts";
+import { readPrivateFile, replacePrivateFile, writePrivateFile } from "../../system/private-file.ts";
+import { lockKeys } from "./replace.ts";
+
+export interface ReplaceLogKeysOptions extends Pick<OpenLogOptions, "database" | "passphrase"> {
+  /** The data folder of a notary that is stopped. */
+  readonly data: string;
+  /** From when on somebody else may have had the keys; left out for a planned change. */
+  readonly stolenSince?: Date | undefined;
+}
+
+export interface ReplacedLogKeys extends KeyHistory {
+  /** Of the change in the log. */
+  readonly index: number;
+  /** After a planned change: the file of the old ES256 key, whose signature an anchors' contract asks for. */
+  readonly previousKey: string | undefined;
+  /** After a theft: the file of a checkpoint that this copy lacks, and that no longer stops it. */
+  readonly setAside: string | undefined;
+}
+
+/**
+ * Either the log has the change and the folder its keys, at the latest when it is opened next, or nothing has changed.
+ * @throws as `openLog`; NOT_FOUND, CONFLICT_SIZE (another notary wrote), UNAVAILABLE_LOG, POLICY_TOO_LARGE, FATAL_CLOCK
+ */
+export async function replaceLogKeys(options: ReplaceLogKeysOptions): Promise<ReplacedLogKeys> {
+  const folder = dataFolder(options.data);
+  const isPlanned = options.stolenSince === undefined;
+  lockKeys(folder)[Symbol.dispose](); // for its errors: `openLog` takes the lock
+  const retired = whyRetired(folder.folder);
+  if (retired !== undefined)
+    throw new AttestryError("UNAVAILABLE_LOG", `${retired} Replace the keys where the log goes on.`);
+  await using opened = new AsyncDisposableStack();
+  const { store } = opened.adopt(await openLog(folder, { ...options, mustExist: true }), (log) => log.close());
+  if (isPlanned && existsSync(folder.missingCheckpoint)) {
+    const message =
+      "Somebody has seen entries that this copy of the log lacks. Restore the newest copy first (docs/restore.md).";
+    throw new AttestryError("UNAVAILABLE_LOG", message);
+  }
+  const old = await readPrivateFile(join(folder.keys, keyFiles.es256));
+  const previousKey = join(folder.keys, `previous-${keyFiles.es256}`);
+  if (isPlanned) await replacePrivateFile(previousKey, old);
+  const index = await appendChange(folder, store, options);
+  await finishKeyChange(folder.keys, store);
+  const setAside = isPlanned ? undefined : await forgetStolen(folder, previousKey);
+  return {
+    ...((await readLogHistory(folder.folder)) as KeyHistory),
+    index,
+    setAside,
+    previousKey: isPlanned ? previousKey : undefined,
+  };
+}
+
+/** Undefined where no log's keys were replaced. Needs no passphrase. @throws as `readLogPublicKeys` */
+export async function readLogHistory(data: string): Promise<KeyHistory | undefined> {
+  return keyHistoryOf((await readLogPublicKeys(dataFolder(data).keys)).changes ?? []);
+}
+
+/** @returns the index of its entry */
+async function appendChange({ keys }: DataFolder, store: LogStore, options: ReplaceLogKeysOptions): Promise<number> {
+  const from = await openLogKeys(keys, { passphrase: options.passphrase, create: false });
+  const { changes = [] } = from;
+  if (changes.length >= maxKeyChanges) {
+    const message = `The log's keys were replaced ${maxKeyChanges} times, which is the most. Start a successor log (docs/restore.md).`;
+    throw new AttestryError("POLICY_TOO_LARGE", message);
+  }
+  const to = await prepareKeys(keys, options.passphrase);
+  const { origin } = store;
+  const before = await loadTree(store);
+  if (before.head !== undefined) await createHeadSigner(origin, from).checkCurrent(before.head);
+  const { size, rootHash } = before.tree;
+  const time = timeAfter(before.head, Date.now());
+  const stolenSince = options.stolenSince && Math.floor(options.stolenSince.getTime() / 1000);
+  const change = await signKeyChange(
+    { origin, size, rootHash, time, stolenSince },
+    { from, to, before: changes.at(-1) },
+  );
+  const lines = [...changes.map(({ bytes }) => bytes), change].map((bytes) => `${encodeBase64(bytes)}\n`);
+  await writePrivateFile(preparedPath(keys, changesFile), lines.join(""));
+
+  const signer = createHeadSigner(origin, to);
+  const claims = { issuer: thumbprintUri(signer.receiptKeyThumbprint), issuedAt: time, digest: sha256(change) };
+  const entry = await checkStatement(await signStatement({ ...claims, ...keyChangeKind }, to.es256), createKnownKeys());
+  const { tree, tiles } = growTree(before.tree, [entry.leafHash]);
+  const next: Head = { size: tree.size, rootHash: tree.rootHash, time };
+  const head = { ...next, ...(await signer.sign(next)) };
+  await store.append({ expectedSize: size, entries: [entry], tiles, head }).catch((cause: unknown) => {
+    if (!(cause instanceof AttestryError) || cause.code !== "CONFLICT_SIZE") throw cause;
+    const message =
+      "Another notary writes to this log, so the keys were not replaced. Stop all of them, and try again.";
+    throw new AttestryError("CONFLICT_SIZE", message, { cause });
+  });
+  store.remember(head);
+  return size;
+}
+
+/** The new keys are encrypted if the old ones are: the notary starts as it did before. */
+async function prepareKeys(folder: string, given: string | undefined): Promise<LogKeys> {
+  await discardPrepared(folder);
+  const old = (await listKeyFiles(folder)).find(({ path }) => path === join(folder, keyFiles.es256));
+  const passphrase = old?.encrypted ? given : undefined;
+  const create = (name: string, algorithm: "EdDSA" | "ML-DSA-44" | "ES256"): Promise<Signer> =>
+    openOrCreateSigner(preparedPath(folder, name), { algorithm, passphrase });
+  return {
+    ed25519: await create(keyFiles.ed25519, "EdDSA"),
+    mlDsa44: await create(keyFiles.mlDsa44, "ML-DSA-44"),
+    es256: await create(keyFiles.es256, "ES256"),
+  };
+}
+
+/** A checkpoint that stopped the notary may be the thief's. It is kept as evidence, and stops it no longer. */
+async function forgetStolen({ missingCheckpoint }: DataFolder, previousKey: string): Promise<string | undefined> {
+  await rm(previousKey, { force: true });
+  if (!existsSync(missingCheckpoint)) return undefined;
+  const kept = `${missingCheckpoint}.by-stolen-keys`;
+  await rename(missingCheckpoint, kept);
+  return kept;
+}

@@ -1,0 +1,44 @@
+/** Replaces the key that encrypts the names and values in a stopped notary's registers. */
+import { AttestryError, isAttestryError } from "@attestry/core";
+import { dataFolder } from "../../folder/data-folder.ts";
+import { whyRetired } from "../../folder/folder-state.ts";
+import { replaceSecretsKey } from "../../registers/secrets-key.ts";
+import { openStorage } from "../storage/open.ts";
+import { lockKeys } from "./replace.ts";
+
+export interface ReplaceRegistersKeyOptions {
+  readonly data: string;
+  readonly database?: string | undefined;
+  readonly passphrase?: string | undefined;
+}
+
+/**
+ * All of them are encrypted again, or none. @returns how many
+ * @throws as `lockKeys` and `replaceSecretsKey`; NOT_FOUND, UNAVAILABLE_LOG for a retired folder
+ */
+export async function replaceRegistersKey({ data, database, passphrase }: ReplaceRegistersKeyOptions): Promise<number> {
+  const folder = dataFolder(data);
+  using _ = lockKeys(folder);
+  const retired = whyRetired(data);
+  if (retired !== undefined)
+    throw new AttestryError("UNAVAILABLE_LOG", `${retired} Replace the key where the log goes on.`);
+  await using opened = new AsyncDisposableStack();
+  const storage = opened.adopt(await openStorage(folder, database), (one) => one.close());
+  if (!(await storage.hasLog())) {
+    const message = `There is no log in ${data}. Name the notary's folder with --data, and its database with --database.`;
+    throw new AttestryError("USAGE", message);
+  }
+  const store = opened.adopt(await storage.openRegisters(), (one) => one.close());
+  if ((await store.readKey()) === undefined)
+    throw new AttestryError("NOT_FOUND", "The registers have no key yet: no name was stored.");
+  return await replaceSecretsKey({ folder, passphrase }, store).catch((error: unknown) => {
+    throw lacksPrivilege(error) ? new AttestryError("USAGE", asOwner, { cause: error }) : error;
+  });
+}
+
+const asOwner = "This database user may not replace the key, so the names have the old one. Run it as the owner.";
+
+/** By the codes of PostgreSQL and SQL Server. The role of a notary is not meant to have it. */
+function lacksPrivilege(error: unknown): boolean {
+  return isAttestryError(error) && (error.data["sqlState"] === "42501" || error.data["sqlError"] === 229);
+}

@@ -1,0 +1,73 @@
+/** Replaces the keys of a stopped notary that it creates by itself when their files are missing. */
+
+import { existsSync } from "node:fs";
+import { rename, rm } from "node:fs/promises";
+import { join } from "node:path";
+import { AttestryError, isAttestryError, type PublicKey } from "@attestry/core";
+import { openSqliteAccessStore } from "../../access/sqlite-store.ts";
+import { lockFolder } from "../../db/sqlite/database.ts";
+import { type DataFolder, dataFolder, openAdminToken } from "../../folder/data-folder.ts";
+import { checkRestored } from "../../folder/folder-state.ts";
+import { readPublicKey } from "../../keys/file-signer.ts";
+import { keepOwnKeys, readOwnKeys } from "../../keys/own-keys.ts";
+
+/** Keeps a notary from starting meanwhile. @throws USAGE for a folder without keys, CONFLICT_LOCKED while it runs */
+export function lockKeys({ folder, keys }: DataFolder): Disposable {
+  checkRestored(folder);
+  if (!existsSync(keys))
+    throw new AttestryError("USAGE", `There are no keys in ${folder}. Name the notary's folder: --data DIR.`);
+  try {
+    return { [Symbol.dispose]: lockFolder(folder) };
+  } catch (cause) {
+    if (!isAttestryError(cause) || cause.code !== "CONFLICT_LOCKED") throw cause;
+    throw new AttestryError(cause.code, `A notary runs on ${folder}. Stop it, replace the key, and start it again.`, {
+      cause,
+    });
+  }
+}
+
+/**
+ * Deletes the notary's own key. Its next start creates another, and registers the replacement.
+ * @returns the old key's public half, which is kept @throws as `lockKeys`; NOT_FOUND
+ */
+export async function retireCustodyKey(data: string): Promise<PublicKey> {
+  const folder = dataFolder(data);
+  using _ = lockKeys(folder);
+  const old = await readPublicKey(folder.custodyKey);
+  await keepOwnKeys(folder, await readOwnKeys(folder));
+  await rm(folder.custodyKey);
+  return old;
+}
+
+/**
+ * Deletes the keys of the built-in time stamp authority. Its next stamp creates others, under a new root.
+ * @returns the file with the old certificates, which earlier stamps need @throws as `lockKeys`; NOT_FOUND
+ */
+export async function retireTimeStampKeys(data: string): Promise<string> {
+  const folder = dataFolder(data);
+  using _ = lockKeys(folder);
+  const certificates = join(folder.keys, "tsa-certificates.pem");
+  if (!existsSync(certificates))
+    throw new AttestryError("NOT_FOUND", "The notary's time stamp authority has no keys yet: it has made no stamp.");
+  for (const name of ["tsa.pem", "tsa-root.pem"]) await rm(join(folder.keys, name), { force: true });
+  const kept = join(folder.keys, `tsa-until-${new Date().toISOString().replace(/[-:]|\.\d+/g, "")}.crt`);
+  await rename(certificates, kept); // last, so that the same call finishes one that was interrupted
+  return kept;
+}
+
+/** Also ends all sessions at the portal, since the old token could open them. @returns its file @throws as `lockKeys` */
+export async function replaceAdminToken(data: string): Promise<string> {
+  const folder = dataFolder(data);
+  using _ = lockKeys(folder);
+  if (!existsSync(folder.access))
+    throw new AttestryError("USAGE", `${data} is not a notary's folder. Name that: --data DIR.`);
+  const store = openSqliteAccessStore(folder.access);
+  try {
+    for (const { key } of await store.listSessions()) await store.removeSession(key);
+  } finally {
+    await store.close();
+  }
+  await rm(folder.adminToken, { force: true });
+  await openAdminToken(folder.adminToken);
+  return folder.adminToken;
+}

@@ -1,0 +1,6 @@
+/** `@attestry/server/replace-keys`: what an operator does to the keys of a stopped notary (docs/keys.md). */
+
+export { changePassphrase } from "./change-passphrase.ts";
+export { replaceAdminToken, retireCustodyKey, retireTimeStampKeys } from "./replace.ts";
+export { type ReplacedLogKeys, readLogHistory, replaceLogKeys } from "./replace-log-keys.ts";
+export { replaceRegistersKey } from "./replace-registers-key.ts";

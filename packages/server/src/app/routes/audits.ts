@@ -1,0 +1,56 @@
+/** The audit of the notary's own data, for administrators and auditors: starts it, and reports the last result. */
+import type { FastifyInstance } from "fastify";
+import { type TSchema, Type } from "typebox";
+import { principalOf } from "../../access/hook.ts";
+import { forbidCaching } from "../../http/no-store.ts";
+import { failures } from "../../http/schemas.ts";
+import { reportSchema } from "../audit/report.ts";
+import type { RouteContext } from "./context.ts";
+
+const tags = ["audit"];
+const security = [{ administrator: [] }];
+const config = { permission: "audit:run" } as const;
+const uint = Type.Integer({ minimum: 0 });
+
+const auditState: TSchema = Type.Object({
+  running: Type.Optional(
+    Type.Object({
+      startedAt: Type.String(),
+      by: Type.String(),
+      entries: Type.Integer({ minimum: 0, description: "Entries of the log audited so far" }),
+      total: uint,
+      objects: Type.Integer({ minimum: 0, description: "Stored objects audited so far" }),
+      findings: uint,
+    }),
+  ),
+  last: Type.Optional(reportSchema),
+  next: Type.Optional(Type.String({ description: "When the next scheduled audit starts; absent without a schedule" })),
+});
+
+export async function auditRoutes(app: FastifyInstance, { auditing }: RouteContext): Promise<void> {
+  if (auditing === undefined) return;
+  forbidCaching(app);
+
+  app.get("/v1/audit", {
+    config,
+    schema: {
+      tags,
+      summary: "Audit status and the last audit's findings",
+      security,
+      response: { 200: auditState, ...failures },
+    },
+    handler: async () => auditing.state(),
+  });
+
+  app.post("/v1/audit", {
+    config,
+    schema: {
+      tags,
+      summary: "Start an audit of everything that is stored",
+      description: "The same as `attestry audit`, in the background while the notary serves. Only one runs at a time.",
+      security,
+      response: { 200: auditState, ...failures },
+    },
+    handler: (request) => auditing.start(principalOf(request)),
+  });
+}

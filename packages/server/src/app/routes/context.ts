@@ -1,0 +1,15 @@
+/** What all groups of routes get together. */
+import type { RegisterRouteContext } from "../../registers/routes/context.ts";
+import type { OpenedAuthority } from "../../tsa/open.ts";
+import type { VaultRouteContext } from "../../vault/routes/context.ts";
+import type { Auditing } from "../audit/schedule.ts";
+import type { Networks } from "../networks.ts";
+
+export interface RouteContext extends VaultRouteContext, RegisterRouteContext {
+  /** The notary's own time stamp authority. */
+  readonly authority: OpenedAuthority | undefined;
+  /** Audits of the notary's own data. */
+  readonly auditing: Auditing | undefined;
+  /** Plans ledger networks. */
+  readonly networks: Networks | undefined;
+}

@@ -1,0 +1,65 @@
+// What generators need of every route. `npm run interop` runs real ones.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { startVaultServer } from "../../../test-kit/http/vault.ts";
+
+interface Body {
+  readonly content?: Readonly<Record<string, unknown>>;
+}
+
+interface Operation {
+  readonly operationId: string;
+  readonly description?: string;
+  readonly security?: readonly object[];
+  readonly parameters?: readonly { readonly name: string; readonly in: string }[];
+  readonly requestBody?: Body;
+  readonly responses: Readonly<Record<string, Body>>;
+}
+
+test("the OpenAPI document", async (t) => {
+  const server = await startVaultServer(t);
+  const { paths } = (await (await server.fetch("/openapi.json")).json()) as {
+    paths: Record<string, Record<string, Operation>>;
+  };
+  const all = Object.entries(paths).flatMap(([path, methods]) =>
+    Object.entries(methods).map(([method, operation]) => ({ path, method, ...operation })),
+  );
+  const named = (id: string) => all.find(({ operationId }) => operationId === id) ?? assert.fail(id);
+
+  await t.test("each operation has an id of its own, its parameters, an answer and its errors", () => {
+    for (const operation of all) {
+      const { method, path, operationId, parameters = [], responses } = operation;
+      assert.match(operationId, /^[a-z][A-Za-z0-9]+$/);
+      assert.ok(
+        named(operationId) === operation,
+        `${method} ${path}: give it an operationId, since ${operationId} is taken`,
+      );
+      const declared = parameters.filter((one) => one.in === "path").map(({ name }) => `{${name}}`);
+      assert.deepEqual(declared.sort(), (path.match(/{[^}]+}/g) ?? []).sort(), path);
+      const hasAnswer = method === "head" || responses["200"] === undefined || responses["200"].content !== undefined;
+      assert.ok(hasAnswer && "default" in responses, `${method} ${path}: give it a response, or produces`);
+    }
+  });
+
+  await t.test("bodies of bytes are described, and roles follow from permissions", () => {
+    const bytes = { "application/cose": { schema: { type: "string", format: "binary" } } };
+    assert.deepEqual(named("registerStatement").requestBody?.content, bytes);
+    assert.equal(named("registerStatement").security, undefined);
+    assert.deepEqual(named("getContent").security, [{ token: [] }]);
+    assert.match(named("getContent").description ?? "", /Role: reader or custodian\.$/);
+    assert.match(named("postTokensRevoke").description ?? "", /Role: administrator\.$/);
+  });
+
+  await t.test("answers have the documented media type", async () => {
+    await server.batch([await server.issuer.statement()]);
+    for (const id of ["getProof", "getReceipt", "getTile", "getLogCheckpoint", "getWellKnownScittKeys", "getStatus"]) {
+      const { path, responses } = named(id);
+      const answer = await server.fetch(path.replace("{level}/{index}", "0/000.p%2F1").replace("{index}", "0"));
+      assert.deepEqual(
+        [answer.headers.get("content-type")?.split(";")[0]],
+        Object.keys(responses["200"]?.content ?? {}),
+        id,
+      );
+    }
+  });
+});

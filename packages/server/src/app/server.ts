@@ -1,0 +1,212 @@
+/**
+ * A notary with its HTTP server: opens the data folder, applies what its address requires, and stops without losing an
+ * answer.
+ */
+import { isAttestryError, keyThumbprint } from "@attestry/core";
+import { type Logger, pino } from "pino";
+import { openAccess } from "../access/access.ts";
+import { checkNoWitness, createDataFolder, openAdminToken } from "../folder/data-folder.ts";
+import { checkRestored } from "../folder/folder-state.ts";
+import { adjustReserve } from "../folder/reserve.ts";
+import { listen, passphraseWanted, stop } from "../http/listen.ts";
+import { openSecurityLog } from "../http/security-log.ts";
+import { replaceTls, type Tls } from "../http/tls.ts";
+import { openOrCreatePublicKey } from "../keys/file-signer.ts";
+import { checkFipsProvider } from "../keys/fips.ts";
+import { localUserName } from "../log/issuers/issuers.ts";
+import { createNotary } from "../notary/create-notary.ts";
+import type { Notary, NotaryOptions } from "../notary/notary.ts";
+import { openRegisters } from "../registers/open.ts";
+import { isLoopback } from "../system/loopback.ts";
+import { openTimeStampAuthority } from "../tsa/open.ts";
+import { openVault } from "../vault/open.ts";
+import { readAgency } from "./agency.ts";
+import { type AppOptions, createApp } from "./app.ts";
+import { addAuditMetrics } from "./audit/metrics.ts";
+import { openAuditing } from "./audit/schedule.ts";
+import { addOperationMetrics } from "./operation-metrics.ts";
+
+export interface ServerOptions
+  extends NotaryOptions,
+    Omit<
+      AppOptions,
+      | "notary"
+      | "adminToken"
+      | "access"
+      | "authority"
+      | "vault"
+      | "registers"
+      | "noRegisters"
+      | "auditing"
+      | "securityLog"
+    > {
+  /** Default 127.0.0.1. */
+  readonly host?: string;
+  /** Default 8080; 0 picks a free port. */
+  readonly port?: number;
+  /** Allows keys without a passphrase on an address that others can reach. */
+  readonly noPassphrase?: boolean;
+  /** The file of sign-ins and refusals; "-" is standard error. Default: `security.log` in the data folder. */
+  readonly securityLog?: string | undefined;
+  /** Seconds between automatic audits; without it, audits run only on request. */
+  readonly auditEvery?: number;
+  /** Private networks whose addresses may get alerts of registers, besides the internet: IP addresses or CIDR ranges. */
+  readonly alertNetworks?: readonly string[];
+  /** Registers whose steps have to be taken by the first of the ledgers, too: "land". */
+  readonly ledgerRegisters?: readonly string[] | undefined;
+  /** Milliseconds that running requests have to finish when the server stops. Default 10,000. */
+  readonly stopTimeout?: number;
+}
+
+export interface RunningServer {
+  /** E.g. `http://127.0.0.1:8080`. */
+  readonly url: string;
+  readonly notary: Notary;
+  /** Why it keeps no registers; undefined when it does. */
+  readonly noRegisters: string | undefined;
+  /** Creates a link that opens the portal as the local administrator; valid once, for ten minutes. */
+  makePortalLink(): string;
+  /** Uses another certificate for new connections. @throws USAGE, MALFORMED_CERTIFICATE; nothing changes then */
+  replaceTls(tls: Tls): void;
+  /** Accepts no new requests, answers running ones, closes the log. */
+  close(): Promise<void>;
+}
+
+/** Limits for each client, when clients other than this machine's own user can connect. */
+export const defaultRateLimits: NonNullable<AppOptions["rateLimits"]> = {
+  register: { perSecond: 2000, burst: 20_000 },
+  read: { perSecond: 100, burst: 1000 },
+};
+
+/**
+ * Starts a notary. On a loopback address it enrolls the local user's key (DIR/keys/issuer.pem, created if missing), and
+ * limits no client's rate, unless configured to, or a proxy in front names the clients.
+ * @throws as `createNotary`; USAGE_PASSPHRASE for unencrypted keys on an address that others can reach; USAGE when the
+ *   address cannot be listened on
+ */
+export async function startServer(options: ServerOptions): Promise<RunningServer> {
+  const { host = "127.0.0.1", port = 8080, logger = pino({ level: "silent" }), stopTimeout = 10_000 } = options;
+  const loopback = isLoopback(host);
+  checkPassphrase(options, host);
+  checkFipsProvider();
+  const folder = createDataFolder(options.data);
+  checkNoWitness(folder);
+  const agency = options.agency ?? readAgency(folder.agency);
+  checkRestored(folder.folder);
+  await using opening = new AsyncDisposableStack();
+  await adjustReserve(folder.folder);
+  const notary = opening.adopt(await createNotary(options), (one) => one.close());
+  const adminToken = await openAdminToken(folder.adminToken);
+  const isProxied = options.trustProxy !== undefined && options.trustProxy !== false;
+  const rateLimits = options.rateLimits ?? (loopback && !isProxied ? undefined : defaultRateLimits);
+  const now = (): number => Math.floor((options.clock ?? Date.now)() / 1000);
+  const { passphrase } = options;
+  const authority = openTimeStampAuthority({ folder: folder.keys, origin: notary.origin, passphrase, now, logger });
+  const { publicUrl } = options;
+  const access = await openAccess({ folder, notary, adminToken, passphrase, now, publicUrl, logger });
+  opening.defer(access.close);
+  if (loopback) await enrolLocalUser(notary, folder.issuerKey, passphrase, logger);
+  const { clock, database } = options;
+  const vault = await openVault({ folder, notary, issuer: access.ownIssuer, database, passphrase, clock, logger });
+  opening.defer(vault.close);
+  let noRegisters: string | undefined;
+  const registers = await openRegisters({
+    folder,
+    database,
+    notary,
+    issuer: access.ownIssuer,
+    earlierIssuers: vault.earlierIssuers,
+    publicUrl,
+    alertNetworks: options.alertNetworks,
+    passphrase,
+    now,
+    logger,
+  }).catch((error: unknown) => {
+    if (!isAttestryError(error) || error.code !== "USAGE") throw error;
+    noRegisters = error.message; // it notarizes as before
+    logger.error({ err: error }, "the notary keeps no registers");
+    return undefined;
+  });
+  if (registers !== undefined) opening.defer(registers.close);
+  for (const name of options.ledgerRegisters ?? []) registers?.title(name); // there is such a register
+  const witnessKeys = (options.witnesses ?? []).flatMap(({ verifierKeys }) => verifierKeys);
+  const task = { data: folder.folder, ...(database === undefined ? {} : { database }), witnessKeys, passphrase };
+  const auditing = openAuditing({
+    task,
+    path: folder.lastAudit,
+    actions: access.actions,
+    now,
+    logger,
+    every: options.auditEvery,
+  });
+  opening.defer(auditing.close);
+  addAuditMetrics(notary.metrics.registry, () => auditing.state().last);
+  const securityLog = openSecurityLog(options.securityLog ?? folder.securityLog, logger);
+  opening.defer(securityLog.close);
+  let { tls } = options;
+  addOperationMetrics({ notary, folder, securityLog, tls: () => tls });
+  const app = await createApp({
+    ...options,
+    securityLog,
+    notary,
+    agency,
+    authority,
+    access,
+    vault,
+    registers,
+    noRegisters,
+    auditing,
+    logger,
+    ...(rateLimits && { rateLimits }),
+  });
+  const url = await listen(app, host, port);
+  if (options.serveOnly !== true) await registers?.reachedAt(url);
+  logger.info({ url, origin: notary.origin, treeSize: notary.status.head.size }, "listening");
+  const ledger = options.anchoring?.find((one) => one.registers !== undefined)?.registers;
+  if (options.serveOnly !== true) registers?.goOnLedger(options.ledgerRegisters ?? [], ledger);
+  setImmediate(notary.startAnchoring); // loaded after the server has answered its first caller: the drivers load slowly
+  const opened = opening.move();
+  let closing: Promise<void> | undefined;
+  const close = async (): Promise<void> => {
+    await stop(app, stopTimeout);
+    await opened.disposeAsync();
+    logger.info("stopped");
+  };
+  return {
+    url,
+    notary,
+    noRegisters,
+    makePortalLink: () => `${publicUrl ?? url}/auth/local?code=${access.signIn.makeLocalCode()}`,
+    replaceTls(next: Tls): void {
+      replaceTls(app, next);
+      tls = next;
+      securityLog.write({ event: "tls-replaced" });
+    },
+    close(): Promise<void> {
+      closing ??= close();
+      return closing;
+    },
+  };
+}
+
+function checkPassphrase({ passphrase, noPassphrase }: ServerOptions, host: string): void {
+  if (isLoopback(host) || passphrase !== undefined || noPassphrase === true) return;
+  throw passphraseWanted(host);
+}
+
+async function enrolLocalUser(
+  notary: Notary,
+  path: string,
+  passphrase: string | undefined,
+  logger: Logger,
+): Promise<void> {
+  const key = await openOrCreatePublicKey(path, { passphrase });
+  const known = notary.issuers.findKey(keyThumbprint(key));
+  const name = known?.issuer ?? localUserName(notary.origin);
+  try {
+    await notary.issuers.addKey(key, name);
+  } catch (error) {
+    if (!isAttestryError(error) || error.code !== "CONFLICT_EXISTS") throw error;
+    logger.warn("the local user's key is not enrolled: it was revoked, or enrolled under another name");
+  }
+}

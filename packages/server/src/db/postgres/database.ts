@@ -1,0 +1,223 @@
+/**
+ * A connection pool for one PostgreSQL database (`pg` 8, loaded on demand), shared by all stores of a process.
+ * Everything is in the schema `attestry`. Rows are arrays; numbers are numbers, bytes are bytes.
+ */
+import { AttestryError } from "@attestry/core";
+import type { ClientBase, Pool, PoolClient, PoolConfig, QueryArrayConfig } from "pg";
+import { loadAddOn } from "../../system/add-ons.ts";
+import { closedDatabase, type Querier, type Row, type Database as SharedDatabase } from "../shared/database.ts";
+import { isDeadConnection, sqlStateOf, translateError, translateOpenError } from "./errors.ts";
+import { type DatabaseSettings, parseDatabaseUrl } from "./settings.ts";
+
+/**
+ * `data.sqlState` of its errors is PostgreSQL's code, if there is one. Each statement is prepared once per connection.
+ */
+export interface Database extends SharedDatabase {
+  /** A connection for a library, which releases it; its errors are PostgreSQL's own. */
+  connect(): Promise<PoolClient>;
+  share(): Database;
+}
+
+/** The most connections of one process: even the smallest cloud server allows several processes. */
+const poolSize = 8;
+/** Milliseconds. The client's time-out is longer than the server's, so when it expires, the connection is dead. */
+const timeouts = { connect: 5000, lock: 3000, statement: 15_000, idleTransaction: 10_000, query: 20_000 };
+
+/**
+ * Connects, and checks that the server's settings make commits durable.
+ * @throws USAGE when the address, the user or the server's settings cannot be used; UNAVAILABLE_STORAGE when it cannot
+ *   be reached
+ */
+export async function openDatabase(url: string): Promise<Database> {
+  const settings = parseDatabaseUrl(url);
+  const pg = loadAddOn<typeof import("pg")>("postgres", "pg");
+  const pool = new pg.Pool(poolConfig(settings));
+  pool.on("error", () => {}); // a connection that breaks while idle is replaced; the next query reports the error
+  pool.on("connect", (client) => void client.on("notice", keepWarning));
+  const database = share(pool, { hands: 0 });
+  try {
+    await checkServer(pool);
+    return database;
+  } catch (error) {
+    await database.close();
+    throw error;
+  }
+}
+
+function poolConfig({ host, port, user, password, database, tls }: DatabaseSettings): PoolConfig {
+  return {
+    host,
+    port,
+    database,
+    ...(user === undefined ? {} : { user }),
+    ...(password === undefined ? {} : { password }),
+    // With a numeric address, the certificate is checked against this host name; otherwise the driver checks it itself.
+    ssl: tls === false ? false : { ...tls, host, rejectUnauthorized: true },
+    application_name: "attestry",
+    max: poolSize,
+    keepAlive: true,
+    idleTimeoutMillis: 30_000,
+    connectionTimeoutMillis: timeouts.connect,
+    lock_timeout: timeouts.lock,
+    statement_timeout: timeouts.statement,
+    idle_in_transaction_session_timeout: timeouts.idleTransaction,
+    query_timeout: timeouts.query,
+    // A commit returns once it is durable, whatever the server's default is.
+    options: "-c search_path=attestry -c synchronous_commit=on -c client_min_messages=warning",
+    types: { getTypeParser: typeParser as NonNullable<PoolConfig["types"]>["getTypeParser"] },
+  };
+}
+
+async function checkServer(pool: Pool): Promise<void> {
+  try {
+    const { rows } = await pool.query<{ fsync: string; pages: string; commit: string; version: number }>(
+      `SELECT current_setting('fsync') AS fsync, current_setting('full_page_writes') AS pages,
+        current_setting('synchronous_commit') AS commit, current_setting('server_version_num')::int AS version`,
+    );
+    const [row] = rows;
+    if (row === undefined || row.version < 130_000) {
+      throw new AttestryError("USAGE", "PostgreSQL 13 or newer is required.");
+    }
+    if (row.fsync === "on" && row.pages === "on" && row.commit !== "off") return;
+    const message = "The server may lose committed data: set fsync, full_page_writes and synchronous_commit to on.";
+    throw new AttestryError("USAGE", message);
+  } catch (error) {
+    throw translateOpenError(error);
+  }
+}
+
+function share(pool: Pool, count: { hands: number }): Database {
+  let open = true;
+  count.hands += 1;
+
+  async function translated<T>(act: () => Promise<T>): Promise<T> {
+    if (!open) throw closedDatabase();
+    try {
+      return await act();
+    } catch (error) {
+      throw translateError(error);
+    }
+  }
+
+  async function connect(): Promise<PoolClient> {
+    const client = await pool.connect();
+    // Otherwise a connection that breaks between two queries ends the process. The same listener each time a client is
+    // lent.
+    client.off("error", ignore).on("error", ignore);
+    return client;
+  }
+
+  async function withClient<T>(use: (querier: Querier) => Promise<T>): Promise<T> {
+    const client = await connect();
+    try {
+      const result = await use({ query: (text, values) => ask(client, text, values) });
+      client.release();
+      return result;
+    } catch (error) {
+      client.release(true);
+      throw error;
+    }
+  }
+
+  const askOnce = (text: string, values?: readonly unknown[]): Promise<Row[]> =>
+    withClient((querier) => querier.query(text, values));
+
+  return {
+    async connect(): Promise<PoolClient> {
+      if (!open) throw closedDatabase();
+      return connect();
+    },
+    query: (text, values) => translated(() => askOnce(text, values)),
+    read: (text, values) => translated(() => askAgain(() => askOnce(text, values))),
+    session: (use) => translated(() => withClient(use)),
+    transaction: (use) =>
+      translated(() =>
+        withClient(async (querier) => {
+          await querier.query("BEGIN");
+          try {
+            const result = await use(querier);
+            await querier.query("COMMIT");
+            return result;
+          } catch (error) {
+            await querier.query("ROLLBACK").catch(ignore); // on a broken connection the server rolls back by itself
+            throw error;
+          }
+        }),
+      ),
+    share: () => share(pool, count),
+    async close(): Promise<void> {
+      if (!open) return;
+      open = false;
+      count.hands -= 1;
+      if (count.hands === 0) await pool.end();
+    },
+  };
+}
+
+const ignore = (): void => {};
+
+/** Connections whose last commit is durable on the server, but perhaps not on its standby. */
+const unproven = new WeakSet<ClientBase>();
+
+/**
+ * PostgreSQL answers a commit with success and a warning when its wait for the synchronous standby was cancelled
+ * (src/backend/replication/syncrep.c). The warning's text is translated; the name of the function that issued it is
+ * not.
+ */
+function keepWarning(this: ClientBase, { routine }: { readonly routine?: string | undefined }): void {
+  if (routine === "SyncRepWaitForLSN") unproven.add(this);
+}
+
+const names = new Map<string, string>();
+
+async function ask(on: ClientBase, text: string, values: readonly unknown[] = []): Promise<Row[]> {
+  const name = names.get(text) ?? `a${names.size}`;
+  names.set(text, name);
+  const query: QueryArrayConfig = { name, text, values: [...values], rowMode: "array" };
+  const { rows } = await on.query(query);
+  if (!unproven.has(on)) return rows;
+  throw new AttestryError("UNAVAILABLE_STORAGE", "The database's standby did not confirm what was written.");
+}
+
+/** The most dead connections that one read may meet: after a server's restart all idle ones are. */
+const maxDead = 3;
+
+async function askAgain(query: () => Promise<Row[]>): Promise<Row[]> {
+  for (let left = maxDead; ; left--) {
+    try {
+      return await query();
+    } catch (error) {
+      if (left === 0 || !isDeadConnection(error)) throw error;
+    }
+  }
+}
+
+/** Whether an error says that a row exists already. */
+export function isDuplicate(error: unknown): boolean {
+  return sqlStateOf(error) === "23505";
+}
+
+const int8 = 20;
+const bytea = 17;
+const integers = new Set([21, 23, 26]);
+
+/** Text as the server sends it. Other types stay text. */
+function typeParser(oid: number): (text: string) => unknown {
+  if (oid === bytea) return parseBytes;
+  if (oid === int8) return parseInteger;
+  if (integers.has(oid)) return Number;
+  if (oid === 16) return (text) => text === "t";
+  return (text) => text;
+}
+
+/** `\x` and hexadecimal digits (`bytea_output` = hex, the default). */
+function parseBytes(text: string): Uint8Array {
+  const { buffer, byteOffset, length } = Buffer.from(text.slice(2), "hex");
+  return new Uint8Array(buffer, byteOffset, length);
+}
+
+function parseInteger(text: string): number {
+  const value = Number(text);
+  if (Number.isSafeInteger(value)) return value;
+  throw new AttestryError("FATAL_CORRUPT", "The database has a number that no version of this program writes.");
+}

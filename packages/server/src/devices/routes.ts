@@ -1,0 +1,109 @@
+/** Recording devices: enrollment codes, status reports, and the device list. */
+import { decodeBase64Url, parseCoseKey } from "@attestry/core";
+import { type DeviceReport, type DeviceState, tokenName } from "@attestry/core/client";
+import type { FastifyInstance } from "fastify";
+import { Type } from "typebox";
+import { principalOf } from "../access/hook.ts";
+import type { AccessRouteContext } from "../access/routes/context.ts";
+import { failures } from "../http/schemas.ts";
+import { isoTime } from "../system/iso-time.ts";
+import { createDevices, type Device } from "./devices.ts";
+
+const tags = ["devices"];
+const security = [{ administrator: [] }];
+const strict = { additionalProperties: false } as const;
+const name = Type.String({ pattern: tokenName.pattern, description: tokenName.description });
+const time = Type.String({ maxLength: 40, description: "ISO 8601, e.g. 2026-11-22T10:00:00Z" });
+const count = Type.Integer({ minimum: 0, maximum: Number.MAX_SAFE_INTEGER });
+
+const reportSchema = Type.Object(
+  {
+    time,
+    problems: Type.Array(Type.String({ maxLength: 500 }), { maxItems: 20 }),
+    ...{ sources: count, recording: count, waiting: count, waitedFor: count },
+    ...{ uploads: count, uploadBytes: count, diskFree: count, diskSize: count },
+  },
+  strict,
+);
+const deviceSchema = Type.Object({
+  ...{ name, enrolledAt: time, lastSeen: Type.Optional(time), revokedAt: Type.Optional(time) },
+  report: Type.Optional(reportSchema),
+  clockAhead: Type.Optional(Type.Integer()),
+});
+
+export async function deviceRoutes(app: FastifyInstance, { access, notary }: AccessRouteContext): Promise<void> {
+  if (access === undefined) return;
+  const devices = createDevices({ access, issuers: notary.issuers, now: () => Math.floor(Date.now() / 1000) });
+  app.addHook("onSend", async (_request, reply) => void reply.header("cache-control", "no-store"));
+
+  app.get("/v1/devices", {
+    config: { permission: "device:read" },
+    schema: {
+      tags,
+      summary: "List recording devices and their status",
+      security,
+      response: { 200: Type.Object({ devices: Type.Array(deviceSchema) }), ...failures },
+    },
+    handler: async () => ({ devices: (await devices.list()).map(toJson) }),
+  });
+
+  app.post<{ Body: { readonly name: string } }>("/v1/devices/codes", {
+    config: { permission: "access:manage" },
+    schema: {
+      tags,
+      summary: "Create a one-time enrollment code for a device, valid for a day",
+      security,
+      body: Type.Object({ name }, strict),
+      response: { 200: Type.Object({ name, code: Type.String(), expiresAt: time }), ...failures },
+    },
+    async handler(request) {
+      const { code, expiresAt } = await devices.invite(principalOf(request), request.body.name);
+      return { name: request.body.name, code, expiresAt: isoTime(expiresAt) };
+    },
+  });
+
+  app.post<{ Body: { readonly code: string; readonly key: string } }>("/v1/devices", {
+    schema: {
+      tags,
+      summary: "Enroll a device's key with a code",
+      description: "The response contains the device's token, which is not shown again.",
+      body: Type.Object(
+        {
+          code: Type.String({ maxLength: 100 }),
+          key: Type.String({ maxLength: 8192, description: "COSE_Key, base64url" }),
+        },
+        strict,
+      ),
+      response: { 200: Type.Object({ name, token: Type.String() }), ...failures },
+    },
+    handler: (request) => devices.enrol(request.body.code, parseCoseKey(decodeBase64Url(request.body.key))),
+  });
+
+  app.post<{ Body: DeviceReport }>("/v1/devices/report", {
+    config: { permission: "device:report" },
+    schema: {
+      tags,
+      summary: "Report this device's status",
+      security,
+      body: reportSchema,
+      response: { 200: Type.Object({}), ...failures },
+    },
+    async handler(request) {
+      devices.report(principalOf(request), request.body);
+      return {};
+    },
+  });
+}
+
+function toJson({ credential, said }: Device): DeviceState {
+  const { name, addedAt, lastUsedAt, revokedAt } = credential;
+  const seen = Math.max(said?.at ?? 0, lastUsedAt ?? 0);
+  const theirs = said === undefined ? Number.NaN : Date.parse(said.report.time);
+  return {
+    ...{ name, enrolledAt: isoTime(addedAt) },
+    ...(seen > 0 && { lastSeen: isoTime(seen) }),
+    ...(revokedAt !== undefined && { revokedAt: isoTime(revokedAt) }),
+    ...(said !== undefined && { report: said.report }),
+    ...(said !== undefined && !Number.isNaN(theirs) && { clockAhead: Math.round(theirs / 1000 - said.at) }),
+  };
+}

@@ -1,0 +1,132 @@
+/** The data folder: the path of each file in it, and the administrator's token. */
+import { randomBytes } from "node:crypto";
+import { existsSync } from "node:fs";
+import { join } from "node:path";
+import { AttestryError, encodeBase64Url, isAttestryError } from "@attestry/core";
+import { makeFolder } from "../system/make-folder.ts";
+import { readPrivateFile, writePrivateFile } from "../system/private-file.ts";
+import { systemReason } from "../system/system-reason.ts";
+
+export interface DataFolder {
+  readonly folder: string;
+  readonly keys: string;
+  /** The local user's own signing key. */
+  readonly issuerKey: string;
+  /** The notary's own signing key, for its own records, such as custody events. */
+  readonly custodyKey: string;
+  readonly issuers: string;
+  /** Credentials, sessions, administrative actions. */
+  readonly access: string;
+  /** How users sign in at the portal; written by the operator. */
+  readonly portal: string;
+  /** The name, seal and contact in the portal; written by the operator. */
+  readonly agency: string;
+  readonly adminToken: string;
+  /** Sign-ins and refusals. */
+  readonly securityLog: string;
+  readonly witness: string;
+  /** A checkpoint of the log that others have seen and that the log lacks. */
+  readonly missingCheckpoint: string;
+  /** When this machine was started, by its own clock. */
+  readonly clock: string;
+  /** Latencies of registrations, for plots. */
+  readonly latency: string;
+  /** The notary's marks, which the audit compares with. */
+  readonly mark: string;
+  /** The result of the last audit that the notary ran. */
+  readonly lastAudit: string;
+  /** Retention periods, and where the vault's keys are; written by the operator. */
+  readonly vaultConfig: string;
+  readonly vaultKeyring: string;
+  /** The keyring's passphrase, when the operator sets none. */
+  readonly vaultPassphrase: string;
+  /** Registers of land, births and court orders. */
+  readonly registers: string;
+  /** The passphrase for the names in them; as the vault's. */
+  readonly registersKeyring: string;
+  readonly registersPassphrase: string;
+}
+
+/** The paths in a data folder; creates nothing. */
+export function dataFolder(folder: string): DataFolder {
+  return {
+    folder,
+    keys: join(folder, "keys"),
+    issuerKey: join(folder, "keys", "issuer.pem"),
+    custodyKey: join(folder, "keys", "custody.pem"),
+    issuers: join(folder, "issuers.db"),
+    securityLog: join(folder, "security.log"),
+    access: join(folder, "access.db"),
+    portal: join(folder, "portal.json"),
+    agency: join(folder, "agency.json"),
+    adminToken: join(folder, "admin.token"),
+    witness: join(folder, "witness.db"),
+    missingCheckpoint: join(folder, "missing.checkpoint"),
+    clock: join(folder, "clock.json"),
+    latency: join(folder, "latency.json"),
+    mark: join(folder, "notary.mark"),
+    lastAudit: join(folder, "audit.json"),
+    vaultConfig: join(folder, "vault.json"),
+    vaultKeyring: join(folder, "keys", "vault.keyring"),
+    vaultPassphrase: join(folder, "keys", "vault.passphrase"),
+    registers: join(folder, "registers.db"),
+    registersKeyring: join(folder, "keys", "registers.keyring"),
+    registersPassphrase: join(folder, "keys", "registers.passphrase"),
+  };
+}
+
+/** Creates the folder with access for its owner only, if it does not exist. @throws USAGE_FILE */
+export function createDataFolder(folder: string): DataFolder {
+  try {
+    makeFolder(folder, 0o700);
+  } catch (cause) {
+    const message = `The data folder ${folder} cannot be created: ${systemReason(cause)}. Name another: --data DIR.`;
+    throw new AttestryError("USAGE_FILE", message, { cause });
+  }
+  return dataFolder(folder);
+}
+
+/** In a witness's `keys/`. */
+export const witnessKeyFiles = { ed25519: "witness-ed25519.pem", mlDsa44: "witness-mldsa44.pem" } as const;
+
+/** Also one that has lost its `witness.db`. */
+export function isWitnessFolder({ folder, keys, witness }: DataFolder): boolean {
+  return (existsSync(witness) || existsSync(join(keys, witnessKeyFiles.ed25519))) && !hasNotary({ folder, keys });
+}
+
+/** A witness that shares its notary's folder would be lost with it. @throws USAGE */
+export function checkNoNotary({ folder, keys }: DataFolder): void {
+  if (!hasNotary({ folder, keys })) return;
+  throw new AttestryError("USAGE", `${folder} is a notary's data folder. Give the witness its own: --data DIR.`);
+}
+
+/** @throws USAGE when the folder is a witness's, and has no log */
+export function checkNoWitness({ folder, keys, witness }: DataFolder): void {
+  if (!existsSync(witness) || hasNotary({ folder, keys })) return;
+  throw new AttestryError("USAGE", `${folder} is a witness's data folder. Give the notary its own: --data DIR.`);
+}
+
+/** Recognized by its log, or by the log's key where the log is in a database. */
+function hasNotary({ folder, keys }: Pick<DataFolder, "folder" | "keys">): boolean {
+  return existsSync(databasePath(folder)) || existsSync(join(keys, "log-es256.pem"));
+}
+
+/**
+ * The administrator's token, created at the first start: 32 random bytes as base64url in a file of mode 0600.
+ * @throws USAGE_FILE, UNAVAILABLE_STORAGE
+ */
+export async function openAdminToken(path: string): Promise<string> {
+  try {
+    return (await readPrivateFile(path)).trim();
+  } catch (error) {
+    if (!isAttestryError(error) || error.code !== "NOT_FOUND") throw error;
+  }
+  const token = encodeBase64Url(randomBytes(32));
+  await writePrivateFile(path, `${token}\n`);
+  return token;
+}
+
+/** The path of a folder's log. */
+export function databasePath(folder: string): string {
+  return join(folder, "log.db");
+}

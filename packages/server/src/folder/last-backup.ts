@@ -1,0 +1,20 @@
+/** When a data folder was last backed up without a problem: for metrics and `attestry doctor`. */
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { replacePrivateFile } from "../system/private-file.ts";
+
+export const lastBackupName = "backup.time";
+
+/** Never rejects: the backup of a full or read-only disk is complete without it. @param time RFC 3339 */
+export function noteBackup(folder: string, time: string): Promise<void> {
+  return replacePrivateFile(join(folder, lastBackupName), `${time}\n`).catch(() => {});
+}
+
+/** Seconds of Unix time; undefined when none is known. */
+export function readLastBackup(folder: string): number | undefined {
+  try {
+    return Date.parse(readFileSync(join(folder, lastBackupName), "utf8").trim()) / 1000 || undefined;
+  } catch {
+    return undefined;
+  }
+}

@@ -1,0 +1,109 @@
+/**
+ * The security log: sign-ins and refusals, one JSON object a line, whatever the level of the other log lines
+ * (NIST SP 800-53 AU-2, AU-3). The file is opened for each line, so it can be rotated at any time.
+ */
+import { closeSync, fstatSync, ftruncateSync, openSync, writeFileSync } from "node:fs";
+import { AttestryError } from "@attestry/core";
+import type { Logger } from "pino";
+import { systemReason } from "../system/system-reason.ts";
+
+/** Never a secret, a body or a query. */
+export interface SecurityEvent {
+  readonly event:
+    | "started"
+    | "stopped"
+    | "signed-in"
+    | "signed-out"
+    | "authenticated"
+    | "refused"
+    | "more-refused"
+    | "tls-replaced";
+  readonly ip?: string | undefined;
+  readonly [detail: string]: unknown;
+}
+
+export interface SecurityLog {
+  /** Never throws: a line that cannot be written goes to the other log lines, as an error. */
+  write(event: SecurityEvent): void;
+  /** Lines that could not be written since the start. */
+  readonly failures: number;
+  close(): void;
+}
+
+/** Refusals in a minute that get a line each; the others are counted. So strangers cannot fill the disk quickly. */
+const most = { ofClient: 60, inAll: 300 };
+
+/** @param path "-": standard error. @throws USAGE_FILE when the file cannot be opened, unless the disk is full */
+export function openSecurityLog(path: string, logger: Logger): SecurityLog {
+  checkWritable(path);
+  let failures = 0;
+  let written = 0;
+  /** Refusals in this minute by client; undefined stands for those that came after the limit. */
+  const clients = new Map<string | undefined, { written: number; more: number }>();
+
+  function append(event: SecurityEvent): void {
+    try {
+      appendLine(path, `${JSON.stringify({ time: new Date().toISOString(), ...event })}\n`);
+    } catch (error) {
+      failures += 1;
+      logger.error({ ...event, problem: systemReason(error) }, "the security log could not be written");
+    }
+  }
+
+  function endMinute(): void {
+    for (const [ip, { more }] of clients) if (more > 0) append({ event: "more-refused", ip, count: more });
+    clients.clear();
+    written = 0;
+  }
+
+  function hasRoom(ip: string | undefined): boolean {
+    const name = written < most.inAll || clients.has(ip) ? ip : undefined;
+    const client = clients.get(name) ?? { written: 0, more: 0 };
+    clients.set(name, client);
+    const fits = written < most.inAll && client.written < most.ofClient;
+    client[fits ? "written" : "more"] += 1;
+    if (fits) written += 1;
+    return fits;
+  }
+
+  const timer = setInterval(endMinute, 60_000).unref();
+  append({ event: "started" });
+  return {
+    write(event: SecurityEvent): void {
+      if (event.event !== "refused" || hasRoom(event.ip)) append(event);
+    },
+    get failures(): number {
+      return failures;
+    },
+    close(): void {
+      clearInterval(timer);
+      endMinute();
+      append({ event: "stopped" });
+    },
+  };
+}
+
+function checkWritable(path: string): void {
+  try {
+    appendLine(path, "");
+  } catch (cause) {
+    if (["ENOSPC", "EDQUOT"].includes(String((cause as NodeJS.ErrnoException).code))) return;
+    const message = `The security log ${path} cannot be written: ${systemReason(cause)}. Name another: --security-log FILE.`;
+    throw new AttestryError("USAGE_FILE", message, { cause });
+  }
+}
+
+/** Leaves no part of a line in a file, which would spoil the next one. */
+function appendLine(path: string, line: string): void {
+  if (path === "-") return void writeFileSync(2, line);
+  const file = openSync(path, "a", 0o600);
+  const before = fstatSync(file).size;
+  try {
+    writeFileSync(file, line);
+  } catch (error) {
+    if (fstatSync(file).size > before) ftruncateSync(file, before);
+    throw error;
+  } finally {
+    closeSync(file);
+  }
+}

@@ -1,0 +1,75 @@
+/**
+ * Audits a log: from the entries alone it derives every leaf hash, tile, root hash and index row again, checks every
+ * signature, and reports each stored value that differs. Memory use does not depend on the log's size.
+ */
+
+import type { SignedHead } from "../store/log-store.ts";
+import type { AuditContext, AuditOptions } from "./context.ts";
+import { checkTileRows, checkUnexpectedEntries } from "./extra.ts";
+import type { Finding } from "./finding.ts";
+import { reasonOf } from "./scan.ts";
+import { createSeenChecker } from "./seen.ts";
+import { checkTree } from "./tree.ts";
+
+export interface AuditSummary {
+  /** The newest head that was audited; undefined for a log without one. */
+  readonly head: SignedHead | undefined;
+  readonly findings: number;
+  /** What an audit of the log alone cannot check, as sentences. */
+  readonly limits: readonly string[];
+}
+
+export const auditLimits: readonly string[] = [
+  "An older copy of the whole data folder is consistent with itself. Compare with witnesses, anchors or receipts.",
+  "Statements' own signatures are checked at registration and when a proof is verified, not by this audit.",
+];
+
+/**
+ * Yields each finding at once, and returns the summary. The log may grow meanwhile: it is audited up to its size at the
+ * start. Rejects only when not even the newest head can be read.
+ */
+export async function* auditLog(options: AuditOptions): AsyncGenerator<Finding, AuditSummary> {
+  const context = await createContext(options);
+  let findings = 0;
+  for await (const _step of auditSteps(context)) {
+    findings += context.found.length;
+    yield* context.found.splice(0);
+  }
+  return { head: context.newest, findings, limits: auditLimits };
+}
+
+/** Yields after each step, so that findings do not accumulate in memory. */
+async function* auditSteps(context: AuditContext): AsyncGenerator<void> {
+  const seen = createSeenChecker(context);
+  await checkStorage(context);
+  yield;
+  const size = yield* checkTree(context, seen);
+  yield* checkUnexpectedEntries(context, size);
+  yield* checkTileRows(context, size);
+  yield* seen.checkRows(size);
+  yield; // a table that cannot be read to its end adds a finding after its last page
+}
+
+async function checkStorage({ store, found }: AuditContext): Promise<void> {
+  const unreadable = (message: string) => found.push({ record: "storage", problem: "unreadable", at: {}, message });
+  try {
+    for (const message of await store.check()) unreadable(message);
+  } catch (error) {
+    unreadable(reasonOf(error));
+  }
+}
+
+async function createContext(options: AuditOptions): Promise<AuditContext> {
+  const newest = await options.store.readHead();
+  const before = newest?.size ?? 0;
+  let now = before;
+  return {
+    ...options,
+    found: [],
+    newest,
+    async hasGrownTo(size: number): Promise<boolean> {
+      if (size > now) now = (await options.store.readHead())?.size ?? 0;
+      return size <= now && now > before;
+    },
+  };
+}

@@ -1,0 +1,26 @@
+/** Shared by the parts of the log's audit. */
+import type { AdmittedEntry, CurrentHead, Head, LogStore, SignedHead } from "../store/log-store.ts";
+import type { Finding } from "./finding.ts";
+
+export interface AuditOptions {
+  readonly store: LogStore;
+  /** The rows that an entry requires, as at its admission. @throws when the entry cannot be parsed */
+  deriveEntry(entry: Uint8Array): Pick<AdmittedEntry, "issuedAt" | "keys">;
+  /** Checks both signatures of a head. @throws when one is not valid */
+  checkHead(head: SignedHead): Promise<void>;
+  /** Checks the log's signatures on a checkpoint and parses it. @throws when one is not valid */
+  checkNote(note: Uint8Array): Promise<{ readonly size: number; readonly rootHash: Uint8Array }>;
+  /** Whether the entry corrects the clock, which lets time go back between two heads. Default: none does. */
+  isCorrection?(entry: Uint8Array, before: Head, head: Head): Promise<boolean>;
+  /** Called now and then with the progress: entries done, and in all. */
+  onProgress?(done: number, total: number): void;
+}
+
+/** Shared by the parts of the audit. They add findings to `found`, which is passed on to the caller as they go. */
+export interface AuditContext extends AuditOptions {
+  readonly found: Finding[];
+  /** The newest head at the start of the audit. */
+  readonly newest: CurrentHead | undefined;
+  /** Whether the log has grown to that size since the start, so that rows beyond the audited ones are correct. */
+  hasGrownTo(size: number): Promise<boolean>;
+}

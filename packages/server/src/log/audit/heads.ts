@@ -1,0 +1,192 @@
+/** Audits heads: their signatures, their order, the checkpoint that is served, and those that witnesses cosigned. */
+import { encodeHex, equalBytes } from "@attestry/core";
+import type { Head, LogRows } from "../store/log-store.ts";
+import type { AuditContext } from "./context.ts";
+import { createCursor, reasonOf, scanPages } from "./scan.ts";
+
+/** A head to compare the tree with. */
+export interface UsableHead extends Head {
+  readonly isSigned: boolean;
+}
+
+/**
+ * The heads to compare the tree with, in order. A head without a valid signature and without its last entry is only
+ * reported: it is unknown which entries it covers.
+ */
+export async function* checkHeads(context: AuditContext): AsyncGenerator<UsableHead[]> {
+  const { newest } = context;
+  if (newest === undefined) return;
+  let before: LogRows["heads"] | undefined;
+  for await (const page of scanPages(context, "heads", 256)) {
+    const heads = page.filter(({ size }) => size <= newest.size);
+    const reasons = await Promise.all(heads.map((head) => reasonAgainst(() => context.checkHead(head))));
+    const usable: UsableHead[] = [];
+    for (const [at, head] of heads.entries()) {
+      const reason = reasons[at];
+      if (reason !== undefined) reportSignature(context, head, reason);
+      await checkChain(context, head, before);
+      const isSigned = reason === undefined;
+      if (isSigned || (await hasEntry(context, head.size - 1))) usable.push({ ...head, isSigned });
+      before = head;
+    }
+    yield usable;
+    if (heads.length < page.length) break; // from here on the log has grown
+  }
+  if ((before?.size ?? -1) < newest.size && (await hasEntry(context, newest.size - 1))) {
+    yield [{ ...newest, isSigned: false }];
+  }
+  await checkCheckpoint(context, newest);
+}
+
+function reportSignature({ found }: AuditContext, { size }: Head, reason: string): void {
+  const message = `A signature of the head of size ${size} is not valid: ${reason}`;
+  found.push({ record: "head", problem: "signature", at: { size }, message });
+}
+
+async function checkChain(
+  context: AuditContext,
+  head: LogRows["heads"],
+  before: LogRows["heads"] | undefined,
+): Promise<void> {
+  const { found } = context;
+  const { size, previousSize, time } = head;
+  const sizeBefore = before?.size ?? 0;
+  if (previousSize > sizeBefore) {
+    const message = `The head of size ${previousSize}, which precedes the head of size ${size}, is missing.`;
+    found.push({ record: "head", problem: "missing", at: { size: previousSize }, message });
+  } else if (previousSize < sizeBefore) {
+    const message = `The head of size ${size} does not follow the one before it.`;
+    const sizes = { expected: String(sizeBefore), found: String(previousSize) };
+    found.push({ record: "head", problem: "changed", at: { size }, ...sizes, message });
+  }
+  if (before !== undefined && time < before.time && !(await isCorrected(context, head, before))) {
+    const message = `The head of size ${size} has an earlier time than the one before it.`;
+    const times = { expected: `at least ${before.time}`, found: String(time) };
+    found.push({ record: "head", problem: "changed", at: { size }, ...times, message });
+  }
+}
+
+/** The first entry of the batch is such a correction, signed by the log's key. */
+async function isCorrected({ store, isCorrection }: AuditContext, head: Head, before: Head): Promise<boolean> {
+  try {
+    const [entry] = await store.readEntries(before.size, before.size + 1);
+    return entry !== undefined && (await isCorrection?.(entry, before, head)) === true;
+  } catch {
+    return false; // a damaged entry is reported where entries are checked
+  }
+}
+
+export interface RootChecker {
+  /** Compares a head, and the cosigned checkpoints up to its size, with the root hash derived from the entries. */
+  check(head: UsableHead, rootHash: Uint8Array): Promise<void>;
+  /** Reports the cosigned checkpoints beyond the audited size. */
+  finish(): Promise<void>;
+}
+
+export function createRootChecker(context: AuditContext): RootChecker {
+  const cosigned = createCosignedChecker(context);
+  let sound = 0; // the size of the last correct head
+  let isBroken = false; // after the first signed head that does not match, no later one can
+  return {
+    async check(head: UsableHead, rootHash: Uint8Array): Promise<void> {
+      if (equalBytes(head.rootHash, rootHash)) sound = head.size;
+      else if (head.isSigned && !isBroken) {
+        isBroken = true;
+        reportEntries(context, head, sound, rootHash);
+      } else reportRoot(context, head, rootHash);
+      await cosigned.checkAt(head.size, rootHash);
+    },
+    finish: () => cosigned.finish(),
+  };
+}
+
+/** The log's signature is valid, so the entries below it were changed. */
+function reportEntries({ found }: AuditContext, { size, rootHash }: Head, from: number, derived: Uint8Array): void {
+  const message = `The entries from ${from} to ${size - 1} do not lead to the root hash that the log signed; at least one was changed.`;
+  const hashes = { expected: encodeHex(rootHash), found: encodeHex(derived) };
+  found.push({ record: "entry", problem: "changed", at: { from, to: size - 1 }, ...hashes, message });
+}
+
+function reportRoot({ found }: AuditContext, { size, rootHash }: Head, derived: Uint8Array): void {
+  const message = `The head of size ${size} has another root hash than the entries up to ${size - 1} derive.`;
+  const hashes = { expected: encodeHex(derived), found: encodeHex(rootHash) };
+  found.push({ record: "head", problem: "changed", at: { size }, ...hashes, message });
+}
+
+async function checkCheckpoint(context: AuditContext, newest: NonNullable<AuditContext["newest"]>): Promise<void> {
+  const { size } = newest;
+  const what = "The checkpoint that is served";
+  await checkNoteAgainst(context, { record: "checkpoint", at: { size }, what }, newest.note, newest);
+}
+
+interface CosignedChecker {
+  /** Checks the cosigned checkpoints up to this size, with the derived root hash. */
+  checkAt(size: number, rootHash: Uint8Array): Promise<void>;
+  /** Reports those beyond the audited size. */
+  finish(): Promise<void>;
+}
+
+function createCosignedChecker(context: AuditContext): CosignedChecker {
+  const cursor = createCursor(context, "cosigned");
+  const reportExtra = (size: number) => {
+    const message = `There is a cosigned checkpoint of size ${size}, but no head of that size.`;
+    context.found.push({ record: "cosigned", problem: "extra", at: { size }, message });
+  };
+  return {
+    async checkAt(size: number, rootHash: Uint8Array): Promise<void> {
+      for await (const row of cursor.takeWhile((row) => row.size <= size)) {
+        const what = `The cosigned checkpoint of size ${size}`;
+        if (row.size < size) reportExtra(row.size);
+        else await checkNoteAgainst(context, { record: "cosigned", at: { size }, what }, row.note, { size, rootHash });
+      }
+    },
+    async finish(): Promise<void> {
+      for await (const { size } of cursor.takeWhile(() => true)) {
+        if (await context.hasGrownTo(size)) return; // from here on the log has grown
+        reportExtra(size);
+      }
+    },
+  };
+}
+
+interface NoteLocation {
+  readonly record: "checkpoint" | "cosigned";
+  readonly at: { readonly size: number };
+  readonly what: string;
+}
+
+async function checkNoteAgainst(
+  { found, checkNote }: AuditContext,
+  { record, at, what }: NoteLocation,
+  note: Uint8Array,
+  expected: Pick<Head, "size" | "rootHash">,
+): Promise<void> {
+  const tell = ({ size, rootHash }: Pick<Head, "size" | "rootHash">) => `${size} ${encodeHex(rootHash)}`;
+  try {
+    const said = await checkNote(note);
+    if (tell(said) === tell(expected)) return;
+    const message = `${what} does not match the log.`;
+    found.push({ record, problem: "changed", at, expected: tell(expected), found: tell(said), message });
+  } catch (error) {
+    found.push({ record, problem: "signature", at, message: `${what} is not valid: ${reasonOf(error)}` });
+  }
+}
+
+/** Why a check fails, or undefined when it passes. */
+async function reasonAgainst(check: () => Promise<unknown>): Promise<string | undefined> {
+  try {
+    await check();
+    return undefined;
+  } catch (error) {
+    return reasonOf(error);
+  }
+}
+
+async function hasEntry({ store }: AuditContext, index: number): Promise<boolean> {
+  try {
+    const [row] = await store.scan("entries", { index: index - 1, entry: new Uint8Array() }, 1);
+    return row?.index === index;
+  } catch {
+    return false;
+  }
+}

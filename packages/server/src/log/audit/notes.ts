@@ -1,0 +1,35 @@
+/** Checks the signed notes of checkpoints: the log's signatures, and the cosignatures of witnesses with known keys. */
+import { AttestryError, type Checkpoint, equalBytes, parseNote, type VerifierKey } from "@attestry/core";
+import { brokenSignatures } from "../cosigned.ts";
+import type { HeadVerifier } from "../heads.ts";
+
+export interface NoteChecker {
+  /** As `HeadVerifier.checkNote`, including cosignatures by known keys. */
+  check(note: Uint8Array): Promise<Checkpoint>;
+  /** The witnesses whose cosignatures could not be checked, as sentences. */
+  limits(): string[];
+}
+
+export function createNoteChecker(verifier: HeadVerifier, witnessKeys: readonly VerifierKey[]): NoteChecker {
+  const unchecked = new Set<string>();
+  return {
+    async check(bytes) {
+      const checkpoint = await verifier.checkNote(bytes);
+      const keys = [...verifier.keysAt(checkpoint.size).verifierKeys, ...witnessKeys];
+      const note = parseNote(bytes);
+      for (const { name, keyId } of note.signatures)
+        if (!keys.some((key) => key.name === name && equalBytes(key.keyId, keyId))) unchecked.add(name);
+      const [broken] = await brokenSignatures(note, keys);
+      if (broken === undefined) return checkpoint;
+      throw new AttestryError("VERIFY_SIGNATURE", `The cosignature of ${broken.name} does not match the checkpoint.`);
+    },
+    limits(): string[] {
+      if (unchecked.size > 0) {
+        const names = [...unchecked].slice(0, 8).join(", ");
+        return [`Cosignatures of ${names} were not checked, since their keys were not given. Add each: --witness VKEY`];
+      }
+      if (witnessKeys.length > 0) return [];
+      return ["Witnesses: none was asked, and no witness key was given. --witness VKEY checks its cosignatures."];
+    },
+  };
+}

@@ -1,0 +1,42 @@
+/** Audits `predecessors/`: the log has the hash of each `succession.json`, and that has the hash of the `heads.db` beside it. */
+import { existsSync } from "node:fs";
+import { readFile } from "node:fs/promises";
+import { join } from "node:path";
+import { equalBytes, sha256 } from "@attestry/core";
+import type { LogStore } from "../store/log-store.ts";
+import { hashHeads, listSuccessions } from "../succession.ts";
+import type { Finding } from "./finding.ts";
+
+export interface PredecessorsOptions {
+  readonly data: string;
+  readonly log: LogStore;
+  /** Names of the notary's own keys. */
+  readonly own: readonly string[];
+  /** Then only one of the notaries needs to have them. */
+  readonly isShared: boolean;
+}
+
+/** @returns what was not checked, as sentences */
+export async function* auditPredecessors(options: PredecessorsOptions): AsyncGenerator<Finding, string[]> {
+  const { data, log, own, isShared } = options;
+  if (isShared && !existsSync(join(data, "predecessors"))) return [];
+  const limits: string[] = [];
+  // Unreadable entries are reported by the log's own audit.
+  for (const [at, { index, digest }] of (await listSuccessions(log, own).catch(() => [])).entries()) {
+    const [announcement, heads] = [`predecessors/${at + 1}/succession.json`, `predecessors/${at + 1}/heads.db`];
+    const finding = (file: string): Finding => {
+      const problem = existsSync(join(data, file)) ? "changed" : "missing";
+      const what = problem === "missing" ? "is missing" : `is not the file that entry ${index} of the log vouches for`;
+      return { record: "storage", problem, at: { file }, message: `${file} ${what}. Restore it from a backup.` };
+    };
+    const content = await readFile(join(data, announcement)).catch(() => undefined);
+    if (content === undefined || !equalBytes(sha256(content), digest)) {
+      yield finding(announcement);
+      continue;
+    }
+    const { headsHash }: { headsHash?: string } = JSON.parse(content.toString());
+    if (headsHash === undefined) limits.push(`${heads}: the version that wrote it recorded no hash of it.`);
+    else if (headsHash !== (await hashHeads(join(data, heads)).catch(() => undefined))) yield finding(heads);
+  }
+  return limits;
+}

@@ -1,0 +1,138 @@
+/** Audits the rows that detect duplicates: exactly one for each entry. */
+import { encodeHex, equalBytes, leafHash } from "@attestry/core";
+import type { AdmittedEntry, LogRows } from "../store/log-store.ts";
+import type { AuditContext } from "./context.ts";
+import type { Finding } from "./finding.ts";
+import { reasonOf, scanPages } from "./scan.ts";
+
+type Statement = Pick<AdmittedEntry, "issuedAt" | "leafHash">;
+
+export interface SeenChecker {
+  /** The indexes that the rows have for these statements; undefined when a row is missing or unreadable. */
+  find(statements: readonly Statement[]): Promise<(number | undefined)[]>;
+  /** Compares the result of `find` with the statement's actual index. */
+  check(statement: Statement, index: number, found: number | undefined): void;
+  /** Records that an entry is wrong, and the leaf hash that it should have. */
+  expect(index: number, leafHash: Uint8Array): void;
+  /** The leaf hashes that the rows have for these indexes, read from the whole table; only for the first few calls. */
+  recall(indexes: readonly number[]): Promise<Map<number, Uint8Array>>;
+  /** To be called after every entry was checked: reports rows without an entry. */
+  checkRows(size: number): AsyncGenerator<void>;
+}
+
+/** Each needs a scan of the table. If more batches than that were changed, their entries are reported together. */
+const maxRecalls = 20;
+/** How many wrong entries are remembered. */
+const maxExpected = 100_000;
+
+export function createSeenChecker(context: AuditContext): SeenChecker {
+  const { store, found } = context;
+  let right = 0;
+  let recalls = 0;
+  let lastIssued = Number.NEGATIVE_INFINITY; // among the audited entries
+  const expected = new Map<number, Uint8Array>(); // of entries that are findings themselves
+  const wrong = new Set<string>(); // rows that `check` has reported
+
+  async function findOne(statement: Statement): Promise<number | undefined> {
+    try {
+      return (await store.findSeen([statement]))[0];
+    } catch (error) {
+      const at = { issuedAt: statement.issuedAt, leafHash: encodeHex(statement.leafHash) };
+      found.push({ record: "seen", problem: "unreadable", at, message: `A row cannot be read: ${reasonOf(error)}` });
+      return undefined;
+    }
+  }
+
+  /** Whether the row belongs to its entry; for a wrong entry, whether it belongs to the correct one. */
+  async function isOfEntry(row: LogRows["seen"]): Promise<boolean> {
+    const right = expected.get(row.index);
+    if (right !== undefined) return equalBytes(right, row.leafHash);
+    try {
+      const [entry = new Uint8Array()] = await store.readEntries(row.index, row.index + 1);
+      return equalBytes(leafHash(entry), row.leafHash) && context.deriveEntry(entry).issuedAt === row.issuedAt;
+    } catch {
+      return true; // cannot be decided: the entry is a finding, one of too many to remember, or not a statement
+    }
+  }
+
+  /**
+   * The table in pages. A log may grow faster than it is read, so the scan ends beyond the audited entries' rows, at a
+   * page of rows that were all added since the scan began.
+   */
+  async function* scanRows(unreadable: Finding[]): AsyncGenerator<LogRows["seen"][]> {
+    const size = (await store.readHead())?.size ?? 0;
+    for await (const page of scanPages({ store, found: unreadable }, "seen", 1024)) {
+      yield page;
+      const isNew = page.every(({ index, issuedAt }) => index >= size && issuedAt > lastIssued);
+      if (isNew && (await context.hasGrownTo(Math.max(...page.map(({ index }) => index)) + 1))) return;
+    }
+  }
+
+  function reportExtra(row: LogRows["seen"]): void {
+    const at = { index: row.index, issuedAt: row.issuedAt, leafHash: encodeHex(row.leafHash) };
+    const message = `A row says that a statement is entry ${row.index}, which is a different one.`;
+    found.push({ record: "seen", problem: "extra", at, message });
+  }
+
+  return {
+    async find(statements: readonly Statement[]): Promise<(number | undefined)[]> {
+      try {
+        return await store.findSeen(statements);
+      } catch {
+        return Promise.all(statements.map(findOne));
+      }
+    },
+    check(statement: Statement, index: number, foundIndex: number | undefined): void {
+      lastIssued = Math.max(lastIssued, statement.issuedAt);
+      if (foundIndex === index) {
+        right += 1;
+        return;
+      }
+      const at = { index, issuedAt: statement.issuedAt, leafHash: encodeHex(statement.leafHash) };
+      if (foundIndex === undefined) {
+        const message = `The row that detects a duplicate of entry ${index} is missing.`;
+        found.push({ record: "seen", problem: "missing", at, message });
+      } else {
+        wrong.add(rowKey(statement));
+        const message = `The row that detects a duplicate of entry ${index} names entry ${foundIndex}.`;
+        const indexes = { expected: String(index), found: String(foundIndex) };
+        found.push({ record: "seen", problem: "changed", at, ...indexes, message });
+      }
+    },
+    expect(index: number, leafHash: Uint8Array): void {
+      if (expected.size < maxExpected) expected.set(index, leafHash);
+    },
+    async recall(indexes: readonly number[]): Promise<Map<number, Uint8Array>> {
+      const recalled = new Map<number, Uint8Array>();
+      if (indexes.length === 0 || recalls >= maxRecalls) return recalled;
+      recalls += 1;
+      const wanted = new Set(indexes);
+      for await (const page of scanPages({ store, found: [] }, "seen", 1024)) {
+        for (const { index, leafHash } of page) if (wanted.has(index)) recalled.set(index, leafHash);
+      }
+      return recalled;
+    },
+    async *checkRows(size: number): AsyncGenerator<void> {
+      let rows = 0;
+      for await (const page of scanRows(found)) {
+        for (const row of page) {
+          if (row.index < size) rows += 1;
+          else if (!(await context.hasGrownTo(row.index + 1))) reportExtra(row);
+        }
+        yield;
+      }
+      if (rows === right) return;
+      // There are surplus rows, so it is worth reading each row's entry.
+      for await (const page of scanRows([])) {
+        for (const row of page) {
+          if (row.index < size && !wrong.has(rowKey(row)) && !(await isOfEntry(row))) reportExtra(row);
+        }
+        yield;
+      }
+    },
+  };
+}
+
+function rowKey({ issuedAt, leafHash }: Statement): string {
+  return `${issuedAt}/${encodeHex(leafHash)}`;
+}

@@ -1,0 +1,77 @@
+/**
+ * The high-water mark: the newest head's size and root hash in a small separate file. It detects a truncated
+ * write-ahead log, or a database restored from an older copy, which SQLite cannot.
+ */
+import { closeSync, constants, fsyncSync, ftruncateSync, openSync, readFileSync, writeSync } from "node:fs";
+import { join } from "node:path";
+import { encodeHex } from "@attestry/core";
+import { syncFolder } from "../../db/sqlite/database.ts";
+import type { Head } from "./log-store.ts";
+
+export interface HighWaterMark {
+  readonly size: number;
+  readonly rootHash: string;
+}
+
+/**
+ * Written with each durable head that the process creates or reads, and not synced: it survives a killed process; after
+ * a power cut it may be behind the log, never ahead of it.
+ */
+export interface HighWaterWriter {
+  /** Ignores heads older than the last one. */
+  write(head: Head): void;
+  close(): void;
+}
+
+/** The path of a folder's mark. */
+export function highWaterPath(folder: string): string {
+  return join(folder, "log.mark");
+}
+
+/** The mark, or undefined when it is missing or unreadable: it is a safety net, not a record. */
+export function readHighWaterMark(folder: string): HighWaterMark | undefined {
+  try {
+    const match = /^(\d{1,16}) +([0-9a-f]{64})\n$/.exec(readFileSync(highWaterPath(folder), "latin1"));
+    return match === null ? undefined : { size: Number(match[1]), rootHash: String(match[2]) };
+  } catch {
+    return undefined;
+  }
+}
+
+/**
+ * The error when the log ends before its mark, or is another log.
+ * @param size the stored log's
+ * @param marked the stored head of the mark's size; only requested when the log is that long
+ */
+export function findRegression(
+  mark: HighWaterMark | undefined,
+  size: number,
+  marked: Head | undefined,
+): string | undefined {
+  if (mark === undefined) return undefined;
+  const advice =
+    "It was cut short or replaced by an older copy. Restore the newest copy; if that is lost for good, create a new log (docs/restore.md).";
+  if (size < mark.size) return `The log had ${mark.size} entries and now has ${size}. ${advice}`;
+  if (marked?.size === mark.size && encodeHex(marked.rootHash) === mark.rootHash) return undefined;
+  return `The log had another root hash at size ${mark.size}. ${advice}`;
+}
+
+export function openHighWaterMark(folder: string): HighWaterWriter {
+  const descriptor = openSync(highWaterPath(folder), constants.O_RDWR | constants.O_CREAT);
+  if (readHighWaterMark(folder) === undefined) ftruncateSync(descriptor); // or an existing log would stay behind its mark
+  fsyncSync(descriptor);
+  syncFolder(folder);
+  let written = -1;
+  return {
+    write({ size, rootHash }: Head): void {
+      if (size <= written) return;
+      try {
+        writeSync(descriptor, `${String(size).padEnd(16)} ${encodeHex(rootHash)}\n`, 0);
+        written = size;
+      } catch {
+        // The append is durable already; an outdated mark only detects less.
+      }
+    },
+    close: () => closeSync(descriptor),
+  };
+}

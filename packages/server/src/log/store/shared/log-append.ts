@@ -1,0 +1,92 @@
+/**
+ * Appends to a log in a database. A batch is one transaction, which changes the size in the single row of `log` by
+ * compare-and-swap under that row's lock; every other row depends on that.
+ */
+import { AttestryError, isAttestryError } from "@attestry/core";
+import type { Database } from "../../../db/shared/database.ts";
+import type { Batch } from "../log-store.ts";
+import { toInteger } from "../rows.ts";
+import { checkNoLoss, describeLoss } from "./log-loss.ts";
+import type { LogSql } from "./log-sql.ts";
+
+export interface Appender {
+  append(batch: Batch): Promise<void>;
+  /** Ensures that no interrupted append of this process can still be carried out. */
+  settle(): Promise<void>;
+}
+
+/**
+ * An append whose connection broke may reach the server late. Each append names the fence in the row of `log`.
+ * Incrementing the fence waits for a running append and invalidates one that arrives later.
+ */
+export function createAppender(database: Database, sql: LogSql): Appender {
+  let fence: number | undefined;
+  let isSettled = true;
+
+  async function settle(): Promise<void> {
+    if (isSettled) return;
+    const [row] = await database.query(sql.moveFence);
+    fence = toInteger(row?.[0]);
+    isSettled = true;
+  }
+
+  async function put(batch: Batch, at: number): Promise<boolean> {
+    const { text, values } = sql.putBatch(batch, at);
+    try {
+      const [row] = await database.query(text, values);
+      return row?.[0] === 1;
+    } catch (error) {
+      isSettled = !(isAttestryError(error) && sql.isUncertain(error));
+      throw error;
+    }
+  }
+
+  return {
+    settle,
+    async append(batch: Batch): Promise<void> {
+      await settle();
+      if (fence !== undefined && (await put(batch, fence))) return;
+      // Nothing was written: the log has grown, or another process incremented the fence, which is no reason to refuse.
+      const state = await readState(database, sql);
+      fence = state.fence;
+      const isStale = state.size !== batch.expectedSize || (state.hasHead && state.size === batch.head.size);
+      if (!isStale && (await put(batch, fence))) return;
+      checkNoLoss(state.size);
+      if (state.size !== state.headSize)
+        throw new AttestryError("FATAL_CORRUPT", wrongSize(state.size, state.headSize));
+      throw new AttestryError("CONFLICT_SIZE", undefined, {
+        data: { expected: batch.expectedSize, found: state.size },
+      });
+    },
+  };
+}
+
+interface LogState {
+  readonly fence: number;
+  readonly size: number;
+  readonly headSize: number;
+  readonly hasHead: boolean;
+}
+
+export async function readState(database: Database, sql: LogSql): Promise<LogState> {
+  const [row] = await database.read(sql.readState);
+  if (row === undefined) throw new AttestryError("FATAL_CORRUPT", "The single row of the table log is missing.");
+  const [fence, size, headSize] = row;
+  return {
+    fence: toInteger(fence),
+    size: toInteger(size ?? 0),
+    headSize: toInteger(headSize ?? 0),
+    hasHead: size !== null,
+  };
+}
+
+function wrongSize(size: number, headSize: number): string {
+  return `The table log says that there are ${size} entries, and the newest head says ${headSize}.`;
+}
+
+/** Problems, one line each: at most that the two stored sizes differ. */
+export async function checkSize(database: Database, sql: LogSql): Promise<string[]> {
+  const { size, headSize } = await readState(database, sql);
+  if (size < 0) return [describeLoss(size)];
+  return size === headSize ? [] : [wrongSize(size, headSize)];
+}

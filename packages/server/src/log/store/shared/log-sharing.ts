@@ -1,0 +1,68 @@
+/**
+ * Coordination of several processes with one log: whose turn it is to write, and whether others have written. The log's
+ * integrity does not depend on either, but on the compare-and-swap.
+ */
+import { AttestryError } from "@attestry/core";
+import type { Database, Querier } from "../../../db/shared/database.ts";
+import { poll } from "../../../db/shared/poll.ts";
+import type { SharedLog } from "../log-store.ts";
+import { toInteger } from "../rows.ts";
+import { checkNoLoss } from "./log-loss.ts";
+import type { LogSql } from "./log-sql.ts";
+
+/**
+ * Turns are a session lock: granted in the order of requests, and released when the process ends. Without them the
+ * process that has just written would usually be first again.
+ */
+export function createTurns(database: Database, sql: LogSql): SharedLog["inTurn"] {
+  return (write) =>
+    database.session(async (session) => {
+      const isTaken = await sql.takeTurn(session);
+      const size = await readSize(session, sql);
+      try {
+        return await write(size);
+      } finally {
+        if (isTaken) await sql.endTurn(session).catch(() => {});
+      }
+    });
+}
+
+/** A write within a turn, as for a batch, that does not wait for hanging processes. */
+export async function tryWrite(database: Database, sql: LogSql): Promise<void> {
+  await database.session(async (session) => {
+    if (!(await sql.takeTurn(session))) {
+      throw new AttestryError(
+        "UNAVAILABLE_STORAGE",
+        "A connection to the database holds the turn to write, and does not respond.",
+      );
+    }
+    try {
+      await readSize(session, sql);
+      await database.query(sql.tryWrite);
+    } finally {
+      await sql.endTurn(session).catch(() => {});
+    }
+  });
+}
+
+/** @throws FATAL_CORRUPT when the row is missing, or says that entries were lost */
+export async function readSize(querier: Querier, sql: LogSql): Promise<number> {
+  const [row] = await querier.query(sql.readSize);
+  if (row === undefined) throw new AttestryError("FATAL_CORRUPT", "The single row of the table log is missing.");
+  const size = toInteger(row[0] ?? 0);
+  checkNoLoss(size);
+  return size;
+}
+
+/** Milliseconds until a process serves what another has written. */
+const interval = 200;
+
+export function watchSize(database: Database, sql: LogSql): { watch: SharedLog["watch"]; stop(): void } {
+  const stops: (() => void)[] = [];
+  return {
+    watch: (onSize) => void stops.push(poll(interval, async () => onSize(await readSize(database, sql)))),
+    stop: () => {
+      for (const stop of stops) stop();
+    },
+  };
+}

@@ -1,0 +1,71 @@
+/** The SQL of the log's store that differs by kind of database. Columns and values are in the order given here. */
+import type { AttestryError } from "@attestry/core";
+import type { Database, Querier, Statement } from "../../../db/shared/database.ts";
+import type { AdmittedEntry, Batch } from "../log-store.ts";
+import type { KeyValue, ScannedTable } from "../rows.ts";
+
+export interface LogSql {
+  /** Checks that the tables exist, or creates them. @throws NOT_FOUND when `readOnly`, FATAL_VERSION, USAGE */
+  openTables(database: Database, readOnly: boolean): Promise<void>;
+
+  /** The origin; no row without a log. */
+  readonly readOrigin: string;
+  /** Creates the log: origin. Does nothing if there is one. */
+  readonly addLog: string;
+
+  /**
+   * Writes a whole batch in one transaction, if the log has the batch's size and the given fence: one row, with 1 if it
+   * was written.
+   */
+  putBatch(batch: Batch, fence: number): Statement;
+  /** Increments the fence, and returns it. Waits for a batch that is being written. */
+  readonly moveFence: string;
+  /** Fence, size (null before the first head), size of the newest head: a consistent snapshot. */
+  readonly readState: string;
+  /** Whether a statement may have been carried out although it failed, or may still be. */
+  isUncertain(error: AttestryError): boolean;
+
+  /** Waits some seconds for the session's turn to write. Returns whether it has it. */
+  takeTurn(session: Querier): Promise<boolean>;
+  endTurn(session: Querier): Promise<unknown>;
+  /** Writes the log's row without changing it. */
+  readonly tryWrite: string;
+  /** The log's size; negative when entries were lost. */
+  readonly readSize: string;
+  /** The lost size, negative. It becomes the log's, unless a greater loss was reported before. */
+  readonly reportLoss: string;
+  /** The server's clock, whole seconds of Unix time. */
+  readonly readTime: string;
+
+  /** `headColumns` of the newest head, its note, and the log's size: a consistent snapshot. */
+  readonly readHead: string;
+  /**
+   * As `readHead`, in one transaction with a write. A visible commit may be missing on the standby, if its wait was
+   * interrupted by a restart or an administrator. Once a later write is confirmed, everything before it is too.
+   */
+  readonly readProvenHead: string;
+  /** Position (from 1) and index of each that exists. */
+  findSeen(statements: readonly Pick<AdmittedEntry, "issuedAt" | "leafHash">[]): Statement;
+  /** from, to → index, entry; in order. */
+  readonly readEntries: string;
+  /** level, index → hashes. */
+  readonly readTile: string;
+  /** index → `headColumns` of the first head after it. */
+  readonly readHeadOf: string;
+  /** time → size of the last head before it. */
+  readonly readSizeAt: string;
+  /** size, note. */
+  readonly putCosigned: string;
+  /** index → size, note of the first one after it. */
+  readonly readCosigned: string;
+  readonly readLatestCosigned: string;
+  /** first run, last run, key, from, to, limit → indexes, in order. */
+  readonly lookUp: { readonly ascending: string; readonly descending: string };
+  /** Rows after a key, in order. */
+  scan(table: Pick<ScannedTable<unknown>, "select" | "keyColumns">, key: readonly KeyValue[], limit: number): Statement;
+
+  /** The size of the newest head. */
+  readonly readNewest: string;
+  /** size → `headColumns` of the first head with that size or more. */
+  readonly readHeadFrom: string;
+}

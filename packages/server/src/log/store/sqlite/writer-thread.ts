@@ -1,0 +1,89 @@
+/**
+ * The thread that writes the embedded log, on its own connection, so that only this thread waits for the disk. It
+ * imports very little, since a thread loads its own copy of everything.
+ */
+import type { SQLInputValue } from "node:sqlite";
+import { parentPort, workerData } from "node:worker_threads";
+import { connect, transaction } from "../../../db/sqlite/connection.ts";
+import { prepareInsertRows } from "../../../db/sqlite/insert-rows.ts";
+import { openWriteAhead } from "../../../db/sqlite/write-ahead.ts";
+import { type AdmittedEntry, type Batch, entriesPerRun, splitKeys } from "../log-store.ts";
+import { unpackBatch, type WriterAnswer, type WriterOrder } from "./batch.ts";
+
+type Writing = ReturnType<typeof openWriting>;
+
+function openWriting(folder: string) {
+  const db = connect(folder, { readOnly: false });
+  return {
+    db,
+    size: db.prepare("SELECT size FROM head ORDER BY size DESC LIMIT 1"),
+    putEntries: prepareInsertRows(db, "entry", 2, "FAIL"),
+    putSeen: prepareInsertRows(db, "seen", 3, "FAIL"),
+    putLookUps: prepareInsertRows(db, "look_up", 3, "IGNORE"),
+    putTile: db.prepare("INSERT INTO tile VALUES (?, ?, ?) ON CONFLICT DO UPDATE SET hashes = excluded.hashes"),
+    putHead: db.prepare("INSERT INTO head VALUES (?, ?, ?, ?, ?, ?)"),
+    putNote: db.prepare("UPDATE log SET note = ?"),
+    putCosigned: db.prepare("INSERT INTO cosigned VALUES (?, ?) ON CONFLICT DO UPDATE SET note = excluded.note"),
+    removeCosigned: db.prepare("DELETE FROM cosigned WHERE size = ?"),
+    writeAhead: openWriteAhead(db, folder),
+  };
+}
+
+/** Writes nothing when the stored size is not the one that the batch extends. */
+function writeBatch(sql: Writing, { expectedSize, entries, tiles, head }: Batch): WriterAnswer {
+  const stored = sql.size.get()?.["size"] as number | undefined;
+  if ((stored ?? 0) !== expectedSize || stored === head.size)
+    return { conflict: { expected: expectedSize, found: stored ?? 0 } };
+  writeEntries(sql, expectedSize, entries);
+  for (const { level, index, hashes } of tiles) sql.putTile.run(level, index, hashes);
+  sql.putHead.run(head.size, head.rootHash, head.time, head.noteSignature, head.receiptSignature, expectedSize);
+  sql.putNote.run(head.note);
+  return "done";
+}
+
+function writeEntries(sql: Writing, first: number, entries: readonly AdmittedEntry[]): void {
+  const values: Record<"entries" | "seen" | "lookUps", SQLInputValue[]> = { entries: [], seen: [], lookUps: [] };
+  entries.forEach(({ entry, leafHash, issuedAt, keys }, at) => {
+    const index = first + at;
+    const run = Math.floor(index / entriesPerRun);
+    values.entries.push(index, entry);
+    values.seen.push(issuedAt, leafHash, index);
+    for (const key of splitKeys(keys)) values.lookUps.push(run, key, index);
+  });
+  sql.putEntries(values.entries);
+  sql.putSeen(values.seen);
+  sql.putLookUps(values.lookUps);
+}
+
+/** Without a checkpoint. */
+const noSize = -1;
+
+let opened: Writing | undefined;
+
+function write(order: Exclude<WriterOrder, "close">): WriterAnswer {
+  try {
+    opened ??= openWriting(String(workerData));
+    const sql = opened;
+    const writeAhead = sql.writeAhead.clear();
+    if (writeAhead !== undefined) return { writeAhead };
+    if (order === "try") {
+      transaction(sql.db, () => {
+        sql.putCosigned.run(noSize, new Uint8Array());
+        sql.removeCosigned.run(noSize);
+      });
+      return "done";
+    }
+    if ("append" in order) return transaction(sql.db, () => writeBatch(sql, unpackBatch(order.append)));
+    transaction(sql.db, () => sql.putCosigned.run(order.putCosigned.size, order.putCosigned.note));
+    return "done";
+  } catch (error) {
+    const { message, code, errcode } = error as Error & { code?: unknown; errcode?: unknown };
+    return { message, code, errcode };
+  }
+}
+
+parentPort?.on("message", (order: WriterOrder) => {
+  if (order !== "close") return parentPort?.postMessage(write(order));
+  opened?.db.close();
+  parentPort?.close();
+});

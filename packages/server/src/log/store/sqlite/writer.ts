@@ -1,0 +1,91 @@
+/**
+ * Writes to the embedded log on a separate thread: the main thread never waits for the disk. The thread is started by
+ * the first write, and again if it ends.
+ */
+import { Worker } from "node:worker_threads";
+import { AttestryError } from "@attestry/core";
+import { toStorageError } from "../../../db/sqlite/database.ts";
+import type { LogStore } from "../log-store.ts";
+import { packBatch, type WriterAnswer, type WriterOrder } from "./batch.ts";
+
+/** Writes run one by one, in the order of the calls. */
+export interface SqliteWriter extends Pick<LogStore, "append" | "putCosigned" | "tryWrite"> {
+  /** Ends the thread after all earlier calls. */
+  close(): Promise<void>;
+}
+
+/** The thread's module. */
+export const writerThread: URL = new URL("./writer-thread.ts", import.meta.url);
+
+/** @param module the thread's module: `writerThread`, or a test's wrapper */
+export function createSqliteWriter(folder: string, module: URL): SqliteWriter {
+  const waiting: PromiseWithResolvers<void>[] = [];
+  let thread: Worker | undefined;
+  let closed = false;
+
+  function start(): Worker {
+    const worker = new Worker(module, {
+      workerData: folder,
+      execArgv: [], // a thread does not accept the options of `node --eval`
+      // It prints nothing. Sharing the process's output would make that non-blocking, and writes to it could fail.
+      stdout: true,
+      stderr: true,
+      resourceLimits: { maxYoungGenerationSizeMb: 8, maxOldGenerationSizeMb: 128 },
+    });
+    worker.on("message", (answer: WriterAnswer) => {
+      const { resolve, reject } = waiting.shift() as PromiseWithResolvers<void>;
+      if (waiting.length === 0 && !closed) worker.unref(); // an idle thread does not keep the process alive
+      if (answer === "done") resolve();
+      else reject(toError(answer));
+    });
+    let cause: unknown;
+    worker.once("error", (error) => {
+      cause = error;
+    });
+    worker.once("exit", () => {
+      thread = undefined;
+      for (const { reject } of waiting.splice(0))
+        reject(new AttestryError("FATAL_INTERNAL", "The thread that writes the log ended unexpectedly.", { cause }));
+    });
+    return worker;
+  }
+
+  function ask(order: WriterOrder, moved: readonly ArrayBuffer[] = []): Promise<void> {
+    if (closed) return Promise.reject(new AttestryError("FATAL_INTERNAL", "The log was closed."));
+    thread ??= start();
+    const answer = Promise.withResolvers<void>();
+    thread.ref();
+    thread.postMessage(order, moved);
+    waiting.push(answer);
+    return answer.promise;
+  }
+
+  return {
+    append(batch) {
+      const append = packBatch(batch);
+      return ask({ append }, [append.numbers.buffer, append.bytes.buffer]);
+    },
+    putCosigned: (size, note) => ask({ putCosigned: { size, note } }),
+    tryWrite: () => ask("try"),
+    async close(): Promise<void> {
+      closed = true;
+      const worker = thread;
+      if (worker === undefined) return;
+      worker.ref();
+      const ended = new Promise((resolve) => worker.once("exit", resolve));
+      worker.postMessage("close" satisfies WriterOrder);
+      await ended;
+    },
+  };
+}
+
+function toError(answer: Exclude<WriterAnswer, "done">): unknown {
+  if ("conflict" in answer) return new AttestryError("CONFLICT_SIZE", undefined, { data: answer.conflict });
+  if ("writeAhead" in answer) {
+    const megabytes = Math.round(answer.writeAhead / 1_000_000);
+    const message = `Another program keeps reading log.db, so the write-ahead file beside it has grown to ${megabytes} MB. End that program.`;
+    return new AttestryError("UNAVAILABLE_STORAGE", message);
+  }
+  const { message, code, errcode } = answer;
+  return toStorageError(Object.assign(new Error(message), { code, errcode }));
+}

@@ -1,0 +1,307 @@
+/** Builds the notary over one data folder: admission, sequencer, store, proofs and witnesses. */
+
+import {
+  AttestryError,
+  emptyTrust,
+  parseVerifierKey,
+  type Trust,
+  thumbprintUri,
+  type VerifierKey,
+} from "@attestry/core";
+import { type Logger, pino } from "pino";
+import { createAnchoring } from "../anchoring/anchoring.ts";
+import { writeAheadFiles } from "../db/sqlite/write-ahead.ts";
+import { createPrinter } from "../documents/printer.ts";
+import { createDataFolder, type DataFolder } from "../folder/data-folder.ts";
+import { whyRetired } from "../folder/folder-state.ts";
+import { warnOfNetworkShare } from "../folder/network-share.ts";
+import { createAdmission } from "../log/admission.ts";
+import { type ClockCheck, createClockCheck, httpClock } from "../log/clock.ts";
+import { makeCorrection } from "../log/clock-correction.ts";
+import { type Continuity, createContinuity } from "../log/continuity.ts";
+import { checkOrigin, type HeadSigner } from "../log/heads.ts";
+import { createIssuers, localUserName } from "../log/issuers/issuers.ts";
+import { readInheritedChanges } from "../log/key-changes.ts";
+import { type OpenedLog, openLog } from "../log/open.ts";
+import { createProver } from "../log/proofs.ts";
+import { createLogReader } from "../log/reader.ts";
+import { createReadiness } from "../log/readiness.ts";
+import { type FoundEntry, findEntries, readEntry } from "../log/search.ts";
+import { createSequencer } from "../log/sequencer.ts";
+import { createCheckPool } from "../log/signatures/pool.ts";
+import type { CurrentHead, LogStore } from "../log/store/log-store.ts";
+import { createHistory } from "../metrics/history.ts";
+import { openLatency } from "../metrics/latency.ts";
+import { createMetrics, type Gauges } from "../metrics/metrics.ts";
+import { createRenewer } from "../renewal/folder.ts";
+import { createWitnessClient, type WitnessClient } from "../witness/client.ts";
+import { createWitnessesSeen } from "../witness/seen.ts";
+import type { Notary, NotaryOptions, NotaryStatus } from "./notary.ts";
+import { createRegistration, type Registered } from "./registration.ts";
+
+/**
+ * Opens the log of a data folder, or creates one.
+ * @throws CONFLICT_LOCKED, CONFLICT_EXISTS (other origin), FATAL_CORRUPT, FATAL_VERSION, FATAL_CLOCK, VERIFY_SIGNATURE
+ *   (other keys), USAGE (origin), USAGE_PASSPHRASE, USAGE_FILE, UNAVAILABLE_STORAGE
+ */
+export async function createNotary(options: NotaryOptions): Promise<Notary> {
+  if (options.origin !== undefined) checkOrigin(options.origin); // before a log exists that has this origin
+  const folder = createDataFolder(options.data);
+  warnOfNetworkShare(folder.folder, options.logger);
+  await using opening = new AsyncDisposableStack();
+  const log = opening.adopt(await openLog(folder, options), (one) => one.close());
+  return await compose(folder, log, options, opening);
+}
+
+/** @param opening closes what was opened, if creating the notary fails */
+async function compose(
+  folder: DataFolder,
+  { store, signer, issuers: issuerStore }: OpenedLog,
+  options: NotaryOptions,
+  opening: AsyncDisposableStack,
+): Promise<Notary> {
+  const { clock = Date.now, logger = pino({ level: "silent" }), witnessWait = 1000 } = options;
+  const now = (): number => Math.floor(clock() / 1000);
+  const issuers = await createIssuers(issuerStore, now);
+  const reader = createLogReader(store);
+  const size = (): number => sequencer.head.size;
+  const continuity = await createContinuity({ store, signer, path: folder.missingCheckpoint, logger });
+  if (options.serveOnly === true) continuity.refuse("The notary was started with --serve-only.", afterServing);
+  const retired = whyRetired(folder.folder);
+  if (retired !== undefined) continuity.refuse(retired, "It serves proofs, and registers nothing (docs/restore.md).");
+  const anchoring = await createAnchoring({
+    origin: signer.origin,
+    ledgers: options.anchoring ?? [],
+    folder: options.anchorsFolder ?? folder.folder,
+    readHead: () => sequencer.head,
+    signer: signer.receiptSigner,
+    check: continuity.check,
+    logger,
+  });
+  opening.defer(() => anchoring.close());
+  const witnesses = createWitnesses(options, {
+    store,
+    signer,
+    logger,
+    continuity,
+    consistencyPath: reader.consistencyPath,
+  });
+  if (witnesses !== undefined) opening.defer(() => witnesses.client.close());
+  const prover = createProver({
+    store,
+    reader,
+    signer,
+    issuers,
+    inheritedChanges: () => readInheritedChanges(folder.folder),
+    size,
+    cosigned: () => witnesses?.client.cosigned,
+    anchored: anchoring.firstCovering,
+    witnessKeys: witnessKeysOf(options),
+    logger,
+  });
+  const metrics = createMetrics(() => ({ ...gaugesOf(status()), writeAhead: writeAheadFiles(folder.folder) }));
+  let published = 0;
+  const clockCheck = options.clock === undefined ? checkOfClock(folder, store, options, logger) : undefined;
+  const sequencer = await createSequencer({
+    store,
+    signHead: (head) => signer.sign(head),
+    checkHead: (head) => signer.checkCurrent(head),
+    refusal: () => continuity.refusal,
+    checkClock: async () => clockCheck?.check(),
+    ...(options.clockIsRight === true && {
+      correct: async (last, time) => {
+        await clockCheck?.confirm();
+        logger.warn(
+          { last: last.time, time },
+          "the clock had been ahead: the log records the correction and continues",
+        );
+        return makeCorrection(signer, last, time);
+      },
+    }),
+    clock,
+    ...(options.maxQueuedEntries === undefined ? {} : { maxQueuedEntries: options.maxQueuedEntries }),
+    ...(options.maxQueuedBytes === undefined ? {} : { maxQueuedBytes: options.maxQueuedBytes }),
+    onHead(head: CurrentHead): void {
+      if (head.size > published) metrics.batchEntries.observe(head.size - published);
+      published = head.size;
+      if (head.size > 0) witnesses?.client.publish(head);
+    },
+  });
+  opening.defer(() => sequencer.close());
+  published = sequencer.head.size;
+  await witnesses?.greet(sequencer.head);
+  const status = (): NotaryStatus => ({
+    head: sequencer.head,
+    queued: sequencer.queued,
+    trouble: sequencer.trouble,
+    witnesses: witnesses?.client.status ?? [],
+    anchoring: anchoring.status(),
+  });
+  const checks = createCheckPool();
+  opening.defer(() => checks.close());
+  const admission = createAdmission({ issuers, now, checks, localUser: localUserName(signer.origin) });
+  const latency = openLatency(folder.latency, clock);
+  opening.defer(() => latency.close());
+  const register = createRegistration({
+    admission,
+    sequencer,
+    metrics,
+    logger,
+    witnesses: witnesses?.client,
+    witnessWait,
+  });
+  const entry = async (index: number): Promise<FoundEntry> => {
+    const found = await readEntry(store, index);
+    if (found === undefined) throw new AttestryError("NOT_FOUND", `The log has no entry ${index}.`);
+    return found;
+  };
+  const printer = createPrinter();
+  opening.defer(() => printer.close());
+  const opened = opening.move();
+  return {
+    ...prover,
+    origin: signer.origin,
+    signForLedger: signer.receiptSigner,
+    verifierKeys: signer.verifierKeys.map(({ text }) => text),
+    receiptKey: signer.receiptKey,
+    keyChanges: signer.keyChanges,
+    receiptKeyUri: thumbprintUri(signer.receiptKeyThumbprint),
+    issuers,
+    metrics,
+    get status(): NotaryStatus {
+      return status();
+    },
+    checkReady: createReadiness(sequencer),
+    get checkpoint(): Uint8Array {
+      const cosigned = witnesses?.client.cosigned;
+      return cosigned?.size === sequencer.head.size ? cosigned.note : sequencer.head.note;
+    },
+    async register(statements: readonly Uint8Array[]): Promise<Registered> {
+      await anchoring.awaitAsked();
+      const started = performance.now();
+      const registered = await register(statements);
+      latency.observe(performance.now() - started);
+      return registered;
+    },
+    awaitAsked: anchoring.awaitAsked,
+    compareCheckpoint: (note) => continuity.checkNote(note, "A client"),
+    withRenewal: createRenewer(folder.folder, logger),
+    find: (query) => findEntries(store, sequencer.head.size, query),
+    entry,
+    certificate: async (index, wanted) => {
+      const [proof, { registeredAt }] = await Promise.all([prover.proofFile(index), entry(index)]);
+      return printer.print({ ...wanted, proof, registeredAt, trust: ownTrust(signer, options), now: now() });
+    },
+    extract: printer.print,
+    startAnchoring: anchoring.start,
+    anchors: anchoring.list,
+    newestCosigned: async () => (await store.readLatestCosigned())?.size ?? 0,
+    history: createHistory({ store, latency, covering: anchoring.covering, now: clock }),
+    readTile: (address) => reader.readAddress(address, sequencer.head.size),
+    close: () => opened.disposeAsync(),
+  };
+}
+
+const afterServing =
+  "The notary serves what it has, and registers nothing. To resume, restore the newest copy and start without --serve-only; if that " +
+  "copy is lost for good, create a new log (docs/restore.md).";
+
+/**
+ * The clocks to compare with: those of servers that the notary uses anyway, i.e. its witnesses, its ledgers' nodes and
+ * the shared database.
+ */
+function checkOfClock(folder: DataFolder, { shared }: LogStore, options: NotaryOptions, logger: Logger): ClockCheck {
+  const { witnesses = [], anchoring = [], clockIsRight = false } = options;
+  const others = [
+    ...witnesses.map(({ url }) => httpClock(`the witness at ${new URL(url).host}`, url)),
+    ...anchoring.flatMap(({ name, url }) => (url === undefined ? [] : [httpClock(name, url)])),
+    ...(shared?.readTime === undefined ? [] : [{ name: "the database", read: shared.readTime }]),
+  ];
+  return createClockCheck({ others, path: folder.clock, isRight: clockIsRight, logger });
+}
+
+/** The trust that the notary checks with: its own keys, and its witnesses'. */
+function ownTrust({ origin, verifierKeys, receiptKeyThumbprint }: HeadSigner, options: NotaryOptions): Trust {
+  const log = { origin, verifierKeys, receiptKeys: [receiptKeyThumbprint], basis: "the notary's own keys" };
+  return {
+    ...emptyTrust,
+    logs: [log],
+    witnesses: witnessKeysOf(options),
+    quorum: quorumOf(options),
+    witnessGroup: options.witnessGroup,
+  };
+}
+
+function witnessKeysOf({ witnesses = [] }: NotaryOptions): VerifierKey[] {
+  return witnesses.flatMap(({ verifierKeys }) => verifierKeys.map(parseVerifierKey));
+}
+
+function quorumOf({ witnesses = [], witnessQuorum }: NotaryOptions): number {
+  return witnessQuorum ?? (witnesses.length === 0 ? 0 : Math.floor(witnesses.length / 2) + 1);
+}
+
+function gaugesOf({ head, queued, witnesses, anchoring }: NotaryStatus): Omit<Gauges, "writeAhead"> {
+  return {
+    treeSize: head.size,
+    anchors: anchoring.places.map(({ ledger, counts, newestFinal, problem }) => ({
+      ledger,
+      counts,
+      behind: head.size - (newestFinal?.size ?? 0),
+      healthy: problem === undefined,
+    })),
+    queuedEntries: queued.entries,
+    queuedBytes: queued.bytes,
+    witnesses: witnesses.map(({ name, lastSize, healthy, code }) => ({
+      name,
+      behind: head.size - lastSize,
+      healthy,
+      refuses: code === "VERIFY_CONSISTENCY",
+    })),
+  };
+}
+
+interface WitnessParts {
+  readonly signer: HeadSigner;
+  readonly store: LogStore;
+  readonly logger: Logger;
+  readonly continuity: Continuity;
+  readonly consistencyPath: (size1: number, size2: number) => Promise<Uint8Array[]>;
+}
+
+interface Witnesses {
+  readonly client: WitnessClient;
+  /** Asks witnesses whether they have seen more of the log than there is. Takes some seconds at most. */
+  greet(head: CurrentHead): Promise<void>;
+}
+
+/** The longest that a start waits for the witnesses, in milliseconds. */
+const longestGreeting = 2000;
+
+function createWitnesses(options: NotaryOptions, parts: WitnessParts): Witnesses | undefined {
+  const targets = (options.witnesses ?? []).map(({ url, verifierKeys }) => ({
+    url,
+    keys: verifierKeys.map(parseVerifierKey),
+  }));
+  if (targets.length === 0) return undefined;
+  const { store, logger, continuity, consistencyPath } = parts;
+  const quorum = quorumOf(options);
+  const seen = createWitnessesSeen({ targets, quorum, store, continuity, logger, timeout: longestGreeting });
+  const client = createWitnessClient({
+    targets,
+    quorum,
+    group: options.witnessGroup,
+    logger,
+    consistencyPath,
+    keyChanges: parts.signer.keyChanges.map(({ bytes }) => bytes),
+    keep: store.putCosigned.bind(store),
+    onRefusal: seen.onRefusal,
+  });
+  return {
+    client,
+    async greet(head: CurrentHead): Promise<void> {
+      if (head.size === 0) return seen.askAll(); // an empty log has nothing to compare
+      client.publish(head);
+      await client.awaitAnswers(longestGreeting);
+    },
+  };
+}

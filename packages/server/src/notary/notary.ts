@@ -1,0 +1,135 @@
+/** The notary without HTTP, as the rest of the server uses it. */
+import type { AttestryError, KeyChange, PublicKey, Signer, TileAddress } from "@attestry/core";
+import type { HistorySpan } from "@attestry/core/client";
+import type { WitnessGroup } from "@attestry/core/tlog";
+import type { Logger } from "pino";
+import type { AnchoringStatus, AnchorSummary } from "../anchoring/anchoring.ts";
+import type { LedgerConfig } from "../anchoring/ledger-config.ts";
+import type { CertificateOptions } from "../documents/certificate.ts";
+import type { ExtractOptions } from "../documents/extract.ts";
+import type { Issuers } from "../log/issuers/issuers.ts";
+import type { Prover } from "../log/proofs.ts";
+import type { EntryQuery, FoundEntry, FoundPage } from "../log/search.ts";
+import type { CurrentHead } from "../log/store/log-store.ts";
+import type { StatusHistory } from "../metrics/history.ts";
+import type { Metrics } from "../metrics/metrics.ts";
+import type { WitnessStatus } from "../witness/client.ts";
+import type { Registered } from "./registration.ts";
+
+export interface WitnessOption {
+  /** Submission prefix of the witness. */
+  readonly url: string;
+  /** C2SP verifier keys of its cosignatures (types 04 and 06). */
+  readonly verifierKeys: readonly string[];
+}
+
+export interface NotaryOptions {
+  /** Data folder; created if it does not exist. */
+  readonly data: string;
+  /**
+   * The log's permanent name. Set at the first start, or derived from its key; later it must be the same or omitted.
+   */
+  readonly origin?: string;
+  /**
+   * Address of a database (PostgreSQL, SQL Server) for the log and its issuers, which several notaries may share.
+   * Default: the data folder.
+   */
+  readonly database?: string;
+  /** The passphrase of the keys. */
+  readonly passphrase?: string;
+  readonly witnesses?: readonly WitnessOption[];
+  /** How many of them make a checkpoint count as cosigned. Default: more than half. */
+  readonly witnessQuorum?: number;
+  /** Which of them, where a number does not say it. */
+  readonly witnessGroup?: WitnessGroup | undefined;
+  /** The most milliseconds that an answer waits for cosignatures. Default 1,000. */
+  readonly witnessWait?: number;
+  /** The ledgers and time stamp authorities to anchor the log on. An unreachable one affects nothing else. */
+  readonly anchoring?: readonly LedgerConfig[];
+  /** Where `anchors.db` is. Default: the data folder. */
+  readonly anchorsFolder?: string;
+  /** Milliseconds of Unix time. Default: this machine's clock, which is checked; a given clock is not. */
+  readonly clock?: () => number;
+  /**
+   * The operator confirms the clock, whatever the last checkpoint says: if that is from the future, an entry records
+   * the correction, and the log continues. No other readable clock may contradict it.
+   */
+  readonly clockIsRight?: boolean;
+  /** Serves the log, even if it has lost entries, and registers nothing. */
+  readonly serveOnly?: boolean | undefined;
+  readonly logger?: Logger;
+  /** The largest queue before registrations get PUSHBACK. */
+  readonly maxQueuedEntries?: number;
+  readonly maxQueuedBytes?: number;
+}
+
+export interface NotaryStatus {
+  readonly head: CurrentHead;
+  readonly queued: { readonly entries: number; readonly bytes: number };
+  /** Why nothing can be registered, as of the last attempt. */
+  readonly trouble: AttestryError | undefined;
+  readonly witnesses: readonly WitnessStatus[];
+  readonly anchoring: AnchoringStatus;
+}
+
+export interface Notary extends Pick<Prover, "receipts" | "receipt" | "receiptOf" | "proofFile" | "entryStates"> {
+  /** The log's ES256 key, where a ledger checks it. */
+  readonly signForLedger: Signer;
+  readonly origin: string;
+  /** C2SP verifier keys of the checkpoints. */
+  readonly verifierKeys: readonly string[];
+  readonly receiptKey: PublicKey;
+  /** RFC 9679 thumbprint URI of `receiptKey`. */
+  readonly receiptKeyUri: string;
+  /** The changes that led to these keys, oldest first. */
+  readonly keyChanges: readonly KeyChange[];
+  readonly issuers: Issuers;
+  readonly metrics: Metrics;
+  readonly status: NotaryStatus;
+  /**
+   * Resolves when a statement would be registered now; takes two seconds at most. @throws the reason when it would not
+   */
+  checkReady(): Promise<void>;
+  /** The newest checkpoint, with the cosignatures so far. */
+  readonly checkpoint: Uint8Array;
+
+  /**
+   * Registers signed statements. When it resolves, each is durable in the log or refused for its own reason.
+   * @throws PUSHBACK, UNAVAILABLE_*, FATAL_*: then none has a result, and sending all again is safe
+   */
+  register(statements: readonly Uint8Array[]): Promise<Registered>;
+  /**
+   * Resolves when the ledgers were asked what they have seen of the log; some seconds after the start at the latest.
+   */
+  awaitAsked(): Promise<unknown>;
+  /**
+   * Compares an earlier checkpoint of this log with the log. When the log lacks it, registration stops.
+   * @returns whether the log has it
+   * @throws MALFORMED_*, VERIFY_* when this log's keys did not sign it
+   */
+  compareCheckpoint(note: Uint8Array): Promise<boolean>;
+  /** The proof of that entry with its renewal, if it has one. */
+  withRenewal(proof: Uint8Array, index: number): Promise<Uint8Array>;
+  find(query: EntryQuery): Promise<FoundPage>;
+  /** @throws NOT_FOUND */
+  entry(index: number): Promise<FoundEntry>;
+  /**
+   * An entry's certificate, a PDF. @throws NOT_FOUND, PUSHBACK when too many wait, FATAL_CORRUPT when the proof is not
+   * valid
+   */
+  certificate(index: number, options: Pick<CertificateOptions, "language" | "base">): Promise<Uint8Array>;
+  /** An extract from a register, a PDF. @throws PUSHBACK when too many wait */
+  extract(options: ExtractOptions): Promise<Uint8Array>;
+  /** Starts anchoring, in the background. */
+  startAnchoring(): void;
+  /** Anchors and time stamps, the newest first. */
+  anchors(limit: number): Promise<AnchorSummary[]>;
+  /** Size of the newest stored checkpoint with cosignatures; 0 for none. @throws UNAVAILABLE_STORAGE, FATAL_CORRUPT */
+  newestCosigned(): Promise<number>;
+  /** The notary's figures over time. @throws UNAVAILABLE_STORAGE, FATAL_CORRUPT */
+  history(span: HistorySpan): Promise<StatusHistory>;
+  /** A tile or entry bundle; undefined when the tree is too small for it. */
+  readTile(address: TileAddress): Promise<Uint8Array | undefined>;
+  /** Answers what was submitted, then closes everything. */
+  close(): Promise<void>;
+}

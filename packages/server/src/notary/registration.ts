@@ -1,0 +1,82 @@
+/** Registers the statements of a request: admits each by itself, sequences them together, and answers with one head. */
+import { isAttestryError } from "@attestry/core";
+import type { Logger } from "pino";
+import type { Admission, Admitted } from "../log/admission.ts";
+import type { Sequenced, Sequencer } from "../log/sequencer.ts";
+import type { AdmittedEntry, CurrentHead } from "../log/store/log-store.ts";
+import type { Metrics } from "../metrics/metrics.ts";
+import type { WitnessClient } from "../witness/client.ts";
+
+/** The result for one statement of a request. */
+export type Outcome =
+  | { readonly index: number; readonly leafHash: Uint8Array; readonly isNew: boolean }
+  | { readonly error: unknown };
+
+export interface Registered {
+  /** In the order of the statements. */
+  readonly outcomes: readonly Outcome[];
+  /** A durable head that covers all of them, cosigned if witnesses answered in time. */
+  readonly head: CurrentHead;
+}
+
+export interface RegistrationParts {
+  readonly admission: Admission;
+  readonly sequencer: Sequencer;
+  readonly metrics: Metrics;
+  readonly logger: Logger;
+  readonly witnesses: WitnessClient | undefined;
+  /** Milliseconds. */
+  readonly witnessWait: number;
+}
+
+export function createRegistration(
+  parts: RegistrationParts,
+): (statements: readonly Uint8Array[]) => Promise<Registered> {
+  const { admission, sequencer, metrics, logger, witnesses, witnessWait } = parts;
+  for (const outcome of ["new", "known"]) metrics.registrations.inc({ outcome }, 0); // so that the time series starts at zero
+
+  function countRefusals(admitted: readonly Admitted[]): void {
+    for (const one of admitted) {
+      if (!("error" in one)) continue;
+      if (isAttestryError(one.error)) metrics.refusals.inc({ code: one.error.code });
+      else logger.error({ err: one.error }, "admission failed");
+    }
+  }
+
+  function countRegistrations(sequenced: readonly Sequenced[]): void {
+    const isNew = sequenced.filter((one) => one.isNew).length;
+    if (isNew > 0) metrics.registrations.inc({ outcome: "new" }, isNew);
+    if (isNew < sequenced.length) metrics.registrations.inc({ outcome: "known" }, sequenced.length - isNew);
+  }
+
+  /** The newest of their heads covers them all; a cosigned one that does is better. */
+  async function headOver(sequenced: readonly Sequenced[]): Promise<CurrentHead> {
+    const [first, ...rest] = sequenced;
+    if (first === undefined) return sequencer.head;
+    const newest = rest.reduce((best, { head }) => (head.size > best.size ? head : best), first.head);
+    if (witnesses === undefined) return newest;
+    return (await witnesses.awaitCosigned(newest.size, witnessWait)) ?? newest;
+  }
+
+  return async (statements) => {
+    const start = performance.now();
+    const admitting = admission.admit(statements);
+    const sequenced = await sequencer.submit(admitting.then(entriesOf));
+    const admitted = await admitting;
+    countRefusals(admitted);
+    let next = 0;
+    const outcomes = admitted.map((entry): Outcome => {
+      if ("error" in entry) return entry;
+      const { index, leafHash, isNew } = sequenced[next++] as Sequenced;
+      return { index, leafHash, isNew };
+    });
+    countRegistrations(sequenced);
+    const head = await headOver(sequenced);
+    metrics.registrationSeconds.observe((performance.now() - start) / 1000);
+    return { outcomes, head };
+  };
+}
+
+function entriesOf(admitted: readonly Admitted[]): AdmittedEntry[] {
+  return admitted.filter((one): one is AdmittedEntry => "entry" in one);
+}

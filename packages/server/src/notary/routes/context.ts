@@ -1,0 +1,7 @@
+/** What the log's routes get. */
+import type { HttpContext } from "../../http/context.ts";
+import type { Notary } from "../notary.ts";
+
+export interface NotaryRouteContext extends HttpContext {
+  readonly notary: Notary;
+}

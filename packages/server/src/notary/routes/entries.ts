@@ -1,0 +1,151 @@
+/**
+ * Reads entries: search, single entries, their proof files, and their receipts as in SCRAPI (draft-ietf-scitt-scrapi-11
+ * §2.1.3).
+ */
+import {
+  AttestryError,
+  decodeHex,
+  encodeBase64Url,
+  encodeHex,
+  encodeKeySet,
+  encodeNamedCoseKey,
+  keyThumbprint,
+} from "@attestry/core";
+import type { EntrySummary } from "@attestry/core/client";
+import type { FastifyInstance } from "fastify";
+import {
+  type EntryQueryParams,
+  entryPage,
+  entryQuery,
+  entrySchema,
+  failures,
+  type IndexParams,
+  indexParams,
+} from "../../http/schemas.ts";
+import type { FoundEntry } from "../../log/search.ts";
+import { isoTime } from "../../system/iso-time.ts";
+import type { NotaryRouteContext } from "./context.ts";
+
+export async function entryRoutes(app: FastifyInstance, { notary }: NotaryRouteContext): Promise<void> {
+  app.get<{ Querystring: EntryQueryParams }>("/v1/entries", {
+    schema: {
+      tags: ["entries"],
+      operationId: "findEntries",
+      summary: "Find entries, newest first",
+      description:
+        "By the file's hash, issuer, subject, related entry, or time of registration. A page may be empty and still have a `next`.",
+      querystring: entryQuery,
+      response: { 200: entryPage, ...failures },
+    },
+    async handler({ query }) {
+      const { entries, next } = await notary.find({
+        digest: query.hash === undefined ? undefined : decodeHex(query.hash),
+        relatesTo: query.relatesTo === undefined ? undefined : decodeHex(query.relatesTo),
+        issuer: query.issuer,
+        subject: query.subject,
+        from: parseTime(query.from),
+        to: parseTime(query.to),
+        limit: query.limit,
+        below: query.cursor === undefined ? undefined : Number(query.cursor),
+      });
+      return { entries: entries.map(toJson), ...(next === undefined ? {} : { next: String(next) }) };
+    },
+  });
+
+  app.get<{ Params: IndexParams }>("/v1/entries/:index", {
+    schema: {
+      tags: ["entries"],
+      operationId: "getEntry",
+      summary: "One entry",
+      params: indexParams,
+      response: { 200: entrySchema, ...failures },
+    },
+    handler: async ({ params }) => toJson(await notary.entry(params.index)),
+  });
+
+  app.get<{ Params: IndexParams }>("/v1/entries/:index/proof", {
+    schema: {
+      tags: ["entries"],
+      operationId: "getProof",
+      produces: ["application/cose"],
+      summary: "An entry's proof file",
+      description: "A SCITT transparent statement, with the cosignatures and later statements so far.",
+      params: indexParams,
+      response: failures,
+    },
+    async handler({ params }, reply) {
+      reply.type("application/cose").header("cache-control", "no-cache");
+      return notary.withRenewal(await notary.proofFile(params.index), params.index);
+    },
+  });
+}
+
+export async function scrapiRoutes(app: FastifyInstance, { notary }: NotaryRouteContext): Promise<void> {
+  app.get<{ Params: IndexParams }>("/entries/:index", {
+    schema: {
+      tags: ["SCRAPI"],
+      operationId: "getReceipt",
+      produces: ["application/cose"],
+      summary: "An entry's receipt",
+      params: indexParams,
+    },
+    async handler({ params }, reply) {
+      reply.type("application/cose").header("cache-control", "no-cache");
+      return notary.receipt(params.index);
+    },
+  });
+
+  // Others' verifiers trust every key of the set, so stolen ones are not in it.
+  const { keyChanges } = notary;
+  const planned = keyChanges.slice(keyChanges.findLastIndex(({ stolenSince }) => stolenSince !== undefined) + 1);
+  const receiptKeys = [notary.receiptKey, ...planned.map(({ from }) => from.es256)];
+
+  app.get("/.well-known/scitt-keys", {
+    schema: { tags: ["SCRAPI"], produces: ["application/cbor"], summary: "The log's receipt keys, as a COSE Key Set" },
+    async handler(_request, reply) {
+      reply.type("application/cbor").header("cache-control", "no-cache"); // a browser must see a new key at once
+      return encodeKeySet(receiptKeys);
+    },
+  });
+
+  app.get<{ Params: { kid: string } }>("/.well-known/scitt-keys/:kid", {
+    schema: {
+      tags: ["SCRAPI"],
+      produces: ["application/cbor"],
+      summary: "One of the log's receipt keys, by its kid (base64url)",
+    },
+    async handler({ params }, reply) {
+      const key = receiptKeys.find((one) => params.kid === encodeBase64Url(keyThumbprint(one)));
+      if (key === undefined) throw new AttestryError("NOT_FOUND", "The log has no such key.");
+      reply.type("application/cbor").header("cache-control", "max-age=3600");
+      return encodeNamedCoseKey(key);
+    },
+  });
+}
+
+export function toJson({ index, leafHash, statement, registeredAt }: FoundEntry): EntrySummary {
+  const { relation, after, contentType, issuedAt } = statement;
+  return {
+    index,
+    leafHash: encodeHex(leafHash),
+    hash: encodeHex(statement.digest),
+    issuer: statement.issuer,
+    subject: statement.subject,
+    ...(issuedAt === undefined ? {} : { issuedAt: isoTime(issuedAt) }),
+    registeredAt: isoTime(registeredAt),
+    ...(contentType === undefined ? {} : { contentType }),
+    ...(relation === undefined ? {} : { relation: { ...relation, target: encodeHex(relation.target) } }),
+    ...(after === undefined ? {} : { after: { ...after, rootHash: encodeHex(after.rootHash) } }),
+  };
+}
+
+/** Whole seconds of Unix time, rounded up: an entry registered within a second has that second's time. */
+export function parseTime(text: string | undefined): number | undefined {
+  if (text === undefined) return undefined;
+  const milliseconds = /^\d{4}-\d\d-\d\d(T\d\d:\d\d(:\d\d(\.\d+)?)?(Z|[+-]\d\d:\d\d))?$/.test(text)
+    ? Date.parse(text)
+    : Number.NaN;
+  if (Number.isNaN(milliseconds))
+    throw new AttestryError("MALFORMED_REQUEST", "A time looks like 2026-11-22T10:00:00Z.");
+  return Math.ceil(milliseconds / 1000);
+}

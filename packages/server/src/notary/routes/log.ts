@@ -1,0 +1,75 @@
+/** The log for monitors: C2SP tlog-tiles v0.1.0 (https://c2sp.org/tlog-tiles@v0.1.0) under `/log/`. */
+import { AttestryError, fullWidth, parseTilePath, type TileAddress } from "@attestry/core";
+import type { FastifyInstance, FastifyReply } from "fastify";
+import { takeBytes } from "../../http/body.ts";
+import type { NotaryRouteContext } from "./context.ts";
+
+/** Room for 16 post-quantum signatures, which C2SP signed-note has verifiers accept. */
+const noteLimit = 128 * 1024;
+
+export async function logRoutes(app: FastifyInstance, { notary, intake }: NotaryRouteContext): Promise<void> {
+  await app.register(async (scope) => {
+    takeBytes(scope, ["text/plain", "application/octet-stream"], intake);
+    scope.post("/log/checkpoint", {
+      bodyLimit: noteLimit,
+      schema: {
+        tags: ["log"],
+        manual: { statuses: [204] },
+        summary: "Compare an earlier checkpoint with the log",
+        description:
+          "Body: a checkpoint that this log has signed. Response: 204 when the log is consistent with it; otherwise 503, and the notary stops registering, since its copy of the log is old, or a fork.",
+        consumes: ["application/octet-stream"],
+      },
+      async handler({ body }, reply) {
+        if (!(body instanceof Uint8Array)) throw new AttestryError("MALFORMED_REQUEST", "The body has no checkpoint.");
+        if (!(await notary.compareCheckpoint(body)))
+          throw notary.status.trouble ?? new AttestryError("UNAVAILABLE_LOG");
+        return reply.code(204).send();
+      },
+    });
+  });
+
+  app.get("/log/checkpoint", {
+    schema: { tags: ["log"], produces: ["text/plain"], summary: "The newest checkpoint: a C2SP signed note" },
+    async handler(_request, reply) {
+      reply.type("text/plain; charset=utf-8").header("cache-control", "no-cache");
+      return notary.checkpoint;
+    },
+  });
+
+  async function sendTile(path: string, reply: FastifyReply): Promise<Uint8Array> {
+    const address = parseAddress(`tile/${path}`);
+    const bytes = await notary.readTile(address);
+    if (bytes === undefined) throw new AttestryError("NOT_FOUND", "The log has no such tile.");
+    // A full tile never changes; a partial one is replaced by the full one, and may be deleted.
+    const caching = address.width === fullWidth ? "public, max-age=31536000, immutable" : "public, max-age=60";
+    reply.type("application/octet-stream").header("cache-control", caching);
+    return bytes;
+  }
+
+  const tile = { tags: ["log"], produces: ["application/octet-stream"] };
+  app.get<{ Params: { "*": string } }>("/log/tile/*", {
+    schema: { ...tile, summary: "A tile (`<L>/<N>[.p/<W>]`) or an entry bundle (`entries/<N>[.p/<W>]`)" },
+    handler: ({ params }, reply) => sendTile(params["*"], reply),
+  });
+
+  // OpenAPI has no wildcards, and generated clients escape the slashes in a parameter.
+  app.get<{ Params: { level: string; index: string } }>("/log/tile/:level/:index", {
+    schema: {
+      ...tile,
+      operationId: "getTile",
+      summary: "A tile or an entry bundle, for generated clients",
+      description: "`level` is a number or `entries`. `index` is the rest of the path, such as `x001/234.p/7`.",
+    },
+    handler: ({ params }, reply) => sendTile(`${params.level}/${params.index}`, reply),
+  });
+}
+
+/** An invalid address is answered like a missing tile. */
+function parseAddress(path: string): TileAddress {
+  try {
+    return parseTilePath(path);
+  } catch (cause) {
+    throw new AttestryError("NOT_FOUND", "There is no such tile.", { cause });
+  }
+}

@@ -1,0 +1,44 @@
+/** The forgiving search behind the portal's page. Programs use the exact one, `GET /v1/entries`. */
+import { decodeHex } from "@attestry/core";
+import type { FastifyInstance } from "fastify";
+import { type TObject, Type } from "typebox";
+import { createRateLimiter } from "../../http/rate-limit.ts";
+import { type EntryQueryParams, entryPage, entryQuery, failures } from "../../http/schemas.ts";
+import { findLoosely } from "../../log/loose-search.ts";
+import type { NotaryRouteContext } from "./context.ts";
+import { parseTime, toJson } from "./entries.ts";
+
+/** One search is up to a hundred look-ups. */
+const limit = { perSecond: 10, burst: 200 };
+
+const { relatesTo: _, ...terms } = (entryQuery as TObject).properties;
+const custody = Type.Optional(Type.Boolean({ description: "Also list the vault's custody events" }));
+
+export async function searchRoutes(app: FastifyInstance, { notary }: NotaryRouteContext): Promise<void> {
+  const limiter = createRateLimiter(limit);
+  app.get<{ Querystring: EntryQueryParams & { readonly custody?: boolean } }>("/v1/search", {
+    schema: {
+      tags: ["entries"],
+      operationId: "searchEntries",
+      summary: "Search with inexact matching, newest first",
+      description:
+        "`subject` may differ in leading zeros and case; `issuer` may be a part of the name. A page may be empty and still have a `next`.",
+      querystring: Type.Object({ ...terms, custody }, { additionalProperties: false }),
+      response: { 200: entryPage, ...failures },
+    },
+    async handler({ query, ip }) {
+      limiter.take(ip, 1);
+      const { entries, next } = await findLoosely(notary, {
+        subject: query.subject,
+        issuer: query.issuer,
+        custody: query.custody === true,
+        digest: query.hash === undefined ? undefined : decodeHex(query.hash),
+        from: parseTime(query.from),
+        to: parseTime(query.to),
+        limit: query.limit,
+        below: query.cursor === undefined ? undefined : Number(query.cursor),
+      });
+      return { entries: entries.map(toJson), next: next?.toString() };
+    },
+  });
+}

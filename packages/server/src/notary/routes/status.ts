@@ -1,0 +1,90 @@
+/** The notary's status: for people and programs, for load balancers, for Prometheus. */
+import { AttestryError, encodeBase64, encodeHex, isAttestryError } from "@attestry/core";
+import type { NotaryStatus } from "@attestry/core/client";
+import type { FastifyInstance } from "fastify";
+import { statusSchema } from "../../http/schemas.ts";
+import { isoTime } from "../../system/iso-time.ts";
+import { version } from "../../system/version.ts";
+import { toLedgerJson } from "./anchors.ts";
+import type { NotaryRouteContext } from "./context.ts";
+
+export async function statusRoutes(app: FastifyInstance, { notary, isStopping }: NotaryRouteContext): Promise<void> {
+  app.get("/v1/status", {
+    schema: { tags: ["status"], summary: "The log's name, keys, size and health", response: { 200: statusSchema } },
+    async handler(): Promise<NotaryStatus> {
+      const { head, queued, witnesses, anchoring } = notary.status;
+      return {
+        origin: notary.origin,
+        version,
+        verifierKeys: [...notary.verifierKeys],
+        receiptKey: notary.receiptKeyUri,
+        ...(notary.keyChanges.length > 0 && { keyChanges: notary.keyChanges.map(({ bytes }) => encodeBase64(bytes)) }),
+        treeSize: head.size,
+        rootHash: encodeHex(head.rootHash),
+        checkpointTime: isoTime(head.time),
+        witnesses: witnesses.map(({ name, url, verifierKeys, lastSize, lastTime, healthy, code }) => ({
+          name,
+          url,
+          verifierKeys,
+          lastSize,
+          healthy,
+          ...(code === undefined ? {} : { code }),
+          ...(lastTime === undefined ? {} : { lastTime: isoTime(lastTime) }),
+        })),
+        queue: { entries: queued.entries, bytes: queued.bytes },
+        anchoring: {
+          ...(anchoring.problem === undefined ? {} : { problem: anchoring.problem }),
+          places: anchoring.places.map(toLedgerJson),
+        },
+      };
+    },
+  });
+
+  const config = { unlimited: true };
+  app.get(
+    "/healthz",
+    {
+      config,
+      schema: { tags: ["status"], produces: ["text/plain"], summary: "Liveness: whether the process responds" },
+    },
+    async (_request, reply) => {
+      reply.type("text/plain; charset=utf-8").header("cache-control", "no-store");
+      return "ok\n";
+    },
+  );
+
+  app.get(
+    "/readyz",
+    {
+      config,
+      schema: {
+        tags: ["status"],
+        produces: ["text/plain"],
+        summary: "Readiness: whether the notary accepts registrations",
+      },
+    },
+    async (_request, reply) => {
+      if (isStopping()) throw new AttestryError("UNAVAILABLE_STOPPING");
+      await notary.awaitAsked();
+      await notary.checkReady().catch((error) => {
+        throw isAttestryError(error) && error.code !== "FATAL_CLOCK" ? unready(error) : error;
+      });
+      reply.type("text/plain; charset=utf-8").header("cache-control", "no-store");
+      return "ready\n";
+    },
+  );
+
+  app.get(
+    "/metrics",
+    { config, schema: { tags: ["status"], produces: ["text/plain"], summary: "Prometheus metrics" } },
+    async (_request, reply) => {
+      reply.type(notary.metrics.registry.contentType).header("cache-control", "no-store");
+      return notary.metrics.registry.metrics();
+    },
+  );
+}
+
+/** For load balancers 503 means that this server cannot serve now. */
+function unready({ code, message, data, cause }: AttestryError): AttestryError {
+  return new AttestryError(code, message, { cause, data: { ...data, answer: 503 } });
+}

@@ -1,0 +1,164 @@
+/**
+ * The audit of registers: each step and rule file that the log has the hash of is kept as it was registered, and there is no
+ * other; replayed by the rules that were in force, the steps of each record come to what the register says of it.
+ */
+import { encodeHex, equalBytes, isAttestryError, type Statement, sha256 } from "@attestry/core";
+import { erasureContentType, parseErasure } from "@attestry/core/register";
+import type { Storage } from "../../app/storage/storage.ts";
+import { dataFolder } from "../../folder/data-folder.ts";
+import type { Finding } from "../../log/audit/finding.ts";
+import type { AuditedLog } from "../../log/audit/read-log.ts";
+import { reasonOf } from "../../log/audit/scan.ts";
+import { fitOfKeyring, lacksKey } from "../../vault/keyring-fit.ts";
+import type { KeptEntry, RegisterStore } from "../store.ts";
+import { auditAmendments } from "./amendments.ts";
+import { cure } from "./records.ts";
+import { auditSteps } from "./steps.ts";
+import { checkRecords, type StorageLocation } from "./threads.ts";
+
+export interface RegistersAuditSummary {
+  readonly records: number;
+  readonly steps: number;
+  /** Names and values that lawful orders have erased. */
+  readonly erased: number;
+}
+
+export interface RegistersAuditOptions {
+  readonly storage: Pick<Storage, "openRegisters" | "isShared">;
+  /** For threads of their own. */
+  readonly location: StorageLocation;
+  /** The log, which was audited before. */
+  readonly log: AuditedLog;
+  /** Names of the notary's own keys, past ones too. */
+  readonly issuers: readonly string[];
+}
+
+const pageSize = 1000;
+
+/** Yields each thing that does not hold. Undefined when there never was a register. */
+export async function* auditRegisters(
+  options: RegistersAuditOptions,
+): AsyncGenerator<Finding, RegistersAuditSummary | undefined> {
+  const { storage, log, issuers } = options;
+  let store: RegisterStore;
+  try {
+    store = await storage.openRegisters(true);
+  } catch (error) {
+    const location = storage.isShared ? "the database" : "registers.db";
+    if (isAttestryError(error) && error.code === "NOT_FOUND") return yield* auditWithout(log, issuers, location);
+    const message = `The registers in ${location} cannot be read: ${reasonOf(error)} ${cure(location)}`;
+    yield { record: "storage", problem: "unreadable", at: {}, message };
+    return { records: 0, steps: 0, erased: 0 };
+  }
+  try {
+    const { steps, erased, altered } = yield* auditEntries(store, options);
+    const registers = new Set((await store.listRules()).map(({ register }) => register));
+    yield* auditAmendments(store, registers);
+    const records = yield* checkRecords({ location: options.location, store }, registers);
+    yield* auditSteps(store, altered);
+    yield* auditKey(store, options.location.data);
+    return steps === 0 && records === 0 ? undefined : { records, steps, erased };
+  } finally {
+    await store.close();
+  }
+}
+
+/** An auditor's copy may be without the keyring. */
+async function* auditKey(store: RegisterStore, data: string): AsyncGenerator<Finding> {
+  const wrapped = await store.readKey();
+  if (wrapped === undefined || fitOfKeyring(dataFolder(data), wrapped) !== "other") return;
+  const message = `${lacksKey} It is from before a replacement of that key, or one of the two was changed.`;
+  yield { record: "storage", problem: "changed", at: { file: "keys/registers.keyring" }, message };
+}
+
+async function* auditWithout(
+  log: AuditedLog,
+  issuers: readonly string[],
+  location: string,
+): AsyncGenerator<Finding, undefined> {
+  for await (const { index } of log.registered(issuers)) {
+    const message = `No registers are in ${location}, and the log has steps of registers from entry ${index} on. ${cure(location)}`;
+    yield { record: "storage", problem: "missing", at: { entry: index }, message };
+    return undefined;
+  }
+  return undefined;
+}
+
+interface Compared extends Pick<RegistersAuditSummary, "steps" | "erased"> {
+  /** Entries of which something else is kept than the log has the hash of. */
+  readonly altered: ReadonlySet<number>;
+}
+
+/** Holds what the log has the hash of against what is kept. */
+async function* auditEntries(
+  store: RegisterStore,
+  { log, issuers }: RegistersAuditOptions,
+): AsyncGenerator<Finding, Compared> {
+  const ends = await log.replaced(issuers);
+  const kept = entriesOf(store);
+  let row = await kept.next();
+  let [steps, erased] = [0, 0];
+  const altered = new Set<number>();
+  for await (const { index, statement } of log.registered(issuers)) {
+    if (index >= (ends.get(statement.issuer) ?? Number.POSITIVE_INFINITY)) continue; // whoever has an old key adds nothing
+    for (; row.done !== true && row.value.entry < index; row = await kept.next())
+      yield* checkExtra(log, row.value, store.location);
+    if (row.done === true || row.value.entry !== index) {
+      if (!(await isRecordedSince(store, index, statement))) yield missing(index, statement, store.location);
+      continue;
+    }
+    const digest = sha256(row.value.bytes);
+    if (!equalBytes(digest, statement.digest)) {
+      const at = { entry: index, subject: statement.subject };
+      const hashes = { expected: encodeHex(statement.digest), found: encodeHex(digest) };
+      const message = `What ${store.location} has of ${statement.subject} is not what entry ${index} of the log is the hash of. ${cure(store.location)}`;
+      altered.add(index);
+      yield { record: "step", problem: "changed", at, ...hashes, message };
+    }
+    if (statement.contentType === erasureContentType) erased += yield* checkErased(store, index, row.value.bytes);
+    else steps += 1;
+    row = await kept.next();
+  }
+  for (; row.done !== true; row = await kept.next()) yield* checkExtra(log, row.value, store.location);
+  return { steps, erased, altered };
+}
+
+/** What was erased must not have come back, as it does with an old backup. */
+async function* checkErased(store: RegisterStore, entry: number, body: Uint8Array): AsyncGenerator<Finding, number> {
+  const { register, record, digests } = parseErasure(body);
+  if ((await store.readSecrets(digests)).size > 0) {
+    const message = `What an order erased of record ${record} is in ${store.location} again. Erase it again: attestry register erase ${register}`;
+    yield { record: "record", problem: "extra", at: { register, record, entry }, message };
+  }
+  return digests.length;
+}
+
+/** Steps and rule files by their entries. */
+async function* entriesOf(store: RegisterStore): AsyncGenerator<KeptEntry, undefined> {
+  for (let after = -1; ; ) {
+    const page = await store.scanEntries(after, pageSize);
+    yield* page;
+    const last = page.at(-1);
+    if (last === undefined) return undefined;
+    after = last.entry;
+  }
+}
+
+/** Something that the log was not seen to have; it may have come since. */
+async function* checkExtra(log: AuditedLog, { entry, bytes }: KeptEntry, location: string): AsyncGenerator<Finding> {
+  const statement = await log.entry(entry);
+  if (statement !== undefined && equalBytes(statement.digest, sha256(bytes))) return;
+  const message = `Something in ${location} says to be entry ${entry} of the log, which is no step of a register. ${cure(location)}`;
+  yield { record: "step", problem: "extra", at: { entry }, message };
+}
+
+function missing(entry: number, { subject }: Statement, location: string): Finding {
+  const message = `Entry ${entry} of the log is a step or rule file of ${subject}, which ${location} does not have. ${cure(location)}`;
+  return { record: "step", problem: "missing", at: { entry, subject }, message };
+}
+
+/** Whether it is just being recorded, or was since the rows were read. */
+async function isRecordedSince(store: RegisterStore, entry: number, { digest }: Statement): Promise<boolean> {
+  if ((await store.scanEntries(entry - 1, 1)).some((row) => row.entry === entry)) return true;
+  return (await store.listPending()).some(({ body }) => equalBytes(sha256(body), digest));
+}

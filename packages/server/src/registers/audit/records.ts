@@ -1,0 +1,141 @@
+/** Replays the steps of records, and holds what they come to against what the register says: a range of records at a time, on any thread. */
+import { isDeepStrictEqual } from "node:util";
+import { isAttestryError } from "@attestry/core";
+import { createReplay, parseRules, type Rules } from "@attestry/core/register";
+import type { Finding } from "../../log/audit/finding.ts";
+import { relatedSteps } from "../related-steps.ts";
+import { keysOf, type RegisterStore } from "../store.ts";
+
+/** Records of a register by their numbers: those after `after`, up to `to`; left out, to the end. */
+export interface RecordRange {
+  readonly register: string;
+  readonly after: string;
+  readonly to?: string | undefined;
+}
+
+export interface CheckedRange {
+  readonly records: number;
+  readonly findings: readonly Finding[];
+}
+
+/** Records that a thread is given at a time, and reads at once. */
+export const rangeLength = 20;
+/** @param location where the registers are: "registers.db" */
+export function cure(location: string): string {
+  return `Put ${location} back from a backup.`;
+}
+
+/** The rule files of a register, each with the entry from which on it was in force. */
+interface RulesInForce {
+  readonly files: readonly Rules[];
+  readonly begins: readonly number[];
+}
+
+/** @throws UNAVAILABLE_STORAGE, FATAL_CORRUPT */
+export type CheckRange = (range: RecordRange) => Promise<CheckedRange>;
+
+export function createRangeCheck(store: RegisterStore): CheckRange {
+  const known = new Map<string, Promise<RulesInForce>>();
+
+  function rulesOf(register: string): Promise<RulesInForce> {
+    const files = known.get(register) ?? readRules(store, register);
+    known.set(register, files);
+    return files;
+  }
+
+  async function check(ahead: Kept, register: string, record: string, state: string): Promise<Finding[]> {
+    const of = { register, number: record };
+    let problem = await checkRecord(ahead, of, state, await rulesOf(register));
+    const mayHaveChanged = problem !== undefined && parseKept(state) !== undefined;
+    const now = mayHaveChanged ? JSON.stringify(await store.readRecord(register, record)) : undefined;
+    if (now !== undefined && now !== state) {
+      known.delete(register); // it has changed while its steps were read, perhaps by newer rules
+      problem = await checkRecord(store, of, now, await rulesOf(register));
+    }
+    return problem === undefined ? [] : [{ record: "record", at: { register, record }, ...problem }];
+  }
+
+  return async ({ register, after, to }) => {
+    const findings: Finding[] = [];
+    let records = 0;
+    for (let last = after; ; ) {
+      const scanned = await store.scanRecords(register, last, rangeLength);
+      const at = scanned.findIndex(({ record }) => record === to); // not by comparing: a database sorts in its own way
+      const page = at < 0 ? scanned : scanned.slice(0, at + 1);
+      const ahead = await lookAhead(store, register, page.map(({ record }) => record)); // biome-ignore format: one line
+      // In lockstep, all records parse, then check signatures, then decide: each kind of work stays in the processor's caches.
+      const found = await Promise.all(page.map(({ record, state }) => check(ahead, register, record, state)));
+      findings.push(...found.flat());
+      records += page.length;
+      const end = page.at(-1);
+      if (end === undefined || end.record === to) return { records, findings };
+      last = end.record;
+    }
+  };
+}
+
+type Kept = Pick<RegisterStore, "readSteps" | "keysOf" | "location">;
+
+/** Of these records it answers at once: a database is not next door. */
+async function lookAhead(store: RegisterStore, register: string, records: readonly string[]): Promise<Kept> {
+  const histories = await store.readHistories(register, records);
+  return {
+    location: store.location,
+    readSteps: async (of, record) => [...(histories.get(record)?.steps ?? (await store.readSteps(of, record)))],
+    keysOf: async (of, record) => [...(histories.get(record)?.keys ?? (await store.keysOf(of, record)))],
+  };
+}
+
+async function readRules(store: RegisterStore, register: string): Promise<RulesInForce> {
+  const rules = (await store.listRules()).filter((file) => file.register === register);
+  return { files: rules.map(({ text }) => parseRules(text)), begins: rules.map(({ entry }) => entry) };
+}
+
+async function checkRecord(
+  store: Kept,
+  of: { readonly register: string; readonly number: string },
+  kept: string,
+  { files, begins }: RulesInForce,
+): Promise<Pick<Finding, "problem" | "message"> | undefined> {
+  const name = `Record ${of.number} of the register "${of.register}"`;
+  const replay = createReplay(files);
+  try {
+    for (const { registered, parsed, entry } of await relatedSteps(store, of)) {
+      const inForce = files[begins.findLastIndex((begin) => begin < entry)];
+      if (inForce === undefined)
+        return { problem: "changed", message: `${name} has a step from before the register had rules.` };
+      await replay.addParsed(registered, parsed, inForce);
+    }
+  } catch (error) {
+    if (!isAttestryError(error)) throw error;
+    return { problem: "changed", message: `${name} does not follow from its steps: ${error.message}` };
+  }
+  const derived = replay.records.get(of.number);
+  if (derived === undefined)
+    return { problem: "extra", message: `${name} has no steps that opened it. ${cure(store.location)}` };
+  const text = JSON.stringify(derived);
+  if (kept !== text && !isDeepStrictEqual(parseKept(kept), JSON.parse(text)))
+    return {
+      problem: "changed",
+      message: `${name} was edited: its steps come to something else. ${cure(store.location)}`,
+    };
+  const found = await store.keysOf(of.register, of.number);
+  if (inOrder(found) !== inOrder(keysOf(derived)))
+    return {
+      problem: "changed",
+      message: `${name} is found by other holders or parcels than it has. ${cure(store.location)}`,
+    };
+  return undefined;
+}
+
+function inOrder(keys: readonly string[]): string {
+  return [...new Set(keys)].sort().join("\n");
+}
+
+function parseKept(text: string): unknown {
+  try {
+    return JSON.parse(text);
+  } catch {
+    return undefined;
+  }
+}

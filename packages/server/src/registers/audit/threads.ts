@@ -1,0 +1,120 @@
+/** Replays the records of a register on all cores: most of the work is checking signatures. */
+import { availableParallelism } from "node:os";
+import { Worker } from "node:worker_threads";
+import type { Finding } from "../../log/audit/finding.ts";
+import type { RegisterStore } from "../store.ts";
+import { type CheckedRange, type CheckRange, createRangeCheck, type RecordRange, rangeLength } from "./records.ts";
+
+/** What a thread is asked, and its answer. */
+export interface Asked {
+  readonly id: number;
+  readonly range: RecordRange;
+}
+
+export interface Answered {
+  readonly id: number;
+  readonly checked: CheckedRange;
+}
+
+/** What a thread opens for itself: the data folder, and the database where there is one. */
+export interface StorageLocation {
+  readonly data: string;
+  readonly database?: string | undefined;
+}
+
+export interface AuditedRecords {
+  /** Where `store` is. */
+  readonly location: StorageLocation;
+  readonly store: RegisterStore;
+}
+
+/** Yields what does not hold, and gives how many records there are. A few are checked on the calling thread. */
+export async function* checkRecords(
+  { location, store }: AuditedRecords,
+  registers: Iterable<string>,
+  threads: number = availableParallelism(),
+): AsyncGenerator<Finding, number> {
+  const ranges = rangesOf(store, registers);
+  const [first, second] = [await ranges.next(), await ranges.next()];
+  if (first.done === true) return 0;
+  if (second.done === true) return yield* collect([createRangeCheck(store)], only(first.value));
+  const workers = Array.from({ length: threads }, () => startWorker(location));
+  try {
+    const all = (async function* () {
+      yield first.value;
+      yield second.value;
+      yield* ranges;
+    })();
+    return yield* collect(
+      // Each has its next range before it is done with one, and never waits for this thread.
+      workers.flatMap(({ check }): CheckRange[] => [check, (range) => check(range)]),
+      all,
+    );
+  } finally {
+    await Promise.all(workers.map(({ worker }) => worker.terminate()));
+  }
+}
+
+async function* only<T>(value: T): AsyncGenerator<T, undefined> {
+  yield value;
+  return undefined;
+}
+
+async function* rangesOf(store: RegisterStore, registers: Iterable<string>): AsyncGenerator<RecordRange, undefined> {
+  for (const register of registers) {
+    for (let after = ""; ; ) {
+      const to = await store.skipRecords(register, after, rangeLength);
+      yield { register, after, to };
+      if (to === undefined) break;
+      after = to;
+    }
+  }
+  return undefined;
+}
+
+/** Gives each the next range as soon as it has answered. */
+async function* collect(
+  checks: readonly CheckRange[],
+  ranges: AsyncIterator<RecordRange>,
+): AsyncGenerator<Finding, number> {
+  type Answer = readonly [check: CheckRange, checked: CheckedRange | undefined];
+  const running = new Map<CheckRange, Promise<Answer>>();
+  const goOn = async (check: CheckRange): Promise<Answer> => {
+    const next = await ranges.next();
+    return [check, next.done === true ? undefined : await check(next.value)];
+  };
+  for (const check of checks) running.set(check, goOn(check));
+  let records = 0;
+  while (running.size > 0) {
+    const [check, checked] = await Promise.race(running.values());
+    running.delete(check);
+    if (checked === undefined) continue;
+    running.set(check, goOn(check));
+    records += checked.records;
+    yield* checked.findings;
+  }
+  return records;
+}
+
+function startWorker(location: StorageLocation): { readonly worker: Worker; readonly check: CheckRange } {
+  const worker = new Worker(new URL("./worker.ts", import.meta.url), { execArgv: [], workerData: location });
+  const asked = new Map<number, PromiseWithResolvers<CheckedRange>>();
+  let last = 0;
+  worker.on("message", ({ id, checked }: Answered) => {
+    asked.get(id)?.resolve(checked);
+    asked.delete(id);
+  });
+  worker.on("error", (error) => {
+    for (const { reject } of asked.values()) reject(error);
+  });
+  return {
+    worker,
+    check(range) {
+      const answer = Promise.withResolvers<CheckedRange>();
+      last += 1;
+      asked.set(last, answer);
+      worker.postMessage({ id: last, range } satisfies Asked);
+      return answer.promise;
+    },
+  };
+}

@@ -1,0 +1,166 @@
+/** JSON schemas of applications and court orders. */
+import { type TSchema, Type } from "typebox";
+import type { KeptApproval } from "../store.ts";
+import { fieldValue, hash, name, number, positive, type RegisterParams, strict, text, time } from "./values.ts";
+
+export interface ApplicationParams extends RegisterParams {
+  readonly application: number;
+}
+export const applicationParams: TSchema = Type.Object({ register: name, application: positive }, strict);
+
+export interface LodgeBody {
+  readonly step: string;
+  readonly values?: readonly { readonly salt: string; readonly field: string; readonly value: string }[];
+}
+export const lodgeBody: TSchema = Type.Object(
+  {
+    step: Type.String({ maxLength: 400_000, description: "The step (docs/registers.md), base64url" }),
+    values: Type.Optional(
+      Type.Array(
+        Type.Object({ salt: Type.String({ minLength: 22, maxLength: 22 }), field: name, value: fieldValue }, strict),
+        { maxItems: 256, description: "The values behind the hashes in the step" },
+      ),
+    ),
+  },
+  strict,
+);
+
+const approval = {
+  key: Type.String({ maxLength: 1000, description: "COSE_Key, base64url" }),
+  signature: Type.String({ maxLength: 200, description: "base64url" }),
+  authenticator: Type.Optional(
+    Type.String({ maxLength: 2000, description: "Passkeys only: `authenticatorData`, base64url" }),
+  ),
+  client: Type.Optional(Type.String({ maxLength: 4000, description: "Passkeys only: `clientDataJSON`, base64url" })),
+  lifts: Type.Optional(
+    Type.Array(Type.String({ maxLength: 40 }), {
+      maxItems: 256,
+      description: "Courts only: ids of the blocking entries that the court overrides for this step",
+    }),
+  ),
+} satisfies Record<keyof KeptApproval, TSchema>;
+export const approvalBody: TSchema = Type.Object(approval, strict);
+
+export interface AnswerBody extends KeptApproval {
+  readonly reason: string;
+}
+export const answerBody: TSchema = Type.Object({ reason: text, ...approval }, strict);
+
+/** Signed by a party, or unsigned where the caller's role is sufficient. */
+export interface RefusalBody extends Partial<KeptApproval> {
+  readonly reason: string;
+}
+export const refusalBody: TSchema = Type.Object(
+  { reason: text, ...Type.Partial(Type.Object(approval)).properties },
+  strict,
+);
+
+export interface OrderBody {
+  readonly order: string;
+  readonly approvals: readonly KeptApproval[];
+  readonly applications?: readonly LodgeBody[];
+}
+export const orderBody: TSchema = Type.Object(
+  {
+    order: Type.String({ maxLength: 100_000, description: "The order (docs/format/register.md), base64url" }),
+    approvals: Type.Array(approvalBody, { minItems: 1, maxItems: 16 }),
+    applications: Type.Optional(
+      Type.Array(lodgeBody, {
+        maxItems: 64,
+        description: "Steps to apply for immediately; the order must list their changes",
+      }),
+    ),
+  },
+  strict,
+);
+
+export interface ObjectionParams extends ApplicationParams {
+  readonly party: string;
+}
+export const objectionParams: TSchema = Type.Object({ register: name, application: positive, party: hash }, strict);
+
+export interface OrderParams extends RegisterParams {
+  readonly number: string;
+}
+export const orderParams: TSchema = Type.Object({ register: name, number }, strict);
+
+export interface ReasonBody {
+  readonly reason: string;
+}
+export const reasonBody: TSchema = Type.Object({ reason: text }, strict);
+
+const summary = {
+  application: positive,
+  record: Type.String(),
+  name: Type.String({ description: "The requested step" }),
+  state: Type.Union(["received", "waiting", "registered", "refused"].map((state) => Type.Literal(state))),
+  reason: Type.Optional(Type.String()),
+  message: Type.String(),
+  missing: Type.Optional(
+    Type.Array(Type.Object({ as: Type.String(), party: Type.Optional(hash), entry: Type.Optional(Type.String()) })),
+  ),
+  objections: Type.Optional(
+    Type.Array(Type.Object({ party: hash, reason: Type.String(), lodgedAt: time }), {
+      description: "Open objections, which block the application",
+    }),
+  ),
+  until: Type.Optional(time),
+  lodgedAt: time,
+  warnings: Type.Optional(
+    Type.Array(
+      Type.Object({
+        code: Type.String(),
+        message: Type.String(),
+        records: Type.Optional(Type.Array(Type.String(), { description: "Possible duplicates" })),
+      }),
+      {
+        description: "What to check before approval; for registrars and auditors",
+      },
+    ),
+  ),
+};
+
+export const applicationSummary: TSchema = Type.Object(summary);
+
+export const applicationSchema: TSchema = Type.Object({
+  ...summary,
+  step: Type.String({ description: "The step's bytes, base64url; approvers sign their SHA-256" }),
+  values: Type.Optional(
+    Type.Array(Type.Object({ salt: Type.String(), field: Type.String(), value: Type.String() }), {
+      description: "The values behind the hashes in the step; for registrars and auditors",
+    }),
+  ),
+});
+
+export const orderSchema: TSchema = Type.Object({
+  number,
+  hash,
+  state: Type.Union(["in force", "stayed", "ended"].map((state) => Type.Literal(state))),
+  records: Type.Array(Type.String()),
+  until: Type.Optional(time),
+  reason: Type.Optional(Type.String({ description: "Why it ended" })),
+  resting: Type.Array(Type.String(), {
+    description: "Records that still depend on the order although it is no longer in force",
+  }),
+  applications: Type.Array(applicationSchema, { description: "Applications made with the order" }),
+});
+
+export interface ApplicationsQuery {
+  readonly record?: string;
+  readonly party?: string;
+  readonly state?: "waiting" | "registered" | "refused";
+  readonly before?: number;
+}
+export const applicationsQuery: TSchema = Type.Object(
+  {
+    record: Type.Optional(number),
+    party: Type.Optional({ ...hash, description: "Key thumbprint: only applications that await this person" }),
+    state: Type.Optional(Type.Union(["waiting", "registered", "refused"].map((state) => Type.Literal(state)))),
+    before: Type.Optional({ ...positive, description: "`next` of the previous page" }),
+  },
+  strict,
+);
+export const applicationPage: TSchema = Type.Object({
+  applications: Type.Array(applicationSummary),
+  next: Type.Optional(positive),
+});

@@ -1,0 +1,109 @@
+/** Applications to registers: everybody may apply, and sign with their own key. */
+import { decodeBase64Url } from "@attestry/core";
+import type { FastifyInstance } from "fastify";
+import { failures } from "../../http/schemas.ts";
+import type { Registers } from "../registers.ts";
+import type { KeptApproval } from "../store.ts";
+import { maySeeNames, tags } from "./access.ts";
+import {
+  type AnswerBody,
+  type ApplicationParams,
+  type ApplicationsQuery,
+  answerBody,
+  applicationPage,
+  applicationParams,
+  applicationSchema,
+  applicationsQuery,
+  approvalBody,
+  type LodgeBody,
+  lodgeBody,
+} from "./application-schemas.ts";
+import type { RegisterRouteContext } from "./context.ts";
+import { type RegisterParams, registerParams } from "./values.ts";
+
+export function addRegisterApplications(
+  app: FastifyInstance,
+  registers: Registers,
+  { registering }: RegisterRouteContext,
+): void {
+  app.post<{ Params: RegisterParams; Body: LodgeBody }>("/v1/registers/:register/applications", {
+    bodyLimit: 1024 * 1024,
+    schema: {
+      tags,
+      summary: "Apply for a step",
+      description: "Returns the application's number and the bytes to sign. An unsigned application blocks nothing.",
+      params: registerParams,
+      body: lodgeBody,
+      response: { 200: applicationSchema, ...failures },
+    },
+    async handler({ ip, params, body }) {
+      registering?.take(ip, 1);
+      return registers.lodge(params.register, decodeBase64Url(body.step), body.values ?? []);
+    },
+  });
+
+  app.get<{ Params: RegisterParams; Querystring: ApplicationsQuery }>("/v1/registers/:register/applications", {
+    schema: {
+      tags,
+      summary: "List applications, newest first",
+      description: "At most 50, with what each is waiting for. Applications that no party has signed are omitted.",
+      params: registerParams,
+      querystring: applicationsQuery,
+      response: { 200: applicationPage, ...failures },
+    },
+    handler: async ({ params, query, principal }) =>
+      registers.applications(params.register, query, maySeeNames(principal)),
+  });
+
+  app.get<{ Params: ApplicationParams }>("/v1/registers/:register/applications/:application", {
+    schema: {
+      tags,
+      summary: "An application and what it is waiting for",
+      params: applicationParams,
+      response: { 200: applicationSchema, ...failures },
+    },
+    handler: async ({ params, principal }) =>
+      registers.application(params.register, params.application, maySeeNames(principal)),
+  });
+
+  app.post<{ Params: ApplicationParams; Body: KeptApproval }>(
+    "/v1/registers/:register/applications/:application/approvals",
+    {
+      schema: {
+        tags,
+        summary: "Approve an application",
+        description: "Takes a signature over the step. The last required approval registers the step.",
+        params: applicationParams,
+        body: approvalBody,
+        response: { 200: applicationSchema, ...failures },
+      },
+      async handler({ ip, params, body }) {
+        registering?.take(ip, 1);
+        return registers.approve(params.register, params.application, body);
+      },
+    },
+  );
+
+  for (const [path, summary, description, answer] of [
+    ["objections", "Object to an application", "The application waits until it is resolved.", registers.object],
+    ["withdrawal", "Withdraw an application or an objection", "Signed by its author.", registers.withdraw],
+  ] as const) {
+    app.post<{ Params: ApplicationParams; Body: AnswerBody }>(
+      `/v1/registers/:register/applications/:application/${path}`,
+      {
+        schema: {
+          tags,
+          summary,
+          description: `${description} Takes a signature over the answer (docs/format/register.md).`,
+          params: applicationParams,
+          body: answerBody,
+          response: { 200: applicationSchema, ...failures },
+        },
+        async handler({ ip, params, body: { reason, ...signed } }) {
+          registering?.take(ip, 1);
+          return answer(params.register, params.application, { reason, signed });
+        },
+      },
+    );
+  }
+}

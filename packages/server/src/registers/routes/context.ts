@@ -1,0 +1,9 @@
+/** What the registers' routes get. */
+import type { AccessRouteContext } from "../../access/routes/context.ts";
+import type { Registers } from "../registers.ts";
+
+export interface RegisterRouteContext extends AccessRouteContext {
+  readonly registers: Registers | undefined;
+  /** Why there are none. */
+  readonly noRegisters: string | undefined;
+}

@@ -1,0 +1,101 @@
+/** Registers as data: all records for another system, credentials for wallets, and erasure on a lawful order. */
+import { decodeBase64Url, encodeBase64, parseCoseKey } from "@attestry/core";
+import type { FastifyInstance } from "fastify";
+import type { ActionName, Facts } from "../../access/action-event.ts";
+import { principalOf } from "../../access/hook.ts";
+import { failures } from "../../http/schemas.ts";
+import { addressOf } from "../../notary/routes/certificates.ts";
+import type { Registers } from "../registers.ts";
+import { security, tags } from "./access.ts";
+import type { RegisterRouteContext } from "./context.ts";
+import {
+  type CredentialBody,
+  credentialAnswer,
+  credentialBody,
+  type ErasureBody,
+  type ExportQuery,
+  erasureAnswer,
+  erasureBody,
+  exportPage,
+  exportQuery,
+} from "./data-schemas.ts";
+import { type RecordParams, type RegisterParams, recordParams, registerParams } from "./values.ts";
+
+export function addRegisterData(
+  app: FastifyInstance,
+  registers: Registers,
+  { access, publicUrl }: RegisterRouteContext,
+): void {
+  const announce = async (
+    request: Parameters<typeof principalOf>[0],
+    action: ActionName,
+    facts: Facts,
+  ): Promise<void> => {
+    await access?.actions.record(principalOf(request), action, facts);
+  };
+
+  app.get<{ Params: RegisterParams; Querystring: ExportQuery }>("/v1/registers/:register/export", {
+    config: { permission: "register:read" },
+    schema: {
+      tags,
+      summary: "Export all records, page by page",
+      description:
+        "Includes names and values, in the import format. Reading the first page is recorded as an administrative action.",
+      security,
+      params: registerParams,
+      querystring: exportQuery,
+      response: { 200: exportPage, ...failures },
+    },
+    async handler(request) {
+      const { register } = request.params;
+      const { after } = request.query;
+      if (after === undefined) await announce(request, "records-exported", { register });
+      return registers.exportRecords(register, after);
+    },
+  });
+
+  app.post<{ Params: RecordParams; Body: CredentialBody }>("/v1/registers/:register/records/:number/credentials", {
+    config: { permission: "register:read" },
+    schema: {
+      tags,
+      summary: "Issue a credential for the holder's wallet",
+      description: "The holder can disclose some claims and hide the others.",
+      security,
+      params: recordParams,
+      body: credentialBody,
+      response: { 200: credentialAnswer, ...failures },
+    },
+    async handler(request) {
+      const { register, number } = request.params;
+      const { before = [], holderKey } = request.body;
+      const { credential, proof } = await registers.credential(register, number, {
+        base: publicUrl ?? addressOf(request),
+        before,
+        holderKey: holderKey === undefined ? undefined : parseCoseKey(decodeBase64Url(holderKey)),
+      });
+      return { credential, proof: encodeBase64(proof) };
+    },
+  });
+
+  app.post<{ Params: RecordParams; Body: ErasureBody }>("/v1/registers/:register/records/:number/erasures", {
+    config: { permission: "object:erase" },
+    schema: {
+      tags,
+      summary: "Permanently erase names and values on a lawful order",
+      description: "The salted hashes in the log stay, so the history can still be proven.",
+      security,
+      params: recordParams,
+      body: erasureBody,
+      response: { 200: erasureAnswer, ...failures },
+    },
+    async handler(request) {
+      const { register, number } = request.params;
+      const { order, reason } = request.body;
+      const facts = { register, record: number, order, reason };
+      return registers.erase(register, number, {
+        ...request.body,
+        announce: () => announce(request, "values-erased", facts),
+      });
+    },
+  });
+}

@@ -1,0 +1,97 @@
+/** Routes that require the registrar role: importing records, refusing applications, dismissing objections. */
+import { AttestryError } from "@attestry/core";
+import type { FastifyInstance } from "fastify";
+import { principalOf } from "../../access/hook.ts";
+import { can } from "../../access/roles.ts";
+import { failures } from "../../http/schemas.ts";
+import type { Registers } from "../registers.ts";
+import type { KeptApproval } from "../store.ts";
+import { announcement, security, tags } from "./access.ts";
+import {
+  type ApplicationParams,
+  applicationParams,
+  applicationSchema,
+  type ObjectionParams,
+  objectionParams,
+  type ReasonBody,
+  type RefusalBody,
+  reasonBody,
+  refusalBody,
+} from "./application-schemas.ts";
+import type { RegisterRouteContext } from "./context.ts";
+import { type ImportBody, importAnswer, importBody } from "./schemas.ts";
+import { type RegisterParams, registerParams } from "./values.ts";
+
+export function addRegisterDuties(app: FastifyInstance, registers: Registers, { access }: RegisterRouteContext): void {
+  app.post<{ Params: RegisterParams; Body: ImportBody }>("/v1/registers/:register/import", {
+    bodyLimit: 8 * 1024 * 1024,
+    config: { permission: "register:decide" },
+    schema: {
+      tags,
+      summary: "Import records from an older register",
+      description: "Identical existing records are skipped, so an import can be repeated safely.",
+      security,
+      params: registerParams,
+      body: importBody,
+      response: { 200: importAnswer, ...failures },
+    },
+    async handler(request) {
+      const { register } = request.params;
+      const { source } = request.body;
+      return registers.importRecords(register, {
+        ...request.body,
+        announce: (count) =>
+          announcement(access, request, "records-imported", { register, records: count, ...(source && { source }) })(),
+      });
+    },
+  });
+
+  app.post<{ Params: ApplicationParams; Body: RefusalBody }>(
+    "/v1/registers/:register/applications/:application/refusal",
+    {
+      schema: {
+        tags,
+        summary: "Refuse an application",
+        description: "Requires the registrar role, or the signature of a required approver.",
+        security: [...security, {}],
+        params: applicationParams,
+        body: refusalBody,
+        response: { 200: applicationSchema, ...failures },
+      },
+      async handler(request) {
+        const { register, application } = request.params;
+        const { reason, ...signed } = request.body;
+        if (isSigned(signed)) return registers.refuseAsParty(register, application, { reason, signed });
+        if (!can(principalOf(request), "register:decide")) throw new AttestryError("POLICY_FORBIDDEN");
+        const act = announcement(access, request, "application-refused", { register, application, reason });
+        return registers.refuse(register, application, reason, act);
+      },
+    },
+  );
+
+  app.post<{ Params: ObjectionParams; Body: ReasonBody }>(
+    "/v1/registers/:register/applications/:application/objections/:party/dismissal",
+    {
+      config: { permission: "register:decide" },
+      schema: {
+        tags,
+        summary: "Dismiss an objection",
+        description: "For an objection that is unfounded or resolved. The application continues.",
+        security,
+        params: objectionParams,
+        body: reasonBody,
+        response: { 200: applicationSchema, ...failures },
+      },
+      async handler(request) {
+        const { register, application, party } = request.params;
+        const { reason } = request.body;
+        const act = announcement(access, request, "objection-set-aside", { register, application, party, reason });
+        return registers.setAside(register, application, { party, reason, announce: act });
+      },
+    },
+  );
+}
+
+function isSigned(signed: Partial<KeptApproval>): signed is KeptApproval {
+  return signed.key !== undefined && signed.signature !== undefined;
+}

@@ -1,0 +1,169 @@
+/** Public application events: as JSON, as Atom feeds, and through webhooks. */
+import type { FastifyInstance, FastifyReply, FastifyRequest } from "fastify";
+import { type TSchema, Type } from "typebox";
+import { failures } from "../../http/schemas.ts";
+import { addressOf } from "../../notary/routes/certificates.ts";
+import { writeFeed } from "../feed.ts";
+import { mostNews, type Registers } from "../registers.ts";
+import { maySeeNames, tags } from "./access.ts";
+import type { RegisterRouteContext } from "./context.ts";
+import {
+  name,
+  number,
+  type RecordParams,
+  type RegisterParams,
+  recordParams,
+  registerParams,
+  strict,
+  time,
+} from "./values.ts";
+
+const id = Type.Integer({ minimum: 0, maximum: Number.MAX_SAFE_INTEGER });
+
+interface NewsQuery {
+  readonly record?: string;
+  readonly after?: number;
+  readonly before?: number;
+}
+const newsQuery = Type.Object(
+  { record: Type.Optional(number), after: Type.Optional(id), before: Type.Optional(id) },
+  strict,
+);
+const feedQuery = Type.Object({ before: Type.Optional(id) }, strict);
+
+const item = Type.Object({
+  id,
+  type: Type.Union(["lodged", "registered", "refused"].map((type) => Type.Literal(type))),
+  register: Type.String(),
+  record: Type.String(),
+  application: id,
+  step: Type.String(),
+  reason: Type.Optional(Type.String()),
+  time,
+  link: Type.String(),
+});
+const newsList: TSchema = Type.Object({ news: Type.Array(item) });
+
+interface FollowBody {
+  readonly url: string;
+  readonly record?: string;
+}
+const followBody = Type.Object(
+  {
+    url: Type.String({ maxLength: 2000, pattern: "^https?://", description: "https://…" }),
+    record: Type.Optional(number),
+  },
+  strict,
+);
+const newFollow = Type.Object({
+  id: Type.String(),
+  secret: Type.String({ description: "The secret that signs the messages (Standard Webhooks 1.0)" }),
+});
+
+interface FollowParams extends RegisterParams {
+  readonly follow: string;
+}
+const followParams = Type.Object({ register: name, follow: name }, strict);
+
+export function addRegisterNews(
+  app: FastifyInstance,
+  registers: Registers,
+  { notary, publicUrl, registering }: RegisterRouteContext,
+): void {
+  const baseOf = (request: FastifyRequest): string => publicUrl ?? addressOf(request);
+
+  app.get<{ Params: RegisterParams; Querystring: NewsQuery }>("/v1/registers/:register/news", {
+    schema: {
+      tags,
+      summary: "List application events, newest first",
+      description: "At most 100. An application appears once one of its parties has signed it.",
+      params: registerParams,
+      querystring: newsQuery,
+      response: { 200: newsList, ...failures },
+    },
+    async handler(request) {
+      const { params, query, principal } = request;
+      return { news: await registers.news(params.register, query, baseOf(request), maySeeNames(principal)) };
+    },
+  });
+
+  async function sendFeed(
+    request: FastifyRequest,
+    reply: FastifyReply,
+    register: string,
+    record?: string,
+  ): Promise<FastifyReply> {
+    const base = baseOf(request);
+    const { before } = request.query as { readonly before?: number };
+    const news = await registers.news(register, { record, before }, base);
+    const title = registers.title(register);
+    const page = `${base}/registers${record === undefined ? `?in=${encodeURIComponent(register)}` : `/${encodeURIComponent(register)}/records/${encodeURIComponent(record)}`}`;
+    const own = new URL(request.url, base);
+    own.search = "";
+    const feed = writeFeed({
+      title: record === undefined ? title : `${title}: ${record}`,
+      origin: notary.origin,
+      self: own.href,
+      page,
+      next: news.length < mostNews ? undefined : `${own.href}?before=${news.at(-1)?.id}`,
+      news,
+    });
+    const tag = `W/"${news[0]?.id ?? 0}-${before ?? ""}"`;
+    reply.header("etag", tag);
+    if (request.headers["if-none-match"] === tag) return reply.code(304).send();
+    return reply.type("application/atom+xml; charset=utf-8").send(feed);
+  }
+
+  app.get<{ Params: RegisterParams }>("/v1/registers/:register/feed.atom", {
+    schema: {
+      tags,
+      summary: "Application events as an Atom feed",
+      params: registerParams,
+      querystring: feedQuery,
+      produces: ["application/atom+xml"],
+    },
+    handler: async (request, reply) => sendFeed(request, reply, request.params.register),
+  });
+
+  app.get<{ Params: RecordParams }>("/v1/registers/:register/records/:number/feed.atom", {
+    schema: {
+      tags,
+      summary: "An Atom feed of one record",
+      params: recordParams,
+      querystring: feedQuery,
+      produces: ["application/atom+xml"],
+    },
+    handler: async (request, reply) => sendFeed(request, reply, request.params.register, request.params.number),
+  });
+
+  app.post<{ Params: RegisterParams; Body: FollowBody }>("/v1/registers/:register/follows", {
+    schema: {
+      tags,
+      summary: "Subscribe a webhook to application events",
+      description:
+        "For one record or the whole register. The URL first receives a `challenge` and must echo it. Messages are signed according to " +
+        "Standard Webhooks 1.0 and retried for three days. Status 410 ends the subscription.",
+      params: registerParams,
+      body: followBody,
+      response: { 200: newFollow, ...failures },
+    },
+    async handler({ ip, params, body }) {
+      registering?.take(ip, 1);
+      return registers.follow(params.register, body.url, body.record);
+    },
+  });
+
+  app.post<{ Params: FollowParams; Body: { readonly secret: string } }>("/v1/registers/:register/follows/:follow/end", {
+    schema: {
+      tags,
+      summary: "Unsubscribe a webhook",
+      params: followParams,
+      body: Type.Object({ secret: Type.String({ maxLength: 200 }) }, strict),
+      response: { 200: Type.Object({}), ...failures },
+    },
+    async handler({ params, body }) {
+      await registers.unfollow(params.follow, body.secret);
+      return {};
+    },
+  });
+}

@@ -1,0 +1,69 @@
+/** Court orders about records. The court's signature authenticates them, so no account is needed. */
+import { decodeBase64Url } from "@attestry/core";
+import type { FastifyInstance } from "fastify";
+import { failures } from "../../http/schemas.ts";
+import type { Registers } from "../registers.ts";
+import { tags } from "./access.ts";
+import {
+  type AnswerBody,
+  answerBody,
+  type OrderBody,
+  type OrderParams,
+  orderBody,
+  orderParams,
+  orderSchema,
+} from "./application-schemas.ts";
+import type { RegisterRouteContext } from "./context.ts";
+import { type RegisterParams, registerParams } from "./values.ts";
+
+export function addRegisterOrders(
+  app: FastifyInstance,
+  registers: Registers,
+  { registering }: RegisterRouteContext,
+): void {
+  app.post<{ Params: RegisterParams; Body: OrderBody }>("/v1/registers/:register/orders", {
+    bodyLimit: 1024 * 1024,
+    schema: {
+      tags,
+      summary: "Submit a court order",
+      description:
+        "The order lists changes to records, and is signed by a key in the office `court`. The notary applies for " +
+        "the steps that take effect immediately. Resubmitting an order is safe.",
+      params: registerParams,
+      body: orderBody,
+      response: { 200: orderSchema, ...failures },
+    },
+    async handler({ ip, params, body }) {
+      registering?.take(ip, 1);
+      const { order, approvals, applications = [] } = body;
+      const steps = applications.map(({ step, values = [] }) => ({ step: decodeBase64Url(step), values }));
+      return registers.takeOrder(params.register, { order: decodeBase64Url(order), approvals, applications: steps });
+    },
+  });
+
+  app.get<{ Params: OrderParams }>("/v1/registers/:register/orders/:number", {
+    schema: {
+      tags,
+      summary: "A court order and whether it is in force",
+      params: orderParams,
+      response: { 200: orderSchema, ...failures },
+    },
+    handler: async ({ params }) => registers.readOrder(params.register, params.number),
+  });
+
+  app.post<{ Params: OrderParams; Body: AnswerBody }>("/v1/registers/:register/orders/:number/withdrawal", {
+    schema: {
+      tags,
+      summary: "End a court order",
+      description:
+        "Signed by the court. Changes made under the order remain; the response lists the records that depend on it.",
+      params: orderParams,
+      body: answerBody,
+      response: { 200: orderSchema, ...failures },
+    },
+    async handler({ ip, params, body: { reason, ...signed } }) {
+      registering?.take(ip, 1);
+      return registers.endOrder(params.register, params.number, { reason, signed });
+    },
+  });
+}

@@ -1,0 +1,38 @@
+/**
+ * Registers: everybody may read what is public and sign applications; importing, refusing and extracts require a
+ * registrar.
+ */
+import { AttestryError } from "@attestry/core";
+import type { FastifyInstance } from "fastify";
+import { forbidCaching } from "../../http/no-store.ts";
+import { addRegisterApplications } from "./applications.ts";
+import type { RegisterRouteContext } from "./context.ts";
+import { addRegisterData } from "./data.ts";
+import { addRegisterDuties } from "./duties.ts";
+import { addRegisterNews } from "./news.ts";
+import { addRegisterOrders } from "./orders.ts";
+import { addRegisterRecords } from "./records.ts";
+import { addRegisterRules } from "./rules.ts";
+
+export async function registerRoutes(app: FastifyInstance, context: RegisterRouteContext): Promise<void> {
+  const { registers } = context;
+  if (registers === undefined) return addRefusal(app, context.noRegisters);
+  forbidCaching(app);
+  addRegisterRecords(app, registers, context);
+  addRegisterApplications(app, registers, context);
+  addRegisterNews(app, registers, context);
+  addRegisterOrders(app, registers, context);
+  addRegisterDuties(app, registers, context);
+  addRegisterRules(app, registers, context);
+  addRegisterData(app, registers, context);
+}
+
+/** @param reason why there are none */
+function addRefusal(app: FastifyInstance, reason = ""): void {
+  const refuse = async (): Promise<never> => {
+    const message = `This notary keeps no registers. ${reason}`;
+    throw new AttestryError("NOT_FOUND", message);
+  };
+  app.all("/v1/registers", { schema: { hide: true } }, refuse);
+  app.all("/v1/registers/*", { schema: { hide: true } }, refuse);
+}

@@ -1,0 +1,156 @@
+/**
+ * Changes to a register's rules or office holders: an administrator proposes one, and the office holders approve it
+ * with their own keys.
+ */
+import type { Party } from "@attestry/core/register";
+import type { FastifyInstance } from "fastify";
+import { type TSchema, Type } from "typebox";
+import { failures } from "../../http/schemas.ts";
+import type { Registers } from "../registers.ts";
+import type { KeptApproval } from "../store.ts";
+import { announcement, security, tags } from "./access.ts";
+import { approvalBody } from "./application-schemas.ts";
+import type { RegisterRouteContext } from "./context.ts";
+import { registerSummaries, rulesSchema } from "./schemas.ts";
+import { hash, name, type RegisterParams, registerParams, strict, time } from "./values.ts";
+
+interface OfficeParams extends RegisterParams {
+  readonly office: string;
+}
+const officeParams = Type.Object({ register: name, office: name }, strict);
+
+interface ProposalParams extends RegisterParams {
+  readonly proposal: string;
+}
+const proposalParams = Type.Object({ register: name, proposal: hash }, strict);
+
+const parties = Type.Array(Type.String({ pattern: "^[0-9a-f]{64}$", description: "Thumbprint of a key (RFC 9679)" }), {
+  maxItems: 1024,
+});
+const partiesBody = Type.Object({ parties }, strict);
+const officialsBody = Type.Object({ officials: Type.Record(name, parties, { minProperties: 1 }) }, strict);
+const textBody = Type.Object({ text: Type.String({ description: "The rule file (docs/format/register.md)" }) }, strict);
+
+const proposal = Type.Object({
+  id: hash,
+  version: Type.Integer(),
+  text: Type.String(),
+  changes: Type.Array(Type.String()),
+  approvedBy: Type.Array(hash),
+  missing: Type.Array(Type.Object({ as: Type.String() })),
+  proposedAt: time,
+  until: time,
+});
+const proposalList: TSchema = Type.Object({ proposals: Type.Array(proposal) });
+const change: TSchema = Type.Object({ inForce: rulesSchema, proposal: Type.Optional(proposal) });
+
+const answers = { 200: change, ...failures };
+const config = { permission: "register:appoint" } as const;
+const waits =
+  "The change takes effect once holders of the offices listed under `amend` have signed it, or immediately until those offices are filled.";
+
+export function addRegisterRules(
+  app: FastifyInstance,
+  registers: Registers,
+  { access, registering }: RegisterRouteContext,
+): void {
+  app.get<{ Params: RegisterParams }>("/v1/registers/:register/rules/proposals", {
+    schema: {
+      tags,
+      summary: "List rule changes awaiting approval",
+      params: registerParams,
+      response: { 200: proposalList, ...failures },
+    },
+    handler: async ({ params }) => ({ proposals: await registers.proposals(params.register) }),
+  });
+
+  app.post<{ Params: RegisterParams; Body: { readonly text: string } }>("/v1/registers/:register/rules/proposals", {
+    bodyLimit: 2 * 1024 * 1024,
+    config,
+    schema: {
+      tags,
+      summary: "Propose a rule file, or create a register from one",
+      description: waits,
+      security,
+      params: registerParams,
+      body: textBody,
+      response: answers,
+    },
+    async handler(request) {
+      const { register } = request.params;
+      const announce = announcement(access, request, "rules-proposed", { register });
+      return registers.proposeRules(register, request.body.text, announce);
+    },
+  });
+
+  app.post<{ Params: ProposalParams; Body: KeptApproval }>(
+    "/v1/registers/:register/rules/proposals/:proposal/approvals",
+    {
+      schema: {
+        tags,
+        summary: "Approve a rule change",
+        description: "Takes an office holder's signature over the change's id.",
+        params: proposalParams,
+        body: approvalBody,
+        response: answers,
+      },
+      async handler({ ip, params, body }) {
+        registering?.take(ip, 1);
+        return registers.approveRules(params.register, params.proposal, body);
+      },
+    },
+  );
+
+  app.post<{ Params: RegisterParams; Body: { readonly officials: Readonly<Record<string, readonly Party[]>> } }>(
+    "/v1/registers/:register/offices",
+    {
+      config,
+      schema: {
+        tags,
+        summary: "Appoint people to offices",
+        description: `The given keys replace the current office holders. ${waits}`,
+        security,
+        params: registerParams,
+        body: officialsBody,
+        response: answers,
+      },
+      async handler(request) {
+        const { register } = request.params;
+        const { officials } = request.body;
+        const facts = Object.entries(officials).map(([office, keys]) => `${office}: ${keys.join(" ")}`);
+        const announce = announcement(access, request, "officials-appointed", {
+          register,
+          officials: facts.join("; "),
+        });
+        return registers.proposeOfficials(register, officials, announce);
+      },
+    },
+  );
+
+  app.post<{ Params: OfficeParams; Body: { readonly parties: readonly Party[] } }>(
+    "/v1/registers/:register/offices/:office",
+    {
+      config,
+      schema: {
+        tags,
+        summary: "Appoint people to one office",
+        description: waits,
+        security,
+        params: officeParams,
+        body: partiesBody,
+        response: {
+          200: Type.Object({ registers: registerSummaries, proposal: Type.Optional(proposal) }),
+          ...failures,
+        },
+      },
+      async handler(request) {
+        const { register, office } = request.params;
+        const { parties: keys } = request.body;
+        const facts = { register, office, parties: keys.join(" ") };
+        const announce = announcement(access, request, "officials-appointed", facts);
+        const { proposal } = await registers.proposeOfficials(register, { [office]: keys }, announce);
+        return { registers: await registers.list(), ...(proposal && { proposal }) };
+      },
+    },
+  );
+}

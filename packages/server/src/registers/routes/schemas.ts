@@ -1,0 +1,176 @@
+/** JSON schemas of registers and their records. */
+import type { OldRecord } from "@attestry/core/client";
+import { type TSchema, Type } from "typebox";
+import { applicationSummary } from "./application-schemas.ts";
+import { oldRecord } from "./data-schemas.ts";
+import { hash, name, number, parcel, positive, strict, text, time, uint } from "./values.ts";
+
+export interface FindQuery {
+  readonly holder?: string;
+  readonly parcel?: string;
+}
+export const findQuery: TSchema = Type.Object(
+  {
+    holder: Type.Optional({ ...text, description: "A name; case, accents and punctuation are ignored" }),
+    parcel: Type.Optional(number),
+  },
+  { ...strict, minProperties: 1, maxProperties: 1 },
+);
+export const foundRecords: TSchema = Type.Object({ records: Type.Array(Type.String()) });
+
+export interface ImportBody {
+  readonly records: readonly OldRecord[];
+  readonly source?: string;
+  readonly dryRun?: boolean;
+}
+export const importBody: TSchema = Type.Object(
+  {
+    records: Type.Array(oldRecord, { maxItems: 4096 }),
+    source: Type.Optional({ ...hash, description: "SHA-256 of the file that the records come from" }),
+    dryRun: Type.Optional(
+      Type.Boolean({ description: "Reports the outcome for each record without changing anything" }),
+    ),
+  },
+  strict,
+);
+export const importAnswer: TSchema = Type.Object({
+  imported: uint,
+  unchanged: uint,
+  refused: Type.Array(Type.Object({ at: uint, number: Type.String(), reason: Type.String(), why: Type.String() })),
+});
+
+export interface ExtractBody {
+  readonly language?: "en" | "es";
+}
+export const extractBody: TSchema = Type.Object(
+  { language: Type.Optional(Type.Union([Type.Literal("en"), Type.Literal("es")], { default: "en" })) },
+  strict,
+);
+export const extractAnswer: TSchema = Type.Object(
+  { pdf: Type.String(), proof: Type.String() },
+  { description: "The extract and its proof file, base64" },
+);
+
+export interface ExtractParams {
+  readonly sha256: string;
+}
+export const extractParams: TSchema = Type.Object({ sha256: hash }, strict);
+export const extractStatus: TSchema = Type.Object({
+  register: Type.String(),
+  number: Type.String(),
+  version: positive,
+  standing: Type.Union(["current", "outdated", "revoked"].map((standing) => Type.Literal(standing))),
+  issuedAt: time,
+  entryIndex: uint,
+  since: Type.Array(Type.Object({ version: positive, name: Type.String(), registeredAt: time })),
+});
+
+export const registerSummaries: TSchema = Type.Array(
+  Type.Object({
+    name,
+    title: Type.String(),
+    records: uint,
+    rules: hash,
+    steps: Type.Array(Type.String()),
+    offices: Type.Array(Type.String()),
+    decidedBy: Type.String(),
+  }),
+);
+export const registerList: TSchema = Type.Object({ registers: registerSummaries });
+
+export const rulesSchema: TSchema = Type.Object({
+  register: Type.String(),
+  version: positive,
+  hash,
+  text: Type.String({ description: "The rule file (JSON); its SHA-256 is the hash" }),
+});
+
+export interface SearchQuery {
+  readonly q: string;
+}
+export const searchQuery: TSchema = Type.Object(
+  { q: { ...text, description: "A record or parcel number, a prefix of one, or a complete place name" } },
+  strict,
+);
+export const searchAnswer: TSchema = Type.Object({
+  records: Type.Array(Type.Object({ number: Type.String(), state: Type.String(), parcels: Type.Array(parcel) })),
+});
+
+export const recordSchema: TSchema = Type.Object({
+  register: Type.String(),
+  number: Type.String(),
+  version: positive,
+  since: Type.Integer({ minimum: 1, description: "Extracts of this version or later are still current" }),
+  state: Type.String(),
+  holders: Type.Array(
+    Type.Object({
+      name: Type.Optional(Type.String({ description: "For readers with a role that allows it" })),
+      share: Type.String({ description: "1/2" }),
+      party: hash,
+      joint: Type.Optional(uint),
+    }),
+  ),
+  entries: Type.Array(
+    Type.Object({
+      id: Type.String(),
+      kind: Type.String(),
+      party: Type.Optional(hash),
+      name: Type.Optional(Type.String()),
+      rank: Type.Optional(uint),
+      order: Type.Optional(Type.String({ description: "Number of the underlying court order" })),
+      amount: Type.Optional({ ...uint, description: "In the smallest unit of the currency" }),
+      currency: Type.Optional(Type.String({ description: "ISO 4217" })),
+      until: Type.Optional(time),
+    }),
+  ),
+  parcels: Type.Array(parcel),
+  fields: Type.Array(Type.Object({ name: Type.String(), digest: hash, value: Type.Optional(Type.String()) })),
+  links: Type.Optional(
+    Type.Array(
+      Type.Object({
+        kind: Type.String(),
+        record: Type.String(),
+        frozen: Type.Optional(
+          Type.Boolean({ description: "Orders only: whether the freeze is in effect on that record" }),
+        ),
+        application: Type.Optional({
+          ...uint,
+          description:
+            "The application in that record's register to freeze or unfreeze it, which awaits a court of that register",
+        }),
+      }),
+      {
+        description: "Related records: its predecessors, or those that an order freezes (land/4711)",
+      },
+    ),
+  ),
+  outline: Type.Optional(Type.Unknown({ description: "The land's boundary: a GeoJSON geometry" })),
+  applications: Type.Array(applicationSummary, { description: "Pending applications, oldest first" }),
+  steps: Type.Array(
+    Type.Object({
+      version: positive,
+      name: Type.String(),
+      application: uint,
+      lodgedAt: time,
+      registeredAt: time,
+      entryIndex: uint,
+      instruments: Type.Array(hash, { description: "SHA-256 of the supporting documents" }),
+      closed: Type.Optional(Type.Array(Type.String(), { description: "Other records that it closed" })),
+      opened: Type.Optional(Type.Array(Type.String(), { description: "Successors of the closed records" })),
+    }),
+  ),
+  rules: hash,
+  decidedBy: Type.String(),
+  ledger: Type.Optional(
+    Type.Object(
+      {
+        chainId: positive,
+        contract: Type.String(),
+        state: Type.Union(["in force", "absent", "different", "unreachable"].map((state) => Type.Literal(state))),
+        block: Type.Optional(uint),
+        made: Type.Optional({ ...hash, description: "The ledger's step that approvals of the next step build on" }),
+      },
+      { description: "The contract that must accept each step, and whether its copy of the record is current" },
+    ),
+  ),
+});

@@ -1,0 +1,42 @@
+/** Audits the stored renewals: each proof against the sealed root and the log's entry, and each renewal against the next. */
+import { existsSync } from "node:fs";
+import { isAttestryError } from "@attestry/core";
+import { checkFile } from "../log/audit/files.ts";
+import type { Finding } from "../log/audit/finding.ts";
+import type { LogStore } from "../log/store/log-store.ts";
+import { renewalsFolder } from "./folder.ts";
+
+const cure = "Restore it from a backup.";
+
+/** A file is restored as a whole, so its first flaw is enough. @returns what was not checked, as sentences */
+export async function* auditRenewals(data: string, store: LogStore): AsyncGenerator<Finding, string[]> {
+  const folder = renewalsFolder(data);
+  if (!existsSync(folder)) return [];
+  const { listRenewals } = await import("./stored.ts");
+  const { checkRenewalFile } = await import("./check-file.ts");
+  const numbers = listRenewals(folder);
+  const limits: string[] = [];
+  let before: Uint8Array | undefined;
+  for (const [at, number] of numbers.entries()) {
+    const file = `renewals/${number}.db`;
+    if ((numbers[at - 1] ?? 0) !== number - 1) {
+      const lost = `renewals/${number - 1}.db`;
+      yield { record: "storage", problem: "missing", at: { file: lost }, message: `${lost} is missing. ${cure}` };
+      before = undefined;
+    }
+    const damage = checkFile(data, { file, tables: ["blocks", "paths", "renewal"] });
+    yield* damage;
+    const earlier = before;
+    before = undefined;
+    if (damage.length > 0) continue;
+    try {
+      const { seal, sealers } = await checkRenewalFile(`${folder}/${number}.db`, store, earlier);
+      before = seal;
+      limits.push(`Whether ${file} was sealed by whom it should be. It names ${sealers.join(" and ")}.`);
+    } catch (error) {
+      if (!isAttestryError(error)) throw error;
+      yield { record: "storage", problem: "changed", at: { file }, message: error.message };
+    }
+  }
+  return limits;
+}

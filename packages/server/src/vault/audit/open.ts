@@ -1,0 +1,91 @@
+/** Audits a data folder's vault, over the log that was already audited. It may run beside the notary. */
+import { existsSync } from "node:fs";
+import { isAttestryError } from "@attestry/core";
+import type { Storage } from "../../app/storage/storage.ts";
+import { namesOf, readOwnKeys } from "../../keys/own-keys.ts";
+import type { Finding } from "../../log/audit/finding.ts";
+import { type AuditedLog, auditedLog } from "../../log/audit/read-log.ts";
+import type { LogStore } from "../../log/store/log-store.ts";
+import type { Catalogue } from "../catalogue/catalogue.ts";
+import type { KeyWrapper } from "../keys/key-wrapper.ts";
+import { openVaultStorage, type VaultLocation, type VaultStorage } from "../open.ts";
+import { openKeysToRead } from "../open-keys.ts";
+import { auditVault, type VaultAuditSummary } from "./audit.ts";
+
+export interface AuditVaultOptions extends VaultLocation {
+  readonly storage: Storage;
+  /** The log, which was already audited. */
+  readonly log: LogStore;
+  /** Called now and then with the number of objects done. */
+  readonly onProgress?: ((done: number) => void) | undefined;
+}
+
+/**
+ * Yields each inconsistency, and returns the summary; undefined when there is no vault. Without the keyring's
+ * passphrase, given or stored beside it, no content is decrypted.
+ * @throws USAGE_PASSPHRASE (wrong), as `openVaultStorage`
+ */
+export async function* auditVaultData({
+  storage,
+  log,
+  onProgress,
+  ...location
+}: AuditVaultOptions): AsyncGenerator<Finding, VaultAuditSummary | undefined> {
+  await using open = new AsyncDisposableStack();
+  const vault = await openExisting(() => openVaultStorage(storage, location.folder, true));
+  open.defer(() => vault?.catalogue.close());
+  open.defer(() => vault?.objects.close());
+  const issuers = namesOf(await readOwnKeys(location.folder));
+  if (vault === undefined) return yield* auditWithout(auditedLog(log), issuers);
+  const keys = yield* keysOf(vault.catalogue, location);
+  return yield* auditVault({
+    ...vault,
+    keys,
+    log: auditedLog(log),
+    issuers,
+    replaced: await auditedLog(log).replaced(issuers),
+    ...(onProgress === undefined ? {} : { onProgress }),
+  });
+}
+
+/** When the catalogue is missing, the log may show that there was one. */
+async function* auditWithout(
+  log: AuditedLog,
+  issuers: readonly string[],
+): AsyncGenerator<Finding, VaultAuditSummary | undefined> {
+  let [events, first] = [0, -1];
+  for await (const { index } of log.custody(issuers)) {
+    if (events === 0) first = index;
+    events += 1;
+  }
+  if (events === 0) return undefined;
+  const message = `The vault's catalogue is missing, and the log has ${events} of its events. Restore it from a backup.`;
+  yield { record: "storage", problem: "missing", at: { entry: first }, expected: `${events} events`, message };
+  return { objects: 0, events: 0, bytes: 0, findings: 1, limits: [] };
+}
+
+async function openExisting(open: () => Promise<VaultStorage>): Promise<VaultStorage | undefined> {
+  try {
+    return await open();
+  } catch (error) {
+    if (isAttestryError(error) && error.code === "NOT_FOUND") return undefined;
+    throw error;
+  }
+}
+
+/** The keys, if available; a missing key that is needed is a finding. Creates none. */
+async function* keysOf(
+  catalogue: Catalogue,
+  location: VaultLocation,
+): AsyncGenerator<Finding, Pick<KeyWrapper, "unwrap"> | undefined> {
+  const { folder, passphrase } = location;
+  const needed = await catalogue.listWrappers().catch(() => []); // problems of the catalogue are reported later
+  const needsKeyring = needed.some((id) => id.startsWith("local:"));
+  if (needsKeyring && !existsSync(folder.vaultKeyring)) {
+    const message = `The vault's keyring is missing, so its objects cannot be decrypted. Restore ${folder.vaultKeyring} from a backup.`;
+    yield { record: "storage", problem: "missing", at: {}, message };
+    return undefined;
+  }
+  const isLocked = needsKeyring && passphrase === undefined && !existsSync(folder.vaultPassphrase);
+  return isLocked ? undefined : openKeysToRead(location, needed);
+}

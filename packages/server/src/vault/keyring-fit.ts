@@ -1,0 +1,43 @@
+/** Whether a keyring fits what is stored. The ids of its keys can be read without the passphrase. */
+import { existsSync, readFileSync } from "node:fs";
+import { isAttestryError } from "@attestry/core";
+import type { DataFolder } from "../folder/data-folder.ts";
+import { wrapperIdOf } from "./keys/key-wrapper.ts";
+import { parseKeyring } from "./keys/keyring-file.ts";
+
+/** `unfinished`: it fits, and has a further key from an interrupted replacement. `other`: also a damaged one. */
+export type KeyringFit = "fits" | "unfinished" | "missing" | "other";
+
+/** @param wrapped the registers' stored key */
+export function fitOfKeyring({ registersKeyring: path }: DataFolder, wrapped: Uint8Array): KeyringFit {
+  if (!existsSync(path)) return "missing";
+  const ids = listKeyIds(path);
+  if (!ids.includes(idOf(wrapped))) return "other";
+  return ids.length > 1 ? "unfinished" : "fits";
+}
+
+/** Whether a key's id is that of a keyring, and the vault's does not have it. */
+export function lackedByVault({ vaultKeyring }: DataFolder): (id: string) => boolean {
+  const held = listKeyIds(vaultKeyring);
+  return (id) => id.startsWith("local:") && !held.includes(id);
+}
+
+/** None when the keyring is missing or damaged. */
+function listKeyIds(path: string): string[] {
+  if (!existsSync(path)) return [];
+  return unlessDamaged(() => parseKeyring(readFileSync(path, "utf8"), path).names.map(({ id }) => id), []);
+}
+
+const idOf = (wrapped: Uint8Array): string => unlessDamaged(() => wrapperIdOf(wrapped), "");
+
+function unlessDamaged<T>(read: () => T, otherwise: T): T {
+  try {
+    return read();
+  } catch (error) {
+    if (isAttestryError(error) && error.code === "FATAL_CORRUPT") return otherwise;
+    throw error;
+  }
+}
+
+export const lacksKey = "keys/registers.keyring lacks the key that the names in the registers are encrypted with.";
+export const vaultLacksKey = "keys/vault.keyring lacks a key that stored records need.";

@@ -1,0 +1,136 @@
+/**
+ * The vault's maintenance, for administrators: record classes, keys and their rotation, and the clean-up. Nothing here
+ * concerns a single record.
+ */
+import { isAttestryError } from "@attestry/core";
+import { recordClassName } from "@attestry/core/client";
+import type { FastifyInstance } from "fastify";
+import { type TSchema, Type } from "typebox";
+import type { ActionName, Facts } from "../../access/action-event.ts";
+import { principalOf } from "../../access/hook.ts";
+import { forbidCaching } from "../../http/no-store.ts";
+import { failures } from "../../http/schemas.ts";
+import { maxRetentionDays, type Retention } from "../retention.ts";
+import type { VaultRouteContext } from "./context.ts";
+import { classList, toClassList } from "./schemas.ts";
+
+const tags = ["vault"];
+const security = [{ administrator: [] }];
+const config = { permission: "vault:manage" } as const;
+const uint = Type.Integer({ minimum: 0 });
+
+const keyState: TSchema = Type.Object({
+  key: Type.String({ description: "The current key-encryption key" }),
+  pending: Type.Integer({ description: "Data keys that are still wrapped with another key: a rotation is unfinished" }),
+  rotation: Type.Object({
+    state: Type.String({ description: "none, running, done or failed" }),
+    done: uint,
+    total: uint,
+    problem: Type.Optional(Type.String()),
+  }),
+});
+
+interface ClassSetting {
+  readonly name: string;
+  readonly retention: Retention;
+}
+
+const classSetting: TSchema = Type.Object(
+  {
+    name: Type.String({ ...recordClassName }),
+    retention: Type.Union([Type.Integer({ minimum: 0, maximum: maxRetentionDays * 86_400 }), Type.Literal("forever")], {
+      description: "Minimum retention of objects stored from now on, in seconds, or forever",
+    }),
+  },
+  { additionalProperties: false },
+);
+
+const rotateBody: TSchema = Type.Object(
+  {
+    forget: Type.Optional(
+      Type.Boolean({
+        description: "Delete keys that are no longer needed; data wrapped with them can never be decrypted again",
+      }),
+    ),
+  },
+  { additionalProperties: false },
+);
+
+export async function vaultRoutes(app: FastifyInstance, { vault, access }: VaultRouteContext): Promise<void> {
+  if (vault === undefined) return;
+  forbidCaching(app);
+
+  app.post<{ Body: ClassSetting }>("/v1/record-classes", {
+    config,
+    schema: {
+      tags,
+      summary: "Add a record class, or change its retention",
+      description: "Stored records keep the retention that they were stored or moved with.",
+      security,
+      body: classSetting,
+      response: { 200: classList, ...failures },
+    },
+    async handler(request) {
+      const { name, retention } = request.body;
+      const before = vault.recordClasses.get(name);
+      if (before !== retention) {
+        const isNew = before === undefined;
+        const facts = { name, retention, ...(isNew ? {} : { before }) };
+        await access?.actions.record(principalOf(request), isNew ? "class-added" : "class-changed", facts);
+        await vault.setRecordClass(name, retention);
+      }
+      return toClassList(vault.recordClasses);
+    },
+  });
+
+  app.get("/v1/vault/keys", {
+    config,
+    schema: {
+      tags,
+      summary: "The vault's keys, and the state of a rotation",
+      security,
+      response: { 200: keyState, ...failures },
+    },
+    handler: () => vault.keyState(),
+  });
+
+  app.post<{ Body: { forget?: boolean } }>("/v1/vault/keys/rotate", {
+    config,
+    schema: {
+      tags,
+      summary: "Create a new key-encryption key, and wrap every data key with it",
+      description:
+        "Content is not re-encrypted. The rotation runs in the background; started again after an interruption, it resumes.",
+      security,
+      body: rotateBody,
+      response: { 200: keyState, ...failures },
+    },
+    async handler(request) {
+      const forget = request.body.forget === true;
+      const record = async (action: ActionName, facts: Facts = {}): Promise<void> =>
+        access?.actions.record(principalOf(request), action, { forget, ...facts });
+      try {
+        return await vault.rotate({ forget, onBegin: () => record("keys-rotated") });
+      } catch (error) {
+        const problem = isAttestryError(error) ? error.code : "FATAL_INTERNAL";
+        await record("keys-not-rotated", { problem }).catch(() => {}); // when nothing can be recorded, nothing was done
+        throw error;
+      }
+    },
+  });
+
+  app.post("/v1/vault/sweep", {
+    config,
+    schema: {
+      tags,
+      summary: "Remove abandoned uploads and data left by crashes",
+      description: "The notary also does this once a day.",
+      security,
+      response: { 200: Type.Object({ uploads: uint, orphans: uint }), ...failures },
+    },
+    async handler(request) {
+      await access?.actions.record(principalOf(request), "vault-swept", {});
+      return vault.sweep();
+    },
+  });
+}

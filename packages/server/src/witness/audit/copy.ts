@@ -1,0 +1,33 @@
+/** A running witness locks its file against readers too, so the audit reads a copy. */
+import { readFileSync, writeFileSync } from "node:fs";
+import { AttestryError } from "@attestry/core";
+import { systemReason } from "../../system/system-reason.ts";
+
+/** SQLite writes it anew whenever it starts the write-ahead file over (https://sqlite.org/fileformat.html#walformat). */
+const headerLength = 32;
+
+/**
+ * Copies what a crash at one moment would have left. Closing the file releases this process's locks on it, so a witness
+ * must not run in the same one. @throws UNAVAILABLE_STORAGE
+ */
+export function copyDatabase(path: string, target: string): void {
+  const readBoth = (): [Buffer, Buffer] => [read(path), read(`${path}-wal`)];
+  for (let attempt = 0; attempt < 100; attempt++) {
+    const [[pages, ahead], [pagesAfter, aheadAfter]] = [readBoth(), readBoth()];
+    if (!pages.equals(pagesAfter) || !ahead.subarray(0, headerLength).equals(aheadAfter.subarray(0, headerLength)))
+      continue;
+    writeFileSync(target, pages);
+    if (ahead.length > 0) writeFileSync(`${target}-wal`, ahead);
+    return;
+  }
+  throw new AttestryError("UNAVAILABLE_STORAGE", `${path} changes without a pause. Try again.`);
+}
+
+function read(path: string): Buffer {
+  try {
+    return readFileSync(path);
+  } catch (cause) {
+    if ((cause as NodeJS.ErrnoException).code === "ENOENT") return Buffer.alloc(0);
+    throw new AttestryError("UNAVAILABLE_STORAGE", `${path} cannot be read: ${systemReason(cause)}.`, { cause });
+  }
+}
