@@ -18,7 +18,7 @@ export type { EvmLedger } from "./anchor/evm/ledger.ts";
 export type { FabricAnchor } from "./anchor/fabric/anchor.ts";
 export { checkFabricAnchor } from "./anchor/fabric/kind.ts";
 export type { FabricLedger } from "./anchor/fabric/ledger.ts";
-export type { AnchorFinding, TrustedLedger } from "./anchor/finding.ts";
+export type { AnchorFinding, TrustedLedger } from "./anchor/ledger.ts";
 export { parseTrustedLedger, trustEntryFromStatus } from "./anchor/trusted.ts";
 export {
   concatBytes,
@@ -32,6 +32,16 @@ export {
   encodeUtf8,
   equalBytes,
 } from "./bytes.ts";
+export {
+  type CheckedEvent,
+  type CustodyProblem,
+  checkCustody,
+  checkCustodyEvent,
+  type ReadEvent,
+  readCustody,
+} from "./client/custody/check.ts";
+export type { CustodyContext, CustodyContext as CustodyMeans } from "./client/custody/context.ts";
+export type { CustodyIssuers } from "./client/custody/hand-over.ts";
 export {
   type CborKey,
   type CborMap,
@@ -64,15 +74,6 @@ export {
   verifySignature,
 } from "./crypto/index.ts";
 export {
-  type CheckedEvent,
-  type CustodyProblem,
-  checkCustody,
-  checkCustodyEvent,
-  type ReadEvent,
-  readCustody,
-} from "./custody/check.ts";
-export type { CustodyContext, CustodyContext as CustodyMeans } from "./custody/context.ts";
-export {
   type CustodyAct,
   type CustodyEvent,
   type CustodyFacts,
@@ -82,7 +83,6 @@ export {
   handOverKind,
   parseCustodyEvent,
 } from "./custody/event.ts";
-export type { CustodyIssuers } from "./custody/hand-over.ts";
 export * from "./errors.ts";
 export {
   type EvidenceBundle,
@@ -178,10 +178,10 @@ export {
   startOf,
 } from "./recording/recording.ts";
 export { maxRenewals, type RenewalHash, type RenewalRule } from "./renewal/rule.ts";
+export { decodeSavedProof } from "./saved-proof.ts";
 export { decodeSavedText, isInCodePage } from "./saved-text.ts";
 export { type Evidence, encodeEvidence, parseEvidence } from "./statement/evidence.ts";
 export {
-  decodeSavedProof,
   encodeProofFile,
   isProofFileName,
   maxProofFileLength,

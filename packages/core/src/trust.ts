@@ -4,7 +4,7 @@
  */
 
 import { parseEvmLedger } from "./anchor/evm/trusted.ts";
-import type { TrustedLedger } from "./anchor/finding.ts";
+import type { TrustedLedger } from "./anchor/ledger.ts";
 import { parseTrustedLedger } from "./anchor/trusted.ts";
 import { equalBytes } from "./bytes.ts";
 import { parseThumbprintUri } from "./cose/key.ts";

@@ -7,8 +7,8 @@ import { AttestryError } from "../errors.ts";
 import { corda } from "./corda/kind.ts";
 import { evm } from "./evm/kind.ts";
 import { fabric } from "./fabric/kind.ts";
-import type { AnchorFinding, TrustedLedger } from "./finding.ts";
 import type { AnchoredCheckpoint, LedgerKind } from "./kind.ts";
+import type { AnchorFinding, TrustedLedger } from "./ledger.ts";
 
 type Kind = LedgerKind<AnchoredCheckpoint, TrustedLedger>;
 

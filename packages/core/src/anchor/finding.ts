@@ -1,13 +1,7 @@
 /** The result of checking an anchor, whatever its kind. */
-import type { CordaLedger } from "./corda/ledger.ts";
-import type { EvmLedger } from "./evm/ledger.ts";
-import type { FabricLedger } from "./fabric/ledger.ts";
-
-/** A ledger that may vouch for checkpoints. */
-export type TrustedLedger = CordaLedger | EvmLedger | FabricLedger;
 
 /** What a good anchor shows. */
-export interface AnchorFinding {
+export interface Finding<Ledger> {
   /** The block's time, whole seconds since 1970: the checkpoint existed by then, as far as `finality` goes. */
   readonly time: number;
   readonly blockNumber: number;
@@ -19,7 +13,7 @@ export interface AnchorFinding {
    */
   readonly finality: "sealed" | "pinned" | "unproven";
   /** The trusted ledger that the anchor passed for. */
-  readonly ledger: TrustedLedger;
+  readonly ledger: Ledger;
   /** The organizations that signed, by what they did, where the ledger names them: `{ orderers: ["County", "Court"] }`. */
   readonly signers?: Readonly<Record<string, readonly string[]>> | undefined;
 }

@@ -1,6 +1,6 @@
 /** The interface that each kind of ledger implements to have its anchors checked and described. */
 import type { Checkpoint } from "../note/checkpoint.ts";
-import type { AnchorFinding } from "./finding.ts";
+import type { Finding } from "./finding.ts";
 
 /** A checkpoint as ledgers store it. */
 export type AnchoredCheckpoint = Pick<Checkpoint, "origin" | "size" | "rootHash">;
@@ -12,7 +12,7 @@ export interface LedgerKind<Anchor extends AnchoredCheckpoint, Ledger> {
    * @throws VERIFY_ANCHOR_CHECKPOINT, VERIFY_ANCHOR_LEDGER when it is on none of the ledgers, or the code of the check
    * that fails
    */
-  check(anchor: Anchor, checkpoint: AnchoredCheckpoint, ledgers: readonly Ledger[]): Promise<AnchorFinding>;
+  check(anchor: Anchor, checkpoint: AnchoredCheckpoint, ledgers: readonly Ledger[]): Promise<Finding<Ledger>>;
   /** The ledger that the anchor claims to be on; not trusted. */
   ownLedger(anchor: Anchor): Ledger;
   /** What identifies the ledger, for programs. */
@@ -20,11 +20,11 @@ export interface LedgerKind<Anchor extends AnchoredCheckpoint, Ledger> {
   /** The same for people: "chain 31337, contract 0x…". */
   describe(ledger: Ledger): string;
   /** Where on the ledger, for programs: `{ block: 12 }`. */
-  positionFacts(finding: AnchorFinding): Readonly<Record<string, string | number>>;
+  positionFacts(finding: Finding<Ledger>): Readonly<Record<string, string | number>>;
   /** The same for people: "block 12". */
-  describePosition(finding: AnchorFinding): string;
+  describePosition(finding: Finding<Ledger>): string;
   /** Who attests that it is there, for people: "the validators of the county's ledger". */
-  describeProof(finding: AnchorFinding): string;
+  describeProof(finding: Finding<Ledger>): string;
   /** What a trust file must name, so that an anchor is known to be on the ledger. @param isNamed whether it names the ledger */
   neededTrust(isNamed: boolean): string;
 }

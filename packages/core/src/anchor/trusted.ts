@@ -3,7 +3,7 @@ import { refuse } from "../trust-members.ts";
 import { parseCordaLedger } from "./corda/trusted.ts";
 import { parseEvmLedger } from "./evm/trusted.ts";
 import { fabricEntry, parseFabricLedger } from "./fabric/trusted.ts";
-import type { TrustedLedger } from "./finding.ts";
+import type { TrustedLedger } from "./ledger.ts";
 
 const parsers: Readonly<Record<TrustedLedger["kind"], (value: unknown, jsonPath: string) => TrustedLedger>> = {
   corda: parseCordaLedger,

@@ -4,7 +4,6 @@
  * never weakens a given proof; it only leaves checks open.
  */
 
-import { askLedgers, type LedgerNode } from "../anchor/evm/nodes.ts";
 import { isAttestryError } from "../errors.ts";
 import { followKeys, readProofKeys } from "../log-keys/follow.ts";
 import type { SegmentsReport } from "../recording/differences.ts";
@@ -25,6 +24,7 @@ import {
   type Warning,
 } from "./check-notary.ts";
 import { keysBeside, type LogKeys, type Pins, proofItself } from "./known-logs.ts";
+import { askLedgers, type LedgerNode } from "./ledger-nodes.ts";
 import { type Judgement, lookUp } from "./look-up.ts";
 import { askRecordStatus, type NotaryContact, type Withdrawal } from "./record-status.ts";
 

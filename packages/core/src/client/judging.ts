@@ -1,6 +1,5 @@
 /** `@attestry/core/client/judge`: what verifying with a notary's help takes, without the clients of everything else that a notary does. */
 
-export type { LedgerNode } from "../anchor/evm/nodes.ts";
 export {
   askLater,
   entryIndexesOf,
@@ -26,6 +25,7 @@ export {
   showsPin,
   trustedLog,
 } from "./known-logs.ts";
+export type { LedgerNode } from "./ledger-nodes.ts";
 export { type Judgement, type LookUp, lookUp, maxLookedUp } from "./look-up.ts";
 export { type EntryState, maxEntryStates, reachNotaryForMany, withinRate } from "./many.ts";
 export type { NotaryContact, Withdrawal } from "./record-status.ts";

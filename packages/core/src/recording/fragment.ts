@@ -1,6 +1,6 @@
 /** What the header of a fragmented MP4 and its fragments say of the tracks (ISO 14496-12 §8). */
 import { concatBytes, equalBytes } from "../bytes.ts";
-import { type Box, boxAt, boxesIn } from "./camera/boxes.ts";
+import { type Box, boxAt, boxesIn } from "./boxes.ts";
 
 export interface Track {
   /** Ticks a second (§8.4.2). */

@@ -7,8 +7,8 @@ import { asMap } from "../cose/cbor.ts";
 import { coseKeyFromMap, coseKeyToMap, keyThumbprint } from "../cose/key.ts";
 import { type PublicKey, type Signer, verifySignature } from "../crypto/index.ts";
 import { AttestryError } from "../errors.ts";
+import { liftingHash } from "./abi/lifting.ts";
 import { bytes, choice, code, constant, type Form, list, map, optional, text } from "./form.ts";
-import { liftingHash } from "./ledger/lifting.ts";
 import { isPasskeyApproval, type PasskeyApproval } from "./passkey.ts";
 import type { Hash, Party } from "./record.ts";
 

@@ -1,5 +1,7 @@
 /** `@attestry/core/register`: rule files, the rules engine, and what registers of land, births and orders keep and prove. */
 
+export { entryNumber } from "./abi/entry-number.ts";
+export { liftingHash } from "./abi/lifting.ts";
 export {
   checkAmendment,
   checkContinuity,
@@ -21,6 +23,9 @@ export {
   signApproval,
 } from "./approval.ts";
 export { type AskedFor, isAsAsked } from "./asked.ts";
+export { type LedgerReason, NotTaken } from "./contract/not-taken.ts";
+export { type LedgerStep, ledgerStep } from "./contract/sending.ts";
+export { type LedgerStepContext, takeStep } from "./contract/take.ts";
 export {
   courtRegister,
   freezesBy,
@@ -45,7 +50,19 @@ export {
   rulesContentType,
   rulesSubject,
 } from "./history.ts";
-export * from "./ledger/index.ts";
+export { encodeLedgerChange, type LedgerChange, ledgerChange, ledgerChangeHash } from "./ledger/change.ts";
+export { commitStep } from "./ledger/commitment.ts";
+export {
+  encodeLedgerRecord,
+  headOf,
+  type LedgerEntry,
+  type LedgerHolder,
+  type LedgerRecord,
+  ledgerName,
+  ledgerRecord,
+  nobody,
+} from "./ledger/record.ts";
+export { isSameAddress, type LedgerAddress, type LedgerRecordState } from "./ledger-address.ts";
 export {
   currencies,
   formatMoney,

@@ -3,7 +3,7 @@
  * Everything in it is text and numbers, so it can be kept as JSON. Names, addresses and prices are never in it.
  */
 import { fieldDigest } from "./field.ts";
-import type { LedgerRecordState } from "./ledger/address.ts";
+import type { LedgerRecordState } from "./ledger-address.ts";
 import type { Share } from "./share.ts";
 
 /** SHA-256: 64 lower-case hexadecimal digits. */

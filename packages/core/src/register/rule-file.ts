@@ -5,7 +5,7 @@
 import { encodeHex, encodeUtf8 } from "../bytes.ts";
 import { type CborValue, encodeCbor } from "../cose/cbor.ts";
 import { sha256 } from "../crypto/index.ts";
-import type { LedgerAddress } from "./ledger/address.ts";
+import type { LedgerAddress } from "./ledger-address.ts";
 import type { Hash, Party } from "./record.ts";
 import { checkNames, type EntryRule, type Need, type Rules, type StepRule } from "./rules.ts";
 import { checkRules } from "./rules-check.ts";

@@ -1,5 +1,5 @@
 /** What a register's rules say, as data: its states, its offices, what its entries do, and what each step needs. */
-import type { LedgerAddress } from "./ledger/address.ts";
+import type { LedgerAddress } from "./ledger-address.ts";
 import type { Hash, Party } from "./record.ts";
 import type { Verb } from "./step.ts";
 import type { WrittenApproval } from "./written-approval.ts";

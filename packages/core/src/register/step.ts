@@ -22,7 +22,7 @@ import {
   text,
   time,
 } from "./form.ts";
-import type { LedgerAddress } from "./ledger/address.ts";
+import type { LedgerAddress } from "./ledger-address.ts";
 import type { Arrival, Field, Hash, Holder, Holding, Link, Parcel, Party } from "./record.ts";
 import type { Share } from "./share.ts";
 

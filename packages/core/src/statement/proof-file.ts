@@ -3,7 +3,7 @@
  * receipts in the unprotected header. Beside them travel the issuer's key or certificates, and proof files of later
  * statements about the same entry. Everything needed to verify offline is in it, and nothing in it is trusted by itself.
  */
-import { decodeBase64, equalBytes } from "../bytes.ts";
+import { equalBytes } from "../bytes.ts";
 import {
   asArray,
   asBytes,
@@ -18,9 +18,6 @@ import { AttestryError } from "../errors.ts";
 import { nameEvidence } from "../evidence/bundle.ts";
 import { type QuotedCheckpoint, quotedToCbor } from "../note/quoted.ts";
 import { isWhole, type Recording, recordingFromCbor, recordingToCbor, startOf } from "../recording/recording.ts";
-import { decodeSavedText } from "../saved-text.ts";
-import { fromTlogProof } from "../tlog/convert.ts";
-import { parseTlogProof, tlogProofHeader } from "../tlog/proof.ts";
 import { type Evidence, encodeEvidence, parseEvidence } from "./evidence.ts";
 import { findStrangeLabel, label } from "./labels.ts";
 import { parseReceipt, type Receipt } from "./receipt.ts";
@@ -99,26 +96,6 @@ export function proofFileWriter(evidence: Evidence): WriteProofFile {
     writer.item(payload);
     writer.string(signature);
   };
-}
-
-/** Decodes a proof file that a mail program saved as base64, or that was exported as `.tlog-proof`; returns other bytes unchanged. */
-export function decodeSavedProof(bytes: Uint8Array): Uint8Array {
-  if (bytes[0] === 0xd2) return bytes; // CBOR's head of tag 18
-  const text = decodeSavedText(bytes, "replace").trimStart();
-  try {
-    if (text.startsWith(tlogProofHeader)) return fromTlogProof(parseTlogProof(text));
-    const body = withoutMimeHeaders(text);
-    return body.startsWith("0o") ? decodeBase64(body.replace(/\s/g, "")) : bytes; // that octet, in base64
-  } catch {
-    return bytes;
-  }
-}
-
-/** An attachment that was copied from a mail's source: headers, an empty line, the body, perhaps a boundary (RFC 2045, 2046). */
-function withoutMimeHeaders(text: string): string {
-  const blank = text.search(/\n\r?\n/);
-  if (blank < 0 || !/^content-transfer-encoding: *base64/im.test(text.slice(0, blank))) return text;
-  return text.slice(blank).split("\n--", 1).join().trimStart();
 }
 
 /**

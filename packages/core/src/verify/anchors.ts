@@ -13,7 +13,7 @@ import {
   neededTrust,
   positionFacts,
 } from "../anchor/anchor.ts";
-import type { TrustedLedger } from "../anchor/finding.ts";
+import type { TrustedLedger } from "../anchor/ledger.ts";
 import { encodeUtf8 } from "../bytes.ts";
 import { sha256 } from "../crypto/index.ts";
 import { isAttestryError } from "../errors.ts";

@@ -7,7 +7,7 @@ import {
   neededTrust,
   positionFacts,
 } from "../anchor/anchor.ts";
-import type { TrustedLedger } from "../anchor/finding.ts";
+import type { TrustedLedger } from "../anchor/ledger.ts";
 import { equalBytes } from "../bytes.ts";
 import { AttestryError } from "../errors.ts";
 import type { Erasure } from "../register/erasure.ts";

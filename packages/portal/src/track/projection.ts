@@ -2,7 +2,7 @@
  * Positions as points on a drawing, in metres with north up. The projection is accurate for a town, and good enough for
  * a country.
  */
-import { degree, roundLength } from "../parts/map/metres.ts";
+import { degree, roundLength } from "./metres.ts";
 import type { Position } from "./position.ts";
 
 export interface Projection {

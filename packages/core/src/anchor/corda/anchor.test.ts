@@ -9,7 +9,7 @@ import type { Receipt } from "../../statement/receipt.ts";
 import { parseTrustFile, type Trust } from "../../trust.ts";
 import { examineAnchors } from "../../verify/anchors.ts";
 import { checkAnchor, readAnchor } from "../anchor.ts";
-import type { AnchorFinding } from "../finding.ts";
+import type { AnchorFinding } from "../ledger.ts";
 import { encodeCordaAnchor, parseCordaAnchor } from "./anchor.ts";
 import type { CordaLedger } from "./ledger.ts";
 import { joinSerialized, splitSerialized } from "./serialized.ts";

@@ -4,7 +4,7 @@ import { AttestryError } from "../../errors.ts";
 import { DerReader, tag } from "../../x509/der.ts";
 import { isSignedWith, type SignatureScheme } from "../../x509/signature.ts";
 import { parseSubjectKey } from "../../x509/subject-key.ts";
-import type { AnchorFinding } from "../finding.ts";
+import type { Finding } from "../finding.ts";
 import type { AnchoredCheckpoint } from "../kind.ts";
 import { asObject, type CordaAnchor } from "./anchor.ts";
 import type { CordaLedger, CordaParty } from "./ledger.ts";
@@ -21,7 +21,7 @@ export async function checkCordaAnchor(
   anchor: CordaAnchor,
   checkpoint: AnchoredCheckpoint,
   ledgers: readonly CordaLedger[],
-): Promise<AnchorFinding> {
+): Promise<Finding<CordaLedger>> {
   checkSameCheckpoint(anchor, checkpoint);
   const trusted = ledgers.filter(
     ({ notary, contract }) => isSame(notary, anchor.notary) && contract === anchor.contract,
@@ -104,7 +104,7 @@ function parseKey(spki: Uint8Array): ReturnType<typeof parseSubjectKey> {
 function findQuorum(
   ledgers: readonly CordaLedger[],
   signers: ReadonlySet<string>,
-): Pick<AnchorFinding, "finality" | "ledger" | "signers"> {
+): Pick<Finding<CordaLedger>, "finality" | "ledger" | "signers"> {
   const counted = ledgers.map((ledger) => ({
     ledger,
     signed: ledger.members.filter(({ key }) => signers.has(encodeBase64(key))),

@@ -7,7 +7,7 @@ import { realAnchors } from "../../../test-kit/real-anchors.ts";
 import { decodeCbor, encodeCbor } from "../../cose/cbor.ts";
 import { sha256 } from "../../crypto/index.ts";
 import { isAttestryError } from "../../errors.ts";
-import type { AnchorFinding } from "../finding.ts";
+import type { AnchorFinding } from "../ledger.ts";
 import { type EvmAnchor, encodeEvmAnchor, parseEvmAnchor } from "./anchor.ts";
 import { blockHash } from "./bft.ts";
 import { parseHeader } from "./header.ts";

@@ -4,7 +4,7 @@ import { concatBytes, decodeHex, encodeHex, encodeUtf8, equalBytes } from "../..
 import { sha256 } from "../../crypto/index.ts";
 import { AttestryError, isAttestryError } from "../../errors.ts";
 import type { Checkpoint } from "../../note/checkpoint.ts";
-import type { AnchorFinding } from "../finding.ts";
+import type { Finding } from "../finding.ts";
 import type { EvmAnchor } from "./anchor.ts";
 import { bftKind, blockHash, checkSeals } from "./bft.ts";
 import { type EvmHeader, parseHeader } from "./header.ts";
@@ -24,7 +24,7 @@ export function checkEvmAnchor(
   anchor: EvmAnchor,
   checkpoint: Pick<Checkpoint, "origin" | "size" | "rootHash">,
   ledgers: readonly EvmLedger[],
-): AnchorFinding {
+): Finding<EvmLedger> {
   checkSameCheckpoint(anchor, checkpoint);
   const trusted = trustedLedgers(anchor, ledgers);
   const header = parseHeader(anchor.header);
@@ -61,7 +61,7 @@ function checkBlock(
   header: EvmHeader,
   hash: Uint8Array,
   ledgers: readonly EvmLedger[],
-): Pick<AnchorFinding, "ledger" | "finality"> {
+): Pick<Finding<EvmLedger>, "ledger" | "finality"> {
   let unproven: EvmLedger | undefined;
   let refusal: unknown;
   for (const ledger of ledgers) {
@@ -105,7 +105,7 @@ function isBlockOf(header: EvmHeader, hash: Uint8Array, ledger: EvmLedger): bool
   }
 }
 
-function proveBlock(header: EvmHeader, hash: Uint8Array, ledger: EvmLedger): AnchorFinding["finality"] {
+function proveBlock(header: EvmHeader, hash: Uint8Array, ledger: EvmLedger): Finding<EvmLedger>["finality"] {
   const { validators = [], blockHashes = [] } = ledger; // an empty list trusts as little as none
   if (blockHashes.some((pinned) => equalBytes(pinned, hash))) return "pinned";
   if (validators.length > 0) {

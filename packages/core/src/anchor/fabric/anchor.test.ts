@@ -11,7 +11,7 @@ import {
 import { revocationList } from "../../../test-kit/intel-platform.ts";
 import { sha256 } from "../../crypto/index.ts";
 import { isAttestryError } from "../../errors.ts";
-import type { AnchorFinding } from "../finding.ts";
+import type { AnchorFinding } from "../ledger.ts";
 import { encodeFabricAnchor, type FabricAnchor, parseFabricAnchor } from "./anchor.ts";
 import { type FabricBlock, fabricBlockHash } from "./block.ts";
 import { checkFabricAnchor } from "./check.ts";

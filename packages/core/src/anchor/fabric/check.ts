@@ -1,7 +1,7 @@
 /** Checks anchor proofs of Hyperledger Fabric, offline. */
 import { encodeHex, equalBytes } from "../../bytes.ts";
 import { AttestryError } from "../../errors.ts";
-import type { AnchorFinding } from "../finding.ts";
+import type { Finding } from "../finding.ts";
 import type { AnchoredCheckpoint } from "../kind.ts";
 import type { FabricAnchor } from "./anchor.ts";
 import { configurationOf, type FabricBlock, fabricBlockHash } from "./block.ts";
@@ -23,7 +23,7 @@ export async function checkFabricAnchor(
   anchor: FabricAnchor,
   checkpoint: AnchoredCheckpoint,
   ledgers: readonly FabricLedger[],
-): Promise<AnchorFinding> {
+): Promise<Finding<FabricLedger>> {
   checkSameCheckpoint(anchor, checkpoint);
   const trusted = ledgers.filter(
     ({ channel, chaincode }) => channel === anchor.channel && chaincode === anchor.chaincode,
@@ -92,7 +92,7 @@ async function checkSuccessor(block: FabricBlock, before: ChannelConfiguration, 
 function findTrust(
   { configurations }: FabricAnchor,
   ledgers: readonly FabricLedger[],
-): Pick<AnchorFinding, "ledger" | "finality"> {
+): Pick<Finding<FabricLedger>, "ledger" | "finality"> {
   // The configurations that no earlier orderers vouch for: the first, or with Raft all.
   const roots = configurations.filter(({ signatures }) => signatures.length === 0).map(fabricBlockHash);
   const isPinned = (hash: Uint8Array, { configurations: pinned = [] }: FabricLedger): boolean =>

@@ -1,5 +1,5 @@
 /** The anchor kind for Hyperledger Fabric. Its parser and checks are loaded with the first proof. */
-import type { AnchorFinding } from "../finding.ts";
+import type { Finding } from "../finding.ts";
 import type { AnchoredCheckpoint, LedgerKind } from "../kind.ts";
 import type { FabricAnchor } from "./anchor.ts";
 import type { FabricLedger } from "./ledger.ts";
@@ -9,7 +9,7 @@ export async function checkFabricAnchor(
   anchor: FabricAnchor,
   checkpoint: AnchoredCheckpoint,
   ledgers: readonly FabricLedger[],
-): Promise<AnchorFinding> {
+): Promise<Finding<FabricLedger>> {
   return (await import("./check.ts")).checkFabricAnchor(anchor, checkpoint, ledgers);
 }
 

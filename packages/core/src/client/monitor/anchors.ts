@@ -1,11 +1,11 @@
 /** Are the anchors and time stamps that the notary lists real, and of the history that the monitor is shown? */
 
-import { askLedgers, type LedgerNode } from "../../anchor/evm/nodes.ts";
 import { decodeHex } from "../../bytes.ts";
 import { AttestryError } from "../../errors.ts";
 import type { Trust } from "../../trust.ts";
 import { examineAnchors } from "../../verify/anchors.ts";
 import type { Check } from "../../verify/report.ts";
+import { askLedgers, type LedgerNode } from "../ledger-nodes.ts";
 import { withinRate } from "../many.ts";
 import type { AnchorSummary } from "../resources.ts";
 import type { ServedLog, Source } from "./log.ts";

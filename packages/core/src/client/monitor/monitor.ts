@@ -1,11 +1,11 @@
 /** One pass of a monitor over a log. It needs no account, changes nothing, and believes only what it can check. */
 
-import type { LedgerNode } from "../../anchor/evm/nodes.ts";
 import { AttestryError } from "../../errors.ts";
 import type { Policy } from "../../tlog/policy.ts";
 import { emptyTrust, type Trust } from "../../trust.ts";
 import type { HttpOptions } from "../http.ts";
 import { followPin } from "../known-logs.ts";
+import type { LedgerNode } from "../ledger-nodes.ts";
 import { checkAnchors, listAnchors } from "./anchors.ts";
 import { createEntryReader } from "./entries.ts";
 import { checkKeys } from "./keys.ts";

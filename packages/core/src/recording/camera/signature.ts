@@ -2,8 +2,9 @@
  * Finds the signature that a camera or an authoring program embedded in a file. It is reported beside the verdict and
  * does not affect it: the recording's own proof says whether the file is as it was registered.
  */
+
+import { boxHeader, readHeader } from "../boxes.ts";
 import type { Content } from "../content.ts";
-import { boxHeader, readHeader } from "./boxes.ts";
 import { checkCredentials } from "./c2pa/credentials.ts";
 import { checkOnvif, type OnvifResult } from "./onvif.ts";
 import { type CameraOptions, type CameraSignature, describeSigner } from "./report.ts";

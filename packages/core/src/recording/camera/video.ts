@@ -1,6 +1,7 @@
 /** The video of an MP4 file as its encoder's units (NAL units), in order: from its sample tables (ISO 14496-12 §8), or from its fragments. */
+
+import { type Box, boxAt, boxesIn, boxHeader, readHeader } from "../boxes.ts";
 import type { Content } from "../content.ts";
-import { type Box, boxAt, boxesIn, boxHeader, readHeader } from "./boxes.ts";
 
 export interface Video {
   readonly codec: "H.264" | "H.265";

@@ -1,14 +1,14 @@
 /** A step's effect on a ledger's records. Its hash is part of the step, so every approver signs it. */
 import { encodeHex } from "../../bytes.ts";
 import { sha256 } from "../../crypto/index.ts";
+import { entryNumber } from "../abi/entry-number.ts";
+import { encodeWords, listWords, offsets } from "../abi/words.ts";
 import { deadline } from "../days.ts";
 import type { Outcome } from "../outcome.ts";
 import { refuse } from "../reasons.ts";
 import type { Hash, Party, RecordState } from "../record.ts";
 import { isStop, type Rules, type StepRule } from "../rules.ts";
 import type { Step } from "../step.ts";
-import { encodeWords, listWords, offsets } from "./abi.ts";
-import { entryNumber } from "./entry-number.ts";
 import { type LedgerRecord, ledgerRecord, nobody, recordWords } from "./record.ts";
 
 export interface LedgerChange {

@@ -2,12 +2,12 @@
  * A step's ledger commitment: added when the step is lodged, and checked against the current record when it is decided.
  */
 import { carryOut } from "../change.ts";
+import { isSameAddress } from "../ledger-address.ts";
 import type { Outcome } from "../outcome.ts";
 import { Refused, refuse } from "../reasons.ts";
 import type { RecordState } from "../record.ts";
 import type { Rules, StepRule } from "../rules.ts";
 import type { Step } from "../step.ts";
-import { isSameAddress } from "./address.ts";
 import { ledgerChange, ledgerChangeHash } from "./change.ts";
 
 /**

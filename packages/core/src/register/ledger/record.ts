@@ -5,13 +5,13 @@
  */
 import { encodeHex, encodeUtf8 } from "../../bytes.ts";
 import { sha256 } from "../../crypto/index.ts";
+import { entryNumber } from "../abi/entry-number.ts";
+import { arrayWords, encodeWords, offsets, type Word } from "../abi/words.ts";
+import { isSameAddress, type LedgerRecordState } from "../ledger-address.ts";
 import { refuse } from "../reasons.ts";
 import type { Entry, Hash, Party, RecordState } from "../record.ts";
 import { isStop, type Rules } from "../rules.ts";
 import { recordSubject } from "../step.ts";
-import { arrayWords, encodeWords, offsets, type Word } from "./abi.ts";
-import { isSameAddress, type LedgerRecordState } from "./address.ts";
-import { entryNumber } from "./entry-number.ts";
 
 export interface LedgerHolder {
   readonly party: Party;

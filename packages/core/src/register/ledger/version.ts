@@ -1,11 +1,11 @@
 /** How a step advances the ledger state of its records. */
 import { encodeHex } from "../../bytes.ts";
 import { sha256 } from "../../crypto/index.ts";
+import { encodeWords } from "../abi/words.ts";
+import { isSameAddress, type LedgerRecordState } from "../ledger-address.ts";
 import type { Hash, RecordState } from "../record.ts";
 import type { Rules } from "../rules.ts";
 import { type Step, stepHash } from "../step.ts";
-import { encodeWords } from "./abi.ts";
-import { isSameAddress, type LedgerRecordState } from "./address.ts";
 import { nobody } from "./record.ts";
 
 /** Seconds that approvals stay valid on a ledger after the approval deadline. */

@@ -1,6 +1,6 @@
 /** A parcel's outline as a drawing: GeoJSON geometry (RFC 7946) in metres, the first corner of the page at 0, 0 and north up. */
 
-import { degree, roundLength } from "../../parts/map/metres.ts";
+import { degree, roundLength } from "../../track/metres.ts";
 
 export interface Outline {
   /** Rings as SVG paths; those within others are holes (fill rule "evenodd"). */

@@ -1,6 +1,7 @@
 /** The byte ranges of an MP4 file's boxes, without their content. */
+
+import { boxHeader, readHeader } from "../../boxes.ts";
 import type { Content } from "../../content.ts";
-import { boxHeader, readHeader } from "../boxes.ts";
 import { malformed } from "./jumbf.ts";
 
 export interface BoxRange {

@@ -3,13 +3,13 @@
  * says so; a trust file that names validators or block hashes needs no node.
  */
 
-import { isAttestryError } from "../../errors.ts";
-import { leafHash } from "../../merkle/hash.ts";
-import type { ProofFile } from "../../statement/proof-file.ts";
-import { type Receipt, receiptRoot } from "../../statement/receipt.ts";
-import type { TrustedLedger } from "../finding.ts";
-import { type EvmAnchor, parseEvmAnchor } from "./anchor.ts";
-import { checkEvmAnchor } from "./kind.ts";
+import { type EvmAnchor, parseEvmAnchor } from "../anchor/evm/anchor.ts";
+import { checkEvmAnchor } from "../anchor/evm/kind.ts";
+import type { TrustedLedger } from "../anchor/ledger.ts";
+import { isAttestryError } from "../errors.ts";
+import { leafHash } from "../merkle/hash.ts";
+import type { ProofFile } from "../statement/proof-file.ts";
+import { type Receipt, receiptRoot } from "../statement/receipt.ts";
 
 /** A node of a ledger, however it is reached. */
 export interface LedgerNode {

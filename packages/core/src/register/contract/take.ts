@@ -2,17 +2,18 @@
  * A ledger's decision on a step: the logic of `AttestryRegister.sol`, for ledgers that run TypeScript. It does not
  * check names, land, links or priority. The log decides those, and its key must sign each step too.
  */
+
+import type { LedgerChange } from "../ledger/change.ts";
+import { type LedgerEntry, type LedgerRecord, maxWhole, nobody } from "../ledger/record.ts";
+import { longestWait, nextVersion } from "../ledger/version.ts";
 import { findMissing, readSigning, type Signing } from "../needs.ts";
 import type { Hash, Party } from "../record.ts";
 import type { Rules, StepRule } from "../rules.ts";
 import type { Step } from "../step.ts";
 import { findStops } from "../turn.ts";
 import { checkAllowed } from "./allowed.ts";
-import type { LedgerChange } from "./change.ts";
 import { NotTaken } from "./not-taken.ts";
 import { ledgerOutcome } from "./outcome.ts";
-import { type LedgerEntry, type LedgerRecord, maxWhole, nobody } from "./record.ts";
-import { longestWait, nextVersion } from "./version.ts";
 
 export interface LedgerStepContext {
   readonly rules: Rules;

@@ -2,13 +2,13 @@
  * Checks a chain of custody against the log (docs/format/custody.md): an event's SHA-256 is what the log's entry was
  * signed over, by the notary's own key, and no event between two is left out.
  */
-import { decodeBase64, encodeHex } from "../bytes.ts";
-import type { Custody, CustodyEntry } from "../client/vault-client.ts";
-import { sha256 } from "../crypto/index.ts";
-import { AttestryError } from "../errors.ts";
-import { verify } from "../verify/verify.ts";
+import { decodeBase64, encodeHex } from "../../bytes.ts";
+import { sha256 } from "../../crypto/index.ts";
+import { type CustodyEvent, custodyContentType, parseCustodyEvent } from "../../custody/event.ts";
+import { AttestryError } from "../../errors.ts";
+import { verify } from "../../verify/verify.ts";
+import type { Custody, CustodyEntry } from "../vault-client.ts";
 import type { CustodyContext } from "./context.ts";
-import { type CustodyEvent, custodyContentType, parseCustodyEvent } from "./event.ts";
 import { type CustodyIssuers, isOwnSigner } from "./hand-over.ts";
 
 /**

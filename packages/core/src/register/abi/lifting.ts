@@ -5,8 +5,8 @@
 import { encodeHex, encodeUtf8 } from "../../bytes.ts";
 import { sha256 } from "../../crypto/index.ts";
 import type { Hash } from "../record.ts";
-import { encodeWords } from "./abi.ts";
 import { entryNumber } from "./entry-number.ts";
+import { encodeWords } from "./words.ts";
 
 const tag = encodeHex(encodeUtf8("attestry/register-lift/v1")).padEnd(64, "0");
 

@@ -3,11 +3,11 @@
  * approve it.
  */
 import { current } from "../current.ts";
+import { type LedgerEntry, type LedgerRecord, nobody, unknownAmount } from "../ledger/record.ts";
 import type { Outcome } from "../outcome.ts";
 import type { Entry, RecordState } from "../record.ts";
 import type { Rules } from "../rules.ts";
 import { share } from "../share.ts";
-import { type LedgerEntry, type LedgerRecord, nobody, unknownAmount } from "./record.ts";
 
 /** @param before as the ledger has them, the step's own first @param after the same after the step, and those that it opens */
 export function ledgerOutcome(

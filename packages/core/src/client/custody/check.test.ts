@@ -1,10 +1,10 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { encodeBase64 } from "../bytes.ts";
-import type { CustodyEntry } from "../client/vault-client.ts";
-import { emptyTrust } from "../trust.ts";
+import { encodeBase64 } from "../../bytes.ts";
+import { encodeCustodyEvent } from "../../custody/event.ts";
+import { emptyTrust } from "../../trust.ts";
+import type { CustodyEntry } from "../vault-client.ts";
 import { checkCustodyEvent, readCustody } from "./check.ts";
-import { encodeCustodyEvent } from "./event.ts";
 
 const objectId = "aebagbafaydqqcikbmga2dqpca";
 

@@ -3,11 +3,12 @@
  * replaced, the next one registers a statement over the earlier key's COSE_Key, whose SHA-256 is that key's thumbprint
  * (RFC 9679): the entry names both keys, and ends the validity of the earlier one.
  */
-import type { Custody } from "../client/vault-client.ts";
-import { parseThumbprintUri } from "../cose/key.ts";
-import { verify } from "../verify/verify.ts";
+
+import { parseThumbprintUri } from "../../cose/key.ts";
+import { handOverKind } from "../../custody/event.ts";
+import { verify } from "../../verify/verify.ts";
+import type { Custody } from "../vault-client.ts";
 import type { CustodyContext } from "./context.ts";
-import { handOverKind } from "./event.ts";
 
 /** The keys that register custody events: the current one, and earlier ones with the entry that replaced each. */
 export type CustodyIssuers = Pick<Custody, "issuer" | "earlier">;

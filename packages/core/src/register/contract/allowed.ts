@@ -1,9 +1,10 @@
 /** Checks that a step's rule allows its effect on the ledger's records, so that a harmless step cannot hide a sale. */
+
+import type { LedgerChange } from "../ledger/change.ts";
+import { type LedgerEntry, type LedgerRecord, nobody } from "../ledger/record.ts";
 import { isByName } from "../record.ts";
 import { allows, isStop, type Rules, type StepRule } from "../rules.ts";
-import type { LedgerChange } from "./change.ts";
 import { NotTaken } from "./not-taken.ts";
-import { type LedgerEntry, type LedgerRecord, nobody } from "./record.ts";
 
 interface Changed {
   readonly rules: Rules;

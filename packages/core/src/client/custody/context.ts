@@ -1,6 +1,7 @@
 /** What custody is checked with. */
-import type { NotaryClient } from "../client/notary-client.ts";
-import type { Trust } from "../trust.ts";
+
+import type { Trust } from "../../trust.ts";
+import type { NotaryClient } from "../notary-client.ts";
 
 export interface CustodyContext {
   readonly notary: Pick<NotaryClient, "proofFile">;

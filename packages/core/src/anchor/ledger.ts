@@ -1,0 +1,11 @@
+/** The ledgers of all kinds, as a verifier trusts them. */
+import type { CordaLedger } from "./corda/ledger.ts";
+import type { EvmLedger } from "./evm/ledger.ts";
+import type { FabricLedger } from "./fabric/ledger.ts";
+import type { Finding } from "./finding.ts";
+
+/** A ledger that may vouch for checkpoints. */
+export type TrustedLedger = CordaLedger | EvmLedger | FabricLedger;
+
+/** What a good anchor shows, on a ledger of any kind. */
+export type AnchorFinding = Finding<TrustedLedger>;

@@ -1,0 +1,18 @@
+/**
+ * `@attestry/core/signing`: what signing a statement and reading its proof file takes, without the verifier. Each thread
+ * of `notarize` loads it in place of the whole package.
+ */
+export { concatBytes, decodeBase64Url, decodeHex, encodeBase64, equalBytes } from "./bytes.ts";
+export { type Algorithm, type PublicKey, publicKey, type Signer } from "./crypto/index.ts";
+export { AttestryError, type ErrorCode } from "./errors.ts";
+export type { QuotedCheckpoint } from "./note/quoted.ts";
+export { decodeSavedProof } from "./saved-proof.ts";
+export { decodeSavedText } from "./saved-text.ts";
+export { parseProofFile } from "./statement/proof-file.ts";
+export {
+  defaultSubject,
+  type Relation,
+  type Statement,
+  type StatementClaims,
+  signStatement,
+} from "./statement/statement.ts";
