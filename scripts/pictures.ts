@@ -23,7 +23,9 @@ const tests = [
   "registers/registers",
 ].map((name) => join(root, `packages/portal/src/pages/${name}.test.ts`));
 
-const { status } = spawnSync(process.execPath, ["--test", ...tests], { stdio: "inherit" });
+const env = { ...process.env, ATTESTRY_TEST_SCREENSHOTS: "1" };
+const runner = join(root, "scripts/test/main.ts");
+const { status } = spawnSync(process.execPath, [runner, ...tests], { env, stdio: "inherit" });
 if (status !== 0) process.exit(status ?? 1);
 mkdirSync(join(root, "docs/pictures"), { recursive: true });
 for (const [taken, name] of Object.entries(pictures))

@@ -57,7 +57,7 @@ function runTests(files: readonly string[]): Observation[] {
   mkdirSync(".tmp", { recursive: true });
   writeFileSync(path, "");
   const env = { ...process.env, ACCESSIBILITY_OBSERVATIONS: path };
-  const { status } = spawnSync(process.execPath, ["scripts/test.ts", ...files], { env, stdio: "inherit" });
+  const { status } = spawnSync(process.execPath, ["scripts/test/main.ts", ...files], { env, stdio: "inherit" });
   const lines = readFileSync(path, "utf8").split("\n").filter(Boolean);
   if (status === 0 && lines.length > 0) return lines.map((line) => JSON.parse(line));
   console.error("No report was written: a test failed, or none opened a page.");

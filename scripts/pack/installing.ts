@@ -1,6 +1,6 @@
 /** Packs this repository's packages and installs them in empty folders, as users do. */
 import { execFileSync } from "node:child_process";
-import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { cpSync, existsSync, mkdtempDisposableSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { TestContext } from "node:test";
@@ -26,11 +26,25 @@ export function outsideNpm(): NodeJS.ProcessEnv {
   return Object.fromEntries(Object.entries(process.env).filter(([name]) => !/^(npm_(?!config_)|NODE_)/i.test(name)));
 }
 
-/** Path of the packed file. @param options such as which workspace */
-export function pack(folder: string, ...options: string[]): string {
-  const [made] = JSON.parse(npm(root, "pack", "--json", "--pack-destination", folder, ...options)) as {
-    filename: string;
-  }[];
+/** Packs the program into `folder`, and returns the file's path. */
+export function pack(folder: string): string {
+  return packFrom(root, folder);
+}
+
+/** As `pack`, for the library. It is packed from a copy, since packing rewrites its manifest, which other tests read. */
+export function packCore(folder: string): string {
+  using copy = mkdtempDisposableSync(join(tmpdir(), "attestry-pack-"));
+  for (const file of execFileSync("git", ["ls-files", "-zco", "--exclude-standard"], { cwd: root })
+    .toString()
+    .split("\0"))
+    if (file !== "" && existsSync(join(root, file))) cpSync(join(root, file), join(copy.path, file));
+  symlinkSync(join(root, "node_modules"), join(copy.path, "node_modules"));
+  return packFrom(copy.path, folder, "--workspace", "@attestry/core");
+}
+
+function packFrom(source: string, folder: string, ...options: string[]): string {
+  const printed = npm(source, "pack", "--json", "--pack-destination", folder, ...options);
+  const [made] = JSON.parse(printed) as { filename: string }[];
   return join(folder, made?.filename ?? "");
 }
 

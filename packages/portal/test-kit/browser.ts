@@ -142,12 +142,13 @@ export async function look(page: Page, name: string): Promise<void> {
   await screenshot(page, name);
 }
 
-/** Keeps a picture of the whole page, to be looked at: `.tmp/screenshots/NAME.png`. */
+/** With ATTESTRY_TEST_SCREENSHOTS=1, saves a picture of the whole page as `.tmp/screenshots/NAME.png`. */
 export async function screenshot(
   page: Page,
   name: string,
   { fullPage = true }: { readonly fullPage?: boolean } = {},
 ): Promise<void> {
+  if (!process.env["ATTESTRY_TEST_SCREENSHOTS"]) return;
   mkdirSync(screenshots, { recursive: true });
   await page.evaluate(() => document.fonts.ready.then(() => undefined));
   await page.screenshot({ path: join(screenshots, `${name}.png`), fullPage });

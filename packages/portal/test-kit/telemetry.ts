@@ -1,13 +1,52 @@
-/** Telemetry for tests: packets of a drone's flight log. */
+/** Telemetry for tests: a drone's flight log and camera, and a feed of vehicles. */
 
 /** GLOBAL_POSITION_INT in MAVLink 2, behind its time stamp. @param time milliseconds of Unix time */
 export function globalPosition(time: number, latitude: number, longitude: number): Buffer {
   const payload = Buffer.alloc(28, 1);
   payload.writeInt32LE(Math.round(latitude * 1e7), 4);
   payload.writeInt32LE(Math.round(longitude * 1e7), 8);
-  const head = Buffer.of(payload.length, 0, 0, 7, 1, 1, 33, 0, 0);
+  return mavlinkPacket(time, { id: 33, checksumSeed: 104 }, payload);
+}
+
+/** HEARTBEAT, a packet without a position. */
+export function heartbeat(time: number): Buffer {
+  return mavlinkPacket(time, { id: 0, checksumSeed: 50 }, Buffer.alloc(9, 1));
+}
+
+/** A GTFS-realtime feed message with one vehicle. */
+export function vehiclePosition(name: string, latitude: number, longitude: number): Uint8Array {
+  const field = (number: number, content: readonly number[]): number[] => [number * 8 + 2, content.length, ...content];
+  const float = (number: number, value: number): number[] => {
+    const bytes = Buffer.alloc(4);
+    bytes.writeFloatLE(value);
+    return [number * 8 + 5, ...bytes];
+  };
+  const vehicle = field(4, field(2, [...float(1, latitude), ...float(2, longitude)]));
+  const header = field(1, field(1, [...Buffer.from("2.0")]));
+  return Uint8Array.of(...header, ...field(2, [...field(1, [...Buffer.from(name)]), ...vehicle]));
+}
+
+/** A MISB ST 0601 set without a checksum; its mission's name makes it longer than a packet of a transport stream. */
+export function cameraPosition(time: number, latitude: number, longitude: number): Uint8Array {
+  const values = Buffer.alloc(16);
+  values.writeBigUInt64BE(BigInt(time) * 1000n);
+  values.writeInt32BE(Math.round((latitude / 90) * (2 ** 31 - 1)), 8);
+  values.writeInt32BE(Math.round((longitude / 180) * (2 ** 31 - 1)), 12);
+  const item = (tag: number, value: Uint8Array): number[] => [tag, value.length, ...value];
+  const items = [
+    ...item(2, values.subarray(0, 8)),
+    ...item(3, Buffer.alloc(100, "mission ")),
+    ...item(10, Buffer.alloc(80, "platform ")),
+    ...item(13, values.subarray(8, 12)),
+    ...item(14, values.subarray(12)),
+  ];
+  return Uint8Array.of(...Buffer.from("060e2b34020b01010e01030101000000", "hex"), 0x81, items.length, ...items);
+}
+
+function mavlinkPacket(time: number, kind: { id: number; checksumSeed: number }, payload: Buffer): Buffer {
+  const head = Buffer.of(payload.length, 0, 0, 7, 1, 1, kind.id, 0, 0);
   const sum = Buffer.alloc(2);
-  sum.writeUInt16LE(checksum(Buffer.concat([head, payload, Buffer.of(104)])));
+  sum.writeUInt16LE(checksum(Buffer.concat([head, payload, Buffer.of(kind.checksumSeed)])));
   const stamp = Buffer.alloc(8);
   stamp.writeBigUInt64BE(BigInt(time) * 1000n);
   return Buffer.concat([stamp, Buffer.of(0xfd), head, payload, sum]);

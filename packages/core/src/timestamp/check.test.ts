@@ -54,8 +54,10 @@ before(async () => {
   other = await issueAuthority({ by: root });
 });
 
-test("openssl is there to be compared with", (t) => {
-  if (noOpenssl !== false) t.skip(noOpenssl);
+test("openssl, the second opinion of these tests, tells a good token from a bad one", { skip: noOpenssl }, async () => {
+  const token = await makeToken({ authority });
+  const stranger = await issue({ subject: "CN=Stranger", ca: {} });
+  assert.deepEqual([opensslAccepts(token, [root.der]), opensslAccepts(token, [stranger.der])], [true, false]);
 });
 
 /** Whether `openssl ts -verify` accepts the token at the time that it states; `undefined` where there is no openssl. */

@@ -83,9 +83,11 @@ before(async () => {
   leaf = await issue({ subject: "CN=Registrar", by: intermediate });
 });
 
-test("openssl is there to be compared with", (t) => {
+test("openssl, the second opinion of these tests, tells a good chain from a bad one", (t) => {
   if (spawnSync("openssl", ["version"]).error !== undefined)
-    t.skip("no openssl: chains are judged without a second opinion");
+    return t.skip("no openssl: chains are judged without a second opinion");
+  assert.equal(opensslAccepts(der([leaf, intermediate]), der([root]), at), true);
+  assert.equal(opensslAccepts(der([leaf]), der([root]), at), false);
 });
 
 test("a chain holds with and without its root, and for every root that it leads to", async () => {

@@ -1,12 +1,9 @@
 import assert from "node:assert/strict";
-import { readFileSync } from "node:fs";
-import { join } from "node:path";
 import { test } from "node:test";
-import { globalPosition } from "../../test-kit/telemetry.ts";
+import { lacksEvidence, sample } from "../../../core/test-kit/shared-evidence.ts";
+import { cameraPosition, globalPosition, heartbeat, vehiclePosition } from "../../test-kit/telemetry.ts";
 import { readTracks } from "./track.ts";
 
-const samples = join(import.meta.dirname, "../../../../../shared/evidence");
-const sample = (name: string): Uint8Array => new Uint8Array(readFileSync(join(samples, name)));
 const textOf = (text: string): Uint8Array => new TextEncoder().encode(text);
 
 function rounded(content: Uint8Array): unknown[] {
@@ -16,31 +13,37 @@ function rounded(content: Uint8Array): unknown[] {
   ]);
 }
 
+const feed = vehiclePosition("1", 47, -122);
+const camera = cameraPosition(Date.UTC(2009, 0, 12, 22, 8, 22), 60.1768, 128.4268);
+
+test("other programs' samples have the same positions as those made here", { skip: lacksEvidence }, () => {
+  assert.deepEqual(readTracks(sample("gtfs/vehicle_position.pb")), readTracks(feed));
+  const real = sample("klv/st0601.bin");
+  assert.deepEqual(rounded(real), rounded(camera));
+  assert.equal(readTracks(real)[0]?.positions[0]?.time, Date.UTC(2009, 0, 12, 22, 8, 22));
+  assert.deepEqual(readTracks(sample("mavlink/battery_status.tlog")), []);
+});
+
 test("a feed's vehicles are found by name, message after message", () => {
-  const message = sample("gtfs/vehicle_position.pb");
-  const two = new Uint8Array([...message, ...message]);
+  const two = new Uint8Array([...feed, ...feed]);
   const [track, ...more] = readTracks(two);
   assert.deepEqual([track?.name, track?.positions.length, more.length], ["1", 2, 0]);
-  assert.deepEqual(track?.positions[1], { latitude: 47, longitude: -122, offset: message.length, time: undefined });
+  assert.deepEqual(track?.positions[1], { latitude: 47, longitude: -122, offset: feed.length, time: undefined });
 });
 
 test("a drone's camera tells where it was, and when", () => {
-  const content = sample("klv/st0601.bin");
-  assert.deepEqual(rounded(new Uint8Array([...content, 6, ...content])), [
-    ["", "60.1768 128.4268", "60.1768 128.4268"],
-  ]);
-  assert.equal(readTracks(content)[0]?.positions[0]?.time, Date.UTC(2009, 0, 12, 22, 8, 22));
+  assert.deepEqual(rounded(new Uint8Array([...camera, 6, ...camera])), [["", "60.1768 128.4268", "60.1768 128.4268"]]);
+  assert.equal(readTracks(camera)[0]?.positions[0]?.time, Date.UTC(2009, 0, 12, 22, 8, 22));
 });
 
 test("a drone's video tells it as well, beside the pictures", () => {
-  const klv = sample("klv/st0601.bin");
   const packet = (start: number, stream: number, payload: Uint8Array): Uint8Array => {
     const stuffing = 188 - 4 - payload.length; // an adaptation field fills what is left over
     const field = stuffing === 0 ? [] : [stuffing - 1, ...new Array(stuffing - 1).fill(0)];
     return Uint8Array.of(0x47, start * 0x40 + 1, stream, stuffing === 0 ? 0x10 : 0x30, ...field, ...payload);
   };
-  const data = Uint8Array.of(0, 0, 1, 0xbd, 0, 0, 0x80, 0, 0, ...klv);
-  const picture = packet(1, 0, Uint8Array.of(0, 0, 1, 0xe0, 0, 0, 0x80, 0, 0, ...klv.subarray(0, 100)));
+  const data = Uint8Array.of(0, 0, 1, 0xbd, 0, 0, 0x80, 0, 0, ...camera);
+  const picture = packet(1, 0, Uint8Array.of(0, 0, 1, 0xe0, 0, 0, 0x80, 0, 0, ...camera.subarray(0, 100)));
   const video = [picture, packet(1, 1, data.subarray(0, 184)), picture, packet(0, 1, data.subarray(184)), picture];
   const [track] = readTracks(new Uint8Array(Buffer.concat(video)));
   assert.deepEqual([track?.positions.length, track?.positions[0]?.offset], [1, 188]);
@@ -48,7 +51,7 @@ test("a drone's video tells it as well, beside the pictures", () => {
 });
 
 test("a flight log's positions are found, also behind damaged bytes, and a log without any has no track", () => {
-  assert.deepEqual(readTracks(sample("mavlink/battery_status.tlog")), []);
+  assert.deepEqual(readTracks(heartbeat(1_790_000_000_000)), []);
   const log = [
     globalPosition(1_790_000_000_000, 40.4168, -3.7038),
     Buffer.from([1, 2, 3]),

@@ -8,7 +8,7 @@ import { after, before, suite, type TestContext, test } from "node:test";
 import { chromium } from "playwright-core";
 import { build } from "vite";
 import { chromiumPath } from "../../packages/portal/test-kit/chromium.ts";
-import { emptyProject, npm, outsideNpm, pack, root, whyOffline } from "./installing.ts";
+import { emptyProject, npm, outsideNpm, packCore, root, whyOffline } from "./installing.ts";
 
 const offline = whyOffline();
 const allRight = /^(\d+) of \1 as published$/m;
@@ -23,7 +23,7 @@ suite("@attestry/core, packed and installed alone", { skip: offline ?? false }, 
   const ends: (() => void)[] = [];
   before(() => {
     project.folder = emptyProject({ after: (end: () => void) => void ends.push(end) } as unknown as TestContext);
-    npm(project.folder, "install", pack(project.folder, "--workspace", "@attestry/core"));
+    npm(project.folder, "install", packCore(project.folder));
     writeConsumer(project.folder, (source) => source);
     copyFileSync(join(root, "vectors/proofs.json"), join(project.folder, "proofs.json"));
   });

@@ -1,6 +1,6 @@
 /**
  * A drill with real Corda nodes, through the program: members change while a notary anchors on three kinds of ledgers at once.
- * It restarts nodes for some minutes, so it runs only by name: `npm test -- scripts/corda.test.ts`.
+ * It restarts nodes for some minutes, and needs Corda: `scripts/get-corda.sh`.
  */
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";

@@ -1,0 +1,18 @@
+/** How often random tests run. `ATTESTRY_TEST_RUNS` scales them all: 0.05 in `npm test`, 1 in `npm run test:full`. */
+
+/** Tells the reader, and the runner, that the full tier has more to do in this file. */
+export const shortenedNotice = "Random tests run fewer times here than in npm run test:full.";
+
+let hasNoticed = false;
+
+/** @param full the count in the full tier */
+export function runs(full: number): number {
+  const scale = Number(process.env["ATTESTRY_TEST_RUNS"] || 1);
+  if (!(scale > 0)) throw new Error("ATTESTRY_TEST_RUNS takes a factor above 0, such as 0.05 or 10.");
+  const count = Math.max(Math.ceil(full * scale), Math.min(full, 3));
+  if (count < full && !hasNoticed) {
+    hasNoticed = true;
+    console.log(shortenedNotice);
+  }
+  return count;
+}

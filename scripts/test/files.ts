@@ -1,0 +1,30 @@
+/** The tiers: which test files they have, and how they run them. A file's name tells its tier. */
+import { globSync, statSync } from "node:fs";
+import { homedir } from "node:os";
+import { join } from "node:path";
+
+export type Tier = "quick" | "full";
+
+/** Node's options for a process that runs tests. */
+export const testOptions: readonly string[] = [
+  "--require",
+  join(import.meta.dirname, "../../packages/cli/bin/imports.cjs"),
+  "--test-timeout=1200000", // ends a case that hangs; the longest take eight minutes on a very busy machine
+];
+
+/** The full tier includes the quick one. Files that will probably take long come first, so that all jobs end together. */
+export function testFiles(tier: Tier): string[] {
+  const all = globSync(["packages/*/src/**/*.test.ts", "scripts/**/*.test.ts"]);
+  const bySize = all.sort((a, b) => statSync(b).size - statSync(a).size);
+  const isFull = (file: string): boolean => file.endsWith(".full.test.ts");
+  return [...(tier === "full" ? bySize.filter(isFull) : []), ...bySize.filter((file) => !isFull(file))];
+}
+
+export function testEnvironment(tier: Tier): NodeJS.ProcessEnv {
+  return {
+    // Without the program's compile cache, each file and each of its threads would strip the types of all imports again.
+    NODE_COMPILE_CACHE: join(process.env["XDG_CACHE_HOME"] || join(homedir(), ".cache"), "attestry"),
+    ATTESTRY_TEST_RUNS: tier === "full" ? "1" : "0.05",
+    ...process.env,
+  };
+}

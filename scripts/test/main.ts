@@ -1,0 +1,67 @@
+// `npm test` and `npm run test:full`: runs each test file in a process of its own, and tells its result and processor
+// time as soon as it ends. CONTRIBUTING.md explains the tiers.
+import { existsSync, readFileSync, writeFileSync } from "node:fs";
+import { availableParallelism } from "node:os";
+import { join } from "node:path";
+import { parseArgs } from "node:util";
+import { testEnvironment, testFiles } from "./files.ts";
+import { describeFile, describeRun } from "./report.ts";
+import { type FileResult, runFile, stopAll } from "./run-file.ts";
+
+const { values: options, positionals: named } = parseArgs({
+  allowPositionals: true,
+  options: {
+    full: { type: "boolean", default: false },
+    "test-name-pattern": { type: "string", multiple: true, default: [] },
+    "test-skip-pattern": { type: "string", multiple: true, default: [] },
+    // Writes each file's result to a JSON file.
+    report: { type: "string" },
+    // Leaves out the files that such a report shows as run in full depth, and counts their results.
+    after: { type: "string" },
+    // More files at once than cores: many tests spend half of their time waiting for a disk, a block or a timer.
+    jobs: { type: "string", default: String(availableParallelism() + 1) },
+  },
+});
+
+process.chdir(join(import.meta.dirname, "../.."));
+for (const signal of ["SIGINT", "SIGTERM", "SIGHUP"]) {
+  process.once(signal, () => {
+    stopAll();
+    process.exit(130);
+  });
+}
+
+const missing = named.filter((file) => !existsSync(file));
+for (const file of missing) {
+  const full = file.replace(/\.test\.ts$/, ".full.test.ts");
+  console.error(`There is no ${file}.${existsSync(full) ? ` Did you mean ${full}?` : ""}`);
+}
+if (missing.length > 0 || !(Number(options.jobs) >= 1)) {
+  console.error("Usage: npm test -- [FILE…] [--test-name-pattern PATTERN] [--jobs COUNT]");
+  process.exit(2);
+}
+
+const earlier: FileResult[] = options.after === undefined ? [] : JSON.parse(readFileSync(options.after, "utf8"));
+const done = earlier.filter((result) => result.skipped === 0 && !result.isShortened);
+const files = named.length > 0 ? named : testFiles(options.full ? "full" : "quick");
+const waiting = files.filter((file) => !done.some((result) => result.file === file));
+const patterns = (["test-name-pattern", "test-skip-pattern"] as const).flatMap((name) =>
+  options[name].map((pattern) => `--${name}=${pattern}`),
+);
+const env = testEnvironment(options.full ? "full" : "quick");
+const showsCases = named.length === 1;
+const results: FileResult[] = [];
+
+async function runWaitingFiles(): Promise<void> {
+  for (let file = waiting.shift(); file !== undefined; file = waiting.shift()) {
+    const onOutput = (text: string): void => void (showsCases && process.stdout.write(text));
+    const { result, output } = await runFile(file, { nodeOptions: patterns, env, onOutput });
+    results.push(result);
+    console.log(describeFile(result, showsCases ? "" : output));
+  }
+}
+
+await Promise.all(Array.from({ length: Number(options.jobs) }, runWaitingFiles));
+if (options.report !== undefined) writeFileSync(options.report, JSON.stringify(results, undefined, 1));
+console.log(describeRun(results, done, performance.now() / 1000));
+process.exitCode = [...done, ...results].some(({ failed }) => failed > 0) ? 1 : 0;

@@ -1,0 +1,40 @@
+/** What the runner prints: a line for each file, and a summary whose last line has the counts. */
+import { type FileResult, skipLines } from "./run-file.ts";
+
+/** Below the line is the whole output of a file that failed, or the reasons of another file's skips. */
+export function describeFile(result: FileResult, output: string): string {
+  const mark = result.failed > 0 ? "FAILED" : "ok    ";
+  const line = `${mark} ${cost(result)}  ${result.file}: ${counts([result])} in ${Math.ceil(result.seconds)} s`;
+  const details = result.failed > 0 ? output.trimEnd().split("\n") : skipLines(output);
+  return [line, ...details.filter(Boolean).map((detail) => `    | ${detail}`)].join("\n");
+}
+
+/** @param earlier results of a previous run, which count but cost nothing now */
+export function describeRun(results: readonly FileResult[], earlier: readonly FileResult[], seconds: number): string {
+  const all = [...earlier, ...results];
+  const costliest = results.toSorted((a, b) => b.processorSeconds - a.processorSeconds).slice(0, 10);
+  const failing = all.filter(({ failed }) => failed > 0);
+  const total = Math.round(sum(results, "processorSeconds"));
+  return [
+    ...(results.length > 20
+      ? ["", "Most processor time:", ...costliest.map((one) => `${cost(one)}  ${one.file}`)]
+      : []),
+    ...(failing.length > 0 ? ["", "Failing files:", ...failing.map(({ file }) => `  ${file}`)] : []),
+    "",
+    `Files: ${results.length}, in ${Math.round(seconds)} s and ${total} processor seconds.`,
+    ...(earlier.length > 0 ? [`The counts include ${earlier.length} files of the previous run.`] : []),
+    counts(all),
+  ].join("\n");
+}
+
+function cost({ processorSeconds }: FileResult): string {
+  return `${processorSeconds.toFixed(1).padStart(6)} s`;
+}
+
+function counts(results: readonly FileResult[]): string {
+  return (["passed", "failed", "skipped"] as const).map((name) => `${sum(results, name)} ${name}`).join(", ");
+}
+
+function sum(results: readonly FileResult[], name: "passed" | "failed" | "skipped" | "processorSeconds"): number {
+  return results.reduce((total, result) => total + result[name], 0);
+}
