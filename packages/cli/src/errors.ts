@@ -1,6 +1,6 @@
 /** Maps errors of the operating system and the runtime to Attestry's errors, with the file that they concern. */
 import { AttestryError, type ErrorCode, isAttestryError } from "@attestry/core/errors";
-import { fileChanged, notAFile } from "./files/read-and-hash.ts";
+import { fileChanged, notAFile } from "./file-fault.ts";
 
 const reasons: Readonly<Record<string, string>> = {
   ENOENT: "the file does not exist",

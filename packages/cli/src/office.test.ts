@@ -11,10 +11,10 @@ import { readVaultConfig } from "../../server/src/vault/config.ts";
 import { serve } from "../test-kit/http.ts";
 import { enrol } from "../test-kit/issuers.ts";
 import { type Json, run, runJson, startSuite } from "../test-kit/program.ts";
+import { readProof } from "./files/proof.ts";
 import { readList } from "./notarize/list.ts";
 import { bearerToken } from "./settings/administrator.ts";
 import { parseTime } from "./settings/time.ts";
-import { readProof } from "./verify/proof.ts";
 
 const { home, notary, notaryArgs } = await startSuite(["--no-ledger"]);
 const treeSize = async (): Promise<number> => (await createNotaryClient(notary).status()).treeSize;

@@ -9,7 +9,7 @@ import { startCopy } from "../../../server/test-kit/backup.ts";
 import { createIssuer, postJson, startTestServer } from "../../../server/test-kit/notary.ts";
 import { until } from "../../../server/test-kit/postgres/until.ts";
 import { run, runJson, temporaryHome } from "../../test-kit/program.ts";
-import { readProof, relationTo } from "../verify/proof.ts";
+import { readProof, relationTo } from "../files/proof.ts";
 
 test("a move: the keys travel apart, and only the new folder registers", async (t) => {
   const home = temporaryHome(t);

@@ -3,7 +3,7 @@ import { readdirSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { AttestryError, isProofFileName, type ProofFile, parseProofFile } from "@attestry/core";
 import { asAttestryError, fileError } from "../errors.ts";
-import { proofPath, readProof } from "../verify/proof.ts";
+import { proofPath, readProof } from "../files/proof.ts";
 
 export interface HeldProof {
   readonly path: string;

@@ -17,6 +17,7 @@ import type { Command } from "commander";
 import { action, type Context, type ExitCode } from "../command.ts";
 import { hashFile } from "../files/hash-file.ts";
 import { mediaType } from "../files/media-type.ts";
+import { parseProofAt, readProofBytes } from "../files/proof.ts";
 import { checkWritable } from "../files/writable.ts";
 import { writeFileWhole } from "../files/write-file.ts";
 import { examples } from "../help.ts";
@@ -24,13 +25,12 @@ import { registerOne } from "../notarize/registration.ts";
 import { signDigest } from "../notarize/thumbprint.ts";
 import { type Choice, chooseSegments, copySegments, findHeader, isChosen } from "../recording/clip.ts";
 import { composeRedacted, countTracks, findChanged } from "../recording/redact.ts";
-import { describeRedacted, findSegments, spanText } from "../recording/segments.ts";
 import { type Position, parsePosition } from "../recording/size.ts";
 import { contactNotary } from "../settings/contact.ts";
 import { addIdentityOptions, type IdentityOptions, openIdentity } from "../settings/identity.ts";
 import { dataFolder, serverUrl } from "../settings/settings.ts";
 import { plain } from "../terminal/output.ts";
-import { parseProofAt, readProofBytes } from "../verify/proof.ts";
+import { describeRedacted, findSegments, spanText } from "../verify/segments.ts";
 
 interface Options extends IdentityOptions {
   readonly from?: string;

@@ -11,8 +11,8 @@ import {
 import type { Command } from "commander";
 import { action, type Context, type ExitCode } from "../command.ts";
 import { fileError } from "../errors.ts";
+import { fault, notAFile } from "../file-fault.ts";
 import { hashFile } from "../files/hash-file.ts";
-import { fault, notAFile } from "../files/read-and-hash.ts";
 import { keepCopy, writeFileWhole } from "../files/write-file.ts";
 import { examples } from "../help.ts";
 import { checkText, serverUrl, wholeNumber } from "../settings/settings.ts";

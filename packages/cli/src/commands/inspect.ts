@@ -18,9 +18,9 @@ import {
 } from "@attestry/core";
 import type { Command } from "commander";
 import { action, type ExitCode } from "../command.ts";
+import { readProof } from "../files/proof.ts";
 import { examples } from "../help.ts";
 import { type Output, plain } from "../terminal/output.ts";
-import { readProof } from "../verify/proof.ts";
 import { iso, when } from "../verify/report-text.ts";
 
 export function configure(command: Command): void {

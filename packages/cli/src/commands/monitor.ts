@@ -4,6 +4,7 @@ import { AttestryError, encodeNote, parseVerifierKey } from "@attestry/core";
 import { toTlogProof } from "@attestry/core/tlog";
 import { type Command, Option } from "commander";
 import { action, type Context, type ExitCode } from "../command.ts";
+import { readProofBytes } from "../files/proof.ts";
 import { checkWritable } from "../files/writable.ts";
 import { examples } from "../help.ts";
 import { webhookUrl } from "../monitor/notify.ts";
@@ -13,7 +14,6 @@ import { exitOf, runMonitor } from "../monitor/run.ts";
 import { lockState, readState } from "../monitor/state.ts";
 import { nodeUrl, optionValue, serverUrl, wholeNumber } from "../settings/settings.ts";
 import { readPolicy, readTrust } from "../trust/read.ts";
-import { readProofBytes } from "../verify/proof.ts";
 
 interface Options extends SignerOptions {
   readonly state?: string;

@@ -7,6 +7,7 @@ import { action, type Context, type ExitCode } from "../command.ts";
 import { excludeOption } from "../files/exclude.ts";
 import { hashStandardInput } from "../files/hash-file.ts";
 import { mediaTypeForm } from "../files/media-type.ts";
+import { readProof, relationTo } from "../files/proof.ts";
 import { type FoundFile, standardInput, type WalkEvents, walkFiles } from "../files/walk.ts";
 import { checkWritable } from "../files/writable.ts";
 import { writeFileWhole } from "../files/write-file.ts";
@@ -23,7 +24,6 @@ import { addIdentityOptions, type Identity, type IdentityOptions, openIdentity }
 import { checkForm, checkText, dataFolder, serverUrl } from "../settings/settings.ts";
 import { writeOut } from "../terminal/output.ts";
 import { createProgress, followTotals } from "../terminal/progress.ts";
-import { readProof, relationTo } from "../verify/proof.ts";
 
 interface Options extends IdentityOptions {
   readonly server?: string;

@@ -22,14 +22,14 @@ import {
 import type { Command } from "commander";
 import { action, type Context, type ExitCode } from "../command.ts";
 import { asAttestryError } from "../errors.ts";
+import { parseProofAt, proofPath, readProofBytes } from "../files/proof.ts";
 import { walkFiles } from "../files/walk.ts";
 import { writeFileWhole } from "../files/write-file.ts";
 import { examples } from "../help.ts";
 import { hasMore, hasNewerKeys, mergeProofs } from "../notarize/merge-proofs.ts";
+import { openPins } from "../settings/pins.ts";
 import { dataFolder, serverUrl } from "../settings/settings.ts";
 import { plain, printError } from "../terminal/output.ts";
-import { openPins } from "../verify/pins.ts";
-import { parseProofAt, proofPath, readProofBytes } from "../verify/proof.ts";
 import { asTlogProof, type CheckOptions, checkProof, type ExportOptions, exportProof } from "../verify/tlog-proof.ts";
 
 interface Options {

@@ -3,6 +3,7 @@ import { AttestryError, encodeHex, leafHash, type Statement } from "@attestry/co
 import { checkClock } from "@attestry/core/client";
 import type { Command } from "commander";
 import { action, type Context, type ExitCode } from "../command.ts";
+import { readProof } from "../files/proof.ts";
 import { examples } from "../help.ts";
 import { findOtherEntries, type OtherEntry } from "../notarize/other-entries.ts";
 import { registerAs } from "../notarize/registration.ts";
@@ -11,7 +12,6 @@ import { contactNotary } from "../settings/contact.ts";
 import { addIdentityOptions, type IdentityOptions, openIdentity } from "../settings/identity.ts";
 import { checkText, dataFolder, serverUrl } from "../settings/settings.ts";
 import { plain } from "../terminal/output.ts";
-import { readProof } from "../verify/proof.ts";
 
 interface Options extends IdentityOptions {
   readonly reason: string;

@@ -15,8 +15,8 @@ import { availableParallelism, tmpdir } from "node:os";
 import { join } from "node:path";
 import { type TestContext, test } from "node:test";
 import type { Worker } from "node:worker_threads";
+import { type HashOutcome, hashFiles } from "../notarize/hash-pool.ts";
 import { hashFile } from "./hash-file.ts";
-import { type HashOutcome, hashFiles } from "./hash-pool.ts";
 import type { FoundFile } from "./walk.ts";
 
 function folder(t: TestContext): string {

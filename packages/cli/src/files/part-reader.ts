@@ -4,7 +4,8 @@
 import { createHash } from "node:crypto";
 import { constants } from "node:fs";
 import { type FileHandle, open } from "node:fs/promises";
-import { checkUnchanged, fault, fileChanged, notAFile } from "./read-and-hash.ts";
+import { fault, fileChanged, notAFile } from "../file-fault.ts";
+import { checkUnchanged } from "./read-and-hash.ts";
 
 /** Length of a part. */
 export const partLength: number = 8 * 1024 * 1024;

@@ -2,8 +2,10 @@
  * SHA-256 of a file (FIPS 180-4), read once, with constant memory. Imports only the runtime, so that a thread with it
  * starts fast; `hash-file.ts` maps its errors.
  */
+
 import { createHash, hash } from "node:crypto";
 import { closeSync, constants, fstatSync, openSync, read, readSync, type Stats, statSync } from "node:fs";
+import { fault, fileChanged, notAFile } from "../file-fault.ts";
 
 export interface HashedFile {
   /** 32 bytes. */
@@ -11,10 +13,6 @@ export interface HashedFile {
   /** In bytes. */
   readonly size: number;
 }
-
-/** Codes of errors other than the system's. */
-export const notAFile = "NOT_A_FILE";
-export const fileChanged = "FILE_CHANGED";
 
 // Up to a certain size, reading and hashing alternately from one buffer that fits the processor's second-level cache is
 // fastest: opening, reading and hashing 4 KB takes less time than one asynchronous read. For larger files, another
@@ -92,8 +90,4 @@ export function checkUnchanged(path: string, size: number, before: Stats): void 
     before.ctimeMs === after.ctimeMs &&
     before.mtimeMs === after.mtimeMs;
   if (!same || size !== before.size || size !== after.size) throw fault(fileChanged);
-}
-
-export function fault(code: string): Error {
-  return Object.assign(new Error(code), { code });
 }

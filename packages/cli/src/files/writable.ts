@@ -3,7 +3,7 @@ import { rmSync, statSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { AttestryError } from "@attestry/core";
 import { fileError } from "../errors.ts";
-import { fault } from "./read-and-hash.ts";
+import { fault } from "../file-fault.ts";
 import { writeFileWhole } from "./write-file.ts";
 
 /** About as long as a proof. Only writing tells: a share's permissions and a full disk show in no mode. */

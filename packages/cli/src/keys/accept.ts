@@ -14,9 +14,9 @@ import type { Command } from "commander";
 import { action, type Context, type ExitCode } from "../command.ts";
 import { writeFileWhole } from "../files/write-file.ts";
 import { examples } from "../help.ts";
+import { openPins } from "../settings/pins.ts";
 import { dataFolder, readText, serverUrl } from "../settings/settings.ts";
 import { plain } from "../terminal/output.ts";
-import { openPins } from "../verify/pins.ts";
 
 interface Options {
   readonly server?: string;

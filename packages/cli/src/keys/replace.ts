@@ -4,11 +4,11 @@ import type { Command } from "commander";
 import { action, type Context, type ExitCode } from "../command.ts";
 import { examples } from "../help.ts";
 import { newPassphraseFrom, openWithPassphrase } from "../settings/passphrase.ts";
+import { openPins } from "../settings/pins.ts";
 import { databaseUrl, dataFolder } from "../settings/settings.ts";
 import { pastTime } from "../settings/since.ts";
 import { plain } from "../terminal/output.ts";
 import { askNewPassphrase } from "../terminal/prompt.ts";
-import { openPins } from "../verify/pins.ts";
 
 interface Options {
   readonly data?: string;

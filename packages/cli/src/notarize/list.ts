@@ -4,8 +4,8 @@ import { basename, dirname, isAbsolute, join, relative, resolve } from "node:pat
 import { AttestryError, decodeSavedText, isAttestryError, isInCodePage, spellingsOf, tidyText } from "@attestry/core";
 import { proofLocations } from "../files/proof-location.ts";
 import type { FoundFile } from "../files/walk.ts";
-import { isSameName, readTable, type Table } from "../register/table.ts";
 import { checkText, readBytes } from "../settings/settings.ts";
+import { isSameName, readTable, type Table } from "../table/table.ts";
 
 export interface ListOptions {
   /** Names of the column of files and of that of record numbers, with a comma between them. */

@@ -7,12 +7,12 @@ import { existsSync } from "node:fs";
 import type { AttestryError } from "@attestry/core";
 import type { NotaryClient } from "@attestry/core/client";
 import { asAttestryError } from "../errors.ts";
-import { type HashOutcome, hashFiles } from "../files/hash-pool.ts";
-import type { SigningContext } from "../files/hash-worker.ts";
 import type { FoundFile } from "../files/walk.ts";
 import { proofPathProblem } from "../files/writable.ts";
 import { keepCopy, writeFileWhole } from "../files/write-file.ts";
 import { loadKeys } from "../settings/load-keys.ts";
+import { type HashOutcome, hashFiles } from "./hash-pool.ts";
+import type { SigningContext } from "./hash-worker.ts";
 import { endsTheRun, registerAs } from "./registration.ts";
 import { refusal, standingOf, type Wanted } from "./standing.ts";
 import {

@@ -6,7 +6,7 @@ import { statSync } from "node:fs";
 import { resolve } from "node:path";
 import { encodeHex, isAttestryError, isWhole, type ProofFile, parseProofFile, sha256 } from "@attestry/core";
 import type { VaultClient } from "@attestry/core/client";
-import { readProofBytes } from "../verify/proof.ts";
+import { readProofBytes } from "../files/proof.ts";
 import { type StatementContext, signDigest } from "./thumbprint.ts";
 import type { Journal } from "./uploads.ts";
 

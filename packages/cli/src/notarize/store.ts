@@ -12,9 +12,9 @@ import { asAttestryError, fileError } from "../errors.ts";
 import { hashFile } from "../files/hash-file.ts";
 import { mediaType } from "../files/media-type.ts";
 import { openParts, type PartReader } from "../files/part-reader.ts";
+import { readProof } from "../files/proof.ts";
 import type { FoundFile } from "../files/walk.ts";
 import { proofPathProblem } from "../files/writable.ts";
-import { readProof } from "../verify/proof.ts";
 import {
   type Connection,
   type NotarizeEvents,

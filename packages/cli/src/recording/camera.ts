@@ -2,7 +2,7 @@
 import { closeSync, openSync, readSync } from "node:fs";
 import type { Trust } from "@attestry/core";
 import type { CameraSignature } from "@attestry/core/camera";
-import { withContent } from "./segments.ts";
+import { withContent } from "../verify/segments.ts";
 
 /**
  * Undefined when the file is neither MP4 nor JPEG, or nothing in it is signed.

@@ -16,7 +16,7 @@ import {
   startOf,
 } from "@attestry/core";
 import { fileError } from "../errors.ts";
-import { spanText, withContent } from "./segments.ts";
+import { spanText, withContent } from "../verify/segments.ts";
 import type { Position } from "./size.ts";
 
 const block = 1024 * 1024;

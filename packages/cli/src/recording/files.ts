@@ -15,8 +15,8 @@ import {
 import { equalBytes, isProofFileName } from "@attestry/core";
 import { hashFile } from "../files/hash-file.ts";
 import { mediaType } from "../files/media-type.ts";
+import { readProof } from "../files/proof.ts";
 import { plain } from "../terminal/output.ts";
-import { readProof } from "../verify/proof.ts";
 import { fragmentsOf, type Recording } from "./recording.ts";
 
 export async function recordFile(path: string, recording: Recording): Promise<void> {

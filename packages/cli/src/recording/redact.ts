@@ -4,8 +4,8 @@ import { type FileHandle, open } from "node:fs/promises";
 import { AttestryError, type Content, type Recording, type SegmentMark, type Span, segmentsOf } from "@attestry/core";
 import { boxAt, boxesIn, type Movie, parseFragment, parseMovie } from "@attestry/core/camera";
 import { fileError } from "../errors.ts";
+import { withContent } from "../verify/segments.ts";
 import { copySegment } from "./clip.ts";
-import { withContent } from "./segments.ts";
 import { hashTracks, readTracks, type Tracks, type WantedTrack } from "./tracks.ts";
 
 /** For each changed channel, the position of its track in the redacted file, from 0. */

@@ -2,9 +2,9 @@
 import { existsSync } from "node:fs";
 import type { Recorded } from "@attestry/agent";
 import { type AttestryError, equalBytes, parseProofFile } from "@attestry/core";
+import { readProof } from "../files/proof.ts";
 import { keepCopy, writeFileWhole } from "../files/write-file.ts";
 import { type Output, plain } from "../terminal/output.ts";
-import { readProof } from "../verify/proof.ts";
 
 export interface Report {
   onProof(recorded: Recorded): void;

@@ -10,7 +10,7 @@ import {
   type Recording,
   startOf,
 } from "@attestry/core";
-import { readProofBytes } from "../verify/proof.ts";
+import { readProofBytes } from "../files/proof.ts";
 
 export interface Rows {
   /** Ignores a file that is not a whole recording. */

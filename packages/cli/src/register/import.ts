@@ -5,13 +5,13 @@ import { parseRules } from "@attestry/core/register";
 import type { ExitCode } from "../command.ts";
 import { bearerToken } from "../settings/administrator.ts";
 import { readBytes, readText, serverUrl } from "../settings/settings.ts";
+import { isSameName, readTable, type Table } from "../table/table.ts";
 import { type Output, plain, quoted } from "../terminal/output.ts";
 import { count, createProgress } from "../terminal/progress.ts";
 import { columnsOf, fieldsOf, type Mapping, mappingJson, parseMapping, proposeMapping, usual } from "./mapping.ts";
 import type { DecimalMark } from "./numbers.ts";
 import { ownMapping } from "./own-table.ts";
 import { type GatheredRecord, gatherRecords, type RefusedRow } from "./records.ts";
-import { isSameName, readTable, type Table } from "./table.ts";
 
 export interface ImportOptions {
   readonly dryRun?: boolean;

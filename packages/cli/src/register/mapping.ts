@@ -1,9 +1,9 @@
 /** Column mappings: from a file, from the usual names, or proposed for review. */
 import { AttestryError } from "@attestry/core";
+import { isSameName, type Table } from "../table/table.ts";
 import { decodeCell } from "./cell.ts";
 import { isLandAreaHead, isPercentHead } from "./column-units.ts";
 import { areDays, type DayOrder, dayOrderOf, dayOrders, parseDay } from "./dates.ts";
-import { isSameName, type Table } from "./table.ts";
 
 /** Columns, whose texts are joined by a space; one text for all rows; or a column of dates in any format. */
 export type Source = readonly string[] | { readonly text: string } | DaySource;

@@ -2,12 +2,12 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { isAttestryError } from "@attestry/core";
+import { readTable } from "../table/table.ts";
 import { decodeCell, encodeCell } from "./cell.ts";
 import { dayOrderOf, parseDay } from "./dates.ts";
 import { proposeMapping } from "./mapping.ts";
 import { decimalMarkOf, parseArea } from "./numbers.ts";
 import { type Gathered, gatherRecords } from "./records.ts";
-import { readTable } from "./table.ts";
 
 const tableOf = (text: string) => readTable(new TextEncoder().encode(text), { wanted: [] });
 

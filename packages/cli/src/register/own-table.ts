@@ -3,8 +3,8 @@
  * and entries are listed side by side, one of each per row.
  */
 import type { OldRecord } from "@attestry/core/client";
+import type { Table } from "../table/table.ts";
 import type { Mapping } from "./mapping.ts";
-import type { Table } from "./table.ts";
 
 /** Column names by mapping member. */
 const columns = {

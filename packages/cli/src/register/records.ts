@@ -2,13 +2,13 @@
 import { tidyText } from "@attestry/core";
 import type { OldEntry, OldHolder, OldRecord } from "@attestry/core/client";
 import { parseMoney } from "@attestry/core/register";
+import type { Row } from "../table/csv.ts";
+import type { Table } from "../table/table.ts";
 import { areaUnitOf, isPercentHead, withOwnUnit } from "./column-units.ts";
-import type { Row } from "./csv.ts";
 import { asDays, type Mapping, readerOf, type Source, Unreadable } from "./mapping.ts";
 import { moneyProblems } from "./money.ts";
 import { type DecimalMark, decimalMarkOf, parseArea } from "./numbers.ts";
 import { parseShare } from "./share.ts";
-import type { Table } from "./table.ts";
 
 /** A row that cannot be imported. */
 export interface RefusedRow {

@@ -4,11 +4,11 @@ import { AttestryError, emptyTrust, equalBytes, parseProofFile, verify } from "@
 import { checkRenewals, encodeRenewal, renewalLeaf, renewalTree, withRenewal } from "@attestry/core/renewal";
 import { nativeHash, type Sealer } from "@attestry/server/renewal";
 import { asAttestryError } from "../errors.ts";
+import { readProofBytes } from "../files/proof.ts";
 import { besideFile } from "../files/proof-location.ts";
 import type { FoundFile } from "../files/walk.ts";
 import { writeFileWhole } from "../files/write-file.ts";
-import { findSegments } from "../recording/segments.ts";
-import { readProofBytes } from "../verify/proof.ts";
+import { findSegments } from "../verify/segments.ts";
 import { rehashFile } from "./rehash.ts";
 
 export interface RenewEvents {

@@ -1,7 +1,7 @@
 /** First contact with a notary: is it reachable, and does its log have the pinned keys? */
 import { AttestryError, isAttestryError } from "@attestry/core";
 import { createNotaryClient, type NotaryClient, type NotaryStatus } from "@attestry/core/client";
-import { changedKeysWarning, type NotedLogs, openPins } from "../verify/pins.ts";
+import { changedKeysWarning, type NotedLogs, openPins } from "./pins.ts";
 
 export interface Contact {
   readonly notary: NotaryClient;

@@ -3,7 +3,7 @@ import { globSync } from "node:fs";
 import { basename, join, resolve } from "node:path";
 import { encodeHex, type ProofFile } from "@attestry/core";
 import { isInExcluded } from "../files/exclude.ts";
-import { readProof } from "./proof.ts";
+import { readProof } from "../files/proof.ts";
 import type { FileReport } from "./verification.ts";
 
 export interface Inventory {

@@ -4,8 +4,8 @@
  */
 import { existsSync } from "node:fs";
 import { equalBytes } from "@attestry/core";
+import { readProof } from "../files/proof.ts";
 import { quoted } from "../terminal/output.ts";
-import { readProof } from "./proof.ts";
 import type { FileReport } from "./verification.ts";
 
 /** The same verdict, with a more likely reason than a changed file, and the command for the right proof. */

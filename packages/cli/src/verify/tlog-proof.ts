@@ -11,11 +11,11 @@ import {
 } from "@attestry/core";
 import { checkTlogProof, encodeTlogProof, parseTlogProof, type TlogProof, toTlogProof } from "@attestry/core/tlog";
 import type { ExitCode } from "../command.ts";
+import { parseProofAt, proofPath, readProofBytes } from "../files/proof.ts";
 import { writeFileWhole } from "../files/write-file.ts";
 import { optionValue, readBytes, readText } from "../settings/settings.ts";
 import { type Output, plain } from "../terminal/output.ts";
 import { readPolicy } from "../trust/read.ts";
-import { parseProofAt, proofPath, readProofBytes } from "./proof.ts";
 
 export interface ExportOptions {
   readonly out?: string;

@@ -17,8 +17,8 @@ import {
 } from "@attestry/core/client/judge";
 import type { ShownCredential } from "@attestry/core/credential";
 import type { ExitCode } from "../command.ts";
-import { describeExtent, describeRedacted, describeSegments } from "../recording/segments.ts";
-import { changedKeysWarning, type NotedLogs } from "./pins.ts";
+import { changedKeysWarning, type NotedLogs } from "../settings/pins.ts";
+import { describeExtent, describeRedacted, describeSegments } from "./segments.ts";
 
 export interface VerifyContext {
   /** The trust file's content; without one, logs are trusted by their pins. */

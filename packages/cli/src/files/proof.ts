@@ -12,9 +12,8 @@ import {
   type Relation,
 } from "@attestry/core";
 import { fileError } from "../errors.ts";
-import { beginsLikeProof } from "../files/walk.ts";
 import { quoted } from "../terminal/output.ts";
-import type { FileReport } from "./verification.ts";
+import { beginsLikeProof } from "./walk.ts";
 
 /**
  * A proof file as it was saved, possibly by a mail program. @throws USAGE_FILE, MALFORMED_PROOF_FILE when it is larger
@@ -77,19 +76,10 @@ function remedy(path: string): string {
 }
 
 /** The command that writes a proof file again. @param path ends in `.proof` @param given its file, if that is known */
-function commandToRestore(path: string, given?: string): string {
+export function commandToRestore(path: string, given?: string): string {
   const beside = path.slice(0, -".proof".length);
   const file = given ?? (isFile(beside) ? beside : undefined);
   return `attestry find ${file === undefined ? "FILE" : quoted(file)} --save ${quoted(path)}`;
-}
-
-/** Adds to the report on an unreadable proof file how to restore it. */
-export function withRestoreHint(report: FileReport, proofPath: string, file: string | undefined): FileReport {
-  const isUnreadable =
-    report.statement === undefined && report.checks.some(({ code }) => code?.startsWith("MALFORMED_"));
-  if (!isUnreadable || !proofPath.endsWith(".proof")) return report;
-  const hint = `Restore it from a backup, or, unless it is of a recording or an extract: ${commandToRestore(proofPath, file)}`;
-  return { ...report, summary: `${report.summary} ${hint}` };
 }
 
 function isFile(path: string): boolean {

@@ -10,10 +10,10 @@ import { availableParallelism } from "node:os";
 import type { Worker } from "node:worker_threads";
 import type { AttestryError } from "@attestry/core";
 import { asAttestryError, fileError } from "../errors.ts";
-import type { ProofStatus } from "../notarize/standing.ts";
-import { hashFile } from "./hash-file.ts";
+import { hashFile } from "../files/hash-file.ts";
+import type { FoundFile } from "../files/walk.ts";
 import type { GroupResult, SigningContext, WorkerData, WorkerMessage } from "./hash-worker.ts";
-import type { FoundFile } from "./walk.ts";
+import type { ProofStatus } from "./standing.ts";
 
 /** A file with its hash, or with the error. */
 export interface HashOutcome {

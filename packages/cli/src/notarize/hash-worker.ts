@@ -5,10 +5,10 @@
 import type { KeyObject } from "node:crypto";
 import { parentPort, workerData } from "node:worker_threads";
 import type { QuotedCheckpoint } from "@attestry/core";
-import type { ProofStatus } from "../notarize/standing.ts";
-import type { StatementOptions, stateFile } from "../notarize/thumbprint.ts";
-import { readAndHash } from "./read-and-hash.ts";
-import type { FoundFile } from "./walk.ts";
+import { readAndHash } from "../files/read-and-hash.ts";
+import type { FoundFile } from "../files/walk.ts";
+import type { ProofStatus } from "./standing.ts";
+import type { StatementOptions, stateFile } from "./thumbprint.ts";
 
 /** What a thread needs to sign statements. All of it can be posted to a thread. */
 export interface SigningContext {
@@ -51,9 +51,7 @@ type State = (file: FoundFile, digest: Uint8Array) => ReturnType<typeof stateFil
 
 const { states } = workerData as WorkerData;
 /** Loaded on demand, while the first files are read: it takes longer than the rest of the thread. */
-const modules = states
-  ? Promise.all([import("@attestry/server/keys"), import("../notarize/thumbprint.ts")])
-  : undefined;
+const modules = states ? Promise.all([import("@attestry/server/keys"), import("./thumbprint.ts")]) : undefined;
 /** Hashing starts before the signing key has arrived. */
 const stating = Promise.withResolvers<State | undefined>();
 if (!states) stating.resolve(undefined);

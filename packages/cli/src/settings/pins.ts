@@ -15,7 +15,7 @@ import {
   trustedLog,
 } from "@attestry/core/client/judge";
 import { writeFileWhole } from "../files/write-file.ts";
-import { readText } from "../settings/settings.ts";
+import { readText } from "./settings.ts";
 
 export interface NotedLogs extends Pins {
   /** Folder of the file. */
