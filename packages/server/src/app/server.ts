@@ -163,7 +163,7 @@ export async function startServer(options: ServerOptions): Promise<RunningServer
   if (options.serveOnly !== true) await registers?.reachedAt(url);
   logger.info({ url, origin: notary.origin, treeSize: notary.status.head.size }, "listening");
   const ledger = options.anchoring?.find((one) => one.registers !== undefined)?.registers;
-  if (options.serveOnly !== true) registers?.goOnLedger(options.ledgerRegisters ?? [], ledger);
+  if (options.serveOnly !== true) registers?.connectLedger(options.ledgerRegisters ?? [], ledger);
   setImmediate(notary.startAnchoring); // loaded after the server has answered its first caller: the drivers load slowly
   const opened = opening.move();
   let closing: Promise<void> | undefined;

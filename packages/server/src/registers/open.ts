@@ -9,19 +9,19 @@ import { poll } from "../db/shared/poll.ts";
 import { findNewest } from "../log/search.ts";
 import type { Notary } from "../notary/notary.ts";
 import { isLoopback } from "../system/loopback.ts";
-import { createAlerts } from "./alerts.ts";
-import { type RegisterContext, turnOf } from "./context.ts";
-import { deriveRecords } from "./deriving.ts";
-import { createRegisterLedgers } from "./ledger.ts";
-import { createRuleRenewals } from "./ledger-rules.ts";
-import { goOnLedger } from "./ledger-start.ts";
-import { createRegisterRecorder } from "./recording.ts";
+import { createAlerts } from "./alerts/webhooks.ts";
+import { advance, reconsider } from "./applications/advance.ts";
+import { createRegisterLedgers } from "./ledger/ledgers.ts";
 import { createRegisters, type Registers } from "./registers.ts";
-import { openRuleBook } from "./rule-book.ts";
-import { createSecretsKey, type RegistersLocation } from "./secrets-key.ts";
-import { reconsider, settle } from "./settling.ts";
+import { connectLedger } from "./rules/ledger-connection.ts";
+import { createRuleRenewals } from "./rules/ledger-renewal.ts";
+import { createSecretsKey, type RegistersLocation } from "./secrets/key.ts";
+import { lockKeysOf, type RegisterContext } from "./state/context.ts";
+import { createRecordLocks } from "./state/locks.ts";
+import { createRegisterLogWriter } from "./state/log-writer.ts";
+import { deriveRecords } from "./state/rebuild.ts";
+import { openRuleBook } from "./state/rule-book.ts";
 import type { RegisterStore } from "./store.ts";
-import { createTurns } from "./turns.ts";
 
 export interface OpenRegistersOptions extends RegistersLocation {
   /** Address of a database for them; default: the data folder. */
@@ -64,13 +64,13 @@ export async function openRegisters({
   await using opening = new AsyncDisposableStack();
   const store = await storage.openRegisters().finally(() => storage.close());
   opening.defer(() => store.close());
-  const recorder = createRegisterRecorder({ store, issuer, notary, onRules: () => rules.refresh() });
-  const keeper = partyOf(issuer.publicKey);
-  const rules = await openRuleBook({ store, recorder }, keeper, passkeyPage(publicUrl));
+  const logWriter = createRegisterLogWriter({ store, issuer, notary, onRules: () => rules.refresh() });
+  const notaryParty = partyOf(issuer.publicKey);
+  const rules = await openRuleBook({ store, logWriter }, notaryParty, passkeyPage(publicUrl));
   const names = [issuer.name, ...earlierIssuers.map((one) => one.issuer)];
-  await checkThere(store, notary, names);
+  await checkStorageIsComplete(store, notary, names);
   const key = createSecretsKey(location, store);
-  const [turns, numbering] = [createTurns(), createTurns()];
+  const [locks, numbering] = [createRecordLocks(), createRecordLocks()];
   const ledgers = createRegisterLedgers({
     issuer,
     notary,
@@ -85,7 +85,7 @@ export async function openRegisters({
       await context.inTurn(async () => {}, parseStep(step)); // durable from here on
       await context.inTurn(async () => {
         const application = await store.readApplication(register, number);
-        if (application?.state === "waiting") await settle(context, application);
+        if (application?.state === "waiting") await advance(context, application);
       }, parseStep(step));
     },
   });
@@ -93,35 +93,35 @@ export async function openRegisters({
     renewRules: (register) => renewals.renew(register),
     store,
     ledgers,
-    recorder,
+    logWriter,
     rules,
     issuer,
     earlierIssuers,
-    keeper,
+    notaryParty,
     now,
     secrets: key.secrets,
     inOrder: (register, give) => numbering.run(give, [register]),
     inTurn(change, about) {
       const settled = async (): ReturnType<typeof change> => {
-        await recorder.settle();
+        await logWriter.settle();
         return change();
       };
       return store
-        .durably(() => turns.run(() => store.inTurn(settled, catchUp), about && turnOf(about)))
+        .durably(() => locks.run(() => store.inTurn(settled, catchUp), about && lockKeysOf(about)))
         .finally(() => alerts.wake());
     },
   };
   const renewals = createRuleRenewals(context, logger);
   /** After a turn of another notary. */
   async function catchUp(): Promise<void> {
-    recorder.lookAgain();
+    logWriter.lookAgain();
     await Promise.all([rules.refresh(), key.checkCurrent()]);
   }
   let base = publicUrl ?? "";
   const alerts = createAlerts({ context, own: alertNetworks, base: () => base, logger });
-  // Closed from the last to the first: what starts turns, the turns, then the alerts that a turn wakes.
+  // Closed from the last to the first: what starts locks, the turns, then the alerts that a turn wakes.
   opening.defer(() => alerts.close());
-  opening.defer(() => turns.idle());
+  opening.defer(() => locks.idle());
   opening.defer(() => ledgers.close());
   opening.defer(() => renewals.close());
   const lookAgain = (): Promise<void> =>
@@ -132,7 +132,7 @@ export async function openRegisters({
       .catch((error: unknown) => logger.error({ err: error }, "register applications could not be processed"));
   await store.durably(() => store.inTurn(() => derive(store, logger), catchUp));
   // A log that currently refuses entries must not keep the notary from starting.
-  await context.inTurn(recorder.recover).catch((error: unknown) => {
+  await context.inTurn(logWriter.recover).catch((error: unknown) => {
     logger.error({ err: error }, "register steps are not yet in the log");
   });
   await lookAgain();
@@ -143,8 +143,8 @@ export async function openRegisters({
   const opened = opening.move();
   return {
     ...createRegisters(context, notary, alerts),
-    goOnLedger: (registers, host) =>
-      goOnLedger({ context, log: partyOf(notary.signForLedger.publicKey), logger }, registers, host),
+    connectLedger: (registers, host) =>
+      connectLedger({ context, log: partyOf(notary.signForLedger.publicKey), logger }, registers, host),
     async reachedAt(url) {
       base = publicUrl ?? url;
       const own = publicUrl === undefined ? ownPage(url) : undefined;
@@ -167,7 +167,7 @@ export async function openRegisters({
  * second time.
  * @throws USAGE when the log has registers that the storage lacks
  */
-async function checkThere(store: RegisterStore, notary: Notary, issuers: readonly string[]): Promise<void> {
+async function checkStorageIsComplete(store: RegisterStore, notary: Notary, issuers: readonly string[]): Promise<void> {
   if ((await store.listRules()).length > 0 || (await store.listPending()).length > 0) return;
   for (const register of shippedRules.keys())
     for (const issuer of issuers) {

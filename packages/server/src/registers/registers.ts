@@ -17,22 +17,22 @@ import type {
 } from "@attestry/core/client";
 import type { Party } from "@attestry/core/register";
 import type { RegisterHost } from "../anchoring/ledger-config.ts";
-import { type Alerts, checkTold, describeNews } from "./alerts.ts";
-import { approveRules, listProposals, proposeOfficials, proposeRules } from "./amending.ts";
-import { object, refuseAsParty, type SignedAnswer, setAside, withdraw } from "./answering.ts";
-import { approve, lodge, refuse } from "./applications.ts";
-import type { RegisterContext } from "./context.ts";
-import { type IssueCredentialOptions, type IssuedCredential, issueRecordCredential } from "./credentials.ts";
-import { deciderOf } from "./deciding.ts";
-import { publicFound, publicRecord } from "./discretion.ts";
-import { type Erase, eraseValues } from "./erasing.ts";
-import { exportRecords } from "./exporting.ts";
-import { findExtract, type IssuedExtract, type IssueExtractOptions, issueExtract } from "./extracting.ts";
-import { type Imported, type ImportOptions, importRecords } from "./importing.ts";
-import { type ApplicationQuery, listApplications, readForAnybody, readForOfficers } from "./listing.ts";
-import { endOrder, type NewOrder, readOrder, takeOrder } from "./ordering.ts";
-import { describeRecord } from "./reading.ts";
-import { findByHolder, searchRecords } from "./searching.ts";
+import { type Alerts, checkNewsIsPublic, describeNews } from "./alerts/webhooks.ts";
+import { object, refuseAsParty, type SignedAnswer, setAside, withdraw } from "./applications/answers.ts";
+import { approve, lodge, refuse } from "./applications/applications.ts";
+import { publicFound, publicRecord } from "./applications/discretion.ts";
+import { type ApplicationQuery, listApplications, readForAnybody, readForOfficers } from "./applications/list.ts";
+import { type IssueCredentialOptions, type IssuedCredential, issueRecordCredential } from "./extracts/credentials.ts";
+import { findExtract, type IssuedExtract, type IssueExtractOptions, issueExtract } from "./extracts/extracts.ts";
+import { exportRecords } from "./import/export.ts";
+import { type Imported, type ImportOptions, importRecords } from "./import/import.ts";
+import { endOrder, type NewOrder, readOrder, takeOrder } from "./orders/orders.ts";
+import { describeRecord } from "./records/describe.ts";
+import { type Erase, eraseValues } from "./records/erase.ts";
+import { decidedByOf } from "./records/ledger-status.ts";
+import { findByHolder, searchRecords } from "./records/search.ts";
+import { approveRules, listProposals, proposeOfficials, proposeRules } from "./rules/proposals.ts";
+import type { RegisterContext } from "./state/context.ts";
 import type { KeptApproval } from "./store.ts";
 
 /** Filters events by register, record and id. */
@@ -128,7 +128,7 @@ export interface Registers {
    * Requires a ledger to accept these registers' steps too; runs in the background.
    * @param host undefined if there is no ledger
    */
-  goOnLedger(registers: readonly string[], host: Promise<RegisterHost> | undefined): void;
+  connectLedger(registers: readonly string[], host: Promise<RegisterHost> | undefined): void;
   close(): Promise<void>;
 }
 
@@ -136,7 +136,7 @@ export function createRegisters(
   context: RegisterContext,
   notary: IssueExtractOptions["notary"],
   { follow, unfollow }: Alerts,
-): Omit<Registers, "close" | "reachedAt" | "goOnLedger"> {
+): Omit<Registers, "close" | "reachedAt" | "connectLedger"> {
   const { store, rules: book } = context;
   return {
     list() {
@@ -149,7 +149,7 @@ export function createRegisters(
           rules: rules.hash,
           steps: Object.keys(rules.steps),
           offices: Object.keys(rules.officials),
-          decidedBy: deciderOf(rules),
+          decidedBy: decidedByOf(rules),
         };
       });
       return Promise.all(summaries);
@@ -190,7 +190,7 @@ export function createRegisters(
     approveRules: (register, id, approval) => approveRules(context, register, id, approval),
     title: (register) => book.current(register).rules.title,
     async news(register, which, base, forOfficers = false) {
-      if (!forOfficers) checkTold(context, register);
+      if (!forOfficers) checkNewsIsPublic(context, register);
       const items = await store.listNews(register, which, mostNews);
       return Promise.all(items.map((item) => describeNews(context, item, base)));
     },

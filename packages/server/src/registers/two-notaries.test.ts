@@ -8,15 +8,15 @@ import { pino } from "pino";
 import { createMemoryRegisterLedger } from "../../../ledger/test-kit/memory-register-ledger.ts";
 import { temporaryFolder } from "../../test-kit/notary.ts";
 import { person } from "../../test-kit/register.ts";
-import { proposeRenewal } from "./amending.ts";
-import type { RegisterContext } from "./context.ts";
-import { createRuleRenewals } from "./ledger-rules.ts";
-import { goOnLedger } from "./ledger-start.ts";
-import type { RegisterRecorder } from "./recording.ts";
-import { openRuleBook } from "./rule-book.ts";
+import { connectLedger } from "./rules/ledger-connection.ts";
+import { createRuleRenewals } from "./rules/ledger-renewal.ts";
+import { proposeRenewal } from "./rules/proposals.ts";
 import { openRegisterStore } from "./sqlite/store.ts";
+import type { RegisterContext } from "./state/context.ts";
+import { createRecordLocks } from "./state/locks.ts";
+import type { RegisterLogWriter } from "./state/log-writer.ts";
+import { openRuleBook } from "./state/rule-book.ts";
 import type { RegisterStore } from "./store.ts";
-import { createTurns } from "./turns.ts";
 
 const logger = pino({ level: "silent" });
 
@@ -37,16 +37,16 @@ async function openContexts(
 ): Promise<{ store: RegisterStore; contexts: readonly [RegisterContext, RegisterContext] }> {
   const store = openRegisterStore(join(temporaryFolder(t), "registers.db"));
   t.after(() => store.close());
-  const [turns, keeper] = [createTurns(), person().party];
+  const [turns, keeper] = [createRecordLocks(), person().party];
   let entry = 0;
   const open = async (): Promise<RegisterContext> => {
-    const record: RegisterRecorder["record"] = async (events) => {
+    const record: RegisterLogWriter["record"] = async (events) => {
       const pending = events.map((event) => ({ ...event, statement: new Uint8Array(1) }));
       const added = await store.addPending(pending, []);
       await store.settle(added, added.map(() => entry++)); // biome-ignore format: one line
       await rules.refresh();
     };
-    const rules = await openRuleBook({ store, recorder: { record } as RegisterRecorder }, keeper);
+    const rules = await openRuleBook({ store, logWriter: { record } as RegisterLogWriter }, keeper);
     const inTurn: RegisterContext["inTurn"] = (change) => turns.run(() => rules.refresh().then(change));
     return { store, rules, now: () => 1_800_000_000, inTurn } as unknown as RegisterContext;
   };
@@ -84,7 +84,7 @@ test("of two notaries that each make a contract for a register, both go by the o
       return createMemoryRegisterLedger(known?.contract ?? `${at}a`.repeat(20));
     };
     const own = { ...context, ledgers, renewRules: async () => {} } as unknown as RegisterContext;
-    goOnLedger({ context: own, log: person().party, logger }, ["land"], Promise.resolve({ openRegister }));
+    connectLedger({ context: own, log: person().party, logger }, ["land"], Promise.resolve({ openRegister }));
     return [await promise, context.rules.renewal("land")];
   });
   const [one, other] = await Promise.all(used);

@@ -5,7 +5,7 @@ import { DatabaseSync } from "node:sqlite";
 import { test } from "node:test";
 import { temporaryFolder } from "../../test-kit/notary.ts";
 import { createWriteGroup } from "./sqlite/write-group.ts";
-import { createTurns } from "./turns.ts";
+import { createRecordLocks } from "./state/locks.ts";
 
 test("what was written is there for others once it is durable, and a write that fails leaves nothing", async (t) => {
   const path = join(temporaryFolder(t), "one.db");
@@ -41,7 +41,7 @@ test("what was written is there for others once it is durable, and a write that 
 });
 
 test("changes of one record wait for each other, those of another go on, and one of all waits for both", async () => {
-  const turns = createTurns();
+  const turns = createRecordLocks();
   const order: string[] = [];
   const gate = Promise.withResolvers<void>();
   const run = (name: string, records?: readonly string[], wait?: Promise<void>): Promise<void> =>

@@ -2,7 +2,7 @@
 import { AttestryError, isAttestryError } from "@attestry/core";
 import { dataFolder } from "../../folder/data-folder.ts";
 import { whyRetired } from "../../folder/folder-state.ts";
-import { replaceSecretsKey } from "../../registers/secrets-key.ts";
+import { replaceSecretsKey } from "../../registers/secrets/key.ts";
 import { openStorage } from "../storage/open.ts";
 import { lockKeys } from "./replace.ts";
 

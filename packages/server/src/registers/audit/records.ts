@@ -3,7 +3,7 @@ import { isDeepStrictEqual } from "node:util";
 import { isAttestryError } from "@attestry/core";
 import { createReplay, parseRules, type Rules } from "@attestry/core/register";
 import type { Finding } from "../../log/audit/finding.ts";
-import { relatedSteps } from "../related-steps.ts";
+import { relatedSteps } from "../records/related-steps.ts";
 import { keysOf, type RegisterStore } from "../store.ts";
 
 /** Records of a register by their numbers: those after `after`, up to `to`; left out, to the end. */

@@ -3,7 +3,7 @@ import type { FastifyInstance, FastifyReply, FastifyRequest } from "fastify";
 import { type TSchema, Type } from "typebox";
 import { failures } from "../../http/schemas.ts";
 import { addressOf } from "../../notary/routes/certificates.ts";
-import { writeFeed } from "../feed.ts";
+import { writeFeed } from "../alerts/feed.ts";
 import { mostNews, type Registers } from "../registers.ts";
 import { maySeeNames, tags } from "./access.ts";
 import type { RegisterRouteContext } from "./context.ts";

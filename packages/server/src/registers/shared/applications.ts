@@ -1,6 +1,6 @@
 /** Applications in a shared database, with the values that came with them. */
 import { take } from "../../vault/catalogue/flavours.ts";
-import { othersOf } from "../related-steps.ts";
+import { othersOf } from "../fields/other-records.ts";
 import type { Application, RegisterStore } from "../store.ts";
 import { tellNews } from "./news.ts";
 import { inPieces, insertAll, type Parts, toBytes } from "./rows.ts";

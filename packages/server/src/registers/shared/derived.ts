@@ -1,8 +1,8 @@
 /** State derived from steps, in a shared database: the resulting records and their search keys. */
 import { decodeHex } from "@attestry/core";
 import type { RecordState } from "@attestry/core/register";
-import { likenessOf } from "../likeness.ts";
-import { soughtFieldsOf } from "../places.ts";
+import { likenessOf } from "../fields/likeness.ts";
+import { soughtFieldsOf } from "../fields/places.ts";
 import { type DerivedStep, keysOf } from "../store.ts";
 import { inPieces, insertAll, toBytes } from "./rows.ts";
 import type { RegisterKind, Writing } from "./tables.ts";

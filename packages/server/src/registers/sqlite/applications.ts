@@ -1,5 +1,5 @@
 /** Applications in `registers.db`, with the values that came with them. */
-import { othersOf } from "../related-steps.ts";
+import { othersOf } from "../fields/other-records.ts";
 import type { Application, RegisterStore } from "../store.ts";
 import type { AtOnce } from "./at-once.ts";
 import type { Queries, Row } from "./queries.ts";

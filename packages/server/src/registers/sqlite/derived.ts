@@ -1,7 +1,7 @@
 /** State derived from a step, in `registers.db`: the resulting records and their search keys. */
 import { decodeHex } from "@attestry/core";
-import { likenessOf } from "../likeness.ts";
-import { soughtFieldsOf } from "../places.ts";
+import { likenessOf } from "../fields/likeness.ts";
+import { soughtFieldsOf } from "../fields/places.ts";
 import { type DerivedStep, keysOf } from "../store.ts";
 import { likenessMethods } from "./likeness.ts";
 import { placeMethods } from "./places.ts";

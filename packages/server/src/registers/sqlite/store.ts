@@ -2,7 +2,7 @@
 import type { DatabaseSync } from "node:sqlite";
 import { transaction } from "../../db/sqlite/connection.ts";
 import { guard, type OpenOptions, openSqliteFile, type SqliteFile } from "../../db/sqlite/file.ts";
-import { othersOf } from "../related-steps.ts";
+import { othersOf } from "../fields/other-records.ts";
 import type { Application, RegisterStore } from "../store.ts";
 import { applicationMethods } from "./applications.ts";
 import { promised } from "./at-once.ts";

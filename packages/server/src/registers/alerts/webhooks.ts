@@ -1,0 +1,210 @@
+/**
+ * Webhooks that notify the followers of a record or register about applications. Messages are signed according to
+ * Standard Webhooks 1.0, retried for three days, and delivered in order to each follower. Most fraud can be stopped
+ * while the application is still pending.
+ */
+import { createHmac, randomBytes, timingSafeEqual } from "node:crypto";
+import { AttestryError, encodeBase64, encodeBase64Url, encodeUtf8 } from "@attestry/core";
+import type { NewFollow, RegisterNews } from "@attestry/core/client";
+import { parseStep } from "@attestry/core/register";
+import type { Logger } from "pino";
+import { isoTime } from "../../system/iso-time.ts";
+import { isPublicStep } from "../applications/discretion.ts";
+import type { Delivery, NewsItem } from "../news-store.ts";
+import { noRecord, type RegisterContext } from "../state/context.ts";
+import { type OwnNetworks, type Posted, postToStranger } from "./public-address.ts";
+
+export interface Alerts {
+  /**
+   * Subscribes a URL. It must echo a challenge first, so that nobody can subscribe a third party.
+   * @param record omitted: the whole register
+   * @throws NOT_FOUND, POLICY_FORBIDDEN for an address that is not public, POLICY_TOO_LARGE, UNAVAILABLE_SERVER
+   */
+  follow(register: string, url: string, record?: string): Promise<NewFollow>;
+  /** @throws NOT_FOUND when no subscription has that id and secret */
+  unfollow(id: string, secret: string): Promise<void>;
+  /** Signals that there may be new events to deliver. */
+  wake(): void;
+  close(): Promise<void>;
+}
+
+export interface AlertsContext {
+  readonly context: RegisterContext;
+  /** Private networks that webhooks may also be sent to. */
+  readonly own: OwnNetworks;
+  /** The notary's public address. */
+  readonly base: () => string;
+  readonly logger: Logger;
+}
+
+/** Seconds between attempts; delivery stops after the last one. */
+const pauses = [10, 60, 300, 1800, 3600, 3600 * 4, 3600 * 8, 3600 * 16, 3600 * 24, 3600 * 24];
+const timeout = 10_000;
+/** Timeout of one delivery, in seconds. */
+const longestTry = 30;
+/** Concurrent deliveries. An unanswered one occupies its slot until the timeout. */
+const atOnce = 256;
+const mostFollows = 100_000;
+
+export function createAlerts({ context, own, base, logger }: AlertsContext): Alerts {
+  const { store, now } = context;
+  const stopping = new AbortController();
+  let timer: NodeJS.Timeout | undefined;
+  let planned = Number.POSITIVE_INFINITY; // when the timer ends
+  let working: Promise<void> = Promise.resolve();
+  const underway = new Set<Promise<void>>();
+
+  async function secretOf(id: string): Promise<Uint8Array> {
+    return (await context.secrets()).followSecret(id);
+  }
+
+  async function post(url: string, follow: string, id: string, content: object): Promise<Posted> {
+    const body = JSON.stringify(content);
+    const time = String(now());
+    const signed = createHmac("sha256", await secretOf(follow))
+      .update(`${id}.${time}.${body}`)
+      .digest("base64");
+    const headers = {
+      "content-type": "application/json",
+      "user-agent": "Attestry",
+      "webhook-id": id,
+      "webhook-timestamp": time,
+      "webhook-signature": `v1,${signed}`,
+    };
+    const signal = AbortSignal.any([stopping.signal, AbortSignal.timeout(timeout)]);
+    return postToStranger(url, { headers, body, own, signal });
+  }
+
+  async function deliver(delivery: Delivery): Promise<void> {
+    const { id, follow, news, attempts } = delivery;
+    const [to, item] = await Promise.all([store.readFollow(follow), store.readNews(news)]);
+    if (to === undefined || item === undefined) return store.delivered(id);
+    let status = 0;
+    try {
+      ({ status } = await post(to.url, follow, `${follow}.${news}`, await describeNews(context, item, base())));
+    } catch (error) {
+      if (stopping.signal.aborted) return;
+      logger.info({ err: error, follow }, "a register webhook could not be delivered");
+    }
+    if ((await store.readFollow(follow)) === undefined) return; // they are gone, and another message may have this one's id
+    const pause = pauses[attempts];
+    if (status >= 200 && status < 300) await store.delivered(id);
+    else if (status === 410 || pause === undefined)
+      await store.removeFollow(follow); // 410: they want to hear nothing more
+    else await store.delay(id, now() + pause);
+  }
+
+  function logFailure(error: unknown): void {
+    logger.error({ err: error }, "register webhooks could not be sent");
+  }
+
+  /** Fills the free slots without waiting for responses. */
+  async function sendDue(): Promise<void> {
+    if (stopping.signal.aborted || underway.size >= atOnce) return;
+    for (const delivery of await store.listDue(now(), atOnce - underway.size)) {
+      if (!(await store.take(delivery, now() + longestTry))) continue;
+      const sending: Promise<void> = deliver(delivery)
+        .catch(logFailure)
+        .then(() => {
+          underway.delete(sending);
+          plan(0);
+        });
+      underway.add(sending);
+    }
+  }
+
+  /** Sends the messages that are due, and schedules the next run. */
+  function run(): void {
+    working = working
+      .then(() => {
+        planned = Number.POSITIVE_INFINITY;
+        return sendDue();
+      })
+      .catch(logFailure)
+      .then(planNext);
+  }
+
+  async function planNext(): Promise<void> {
+    if (stopping.signal.aborted) return;
+    const next = await store.nextDue().catch(() => now() + 60); // the database is away
+    if (next !== undefined && !stopping.signal.aborted) plan(Math.min(3600, Math.max(1, next - now())) * 1000);
+  }
+
+  function plan(milliseconds: number): void {
+    const end = performance.now() + milliseconds;
+    if (end >= planned) return;
+    planned = end;
+    clearTimeout(timer);
+    timer = setTimeout(run, milliseconds).unref();
+  }
+
+  return {
+    async follow(register, url, record) {
+      checkNewsIsPublic(context, register);
+      if (record !== undefined && (await store.readRecord(register, record)) === undefined)
+        throw noRecord(register, record);
+      if ((await store.countFollows()) >= mostFollows)
+        throw new AttestryError("POLICY_TOO_LARGE", "This notary has reached its limit of register subscriptions.");
+      const id = encodeBase64Url(randomBytes(16));
+      const challenge = encodeBase64Url(randomBytes(16));
+      const { status, text } = await post(url, id, id, {
+        type: "confirm",
+        register,
+        ...(record && { record }),
+        challenge,
+      });
+      if (status < 200 || status > 299 || !text.includes(challenge)) {
+        const host = new URL(url).host;
+        const message = `${host} did not answer with the challenge, so it was not subscribed.`;
+        throw new AttestryError("POLICY_FORBIDDEN", message);
+      }
+      await store.durably(() => store.addFollow({ id, url, time: now() }, register, record));
+      return { id, secret: `whsec_${encodeBase64(await secretOf(id))}` };
+    },
+    async unfollow(id, secret) {
+      const own = encodeUtf8(`whsec_${encodeBase64(await secretOf(id))}`);
+      const isOwn = encodeUtf8(secret).length === own.length && timingSafeEqual(encodeUtf8(secret), own);
+      if (!isOwn || (await store.readFollow(id)) === undefined)
+        throw new AttestryError("NOT_FOUND", "No subscription has that id and secret.");
+      await store.durably(() => store.removeFollow(id));
+    },
+    wake() {
+      if (!stopping.signal.aborted) plan(100);
+    },
+    async close() {
+      clearTimeout(timer);
+      stopping.abort();
+      await working;
+      await Promise.all(underway);
+    },
+  };
+}
+
+/**
+ * Where the law seals the link between two records, application events would reveal it.
+ * @throws NOT_FOUND, POLICY_FORBIDDEN when the register's applications are not public
+ */
+export function checkNewsIsPublic({ rules: book }: RegisterContext, register: string): void {
+  const { rules } = book.current(register);
+  if (Object.keys(rules.steps).every((name) => isPublicStep(rules, name))) return;
+  const message = `Applications to the register "${register}" are visible only to the parties.`;
+  throw new AttestryError("POLICY_FORBIDDEN", message);
+}
+
+/** Its public fields. */
+export async function describeNews({ store }: RegisterContext, item: NewsItem, base: string): Promise<RegisterNews> {
+  const { id, register, record, application, state, reason, time } = item;
+  const kept = await store.readApplication(register, application);
+  const at = `${base}/registers/${encodeURIComponent(register)}`;
+  return {
+    id,
+    type: state === "waiting" ? "lodged" : state,
+    register,
+    record,
+    application,
+    step: kept === undefined ? "" : parseStep(kept.step).name,
+    ...(reason !== "" && { reason }),
+    time: isoTime(time),
+    link: `${at}/applications/${application}`,
+  };
+}

@@ -1,0 +1,176 @@
+/**
+ * Responses to an application other than approval: objection, refusal and withdrawal. Each is signed with its author's
+ * key.
+ */
+import { AttestryError, encodeHex, sha256 } from "@attestry/core";
+import type { ApplicationState } from "@attestry/core/client";
+import {
+  type AnswerKind,
+  answerHash,
+  checkApprovals,
+  isByName,
+  type Party,
+  parseStep,
+  partiesOf as partiesOn,
+  partyOf,
+  readApproval,
+  recordsOf,
+} from "@attestry/core/register";
+import type { RegisterContext } from "../state/context.ts";
+import type { Application, KeptApproval, Objection } from "../store.ts";
+import { advance } from "./advance.ts";
+import { end, findOpen } from "./applications.ts";
+import { partiesOf } from "./approvals.ts";
+import { canApprove } from "./describe.ts";
+import { createEvaluator } from "./evaluator.ts";
+
+export interface SignedAnswer {
+  readonly reason: string;
+  readonly signed: KeptApproval;
+}
+
+/** Maximum objections per application. */
+const maxObjections = 64;
+
+/**
+ * Objects to an application. It then waits until the objection is withdrawn, dismissed by a registrar, or overruled by
+ * a court.
+ * @throws VERIFY_SIGNATURE, MALFORMED_STEP, NOT_FOUND, CONFLICT_EXISTS when it is already decided, POLICY_FORBIDDEN
+ * when the signer has no standing
+ */
+export function object(
+  context: RegisterContext,
+  register: string,
+  number: number,
+  answer: SignedAnswer,
+): Promise<ApplicationState> {
+  return context.inTurn(async () => {
+    const application = await findOpen(context, register, number);
+    const party = await checkAnswer(context, application, "objection", answer);
+    await checkMayObject(context, application, party);
+    const { store, now } = context;
+    const others = (await store.listObjections(register, number)).filter((one) => one.party !== party);
+    if (others.length >= maxObjections)
+      throw new AttestryError("POLICY_TOO_LARGE", `An application can have at most ${maxObjections} objections.`);
+    const { reason, signed } = answer;
+    await store.putObjection({ register, application: number, party, reason, time: now(), signed, settled: undefined });
+    return advance(context, application);
+  });
+}
+
+/**
+ * A required approver refuses the application, which ends it.
+ * @throws as `object`
+ */
+export function refuseAsParty(
+  context: RegisterContext,
+  register: string,
+  number: number,
+  answer: SignedAnswer,
+): Promise<ApplicationState> {
+  return context.inTurn(async () => {
+    const application = await findOpen(context, register, number);
+    const party = await checkAnswer(context, application, "refusal", answer);
+    const { rules } = context.rules.current(register);
+    const decision = await createEvaluator(context, rules).ask(
+      parseStep(application.step),
+      partiesOf(application.approvals),
+    );
+    if (decision.decision !== "wait" || !canApprove(party, decision.missing, rules))
+      throw new AttestryError("POLICY_FORBIDDEN", "Only a required approver can refuse the application.");
+    return end(context, application, answer.reason);
+  });
+}
+
+/** Withdraws an application (by its applicant) or an objection (by its author). @throws as `object` */
+export function withdraw(
+  context: RegisterContext,
+  register: string,
+  number: number,
+  answer: SignedAnswer,
+): Promise<ApplicationState> {
+  return context.inTurn(async () => {
+    const application = await findOpen(context, register, number);
+    const party = await checkAnswer(context, application, "withdrawal", answer);
+    if (party === parseStep(application.step).applicant)
+      return end(context, application, `The applicant has withdrawn it: ${answer.reason}`);
+    if (await settleObjection(context, application, party, answer.reason)) return advance(context, application);
+    throw new AttestryError("POLICY_FORBIDDEN", "Only the applicant can withdraw an application.");
+  });
+}
+
+/**
+ * A registrar dismisses an objection as unfounded or resolved.
+ * @param announce called first; the change is made only after it resolves
+ * @throws NOT_FOUND, CONFLICT_EXISTS
+ */
+export function setAside(
+  context: RegisterContext,
+  register: string,
+  number: number,
+  {
+    party,
+    reason,
+    announce,
+  }: { readonly party: Party; readonly reason: string; readonly announce: () => Promise<void> },
+): Promise<ApplicationState> {
+  return context.inTurn(async () => {
+    const application = await findOpen(context, register, number);
+    if ((await findObjection(context, application, party)) === undefined)
+      throw new AttestryError("NOT_FOUND", `Application ${number} has no objection signed with that key.`);
+    await announce();
+    await settleObjection(context, application, party, reason);
+    return advance(context, application);
+  });
+}
+
+/** The signer of the answer. */
+async function checkAnswer(
+  { rules }: RegisterContext,
+  { register, step }: Application,
+  kind: AnswerKind,
+  { reason, signed }: SignedAnswer,
+): Promise<Party> {
+  const approval = readApproval(signed);
+  const hash = answerHash({ kind, about: encodeHex(sha256(step)), reason });
+  await checkApprovals(hash, [approval], rules.current(register).rules.page);
+  return partyOf(approval.key);
+}
+
+/**
+ * Anybody with a right in the record may object, and everybody during a notice period. If a holder is known only by
+ * name, no key can prove to be that holder, so everybody may object.
+ */
+async function checkMayObject(
+  { store, rules }: RegisterContext,
+  { register, step: bytes }: Application,
+  party: Party,
+): Promise<void> {
+  const step = parseStep(bytes);
+  const { notice = 0 } = rules.current(register).rules.steps[step.name] ?? {};
+  const records = await store.readRecords(register, recordsOf(step));
+  const parties = records.flatMap((record) => [...partiesOn(record)]);
+  if (notice > 0 || parties.includes(party) || parties.some(isByName)) return;
+  const message = "Only somebody with a right in the record can object to this step. Write to the registrar instead.";
+  throw new AttestryError("POLICY_FORBIDDEN", message);
+}
+
+async function findObjection(
+  { store }: RegisterContext,
+  { register, number }: Application,
+  party: Party,
+): Promise<Objection | undefined> {
+  return (await store.listObjections(register, number)).find((one) => one.party === party && one.settled === undefined);
+}
+
+async function settleObjection(
+  context: RegisterContext,
+  application: Application,
+  party: Party,
+  reason: string,
+): Promise<boolean> {
+  const objection = await findObjection(context, application, party);
+  if (objection === undefined) return false;
+  await context.store.putObjection({ ...objection, settled: reason });
+  return true;
+}

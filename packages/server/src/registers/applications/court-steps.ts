@@ -1,0 +1,151 @@
+/**
+ * Applies a court's decisions in its own register to the records of other registers: a title named by an order is
+ * frozen, and unfrozen when the order is set aside. Both steps enter the log together, so neither exists without the
+ * other.
+ */
+import { AttestryError, encodeHex, sha256 } from "@attestry/core";
+import {
+  type Approval,
+  commitStep,
+  decide,
+  encodeRegisteredStep,
+  encodeStep,
+  frozenBy,
+  isAboutFreeze,
+  isForOthers,
+  type OrderedStep,
+  orderedBy,
+  parseStep,
+  partyOf,
+  type RecordState,
+  type Step,
+  signApproval,
+  writeApproval,
+} from "@attestry/core/register";
+import { noRecord, type RegisterContext } from "../state/context.ts";
+import type { NewEvent } from "../state/log-writer.ts";
+import { createEvaluator } from "./evaluator.ts";
+
+/** A step of the court's register that is about to be registered. */
+export interface CourtStep {
+  readonly bytes: Uint8Array;
+  readonly approvals: readonly Approval[];
+  /** The order's record after it. */
+  readonly after: RecordState;
+}
+
+/** Its effect on one record of another register. */
+export interface Followed {
+  readonly register: string;
+  readonly number: string;
+  /** To be registered with the court's step; undefined when the rules do not allow it, or not yet. */
+  readonly event: NewEvent | undefined;
+  /** For the signer of the order. */
+  readonly message: string;
+}
+
+/** Refuses an order on a record that cannot be frozen, before anybody signs it. @throws NOT_FOUND, MALFORMED_STEP */
+export async function checkNamed({ store, rules: book }: RegisterContext, step: Step): Promise<void> {
+  if (!isForOthers(step)) return;
+  for (const change of step.change) {
+    if (change.verb !== "link" || change.kind !== "freeze") continue;
+    const [named] = frozenBy([change]);
+    if (named === undefined)
+      throw new AttestryError("MALFORMED_STEP", 'Write what the order freezes as REGISTER/NUMBER, like "land/4711".');
+    const { register, number } = named;
+    const { rules } = book.current(register);
+    const record = await store.readRecord(register, number);
+    if (record === undefined) throw noRecord(register, number);
+    if (rules.steps["freeze"]?.from.includes(record.state)) continue;
+    const why = rules.steps["freeze"] === undefined ? "its register has no freeze step" : `it is ${record.state}`;
+    throw new AttestryError("MALFORMED_STEP", `${register} ${number} cannot be frozen: ${why}.`);
+  }
+}
+
+/** Only within `RegisterContext.inTurn`, in a turn that waits for all others (`lockKeysOf`). */
+export async function followCourt(context: RegisterContext, court: CourtStep): Promise<Followed[]> {
+  const step = parseStep(court.bytes);
+  const followed: Followed[] = [];
+  if (!isForOthers(step)) return followed;
+  for (const { register, number } of frozenBy(court.after.links)) {
+    const record = await context.store.readRecord(register, number);
+    const wanted = record && orderedBy(step, record);
+    if (record === undefined) continue;
+    if (wanted !== undefined) followed.push(await follow(context, court, record, wanted));
+    else if (court.after.state === "ended") followed.push(...(await forget(context, court.after, record)));
+  }
+  return followed;
+}
+
+/** An ended order freezes nothing, even if somebody still signs it. */
+async function forget({ store }: RegisterContext, order: RecordState, record: RecordState): Promise<Followed[]> {
+  const { register, number } = record;
+  const waiting = (await store.listWaiting(register, [number])).filter(({ step }) =>
+    isAboutFreeze(parseStep(step).change, order, record),
+  );
+  for (const one of waiting)
+    await store.putApplication({ ...one, state: "refused", reason: `The order ${order.number} has ended.` });
+  return waiting.map(() => ({
+    register,
+    number,
+    event: undefined,
+    message: `${register} ${number} was never frozen.`,
+  }));
+}
+
+async function follow(
+  context: RegisterContext,
+  court: CourtStep,
+  { register, number, version }: RecordState,
+  { name, change, order }: OrderedStep,
+): Promise<Followed> {
+  const { store, issuer, notaryParty } = context;
+  const { rules } = await context.rules.begin(register);
+  const evaluator = createEvaluator(context, rules);
+  const made = await findMade(context, register, number, change);
+  const at = made ?? { number: (await store.lastNumber(register)) + 1, time: context.now() };
+  const instruments = [encodeHex(sha256(court.bytes)), ...parseStep(court.bytes).instruments.slice(0, 255)];
+  const draft = {
+    register,
+    rules: rules.hash,
+    record: number,
+    version,
+    name,
+    change,
+    instruments,
+    applicant: notaryParty,
+    at,
+  };
+  const step = commitStep(await evaluator.question(draft, []));
+  const bytes = encodeStep(step);
+  const approval = await signApproval(encodeHex(sha256(bytes)), issuer.signer);
+  const question = await evaluator.question(step, [notaryParty]);
+  const sealed = { order, approvals: court.approvals.map(({ key }) => partyOf(key)), state: "in force" as const };
+  const decision = decide({ ...question, orders: [...(question.orders ?? []), sealed] });
+  const isOver = decision.decision === "refuse";
+  const reason = decision.decision === "register" ? "" : decision.message;
+  const about = { register, record: number, ...at, step: bytes, approvals: [writeApproval(approval)] };
+  await store.putApplication({ ...about, state: isOver ? "refused" : "waiting", reason });
+  const title = `${register} ${number}`;
+  const done = name === "freeze" ? "frozen" : "free again";
+  if (decision.decision !== "register") {
+    const next = isOver ? reason : `application ${at.number} waits for a court of that register to sign it.`;
+    return { register, number, event: undefined, message: `${title} is not ${done} yet: ${next}` };
+  }
+  const orders = [{ order, approvals: court.approvals, by: court.bytes }];
+  const body = encodeRegisteredStep({ step: bytes, approvals: [approval], orders, entered: question.now });
+  const event: NewEvent = { kind: "step", register, number: at.number, body, after: [decision.record] };
+  return { register, number, event, message: `${title} is ${done}.` };
+}
+
+/** Reuse the application if a crash kept it out of the log. */
+async function findMade(
+  { store, notaryParty }: RegisterContext,
+  register: string,
+  record: string,
+  change: Step["change"],
+): Promise<Step["at"] | undefined> {
+  const wanted = JSON.stringify(change);
+  const steps = (await store.listWaiting(register, [record])).map((one) => parseStep(one.step));
+  return steps.find((one) => one.applicant === notaryParty && JSON.stringify(one.change) === wanted)?.at;
+}

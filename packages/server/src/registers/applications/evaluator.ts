@@ -1,0 +1,199 @@
+/** Gathers the context of steps and submits them to the rules engine. */
+import {
+  type Change,
+  type Decision,
+  deadline,
+  decide,
+  listMissing,
+  type Party,
+  parseStep,
+  partiesOf as partiesOn,
+  preview,
+  type Question,
+  type RecordState,
+  type Rules,
+  recordsOf,
+  type Step,
+} from "@attestry/core/register";
+import { awaitsLedger } from "../ledger/ledgers.ts";
+import type { RegisterContext } from "../state/context.ts";
+import type { Application, Objection } from "../store.ts";
+import { partiesOf, type Signed } from "./approvals.ts";
+import { ordersOn } from "./orders-in-force.ts";
+
+/**
+ * Caches state on first read, and decides each step on the result of the previous ones, so that a batch can be recorded
+ * together.
+ */
+export interface Evaluator {
+  read(record: string): Promise<RecordState | undefined>;
+  /** Prefetches the records that the next steps need, to save database round trips. */
+  expect(records: readonly string[], parcels?: readonly string[]): Promise<void>;
+  /**
+   * Builds the engine's input for a step.
+   * @param signed parties, or the result of `signedBy` for their approvals
+   * @param wasAllowed the step is already being sent to the ledger, so later arrivals cannot block it
+   */
+  question(step: Step, signed: readonly Party[] | Signed, wasAllowed?: boolean): Promise<Question>;
+  /** Evaluates the step now, without affecting later decisions. */
+  ask(step: Step, signed: readonly Party[] | Signed): Promise<Decision>;
+  decide(step: Step, approvals: readonly Party[]): Promise<Decision>;
+}
+
+/** A parcel has one open title, which may sort after any number of closed ones: all are read. */
+const allTitles = 2 ** 31 - 1;
+
+/** @param inForce the register's rules */
+export function createEvaluator(
+  { store, rules: book, now }: Pick<RegisterContext, "store" | "rules" | "now">,
+  inForce: Rules,
+): Evaluator {
+  const { register, hash } = inForce;
+  const records = new Map<string, RecordState | undefined>();
+  const titles = new Map<string, Set<string>>(); // by parcel
+  const waiting = new Map<string, Application[]>(); // by record
+  let objections: Promise<Objection[]> | undefined;
+
+  async function load(numbers: readonly string[]): Promise<void> {
+    const wanted = [...new Set(numbers)].filter((number) => !records.has(number));
+    if (wanted.length === 0) return;
+    const found = new Map((await store.readRecords(register, wanted)).map((record) => [record.number, record]));
+    for (const number of wanted) if (!records.has(number)) records.set(number, found.get(number));
+  }
+
+  async function loadTitles(parcels: readonly string[]): Promise<void> {
+    const wanted = [...new Set(parcels)].filter((parcel) => !titles.has(parcel));
+    if (wanted.length === 0) return;
+    const keys = wanted.map((parcel) => `parcel:${parcel}`);
+    const found = await store.findRecords(register, keys, allTitles);
+    await load(found);
+    for (const parcel of wanted) titles.set(parcel, new Set());
+    for (const number of found) noteParcels(records.get(number));
+  }
+
+  function noteParcels(record: RecordState | undefined): void {
+    for (const { number } of record?.parcels ?? []) titles.get(number)?.add(record?.number ?? "");
+  }
+
+  async function loadWaiting(numbers: readonly string[]): Promise<void> {
+    const wanted = [...new Set(numbers)].filter((number) => !waiting.has(number));
+    if (wanted.length === 0) return;
+    const found = await store.listWaiting(register, wanted);
+    for (const number of wanted) waiting.set(number, []);
+    for (const one of found) for (const number of recordsOf(parseStep(one.step))) waiting.get(number)?.push(one);
+  }
+
+  /**
+   * Whether an office holder, or somebody with a right in its records, has signed it. A party that only gains from a
+   * step cannot block others.
+   */
+  function hasPriority({ step, approvals }: Application): boolean {
+    const known = recordsOf(parseStep(step)).flatMap((number) => records.get(number) ?? []);
+    const concerned = new Set([
+      ...known.flatMap((one) => [...partiesOn(one)]),
+      ...Object.values(inForce.officials).flat(),
+    ]);
+    return known.length === 0 || partiesOf(approvals).some((party) => concerned.has(party));
+  }
+
+  /** Earlier applications that have priority over the step. */
+  async function earlierThan(step: Step): Promise<Step[]> {
+    const touched = recordsOf(step);
+    await loadWaiting(touched);
+    const found = new Set(touched.flatMap((number) => waiting.get(number) ?? []));
+    const earlier = [...found].filter(({ number }) => number < step.at.number);
+    await load(earlier.flatMap((one) => recordsOf(parseStep(one.step))));
+    return earlier.filter(hasPriority).map((one) => parseStep(one.step));
+  }
+
+  async function objectorsTo({ at }: Step): Promise<Party[]> {
+    objections ??= store.listOpenObjections(register);
+    return (await objections).filter(({ application }) => application === at.number).map(({ party }) => party);
+  }
+
+  const question: Evaluator["question"] = async (step, signed, wasAllowed = false) => {
+    const parcels = parcelsOf(step.change);
+    await loadTitles(parcels);
+    const numbers = new Set([...recordsOf(step), ...parcels.flatMap((parcel) => [...(titles.get(parcel) ?? [])])]);
+    await load([...numbers]);
+    const record = records.get(step.record);
+    numbers.delete(step.record);
+    const others = [...numbers].flatMap((number) => records.get(number) ?? []);
+    const orders = record === undefined ? [] : await ordersOn(store, register, step.record);
+    const rules = step.rules === hash ? inForce : book.rulesOf(register, step.rules);
+    const given = "approvals" in signed ? signed : { approvals: signed };
+    const asked = { rules, record, others, step, ...given, now: now(), orders };
+    return wasAllowed ? asked : { ...asked, earlier: await earlierThan(step), objections: await objectorsTo(step) };
+  };
+  /**
+   * A step being sent to the ledger that opens a title for the same land. Only the ledger knows whether it is accepted.
+   */
+  async function findRival({ change, at }: Step): Promise<Application | undefined> {
+    const parcels = parcelsOf(change);
+    if (inForce.ledger === undefined || parcels.length === 0) return undefined;
+    return (await store.listWaiting(register)).find(
+      ({ number, reason, step }) =>
+        number !== at.number &&
+        reason === awaitsLedger &&
+        parcelsOf(parseStep(step).change).some((parcel) => parcels.includes(parcel)),
+    );
+  }
+
+  const ask: Evaluator["ask"] = async (...about) => {
+    const asked = await question(...about);
+    const decision = decide(asked);
+    const rival = decision.decision === "register" ? await findRival(asked.step) : undefined;
+    if (rival !== undefined) {
+      const message = `Application ${rival.number} on the same land is on its way to the ledger, and goes first.`;
+      return { decision: "wait", reason: "EARLIER", message, missing: [], until: undefined };
+    }
+    return isUnsigned(decision) ? (waitingForOthers(asked) ?? decision) : decision;
+  };
+
+  return {
+    async read(number) {
+      await load([number]);
+      return records.get(number);
+    },
+    async expect(numbers, parcels = []) {
+      await Promise.all([load(numbers), loadWaiting(numbers), loadTitles(parcels)]);
+    },
+    question,
+    ask,
+    async decide(step, approvals) {
+      const decision = await ask(step, approvals);
+      if (decision.decision !== "register") return decision;
+      for (const record of [decision.record, ...decision.others]) {
+        records.set(record.number, record);
+        noteParcels(record);
+      }
+      return decision;
+    },
+  };
+}
+
+function parcelsOf(changes: readonly Change[]): string[] {
+  return changes.flatMap((one) => (one.verb === "open" ? (one.parcels ?? []).map(({ number }) => number) : []));
+}
+
+/** Whether it is refused only because no required approver has signed yet. */
+export function isUnsigned(decision: Decision): boolean {
+  return decision.decision === "refuse" && (decision.reason === "STRANGER" || decision.reason === "OWN_REQUEST");
+}
+
+/**
+ * An application by an office holder, or by somebody with a right in the record, goes on the officers' work list even
+ * if the applicant's own approval does not count, as when an owner asks for a correction.
+ */
+function waitingForOthers(asked: Question): Decision | undefined {
+  const { rules, record, step, approvals, now } = asked;
+  const rule = rules.steps[step.name];
+  const concerned = new Set([...Object.values(rules.officials).flat(), ...(record ? partiesOn(record) : [])]);
+  const outlook = approvals.some((one) => concerned.has(one)) && rule !== undefined ? preview(asked) : undefined;
+  if (rule === undefined || outlook?.decision !== "possible") return undefined;
+  const until = deadline(step.at.time, Math.max(rule.days, rule.notice), rules.holidays);
+  if (now > until)
+    return { decision: "refuse", reason: "LAPSED", message: "Nobody has approved it in time. Make it again." };
+  const message = `Still to approve: ${listMissing(outlook.missing, rule)}.`;
+  return { decision: "wait", reason: "APPROVALS", message, missing: outlook.missing, until };
+}

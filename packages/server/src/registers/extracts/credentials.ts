@@ -1,0 +1,42 @@
+/** Credentials for wallets. Like extracts, they are registered, and marked as outdated once the record changes. */
+import type { PublicKey } from "@attestry/core";
+import { claimsOf, credentialContentType, issueCredential, signedPart } from "@attestry/core/credential";
+import { recordSubject } from "@attestry/core/register";
+import type { Notary } from "../../notary/notary.ts";
+import { describeRecord } from "../records/describe.ts";
+import type { RegisterContext } from "../state/context.ts";
+import { checkInForce } from "./extracts.ts";
+
+export interface IssueCredentialOptions {
+  readonly notary: Pick<Notary, "proofFile">;
+  /** The notary's public address. */
+  readonly base: string;
+  /** Cutoff dates: the credential states whether a date is before each, without revealing it. */
+  readonly before: readonly string[];
+  readonly holderKey: PublicKey | undefined;
+}
+
+export interface IssuedCredential {
+  readonly credential: string;
+  readonly proof: Uint8Array;
+}
+
+/** @throws NOT_FOUND, POLICY_FORBIDDEN for a record that is no longer in force, MALFORMED_KEY; as `RegisterContext.inTurn` */
+export function issueRecordCredential(
+  context: RegisterContext,
+  register: string,
+  number: string,
+  { notary, base, before, holderKey }: IssueCredentialOptions,
+): Promise<IssuedCredential> {
+  return context.inTurn(async () => {
+    const record = await describeRecord(context, register, number, true);
+    checkInForce(context.rules.current(register).rules, record);
+    const { version } = record;
+    const about = { register, record: number, version, issuer: base, issuedAt: context.now(), holderKey };
+    const credential = await issueCredential({ ...about, claims: claimsOf(record, before) }, context.issuer.signer);
+    const kind = { contentType: credentialContentType, subject: recordSubject(register, number) };
+    const { index, leafHash } = await context.issuer.register(signedPart(credential), kind);
+    await context.store.addExtract({ entry: index, leafHash, register, record: number, version });
+    return { credential, proof: await notary.proofFile(index) };
+  });
+}

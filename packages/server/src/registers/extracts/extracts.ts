@@ -1,0 +1,215 @@
+/**
+ * Extracts: documents that show a record's content. They are registered like any file, with a proof file that includes
+ * the record's full history. Once the record changes, the log marks the extract as superseded.
+ */
+import {
+  AttestryError,
+  decodeHex,
+  encodeCoseKey,
+  encodeProofFile,
+  parseProofFile,
+  parseThumbprintUri,
+  sha256,
+  withTreeEvidence,
+} from "@attestry/core";
+import type { ExtractStatus, RegisterRecord } from "@attestry/core/client";
+import {
+  encodeHistory,
+  type History,
+  headOf,
+  ledgerRecord,
+  parseRegisteredStep,
+  parseStep,
+  type RecordState,
+  type Rules,
+  recordSubject,
+  standing,
+} from "@attestry/core/register";
+import type { CertificateLanguage } from "../../documents/words.ts";
+import { findNewest } from "../../log/search.ts";
+import type { Notary } from "../../notary/notary.ts";
+import { isoTime } from "../../system/iso-time.ts";
+import { describeRecord } from "../records/describe.ts";
+import { relatedSteps } from "../records/related-steps.ts";
+import type { Secrets } from "../secrets/secrets.ts";
+import { noRecord, type RegisterContext } from "../state/context.ts";
+
+export interface IssueExtractOptions {
+  readonly notary: Pick<Notary, "find" | "extract" | "proofFile" | "origin" | "issuers">;
+  readonly language: CertificateLanguage;
+  /** The notary's public address. */
+  readonly base: string;
+}
+
+export interface IssuedExtract {
+  readonly pdf: Uint8Array;
+  readonly proof: Uint8Array;
+}
+
+/** Maximum steps in a proof file. */
+const maxSteps = 500;
+
+/**
+ * @throws NOT_FOUND, PUSHBACK, POLICY_TOO_LARGE for a history too long for a proof file; as `RegisterContext.inTurn`
+ */
+export async function issueExtract(
+  context: RegisterContext,
+  register: string,
+  number: string,
+  options: IssueExtractOptions,
+): Promise<IssuedExtract> {
+  for (;;) {
+    const record = await describeRecord(context, register, number, true);
+    const pdf = await print(context, record, options);
+    const issued = await context.inTurn(async () => {
+      const kept = await context.store.readRecord(register, number);
+      if (kept === undefined) throw noRecord(register, number);
+      return kept.version === record.version ? registerPages(context, kept, pdf, options.notary) : undefined;
+    });
+    if (issued !== undefined) return issued; // else the record has changed while the pages were set
+  }
+}
+
+/** @param file SHA-256 of the extract @throws NOT_FOUND when the notary has not issued it */
+export async function findExtract(
+  { store, rules, issuer, earlierIssuers }: RegisterContext,
+  notary: IssueExtractOptions["notary"],
+  file: string,
+): Promise<Omit<ExtractStatus, "since">> {
+  for (const name of [issuer.name, ...earlierIssuers.map((one) => one.issuer)]) {
+    const found = await findNewest(notary, { digest: decodeHex(file), issuer: name });
+    const { extract } = found?.statement ?? {};
+    const record = extract && (await store.readRecord(extract.register, extract.record));
+    if (found === undefined || extract === undefined || record === undefined) continue;
+    const { register, record: number, version } = extract;
+    const issuedAt = isoTime(found.statement.issuedAt ?? found.registeredAt);
+    const worth = standing(record, version, rules.current(register).rules);
+    return { register, number, version, standing: worth, issuedAt, entryIndex: found.index };
+  }
+  throw new AttestryError("NOT_FOUND", "This notary has issued no extract with that thumbprint.");
+}
+
+function print(
+  { rules, now }: RegisterContext,
+  record: RegisterRecord,
+  { notary, language, base }: IssueExtractOptions,
+): Promise<Uint8Array> {
+  const current = rules.current(record.register).rules;
+  const { title } = current;
+  return notary.extract({
+    record,
+    title,
+    isInForce: isInForce(current, record),
+    origin: notary.origin,
+    language,
+    base,
+    now: now(),
+  });
+}
+
+function isInForce({ held, revoked, states }: Rules, { state }: Pick<RegisterRecord, "state">): boolean {
+  return held.length > 0 ? held.includes(state) : !revoked.includes(state) && state !== states.at(-1);
+}
+
+/** @throws POLICY_FORBIDDEN for a record that is closed, revoked or ended */
+export function checkInForce(rules: Rules, { number, state }: Pick<RegisterRecord, "number" | "state">): void {
+  if (isInForce(rules, { state })) return;
+  throw new AttestryError("POLICY_FORBIDDEN", `${number} is ${state}: no credentials are issued for it.`);
+}
+
+async function registerPages(
+  context: RegisterContext,
+  record: RecordState,
+  pdf: Uint8Array,
+  notary: IssueExtractOptions["notary"],
+): Promise<IssuedExtract> {
+  const { store, issuer } = context;
+  const { register, number, version } = record;
+  const last = (await store.readSteps(register, number)).at(-1);
+  if (last === undefined) throw new AttestryError("FATAL_CORRUPT", `${number} has no steps. Run attestry audit.`);
+  const history = encodeHistory(await gatherHistory(context, record, notary));
+  const extract = { register, record: number, version, step: sha256(last.step) };
+  const about = { contentType: "application/pdf", subject: recordSubject(register, number), extract };
+  const { index, leafHash } = await issuer.register(pdf, about);
+  await store.addExtract({ entry: index, leafHash, register, record: number, version });
+  const { statement, evidence, receipts, later } = parseProofFile(await notary.proofFile(index));
+  const proof = encodeProofFile({
+    statement,
+    evidence: { ...evidence, history },
+    receipts: receipts.map((receipt) => withTreeEvidence(receipt, {})),
+    later,
+  });
+  return { pdf, proof };
+}
+
+/** The steps that determine the record's state: its own and those of its predecessors. */
+async function gatherHistory(
+  context: RegisterContext,
+  record: RecordState,
+  notary: IssueExtractOptions["notary"],
+): Promise<History> {
+  const steps = await relatedSteps(context.store, record, maxSteps);
+  const parsed = steps.map(({ step }) => parseStep(parseRegisteredStep(step).step));
+  const all = context.rules.all(record.register);
+  const named = new Set(parsed.map((step) => step.rules));
+  for (const { entry } of steps) named.add(all.findLast((file) => Number(file.entry) < entry)?.rules.hash ?? "");
+  const files = all.filter(({ rules }) => named.has(rules.hash));
+  const records = new Set(parsed.map((step) => step.record));
+  const erased = [...records].map((number) => context.store.listErasures(record.register, number));
+  const erasures = (await Promise.all(erased)).flat();
+  return {
+    keys: await gatherKeys(context, notary),
+    rules: await Promise.all(
+      files.map(async ({ text, entry }) => ({ text, proof: await notary.proofFile(entry as number) })),
+    ),
+    steps: await Promise.all(steps.map(async ({ step, entry }) => ({ step, proof: await notary.proofFile(entry) }))),
+    values: await openingsOf(await context.secrets(), JSON.stringify(parsed)),
+    ...(erasures.length > 0 && {
+      erasures: await Promise.all(
+        erasures.map(async ({ body, entry }) => ({ erasure: body, proof: await notary.proofFile(entry) })),
+      ),
+    }),
+    ledger: await proveOnLedger(context, record),
+  };
+}
+
+/** Proof that the ledger has the current record; undefined without a ledger. @throws UNAVAILABLE_LEDGER */
+async function proveOnLedger(
+  { ledgers, rules: book }: RegisterContext,
+  record: RecordState,
+): Promise<Uint8Array | undefined> {
+  const { register, number } = record;
+  const { rules } = book.current(register);
+  if (rules.ledger === undefined) return undefined;
+  const ledger = ledgers.of(register);
+  if (ledger === undefined)
+    throw new AttestryError(
+      "UNAVAILABLE_LEDGER",
+      "The register's ledger cannot be reached yet. Try again in a moment.",
+    );
+  const kept = ledgerRecord(rules, record);
+  if (record.ledger === undefined) await ledgers.adopt(rules, [kept]);
+  return (await ledger.prove(recordSubject(register, number), kept.version, headOf(kept))).proof;
+}
+
+/** The notary's earlier keys, as far as they are still known. */
+async function gatherKeys(
+  { earlierIssuers }: RegisterContext,
+  notary: IssueExtractOptions["notary"],
+): Promise<History["keys"]> {
+  const keys = earlierIssuers.map(async ({ issuer, until }) => {
+    const enrolled = notary.issuers.findKey(parseThumbprintUri(issuer) ?? new Uint8Array());
+    return enrolled === undefined ? [] : [{ key: encodeCoseKey(enrolled.key), proof: await notary.proofFile(until) }];
+  });
+  return (await Promise.all(keys)).flat();
+}
+
+/** Every value that the steps have a hash of, as far as it is still known. */
+async function openingsOf(secrets: Secrets, text: string): Promise<History["values"]> {
+  const hashes = new Set(text.match(/\b[0-9a-f]{64}\b/g));
+  const opened = await secrets.open(hashes);
+  return [...hashes].flatMap((hash) => {
+    const opening = opened(hash);
+    return opening === undefined || opening.salt.length === 0 ? [] : [opening];
+  });
+}

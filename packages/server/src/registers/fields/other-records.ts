@@ -1,0 +1,8 @@
+/** The records under which an application is indexed, besides its own. */
+import { parseStep, recordsOf } from "@attestry/core/register";
+
+/** The other records that a step touches. @param step from `encodeStep` */
+export function othersOf(step: Uint8Array): string[] {
+  const [own, ...others] = recordsOf(parseStep(step));
+  return [...new Set(others)].filter((record) => record !== own);
+}

@@ -1,0 +1,32 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { createRegisterClient } from "@attestry/core/client";
+import { startTestServer } from "../../../test-kit/notary.ts";
+
+test("the end of an imported entry is never guessed", async (t) => {
+  const { url, token } = await startTestServer(t);
+  const registrar = createRegisterClient({ url, token });
+  const ends = ["01.03.2090", "01/03/2090", "2090-02-30", "2090-03-01", "2090-02-28T19:00:00.500-05:00"];
+  const records = ends.map((until, at) => ({
+    number: `KT${at}`,
+    holders: [{ name: "A. Moreau", share: [1, 1] as const }],
+    entries: [{ kind: "lease", name: "B. Diaz", until }],
+  }));
+  const { refused } = await registrar.importRecords("land", { records });
+  assert.deepEqual(
+    refused.map(({ why }) => why),
+    ends.slice(0, 3).map((end) => `the lease ends on "${end}", which is not a date like 2030-12-31`),
+  );
+  for (const number of ["KT3", "KT4"])
+    assert.match((await registrar.record("land", number)).entries[0]?.until ?? "", /^2090-03-01T00:00:00/);
+});
+
+test("an imported holder is found whether the family name comes first or last", async (t) => {
+  const { url, token } = await startTestServer(t);
+  const registrar = createRegisterClient({ url, token });
+  const names = ["Núñez, José Luis", "José Luis Núñez", "Núñez, Luis José"];
+  const records = names.map((name, at) => ({ number: `KT${at}`, holders: [{ name, share: [1, 1] as const }] }));
+  await registrar.importRecords("land", { records });
+  for (const holder of ["jose luis nunez", "NUNEZ,JOSE LUIS"])
+    assert.deepEqual(await registrar.find("land", { holder }), ["KT0", "KT1"], holder);
+});

@@ -1,0 +1,242 @@
+/**
+ * Imports records from an older register. The notary opens each as the register's keeper, with the rules' import step
+ * and without examining it. Records that already exist are not opened again.
+ */
+import { setImmediate } from "node:timers/promises";
+import { AttestryError, encodeHex, isAttestryError, sha256, tidyText } from "@attestry/core";
+import type { OldHolder, OldRecord } from "@attestry/core/client";
+import {
+  type Change,
+  current,
+  encodeRegisteredStep,
+  encodeStep,
+  type Hash,
+  type Holder,
+  nameFieldOf,
+  type Party,
+  partyField,
+  type RecordState,
+  type Rules,
+  type Step,
+  signApproval,
+} from "@attestry/core/register";
+import { createEvaluator, type Evaluator } from "../applications/evaluator.ts";
+import { openNames } from "../records/describe.ts";
+import type { Secrets } from "../secrets/secrets.ts";
+import type { RegisterContext } from "../state/context.ts";
+import type { NewEvent } from "../state/log-writer.ts";
+import type { Secret } from "../store.ts";
+import { isSameRecord, oldRecordOf, parseEnd } from "./table-record.ts";
+
+export interface ImportOptions {
+  readonly records: readonly OldRecord[];
+  /** SHA-256 of the source file, which is the steps' supporting document. */
+  readonly source?: Hash | undefined;
+  /** Reports the outcome for each record without changing anything. */
+  readonly dryRun?: boolean | undefined;
+  /** Called with the number of records about to be opened; if it rejects, none is opened. */
+  readonly announce?: ((count: number) => Promise<void>) | undefined;
+}
+
+export interface Imported {
+  readonly imported: number;
+  /** Already in the register, with the same content. */
+  readonly unchanged: number;
+  readonly refused: readonly RefusedRecord[];
+}
+
+export interface RefusedRecord {
+  /** Its position in the input. */
+  readonly at: number;
+  readonly number: string;
+  /** One of the engine's reasons, or `EXISTS`. */
+  readonly reason: string;
+  readonly why: string;
+}
+
+/** The step that opens an imported record. */
+export const takeOver = "take-over";
+
+/** Records decided without yielding: about twenty milliseconds. */
+const atOnce = 100;
+/** Records that go into the log together. */
+const pieceLength = 700;
+
+interface Opened {
+  readonly step: Uint8Array;
+  readonly number: number;
+  readonly after: readonly RecordState[];
+  readonly secrets: readonly Secret[];
+}
+
+/** @throws NOT_FOUND for a register that is unknown or allows no imports; as `RegisterContext.inTurn` */
+export function importRecords(context: RegisterContext, register: string, options: ImportOptions): Promise<Imported> {
+  return context.inTurn(async () => {
+    const { records, dryRun = false } = options;
+    const { rules } = dryRun ? context.rules.current(register) : await context.rules.begin(register);
+    if (rules.steps[takeOver] === undefined)
+      throw new AttestryError("NOT_FOUND", `The register "${register}" does not import records from older registers.`);
+    const secrets = await context.secrets();
+    const evaluator = createEvaluator(context, rules);
+    const last = await context.store.lastNumber(register);
+    const open = createOpener(context, { rules, evaluator, secrets, source: options.source, last });
+    const [opened, refused]: [Opened[], RefusedRecord[]] = [[], []];
+    let unchanged = 0;
+    let names: Awaited<ReturnType<typeof openNames>> | undefined;
+    for (const [at, record] of records.entries()) {
+      if (at % pieceLength === 0) names = await lookUp(evaluator, secrets, records.slice(at, at + pieceLength));
+      if (at % atOnce === atOnce - 1) await setImmediate(); // others ask for something too
+      const known = await evaluator.read(record.number);
+      const holding = known && current(known, context.now());
+      if (holding !== undefined && names !== undefined && isSameRecord(record, oldRecordOf(holding, names(holding)))) {
+        unchanged += 1;
+        continue;
+      }
+      const result = known === undefined ? await open(record) : existing(known);
+      if ("why" in result) refused.push({ at, number: record.number, ...result });
+      else opened.push(result);
+    }
+    if (!dryRun && opened.length > 0) {
+      await options.announce?.(opened.length);
+      await recordAll(context, register, opened);
+    }
+    return { imported: opened.length, unchanged, refused };
+  });
+}
+
+/** The existing records with these numbers, read in one batch. */
+async function lookUp(
+  evaluator: Evaluator,
+  secrets: Secrets,
+  records: readonly OldRecord[],
+): ReturnType<typeof openNames> {
+  const numbers = records.map(({ number }) => number);
+  await evaluator.expect(
+    numbers,
+    records.flatMap(({ parcels = [] }) => parcels.map(({ number }) => number)),
+  );
+  const known = await Promise.all(numbers.map((number) => evaluator.read(number)));
+  return openNames(
+    secrets,
+    known.filter((record) => record !== undefined),
+  );
+}
+
+type Refusal = Omit<RefusedRecord, "at" | "number">;
+
+interface OpenerContext {
+  readonly rules: Rules;
+  readonly evaluator: Evaluator;
+  readonly secrets: Secrets;
+  readonly source: Hash | undefined;
+  /** The highest application number. */
+  readonly last: number;
+}
+
+function createOpener(
+  { notaryParty, now }: RegisterContext,
+  { rules, evaluator, secrets, source, last }: OpenerContext,
+): (record: OldRecord) => Promise<Opened | Refusal> {
+  const { register } = rules;
+  const opensAs = rules.steps[takeOver]?.to;
+  return async ({ number, state = opensAs, holders, parcels, entries = [], fields = {} }) => {
+    if (state !== opensAs)
+      return { reason: "STATE", why: `it is ${state}; only records that are ${opensAs} are imported` };
+    const kept: Secret[] = [];
+    const change: Change[] = [];
+    const keep = (field: string, value: string): Hash => {
+      const { digest, secret } = secrets.seal(field, tidyText(value));
+      kept.push(secret);
+      return digest;
+    };
+    const named = new Set<Party>();
+    /** A party with a key keeps it, and their name is stored with it. */
+    const partyOf = ({ name, key }: Pick<OldHolder, "name" | "key">): Party | undefined => {
+      if (key === undefined) return name === undefined ? undefined : keep(partyField, name);
+      if (name !== undefined && !named.has(key)) {
+        named.add(key);
+        kept.push(secrets.sealName(key, tidyText(name)));
+        const field = nameFieldOf(key);
+        change.push({ verb: "set", field, digest: keep(field, name) });
+      }
+      return key;
+    };
+    const people = holders.map(({ share, joint, ...who }): Holder | undefined => {
+      const party = partyOf(who);
+      return party === undefined ? undefined : { party, share, ...(joint === undefined ? {} : { joint }) };
+    });
+    if (people.includes(undefined)) return { reason: "PARTY", why: "one of its holders has neither a name nor a key" };
+    for (const { kind, amount, currency, until, text, ...who } of entries) {
+      const party = partyOf(who);
+      const end = until === undefined ? undefined : parseEnd(until);
+      if (Number.isNaN(end))
+        return { reason: "CHANGE", why: `the ${kind} ends on "${until}", which is not a date like 2030-12-31` };
+      const digest = text === undefined ? undefined : keep("name", text); // as the command line asks for one
+      change.push({
+        verb: "add",
+        kind,
+        ...(party === undefined ? {} : { party }),
+        ...(amount === undefined ? {} : { amount }),
+        ...(currency === undefined ? {} : { currency }),
+        ...(end === undefined ? {} : { until: end }),
+        ...(digest === undefined ? {} : { digest }),
+      });
+    }
+    for (const [field, value] of Object.entries(fields))
+      change.push({ verb: "set", field, digest: keep(field, value) });
+    const step: Step = {
+      register,
+      rules: rules.hash,
+      record: number,
+      version: 0,
+      name: takeOver,
+      change: [{ verb: "open", holders: people as Holder[], ...(parcels && { parcels }) }, ...change],
+      instruments: source === undefined ? [] : [source],
+      applicant: notaryParty,
+      at: { number: last + 1, time: now() },
+    };
+    try {
+      const bytes = encodeStep(step);
+      const decision = await evaluator.decide(step, [notaryParty]);
+      if (decision.decision !== "register") return { reason: decision.reason, why: decision.message };
+      last += 1;
+      return { step: bytes, number: last, after: [decision.record, ...decision.others], secrets: kept };
+    } catch (error) {
+      if (isAttestryError(error) && error.code === "MALFORMED_STEP") return { reason: error.code, why: error.message };
+      throw error;
+    }
+  };
+}
+
+/**
+ * Pipelined: the next batch is signed and stored while the log registers the previous one. No batch starts after a
+ * failure.
+ */
+async function recordAll(context: RegisterContext, register: string, opened: readonly Opened[]): Promise<void> {
+  const recording: Promise<void>[] = [];
+  for (let at = 0; at < opened.length; at += pieceLength) {
+    const piece = opened.slice(at, at + pieceLength);
+    const events = await Promise.all(piece.map((one) => approve(context, register, one)));
+    if (recording.length > 1) await recording.shift();
+    const secrets = piece.flatMap((one) => one.secrets);
+    const recorded = context.logWriter.record(events, secrets);
+    recorded.catch(() => {}); // told below
+    recording.push(recorded);
+  }
+  await Promise.all(recording);
+}
+
+async function approve(
+  { issuer, now }: RegisterContext,
+  register: string,
+  { step, number, after }: Opened,
+): Promise<NewEvent> {
+  const approval = await signApproval(encodeHex(sha256(step)), issuer.signer);
+  const body = encodeRegisteredStep({ step, approvals: [approval], orders: [], entered: now() });
+  return { kind: "step", register, number, body, after };
+}
+
+function existing({ number, version }: RecordState): Refusal {
+  const why = `${number} is in the register already, at version ${version}, with different content. Change it with an application: attestry register apply.`;
+  return { reason: "EXISTS", why };
+}

@@ -1,0 +1,73 @@
+/** A record in tabular form: the format of imports from older registers, and of exports. */
+import { tidyText } from "@attestry/core";
+import type { OldEntry, OldHolder, OldRecord } from "@attestry/core/client";
+import { charges, isByName, isNameField, type Party, type RecordState } from "@attestry/core/register";
+import { isoTime } from "../../system/iso-time.ts";
+import type { Names } from "../records/describe.ts";
+
+/** @param record its current state */
+export function oldRecordOf(record: RecordState, names: Names): OldRecord {
+  const person = (party: Party): Pick<OldHolder, "name" | "key"> => {
+    const name = names.nameOf(party);
+    return {
+      ...(name === undefined ? {} : { name }),
+      ...(name === undefined || !isByName(party) ? { key: party } : {}),
+    };
+  };
+  const ranked = charges(record);
+  const entries = [...ranked, ...record.entries.filter((entry) => !ranked.includes(entry))];
+  const fields = record.fields.flatMap(({ name, digest }) => {
+    const value = isNameField(name) ? undefined : names.openValue(digest);
+    return value === undefined ? [] : [[name, value] as const];
+  });
+  return {
+    number: record.number,
+    state: record.state,
+    holders: record.holders.map(({ party, share, joint }) => ({
+      ...person(party),
+      share,
+      ...(joint === undefined ? {} : { joint }),
+    })),
+    ...(record.parcels.length > 0 && { parcels: record.parcels }),
+    ...(entries.length > 0 && {
+      entries: entries.map(({ kind, party, amount, currency, until, digest }): OldEntry => {
+        const text = names.openValue(digest);
+        return {
+          kind,
+          ...(party === undefined ? {} : person(party)),
+          ...(amount === undefined ? {} : { amount }),
+          ...(currency === undefined ? {} : { currency }),
+          ...(until === undefined ? {} : { until: isoTime(until) }),
+          ...(text === undefined ? {} : { text }),
+        };
+      }),
+    }),
+    ...(fields.length > 0 && { fields: Object.fromEntries(fields) }),
+  };
+}
+
+/** Whether the register matches the table. It may have further entries and fields that the table does not mention. */
+export function isSameRecord(given: OldRecord, known: OldRecord): boolean {
+  const isAlike = (a: readonly string[], b: readonly string[]): boolean =>
+    a.toSorted().join("\n") === b.toSorted().join("\n");
+  const holder = ({ share, joint, ...who }: OldHolder): string => `${share.join("/")} ${joint ?? ""} ${personOf(who)}`;
+  const entry = ({ kind, amount, currency, until, text, ...who }: OldEntry): string =>
+    JSON.stringify([kind, amount, currency, until && parseEnd(until), text && tidyText(text), personOf(who)]);
+  const numbers = ({ parcels = [] }: OldRecord): string[] => parcels.map(({ number }) => number);
+  return (
+    isAlike(given.holders.map(holder), known.holders.map(holder)) &&
+    isAlike(numbers(given), numbers(known)) &&
+    (given.entries === undefined || isAlike(given.entries.map(entry), (known.entries ?? []).map(entry))) &&
+    Object.entries(given.fields ?? {}).every(([name, text]) => known.fields?.[name] === tidyText(text))
+  );
+}
+
+function personOf({ name, key = "" }: Pick<OldHolder, "name" | "key">): string {
+  return name === undefined ? key : tidyText(name);
+}
+
+/** When an entry ends, in seconds of Unix time. NaN unless it is ISO 8601: `Date` reads 01.03.2030 as January 3. */
+export function parseEnd(text: string): number {
+  const [, day = ""] = /^(\d{4}-\d\d-\d\d)(?:T[\d:.]+(?:Z|[+-]\d\d:\d\d))?$/.exec(text) ?? [];
+  return new Date(day).toJSON()?.startsWith(day) ? Math.floor(Date.parse(text) / 1000) : Number.NaN;
+}

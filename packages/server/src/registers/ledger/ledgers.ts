@@ -1,0 +1,202 @@
+/**
+ * Steps of registers that are on a ledger. Once the rules allow a step, the log records the application; only then does
+ * the log's key sign the step, and it is sent to the ledger. A step is registered once it is final there. No other
+ * progress is stored, so after a crash at any point the same queries resume the work, and nothing is done twice.
+ */
+import { setTimeout as sleep } from "node:timers/promises";
+import { encodeHex, sha256 } from "@attestry/core";
+import {
+  type Approval,
+  type Decision,
+  decide,
+  type Hash,
+  headOf,
+  type LedgerRecord,
+  ledgerName,
+  ledgerRecord,
+  ledgerStep,
+  parseStep,
+  type Question,
+  type Rules,
+  type Step,
+  signApproval,
+  stepHash,
+} from "@attestry/core/register";
+import type { LedgerVersion, RegisterLedger, SentStep } from "@attestry/ledger";
+import type { NotaryIssuer } from "../../access/notary-issuer.ts";
+import type { Notary } from "../../notary/notary.ts";
+import { createAppliedSteps } from "./admissions.ts";
+import { createLedgerQueue, type LedgerQueue, type LedgerQueueParts } from "./queue.ts";
+
+/** The reason shown while a step waits for the ledger. */
+export const awaitsLedger = "The ledger has not taken the step yet.";
+
+type Registering = Extract<Decision, { decision: "register" }>;
+
+export interface Asked {
+  /** The number of the application. */
+  readonly application: number;
+  /** From `encodeStep`. */
+  readonly step: Uint8Array;
+  readonly approvals: readonly Approval[];
+  /** The engine's input as of that time, on which it allowed the step. */
+  question(now: number): Question | Promise<Question>;
+}
+
+/**
+ * `underway`: the ledger may still accept it. `void`: it no longer can, because the record or the rules have changed;
+ * decide the step again.
+ */
+export type SubmissionStatus = Taken | "underway" | "void";
+
+export interface Taken {
+  readonly decision: Registering;
+  /** Including the log's own. */
+  readonly approvals: readonly Approval[];
+  readonly entered: number;
+}
+
+export interface RegisterLedgers extends Pick<LedgerQueue, "endsFrom" | "problemOf"> {
+  /** Uses that ledger for its register from now on. */
+  use(register: string, ledger: RegisterLedger): void;
+  of(register: string): RegisterLedger | undefined;
+  /** Continues an application once its writes are durable. */
+  wake(register: string, application: number): void;
+  /**
+   * Returns the step if it is final on the ledger, or else its status; sends it if necessary.
+   * @throws as `NotaryIssuer.register`
+   */
+  take(asked: Asked): Promise<SubmissionStatus>;
+  /**
+   * As `take`, once the ledger uses newer rules: a step that it has not accepted is void.
+   * @throws UNAVAILABLE_LEDGER
+   */
+  conclude(asked: Asked): Promise<Taken | "void">;
+  /** Imports records into the ledger in their current state. @throws UNAVAILABLE_LEDGER, POLICY_LEDGER */
+  adopt(rules: Rules, records: readonly LedgerRecord[]): Promise<void>;
+  /** Announces a step on the ledger, if the step has a notice period for objections. */
+  announce(rules: Rules, step: Step): void;
+  /** Whether steps of the register are in flight. */
+  isBusy(register: string): boolean;
+  /** Resolves once nothing is in flight, or after the given milliseconds. */
+  idle(longest: number): Promise<void>;
+  close(): Promise<void>;
+}
+
+export interface RegisterLedgersParts extends LedgerQueueParts {
+  readonly issuer: NotaryIssuer;
+  readonly notary: Pick<Notary, "find">;
+  /** Whether other notaries keep the same registers. */
+  readonly isShared: boolean;
+}
+
+export function createRegisterLedgers(parts: RegisterLedgersParts): RegisterLedgers {
+  const { signer, logger, now, onTaken } = parts;
+  const ledgers = new Map<string, RegisterLedger>();
+  const queue = createLedgerQueue(ledgers, parts);
+  const applied = createAppliedSteps(parts);
+  const announced = new Set<Hash>();
+  let waking = 0;
+
+  interface Looked extends Taken {
+    readonly asked: Question;
+    readonly after: LedgerRecord;
+    /** The step that the ledger has at this position. */
+    readonly found: LedgerVersion | undefined;
+  }
+
+  /**
+   * The step as of its application time, and its state on the ledger; undefined if the rules would not have allowed it
+   * then.
+   */
+  async function look({ step, approvals, question }: Asked, entered: number): Promise<Looked | undefined> {
+    const asked = await question(entered);
+    const decision = decide(asked);
+    if (decision.decision !== "register") return undefined;
+    const own = await signApproval(encodeHex(sha256(step)), signer);
+    const after = ledgerRecord(asked.rules, decision.record);
+    const found = await ledgers.get(asked.rules.register)?.read(after.name, after.version);
+    return { decision, approvals: [...approvals, own], entered, asked, after, found };
+  }
+
+  function isTaken({ found, after }: Looked): boolean {
+    return found?.state === "final" && found.head === headOf(after);
+  }
+
+  /** Clears the application's in-flight state. */
+  function settled({ step, application }: Asked, { decision, approvals, entered }: Looked): Taken {
+    applied.forget(step);
+    queue.forget(parseStep(step).register, application);
+    return { decision, approvals, entered };
+  }
+
+  return {
+    use(register, ledger) {
+      ledgers.set(register, ledger);
+      queue.start();
+    },
+    of: (register) => ledgers.get(register),
+    wake(register, application) {
+      waking += 1;
+      onTaken(register, application)
+        .catch((error: unknown) => logger.error({ err: error, application }, "a step is waiting for the ledger"))
+        .finally(() => {
+          waking -= 1;
+        });
+    },
+    async take(asked) {
+      const { application, step } = asked;
+      const { register } = parseStep(step);
+      queue.remove(register, application);
+      queue.setProblem(register, application, undefined);
+      const known = await applied.find(step);
+      let looked = known && (await look(asked, known));
+      if (!looked) {
+        // The earlier decision was based on another record or other rules, and the log admitted the step only for
+        // those.
+        if (decide(await asked.question(now())).decision !== "register") return "void";
+        looked = await look(asked, await applied.add(step));
+      }
+      if (looked === undefined) return "void";
+      if (isTaken(looked)) return settled(asked, looked);
+      const { asked: question, after, found, approvals } = looked;
+      const { rules } = question;
+      if (found?.state === "final") {
+        // Another step came first. Once that is registered, this one is decided again.
+        const message = "The ledger has another version of the record than the register. Run attestry audit.";
+        queue.setProblem(register, application, message);
+        return "underway";
+      }
+      const sent: SentStep = { ...ledgerStep(question), step, approvals };
+      queue.add({ application, rules, sent, after });
+      return "underway";
+    },
+    async conclude(asked) {
+      const known = await applied.find(asked.step);
+      const looked = known && (await look(asked, known));
+      queue.remove(parseStep(asked.step).register, asked.application);
+      return looked && isTaken(looked) ? settled(asked, looked) : "void";
+    },
+    adopt: async (rules, records) => ledgers.get(rules.register)?.adopt(rules, records, signer),
+    announce({ steps }, step) {
+      const { register, record: number, name } = step;
+      const ledger = ledgers.get(register);
+      if (ledger === undefined || step.ledger === undefined || steps[name]?.notice === 0) return;
+      const hash = stepHash(step);
+      if (announced.has(hash)) return;
+      announced.add(hash);
+      ledger.announce(ledgerName({ register, number }), hash).catch((error: unknown) => {
+        announced.delete(hash);
+        logger.warn({ err: error }, "a notice could not be sent to the ledger");
+      });
+    },
+    endsFrom: queue.endsFrom,
+    problemOf: queue.problemOf,
+    isBusy: (register) => waking > 0 || queue.has(register),
+    async idle(longest) {
+      const end = Date.now() + longest;
+      while ((waking > 0 || queue.isSending()) && Date.now() < end) await sleep(20, undefined, { ref: false });
+    },
+    close: queue.close,
+  };
+}

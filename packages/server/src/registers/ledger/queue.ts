@@ -1,0 +1,200 @@
+/** Signed steps on their way to a register's ledger: sends them, polls until they are final, and keeps the refusals. */
+import { setTimeout as sleep } from "node:timers/promises";
+import { isAttestryError, type Signer } from "@attestry/core";
+import type { LedgerRecord, Rules } from "@attestry/core/register";
+import { admissionSeconds, type LedgerVersion, type RegisterLedger, type SentStep } from "@attestry/ledger";
+import type { Logger } from "pino";
+
+export interface LedgerQueue {
+  /** Queues the step in place of the application's earlier one. */
+  add(step: QueuedStep): void;
+  /** Stops sending the application's step. The ledger may still accept it. */
+  remove(register: string, application: number): void;
+  /** Drops what is known about an application whose step is final. */
+  forget(register: string, application: number): void;
+  /** Starts sending; call it when a register gets its ledger. */
+  start(): void;
+  setProblem(register: string, application: number, problem: string | undefined): void;
+  /**
+   * When an application in flight can be ended, in seconds of Unix time. Until then the ledger, which refuses it now,
+   * could still accept it. Undefined until the ledger has refused it.
+   */
+  endsFrom(register: string, application: number): number | undefined;
+  /** Why the ledger refuses an application, if it gave a reason. */
+  problemOf(register: string, application: number): string | undefined;
+  /** Whether steps of the register are queued. */
+  has(register: string): boolean;
+  /** False while nothing is queued, and in the pause after a failure. */
+  isSending(): boolean;
+  close(): Promise<void>;
+}
+
+export interface QueuedStep {
+  readonly application: number;
+  readonly rules: Rules;
+  readonly sent: SentStep;
+  /** The record after the step. */
+  readonly after: LedgerRecord;
+}
+
+export interface LedgerQueueParts {
+  /** The log's own key. */
+  readonly signer: Signer;
+  readonly logger: Logger;
+  /** Whole seconds of Unix time. */
+  readonly now: () => number;
+  /** Called when the ledger has newer rules than the register; as `RegisterContext.renewRules`. */
+  renewRules(register: string): Promise<void>;
+  /** Re-evaluates an application once its earlier writes are durable. */
+  onTaken(register: string, application: number): Promise<void>;
+}
+
+interface Waiting extends QueuedStep {
+  /** How often it was sent and came too early. */
+  misses: number;
+}
+
+/** Seconds after which a sent step can no longer be accepted; a ledger's clock may differ by as much again. */
+const openFor = 2 * admissionSeconds;
+
+/**
+ * Milliseconds to wait: between polls of a block that is not final, after a step came too early, and after a failure.
+ */
+const pause = { look: 200, early: 1000, failure: 5000 } as const;
+
+/** The contract accepts no step before the time at which it was lodged, and its clock may be some seconds behind. */
+const mostMisses = 10;
+
+const nameOf = (register: string, application: number): string => `${register} ${application}`;
+
+/** @param ledgers by register; steps of a register without one stay in the queue */
+export function createLedgerQueue(ledgers: ReadonlyMap<string, RegisterLedger>, parts: LedgerQueueParts): LedgerQueue {
+  const { signer, logger, now, onTaken, renewRules } = parts;
+  const begun = now();
+  const waiting = new Map<string, Waiting>();
+  const problems = new Map<string, string>();
+  const sentAt = new Map<string, number>(); // by application: the last signature of the log for it, in seconds of Unix time
+  const stopping = new AbortController();
+  let working: Promise<void> | undefined;
+  let isPaused = false; // it will be tried again later
+
+  /** Sends all waiting steps, and polls until they are final. */
+  async function work(): Promise<void> {
+    while (waiting.size > 0 && !stopping.signal.aborted) {
+      const byRegister = Map.groupBy([...waiting.values()], ({ rules }) => rules.register);
+      for (const [register, steps] of byRegister) {
+        const ledger = ledgers.get(register);
+        if (ledger === undefined) continue;
+        try {
+          await sendAll(ledger, steps);
+        } catch (error) {
+          isPaused = true;
+          await recover(register, steps, error);
+          isPaused = false;
+        }
+      }
+      if ([...byRegister.keys()].every((register) => !ledgers.has(register))) return;
+    }
+  }
+
+  async function recover(register: string, steps: readonly Waiting[], error: unknown): Promise<void> {
+    if (isAttestryError(error) && error.data["reason"] === "other-rules") {
+      await renewRules(register);
+      return rest(pause.look);
+    }
+    const message = isAttestryError(error) ? error.message : "The ledger request failed; see the server's log.";
+    logger.warn({ err: error, register }, "register steps could not be sent to the ledger");
+    for (const { application } of steps) problems.set(nameOf(register, application), message);
+    await rest(pause.failure);
+  }
+
+  async function sendAll(ledger: RegisterLedger, steps: readonly Waiting[]): Promise<void> {
+    const [{ rules }] = steps as [Waiting];
+    await ledger.follow(rules);
+    const find = (): Promise<(LedgerVersion | undefined)[]> =>
+      Promise.all(steps.map(({ after }) => ledger.read(after.name, after.version)));
+    const there = await find();
+    const absent = steps.filter((_, at) => there[at] === undefined);
+    if (absent.length > 0) {
+      await ledger
+        .send(rules, absent.map(({ sent }) => sent), signer) // biome-ignore format: one line
+        .finally(() => noteSent(absent));
+    }
+    let isAnyEarly = false;
+    for (const [at, found] of (await find()).entries()) {
+      const one = steps[at] as Waiting;
+      const key = nameOf(rules.register, one.application);
+      if (found?.state === "included" || waiting.get(key) !== one) continue;
+      if (found === undefined) {
+        if (await retryIfEarly(ledger, one)) isAnyEarly = true;
+        continue;
+      }
+      waiting.delete(key);
+      problems.delete(key);
+      await onTaken(rules.register, one.application);
+    }
+    if (steps.some(({ application }) => waiting.has(nameOf(rules.register, application))))
+      await rest(isAnyEarly ? pause.early : pause.look);
+  }
+
+  /** Asks why the ledger has not accepted a step. Only one that may have come too early is sent again at once. */
+  async function retryIfEarly(ledger: RegisterLedger, one: Waiting): Promise<boolean> {
+    const { application, rules, sent } = one;
+    const key = nameOf(rules.register, application);
+    const reason = await ledger.ask(rules, sent, signer).finally(() => noteSent([one]));
+    if (waiting.get(key) !== one) return false; // it was looked at anew meanwhile
+    if ((reason === undefined || reason === "NOTICE") && ++one.misses < mostMisses) return true;
+    waiting.delete(key);
+    problems.set(key, `The ledger does not take the step: ${reason ?? "it will be sent again"}.`);
+    logger.error({ application, reason }, "the ledger refuses a step that the rules allow");
+    return false;
+  }
+
+  function noteSent(steps: readonly Waiting[]): void {
+    for (const { application, rules } of steps) sentAt.set(nameOf(rules.register, application), now());
+  }
+
+  /** Ends early when the notary stops. */
+  function rest(milliseconds: number): Promise<void> {
+    return sleep(milliseconds, undefined, { signal: stopping.signal, ref: false }).catch(() => {});
+  }
+
+  function start(): void {
+    working ??= work()
+      .catch((error: unknown) => logger.error({ err: error }, "register steps are waiting for the ledger"))
+      .finally(() => {
+        working = undefined;
+        const isMore = [...waiting.values()].some(({ rules }) => ledgers.has(rules.register));
+        if (isMore && !stopping.signal.aborted) start(); // it came while the last look ended
+      });
+  }
+
+  return {
+    add(step) {
+      waiting.set(nameOf(step.rules.register, step.application), { ...step, misses: 0 });
+      start();
+    },
+    remove: (register, application) => void waiting.delete(nameOf(register, application)),
+    forget(register, application) {
+      sentAt.delete(nameOf(register, application));
+      problems.delete(nameOf(register, application));
+    },
+    start,
+    setProblem(register, application, problem) {
+      if (problem === undefined) problems.delete(nameOf(register, application));
+      else problems.set(nameOf(register, application), problem);
+    },
+    endsFrom(register, application) {
+      const key = nameOf(register, application);
+      if (!problems.has(key) || waiting.has(key)) return undefined;
+      return (sentAt.get(key) ?? begun) + openFor;
+    },
+    problemOf: (register, application) => problems.get(nameOf(register, application)),
+    has: (register) => [...waiting.values()].some(({ rules }) => rules.register === register),
+    isSending: () => working !== undefined && ledgers.size > 0 && !isPaused,
+    async close() {
+      stopping.abort();
+      await working;
+    },
+  };
+}

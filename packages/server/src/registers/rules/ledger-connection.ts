@@ -1,0 +1,90 @@
+/** Puts registers on a ledger: a contract for each, which its rule file names from then on. */
+import { setTimeout as sleep } from "node:timers/promises";
+import { AttestryError } from "@attestry/core";
+import { isSameAddress, type LedgerAddress, type Party, parseRules } from "@attestry/core/register";
+import type { Logger } from "pino";
+import type { RegisterHost } from "../../anchoring/ledger-config.ts";
+import { reconsider } from "../applications/advance.ts";
+import type { RegisterContext } from "../state/context.ts";
+import { proposeRenewal } from "./proposals.ts";
+
+export interface LedgerConnection {
+  readonly context: RegisterContext;
+  /** The log's own key. */
+  readonly log: Party;
+  readonly logger: Logger;
+}
+
+const longestPause = 60_000;
+
+/**
+ * Puts the named registers on the ledger, and connects those already on it. Retries in the background until it
+ * succeeds; steps wait meanwhile.
+ * @param host undefined if the notary has no ledger
+ */
+export function connectLedger(
+  start: LedgerConnection,
+  wanted: readonly string[],
+  host: Promise<RegisterHost> | undefined,
+): void {
+  const { context, logger } = start;
+  const there = context.rules.registers.filter((name) => context.rules.current(name).rules.ledger !== undefined);
+  for (const register of new Set([...wanted, ...there])) {
+    if (host === undefined)
+      logger.error({ register }, "the register is on a ledger, and the notary was started without one");
+    else void connectWithRetries(start, register, host);
+  }
+}
+
+async function connectWithRetries(
+  start: LedgerConnection,
+  register: string,
+  host: Promise<RegisterHost>,
+): Promise<void> {
+  const { context, log, logger } = start;
+  for (let pause = 1000; ; pause = Math.min(2 * pause, longestPause)) {
+    try {
+      const { openRegister } = await host;
+      const { entry, rules } = context.rules.current(register);
+      const known = rules.ledger;
+      const ledger = await openRegister((await findProposed(context, register)) ?? known, log);
+      if (entry === undefined || !isSameAddress(known, ledger.address))
+        await moveToContract(context, register, ledger.address);
+      context.ledgers.use(register, ledger);
+      await context.inTurn(() => reconsider(context, register)); // what was on its way when the notary stopped
+      await context.renewRules(register);
+      return;
+    } catch (error) {
+      logger.error({ err: error, register }, "the register's ledger cannot be used yet");
+      await sleep(pause, undefined, { ref: false });
+    }
+  }
+}
+
+/**
+ * @throws POLICY_LEDGER until the office holders approve the register's move to another ledger; UNAVAILABLE_LEDGER when
+ * another notary deployed a contract at the same time, which then takes precedence
+ */
+async function moveToContract(context: RegisterContext, register: string, address: LedgerAddress): Promise<void> {
+  context.rules.setLedger(register, address);
+  const { entry, rules } = context.rules.current(register);
+  if (entry === undefined || rules.ledger === undefined) {
+    await context.inTurn(() => context.rules.begin(register)); // from then on every notary knows the contract
+    const { ledger = address } = context.rules.current(register).rules;
+    if (isSameAddress(ledger, address)) return;
+    context.rules.setLedger(register, ledger);
+    throw new AttestryError("UNAVAILABLE_LEDGER", "Another notary has just put the register on the ledger.");
+  }
+  await context.inTurn(() => proposeRenewal(context, register));
+  await context.renewRules(register);
+  if (isSameAddress(context.rules.current(register).rules.ledger, address)) return;
+  const message = `The contract of the register "${register}" is not on this ledger. The office holders must approve a new one: attestry register rules ${register}`;
+  throw new AttestryError("POLICY_LEDGER", message, { data: { reason: "contract-unapproved" } });
+}
+
+/** A contract that was deployed for it earlier and awaits approval. */
+async function findProposed({ store, rules }: RegisterContext, register: string): Promise<LedgerAddress | undefined> {
+  const { ledger } = rules.current(register).rules;
+  const proposed = (await store.listProposals(register)).map(({ text }) => parseRules(text).ledger);
+  return ledger && proposed.find((one) => one !== undefined && !isSameAddress(one, ledger));
+}

@@ -1,0 +1,117 @@
+/**
+ * New rules and office holders of a register that is on a ledger. The ledger adopts them first, and from then on
+ * refuses steps sent under the old rules. The steps that it accepted under the old rules enter the log, followed by the
+ * new rules. Both therefore judge each step by the same rules and office holders. The agreed version is stored, so an
+ * interrupted change resumes.
+ */
+import { setTimeout as sleep } from "node:timers/promises";
+import { isAttestryError } from "@attestry/core";
+import { isSameAddress, newVersion, parseRules, type Rules } from "@attestry/core/register";
+import type { Logger } from "pino";
+import { concludeSent } from "../applications/advance.ts";
+import type { RegisterContext } from "../state/context.ts";
+import type { Proposal } from "../store.ts";
+import { enforce, findAgreed, proposeRenewal } from "./proposals.ts";
+
+export interface RuleRenewals {
+  /** As `RegisterContext.renewRules`. */
+  renew(register: string): Promise<void>;
+  close(): Promise<void>;
+}
+
+/** Milliseconds that the caller of a rule change waits for the ledger. */
+const longestWait = 3000;
+const longestPause = 60_000;
+
+export function createRuleRenewals(context: RegisterContext, logger: Logger): RuleRenewals {
+  const running = new Map<string, Promise<void>>();
+  const stopping = new AbortController();
+  const { signal } = stopping;
+
+  /** @param answer called once it is known whether the change succeeds immediately */
+  async function renewWithRetries(register: string, answer: () => void): Promise<void> {
+    for (let pause = 500; !signal.aborted; pause = Math.min(2 * pause, longestPause)) {
+      try {
+        return await bringIntoForce(context, register, signal);
+      } catch (error) {
+        answer();
+        logger.warn({ err: error, register }, "new register rules are waiting for the ledger");
+        await sleep(pause, undefined, { ref: false, signal }).catch(() => {});
+      }
+    }
+  }
+
+  return {
+    async renew(register) {
+      const { promise: answered, resolve: answer } = Promise.withResolvers<void>();
+      const before = running.get(register) ?? Promise.resolve();
+      const run = before.then(() => renewWithRetries(register, answer));
+      running.set(register, run);
+      await Promise.race([run, answered, sleep(longestWait, undefined, { ref: false })]);
+    },
+    async close() {
+      stopping.abort();
+      await Promise.all(running.values());
+    },
+  };
+}
+
+/** @throws as `RegisterLedger.follow` and `RegisterContext.inTurn` */
+async function bringIntoForce(context: RegisterContext, register: string, signal: AbortSignal): Promise<void> {
+  for (let next = await findNext(context, register); next !== undefined; next = await findNext(context, register)) {
+    const rules = parseRules(next.text);
+    const isLeaving = !isSameAddress(context.rules.current(register).rules.ledger, rules.ledger);
+    const ledger = context.ledgers.of(register);
+    if (!isLeaving && ledger === undefined) return; // once it can be reached, `connectLedger` comes back to this
+    if (ledger !== undefined) await awaitStepsInFlight(context, register, rules, signal);
+    if (signal.aborted) return;
+    if (!isLeaving) await ledger?.follow(rules);
+    const agreed = next;
+    await context.inTurn(async () => {
+      if (context.rules.current(register).rules.version >= rules.version) return; // another notary was first
+      if (!isLeaving) await concludeSent(context, register);
+      await enforce(context, agreed);
+    });
+  }
+}
+
+/**
+ * Steps in flight would have to be redone under new terms, so they go first while the ledger still uses the current
+ * ones.
+ */
+async function awaitStepsInFlight(
+  context: RegisterContext,
+  register: string,
+  next: Rules,
+  signal: AbortSignal,
+): Promise<void> {
+  const { rules } = context.rules.current(register);
+  if (next.terms === rules.terms || !context.ledgers.isBusy(register)) return;
+  try {
+    await context.ledgers.of(register)?.follow(rules);
+  } catch (error) {
+    if (isAttestryError(error) && error.data["reason"] === "other-rules") return;
+    throw error;
+  }
+  const end = Date.now() + longestPause;
+  while (context.ledgers.isBusy(register) && Date.now() < end && !signal.aborted) await sleep(50);
+}
+
+/** The agreed version, or else the notary's own changes: its key, its address, and the log's key on the ledger. */
+async function findNext(context: RegisterContext, register: string): Promise<Proposal | undefined> {
+  const ledger = context.ledgers.of(register);
+  const agreed = await findAgreed(context, register);
+  if (agreed !== undefined || ledger === undefined) return agreed;
+  const { rules, text } = context.rules.current(register);
+  let own = context.rules.renewal(register);
+  try {
+    if (own === undefined) await ledger.follow(rules);
+  } catch (error) {
+    if (!isAttestryError(error) || error.data["reason"] !== "other-rules") throw error;
+    own = newVersion(text, Math.max(rules.version, Number(error.data["version"] ?? 0)) + 1, {});
+  }
+  if (own === undefined) return undefined;
+  const renewal = own;
+  await context.inTurn(() => proposeRenewal(context, register, renewal));
+  return findAgreed(context, register);
+}

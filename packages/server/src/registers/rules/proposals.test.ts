@@ -1,0 +1,78 @@
+// Whoever runs the notary changes neither the rules nor who is in office alone; and a sale outlives a change of officers.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { type Change, newVersion, parseRules } from "@attestry/core/register";
+import { person, startRegister } from "../../../test-kit/register.ts";
+import { openNotaryIssuer } from "../../access/notary-issuer.ts";
+import { auditData } from "../../app/audit/data-folder.ts";
+import { dataFolder } from "../../folder/data-folder.ts";
+import { createNotary } from "../../notary/create-notary.ts";
+import { openRegisterStore } from "../sqlite/store.ts";
+import { createRegisterLogWriter } from "../state/log-writer.ts";
+
+test("a sale under way goes on when an officer is replaced, and only who is in office then can enter it", async (t) => {
+  const { anybody, registrar, officer, senior, apply, approve, ownTitle, server } = await startRegister(t);
+  const [owner, buyer, successor] = [person(), person(), person()];
+  await ownTitle("1", owner);
+  const change: Change[] = [{ verb: "move", from: { party: owner.party }, to: { party: buyer.party }, share: [1, 1] }];
+  const sale = await apply({ record: "1", name: "transfer", change }, owner);
+
+  const { proposal, inForce } = await registrar.proposeOfficials("land", { officer: [successor.party] });
+  assert.ok(proposal);
+  assert.deepEqual(
+    [proposal.missing, proposal.changes],
+    [
+      [{ as: "officer" }, { as: "senior" }],
+      [`officer: ${successor.party} comes into office`, `officer: ${officer.party} leaves office`],
+    ],
+  );
+  assert.deepEqual(await anybody.proposals("land"), [proposal]);
+  const approveRules = async (who: typeof owner) =>
+    anybody.approveRules("land", proposal.id, await who.sign(proposal.id));
+  await assert.rejects(approveRules(successor), { code: "POLICY_FORBIDDEN" });
+  await approveRules(officer);
+  assert.equal((await approveRules(senior)).inForce.version, inForce.version + 1);
+
+  assert.equal((await approve(sale, buyer, officer)).state, "waiting", "that officer has left");
+  assert.equal((await approve(sale, successor)).state, "registered");
+  const { pdf } = await registrar.extract("land", "1");
+  assert.ok(pdf.length > 0);
+  await server.close();
+  assert.deepEqual(await Array.fromAsync(auditData({ data: server.data })), []);
+});
+
+test("people are put in office one office after the other, and the second appointment outlives the first", async (t) => {
+  const { anybody, registrar, officer, senior } = await startRegister(t);
+  const [judge, surveyor] = [person(), person()];
+  const approve = async (): Promise<number> => {
+    const [{ id } = { id: "" }] = await anybody.proposals("land");
+    await anybody.approveRules("land", id, await officer.sign(id));
+    await anybody.approveRules("land", id, await senior.sign(id));
+    return (await anybody.proposals("land")).length;
+  };
+  await registrar.proposeOfficials("land", { court: [judge.party] });
+  await registrar.proposeOfficials("land", { surveyor: [surveyor.party] });
+  assert.deepEqual([await approve(), await approve()], [1, 0]);
+  const { officials } = parseRules((await anybody.rules("land")).text);
+  assert.deepEqual([officials["court"], officials["surveyor"]], [[judge.party], [surveyor.party]]);
+});
+
+test("rules that the notary has changed without those in office are told by the audit", async (t) => {
+  const { anybody, server } = await startRegister(t);
+  const { text, version } = await anybody.rules("land");
+  await server.close();
+  const { data } = server;
+  const folder = dataFolder(data);
+  const notary = await createNotary({ data });
+  const issuer = await openNotaryIssuer({ notary, path: folder.custodyKey, now: () => Math.floor(Date.now() / 1000) });
+  const store = openRegisterStore(folder.registers);
+  const forged = newVersion(text, version + 1, { officer: [person().party] });
+  const body = new TextEncoder().encode(forged);
+  const { record } = createRegisterLogWriter({ store, issuer, notary });
+  await record([{ kind: "rules", register: "land", number: parseRules(forged).version, body, after: [] }]);
+  await store.close();
+  await notary.close();
+  const found = await Array.fromAsync(auditData({ data }));
+  assert.match(found[0]?.message ?? "", /changed against themselves: .* lacks the approval of: officer, senior/);
+  assert.equal(found.length, 1);
+});

@@ -1,0 +1,101 @@
+/** The key that encrypts names and values: stored with them, and wrapped by the newest key of `keys/registers.keyring`. */
+import { existsSync } from "node:fs";
+import { AttestryError, equalBytes } from "@attestry/core";
+import type { DataFolder } from "../../folder/data-folder.ts";
+import { newDataKey } from "../../vault/format/stream.ts";
+import { wrapperIdOf } from "../../vault/keys/key-wrapper.ts";
+import type { Keyring } from "../../vault/keys/local-keyring.ts";
+import { openLocalKeyring } from "../../vault/open-keys.ts";
+import type { RegisterStore } from "../store.ts";
+import { createSecrets, type KeyedSecrets, type Secrets } from "./secrets.ts";
+
+export interface RegistersLocation {
+  readonly folder: DataFolder;
+  /** The keyring's passphrase. If omitted, one is generated and stored next to the keyring. */
+  readonly passphrase?: string | undefined;
+}
+
+export interface SecretsKey {
+  /** Opens it when it is first needed, or creates it. @throws USAGE_FILE, USAGE_PASSPHRASE, UNAVAILABLE_KEYS */
+  secrets(): Promise<Secrets>;
+  /**
+   * Data encrypted with a key that was replaced meanwhile could never be read again.
+   * @throws UNAVAILABLE_KEYS if the key was replaced; `secrets` then throws too
+   */
+  checkCurrent(): Promise<void>;
+}
+
+interface Opened {
+  readonly keyring: Keyring;
+  readonly wrapped: Uint8Array;
+  readonly secrets: KeyedSecrets;
+}
+
+/** The name under which the key is wrapped. */
+const context = "registers";
+
+export function createSecretsKey(location: RegistersLocation, store: RegisterStore): SecretsKey {
+  let opening: Promise<Opened> | undefined;
+  let replaced: AttestryError | undefined;
+  return {
+    async secrets() {
+      if (replaced !== undefined) throw replaced;
+      opening ??= open(location, store).catch((error: unknown) => {
+        opening = undefined;
+        throw error;
+      });
+      return (await opening).secrets;
+    },
+    async checkCurrent() {
+      const own = (await opening?.catch(() => undefined))?.wrapped;
+      if (own === undefined || equalBytes(own, (await store.readKey()) ?? own)) return;
+      const message =
+        "The key of the registers was replaced. Copy the newest folder keys/ here, and restart the notary.";
+      replaced = new AttestryError("UNAVAILABLE_KEYS", message);
+      throw replaced;
+    },
+  };
+}
+
+/**
+ * Encrypts everything again under a new key. Until the one transaction has ended, the keyring has the old and the new
+ * wrapping key; so after an interruption the stored key opens, whichever it is.
+ * @returns the number of secrets @throws as `SecretsKey.secrets` and the store
+ */
+export async function replaceSecretsKey(location: RegistersLocation, store: RegisterStore): Promise<number> {
+  const replace = async (): Promise<{ keyring: Keyring; count: number }> => {
+    const { keyring, secrets: old } = await open(location, store);
+    const dataKey = newDataKey();
+    const next = createSecrets(store, dataKey);
+    const added = [];
+    for (const id of await store.listFollows()) added.push(next.sealFollowSecret(id, await old.followSecret(id)));
+    await keyring.addKey();
+    const count = await store.replaceKey({
+      wrapped: await keyring.wrap(dataKey, context),
+      reseal: (digest, sealed) => next.sealAs(digest, old.unseal(digest, sealed)),
+      added,
+    });
+    return { keyring, count };
+  };
+  const { keyring, count } = await store.durably(() => store.inTurn(replace, async () => {}));
+  await store.purge();
+  await keyring.retire(new Set());
+  return count;
+}
+
+/** A separate keyring, because the vault's keyring drops keys that its records no longer need. */
+async function open({ folder, passphrase }: RegistersLocation, store: RegisterStore): Promise<Opened> {
+  const path = folder.registersKeyring;
+  const stored = await store.readKey();
+  const cure = `${store.isShared ? "Copy it from the notary that has the newest" : "Restore it from a backup"}, with registers.passphrase if that is beside it.`;
+  if (!existsSync(path) && stored !== undefined) {
+    const message = `The registers' keyring ${path} is missing, and names are encrypted with it. ${cure}`;
+    throw new AttestryError("USAGE_FILE", message, { data: { path } });
+  }
+  const own = { ...folder, vaultKeyring: path, vaultPassphrase: folder.registersPassphrase };
+  const keyring = await openLocalKeyring(own, passphrase);
+  const wrapped = stored ?? (await store.putKey(await keyring.wrap(newDataKey(), context)));
+  if (!keyring.keys.some(({ id }) => id === wrapperIdOf(wrapped)))
+    throw new AttestryError("UNAVAILABLE_KEYS", `The registers' keyring lacks the key of their names. ${cure}`);
+  return { keyring, wrapped, secrets: createSecrets(store, await keyring.unwrap(wrapped, context)) };
+}

@@ -1,0 +1,177 @@
+/**
+ * Names and other personal data of a register: encrypted, each under the salted hash that stands for it in the log.
+ * Erasing a value removes the personal data and leaves the history provable.
+ */
+import { createCipheriv, createDecipheriv, createHmac, hkdfSync, randomFillSync } from "node:crypto";
+import {
+  AttestryError,
+  type CborValue,
+  concatBytes,
+  decodeCbor,
+  decodeHex,
+  encodeCbor,
+  encodeHex,
+  encodeUtf8,
+  sha256,
+} from "@attestry/core";
+import { type Hash, hashOfValue, isNameField } from "@attestry/core/register";
+import { isLikenessField } from "../fields/likeness.ts";
+import { isPlaceField } from "../fields/places.ts";
+import type { Application, RegisterStore, Secret } from "../store.ts";
+
+/** A value and its hash's salt. */
+export interface Opening {
+  /** 16 bytes; empty for the name of a party identified by a key, whose hash is not derived from the name. */
+  readonly salt: Uint8Array;
+  readonly field: string;
+  readonly value: string;
+}
+
+/** The value behind a hash that was looked up; undefined if it was erased or never known. @throws FATAL_CORRUPT */
+export type Openings = (digest: Hash) => Opening | undefined;
+
+export interface Secrets {
+  /** A value under a hash of its own. Keep the secret where the hash is kept. */
+  seal(field: string, value: string): { readonly digest: Hash; readonly secret: Secret };
+  /** A value whose hash was computed elsewhere. @throws MALFORMED_STEP */
+  keep(opening: Opening): { readonly digest: Hash; readonly secret: Secret };
+  /** The name of a party that is known by its key. */
+  sealName(party: Hash, name: string): Secret;
+  /** Looks up what is known of these hashes. @param of an application whose values can be opened as well */
+  open(digests: Iterable<Hash>, of?: Pick<Application, "register" | "number">): Promise<Openings>;
+  /** 24 bytes that sign the alerts to a follower. Derived from the key, and stored only once that was replaced. */
+  followSecret(id: string): Promise<Uint8Array>;
+  /** The search key of a name or place, independent of case, accents and punctuation. */
+  lookUpOf(name: string): Uint8Array;
+  /** The same, plus the search keys that earlier versions stored. */
+  lookUpsOf(name: string): readonly Uint8Array[];
+}
+
+/** The operations needed to rotate the key. */
+export interface KeyedSecrets extends Secrets {
+  /** @throws FATAL_CORRUPT */
+  unseal(digest: Uint8Array, sealed: Uint8Array): Opening;
+  /** Under a digest that is taken as given. */
+  sealAs(digest: Uint8Array, opening: Opening): Secret;
+  sealFollowSecret(id: string, secret: Uint8Array): Secret;
+}
+
+/** Shorter than a hash, so that no step can name it, and have the secret shown as a value. */
+const followDigest = (id: string): Uint8Array => sha256(encodeUtf8(`follow ${id}`)).subarray(0, 20);
+
+const noSalt = new Uint8Array();
+
+export function createSecrets(store: RegisterStore, dataKey: Uint8Array): KeyedSecrets {
+  const derive = (use: string): Uint8Array => new Uint8Array(hkdfSync("sha256", dataKey, "", `attestry ${use}`, 32));
+  const [sealing, finding] = [derive("register values"), derive("register names")];
+  const keyed = (text: string): Uint8Array => createHmac("sha256", finding).update(text).digest();
+  const lookUpOf = (name: string): Uint8Array => keyed(lettersOf(name));
+
+  const random = createRandom();
+
+  function sealAs(digest: Uint8Array, { salt, field, value }: Opening): Secret {
+    const nonce = random(12);
+    const cipher = createCipheriv("aes-256-gcm", sealing, nonce).setAAD(digest);
+    const text = cipher.update(encodeCbor([salt, field, value]));
+    const sealed = concatBytes(nonce, text, cipher.final(), cipher.getAuthTag());
+    const isPartysName = salt.length === 0 && field === "name";
+    return { digest, sealed, lookUp: isPartysName ? lookUpOf(value) : findableBy(field, value) };
+  }
+
+  /** Only these are searchable. */
+  function findableBy(field: string, value: string): Uint8Array | undefined {
+    if (isNameField(field) || isPlaceField(field)) return lookUpOf(value);
+    return isLikenessField(field) ? keyed(plainName(`${field} ${value}`)) : undefined;
+  }
+
+  const keep: Secrets["keep"] = (opening) => {
+    const digest = hashOfValue(opening.salt, opening.field, opening.value);
+    return { digest, secret: sealAs(decodeHex(digest), opening) };
+  };
+
+  const unseal: KeyedSecrets["unseal"] = (digest, sealed) => openSealed(sealing, digest, sealed, store.location);
+
+  const open: Secrets["open"] = async (digests, of) => {
+    const found = await store.readSecrets([...new Set(digests)], of);
+    return (hash) => {
+      const sealed = found.get(hash);
+      return sealed && unseal(decodeHex(hash), sealed);
+    };
+  };
+
+  return {
+    lookUpOf,
+    lookUpsOf: (name) => [lookUpOf(name), keyed(plainName(name))],
+    keep,
+    seal: (field, value) => keep({ salt: random(16), field, value }),
+    sealName: (party, name) => sealAs(decodeHex(party), { salt: noSalt, field: "name", value: name }),
+    open,
+    unseal,
+    sealAs,
+    async followSecret(id) {
+      const digest = encodeHex(followDigest(id));
+      const kept = (await open([digest]))(digest);
+      return kept === undefined ? derive(`webhook ${id}`).subarray(0, 24) : decodeHex(kept.value);
+    },
+    sealFollowSecret: (id, secret) =>
+      sealAs(followDigest(id), { salt: noSalt, field: "secret", value: encodeHex(secret) }),
+  };
+}
+
+/** Random bytes from a pool: one call per value would take longer than the encryption. */
+function createRandom(): (length: number) => Uint8Array {
+  const pool = new Uint8Array(8192);
+  let at = pool.length;
+  return (length) => {
+    if (at + length > pool.length) {
+      randomFillSync(pool);
+      at = 0;
+    }
+    at += length;
+    return pool.slice(at - length, at);
+  };
+}
+
+/** @param location where it was kept */
+function openSealed(key: Uint8Array, digest: Uint8Array, sealed: Uint8Array, location: string): Opening {
+  try {
+    const decipher = createDecipheriv("aes-256-gcm", key, sealed.subarray(0, 12), { authTagLength: 16 }).setAAD(digest);
+    decipher.setAuthTag(sealed.subarray(-16));
+    const text = concatBytes(decipher.update(sealed.subarray(12, -16)), decipher.final());
+    const [salt, field, value] = decodeCbor(text) as [Uint8Array, string, string] & CborValue;
+    return { salt, field, value };
+  } catch (cause) {
+    const message = `A stored name or value of a register is damaged. Restore ${location} from a backup.`;
+    throw new AttestryError("FATAL_CORRUPT", message, { cause });
+  }
+}
+
+/** Letters that Unicode does not decompose, with their usual ASCII spellings. */
+const plainLetters: Readonly<Record<string, string>> = {
+  ß: "ss",
+  æ: "ae",
+  œ: "oe",
+  þ: "th",
+  ð: "d",
+  đ: "d",
+  ł: "l",
+  ø: "o",
+  ı: "i",
+  ħ: "h",
+  ŧ: "t",
+};
+
+/** "Łukasz O’Neill-Weiß" is "lukaszoneillweiss". */
+function lettersOf(name: string): string {
+  const letters = plainName(name).replace(/[^\p{L}\p{N}]+/gu, "");
+  return [...letters].map((letter) => plainLetters[letter] ?? letter).join("");
+}
+
+function plainName(name: string): string {
+  return name
+    .normalize("NFKD")
+    .replace(/\p{M}/gu, "")
+    .replace(/[\p{P}\s]+/gu, " ")
+    .trim()
+    .toLowerCase();
+}

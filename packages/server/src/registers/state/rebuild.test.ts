@@ -1,0 +1,54 @@
+// A record is its steps replayed: what is missing is derived again, and what cannot be derived is not begun anew.
+import assert from "node:assert/strict";
+import { rmSync } from "node:fs";
+import { join } from "node:path";
+import { DatabaseSync } from "node:sqlite";
+import { test } from "node:test";
+import { createRegisterClient } from "@attestry/core/client";
+import type { Change } from "@attestry/core/register";
+import { startTestServer } from "../../../test-kit/notary.ts";
+import { person, startRegister } from "../../../test-kit/register.ts";
+import { auditData } from "../../app/audit/data-folder.ts";
+
+test("records that are missing are derived from their steps, and a register that is lost is not begun anew", async (t) => {
+  const { server, apply, ownTitle, officer, registrar } = await startRegister(t);
+  const { data } = server;
+  const [owner, buyer] = [person(), person()];
+  await ownTitle("4711", owner);
+  const change: Change[] = [{ verb: "move", from: { party: owner.party }, to: { party: buyer.party }, share: [1, 1] }];
+  await apply({ record: "4711", name: "transfer", change }, owner, buyer, officer);
+  const titles = Array.from({ length: 3 }, (_, at) => ({
+    number: `T${at}`,
+    holders: [{ name: "B. Diaz", share: [1, 1] as const }],
+    parcels: [{ number: `P${at}` }],
+  }));
+  await registrar.importRecords("land", { records: titles });
+  await server.close();
+
+  const path = join(data, "registers.db");
+  const read = (): unknown[] => {
+    const database = new DatabaseSync(path);
+    const rows = ["records", "found_by", "touched"].map((table) => database.prepare(`SELECT * FROM ${table}`).all());
+    database.close();
+    return rows;
+  };
+  const before = read();
+  for (const lost of [
+    "DELETE FROM records; DELETE FROM found_by; DELETE FROM touched",
+    "DELETE FROM records WHERE record LIKE 'T%'; DELETE FROM touched WHERE record LIKE 'T%'", // as when it was cut off
+  ]) {
+    const database = new DatabaseSync(path);
+    database.exec(lost);
+    database.close();
+    await (await startTestServer(t, { data })).close();
+    assert.deepEqual(read(), before);
+  }
+  assert.deepEqual(await Array.fromAsync(auditData({ data })), []);
+
+  for (const end of ["", "-wal", "-shm"]) rmSync(`${path}${end}`, { force: true });
+  const without = await startTestServer(t, { data });
+  assert.match(without.noRegisters ?? "", /had a register "land" .* Restore that from a backup/);
+  await assert.rejects(createRegisterClient({ url: without.url }).registers(), {
+    message: /Restore that from a backup/,
+  });
+});

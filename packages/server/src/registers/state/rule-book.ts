@@ -1,0 +1,177 @@
+/**
+ * Which rule file is in force in each register. A register begins with the one that Attestry ships, or that somebody wrote, and with the
+ * notary as its keeper.
+ */
+import { AttestryError, encodeUtf8 } from "@attestry/core";
+import {
+  appoint,
+  type Hash,
+  isSameAddress,
+  type LedgerAddress,
+  newVersion,
+  type Party,
+  parseRules,
+  type Rules,
+  rulesFor,
+  shippedRules,
+} from "@attestry/core/register";
+import type { RegisterStore } from "../store.ts";
+import type { RegisterLogWriter } from "./log-writer.ts";
+
+export interface RuleFile {
+  readonly rules: Rules;
+  readonly text: string;
+  /** Its entry in the log; undefined until the register has its first step. */
+  readonly entry: number | undefined;
+}
+
+export interface RuleBook {
+  /** The names of the existing registers. */
+  readonly registers: readonly string[];
+  /** @throws NOT_FOUND when there is no such register */
+  current(register: string): RuleFile;
+  /** All that were ever in force, the oldest first. */
+  all(register: string): readonly RuleFile[];
+  /** Whether `begin` has nothing to do. @throws as `current` */
+  isBegun(register: string): boolean;
+  /**
+   * The rules that decide a step which names that rule file; the rules in force if the step must be redone.
+   * @throws as `current`
+   */
+  rulesOf(register: string, named: Hash): Rules;
+  /**
+   * The rule file in force, with the notary as keeper, registered before any step follows it. On a ledger new rules are in force there first,
+   * so there the notary's own changes wait (`renewal`). @throws as `current`, `RegisterLogWriter.record`
+   */
+  begin(register: string): Promise<RuleFile>;
+  /**
+   * The next version of a rule file whose details of the notary are out of date; undefined if they are current.
+   * @throws as `current`
+   */
+  renewal(register: string): string | undefined;
+  /** A rule file as the next version, with the notary as its keeper. @throws MALFORMED_RULES */
+  prepare(register: string, text: string): string;
+  /** Puts it in force. @throws as `RegisterLogWriter.record` */
+  put(register: string, text: string): Promise<RuleFile>;
+  /** Loads rule files that were added since the last read. */
+  refresh(): Promise<void>;
+  /** Sets the notary's address: the origin of the page where passkeys approve. */
+  setPage(page: string): void;
+  /** Routes the register's steps through that ledger; `begin` records this in a new version of the rules. */
+  setLedger(register: string, ledger: LedgerAddress): void;
+}
+
+/**
+ * @param keeper the notary itself, by its own key
+ * @param page origin of the page where passkeys approve; undefined where the notary has no address of its own
+ */
+export async function openRuleBook(
+  { store, logWriter }: { readonly store: RegisterStore; readonly logWriter: RegisterLogWriter },
+  keeper: Party,
+  page?: string | undefined,
+): Promise<RuleBook> {
+  const shipped = new Map<string, RuleFile>();
+  const ledgers = new Map<string, LedgerAddress>();
+  let isLocal = false; // whether the page is on this very machine
+  let files: ReadonlyMap<string, readonly RuleFile[]> = new Map();
+  const all = (register: string): readonly RuleFile[] => files.get(register) ?? [];
+
+  async function refresh(): Promise<void> {
+    const known = [...files.values()].flat();
+    const added = await store.listRules(Math.max(-1, ...known.map(({ entry = -1 }) => entry)));
+    if (added.length === 0) return;
+    const read = added.map(({ entry, text }): RuleFile => ({ rules: parseRules(text), text, entry }));
+    const byEntry = new Map(
+      [...files.values()]
+        .flat()
+        .concat(read)
+        .map((file) => [file.entry, file]),
+    );
+    files = Map.groupBy(byEntry.values(), ({ rules }) => rules.register);
+  }
+  await refresh();
+
+  function current(register: string): RuleFile {
+    const found = all(register).at(-1) ?? shipped.get(register);
+    if (found !== undefined) return found;
+    const text = shippedRules.get(register);
+    if (text === undefined)
+      throw new AttestryError("NOT_FOUND", `There is no register "${register}". There are ${names().join(", ")}.`);
+    const appointed = appoint(text, { keeper: [keeper] }, page, ledgers.get(register));
+    const file = { rules: parseRules(appointed), text: appointed, entry: undefined };
+    shipped.set(register, file);
+    return file;
+  }
+
+  function renewal(register: string): string | undefined {
+    const file = current(register);
+    if (isOwn(file)) return undefined;
+    return appoint(file.text, { keeper: [keeper] }, pageFor(file.rules), ledgers.get(register));
+  }
+
+  const names = (): string[] => [...new Set([...shippedRules.keys(), ...files.keys()])];
+
+  async function put(register: string, text: string): Promise<RuleFile> {
+    const { version } = parseRules(text);
+    await logWriter.record([{ kind: "rules", register, number: version, body: encodeUtf8(text), after: [] }]);
+    return current(register);
+  }
+
+  /** Passkeys sign on one origin. If notaries share registers and have no public address, the first one's is kept. */
+  function pageFor(rules: Rules): string | undefined {
+    return isLocal && store.isShared ? (rules.page ?? page) : (page ?? rules.page);
+  }
+
+  /** Whether the rules have the notary's current key and address. */
+  function isOwn({ rules }: RuleFile): boolean {
+    const ledger = ledgers.get(rules.register) ?? rules.ledger;
+    const isThere = pageFor(rules) === rules.page && isSameAddress(ledger, rules.ledger);
+    return isThere && rules.officials["keeper"]?.includes(keeper) === true;
+  }
+
+  return {
+    get registers() {
+      return names();
+    },
+    current,
+    all,
+    isBegun(register) {
+      const file = current(register);
+      return file.entry !== undefined && (file.rules.ledger !== undefined || isOwn(file));
+    },
+    rulesOf(register, hash) {
+      const { rules } = current(register);
+      const named = rules.hash === hash ? rules : all(register).find((file) => file.rules.hash === hash)?.rules;
+      return (named && rulesFor(named, rules)) ?? rules;
+    },
+    async begin(register) {
+      const file = current(register);
+      if (file.entry === undefined) return put(register, file.text);
+      const next = file.rules.ledger === undefined ? renewal(register) : undefined;
+      return next === undefined ? file : put(register, next);
+    },
+    renewal,
+    prepare(register, text) {
+      const isNew = all(register).length === 0 && !shippedRules.has(register);
+      const version = isNew ? 1 : current(register).rules.version + 1;
+      return newVersion(
+        text,
+        version,
+        { keeper: [keeper] },
+        isNew ? page : pageFor(current(register).rules),
+        ledgers.get(register) ?? (isNew ? undefined : current(register).rules.ledger),
+      );
+    },
+    put,
+    refresh,
+    setPage(origin) {
+      page = origin;
+      isLocal = true;
+      shipped.clear();
+    },
+    setLedger(register, ledger) {
+      ledgers.set(register, ledger);
+      shipped.delete(register);
+    },
+  };
+}
