@@ -2,8 +2,8 @@ import assert from "node:assert/strict";
 import { existsSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
-import { temporaryFolder } from "../../test-kit/notary.ts";
-import { makeFolder } from "./make-folder.ts";
+import { temporaryFolder } from "../test-kit/folder.ts";
+import { makeFolder } from "./folder.ts";
 
 test("folders are created with their parents, and existing ones are unchanged", (t) => {
   const path = join(temporaryFolder(t), "a/b/c");

@@ -1,0 +1,55 @@
+/** `@attestry/core/lock`: locks within one process. Tasks run in the order of their calls, and none may take its own lock. */
+
+export interface Lock {
+  /** Runs the task once all earlier ones have ended, whether they succeeded or failed. */
+  run<T>(task: () => T | Promise<T>): Promise<T>;
+  /** Resolves once the tasks that were queued so far have ended. Never rejects. */
+  idle(): Promise<void>;
+}
+
+export function createLock(): Lock {
+  let last: Promise<void> = Promise.resolve();
+  return {
+    run(task) {
+      const result = last.then(task);
+      last = endOf(result);
+      return result;
+    },
+    idle: () => last,
+  };
+}
+
+export interface KeyedLock<Key> {
+  /** Runs the task once all earlier ones that share a key with it have ended. Tasks with other keys run meanwhile. */
+  run<T>(keys: readonly Key[], task: () => T | Promise<T>): Promise<T>;
+  /** Runs the task as if it had every key. */
+  runAlone<T>(task: () => T | Promise<T>): Promise<T>;
+}
+
+/** A key takes no memory once its tasks have ended. */
+export function createKeyedLock<Key = string>(): KeyedLock<Key> {
+  const last = new Map<Key, Promise<void>>();
+  let lastAlone: Promise<void> = Promise.resolve();
+  return {
+    run(keys, task) {
+      const result = Promise.all([lastAlone, ...keys.map((key) => last.get(key))]).then(() => task());
+      const ended: Promise<void> = endOf(result).then(() => {
+        for (const key of keys) if (last.get(key) === ended) last.delete(key);
+      });
+      for (const key of keys) last.set(key, ended);
+      return result;
+    },
+    runAlone(task) {
+      const result = Promise.all([lastAlone, ...last.values()]).then(() => task());
+      last.clear();
+      lastAlone = endOf(result);
+      return result;
+    },
+  };
+}
+
+/** A task's result and its error are for its caller alone. */
+function endOf(result: Promise<unknown>): Promise<void> {
+  const ignore = (): void => {};
+  return result.then(ignore, ignore);
+}

@@ -1,0 +1,119 @@
+/**
+ * Atomic writes: the content goes into a temporary file beside the target, which then takes the target's name. Readers
+ * see the old content or the new, never a part.
+ */
+import { randomBytes } from "node:crypto";
+import { closeSync, fsyncSync, linkSync, openSync, renameSync, unlinkSync, writeFileSync } from "node:fs";
+import { type FileHandle, link, open, rename, unlink, writeFile } from "node:fs/promises";
+import { basename, dirname, join } from "node:path";
+import { makeFolder, syncFolder, syncFolderSync } from "./folder.ts";
+
+type Content = string | Uint8Array;
+
+export interface AtomicOptions {
+  /** As for `open`. Default 0o666. */
+  readonly mode?: number | undefined;
+  /** Missing folders are created with this mode. Without it, a missing folder is an error. */
+  readonly folderMode?: number;
+  /**
+   * What is on stable storage at the return. With `content`, a power cut leaves the old file or the new one; with
+   * `content-and-name`, the new one. Default: nothing, so a power cut may leave an empty file.
+   */
+  readonly sync?: "content" | "content-and-name" | undefined;
+  /** An existing file is not replaced: the write fails with EEXIST. */
+  readonly exclusive?: boolean;
+  /**
+   * The caller ensures that only one write to this path runs at a time. All of them then use the same temporary name,
+   * so each removes what a crash left behind.
+   */
+  readonly soleWriter?: boolean;
+}
+
+/**
+ * @param content may arrive in pieces; if that throws, nothing is written
+ * @throws the system's error, or the content's. Unless the last step failed, the sync of the name, the file is as it was.
+ */
+export async function writeAtomically(
+  path: string,
+  content: Content | AsyncIterable<Content>,
+  options: AtomicOptions = {},
+): Promise<void> {
+  const temporary = temporaryPath(path, options);
+  const remove = (): Promise<void> => unlink(temporary).catch(() => {});
+  const create = (): Promise<FileHandle> => open(temporary, "wx", options.mode);
+  if (options.soleWriter) await remove();
+  try {
+    {
+      await using file = await create().catch((error: unknown) => {
+        makeMissingFolder(path, error, options);
+        return create();
+      });
+      await writeFile(file, content);
+      if (options.sync) await file.sync();
+    }
+    await (options.exclusive ? link : rename)(temporary, path); // unlike rename, link never replaces a file
+  } catch (error) {
+    await remove();
+    throw error;
+  }
+  if (options.exclusive) await remove();
+  if (options.sync === "content-and-name") await syncFolder(dirname(path));
+}
+
+/** As `writeAtomically`. @param content may be a function that hands over its pieces one by one */
+export function writeAtomicallySync(
+  path: string,
+  content: Content | ((write: (piece: Content) => void) => void),
+  options: AtomicOptions = {},
+): void {
+  const temporary = temporaryPath(path, options);
+  if (options.soleWriter) removeSync(temporary);
+  try {
+    const descriptor = createSync(temporary, options);
+    try {
+      if (typeof content === "function") content((piece) => writeFileSync(descriptor, piece));
+      else writeFileSync(descriptor, content);
+      if (options.sync) fsyncSync(descriptor);
+    } finally {
+      closeSync(descriptor);
+    }
+    (options.exclusive ? linkSync : renameSync)(temporary, path);
+  } catch (error) {
+    removeSync(temporary);
+    throw error;
+  }
+  if (options.exclusive) removeSync(temporary);
+  if (options.sync === "content-and-name") syncFolderSync(dirname(path));
+}
+
+/** Random, since process ids repeat among containers and are shared by threads. */
+const writer = randomBytes(6).toString("hex");
+let serial = 0;
+
+/** Searches for files to notarize skip names of the form `.attestry-*.tmp`. */
+function temporaryPath(path: string, { soleWriter }: AtomicOptions): string {
+  return join(dirname(path), `.attestry-${soleWriter ? basename(path) : `${writer}-${serial++}`}.tmp`);
+}
+
+function createSync(path: string, options: AtomicOptions): number {
+  try {
+    return openSync(path, "wx", options.mode);
+  } catch (error) {
+    makeMissingFolder(path, error, options);
+    return openSync(path, "wx", options.mode);
+  }
+}
+
+/** Folders are created only after an open has failed, which saves a system call for each file. @throws any other error */
+function makeMissingFolder(path: string, error: unknown, { folderMode }: AtomicOptions): void {
+  if (folderMode === undefined || (error as NodeJS.ErrnoException).code !== "ENOENT") throw error;
+  makeFolder(dirname(path), folderMode);
+}
+
+function removeSync(path: string): void {
+  try {
+    unlinkSync(path);
+  } catch {
+    // It may never have been created, and a failure here must not hide the write's own error.
+  }
+}
