@@ -2,8 +2,9 @@
  * Registers recordings when online. One entry covers all earlier segments, so only each recording's newest state is
  * sent. The newest recording goes first, because a delay weakens its proof of time.
  */
-import { setTimeout as sleep } from "node:timers/promises";
+
 import { AttestryError, isAttestryError, parseStatement } from "@attestry/core";
+import { backOff, pause } from "@attestry/core/retry";
 import { type Head, type Identity, signAgain } from "./signing.ts";
 
 /** The connection to a notary. */
@@ -64,10 +65,10 @@ export function createRegistrar(line: NotaryConnection, identity: () => Identity
   let emptied = Promise.withResolvers<void>();
   let hurry = new AbortController();
   let nudge = new AbortController();
-  let wait = firstWait;
+  let failures = 0;
 
-  const pause = (wait: number): Promise<void> =>
-    sleep(wait, undefined, { signal: AbortSignal.any([hurry.signal, stopping.signal]) }).catch(() => {});
+  const pauseUnless = ({ signal }: AbortController, wait: number): Promise<void> =>
+    pause(wait, { signal: AbortSignal.any([signal, stopping.signal]) });
 
   async function registerNewest(): Promise<void> {
     if ([...open.keys()].every((id) => refused.has(id))) refused.clear();
@@ -102,8 +103,8 @@ export function createRegistrar(line: NotaryConnection, identity: () => Identity
       const began = performance.now();
       try {
         await registerNewest();
-        [trouble, wait] = [undefined, firstWait];
-        if (open.size > 0 || !hurry.signal.aborted) await pause(Math.max(0, pace - (performance.now() - began)));
+        [trouble, failures] = [undefined, 0];
+        if (open.size > 0 || !hurry.signal.aborted) await pauseUnless(hurry, pace - (performance.now() - began));
       } catch (thrown) {
         const error = isAttestryError(thrown)
           ? thrown
@@ -111,8 +112,7 @@ export function createRegistrar(line: NotaryConnection, identity: () => Identity
         if (trouble?.code !== error.code) events.onTrouble(error);
         trouble = error;
         if (!error.facts.retry && refused.size < open.size) continue;
-        await sleep(wait, undefined, { signal: AbortSignal.any([nudge.signal, stopping.signal]) }).catch(() => {});
-        wait = Math.min(2 * wait, longestWait);
+        await pauseUnless(nudge, backOff(++failures, firstWait, longestWait));
       }
     }
   }
@@ -129,9 +129,9 @@ export function createRegistrar(line: NotaryConnection, identity: () => Identity
       emptied = Promise.withResolvers();
       hurry.abort();
       nudge.abort(); // it may be in the middle of a long wait
-      [nudge, wait] = [new AbortController(), firstWait];
+      [nudge, failures] = [new AbortController(), 0];
       const enough = new AbortController();
-      await Promise.race([emptied.promise, sleep(patience, undefined, { signal: enough.signal }).catch(() => {})]);
+      await Promise.race([emptied.promise, pause(patience, { signal: enough.signal })]);
       enough.abort();
       hurry = new AbortController();
       return open.size === 0 ? undefined : (trouble ?? new AttestryError("UNAVAILABLE_TIMEOUT"));

@@ -2,8 +2,9 @@
  * Requests to a container of Blob Storage. Each request has the whole time-out to itself, so a listing or a removal may
  * be of any length.
  */
-import { setTimeout as sleep } from "node:timers/promises";
+
 import { AttestryError } from "@attestry/core";
+import { backOff, retry } from "@attestry/core/retry";
 import type * as Blobs from "@azure/storage-blob";
 import { answerOf } from "./account.ts";
 import type { Guard } from "./guard.ts";
@@ -77,14 +78,14 @@ export function isImmutable(error: unknown): boolean {
 /** An account over its limits answers 503 ServerBusy or 500 OperationTimedOut ("Scalability and performance targets"). */
 async function whileBusy<T>(request: Request<T>, abortSignal: AbortSignal): Promise<T> {
   let busy: unknown;
-  for (let pause = 200; ; pause = Math.min(2 * pause, 5000)) {
-    try {
-      if (busy !== undefined) await sleep(pause * Math.random(), undefined, { signal: abortSignal });
-      return await request({ abortSignal });
-    } catch (error) {
-      if (abortSignal.aborted) throw busy ?? error;
-      if (![429, 500, 503].includes(answerOf(error).status ?? 0)) throw error;
-      busy = error;
-    }
+  const waitAfter = (error: unknown, failures: number): number | undefined => {
+    if (abortSignal.aborted || ![429, 500, 503].includes(answerOf(error).status ?? 0)) return undefined;
+    busy = error;
+    return backOff(failures, 400, 5000) * Math.random();
+  };
+  try {
+    return await retry(() => request({ abortSignal }), waitAfter, { signal: abortSignal });
+  } catch (error) {
+    throw abortSignal.aborted ? (busy ?? error) : error;
   }
 }

@@ -2,8 +2,9 @@
  * Anchors a log's checkpoints on one ledger, in the background. Failures affect nothing else: each is retried, and
  * shown in `status()`. A notary with several ledgers has an independent anchorer for each.
  */
-import { setTimeout as sleep } from "node:timers/promises";
+
 import { AttestryError, type ErrorCode, isAttestryError, type Signer } from "@attestry/core";
+import { backOff, pause } from "@attestry/core/retry";
 import type { AnchorRecord, AnchorState, AnchorStore, LedgerKind } from "./anchor-store.ts";
 import type { AnchorPlace, AnchorTarget, Ledger } from "./ledger.ts";
 
@@ -65,8 +66,8 @@ export async function createAnchorer(options: AnchorerOptions): Promise<Anchorer
         failures += 1;
         problem = { ...describe(error), since: problem?.since ?? Date.now() };
       }
-      const wait = Math.min(pollMs * 2 ** Math.min(failures, 20), Math.max(pollMs, maxBackoffMs));
-      await sleep(wait, undefined, { signal: stopping.signal, ref: false }).catch(() => {});
+      const wait = backOff(failures + 1, pollMs, Math.max(pollMs, maxBackoffMs));
+      await pause(wait, { signal: stopping.signal, ref: false });
     }
   }
 

@@ -2,9 +2,11 @@
  * A network's folder. `network.yaml` and `members/` are public and the same at every member; `keys/` holds the private keys of
  * the members that this machine runs, and of nobody else; `nodes/` what the nodes here keep.
  */
-import { mkdir, readdir, readFile, rename, writeFile } from "node:fs/promises";
-import { dirname, join } from "node:path";
+
+import { readdir, readFile } from "node:fs/promises";
+import { join } from "node:path";
 import { AttestryError } from "@attestry/core";
+import { writeAtomically } from "@attestry/files";
 import { formatPlan, nodesOf, type Plan } from "./plan.ts";
 
 export interface NetworkFolder {
@@ -75,8 +77,6 @@ export function writeJson(file: string, value: unknown): Promise<void> {
 }
 
 /** Readers see the old content or the new, never a part. */
-export async function writeWhole(file: string, content: string | Uint8Array, mode = 0o644): Promise<void> {
-  await mkdir(dirname(file), { recursive: true, mode: mode === 0o600 ? 0o700 : 0o755 });
-  await writeFile(`${file}.tmp`, content, { mode });
-  await rename(`${file}.tmp`, file);
+export function writeWhole(file: string, content: string | Uint8Array, mode = 0o644): Promise<void> {
+  return writeAtomically(file, content, { mode, folderMode: mode === 0o600 ? 0o700 : 0o755 });
 }

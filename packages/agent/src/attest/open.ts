@@ -1,5 +1,7 @@
 /** Opens the driver of a platform, by the names that `attestry record --attest` takes. */
+
 import { AttestryError, encodeEvidenceBundle, evidenceData, isAttestryError } from "@attestry/core";
+import { createLock } from "@attestry/core/lock";
 import type { Attester } from "../attester.ts";
 import { noAttester } from "../attester.ts";
 import type { AttestContext, Read, Sources } from "./reading.ts";
@@ -38,11 +40,11 @@ export async function openAttester(kind: AttesterKind, options: AttesterOptions)
     sources: sourcesOf(options.collateral),
     onTrouble,
   };
-  let last: Promise<unknown> = Promise.resolve();
+  const lock = createLock();
   return {
     attest(key, fresh) {
       // The platforms' interfaces are shared, so reports are requested one at a time.
-      const next = last.then(async () => {
+      return lock.run(async () => {
         try {
           const { kind: name, parts, collateral } = await read(evidenceData(key, fresh));
           return encodeEvidenceBundle({ kind: name, parts: new Map([...parts, ...(await collateral(context))]) });
@@ -53,8 +55,6 @@ export async function openAttester(kind: AttesterKind, options: AttesterOptions)
           return undefined;
         }
       });
-      last = next;
-      return next;
     },
   };
 }

@@ -2,7 +2,7 @@
  * Polls an address, such as a GTFS-realtime feed. Each response is one piece, byte for byte. Responses are not parsed,
  * so no extension is lost.
  */
-import { setTimeout as sleep } from "node:timers/promises";
+import { pause } from "@attestry/core/retry";
 import type { Piece } from "../cutter.ts";
 
 export interface Feed {
@@ -38,7 +38,7 @@ export async function* fetchFeed(
       onTrouble(reasonOf(error));
     }
     next = Math.max(next + every, performance.now());
-    await sleep(next - performance.now(), undefined, { signal: stop }).catch(() => {});
+    await pause(next - performance.now(), { signal: stop });
   }
 }
 

@@ -1,6 +1,7 @@
 /** A file that is being written, read as it grows. */
+
 import { type FileHandle, open } from "node:fs/promises";
-import { setTimeout as sleep } from "node:timers/promises";
+import { pause } from "@attestry/core/retry";
 import type { Piece } from "../cutter.ts";
 
 const lookEvery = 200;
@@ -16,7 +17,7 @@ export async function* readGrowing(path: string, quiet: number, stop: AbortSigna
         last = performance.now();
         yield { bytes: buffer.subarray(0, bytesRead) };
       } else if (stop.aborted || performance.now() - last >= quiet) return;
-      else await sleep(lookEvery, undefined, { signal: stop }).catch(() => {});
+      else await pause(lookEvery, { signal: stop });
     }
   } finally {
     await file.close();

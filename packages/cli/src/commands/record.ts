@@ -2,7 +2,7 @@
 import { statSync } from "node:fs";
 import { resolve } from "node:path";
 import { AttestryError } from "@attestry/core";
-import { makeFolder } from "@attestry/server/make-folder";
+import { makeFolder } from "@attestry/files";
 import type { Command } from "commander";
 import { action, type Context, type ExitCode } from "../command.ts";
 import { fileError } from "../errors.ts";

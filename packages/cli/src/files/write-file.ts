@@ -1,20 +1,8 @@
-/** Writes files atomically: to a temporary file, then renamed. Existing files are kept or replaced as a whole. */
-import {
-  closeSync,
-  constants,
-  copyFileSync,
-  fsyncSync,
-  openSync,
-  renameSync,
-  rmSync,
-  statSync,
-  writeSync,
-} from "node:fs";
-import { dirname, join } from "node:path";
-import { makeFolder } from "@attestry/server/make-folder";
-import { fileError } from "../errors.ts";
+/** Writes files atomically, with errors that name the file, and keeps copies of earlier ones. */
 
-let serial = 0;
+import { constants, copyFileSync, statSync } from "node:fs";
+import { writeAtomicallySync } from "@attestry/files";
+import { fileError } from "../errors.ts";
 
 /**
  * Writes a file, replacing one of that name, and creates its folders.
@@ -26,16 +14,13 @@ export function writeFileWhole(
   data: Uint8Array,
   options: { durable?: boolean; mode?: number } = {},
 ): void {
-  const folder = dirname(path);
-  const temporary = join(folder, `.attestry-${process.pid}-${serial++}.tmp`);
-  let written = false;
   try {
-    const descriptor = openNew(temporary, folder, options.mode ?? 0o666);
-    written = true;
-    writeAll(descriptor, data, options.durable === true);
-    renameSync(temporary, path);
+    writeAtomicallySync(path, data, {
+      mode: options.mode,
+      folderMode: 0o777,
+      sync: options.durable ? "content" : undefined,
+    });
   } catch (error) {
-    if (written) rmSync(temporary, { force: true });
     throw fileError(error, path, "written");
   }
 }
@@ -55,24 +40,5 @@ export function keepCopy(path: string): string | undefined {
     } catch (error) {
       if ((error as NodeJS.ErrnoException).code !== "EEXIST") throw fileError(error, copy, "written");
     }
-  }
-}
-
-function writeAll(descriptor: number, data: Uint8Array, durable: boolean): void {
-  try {
-    for (let at = 0; at < data.length; ) at += writeSync(descriptor, data, at);
-    if (durable) fsyncSync(descriptor);
-  } finally {
-    closeSync(descriptor);
-  }
-}
-
-function openNew(path: string, folder: string, mode: number): number {
-  try {
-    return openSync(path, "wx", mode);
-  } catch (error) {
-    if ((error as NodeJS.ErrnoException).code !== "ENOENT") throw error;
-    makeFolder(folder);
-    return openSync(path, "wx", mode);
   }
 }

@@ -2,11 +2,12 @@
  * Runs a monitor's passes. A report is on disk before the state moves past its entries, so after a crash an entry may
  * be reported twice, but is never skipped.
  */
+
 import { existsSync } from "node:fs";
 import { join } from "node:path";
-import { setTimeout as sleep } from "node:timers/promises";
 import { encodeHex, type NoteSigner, sha256 } from "@attestry/core";
 import { type MonitorOptions, type MonitorPass, monitorLog } from "@attestry/core/monitor";
+import { pause } from "@attestry/core/retry";
 import type { ExitCode } from "../command.ts";
 import { asAttestryError } from "../errors.ts";
 import { writeFileWhole } from "../files/write-file.ts";
@@ -51,7 +52,7 @@ export async function runMonitor(options: RunOptions, start: Saved, output: Outp
     exits.add(exitOf[pass.verdict]);
     if (pass.hasMore) continue;
     if (every === undefined) break;
-    await sleep(every * 1000, undefined, { signal: monitor.signal }).catch(() => {});
+    await pause(every * 1000, { signal: monitor.signal });
   } while (!monitor.signal.aborted);
   if (every !== undefined) return 0;
   const isUndone = monitor.signal.aborted || (options.webhook !== undefined && saved.unsent.length > 0);

@@ -1,7 +1,8 @@
 /** Registers signed statements with retries: unanswered ones are sent again unchanged, so each is registered once. */
-import { setTimeout as sleep } from "node:timers/promises";
+
 import { AttestryError, isAttestryError } from "@attestry/core";
 import type { NotaryClient, Registration } from "@attestry/core/client";
+import { retry } from "@attestry/core/retry";
 import { enrolmentHint, type Identity } from "../settings/identity.ts";
 
 /** Seconds before each retry; 7 in all. */
@@ -53,20 +54,24 @@ export async function registerPatiently(
 ): Promise<Registration[]> {
   const results: Registration[] = [];
   let open = statements.map((_, position) => position);
-  for (let attempt = 0; ; attempt++) {
-    const wait = waits[attempt];
-    let retryAfter = 0;
-    try {
-      const answers = await notary.register(open.map((position) => statements[position] as Uint8Array));
-      for (const [at, answer] of answers.entries()) results[open[at] as number] = answer;
-      open = open.filter((position) => isPutOff(results[position]));
-      if (open.length === 0 || wait === undefined) return results;
-    } catch (error) {
-      if (!isAttestryError(error) || !error.facts.retry || wait === undefined) throw error;
-      retryAfter = Number(error.data["retryAfter"] ?? 0);
-    }
-    await sleep(Math.min(Math.max(wait, retryAfter), longestWait) * 1000);
-  }
+  let attempts = 0;
+  const registerOpen = async (): Promise<Registration[]> => {
+    const isLast = attempts++ >= waits.length;
+    const answers = await notary.register(open.map((position) => statements[position] as Uint8Array));
+    for (const [at, answer] of answers.entries()) results[open[at] as number] = answer;
+    open = open.filter((position) => isPutOff(results[position]));
+    if (open.length > 0 && !isLast) throw new AttestryError("PUSHBACK"); // so that the rest is sent again
+    return results;
+  };
+  return retry(registerOpen, (error, failures) =>
+    isAttestryError(error) && error.facts.retry ? waitAfter(error, waits[failures - 1]) : undefined,
+  );
+}
+
+/** Milliseconds before a retry: the planned seconds, or more if the notary asks for it. Undefined if none is planned. */
+export function waitAfter({ data }: AttestryError, planned: number | undefined): number | undefined {
+  if (planned === undefined) return undefined;
+  return Math.min(Math.max(planned, Number(data["retryAfter"] ?? 0)), longestWait) * 1000;
 }
 
 function isPutOff(result: Registration | undefined): boolean {

@@ -3,11 +3,12 @@
  * committed, and its proof written. An upload resumes after a lost connection, and after a restart of either side (by
  * its id in the journal).
  */
+
 import { existsSync } from "node:fs";
 import { basename, resolve } from "node:path";
-import { setTimeout as sleep } from "node:timers/promises";
 import { AttestryError, decodeBase64, encodeBase64, encodeHex, equalBytes, isAttestryError } from "@attestry/core";
 import type { UploadState, VaultClient } from "@attestry/core/client";
+import { pause, retry } from "@attestry/core/retry";
 import { asAttestryError, fileError } from "../errors.ts";
 import { hashFile } from "../files/hash-file.ts";
 import { mediaType } from "../files/media-type.ts";
@@ -23,7 +24,7 @@ import {
   refused,
   writeProof,
 } from "./notarize.ts";
-import { endsTheRun, explainRefusal } from "./registration.ts";
+import { endsTheRun, explainRefusal, waitAfter } from "./registration.ts";
 import { standingOf } from "./standing.ts";
 import { storeSegments } from "./store-segments.ts";
 import { optionsFor, proofPathFor, signDigest, wantedOf } from "./thumbprint.ts";
@@ -224,7 +225,7 @@ async function send(
       const wait = patience[tries++];
       if (wait === undefined) throw error;
       parts.renew();
-      await sleep(wait * 1000);
+      await pause(wait * 1000);
       state = await patiently(() => vault.upload(id));
     }
     if (state.offset > at) tries = 0;
@@ -258,15 +259,9 @@ function mayPass({ facts, code }: AttestryError): boolean {
   return facts.retry || code === "CONFLICT_LOCKED";
 }
 
-async function patiently<T>(run: () => Promise<T>): Promise<T> {
-  for (let tries = 0; ; tries++) {
-    try {
-      return await run();
-    } catch (thrown) {
-      const error = asAttestryError(thrown);
-      const wait = patience[tries];
-      if (!mayPass(error) || wait === undefined) throw error;
-      await sleep(Math.max(wait, Math.min(15, Number(error.data["retryAfter"] ?? 0))) * 1000);
-    }
-  }
+function patiently<T>(run: () => Promise<T>): Promise<T> {
+  return retry(run, (thrown, failures) => {
+    const error = asAttestryError(thrown);
+    return mayPass(error) ? waitAfter(error, patience[failures - 1]) : undefined;
+  }).catch((thrown: unknown) => Promise.reject(asAttestryError(thrown)));
 }

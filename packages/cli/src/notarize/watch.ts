@@ -2,10 +2,12 @@
  * Notarizes new files in a folder. Only the existing proofs record what is done, so a restart continues where the last
  * run stopped, however it ended.
  */
+
 import { readFileSync, watch as watchFolder } from "node:fs";
 import { stat } from "node:fs/promises";
 import { basename } from "node:path";
 import { type AttestryError, decodeSavedProof, isAttestryError, parseProofFile } from "@attestry/core";
+import { backOff } from "@attestry/core/retry";
 import { createSettling, type FileStamp, lookKey } from "../files/settle.ts";
 import { type FoundFile, type WalkEvents, walkFiles } from "../files/walk.ts";
 import { type Connection, type NotarizeEvents, notarizeFiles } from "./notarize.ts";
@@ -62,7 +64,7 @@ export async function watchAndNotarize(options: WatchOptions, events: WatchEvent
       outages = 0;
     } catch (error) {
       if (!isAttestryError(error) || !error.facts.retry || options.once) throw error;
-      const wait = Math.min(1000 * 2 ** outages++, longestWait);
+      const wait = backOff(++outages, 1000, longestWait);
       events.onOutage(error, wait);
       await bell.silence(wait);
       continue;

@@ -1,8 +1,9 @@
 /** Recording from an address: a broker's topics, a polled feed, or a stream that ffmpeg reads. */
+
 import { extname } from "node:path";
-import { setTimeout as sleep } from "node:timers/promises";
 import { fetchFeed, kindOf, openStream, parseTopics, peek, readTopics, type Topics } from "@attestry/agent";
 import { AttestryError } from "@attestry/core";
+import { backOff, pause } from "@attestry/core/retry";
 import { mediaType } from "../files/media-type.ts";
 import { plain } from "../terminal/output.ts";
 import { fragmentsOf, type Recording } from "./recording.ts";
@@ -28,8 +29,8 @@ async function recordFeed(url: string, recording: Recording): Promise<void> {
   await device.record({ pieces, segment, longest, extension, contentType: mediaType(path) }, stop);
 }
 
-/** Seconds between attempts to reconnect to a camera. */
-const waits = [1, 2, 5, 10, 30] as const;
+/** Milliseconds between attempts to reconnect to a camera. */
+const [firstWait, longestWait] = [1000, 30_000];
 /** Live protocols: when such a stream ends, the camera has disconnected. */
 const endless = /^(rtsps?|rtmps?|rtp|srt|udp):/i;
 
@@ -48,9 +49,8 @@ async function recordStream(address: string, recording: Recording): Promise<void
     }
     const why = await ended;
     if (stop.aborted || (why === undefined && !endless.test(address))) return;
-    const wait = waits[Math.min(failures, waits.length - 1)] ?? 30;
     onTrouble(`the stream was interrupted: ${plain(why ?? "the camera ended it")}`);
-    await sleep(wait * 1000, undefined, { signal: stop }).catch(() => {});
+    await pause(backOff(failures + 1, firstWait, longestWait), { signal: stop });
   }
 }
 

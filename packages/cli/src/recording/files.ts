@@ -1,8 +1,8 @@
 /** Recording files: an existing one, or each that a camera writes into a folder. The content is not copied. */
+
 import { createReadStream, existsSync, statSync } from "node:fs";
 import { readdir } from "node:fs/promises";
 import { basename, extname, join } from "node:path";
-import { setTimeout as sleep } from "node:timers/promises";
 import {
   headerLength,
   kindOf,
@@ -13,6 +13,7 @@ import {
   splitPackets,
 } from "@attestry/agent";
 import { equalBytes, isProofFileName } from "@attestry/core";
+import { pause } from "@attestry/core/retry";
 import { hashFile } from "../files/hash-file.ts";
 import { mediaType } from "../files/media-type.ts";
 import { readProof } from "../files/proof.ts";
@@ -55,7 +56,7 @@ export async function recordFolder(folder: string, recording: Recording): Promis
     const next = await nextFile(folder, recording.folder, looks);
     if (next === undefined) {
       const wait = Math.max(lookEvery, 20 * (performance.now() - began)); // a full card takes long to look through
-      await sleep(wait, undefined, { signal: stop }).catch(() => {});
+      await pause(wait, { signal: stop });
       continue;
     }
     const isFinished = Date.now() - next.changed > settled || !(await isBeingWritten(next.path, stop));
@@ -78,7 +79,7 @@ async function isBeingWritten(path: string, stop: AbortSignal): Promise<boolean>
     at: performance.now(),
   });
   for (let [last, slowly] = [look(), 0]; !stop.aborted; ) {
-    await sleep(watchEvery, undefined, { signal: stop }).catch(() => {});
+    await pause(watchEvery, { signal: stop });
     const now = look();
     if (now.size === last.size) {
       if (now.at - last.at >= quiet) return false;

@@ -1,6 +1,7 @@
 /** Reports the recorder's status to the notary every minute, for its list of devices. */
-import { setTimeout as sleep } from "node:timers/promises";
+
 import { createDeviceClient, type DeviceReport } from "@attestry/core/client";
+import { pause } from "@attestry/core/retry";
 import type { RecorderHealth } from "./health/health.ts";
 
 const every = 60_000;
@@ -14,7 +15,7 @@ export async function reportHealth(
   const devices = createDeviceClient(connection);
   while (!stop.aborted) {
     await devices.report(summaryOf(look())).catch(() => {});
-    await sleep(every, undefined, { signal: stop }).catch(() => {});
+    await pause(every, { signal: stop });
   }
 }
 

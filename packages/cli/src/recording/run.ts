@@ -1,9 +1,10 @@
 /** Runs `attestry record`: a device for each source, one connection to the notary, and one upload queue. */
+
 import { existsSync, renameSync } from "node:fs";
-import { setTimeout as sleep } from "node:timers/promises";
 import { type Attester, type Device, type MqttLibrary, openDevice, systemClock } from "@attestry/agent";
 import type { AttestryError } from "@attestry/core";
 import { createVaultClient } from "@attestry/core/client";
+import { pause } from "@attestry/core/retry";
 import type { ExitCode } from "../command.ts";
 import { asAttestryError } from "../errors.ts";
 import { type Output, plain } from "../terminal/output.ts";
@@ -77,7 +78,7 @@ export async function runRecorder(
     try {
       await Promise.all(
         running.map(async (one, at) => {
-          await sleep(at * apart, undefined, { signal: stop }).catch(() => {});
+          await pause(at * apart, { signal: stop });
           await recordOne(one, settings, tools, stop, output);
         }),
       );
@@ -147,7 +148,7 @@ async function recordOne(
     } catch (error) {
       if (!isService) throw error;
       onTrouble(asAttestryError(error).message.replace(/\.$/, ""));
-      await sleep(retryDelay, undefined, { signal: stop }).catch(() => {});
+      await pause(retryDelay, { signal: stop });
     }
   }
   await resuming;

@@ -2,12 +2,14 @@
  * Uploads recordings to the vault, oldest first, once their thumbprints are registered. Deletes uploaded ones when the
  * disk is full. The queue is in the devices' spools, so it resumes after a power cut.
  */
+
 import { readdirSync, rmSync, statSync } from "node:fs";
 import { basename, join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import type { Upload } from "@attestry/agent";
 import type { AttestryError } from "@attestry/core";
 import type { UploadState, VaultClient } from "@attestry/core/client";
+import { backOff, pause } from "@attestry/core/retry";
 import { asAttestryError } from "../errors.ts";
 import type { FoundFile } from "../files/walk.ts";
 import { storeFiles, type VaultConnection } from "../notarize/store.ts";
@@ -54,7 +56,7 @@ const lookEvery = 500;
 export function openUploads(options: UploadsOptions): Uploads {
   const { folder, data, server, sources, stop, connect, onStored, onDropped, onProblem } = options;
   const journal: Journal = openJournal(data, server);
-  const failed = new Map<string, { readonly wait: number; readonly until: number }>();
+  const failed = new Map<string, { readonly failures: number; readonly until: number }>();
   let [work, isBusy, turn] = [Promise.resolve(), false, 0];
 
   /** Round-robin over the sources, so that a busy one does not starve the others. */
@@ -92,7 +94,7 @@ export function openUploads(options: UploadsOptions): Uploads {
   async function storeAll(): Promise<void> {
     while (!stop.aborted) {
       if (sources.some((source) => source.isBehind())) {
-        await sleep(lookEvery, undefined, { signal: stop }).catch(() => {});
+        await pause(lookEvery, { signal: stop });
         continue;
       }
       const one = next();
@@ -107,8 +109,8 @@ export function openUploads(options: UploadsOptions): Uploads {
         if (isThere) onStored(path);
         keepWithin(source);
       } else if (!stop.aborted) {
-        const wait = Math.min(2 * (failed.get(path)?.wait ?? firstWait / 2), longestWait);
-        failed.set(path, { wait, until: performance.now() + wait });
+        const failures = (failed.get(path)?.failures ?? 0) + 1;
+        failed.set(path, { failures, until: performance.now() + backOff(failures, firstWait, longestWait) });
         onProblem(path, problem);
       }
     }

@@ -1,8 +1,9 @@
 /** `attestry register export`: a whole register as a table, CSV or GeoJSON, which imports again to the same records. */
-import { closeSync, openSync, renameSync, rmSync, writeSync } from "node:fs";
+
 import { AttestryError } from "@attestry/core";
 import { createRegisterClient, createRegisterDataClient, type OldRecord } from "@attestry/core/client";
 import { parseRules } from "@attestry/core/register";
+import { writeAtomicallySync } from "@attestry/files";
 import type { ExitCode } from "../command.ts";
 import { fileError } from "../errors.ts";
 import { type AdministratorOptions, bearerToken } from "../settings/administrator.ts";
@@ -92,24 +93,20 @@ function parseOutline(text: string): unknown {
 
 /** The file appears only when it is complete. */
 function writeWhole(path: string, write: (put: Put) => void): void {
-  const draft = `${path}.part`;
-  const file = openSync(draft, "w", 0o600);
-  try {
+  const inLargePieces = (writePiece: Put): void => {
     let [parts, length]: [string[], number] = [[], 0];
-    const flush = (): void => {
-      writeSync(file, parts.join(""));
-      [parts, length] = [[], 0];
-    };
     write((text) => {
       parts.push(text);
       length += text.length;
-      if (length > 1_000_000) flush();
+      if (length <= 1_000_000) return;
+      writePiece(parts.join(""));
+      [parts, length] = [[], 0];
     });
-    flush();
-    closeSync(file);
-    renameSync(draft, path);
+    writePiece(parts.join(""));
+  };
+  try {
+    writeAtomicallySync(path, inLargePieces, { mode: 0o600 });
   } catch (error) {
-    rmSync(draft, { force: true });
     throw fileError(error, path, "written");
   }
 }

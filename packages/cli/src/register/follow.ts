@@ -1,7 +1,8 @@
 /** `attestry register follow`: reports applications while they can still be stopped. */
-import { setTimeout } from "node:timers/promises";
+
 import { AttestryError, isAttestryError } from "@attestry/core";
 import type { RegisterClient, RegisterNews } from "@attestry/core/client";
+import { pause } from "@attestry/core/retry";
 import type { Command } from "commander";
 import { action, type Context, type ExitCode } from "../command.ts";
 import { examples } from "../help.ts";
@@ -77,7 +78,7 @@ async function run(context: Context, options: Options, register: string, record?
   const stop = new AbortController();
   const interrupted = context.untilInterrupted().then(() => stop.abort());
   while (!stop.signal.aborted) {
-    await setTimeout(seconds * 1000, undefined, { signal: stop.signal }).catch(() => {});
+    await pause(seconds * 1000, { signal: stop.signal });
     if (!stop.signal.aborted) last = Math.max(last, await ask(client, register, { ...which, after: last }, output));
   }
   await interrupted;

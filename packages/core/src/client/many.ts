@@ -2,6 +2,9 @@
  * Asks a notary about many files. Most entries were never superseded or revoked, and one request says so of hundreds.
  * The others are asked about one by one, a few at a time, and within the notary's rate limit.
  */
+
+import { createKeyedLock, createLock } from "../async/lock.ts";
+import { pause, retry } from "../async/retry.ts";
 import { encodeHex } from "../bytes.ts";
 import { isAttestryError } from "../errors.ts";
 import { type Reached, reachNotary } from "./check-notary.ts";
@@ -47,12 +50,13 @@ export async function reachNotaryForMany(options: NotaryClientOptions): Promise<
 /** One request is under way at a time, and the next takes the questions that came meanwhile. */
 function gatherStates(send: Send): (index: number) => Promise<EntryState | undefined> {
   let open: number[] | undefined;
+  const lock = createLock();
   let answer = Promise.resolve<readonly EntryState[]>([]);
   return async (index) => {
     if (open === undefined || open.length >= maxEntryStates) {
       const indexes: number[] = [];
       open = indexes;
-      answer = answer.then(async () => {
+      answer = lock.run(async () => {
         await pause(0);
         if (open === indexes) open = undefined;
         return fetchStates(send, indexes);
@@ -76,31 +80,18 @@ async function fetchStates(send: Send, indexes: readonly number[]): Promise<read
 }
 
 function createQueue(): <T>(request: () => Promise<T>) => Promise<T> {
-  const lanes: Promise<unknown>[] = [];
+  const lanes = createKeyedLock<number>();
   let count = 0;
-  return (request) => {
-    const lane = count++ % requestsAtOnce;
-    const result = Promise.resolve(lanes[lane]).then(() => withinRate(request));
-    lanes[lane] = result.catch(() => {});
-    return result;
-  };
+  return (request) => lanes.run([count++ % requestsAtOnce], () => withinRate(request));
 }
 
 /** Repeats a request that the rate limit refused, after the time that the notary names. @throws as `request` */
-export async function withinRate<T>(request: () => Promise<T>): Promise<T> {
-  for (let waited = 0; ; ) {
-    try {
-      return await request();
-    } catch (error) {
-      if (!isAttestryError(error) || error.data["status"] !== 429) throw error;
-      const seconds = Math.max(Number(error.data["retryAfter"]) || 0, 1);
-      waited += seconds;
-      if (waited > patience) throw error;
-      await pause(seconds);
-    }
-  }
-}
-
-export function pause(seconds: number): Promise<void> {
-  return new Promise((resolve) => setTimeout(resolve, seconds * 1000));
+export function withinRate<T>(request: () => Promise<T>): Promise<T> {
+  let waited = 0;
+  return retry(request, (error) => {
+    if (!isAttestryError(error) || error.data["status"] !== 429) return undefined;
+    const seconds = Math.max(Number(error.data["retryAfter"]) || 0, 1);
+    waited += seconds;
+    return waited > patience ? undefined : seconds * 1000;
+  });
 }

@@ -4,14 +4,15 @@
  * parent ends, even if it was killed; the chain is then saved a last time. With an empty FILE nothing is saved. The
  * process id of this process is in FILE.keeper, so that the next one can wait for its end.
  */
+
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { rmSync, writeFileSync } from "node:fs";
-import { open, rename } from "node:fs/promises";
 import { createInterface } from "node:readline";
 import { setTimeout as sleep } from "node:timers/promises";
 import { promisify } from "node:util";
 import { gunzip } from "node:zlib";
+import { writeAtomically } from "@attestry/files";
 
 /** The message on the channel. */
 export interface Listening {
@@ -52,14 +53,7 @@ async function writeChain(port: number): Promise<number> {
   const dump = await ask(port, "anvil_dumpState");
   if (typeof dump !== "string") return 0;
   const chain = await promisify(gunzip)(Buffer.from(dump.slice(2), "hex"));
-  const temporary = await open(`${file}.tmp`, "w", 0o600);
-  try {
-    await temporary.writeFile(chain);
-    await temporary.sync();
-  } finally {
-    await temporary.close();
-  }
-  await rename(`${file}.tmp`, file);
+  await writeAtomically(file, chain, { mode: 0o600, sync: "content", soleWriter: true });
   return chain.length;
 }
 

@@ -2,6 +2,7 @@
  * A local Ethereum chain of one node, for trials: anvil (https://getfoundry.sh/anvil), with its state in a folder. It
  * ends with the process that started it, however that ends, and is restarted if it dies.
  */
+
 import { type ChildProcess, spawn } from "node:child_process";
 import { once } from "node:events";
 import { existsSync } from "node:fs";
@@ -11,6 +12,7 @@ import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { fileURLToPath } from "node:url";
 import { AttestryError, decodeHex } from "@attestry/core";
+import { backOff, pause } from "@attestry/core/retry";
 import type { Listening } from "./anvil-keeper.ts";
 
 export interface AnvilOptions {
@@ -66,8 +68,8 @@ export async function startAnvil(options: AnvilOptions = {}): Promise<Anvil> {
   }
 
   async function restart(): Promise<void> {
-    for (let wait = 50; !closing; wait = Math.min(2 * wait, 10_000)) {
-      await sleep(wait, undefined, { ref: false });
+    for (let failures = 1; !closing; failures++) {
+      await pause(backOff(failures, 50, 10_000), { ref: false });
       const started = closing ? undefined : await runNode({ ...options, port }).catch(() => undefined);
       if (started === undefined) continue;
       node = started;

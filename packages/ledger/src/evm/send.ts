@@ -2,7 +2,9 @@
  * Sends an account's transactions, one at a time, and makes sure that each is included: dropped ones are sent again,
  * stuck ones replaced with a higher fee, gaps in the nonces filled. Each is stored durably before it is sent.
  */
+
 import { AttestryError } from "@attestry/core";
+import { createKeyedLock } from "@attestry/core/lock";
 import type { EvmAccount } from "./account.ts";
 import { checkChain } from "./connect.ts";
 import type { Address, Hex } from "./contract.ts";
@@ -10,6 +12,9 @@ import { type Fee, raiseFee, readFee } from "./fee.ts";
 import { refusalOf, refuse } from "./refusal.ts";
 import { asRecord, parseQuantity, type Rpc } from "./rpc.ts";
 import { signTransaction } from "./transaction.ts";
+
+/** Transactions of one account that are signed at the same time would get the same nonce. */
+const accounts = createKeyedLock();
 
 /** A signed transaction that may or may not have reached a node. It can be stored as JSON. */
 export interface SentTransaction {
@@ -50,7 +55,7 @@ const defaultPatience = 5;
  * achieved. Waits for no block. @throws UNAVAILABLE_LEDGER, POLICY_LEDGER, and the contract's errors (`refusalOf`)
  */
 export function sendTransaction(sending: Sending): Promise<SentTransaction> {
-  return oneAtATime(`${sending.chainId} ${sending.account.address}`, async () => {
+  return accounts.run([`${sending.chainId} ${sending.account.address}`], async () => {
     await checkChain(sending.rpc, sending.chainId);
     const { previous } = sending;
     // In this order: if a transaction were dropped between the two queries, the other order would skip its nonce.
@@ -204,15 +209,4 @@ async function readBalance(rpc: Rpc, account: Address): Promise<bigint> {
 
 async function readNewestBlock(rpc: Rpc): Promise<number> {
   return Number(parseQuantity(await rpc.call("eth_blockNumber", []), "the newest block's number"));
-}
-
-const tails = new Map<string, Promise<unknown>>();
-
-// Transactions of one account that are signed at the same time would get the same nonce.
-function oneAtATime<T>(key: string, act: () => Promise<T>): Promise<T> {
-  const result = (tails.get(key) ?? Promise.resolve()).then(act);
-  const tail = result.catch(() => {});
-  tails.set(key, tail);
-  void tail.then(() => tails.get(key) === tail && tails.delete(key));
-  return result;
 }

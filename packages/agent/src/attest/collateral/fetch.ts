@@ -1,7 +1,9 @@
 /** Fetches and caches collateral. An offline device uses the cached copy, which is valid for some weeks. */
+
 import { createHash } from "node:crypto";
-import { mkdirSync, readFileSync, renameSync, statSync, writeFileSync } from "node:fs";
+import { readFileSync, statSync } from "node:fs";
 import { join } from "node:path";
+import { writeAtomicallySync } from "@attestry/files";
 import { type Fetch, type Fetched, unavailable } from "../reading.ts";
 
 /** Cache lifetime in milliseconds. */
@@ -22,7 +24,7 @@ export function openCollateralCache(folder: string): Fetch {
     if (isFresh || (kept !== undefined && performance.now() < (silent.get(origin) ?? 0))) return kept;
     try {
       const fetched = await fetchOnce(url, header);
-      write(folder, path, fetched);
+      write(path, fetched);
       return fetched;
     } catch (error) {
       silent.set(origin, performance.now() + retryDelay);
@@ -51,10 +53,9 @@ function read(path: string): (Fetched & { readonly time: number }) | undefined {
 }
 
 /** If caching fails, the collateral is fetched again next time. */
-function write(folder: string, path: string, { bytes, header }: Fetched): void {
+function write(path: string, { bytes, header }: Fetched): void {
   try {
-    mkdirSync(folder, { recursive: true, mode: 0o700 });
-    writeFileSync(`${path}.tmp`, JSON.stringify({ bytes: Buffer.from(bytes).toString("base64"), header }));
-    renameSync(`${path}.tmp`, path);
+    const text = JSON.stringify({ bytes: Buffer.from(bytes).toString("base64"), header });
+    writeAtomicallySync(path, text, { folderMode: 0o700 });
   } catch {}
 }

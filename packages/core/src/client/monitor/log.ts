@@ -1,4 +1,5 @@
 /** The log that a notary serves now: its keys, its newest checkpoint, and the tree behind that. */
+import { pause } from "../../async/retry.ts";
 import { decodeUtf8, equalBytes } from "../../bytes.ts";
 import { AttestryError } from "../../errors.ts";
 import { generationsOf } from "../../log-keys/history.ts";
@@ -11,7 +12,7 @@ import { type ProofFile, parseProofFile } from "../../statement/proof-file.ts";
 import { readCheckpoint } from "../answer.ts";
 import { createSend, type HttpOptions, type Send } from "../http.ts";
 import { type LogKeys, sameKeys } from "../known-logs.ts";
-import { pause, withinRate } from "../many.ts";
+import { withinRate } from "../many.ts";
 import { createNotaryClient, type NotaryClient } from "../notary-client.ts";
 import type { NotaryStatus } from "../resources.ts";
 import { Alarm, reasonOf } from "./result.ts";
@@ -63,7 +64,7 @@ export async function fetchHead(source: Source, expected = 0): Promise<SignedHea
       head.note,
     ]);
   }
-  return head.size >= expected ? head : pause(catchUp).then(() => fetchHead(source));
+  return head.size >= expected ? head : pause(catchUp * 1000).then(() => fetchHead(source));
 }
 
 export async function openLog(source: Source, head: SignedHead): Promise<ServedLog> {

@@ -3,8 +3,10 @@
  * records the upload before the first byte is sent, so a closed tab loses nothing that the vault has received. A page
  * cannot store the file itself, so the user drops it again and the upload resumes.
  */
+
 import { type ErrorCode, encodeHex, errorCatalogue, isAttestryError, parseStatement } from "@attestry/core";
 import type { VaultClient } from "@attestry/core/client";
+import { backOff } from "@attestry/core/retry";
 import { labelOf } from "../../label.ts";
 import { type Entered, statementOf } from "./content.ts";
 import type { UploadProgress } from "./item.ts";
@@ -76,7 +78,7 @@ export function createKeeper(parts: KeeperParts): Keeper {
       current = { ...current, keep };
       await parts.journal.write(current);
     };
-    for (let failures = 0; !closed; failures++) {
+    for (let failures = 1; !closed; failures++) {
       try {
         await send(
           parts,
@@ -91,7 +93,7 @@ export function createKeeper(parts: KeeperParts): Keeper {
         const reason = reasonOf(error);
         if (reason === "again") {
           parts.onItem(current, "away");
-          await pause(Math.min(longestPause, 500 * 2 ** failures));
+          await pause(backOff(failures, 500, longestPause));
         } else if (reason === "no file" || reason === "signed out") {
           if (reason === "signed out") files.set(current.id, file);
           waiting.set(current.id, current);

@@ -3,7 +3,9 @@
  * recording to its end to learn its length. The proof's list has each second's offset, so only what is watched is read.
  * The player uses the recording's time, and skips gaps.
  */
+
 import type { SegmentMark } from "@attestry/core";
+import { retry } from "@attestry/core/retry";
 import { beginOf, type FragmentedHeader } from "./fragments.ts";
 
 export interface FeedSource {
@@ -134,19 +136,11 @@ function passGap(video: HTMLMediaElement, segments: readonly SegmentMark[], load
   if (!isOpen) video.currentTime = start + 0.01;
 }
 
-/** Seconds to wait after each failure, so that a brief outage does not end playback. */
-const waits = [1, 2, 4, 8] as const;
+/** Milliseconds to wait after each failure, so that a brief outage does not end playback. */
+const waits = [1000, 2000, 4000, 8000] as const;
 
-async function patiently<T>(run: () => Promise<T>, stop: AbortSignal): Promise<T> {
-  for (let tries = 0; ; tries++) {
-    try {
-      return await run();
-    } catch (error) {
-      const wait = waits[tries];
-      if (wait === undefined || stop.aborted) throw error;
-      await new Promise((resolve) => setTimeout(resolve, wait * 1000));
-    }
-  }
+function patiently<T>(run: () => Promise<T>, stop: AbortSignal): Promise<T> {
+  return retry(run, (_, failures) => waits[failures - 1], { signal: stop });
 }
 
 /** Resolves with the first of these events, or when `stop` is aborted. */
