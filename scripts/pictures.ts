@@ -21,7 +21,7 @@ const tests = [
   "vault/vault",
   "admin/admin",
   "registers/registers",
-].map((name) => join(root, `packages/portal/src/pages/${name}.test.ts`));
+].map((name) => join(root, `packages/portal/src/pages/${name}.full.test.ts`));
 
 const env = { ...process.env, ATTESTRY_TEST_SCREENSHOTS: "1" };
 const runner = join(root, "scripts/test/main.ts");

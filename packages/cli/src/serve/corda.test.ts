@@ -1,4 +1,4 @@
-/** The program's side of Corda, without a node. With real ones: scripts/corda.test.ts. */
+/** The program's side of Corda, without a node. With real ones: scripts/corda.full.test.ts. */
 import assert from "node:assert/strict";
 import { once } from "node:events";
 import { readFileSync, writeFileSync } from "node:fs";

@@ -1,4 +1,4 @@
-/** Members come and go, without a node. With real ones: scripts/corda.test.ts. */
+/** Members come and go, without a node. With real ones: scripts/corda.full.test.ts. */
 import assert from "node:assert/strict";
 import { mkdtempSync, readdirSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";

@@ -1,6 +1,6 @@
 /**
  * What every driver must do, done against a real server when there is one: `ATTESTRY_TEST_SQLSERVER=… npm test --
- * packages/server/src/app/storage/sqlserver/contracts.test.ts`. All in one file, since its tests have one database and take turns.
+ * packages/server/src/app/storage/sqlserver/contracts.full.test.ts`. All in one file, since its tests have one database and take turns.
  */
 import { test } from "node:test";
 import { testIssuerStore } from "../../../../test-kit/issuers/issuer-store.contract.ts";
