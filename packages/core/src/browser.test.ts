@@ -62,7 +62,7 @@ registerHooks({
   },
 });
 Reflect.deleteProperty(globalThis, "Buffer");
-await import("./verify/verify.full.test.ts");
+await import("./verify/verify.test.ts");
 await import("./verify/certified.test.ts");
 await import("./verify/adversaries.test.ts");
 

@@ -16,3 +16,9 @@ export function runs(full: number): number {
   }
   return count;
 }
+
+/** The positions below `length` for a test that tries every byte: all in the full tier, otherwise evenly spread ones. */
+export function positions(length: number): number[] {
+  const step = Math.ceil(length / runs(length)) | 1; // odd, so that `position % 8` still takes every value
+  return Array.from({ length: Math.ceil(length / step) }, (_, index) => index * step);
+}

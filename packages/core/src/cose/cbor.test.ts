@@ -2,6 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { decode as cborgDecode, encode as cborgEncode, rfc8949EncodeOptions } from "cborg";
 import fc from "fast-check";
+import { runs } from "../../test-kit/runs.ts";
 import { isAttestryError } from "../errors.ts";
 import { type CborValue, decodeCbor, encodeCbor, Tagged } from "./cbor.ts";
 
@@ -34,7 +35,7 @@ test("what is encoded decodes to the same value, and cborg agrees byte for byte"
       assert.deepEqual(bytes, Uint8Array.from(cborgEncode(value, rfc8949EncodeOptions)));
       assert.deepEqual(cborgDecode(bytes, { useMaps: true }), value);
     }),
-    { numRuns: 2000 },
+    { numRuns: runs(2000) },
   );
 });
 
@@ -55,7 +56,7 @@ test("bytes that decode encode back to themselves; all other bytes are refused w
       }
       assert.deepEqual(encodeCbor(value), bytes);
     }),
-    { numRuns: 20_000 },
+    { numRuns: runs(20_000) },
   );
 });
 

@@ -6,6 +6,7 @@ import { p256, p384 } from "@noble/curves/nist.js";
 import { bytesToNumberBE, bytesToNumberLE, numberToBytesBE, numberToBytesLE } from "@noble/curves/utils.js";
 import { sha512 } from "@noble/hashes/sha2.js";
 import fc from "fast-check";
+import { runs } from "../../test-kit/runs.ts";
 import { concatBytes, decodeHex, encodeUtf8 } from "../bytes.ts";
 import { isAttestryError } from "../errors.ts";
 import { publicKey, verifySignature } from "./index.ts";
@@ -158,7 +159,7 @@ for (const [name, provider] of Object.entries(providers)) {
             assert.equal(await provider.verifySignature(keys[algorithm].key, data, signature), false);
           },
         ),
-        { numRuns: 30 },
+        { numRuns: runs(30) },
       );
     });
   }

@@ -2,6 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import fc from "fast-check";
 import { contentOf, noise, testRecording } from "../../test-kit/recording.ts";
+import { runs } from "../../test-kit/runs.ts";
 import { compareRecording, type SegmentsReport, sha256 } from "../index.ts";
 
 const length = 5000;
@@ -86,7 +87,7 @@ test("whichever bytes are changed or taken out, the segments around them are nam
       const span = { from: Math.floor(at / length), to: Math.ceil(end / length) };
       assert.deepEqual(found, isCut ? { missing: [span] } : { altered: [span] });
     }),
-    { seed: 14, numRuns: 100 },
+    { seed: 14, numRuns: runs(100) },
   );
 });
 

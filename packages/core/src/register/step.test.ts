@@ -3,6 +3,7 @@ import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 import fc from "fast-check";
+import { runs } from "../../test-kit/runs.ts";
 import { decodeHex, encodeHex } from "../bytes.ts";
 import { decodeCbor, encodeCbor } from "../cose/cbor.ts";
 import { sha256 } from "../crypto/index.ts";
@@ -46,7 +47,7 @@ const isMalformed = (error: unknown): boolean => isAttestryError(error) && error
 test("a step is read back as it was written", () => {
   fc.assert(
     fc.property(step, (value) => assert.deepEqual(parseStep(encodeStep(value)), JSON.parse(JSON.stringify(value)))),
-    { numRuns: 300 },
+    { numRuns: runs(300) },
   );
 });
 
@@ -57,7 +58,7 @@ test("what a step says to a ledger's contract stands at its very beginning", () 
       assert.ok(encodeHex(encodeStep({ ...value, ledger })).startsWith(start));
       assert.ok(encodeHex(encodeStep({ ...value, ledger: undefined })).startsWith("a9626174"));
     }),
-    { numRuns: 50 },
+    { numRuns: runs(50) },
   );
 });
 
@@ -78,7 +79,7 @@ test("bytes that are read are the only ones of their step; all others are refuse
       }
       assert.deepEqual(encodeStep(value), bytes);
     }),
-    { numRuns: 2000 },
+    { numRuns: runs(2000) },
   );
 });
 

@@ -2,6 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import fc from "fast-check";
 import { testLog, testSigner } from "../../test-kit/log.ts";
+import { runs } from "../../test-kit/runs.ts";
 import {
   type CborKey,
   type CborMap,
@@ -84,7 +85,7 @@ test("what is signed is what is read back", async () => {
       assert.deepEqual(parseEvidence(statement.unprotected), { coseKey: signer.publicKey });
       assert.deepEqual(parseStatement(statement.entry).entry, statement.entry);
     }),
-    { numRuns: 300 },
+    { numRuns: runs(300) },
   );
 });
 
@@ -308,7 +309,7 @@ test("every parser answers any bytes with a value or one of its own errors", asy
         }
       }
     }),
-    { numRuns: 20_000 },
+    { numRuns: runs(20_000) },
   );
 });
 

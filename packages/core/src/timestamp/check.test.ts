@@ -3,6 +3,7 @@ import { after, before, test } from "node:test";
 import fc from "fast-check";
 import { extension, type Issued, issue, KeyUsageFlags, noon, pem } from "../../test-kit/certificates.ts";
 import { noOpenssl, opensslFolder } from "../../test-kit/openssl.ts";
+import { positions, runs } from "../../test-kit/runs.ts";
 import {
   attributeType,
   certificateId,
@@ -528,7 +529,7 @@ test("no byte of a token can change, go, come or be cut off unnoticed", async ()
   const refused = async (bytes: Uint8Array, what: string) => {
     await assert.rejects(check(bytes), (error) => isAttestryError(error) && /TIME_STAMP/.test(error.code), what);
   };
-  for (let i = 0; i < token.length; i++) {
+  for (const i of positions(token.length)) {
     const byte = token[i] ?? 0;
     for (const changed of [byte ^ 1, byte ^ 0x80, (byte * 5 + i) & 0xff].filter((value) => value !== byte))
       await refused(token.with(i, changed), `byte ${i} to ${changed}`);
@@ -541,9 +542,9 @@ test("no byte of a token can change, go, come or be cut off unnoticed", async ()
     refused(concatBytes(token.subarray(0, at), token.subarray(at + length + 1)), `${length + 1} gone at ${at}`),
   );
   const cut = fc.asyncProperty(offset, async (at) => refused(token.subarray(0, at), `cut at ${at}`));
-  await fc.assert(insertion, { numRuns: 300 });
-  await fc.assert(deletion, { numRuns: 300 });
-  await fc.assert(cut, { numRuns: 300 });
+  await fc.assert(insertion, { numRuns: runs(300) });
+  await fc.assert(deletion, { numRuns: runs(300) });
+  await fc.assert(cut, { numRuns: runs(300) });
   await refused(concatBytes(token, Uint8Array.of(0)), "a byte after the end");
 });
 
@@ -581,7 +582,7 @@ test("bytes that are no token are refused as such, and roots that are none by th
       (error) => isFault(error, "malformed"),
     );
   });
-  fc.assert(law, { numRuns: 500 });
+  fc.assert(law, { numRuns: runs(500) });
   await accepts({ infoRest: [derInteger(new Uint8Array(60_000).fill(1))] }, { opensslToo: false });
   await refuses("malformed", { infoRest: [derInteger(new Uint8Array(65_000).fill(1))] }, { opensslToo: false });
   const token = await makeToken({ authority });

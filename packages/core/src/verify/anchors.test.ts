@@ -4,6 +4,7 @@ import fc from "fast-check";
 import { issue } from "../../test-kit/certificates.ts";
 import { sealHeader, testLedger, validatorKey } from "../../test-kit/ledger.ts";
 import { type TestLog, testLog, testSigner, testWitness } from "../../test-kit/log.ts";
+import { runs } from "../../test-kit/runs.ts";
 import { issueAuthority, makeToken, stampedAt } from "../../test-kit/time-stamps.ts";
 import { blockHash } from "../anchor/evm/bft.ts";
 import { parseHeader } from "../anchor/evm/header.ts";
@@ -357,6 +358,6 @@ test("no byte of an anchor or a time stamp can be changed to another time, and n
       assert.notEqual(report.notAfter?.independent, true);
       assert.equal(report.verdict === "verified", check?.status === "unknown");
     }),
-    { numRuns: 400 },
+    { numRuns: runs(400) },
   );
 });

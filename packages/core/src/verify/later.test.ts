@@ -2,6 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { testLog, testSigner, testWitness } from "../../test-kit/log.ts";
 import { mirror } from "../../test-kit/mirror.ts";
+import { positions } from "../../test-kit/runs.ts";
 import {
   encodeUtf8,
   keyThumbprint,
@@ -62,7 +63,7 @@ test("of a revocation that a proof file carries no byte can be changed so that t
   assert.equal((await verify({ proof, digest, trust })).verdict, "revoked");
   const start = Buffer.from(proof).indexOf(carried);
   const passed: string[] = [];
-  for (let at = start; at < start + carried.length; at += 1) {
+  for (const at of positions(carried.length).map((offset) => start + offset)) {
     const changed = proof.with(at, (proof[at] ?? 0) ^ (1 << (at % 8)));
     const report = await verify({ proof: changed, digest, trust });
     if (report.verdict === "verified") passed.push(`${at - start}: ${laterCheck(report)?.detail}`);

@@ -4,6 +4,7 @@ import fc from "fast-check";
 import { issue } from "../../test-kit/certificates.ts";
 import { testLedger } from "../../test-kit/ledger.ts";
 import { testLog, testSigner, testWitness } from "../../test-kit/log.ts";
+import { positions, runs } from "../../test-kit/runs.ts";
 import { issueAuthority, makeToken, stampedAt } from "../../test-kit/time-stamps.ts";
 import {
   encodeCheckpoint,
@@ -86,7 +87,7 @@ test("a proof with any one byte changed is never verified, shows no earlier time
     assert.ok(["invalid", "untrusted", "incomplete"].includes(report.verdict), what);
   };
   await fc.assert(fc.asyncProperty(fc.nat(proof.length - 1), fc.integer({ min: 1, max: 255 }), check), {
-    numRuns: 1500,
+    numRuns: runs(1500),
   });
 });
 
@@ -94,7 +95,7 @@ test("no byte of a time stamp can be changed so that the proof passes without it
   const { proof, trust, token } = await notarised();
   const start = Buffer.from(proof).indexOf(token);
   const passed: number[] = [];
-  for (let at = start; at < start + token.length; at += 1) {
+  for (const at of positions(token.length).map((offset) => start + offset)) {
     const report = await verify({ proof: proof.with(at, (proof[at] ?? 0) ^ (1 << (at % 8))), digest, trust });
     if (report.verdict === "verified") passed.push(at - start);
   }
@@ -116,6 +117,6 @@ test("garbage, and a proof that is cut short anywhere, is invalid with a code", 
         assert.doesNotMatch(report.summary, /CBOR|byte \d/); // words for people; the check has the format's
       },
     ),
-    { numRuns: 2000 },
+    { numRuns: runs(2000) },
   );
 });

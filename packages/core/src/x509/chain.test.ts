@@ -17,6 +17,7 @@ import {
   noon,
   pem,
 } from "../../test-kit/certificates.ts";
+import { positions } from "../../test-kit/runs.ts";
 import { encodeUtf8 } from "../bytes.ts";
 import { isAttestryError } from "../errors.ts";
 import { type ChainFault, checkChain, parseCertificate } from "./chain.ts";
@@ -435,7 +436,7 @@ for (const kind of ["P-256", "Ed25519", "RSA 2048", "RSA-PSS with SHA-256"] as c
       });
     };
     for (const [which, bytes] of chain.entries()) {
-      for (let position = 0; position < bytes.length; position++) await attempt(which, position, 1 << (position % 8));
+      for (const position of positions(bytes.length)) await attempt(which, position, 1 << (position % 8));
     }
     const place = fc.nat({ max: chain.length - 1 }).chain((which) =>
       fc.record({

@@ -13,6 +13,7 @@ import {
   treeRoot,
 } from "@attestry/core";
 import fc from "fast-check";
+import { runs } from "../../../core/test-kit/runs.ts";
 import { createLogReader, type TileSource } from "./reader.ts";
 import { growTree, type Tree } from "./tree.ts";
 
@@ -80,7 +81,7 @@ test("proofs work across tile boundaries of every level", async () => {
       const consistency = await reader.consistencyPath(small, large);
       checkConsistency({ size1: small, root1, size2: large, root2, path: consistency });
     }),
-    { numRuns: 300 },
+    { numRuns: runs(300) },
   );
 });
 

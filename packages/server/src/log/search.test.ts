@@ -5,6 +5,7 @@ import { join } from "node:path";
 import { after, before, test } from "node:test";
 import { leafHash, parseStatement, type Relation, type StatementClaims } from "@attestry/core";
 import fc from "fast-check";
+import { runs } from "../../../core/test-kit/runs.ts";
 import { createIssuer, randomDigest } from "../../test-kit/notary.ts";
 import { createNotary } from "../notary/create-notary.ts";
 import type { Notary } from "../notary/notary.ts";
@@ -104,7 +105,7 @@ test("the pages of any query equal a full scan, newest first", async () => {
   const property = fc.asyncProperty(query, fc.integer({ min: 1, max: 500 }), async (asked, limit) => {
     assert.deepEqual(await findAll({ ...asked, limit }), expected(asked));
   });
-  await fc.assert(property, { numRuns: 150 });
+  await fc.assert(property, { numRuns: runs(150) });
 });
 
 test("an entry says when it was registered", async () => {

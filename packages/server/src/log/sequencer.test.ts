@@ -2,6 +2,7 @@ import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
 import { encodeHex } from "@attestry/core";
 import fc from "fast-check";
+import { runs } from "../../../core/test-kit/runs.ts";
 import { checkWholeLog } from "../../test-kit/log/check-whole-log.ts";
 import { createFaultyStore, type Fault, type Step } from "../../test-kit/log/faulty-store.ts";
 import {
@@ -375,6 +376,6 @@ test("under random failures every answer is correct and every entry is stored on
       await checkAnswers(inner, (await Promise.all(answers)).flat(), submitted.size);
       await inner.close();
     }),
-    { numRuns: 40 },
+    { numRuns: runs(40) },
   );
 });

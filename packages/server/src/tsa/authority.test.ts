@@ -20,6 +20,7 @@ import {
 import fc from "fast-check";
 import { pem } from "../../../core/test-kit/certificates.ts";
 import { noOpenssl, opensslFolder } from "../../../core/test-kit/openssl.ts";
+import { runs } from "../../../core/test-kit/runs.ts";
 import { day, now, testAuthority, testSigner } from "../../test-kit/tsa.ts";
 import { createTimeStampAuthority } from "./authority.ts";
 import { createAuthorityCertificates } from "./certificates.ts";
@@ -159,7 +160,7 @@ test("every request gets a valid answer", async () => {
       assert.equal((error as Error).message, "The signer's certificate is missing."),
     );
   });
-  await fc.assert(law, { numRuns: 500 });
+  await fc.assert(law, { numRuns: runs(500) });
 });
 
 test("the certificates of a token are in the order of DER, whatever the order of the chain", async () => {

@@ -2,6 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { sha256 } from "@attestry/core";
 import fc from "fast-check";
+import { runs } from "../../../core/test-kit/runs.ts";
 import { sampleContent } from "../../test-kit/vault/sample-vault.ts";
 import { type ContentHash, createContentHash } from "./content-hash.ts";
 
@@ -29,7 +30,7 @@ test("content is hashed correctly in any chunks, in parallel on one thread", asy
       });
       await Promise.all(digests);
     }),
-    { numRuns: 20 },
+    { numRuns: runs(20) },
   );
 });
 

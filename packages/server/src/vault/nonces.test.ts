@@ -5,6 +5,7 @@ import { syncBuiltinESMExports } from "node:module";
 import { type TestContext, test } from "node:test";
 import { AttestryError, equalBytes, isAttestryError } from "@attestry/core";
 import fc from "fast-check";
+import { runs } from "../../../core/test-kit/runs.ts";
 import {
   access,
   collect,
@@ -165,7 +166,7 @@ test("no nonce is reused after any crash, and nothing acknowledged is lost", asy
       assert.deepEqual(nonces.reused(), []);
       base.clock.now += 1000;
     }),
-    { numRuns: 25 },
+    { numRuns: runs(25) },
   );
   await base.sweep();
   const storageIds = (await base.catalogue.listObjects(undefined, 100)).map(({ storageId }) => storageId).sort();

@@ -2,6 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { AttestryError, encodeHex, equalBytes, sha256 } from "@attestry/core";
 import fc from "fast-check";
+import { runs } from "../../../core/test-kit/runs.ts";
 import { refusal } from "../../test-kit/notary.ts";
 import {
   access,
@@ -77,7 +78,7 @@ test("an upload that is interrupted anywhere and resumed has the same content", 
       assert.deepEqual([whole?.hash, whole?.size], [sha256(content), length]);
       await readBack(vault, id, content);
     }),
-    { numRuns: 12 },
+    { numRuns: runs(12) },
   );
 });
 

@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { withChangedByte } from "../../../test-kit/outcome.ts";
+import { positions } from "../../../test-kit/runs.ts";
 import { asMap, decodeCbor } from "../../cose/cbor.ts";
 import { checkAnchor, parseTrustFile } from "../../index.ts";
 import { encodeCordaAnchor, parseCordaAnchor } from "./anchor.ts";
@@ -26,7 +27,7 @@ for (const { version, kind, trusted, proof } of samples) {
   });
 
   test(`no byte of an anchor of version ${version} can be changed`, async () => {
-    for (let at = 0; at < bytes.length; at++) {
+    for (const at of positions(bytes.length)) {
       await assert.rejects(check(withChangedByte(bytes, at)), { code: /^(MALFORMED|VERIFY)_ANCHOR/ }, `byte ${at}`);
     }
   });

@@ -4,6 +4,7 @@ import { keccak_256 } from "@noble/hashes/sha3.js";
 import fc from "fast-check";
 import { addressOf, encodeTestHeader, testLedger, validatorKey } from "../../../test-kit/ledger.ts";
 import { realAnchors } from "../../../test-kit/real-anchors.ts";
+import { positions, runs } from "../../../test-kit/runs.ts";
 import { decodeCbor, encodeCbor } from "../../cose/cbor.ts";
 import { sha256 } from "../../crypto/index.ts";
 import { isAttestryError } from "../../errors.ts";
@@ -214,7 +215,7 @@ test("an anchor decodes to what was encoded", () => {
 
 test("with its validators trusted, an anchor with any one byte changed is refused", async () => {
   const codes = new Map<string, number>();
-  for (let at = 0; at < encoded.length; at++) {
+  for (const at of positions(encoded.length)) {
     const bytes = encoded.with(at, (encoded[at] ?? 0) ^ (1 << (at % 8)));
     await assert.rejects(
       async () => checkEvmAnchor(parseEvmAnchor(bytes), checkpoint, [single.trusted]),
@@ -267,7 +268,7 @@ test("arbitrary and damaged bytes are refused with one code, and what is read en
       }
       assert.deepEqual(encodeEvmAnchor(read), bytes);
     }),
-    { numRuns: 5000 },
+    { numRuns: runs(5000) },
   );
 });
 

@@ -5,6 +5,7 @@ import { keccak_256 } from "@noble/hashes/sha3.js";
 import fc from "fast-check";
 import { addressOf, encodeTestHeader, sealHeader, validatorKey } from "../../../test-kit/ledger.ts";
 import { realBlocks } from "../../../test-kit/real-blocks.ts";
+import { positions, runs } from "../../../test-kit/runs.ts";
 import { encodeUtf8 } from "../../bytes.ts";
 import { isAttestryError } from "../../errors.ts";
 import { bftKind, blockHash, checkSeals } from "./bft.ts";
@@ -98,7 +99,7 @@ test("extra data decodes to what was encoded; damaged, it is refused or encodes 
         }
       },
     ),
-    { numRuns: 3000 },
+    { numRuns: runs(3000) },
   );
 });
 
@@ -160,7 +161,7 @@ test("a changed byte anywhere in a real block's header is refused", () => {
     const original = hex(header);
     const trusted = parseExtraData(parseHeader(original).extraData, kind).validators;
     // Each try recovers a key for every seal, so where there are several, not every byte is tried.
-    for (let at = 0; at < original.length; at += validators === 1 ? 1 : 11) {
+    for (const at of positions(original.length).filter((at) => validators === 1 || at % 11 === 0)) {
       const bytes = Uint8Array.from(original);
       bytes[at] = (bytes[at] ?? 0) ^ 0x04;
       assert.throws(

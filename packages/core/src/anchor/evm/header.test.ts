@@ -4,6 +4,7 @@ import { keccak_256 } from "@noble/hashes/sha3.js";
 import fc from "fast-check";
 import { encodeTestHeader } from "../../../test-kit/ledger.ts";
 import { realBlocks } from "../../../test-kit/real-blocks.ts";
+import { runs } from "../../../test-kit/runs.ts";
 import { isAttestryError } from "../../errors.ts";
 import { type EvmHeader, headerHash, parseHeader } from "./header.ts";
 import { encodeRlp, encodeScalar, type RlpItem } from "./rlp.ts";
@@ -111,6 +112,6 @@ test("what is read is exactly what was written: a damaged header is refused or h
         assert.ok(isAttestryError(error) && error.code === "VERIFY_ANCHOR_HEADER", String(error));
       }
     }),
-    { numRuns: 3000 },
+    { numRuns: runs(3000) },
   );
 });

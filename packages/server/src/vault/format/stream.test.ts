@@ -4,6 +4,7 @@ import { test } from "node:test";
 import { inspect } from "node:util";
 import { concatBytes, decodeHex, encodeHex, encodeUtf8, isAttestryError } from "@attestry/core";
 import fc from "fast-check";
+import { runs } from "../../../../core/test-kit/runs.ts";
 import { openNaively, ourLayout, sealNaively } from "../../../test-kit/vault/naive-stream.ts";
 import { madeWithTink, madeWithTinkId, patternByte, publishedVectors } from "../../../test-kit/vault/tink-vectors.ts";
 import {
@@ -74,7 +75,7 @@ test("our segments match the tests' own implementation, for any size, key and na
       assert.ok(object.equals(await sealNaively(...given, stream.header, plaintext)));
       assert.ok(Buffer.from(plaintext).equals(await openNaively(...given, object)));
     }),
-    { numRuns: 30 },
+    { numRuns: runs(30) },
   );
 });
 
@@ -101,7 +102,7 @@ test("any flipped bit of a segment is detected, in header and tag too", () => {
       changed[at] = (changed[at] ?? 0) ^ mask;
       assert.throws(() => stream.openSegment(1, changed, false), isDamage);
     }),
-    { numRuns: 50 },
+    { numRuns: runs(50) },
   );
 });
 
