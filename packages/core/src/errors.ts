@@ -108,6 +108,7 @@ export type ErrorCode =
   | "UNAVAILABLE_TIMEOUT"
   | "UNAVAILABLE_LEDGER"
   | "UNAVAILABLE_LOG"
+  | "UNAVAILABLE_MISMATCH"
   | "UNAVAILABLE_SIGN_IN"
   | "UNAVAILABLE_KEYS"
   | "UNAVAILABLE_EVIDENCE"
@@ -251,6 +252,11 @@ export const errorCatalogue: Readonly<Record<ErrorCode, CodeFacts>> = {
     503,
     false,
     "Others have seen more of this log than the notary has: its copy is old, or a fork. It no longer registers statements.",
+  ),
+  UNAVAILABLE_MISMATCH: cannotTell(
+    503,
+    false,
+    "What the notary has stored about this differs from its log, so it is not served. The operator runs attestry repair.",
   ),
   UNAVAILABLE_KEYS: cannotTell(
     503,

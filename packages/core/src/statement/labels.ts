@@ -25,6 +25,9 @@ export const label = {
   after: "attestry/after",
   /** Of an extract from a register: [register, record, version, hash of the last registered step]. Attestry's own. */
   extract: "attestry/extract",
+  /** Of an event: names and values for the map of current state, and further subjects; see docs/format/map.md. */
+  facts: "attestry/facts",
+  also: "attestry/also",
   /**
    * Beside an extract's statement: the record's history, which proves that every step obeyed the rules. Of COSE's
    * labels for private use, since older versions ignore unknown integers, and refuse unknown names.

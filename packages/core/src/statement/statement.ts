@@ -13,6 +13,7 @@ import { type QuotedCheckpoint, quotedFromCbor, quotedToCbor } from "../note/quo
 import { checkRecordingHead, type RecordingHead, recordingHeadFromCbor } from "../recording/recording.ts";
 import { isAllSeen } from "../unseen.ts";
 import { type Evidence, encodeEvidence } from "./evidence.ts";
+import { encodeFacts, parseFacts, parseFurtherSubjects, type StatedFact } from "./facts.ts";
 import { claim, label, sha256Algorithm } from "./labels.ts";
 import {
   type KeyName,
@@ -45,6 +46,10 @@ export interface StatementClaims {
   readonly extract?: ExtractedRecord;
   /** For a recording: the tree of its segments (`recording/`). */
   readonly recording?: RecordingHead;
+  /** For an event: what it adds to the map of current state (`map/`). */
+  readonly facts?: readonly StatedFact[];
+  /** For an event: further subjects that the map lists it under. */
+  readonly also?: readonly string[];
 }
 
 /** A record as an extract has it; the history beside the statement must lead to it. */
@@ -135,6 +140,8 @@ export async function signStatement(
   }
   if (claims.after !== undefined) header.set(label.after, quotedToCbor(claims.after));
   if (claims.recording !== undefined) header.set(label.recording, [claims.recording.size, claims.recording.rootHash]);
+  if (claims.facts !== undefined) header.set(label.facts, encodeFacts(claims.facts));
+  if (claims.also !== undefined) header.set(label.also, [...claims.also]);
   const protectedBytes = encodeCbor(header);
   const signature = await signer.sign(sigStructure(protectedBytes, claims.digest));
   const evidence: Evidence = options.chain === undefined ? { coseKey: signer.publicKey } : { chain: options.chain };
@@ -178,6 +185,8 @@ export function statementFromSign1(sign1: Sign1): Statement {
   const after = header.get(label.after);
   const extract = header.get(label.extract);
   const recording = header.get(label.recording);
+  const facts = parseFacts(header.get(label.facts));
+  const also = parseFurtherSubjects(header.get(label.also));
   const issuedAt = parseIssuedAt(cwt.get(claim.iat));
   if (issuedAt === undefined && (relation ?? extract ?? recording) !== undefined)
     throw new AttestryError(code, "A replacement, revocation, extract or recording needs a time (iat).");
@@ -191,6 +200,8 @@ export function statementFromSign1(sign1: Sign1): Statement {
     ...(extract === undefined ? {} : { extract: parseExtract(extract) }),
     ...(after === undefined ? {} : { after: quotedFromCbor(after, code) }),
     ...(recording === undefined ? {} : { recording: recordingHeadFromCbor(recording, code) }),
+    ...(facts === undefined ? {} : { facts }),
+    ...(also === undefined ? {} : { also }),
   };
   checkClaims(claims);
   const signedChain = parseSignedChain(header);

@@ -2,6 +2,7 @@
  * The notary as an issuer: statements by its own key (`DIR/keys/custody.pem`) about its own events, i.e. custody of
  * records and administrative actions. A statement is a hash envelope (RFC 9995): the log has only the event's SHA-256.
  */
+import { dirname } from "node:path";
 import {
   AttestryError,
   keyThumbprint,
@@ -13,6 +14,8 @@ import {
   thumbprintUri,
 } from "@attestry/core";
 import { openOrCreateSigner } from "../keys/file-signer.ts";
+import { readOwnKeys } from "../keys/own-keys.ts";
+import { createOwnState, type OwnState } from "../log/map/own-state.ts";
 import type { Notary } from "../notary/notary.ts";
 import type { Outcome } from "../notary/registration.ts";
 
@@ -22,6 +25,8 @@ export interface NotaryIssuer {
   readonly publicKey: PublicKey;
   /** Signs other data than statements: the notary's own approvals. */
   readonly signer: Signer;
+  /** What the log has by this key and the notary's earlier ones. */
+  readonly state: OwnState;
   /**
    * Signs a statement about an event and registers it; durable in the log when it resolves. Repeated for the same
    * event, it creates another entry.
@@ -39,7 +44,7 @@ export interface NotaryIssuer {
   submitAll(statements: readonly Uint8Array[]): Promise<readonly Outcome[]>;
 }
 
-export interface EventKind extends Pick<StatementClaims, "relation" | "extract"> {
+export interface EventKind extends Pick<StatementClaims, "relation" | "extract" | "facts" | "also"> {
   /** Media type of the event's bytes. */
   readonly contentType: string;
   /** The statement's `sub`: an opaque record number. */
@@ -52,7 +57,7 @@ export interface RegisteredEvent {
 }
 
 export interface NotaryIssuerParts {
-  readonly notary: Pick<Notary, "issuers" | "register">;
+  readonly notary: Pick<Notary, "issuers" | "register" | "state">;
   /** The key's file, created if it does not exist. */
   readonly path: string;
   readonly passphrase?: string | undefined;
@@ -69,6 +74,7 @@ export async function openNotaryIssuer(parts: NotaryIssuerParts): Promise<Notary
   const { notary, path, passphrase, now } = parts;
   const signer = await openOrCreateSigner(path, { passphrase });
   const { publicKey } = signer;
+  const state = createOwnState(notary.state, await readOwnKeys({ keys: dirname(path) }), publicKey);
   const name = thumbprintUri(keyThumbprint(publicKey));
   const sign = (event: Uint8Array, about: EventKind): Promise<Uint8Array> =>
     signStatement({ issuer: name, issuedAt: now(), digest: sha256(event), ...about }, signer);
@@ -88,5 +94,5 @@ export async function openNotaryIssuer(parts: NotaryIssuerParts): Promise<Notary
 
   const register = async (event: Uint8Array, about: EventKind): Promise<RegisteredEvent> =>
     submit(await sign(event, about));
-  return { name, publicKey, signer, sign, submit, submitAll, register };
+  return { name, publicKey, signer, state, sign, submit, submitAll, register };
 }

@@ -15,6 +15,8 @@ export interface DataFolder {
   /** The notary's own signing key, for its own records, such as custody events. */
   readonly custodyKey: string;
   readonly issuers: string;
+  /** The map of current state: a cache, which follows from the log. */
+  readonly map: string;
   /** Credentials, sessions, administrative actions. */
   readonly access: string;
   /** How users sign in at the portal; written by the operator. */
@@ -55,6 +57,7 @@ export function dataFolder(folder: string): DataFolder {
     issuerKey: join(folder, "keys", "issuer.pem"),
     custodyKey: join(folder, "keys", "custody.pem"),
     issuers: join(folder, "issuers.db"),
+    map: join(folder, "map.db"),
     securityLog: join(folder, "security.log"),
     access: join(folder, "access.db"),
     portal: join(folder, "portal.json"),

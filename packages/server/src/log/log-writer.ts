@@ -34,6 +34,8 @@ export interface LogWriterOptions {
   correct?(last: Head, time: number): Promise<AdmittedEntry>;
   /** Called with each new durable head, including those of other processes. Must not throw. */
   onHead?(head: CurrentHead): void;
+  /** Called with each batch of this process once it is durable, before `onHead`. Must not throw. */
+  onAppend?(batch: Batch): void;
   /** Milliseconds of Unix time. */
   readonly clock?: () => number;
 }
@@ -43,6 +45,8 @@ export interface LogWriter {
   write(entries: readonly AdmittedEntry[]): Promise<Sequenced[]>;
   /** Resolves when a batch could be written now. */
   tryWrite(): Promise<void>;
+  /** Reads the head that other processes have written by now. */
+  refresh(): Promise<void>;
   /** Stops following other processes. */
   stop(): void;
 }
@@ -76,8 +80,10 @@ export async function createLogWriter({
     const { tree, tiles } = growTree(before.tree, leafHashes);
     const next = { size: tree.size, rootHash: tree.rootHash, time: time ?? timeAfter(before.head, clock()) };
     const head = { ...next, ...(await signHead(next)) };
-    await append({ expectedSize: before.tree.size, entries, tiles, head }, tree);
+    const batch = { expectedSize: before.tree.size, entries, tiles, head };
+    await append(batch, tree);
     const stored = (await current()).head ?? head;
+    options.onAppend?.(batch);
     newest.moveTo(stored);
     return stored;
   }
@@ -118,9 +124,11 @@ export async function createLogWriter({
   await untilNoConflict(begin);
   await options.checkClock?.();
   await untilNoConflict(async () => void (newest.value ?? (await publish([]))));
+  const refresh = async (): Promise<void> => {
+    if (store.shared !== undefined) await newest.follow(async () => ({ head: await store.readHead() }));
+  };
   store.shared?.watch(async (size) => {
-    if (isStopped || size === newest.value?.size) return;
-    await newest.follow(async () => ({ head: await store.readHead() }));
+    if (!isStopped && size !== newest.value?.size) await refresh();
   });
   const inTurn = store.shared?.inTurn ?? (<T>(act: (size?: number) => Promise<T>) => act());
   return {
@@ -139,6 +147,7 @@ export async function createLogWriter({
       await options.checkClock?.();
       await store.tryWrite();
     },
+    refresh,
     stop(): void {
       isStopped = true;
     },

@@ -39,6 +39,8 @@ export interface Sequencer {
   submit(entries: readonly AdmittedEntry[] | Promise<readonly AdmittedEntry[]>): Promise<Sequenced[]>;
   /** Resolves when a batch could be written now. @throws as `submit` */
   tryWrite(): Promise<void>;
+  /** Reads the head that other processes have written by now. @throws UNAVAILABLE_STORAGE, FATAL_CORRUPT */
+  refresh(): Promise<void>;
   /** Resolves when everything submitted so far is answered. The store stays open. */
   close(): Promise<void>;
 }
@@ -112,6 +114,7 @@ export async function createSequencer(options: SequencerOptions): Promise<Sequen
       });
     },
     tryWrite: () => writer.tryWrite(),
+    refresh: () => writer.refresh(),
     async close(): Promise<void> {
       closed = true;
       await draining;

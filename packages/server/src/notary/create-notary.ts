@@ -22,6 +22,8 @@ import { type Continuity, createContinuity } from "../log/continuity.ts";
 import { checkOrigin, type HeadSigner } from "../log/heads.ts";
 import { createIssuers, localUserName } from "../log/issuers/issuers.ts";
 import { readInheritedChanges } from "../log/key-changes.ts";
+import { type OpenLogState, openLogState } from "../log/map/log-state.ts";
+import { createMismatches } from "../log/map/mismatches.ts";
 import { type OpenedLog, openLog } from "../log/open.ts";
 import { createProver } from "../log/proofs.ts";
 import { createLogReader } from "../log/reader.ts";
@@ -101,6 +103,7 @@ async function compose(
   });
   const metrics = createMetrics(() => ({ ...gaugesOf(status()), writeAhead: writeAheadFiles(folder.folder) }));
   let published = 0;
+  let state: OpenLogState | undefined; // opened with the first head
   const clockCheck = options.clock === undefined ? checkOfClock(folder, store, options, logger) : undefined;
   const sequencer = await createSequencer({
     store,
@@ -121,13 +124,27 @@ async function compose(
     clock,
     ...(options.maxQueuedEntries === undefined ? {} : { maxQueuedEntries: options.maxQueuedEntries }),
     ...(options.maxQueuedBytes === undefined ? {} : { maxQueuedBytes: options.maxQueuedBytes }),
+    onAppend: ({ expectedSize, entries, head }) =>
+      state?.appended({ from: expectedSize, entries: entries.map(({ entry }) => entry), covered: head }),
     onHead(head: CurrentHead): void {
       if (head.size > published) metrics.batchEntries.observe(head.size - published);
       published = head.size;
       if (head.size > 0) witnesses?.client.publish(head);
     },
   });
-  opening.defer(() => sequencer.close());
+  opening.defer(async () => {
+    await sequencer.close();
+    await state?.close();
+  });
+  state = await openLogState({
+    store,
+    reader,
+    head: () => sequencer.head,
+    refresh: sequencer.refresh,
+    file: { path: folder.map, signer: signer.receiptSigner },
+    mismatches: createMismatches(now, logger),
+    logger,
+  });
   published = sequencer.head.size;
   await witnesses?.greet(sequencer.head);
   const status = (): NotaryStatus => ({
@@ -167,6 +184,7 @@ async function compose(
     keyChanges: signer.keyChanges,
     receiptKeyUri: thumbprintUri(signer.receiptKeyThumbprint),
     issuers,
+    state,
     metrics,
     get status(): NotaryStatus {
       return status();

@@ -8,6 +8,7 @@ import type { LedgerConfig } from "../anchoring/ledger-config.ts";
 import type { CertificateOptions } from "../documents/certificate.ts";
 import type { ExtractOptions } from "../documents/extract.ts";
 import type { Issuers } from "../log/issuers/issuers.ts";
+import type { LogState } from "../log/map/log-state.ts";
 import type { Prover } from "../log/proofs.ts";
 import type { EntryQuery, FoundEntry, FoundPage } from "../log/search.ts";
 import type { CurrentHead } from "../log/store/log-store.ts";
@@ -84,6 +85,8 @@ export interface Notary extends Pick<Prover, "receipts" | "receipt" | "receiptOf
   /** The changes that led to these keys, oldest first. */
   readonly keyChanges: readonly KeyChange[];
   readonly issuers: Issuers;
+  /** What follows from the log, whatever the storage holds. */
+  readonly state: LogState;
   readonly metrics: Metrics;
   readonly status: NotaryStatus;
   /**

@@ -11,8 +11,8 @@ import type { Snapshot } from "./repository/snapshot.ts";
 import { chunkName, type Writer } from "./repository/writer.ts";
 import { together } from "./together.ts";
 
-/** Stored records are copied from the catalogue's list. The others are specific to this machine or this run. */
-const leftOut = new Set(["objects", "lock", "reserve", "clock.json", "lost+found", lastBackupName]);
+/** Stored records are copied from the catalogue's list, and the map follows from the log. The others are specific to this machine or this run. */
+const leftOut = new Set(["objects", "lock", "reserve", "clock.json", "lost+found", "map.db", lastBackupName]);
 const temporary = /(\.(tmp|keeper)|^lock-journal|\.(db|sqlite)-(wal|shm|journal))$/;
 
 /** Everything else, known or not: paths with "/", in order. Symbolic links are followed. */

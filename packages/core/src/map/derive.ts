@@ -1,0 +1,72 @@
+/** How the map follows from the log (docs/format/map.md): what each entry adds to it. Nothing is ever removed. */
+import { concatBytes, encodeUtf8 } from "../bytes.ts";
+import { handOverKind } from "../custody/event.ts";
+import { isAttestryError } from "../errors.ts";
+import { label } from "../statement/labels.ts";
+import { parseStatement, type Statement } from "../statement/statement.ts";
+import {
+  alsoKind,
+  encodeLoggedFact,
+  eventsKey,
+  extractKind,
+  factKey,
+  issuerId,
+  laterEntriesKey,
+  laterIssuersKey,
+  withEntry,
+} from "./keys.ts";
+import type { StateMap } from "./state-map.ts";
+
+/** Statements with such a content type, and hand-overs of keys, are events, which the map lists by signer and subject. */
+const eventPrefix = "application/vnd.attestry.";
+
+/** An entry that adds anything has one of these texts. Most entries have none, and need not be parsed. */
+const marks = [eventPrefix, handOverKind.contentType, label.relation, label.extract].map(encodeUtf8);
+
+type Writable = Pick<StateMap, "get" | "set">;
+
+/** Adds the log's next entry to the map. An entry that is no statement adds nothing. */
+export function addEntry(map: Writable, index: number, entry: Uint8Array): void {
+  if (!marks.some((mark) => contains(entry, mark))) return;
+  const statement = parseIfStatement(entry);
+  if (statement === undefined) return;
+  const { key, contentType, subject, relation, issuer, toBeSigned, facts = [], also = [] } = statement;
+  const list = (listKey: Uint8Array): void => {
+    const longer = withEntry(map.get(listKey), index, toBeSigned);
+    if (longer !== undefined) map.set(listKey, longer);
+  };
+  if (relation !== undefined) {
+    const [issuersKey, id] = [laterIssuersKey(relation.target), issuerId(issuer)];
+    const entriesKey = laterEntriesKey(relation.target, id);
+    if (map.get(entriesKey) === undefined)
+      map.set(issuersKey, concatBytes(map.get(issuersKey) ?? new Uint8Array(), id));
+    list(entriesKey);
+  }
+  if (statement.extract !== undefined) list(eventsKey(key.thumbprint, extractKind, subject));
+  if (contentType !== handOverKind.contentType && !contentType?.startsWith(eventPrefix)) return;
+  const stated = facts.map(({ name, value }) => ({ key: factKey(key.thumbprint, name), value }));
+  // A fact is stated once. An event that states one again was decided on outdated state, and does not count.
+  if (stated.some((fact) => map.get(fact.key) !== undefined)) return;
+  for (const fact of stated) map.set(fact.key, encodeLoggedFact({ index, value: fact.value }));
+  list(eventsKey(key.thumbprint, contentType, subject));
+  for (const other of also) list(eventsKey(key.thumbprint, alsoKind, other));
+}
+
+function parseIfStatement(entry: Uint8Array): Statement | undefined {
+  try {
+    return parseStatement(entry);
+  } catch (error) {
+    if (isAttestryError(error)) return undefined;
+    throw error;
+  }
+}
+
+function contains(bytes: Uint8Array, part: Uint8Array): boolean {
+  const first = part[0] as number;
+  for (let at = bytes.indexOf(first); at >= 0; at = bytes.indexOf(first, at + 1)) {
+    let same = 1;
+    while (same < part.length && bytes[at + same] === part[same]) same += 1;
+    if (same === part.length) return true;
+  }
+  return false;
+}

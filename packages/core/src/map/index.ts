@@ -1,0 +1,19 @@
+/** `@attestry/core/map`: the map of current state, which follows from a log's entries (docs/format/map.md). */
+export type { StatedFact } from "../statement/facts.ts";
+export { bucketCount } from "./bucket.ts";
+export { addEntry } from "./derive.ts";
+export {
+  alsoKind,
+  eventsKey,
+  extractKind,
+  factKey,
+  issuerId,
+  type LoggedFact,
+  laterEntriesKey,
+  laterIssuersKey,
+  parseEntryList,
+  parseIssuerList,
+  parseLoggedFact,
+} from "./keys.ts";
+export { type BucketStore, createStateMap, type MapReader, type MapSnapshot, type StateMap } from "./state-map.ts";
+export { checkMapPath, encodeMapPath, type MapPath, parseMapPath } from "./tree.ts";

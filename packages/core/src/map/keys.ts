@@ -1,0 +1,99 @@
+/** The map's keys and values (docs/format/map.md). A key is the SHA-256 of a byte that names its kind, and its parts. */
+import { concatBytes, encodeUtf8, equalBytes } from "../bytes.ts";
+import { sha256 } from "../crypto/index.ts";
+import { AttestryError } from "../errors.ts";
+
+/** Holds the `issuerId` of each issuer that has superseded or revoked the entry with that leaf hash. */
+export function laterIssuersKey(target: Uint8Array): Uint8Array {
+  return keyOf(1, target);
+}
+
+/** Lists one issuer's statements that supersede or revoke the entry with that leaf hash. */
+export function laterEntriesKey(target: Uint8Array, issuer: Uint8Array): Uint8Array {
+  return keyOf(2, target, issuer);
+}
+
+/**
+ * Lists the events of one kind that a key signed about a subject.
+ * @param signer the key's thumbprint; unlike an issuer's name, no enrollment can give it to somebody else
+ * @param kind the statements' content type, `extractKind` or `alsoKind`
+ */
+export function eventsKey(signer: Uint8Array, kind: string, subject: string): Uint8Array {
+  return keyOf(3, signer, encodeUtf8(`${kind}\n${subject}`)); // neither has control characters
+}
+
+/** Holds the value of a fact that a key signed. */
+export function factKey(signer: Uint8Array, name: Uint8Array): Uint8Array {
+  return keyOf(4, signer, name);
+}
+
+/** The kind of statements that have the claim `extract`, whatever their content type. */
+export const extractKind = "extract";
+/** The kind under which a statement is listed for its further subjects. */
+export const alsoKind = "also";
+
+export function issuerId(issuer: string): Uint8Array {
+  return sha256(encodeUtf8(issuer));
+}
+
+function keyOf(kind: number, ...parts: Uint8Array[]): Uint8Array {
+  return sha256(concatBytes(Uint8Array.of(kind), ...parts));
+}
+
+const indexLength = 6;
+const tagLength = 10;
+const listedLength = indexLength + tagLength;
+const idLength = 32;
+
+/**
+ * A list with one more entry: its index, and a tag of what was signed. Undefined if the list has that statement
+ * already, since anybody can register an old ECDSA statement again with its twin signature, which must not make it the
+ * newest.
+ */
+export function withEntry(list: Uint8Array | undefined, index: number, toBeSigned: Uint8Array): Uint8Array | undefined {
+  const tag = sha256(toBeSigned).subarray(0, tagLength);
+  const isListed = partsOf(list, listedLength).some((listed) => equalBytes(listed.subarray(indexLength), tag));
+  return isListed ? undefined : concatBytes(list ?? new Uint8Array(), encodeIndex(index), tag);
+}
+
+/** The indexes in a list of entries, oldest first. @throws MALFORMED_PROOF_FILE */
+export function parseEntryList(list: Uint8Array | undefined): number[] {
+  return partsOf(list, listedLength).map(parseIndex);
+}
+
+/** The ids under a `laterIssuersKey`. @throws MALFORMED_PROOF_FILE */
+export function parseIssuerList(list: Uint8Array | undefined): Uint8Array[] {
+  return partsOf(list, idLength);
+}
+
+export interface LoggedFact {
+  /** The entry that stated it. */
+  readonly index: number;
+  /** 32 bytes. */
+  readonly value: Uint8Array;
+}
+
+export function encodeLoggedFact({ index, value }: LoggedFact): Uint8Array {
+  return concatBytes(encodeIndex(index), value);
+}
+
+export function parseLoggedFact(bytes: Uint8Array): LoggedFact {
+  return { index: parseIndex(bytes), value: bytes.slice(indexLength) };
+}
+
+function encodeIndex(index: number): Uint8Array {
+  const bytes = new Uint8Array(indexLength);
+  for (let at = indexLength - 1, rest = index; rest > 0; at--, rest = Math.floor(rest / 256)) bytes[at] = rest % 256;
+  return bytes;
+}
+
+function parseIndex(bytes: Uint8Array): number {
+  return bytes.subarray(0, indexLength).reduce((index, byte) => index * 256 + byte, 0);
+}
+
+function partsOf(bytes: Uint8Array | undefined, length: number): Uint8Array[] {
+  if (bytes === undefined) return [];
+  if (bytes.length % length !== 0)
+    throw new AttestryError("MALFORMED_PROOF_FILE", "A list in the map of current state has a wrong length.");
+  return Array.from({ length: bytes.length / length }, (_, at) => bytes.subarray(at * length, (at + 1) * length));
+}

@@ -1,0 +1,30 @@
+/** The claims with which an event changes the map of current state (docs/format/map.md). */
+import { concatBytes } from "../bytes.ts";
+import type { CborValue } from "../cose/cbor.ts";
+
+/** A name that gets its value once. Both have 32 bytes, and mean nothing to a reader who lacks the signer's secret. */
+export interface StatedFact {
+  readonly name: Uint8Array;
+  readonly value: Uint8Array;
+}
+
+const partLength = 32;
+const factLength = 2 * partLength;
+
+export function encodeFacts(facts: readonly StatedFact[]): Uint8Array {
+  return concatBytes(...facts.flatMap(({ name, value }) => [name, value]));
+}
+
+/** Undefined for anything but a list of facts: logs have accepted any unknown header, and their entries stay readable. */
+export function parseFacts(bytes: CborValue | undefined): StatedFact[] | undefined {
+  if (!(bytes instanceof Uint8Array) || bytes.length % factLength !== 0) return undefined;
+  return Array.from({ length: bytes.length / factLength }, (_, at) => ({
+    name: bytes.subarray(at * factLength, at * factLength + partLength),
+    value: bytes.subarray(at * factLength + partLength, (at + 1) * factLength),
+  }));
+}
+
+/** Undefined for anything but a list of texts, for the same reason. */
+export function parseFurtherSubjects(value: CborValue | undefined): string[] | undefined {
+  return Array.isArray(value) && value.every((one) => typeof one === "string") ? value : undefined;
+}

@@ -1,0 +1,192 @@
+/**
+ * The map of current state of one log (docs/format/map.md), kept up with the newest head. Everything that is read here
+ * follows from that head, whatever the storage holds.
+ */
+import { setImmediate as nextTurn } from "node:timers/promises";
+import { AttestryError, emptyRoot, leafHash, parseStatement, type Signer, type Statement } from "@attestry/core";
+import { createLock } from "@attestry/core/lock";
+import { addEntry, createStateMap, type MapReader, type MapSnapshot } from "@attestry/core/map";
+import type { Logger } from "pino";
+import { type Covered, DamagedMapError, openMapFile, startMapFile } from "./map-file.ts";
+import type { Mismatches } from "./mismatches.ts";
+import { type EntryRun, isPrefix, type ProvedSource, readProvedEntry, readProvedRuns } from "./proved-entries.ts";
+
+/** An entry that is proved to be in the log. */
+export interface ProvedEntry {
+  readonly index: number;
+  readonly leafHash: Uint8Array;
+  readonly statement: Statement;
+}
+
+/** All methods throw FATAL_CORRUPT when an entry that they need is damaged, and UNAVAILABLE_STORAGE. */
+export interface LogState {
+  readonly mismatches: Mismatches;
+  /** Learns of entries that other notaries of the database have written; without it that takes a fraction of a second. */
+  refresh(): Promise<void>;
+  /** Calls `use` when the map covers every entry that this process knows. `use` may be called twice. */
+  read<T>(use: (map: MapReader) => T): Promise<T>;
+  entry(index: number): Promise<ProvedEntry>;
+  /** All entries from an index on, a run at a time. */
+  scan(from: number): AsyncIterable<EntryRun>;
+  /** The map as of the newest head, with its root and paths. Release it when it is no longer needed. */
+  snapshot(): Promise<MapSnapshot & { readonly covered: Covered }>;
+}
+
+export interface OpenLogState extends LogState {
+  /** Takes entries that this process has just appended, which spares reading them again. */
+  appended(run: EntryRun): void;
+  close(): Promise<void>;
+}
+
+export interface LogStateOptions extends ProvedSource {
+  /** The newest head that the log's keys signed. */
+  readonly head: () => Covered;
+  readonly refresh?: () => Promise<void>;
+  /** The map's file, and the key that signs it. Default: a temporary file. */
+  readonly file?: { readonly path: string; readonly signer: Signer };
+  readonly mismatches: Mismatches;
+  readonly logger: Pick<Logger, "error">;
+}
+
+const nothing: Covered = { size: 0, rootHash: emptyRoot };
+/** Milliseconds from a change to its saving. */
+const saveDelay = 5000;
+/** Buckets that are hashed without a pause. */
+const hashedAtOnce = 128;
+/** Appended runs that wait in memory; more are read again from the store. */
+const maxWaiting = 16;
+
+/** Opens at once; a map that is behind catches up in the background. */
+export async function openLogState(options: LogStateOptions): Promise<OpenLogState> {
+  const { head, mismatches, logger } = options;
+  const { path = "", signer } = options.file ?? {};
+  let file = await openMapFile(path, signer);
+  if (!(await isPrefix(options, file.covered ?? nothing, head()).catch(() => false))) {
+    file.close(); // the log was restored from an older copy
+    file = startMapFile(path, signer);
+  }
+  let map = createStateMap(file);
+  let covered = file.covered ?? nothing;
+  const waiting: EntryRun[] = [];
+  const lock = createLock();
+  let timer: NodeJS.Timeout | undefined;
+  let isSaved = true;
+  let isClosed = false;
+
+  /** Whatever changes the map or its file runs here, one at a time; once more if the file turns out to be damaged. */
+  function change<T>(act: () => Promise<T>): Promise<T> {
+    return lock.run(() =>
+      act().catch((error: unknown) => {
+        if (!(error instanceof DamagedMapError)) throw error;
+        discard();
+        return act();
+      }),
+    );
+  }
+
+  function discard(): void {
+    mismatches.report("log", "the map of current state");
+    file.close();
+    file = startMapFile(path, signer);
+    map = createStateMap(file);
+    covered = nothing;
+    mismatches.clear("log", "the map of current state");
+  }
+
+  async function add({ from, entries, covered: after }: EntryRun): Promise<void> {
+    if (isClosed) throw new AttestryError("UNAVAILABLE_STOPPING");
+    for (const [at, entry] of entries.entries()) addEntry(map, from + at, entry);
+    covered = after;
+    isSaved = false;
+    timer ??= setTimeout(() => void tidy().catch(report), saveDelay).unref();
+    if (file.isFull) await save();
+  }
+
+  async function catchUp(): Promise<void> {
+    for (const run of waiting.splice(0)) if (run.from === covered.size) await add(run);
+    for await (const run of readProvedRuns(options, covered.size, head())) {
+      await add(run);
+      await nextTurn();
+    }
+  }
+
+  /** A map that cannot be saved, as on a full disk, still serves from memory. */
+  async function save(): Promise<void> {
+    if (isSaved) return;
+    await file.save(covered).then(() => {
+      isSaved = true;
+    }, report);
+  }
+
+  /** Saves, and hashes what changed while the log is quiet, so that the next snapshot is quick. */
+  async function tidy(): Promise<void> {
+    timer = undefined;
+    const { size } = head();
+    const hashSome = async (): Promise<boolean> => {
+      isSaved = false;
+      return isClosed || map.hashAhead(hashedAtOnce);
+    };
+    while (!(await change(hashSome)) && head().size === size) await nextTurn();
+    await change(async () => (isClosed ? undefined : save()));
+  }
+
+  function report(err: unknown): void {
+    if (!isClosed) logger.error({ err }, "the map of current state could not be updated");
+  }
+
+  async function caughtUp<T>(use: () => T): Promise<T> {
+    await catchUp();
+    return use();
+  }
+
+  async function snapshot(): ReturnType<LogState["snapshot"]> {
+    await catchUp();
+    while (!map.hashAhead(hashedAtOnce)) await nextTurn();
+    const [taken, from] = [map.snapshot(), file];
+    const checked =
+      <T>(use: (key: Uint8Array) => T) =>
+      (key: Uint8Array): T => {
+        try {
+          return use(key);
+        } catch (cause) {
+          change(async () => (file === from ? discard() : undefined)).catch(report);
+          throw new AttestryError("UNAVAILABLE_STORAGE", "The map of current state is being built again.", { cause });
+        }
+      };
+    return { ...taken, covered, get: checked(taken.get), prove: checked(taken.prove) };
+  }
+
+  change(catchUp).catch(report);
+  return {
+    mismatches,
+    refresh: options.refresh ?? (async () => {}),
+    async read(use) {
+      try {
+        if (covered.size >= head().size) return use(map);
+      } catch (error) {
+        if (!(error instanceof DamagedMapError)) throw error;
+      }
+      return change(() => caughtUp(() => use(map)));
+    },
+    async entry(index) {
+      const entry = await readProvedEntry(options, index, head());
+      return { index, leafHash: leafHash(entry), statement: parseStatement(entry) };
+    },
+    scan: (from) => readProvedRuns(options, from, head()),
+    snapshot: () => change(snapshot),
+    appended(run) {
+      if (waiting.length >= maxWaiting) return;
+      if (waiting.push(run) === 1) change(catchUp).catch(report);
+    },
+    async close() {
+      if (isClosed) return;
+      const closing = change(async () => {
+        clearTimeout(timer);
+        if (signer !== undefined) await save();
+        file.close();
+      });
+      isClosed = true;
+      await closing;
+    },
+  };
+}

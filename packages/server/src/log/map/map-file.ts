@@ -1,0 +1,178 @@
+/**
+ * The map's buckets in a local SQLite file. The file is a cache and is not trusted: the process holds a checksum of
+ * every bucket, and saves the checksums under the log's signature. What fails its check is built again from the log.
+ * The SQL is written by hand, since the map reads synchronously, several times for each register step.
+ */
+import { rmSync } from "node:fs";
+import { DatabaseSync } from "node:sqlite";
+import { concatBytes, encodeUtf8, equalBytes, type Signer, sha256, verifySignature } from "@attestry/core";
+import { type BucketStore, bucketCount } from "@attestry/core/map";
+
+/** The part of the log that a map was built from. */
+export interface Covered {
+  readonly size: number;
+  readonly rootHash: Uint8Array;
+}
+
+export interface MapFile extends BucketStore {
+  /** What the file covered when it was opened; undefined for a new or discarded one. */
+  readonly covered: Covered | undefined;
+  /** Whether so much is unsaved that it should be saved before more is added. */
+  readonly isFull: boolean;
+  /** Saves all changes in one transaction. Nothing may be written until it resolves. */
+  save(covered: Covered): Promise<void>;
+  close(): void;
+}
+
+/** A bucket on the disk is not the one that this process wrote. */
+export class DamagedMapError extends Error {}
+
+const hashLength = 32;
+/** A bucket's checksum, then its hash in the tree; zeros for "none". */
+const slotLength = 2 * hashLength;
+const [empty, unhashed, hashed] = [0, 1, 2];
+
+/** Bytes of buckets that are cached, and that may be unsaved. */
+const cacheBytes = 16 * 2 ** 20;
+
+const schema = `
+  CREATE TABLE IF NOT EXISTS bucket (number INTEGER PRIMARY KEY, leaves BLOB NOT NULL);
+  CREATE TABLE IF NOT EXISTS hashes (number INTEGER PRIMARY KEY, slot BLOB NOT NULL);
+  CREATE TABLE IF NOT EXISTS saved (one INTEGER PRIMARY KEY, size INTEGER NOT NULL, root BLOB NOT NULL, signature BLOB NOT NULL);`;
+
+/**
+ * Opens the file, and starts a new one if it is missing, damaged, or not signed by this key.
+ * @param signer undefined for a temporary file, which no other process can open and which ends with this one
+ */
+export async function openMapFile(path: string, signer: Signer | undefined): Promise<MapFile> {
+  if (signer === undefined) return createMapFile(connect(""), undefined, new Uint8Array(bucketCount * slotLength));
+  let database: DatabaseSync | undefined;
+  try {
+    database = connect(path);
+    const slots = new Uint8Array(bucketCount * slotLength);
+    for (const { number, slot } of database.prepare("SELECT number, slot FROM hashes").iterate())
+      slots.set(slot as Uint8Array, Number(number) * slotLength);
+    const saved = database.prepare("SELECT size, root, signature FROM saved").get();
+    if (saved === undefined && slots.every((byte) => byte === 0)) return createMapFile(database, signer, slots);
+    const covered = { size: Number(saved?.["size"]), rootHash: saved?.["root"] as Uint8Array };
+    if (await verifySignature(signer.publicKey, toBeSigned(covered, slots), saved?.["signature"] as Uint8Array))
+      return createMapFile(database, signer, slots, covered);
+  } catch {
+    // Whatever is wrong with a cache, the cure is the same.
+  }
+  database?.close();
+  return startMapFile(path, signer);
+}
+
+/** Replaces the file by an empty one. */
+export function startMapFile(path: string, signer: Signer | undefined): MapFile {
+  if (signer !== undefined) for (const suffix of ["", "-wal", "-shm"]) rmSync(path + suffix, { force: true });
+  return createMapFile(connect(signer === undefined ? "" : path), signer, new Uint8Array(bucketCount * slotLength));
+}
+
+function connect(path: string): DatabaseSync {
+  const database = new DatabaseSync(path, { timeout: 1000 });
+  try {
+    // Commits are atomic but not synced: after a power cut the map is older, and catches up.
+    database.exec(`PRAGMA page_size = 8192; PRAGMA journal_mode = WAL; PRAGMA synchronous = NORMAL; ${schema}`);
+    return database;
+  } catch (error) {
+    database.close();
+    throw error;
+  }
+}
+
+function toBeSigned({ size, rootHash }: Covered, slots: Uint8Array): Uint8Array {
+  return concatBytes(encodeUtf8(`attestry map file 1\n${size}\n`), rootHash, sha256(slots));
+}
+
+function createMapFile(
+  database: DatabaseSync,
+  signer: Signer | undefined,
+  slots: Uint8Array,
+  covered?: Covered,
+): MapFile {
+  const select = database.prepare("SELECT leaves FROM bucket WHERE number = ?");
+  const putBucket = database.prepare("INSERT OR REPLACE INTO bucket VALUES (?, ?)");
+  const putSlot = database.prepare("INSERT OR REPLACE INTO hashes VALUES (?, ?)");
+  const putSaved = database.prepare("INSERT OR REPLACE INTO saved VALUES (1, ?, ?, ?)");
+  const part = (bucket: number, at: number, length = hashLength): Uint8Array =>
+    slots.subarray(bucket * slotLength + at, bucket * slotLength + at + length);
+  const states = covered === undefined ? new Uint8Array(bucketCount) : statesOf(slots);
+  const cached = new Map<number, Uint8Array>();
+  const unsaved = new Map<number, Uint8Array>();
+  const changedSlots = new Set<number>();
+  const bytes = { cached: 0, unsaved: 0 };
+
+  function load(bucket: number): Uint8Array {
+    let leaves: unknown;
+    try {
+      leaves = select.get(bucket)?.["leaves"];
+    } catch (cause) {
+      throw new DamagedMapError(`Bucket ${bucket} of the map cannot be read.`, { cause });
+    }
+    if (!(leaves instanceof Uint8Array) || !equalBytes(sha256(leaves), part(bucket, 0)))
+      throw new DamagedMapError(`Bucket ${bucket} of the map was changed on the disk.`);
+    if (bytes.cached > cacheBytes) {
+      cached.clear(); // keys are random, so no bucket is worth more than another
+      bytes.cached = 0;
+    }
+    cached.set(bucket, leaves);
+    bytes.cached += leaves.length;
+    return leaves;
+  }
+
+  return {
+    covered,
+    get isFull() {
+      return bytes.unsaved > cacheBytes;
+    },
+    has: (bucket) => states[bucket] !== empty,
+    read: (bucket) =>
+      states[bucket] === empty ? new Uint8Array() : (unsaved.get(bucket) ?? cached.get(bucket) ?? load(bucket)),
+    write(bucket, leaves) {
+      bytes.unsaved += leaves.length - (unsaved.get(bucket)?.length ?? 0);
+      bytes.cached -= cached.get(bucket)?.length ?? 0;
+      cached.delete(bucket);
+      unsaved.set(bucket, leaves);
+      changedSlots.add(bucket);
+      states[bucket] = unhashed;
+      slots.fill(0, bucket * slotLength + hashLength, (bucket + 1) * slotLength);
+    },
+    readHash: (bucket) => (states[bucket] === hashed ? part(bucket, hashLength) : undefined),
+    writeHash(bucket, hash) {
+      part(bucket, hashLength).set(hash);
+      changedSlots.add(bucket);
+      states[bucket] = hashed;
+    },
+    async save(now) {
+      for (const [bucket, leaves] of unsaved) part(bucket, 0).set(sha256(leaves));
+      const signature = (await signer?.sign(toBeSigned(now, slots))) ?? new Uint8Array(1);
+      database.exec("BEGIN IMMEDIATE");
+      try {
+        for (const bucket of Uint16Array.from(changedSlots).sort()) {
+          const leaves = unsaved.get(bucket);
+          if (leaves !== undefined) putBucket.run(bucket, leaves);
+          putSlot.run(bucket, part(bucket, 0, slotLength));
+        }
+        putSaved.run(now.size, now.rootHash, signature);
+        database.exec("COMMIT");
+      } finally {
+        if (database.isTransaction) database.exec("ROLLBACK");
+      }
+      unsaved.clear();
+      changedSlots.clear();
+      bytes.unsaved = 0;
+    },
+    close: () => database.close(),
+  };
+}
+
+function statesOf(slots: Uint8Array): Uint8Array {
+  const words = new Uint32Array(slots.buffer);
+  const isSet = (offset: number): boolean => words.subarray(offset / 4, (offset + hashLength) / 4).some(Boolean);
+  return new Uint8Array(bucketCount).map((_, bucket) => {
+    if (!isSet(bucket * slotLength)) return empty;
+    return isSet(bucket * slotLength + hashLength) ? hashed : unhashed;
+  });
+}

@@ -1,0 +1,48 @@
+/** What this process found to differ from the log. Each is refused by itself, and reported once. */
+import { AttestryError } from "@attestry/core";
+import type { Logger } from "pino";
+
+export interface Mismatch {
+  /** The feature that stores it: "registers", "vault", "access", "log". */
+  readonly part: string;
+  /** What it is, for people, without personal data: `record 4711 of the register "land"`. */
+  readonly what: string;
+  /** Whole seconds of Unix time. */
+  readonly time: number;
+}
+
+export interface Mismatches {
+  /** Notes the mismatch, and returns the error to refuse with: UNAVAILABLE_MISMATCH. */
+  report(part: string, what: string): AttestryError;
+  /** Forgets it, after it passed its check again. */
+  clear(part: string, what: string): void;
+  /** Oldest first; the newest thousand. */
+  list(): Mismatch[];
+  /** Calls back for each mismatch that is not listed yet. The listener must not throw. */
+  watch(listener: (mismatch: Mismatch) => void): void;
+}
+
+const maxListed = 1000;
+
+export function createMismatches(now: () => number, logger: Pick<Logger, "error">): Mismatches {
+  const open = new Map<string, Mismatch>();
+  const listeners: ((mismatch: Mismatch) => void)[] = [];
+  return {
+    report(part, what) {
+      if (!open.has(`${part} ${what}`)) {
+        const mismatch = { part, what, time: now() };
+        open.set(`${part} ${what}`, mismatch);
+        if (open.size > maxListed) open.delete(open.keys().next().value as string);
+        logger.error({ part, what }, "stored data differs from the log");
+        for (const listener of listeners) listener(mismatch);
+      }
+      const message = `The notary's copy of ${what} differs from its log, so it is neither shown nor acted on. Its operator can mend that with attestry repair.`;
+      return new AttestryError("UNAVAILABLE_MISMATCH", message);
+    },
+    clear(part, what) {
+      if (open.size > 0) open.delete(`${part} ${what}`);
+    },
+    list: () => [...open.values()],
+    watch: (listener) => void listeners.push(listener),
+  };
+}

@@ -1,0 +1,189 @@
+/**
+ * What the log says in the notary's own name: its events, and its facts. Features check their rows against this before
+ * they serve them or act on them, and hand on only what is `Proved`.
+ *
+ * A fact is a named value that changes over time, such as the hash of a row. Each version has a one-time name in the
+ * log, and its value is masked, both by HMAC of a secret: readers of the log cannot link two versions, or guess a row.
+ */
+import { createHmac, randomBytes } from "node:crypto";
+import { equalBytes, handOverKind, keyThumbprint, type PublicKey } from "@attestry/core";
+import {
+  eventsKey,
+  factKey,
+  type MapReader,
+  parseEntryList,
+  parseLoggedFact,
+  type StatedFact,
+} from "@attestry/core/map";
+import type { LogState, ProvedEntry } from "./log-state.ts";
+
+declare const provedMark: unique symbol;
+
+/** A stored value that the log vouches for as current. Only a check against `OwnState` may make one. */
+export type Proved<T> = T & { readonly [provedMark]: true };
+
+/** The newest version of a fact. */
+export interface Fact {
+  readonly name: string;
+  /** How many values it has had; 0 for a fact that was never stated. */
+  readonly version: number;
+  /** 32 bytes. */
+  readonly value: Uint8Array | undefined;
+  /** The entry that stated the value. */
+  readonly index: number | undefined;
+}
+
+export interface Facts {
+  /** In the order of the names. @throws as `LogState.read` */
+  read(names: readonly string[]): Promise<Fact[]>;
+  /**
+   * The fact's next version, for the claim `facts` of an event whose content type begins `application/vnd.attestry.`.
+   * If another event states one of its versions first, the whole event does not count: ask `OwnState.hasStated`.
+   * @param value 32 bytes
+   */
+  next(fact: Pick<Fact, "name" | "version">, value: Uint8Array): StatedFact;
+}
+
+export interface OwnState {
+  readonly log: LogState;
+  /** The notary's own events of one kind about a subject, all of them, oldest first. @param kind as for `eventsKey` */
+  indexesOf(kind: string, subject: string): Promise<number[]>;
+  eventsOf(kind: string, subject: string): Promise<ProvedEntry[]>;
+  /** Whether that entry is an event of the notary that counts. */
+  counts(entry: Pick<ProvedEntry, "index" | "statement">): Promise<boolean>;
+  /** Whether a key is the notary's, or was. */
+  isOwnKey(thumbprint: Uint8Array): boolean;
+  /** Whether the log has these versions with these values: all, none of their names, or other values instead. */
+  hasStated(facts: readonly StatedFact[]): Promise<"all" | "none" | "others">;
+  /** @param secret hides the facts from readers of the log; empty where names and values cannot be guessed or are public */
+  facts(secret: Uint8Array): Facts;
+}
+
+/** One of the notary's keys; its events count below the entry that replaced it. */
+interface OwnKey {
+  readonly thumbprint: Uint8Array;
+  readonly until: number;
+}
+
+/**
+ * @param keys the notary's own, current and earlier (`readOwnKeys`)
+ * @param current the one that signs now, which no hand-over ends
+ */
+export function createOwnState(log: LogState, keys: readonly PublicKey[], current: PublicKey | undefined): OwnState {
+  const thumbprints = keys.map(keyThumbprint);
+  let known: { readonly handOvers: string; readonly keys: Promise<OwnKey[]> } | undefined;
+
+  async function findEnds(handOvers: readonly number[]): Promise<OwnKey[]> {
+    const entries = await Promise.all(handOvers.map((index) => log.entry(index)));
+    return thumbprints.map((thumbprint) => {
+      const isCurrent = current !== undefined && equalBytes(thumbprint, keyThumbprint(current));
+      const ending = entries.filter(
+        ({ statement }) =>
+          equalBytes(statement.digest, thumbprint) && !equalBytes(statement.key.thumbprint, thumbprint),
+      );
+      return { thumbprint, until: Math.min(...(isCurrent ? [] : ending).map(({ index }) => index)) };
+    });
+  }
+
+  const onlyKey = thumbprints.map((thumbprint) => ({ thumbprint, until: Number.POSITIVE_INFINITY }));
+
+  async function readKeys(): Promise<readonly OwnKey[]> {
+    if (thumbprints.length <= 1) return onlyKey;
+    const handOvers = await log.read((map) => listed(map, onlyKey, handOverKind.contentType, handOverKind.subject));
+    if (known?.handOvers !== String(handOvers)) {
+      known = { handOvers: String(handOvers), keys: findEnds(handOvers) };
+      known.keys.catch(() => {
+        known = undefined;
+      });
+    }
+    return known.keys;
+  }
+
+  async function read<T>(use: (map: MapReader, own: readonly OwnKey[]) => T): Promise<T> {
+    const own = await readKeys();
+    return log.read((map) => use(map, own));
+  }
+
+  const indexesOf: OwnState["indexesOf"] = (kind, subject) => read((map, own) => listed(map, own, kind, subject));
+
+  return {
+    log,
+    indexesOf,
+    async eventsOf(kind, subject) {
+      const events: ProvedEntry[] = [];
+      for (const index of await indexesOf(kind, subject)) events.push(await log.entry(index));
+      return events;
+    },
+    counts: async ({ index, statement }) =>
+      (await indexesOf(statement.contentType ?? "", statement.subject)).includes(index),
+    isOwnKey: (thumbprint) => thumbprints.some((own) => equalBytes(own, thumbprint)),
+    hasStated: (facts) =>
+      read((map, own) => {
+        const found = facts.map(({ name }) => findFact(map, own, name)?.value);
+        if (found.every((value) => value === undefined)) return facts.length === 0 ? "all" : "none";
+        return facts.every(({ value }, at) => equalBytes(value, found[at] ?? new Uint8Array())) ? "all" : "others";
+      }),
+    facts: (secret) => ({
+      read: (names) => read((map, own) => names.map((name) => readFact(map, own, secret, name))),
+      next({ name, version }, value) {
+        const { oneTimeName, mask } = blind(secret, name, version + 1);
+        return { name: oneTimeName, value: masked(value, mask) };
+      },
+    }),
+  };
+}
+
+/** The facts and as many random ones as make their number a multiple of `count`, in the order of their names. */
+export function padFacts(facts: readonly StatedFact[], count: number): StatedFact[] {
+  const random = (): StatedFact => ({ name: new Uint8Array(randomBytes(32)), value: new Uint8Array(randomBytes(32)) });
+  const missing = Math.max(1, Math.ceil(facts.length / count)) * count - facts.length;
+  return [...facts, ...Array.from({ length: missing }, random)].sort((a, b) => Buffer.compare(a.name, b.name));
+}
+
+function listed(map: MapReader, own: readonly OwnKey[], kind: string, subject: string): number[] {
+  const lists = own.map(({ thumbprint, until }) =>
+    parseEntryList(map.get(eventsKey(thumbprint, kind, subject))).filter((index) => index < until),
+  );
+  return lists.flat().sort((a, b) => a - b);
+}
+
+function findFact(
+  map: MapReader,
+  own: readonly OwnKey[],
+  name: Uint8Array,
+): { index: number; value: Uint8Array } | undefined {
+  let first: { index: number; value: Uint8Array } | undefined;
+  for (const { thumbprint, until } of own) {
+    const bytes = map.get(factKey(thumbprint, name));
+    const fact = bytes && parseLoggedFact(bytes);
+    if (fact !== undefined && fact.index < Math.min(until, first?.index ?? until)) first = fact;
+  }
+  return first;
+}
+
+/** Versions have no gaps, so the newest is found by doubling, then halving. */
+function readFact(map: MapReader, own: readonly OwnKey[], secret: Uint8Array, name: string): Fact {
+  let newest: Fact = { name, version: 0, value: undefined, index: undefined };
+  const exists = (version: number): boolean => {
+    const { oneTimeName, mask } = blind(secret, name, version);
+    const found = findFact(map, own, oneTimeName);
+    if (found !== undefined) newest = { name, version, value: masked(found.value, mask), index: found.index };
+    return found !== undefined;
+  };
+  let absent = 1;
+  while (exists(absent)) absent *= 2;
+  while (absent - newest.version > 1) {
+    const middle = Math.floor((absent + newest.version) / 2);
+    if (!exists(middle)) absent = middle;
+  }
+  return newest;
+}
+
+function blind(secret: Uint8Array, name: string, version: number): { oneTimeName: Uint8Array; mask: Uint8Array } {
+  const bytes = new Uint8Array(createHmac("sha512", secret).update(`${version} ${name}`).digest());
+  return { oneTimeName: bytes.subarray(0, 32), mask: bytes.subarray(32) };
+}
+
+function masked(value: Uint8Array, mask: Uint8Array): Uint8Array {
+  return mask.map((byte, at) => byte ^ (value[at] as number));
+}
