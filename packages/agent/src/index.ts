@@ -2,8 +2,12 @@
 
 export { type AttesterKind, type AttesterOptions, attesterKinds, openAttester } from "./attest/open.ts";
 export { type Attester, noAttester } from "./attester.ts";
+export { type ConnectionOptions, openConnection, type RecorderConnection } from "./connection.ts";
 export type { Piece, SegmentSize } from "./cutter.ts";
 export { type Device, type DeviceOptions, openDevice, type Recorded, type Source } from "./device.ts";
+export { type RecorderHealth, readHealth } from "./health/health.ts";
+export { reportHealth } from "./health/report.ts";
+export { type HealthAddress, type HealthServer, serveHealth } from "./health/serve.ts";
 export { type Clock, systemClock } from "./recorder.ts";
 export type { NotaryConnection } from "./registrar.ts";
 export type { Identity } from "./signing.ts";
@@ -16,3 +20,5 @@ export { type ContentKind, kindOf, type Peeked, peek } from "./sources/pieces.ts
 export { type MqttLibrary, parseTopics, readTopics, type Topics } from "./sources/topics.ts";
 export type { Upload } from "./spool.ts";
 export type { DeviceStatus } from "./status.ts";
+export { withinBandwidth } from "./upload/bandwidth.ts";
+export { openUploads, type Uploads, type UploadTarget } from "./upload/queue.ts";

@@ -1,4 +1,5 @@
 /** `attestry record`: signs recordings segment by segment as they are made, and registers them when online. */
+
 import { statSync } from "node:fs";
 import { resolve } from "node:path";
 import { AttestryError } from "@attestry/core";
@@ -8,7 +9,7 @@ import { action, type Context, type ExitCode } from "../command.ts";
 import { fileError } from "../errors.ts";
 import { examples } from "../help.ts";
 import { type AttestOptions, addAttestOptions, openEvidence } from "../recording/attest.ts";
-import { openLine } from "../recording/line.ts";
+import { connectRecorder } from "../recording/connect.ts";
 import { runRecorder } from "../recording/run.ts";
 import {
   healthAddress,
@@ -103,8 +104,8 @@ async function record(context: Context, options: Options, source: string | undef
   const stop = new AbortController();
   context.untilInterrupted().then(() => stop.abort());
   const attester = await openEvidence(options, target.data, output);
-  const line = await openLine(options, target, output);
-  return runRecorder({ ...settings, out }, { ...target, token, own, attester }, line, stop.signal, output);
+  const connection = await connectRecorder(options, target, output);
+  return runRecorder({ ...settings, out }, { ...target, token, own, attester }, connection, stop.signal, output);
 }
 
 function typedSettings(options: Options, source: string | undefined): RecorderSettings {

@@ -1,22 +1,32 @@
 /** Runs `attestry record`: a device for each source, one connection to the notary, and one upload queue. */
 
 import { existsSync, renameSync } from "node:fs";
-import { type Attester, type Device, type MqttLibrary, openDevice, systemClock } from "@attestry/agent";
+import {
+  type Attester,
+  type Device,
+  type HealthServer,
+  type MqttLibrary,
+  openDevice,
+  openUploads,
+  type RecorderConnection,
+  type RecorderHealth,
+  readHealth,
+  reportHealth,
+  serveHealth,
+  systemClock,
+  type Uploads,
+  withinBandwidth,
+} from "@attestry/agent";
 import type { AttestryError } from "@attestry/core";
 import { createVaultClient } from "@attestry/core/client";
 import { pause } from "@attestry/core/retry";
 import type { ExitCode } from "../command.ts";
 import { asAttestryError } from "../errors.ts";
 import { type Output, plain } from "../terminal/output.ts";
-import { reportHealth } from "./fleet.ts";
-import { lookAtHealth, type RecorderHealth } from "./health/health.ts";
-import { type HealthServer, serveHealth } from "./health/serve.ts";
-import type { RecorderConnection } from "./line.ts";
 import { createReport, type Report, writeRecordingProof } from "./report.ts";
-import type { Running } from "./running.ts";
 import type { RecorderSettings, SourceSettings } from "./settings.ts";
 import { comesOnce, loadTools, recordSource } from "./sources.ts";
-import { openUploads, type Uploads, withinBandwidth } from "./uploads.ts";
+import { openUploadTarget } from "./upload-target.ts";
 
 export interface RecorderTarget {
   readonly server: string;
@@ -26,6 +36,12 @@ export interface RecorderTarget {
   /** The enrolled device's token, for status reports to the notary. */
   readonly own: string | undefined;
   readonly attester: Attester;
+}
+
+/** A source with its device, and the error that currently stops it from recording. */
+interface Running extends SourceSettings {
+  readonly device: Device;
+  trouble: string | undefined;
 }
 
 /** Milliseconds that the end of a recording waits for the notary. The rest is registered at the next start. */
@@ -42,7 +58,7 @@ const behind = 5;
 export async function runRecorder(
   settings: RecorderSettings,
   target: RecorderTarget,
-  line: RecorderConnection,
+  connection: RecorderConnection,
   stop: AbortSignal,
   output: Output,
 ): Promise<ExitCode> {
@@ -61,7 +77,7 @@ export async function runRecorder(
   };
   try {
     for (const source of settings.sources) {
-      const openIt = (): Device => open(source, settings.out, line, target.attester, report, makeRoom);
+      const openIt = (): Device => open(source, settings.out, connection, target.attester, report, makeRoom);
       running.push({
         ...source,
         trouble: undefined,
@@ -69,8 +85,8 @@ export async function runRecorder(
       });
     }
     const { token } = target;
-    if (token !== undefined) uploads = openStore(settings, { ...target, token }, line, running, stop, output);
-    const look = (): RecorderHealth => lookAtHealth({ folder: settings.out, running, uploads, ...line });
+    if (token !== undefined) uploads = openStore(settings, { ...target, token }, connection, running, stop, output);
+    const look = (): RecorderHealth => readHealth({ folder: settings.out, running, uploads, ...connection });
     if (settings.health !== undefined) page = await serveHealth(settings.health, look);
     if (page !== undefined) output.note(`Recorder status: ${page.url}`);
     if (target.own !== undefined) void reportHealth({ url: target.server, token: target.own }, look, stop);
@@ -95,14 +111,14 @@ export async function runRecorder(
 function open(
   { name, store }: SourceSettings,
   folder: string,
-  line: RecorderConnection,
+  connection: RecorderConnection,
   attester: Attester,
   report: Report,
   makeRoom: () => Promise<boolean>,
 ): Device {
   return openDevice({
-    ...{ name, folder, line, identity: line.identity, attester, clock: systemClock, stores: store },
-    ...{ newestCheckpoint: line.newestCheckpoint, writeProof: writeRecordingProof, makeRoom },
+    ...{ name, folder, line: connection, identity: connection.identity, attester, clock: systemClock, stores: store },
+    ...{ newestCheckpoint: connection.newestCheckpoint, writeProof: writeRecordingProof, makeRoom },
     ...{ onProof: report.onProof, onTrouble: report.onTrouble },
   });
 }
@@ -176,20 +192,24 @@ async function finish(
 function openStore(
   { out, bandwidth, isService }: RecorderSettings,
   { server, data, token }: RecorderTarget & { readonly token: string },
-  line: RecorderConnection,
+  connection: RecorderConnection,
   running: readonly Running[],
   stop: AbortSignal,
   output: Output,
 ): Uploads {
   const vault = withinBandwidth(createVaultClient({ url: server, token, timeout: 120_000 }), bandwidth);
   return openUploads({
-    ...{ folder: out, data, server },
+    folder: out,
+    target: openUploadTarget(data, server, async () => ({
+      notary: await connection.connect(),
+      identity: connection.identity(),
+      vault,
+    })),
     sources: running.map(({ name, keep, device }) => ({
       ...{ name, keep, uploads: device.uploads, uploaded: device.uploaded },
       isBehind: () => device.status().waitedFor > behind,
     })),
     stop: isService ? stop : new AbortController().signal, // whoever records one thing waits until it is stored
-    connect: async () => ({ notary: await line.connect(), identity: line.identity(), vault }),
     onStored: (path) => output.note(`${plain(path)} is in the vault.`),
     onDropped: (path) => output.note(`The disk is full: removed ${plain(path)}, which is in the vault.`),
     onProblem: (path, { message }) =>

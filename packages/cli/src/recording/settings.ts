@@ -3,7 +3,7 @@
  * (docs/recordings.md).
  */
 import { dirname, resolve } from "node:path";
-import { parseTopics, type SegmentSize } from "@attestry/agent";
+import { type HealthAddress, parseTopics, type SegmentSize } from "@attestry/agent";
 import { AttestryError } from "@attestry/core";
 import type { Form } from "@attestry/core/client";
 import { standardInput } from "../files/walk.ts";
@@ -38,11 +38,6 @@ export interface RecorderSettings {
   readonly sources: readonly SourceSettings[];
   /** Whether one source that fails leaves the others running, and is tried again. */
   readonly isService: boolean;
-}
-
-export interface HealthAddress {
-  readonly host: string;
-  readonly port: number;
 }
 
 const nameForm: Form = {

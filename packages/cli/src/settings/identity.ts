@@ -24,7 +24,7 @@ export interface Identity {
   /** CWT `iss` of its statements. */
   readonly issuer: string;
   /** DER, its own certificate first. */
-  readonly chain?: readonly Uint8Array[];
+  readonly chain?: readonly Uint8Array[] | undefined;
 }
 
 export interface IdentityOptions {

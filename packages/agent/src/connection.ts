@@ -1,15 +1,11 @@
 /** A recorder's connection to its notary, which may be offline. The signer's name is cached from the last contact. */
-import { readFileSync } from "node:fs";
-import { join } from "node:path";
+
 import { setTimeout as sleep } from "node:timers/promises";
-import type { NotaryConnection } from "@attestry/agent";
-import { AttestryError, encodeUtf8, isAttestryError, parseProofFile, type QuotedCheckpoint } from "@attestry/core";
+import { AttestryError, isAttestryError, parseProofFile, type QuotedCheckpoint, type Signer } from "@attestry/core";
 import { createNotaryClient, type NotaryClient, type NotaryStatus, type Registration } from "@attestry/core/client";
-import { writeFileWhole } from "../files/write-file.ts";
-import { explainRefusal } from "../notarize/registration.ts";
-import { contactNotary } from "../settings/contact.ts";
-import { enrolledName, type Identity, type IdentityOptions, openIdentity } from "../settings/identity.ts";
-import type { Output } from "../terminal/output.ts";
+import { cachedName, cacheName } from "./name-cache.ts";
+import type { NotaryConnection } from "./registrar.ts";
+import type { Identity } from "./signing.ts";
 
 export interface RecorderConnection extends NotaryConnection {
   /** The signer. Its name may be known only after the first contact. */
@@ -20,6 +16,22 @@ export interface RecorderConnection extends NotaryConnection {
   connect(): Promise<NotaryClient>;
   /** Seconds by which this machine's clock is ahead of the log's; negative if behind; 0 if about right or unknown. */
   clockError(): number;
+}
+
+/** The program around the agent owns the pinned keys of logs, the signing key, and the wording of advice. */
+export interface ConnectionOptions {
+  readonly server: string;
+  /** The data folder. */
+  readonly data: string;
+  /** Whether the user chose the signer's name; otherwise the notary is asked for it. */
+  readonly isNamed: boolean;
+  /** @throws UNAVAILABLE_*, and VERIFY_UNTRUSTED when the notary's keys differ from the pinned ones */
+  contact(): Promise<{ readonly notary: NotaryClient; readonly status: NotaryStatus }>;
+  /** Opens the signing key. @param name from the last contact, if the notary cannot be reached now */
+  openIdentity(notary: NotaryClient, name: string | undefined): Promise<Identity>;
+  enrolledName(signer: Signer, notary: NotaryClient): Promise<string>;
+  /** Adds to a refusal what the user can do about it. */
+  explainRefusal(identity: Identity, error: AttestryError): AttestryError;
 }
 
 type Registered = Exclude<Registration, { readonly error: unknown }>;
@@ -35,23 +47,18 @@ const gathering = 20;
 const firstWait = 3000;
 
 /** @throws the key's errors, and VERIFY_UNTRUSTED when the notary's keys differ from the pinned ones */
-export async function openLine(
-  options: IdentityOptions,
-  target: { readonly server: string; readonly data: string },
-  output: Output,
-): Promise<RecorderConnection> {
-  const { server, data } = target;
+export async function openConnection(options: ConnectionOptions): Promise<RecorderConnection> {
+  const { server, data, isNamed, contact, openIdentity, enrolledName, explainRefusal } = options;
   let connection: Promise<NotaryClient> | undefined;
   let identity: Identity | undefined;
-  const isNamed = (options.issuer ?? options.chain) !== undefined;
   /** The notary refuses statements under a name other than the key's enrolled one. */
   const learnName = async (notary: NotaryClient): Promise<NotaryClient> => {
     if (isNamed || identity === undefined) return notary;
     identity = { ...identity, issuer: await enrolledName(identity.signer, notary) };
-    noteName(data, server, identity.issuer);
+    cacheName(data, server, identity.issuer);
     return notary;
   };
-  let [clockError, looked] = [0, Number.NEGATIVE_INFINITY];
+  let [clockError, lastClockCheck] = [0, Number.NEGATIVE_INFINITY];
   /** @param isFresh whether the log has just signed: only then does an old checkpoint show that our clock is ahead */
   const compareClocks = ({ checkpointTime }: NotaryStatus, isFresh: boolean): void => {
     if (checkpointTime === undefined) return;
@@ -59,7 +66,7 @@ export async function openLine(
     if (isFresh || ahead < 0) clockError = Math.abs(ahead) > tolerated ? Math.round(ahead) : 0;
   };
   const connect = (): Promise<NotaryClient> => {
-    connection ??= contactNotary(server, data).then(({ notary, status }) => {
+    connection ??= contact().then(({ notary, status }) => {
       compareClocks(status, false);
       return learnName(notary);
     });
@@ -68,20 +75,16 @@ export async function openLine(
     });
     return connection;
   };
-  const notary = await soon(connect());
+  const notary = await ifInTime(connect());
   const known = notary === undefined && !isNamed ? cachedName(data, server) : undefined;
-  const opened = await openIdentity(
-    { ...options, ...(known !== undefined && { issuer: known }) },
-    { data, server, notary: notary ?? createNotaryClient({ url: server, timeout: firstWait }) },
-    output,
-  );
+  const opened = await openIdentity(notary ?? createNotaryClient({ url: server, timeout: firstWait }), known);
   identity = opened;
-  if (notary !== undefined && !isNamed) noteName(data, server, opened.issuer);
-  const register = together(async (statements) => {
+  if (notary !== undefined && !isNamed) cacheName(data, server, opened.issuer);
+  const register = inBatches(async (statements) => {
     const client = await connect();
     const answers = await client.register(statements);
-    if (performance.now() - looked > clockCheckInterval) {
-      looked = performance.now();
+    if (performance.now() - lastClockCheck > clockCheckInterval) {
+      lastClockCheck = performance.now();
       client.status().then((status) => compareClocks(status, true), () => {}); // biome-ignore format: one line
     }
     return answers;
@@ -91,7 +94,7 @@ export async function openLine(
     connect,
     clockError: () => clockError,
     async newestCheckpoint() {
-      return soon(connect().then((one) => one.newestCheckpoint()));
+      return ifInTime(connect().then((one) => one.newestCheckpoint()));
     },
     async register(statement, isLast) {
       const answer = await register(statement);
@@ -113,7 +116,7 @@ async function withQuoted(notary: NotaryClient, { proof, index }: Registered): P
     const whole = await notary.proofFile(index);
     return hasQuoted(whole) ? whole : proof;
   } catch {
-    return proof; // it is whole but for the earliest time of signing
+    return proof; // it lacks only the evidence for the earliest time of signing
   }
 }
 
@@ -123,7 +126,7 @@ function hasQuoted(proof: Uint8Array): boolean {
 }
 
 /** Batches statements that several recordings sign at about the same time into one request. */
-function together(
+function inBatches(
   send: (statements: readonly Uint8Array[]) => Promise<readonly Registration[]>,
 ): (statement: Uint8Array) => Promise<Registration | undefined> {
   let next: { readonly statements: Uint8Array[]; readonly answers: Promise<readonly Registration[]> } | undefined;
@@ -142,7 +145,7 @@ function together(
 }
 
 /** The promise's result, or undefined if it does not arrive in time. @throws VERIFY_UNTRUSTED */
-async function soon<T>(answer: Promise<T>): Promise<T | undefined> {
+async function ifInTime<T>(answer: Promise<T>): Promise<T | undefined> {
   let timer: NodeJS.Timeout | undefined;
   const late = new Promise<undefined>((resolve) => {
     timer = setTimeout(resolve, firstWait, undefined);
@@ -156,23 +159,4 @@ async function soon<T>(answer: Promise<T>): Promise<T | undefined> {
     clearTimeout(timer);
     answer.catch(() => {});
   }
-}
-
-/** The name that the key was enrolled under when the notary was last asked. */
-function cachedName(data: string, server: string): string | undefined {
-  try {
-    const { server: of, issuer } = JSON.parse(readFileSync(namePath(data), "utf8")) as Record<string, unknown>;
-    return of === server && typeof issuer === "string" ? issuer : undefined;
-  } catch {
-    return undefined;
-  }
-}
-
-function noteName(data: string, server: string, issuer: string): void {
-  if (cachedName(data, server) !== issuer)
-    writeFileWhole(namePath(data), encodeUtf8(`${JSON.stringify({ server, issuer })}\n`), { mode: 0o600 });
-}
-
-function namePath(data: string): string {
-  return join(data, "recorder.json");
 }

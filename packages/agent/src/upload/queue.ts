@@ -4,16 +4,10 @@
  */
 
 import { readdirSync, rmSync, statSync } from "node:fs";
-import { basename, join } from "node:path";
-import { setTimeout as sleep } from "node:timers/promises";
-import type { Upload } from "@attestry/agent";
+import { join } from "node:path";
 import type { AttestryError } from "@attestry/core";
-import type { UploadState, VaultClient } from "@attestry/core/client";
 import { backOff, pause } from "@attestry/core/retry";
-import { asAttestryError } from "../errors.ts";
-import type { FoundFile } from "../files/walk.ts";
-import { storeFiles, type VaultConnection } from "../notarize/store.ts";
-import { type Journal, openJournal } from "../notarize/uploads.ts";
+import type { Upload } from "../spool.ts";
 
 /** The part of a device that uploads need. */
 export interface UploadSource {
@@ -24,6 +18,16 @@ export interface UploadSource {
   isBehind(): boolean;
   uploads(): readonly Upload[];
   uploaded(path: string): void;
+}
+
+/** The vault, with a record of what it has. */
+export interface UploadTarget {
+  /** Resolves when the vault has the recording and its proof, or with the reason why not. Never rejects. */
+  store(upload: Upload): Promise<AttestryError | undefined>;
+  /** Whether the file was stored; asks nobody. */
+  has(path: string): boolean;
+  /** The file is no longer on the disk. */
+  forget(path: string): void;
 }
 
 export interface Uploads {
@@ -39,11 +43,9 @@ export interface Uploads {
 
 export interface UploadsOptions {
   readonly folder: string;
-  readonly data: string;
-  readonly server: string;
+  readonly target: UploadTarget;
   readonly sources: readonly UploadSource[];
   readonly stop: AbortSignal;
-  connect(): Promise<VaultConnection>;
   onStored(path: string): void;
   onDropped(path: string): void;
   onProblem(path: string, error: AttestryError): void;
@@ -51,50 +53,30 @@ export interface UploadsOptions {
 
 /** Milliseconds until a failed upload is retried; doubled each time. */
 const [firstWait, longestWait] = [60_000, 24 * 3600_000];
-const lookEvery = 500;
+const pollInterval = 500;
 
 export function openUploads(options: UploadsOptions): Uploads {
-  const { folder, data, server, sources, stop, connect, onStored, onDropped, onProblem } = options;
-  const journal: Journal = openJournal(data, server);
+  const { folder, target, sources, stop, onStored, onDropped, onProblem } = options;
   const failed = new Map<string, { readonly failures: number; readonly until: number }>();
-  let [work, isBusy, turn] = [Promise.resolve(), false, 0];
+  let [work, isBusy, position] = [Promise.resolve(), false, 0];
 
   /** Round-robin over the sources, so that a busy one does not starve the others. */
   function next(): { readonly source: UploadSource; readonly upload: Upload } | undefined {
     const now = performance.now();
     for (const [at] of sources.entries()) {
-      const source = sources[(turn + at) % sources.length] as UploadSource;
+      const source = sources[(position + at) % sources.length] as UploadSource;
       const upload = source.uploads().find(({ path }) => (failed.get(path)?.until ?? 0) <= now);
       if (upload === undefined) continue;
-      turn += at + 1;
+      position += at + 1;
       return { source, upload };
     }
     return undefined;
   }
 
-  async function storeOne({ path, proof }: Upload): Promise<AttestryError | undefined> {
-    async function* one(): AsyncGenerator<FoundFile> {
-      yield { path, relative: basename(path), proof };
-    }
-    let problem: AttestryError | undefined;
-    const connection = connect();
-    await storeFiles(
-      one(),
-      { connection, server, journal, purpose: "recorded" },
-      {
-        onBytes: () => {},
-        onOutcome: (_file, outcome) => {
-          problem = "error" in outcome ? outcome.error : undefined;
-        },
-      },
-    );
-    return problem;
-  }
-
   async function storeAll(): Promise<void> {
     while (!stop.aborted) {
       if (sources.some((source) => source.isBehind())) {
-        await pause(lookEvery, { signal: stop });
+        await pause(pollInterval, { signal: stop });
         continue;
       }
       const one = next();
@@ -102,12 +84,12 @@ export function openUploads(options: UploadsOptions): Uploads {
       const { source, upload } = one;
       const { path } = upload;
       const isThere = statSync(path, { throwIfNoEntry: false }) !== undefined;
-      const problem = isThere ? await storeOne(upload).catch(asAttestryError) : undefined;
+      const problem = isThere ? await target.store(upload) : undefined;
       if (problem === undefined) {
         failed.delete(path);
         source.uploaded(path);
         if (isThere) onStored(path);
-        keepWithin(source);
+        enforceQuota(source);
       } else if (!stop.aborted) {
         const failures = (failed.get(path)?.failures ?? 0) + 1;
         failed.set(path, { failures, until: performance.now() + backOff(failures, firstWait, longestWait) });
@@ -117,16 +99,16 @@ export function openUploads(options: UploadsOptions): Uploads {
   }
 
   /** The recordings of these devices that the vault has, the oldest first. */
-  function stored(names: readonly string[]): readonly Kept[] {
-    return recordingsOf(folder, names).filter(({ path }) => journal.find(path)?.stored !== undefined);
+  function stored(names: readonly string[]): readonly RecordingFile[] {
+    return recordingsOf(folder, names).filter(({ path }) => target.has(path));
   }
 
-  function remove({ path }: Kept): void {
+  function remove({ path }: RecordingFile): void {
     rmSync(path);
-    for (const one of [path, `${path}.proof`]) journal.remove(one);
+    for (const one of [path, `${path}.proof`]) target.forget(one);
   }
 
-  function keepWithin({ name, keep }: UploadSource): void {
+  function enforceQuota({ name, keep }: UploadSource): void {
     if (keep === undefined) return;
     let total = recordingsOf(folder, [name]).reduce((sum, { size }) => sum + size, 0);
     for (const one of stored([name])) {
@@ -168,19 +150,19 @@ export function openUploads(options: UploadsOptions): Uploads {
   return uploads;
 }
 
-interface Kept {
+interface RecordingFile {
   readonly path: string;
   readonly size: number;
 }
 
 /** What the recorder wrote for these devices, the oldest first. */
-function recordingsOf(folder: string, names: readonly string[]): readonly Kept[] {
+function recordingsOf(folder: string, names: readonly string[]): readonly RecordingFile[] {
   return readdirSync(folder)
     .filter((file) => !file.endsWith(".proof") && names.some((name) => isOf(file, name)))
     .flatMap((file) => {
       const path = join(folder, file);
-      const look = statSync(path, { throwIfNoEntry: false });
-      return look === undefined ? [] : [{ path, size: look.size, changed: look.mtimeMs }];
+      const stats = statSync(path, { throwIfNoEntry: false });
+      return stats === undefined ? [] : [{ path, size: stats.size, changed: stats.mtimeMs }];
     })
     .sort((a, b) => a.changed - b.changed);
 }
@@ -188,28 +170,4 @@ function recordingsOf(folder: string, names: readonly string[]): readonly Kept[]
 /** `cam-7-20261218T164400Z.mp4` belongs to cam-7; the recordings of cam-7-front do not. */
 function isOf(file: string, name: string): boolean {
   return file.startsWith(`${name}-`) && /^(\d{8}T\d{6}Z)?(-\d+)?(\.\w+)?$/.test(file.slice(name.length + 1));
-}
-
-/** Each second's bytes are sent in this many parts, so that thumbprints can be sent in between. */
-const partsPerSecond = 2;
-
-/** The same vault, with uploads limited to this many bytes per second. */
-export function withinBandwidth(vault: VaultClient, bytesPerSecond: number | undefined): VaultClient {
-  if (bytesPerSecond === undefined) return vault;
-  const most = Math.ceil(bytesPerSecond / partsPerSecond);
-  let free = 0; // when the line may be used again
-  return {
-    ...vault,
-    async append(id, offset, content) {
-      let state: UploadState | undefined;
-      for (let at = 0; state === undefined || at < content.length; at += most) {
-        await sleep(Math.max(0, free - performance.now()));
-        const part = content.subarray(at, at + most);
-        free = Math.max(free, performance.now()) + (part.length / bytesPerSecond) * 1000;
-        state = await vault.append(id, offset + at, part);
-        if (state.offset !== offset + at + part.length) break; // whoever called sees how far it came
-      }
-      return state;
-    },
-  };
 }

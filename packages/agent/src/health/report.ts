@@ -2,7 +2,7 @@
 
 import { createDeviceClient, type DeviceReport } from "@attestry/core/client";
 import { pause } from "@attestry/core/retry";
-import type { RecorderHealth } from "./health/health.ts";
+import type { RecorderHealth } from "./health.ts";
 
 const every = 60_000;
 

@@ -3,10 +3,14 @@ import { once } from "node:events";
 import { createServer, type Server } from "node:http";
 import type { AddressInfo } from "node:net";
 import { AttestryError } from "@attestry/core";
-import type { HealthAddress } from "../settings.ts";
 import type { RecorderHealth } from "./health.ts";
 import { metricsText } from "./metrics.ts";
 import { healthPage } from "./page.ts";
+
+export interface HealthAddress {
+  readonly host: string;
+  readonly port: number;
+}
 
 export interface HealthServer {
   readonly url: string;

@@ -1,7 +1,8 @@
 /** A recorder's health, for its status page, its metrics and its report to the notary. */
+
 import { statfsSync } from "node:fs";
-import type { Running } from "../running.ts";
-import type { Uploads } from "../uploads.ts";
+import type { Device } from "../device.ts";
+import type { Uploads } from "../upload/queue.ts";
 
 export interface SourceHealth {
   readonly name: string;
@@ -31,9 +32,16 @@ export interface RecorderHealth {
   readonly clockAhead: number;
 }
 
+/** A source with its device, and the error that currently stops it from recording. */
+export interface RunningSource {
+  readonly name: string;
+  readonly device: Pick<Device, "status">;
+  readonly trouble: string | undefined;
+}
+
 export interface HealthParts {
   readonly folder: string;
-  readonly running: readonly Running[];
+  readonly running: readonly RunningSource[];
   readonly uploads: Uploads | undefined;
   clockError(): number;
 }
@@ -42,7 +50,7 @@ export interface HealthParts {
 const longWait = 24 * 3600;
 const minFreeFraction = 0.05;
 
-export function lookAtHealth({ folder, running, uploads, clockError }: HealthParts): RecorderHealth {
+export function readHealth({ folder, running, uploads, clockError }: HealthParts): RecorderHealth {
   const { bavail, blocks, bsize } = statfsSync(folder);
   const disk = { free: bavail * bsize, size: blocks * bsize };
   const sources = running.map(healthOf);
@@ -62,7 +70,7 @@ export function lookAtHealth({ folder, running, uploads, clockError }: HealthPar
   return { problems, sources, uploads: uploads?.waiting() ?? { recordings: 0, bytes: 0 }, disk, clockAhead };
 }
 
-function healthOf({ name, trouble, device }: Running): SourceHealth {
+function healthOf({ name, trouble, device }: RunningSource): SourceHealth {
   const { segments, bytes, gaps, lastSegment, waiting, waitedFor, receipts } = device.status();
   const sorted = receipts.toSorted((a, b) => a - b);
   return {

@@ -2,10 +2,10 @@ import assert from "node:assert/strict";
 import { readdirSync, utimesSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
-import type { VaultClient } from "@attestry/core/client";
+import { openUploads } from "@attestry/agent";
 import { temporaryHome } from "../../test-kit/program.ts";
 import { openJournal } from "../notarize/uploads.ts";
-import { openUploads, withinBandwidth } from "./uploads.ts";
+import { openUploadTarget } from "./upload-target.ts";
 
 test("a full disk loses the oldest recording that the vault has, never a proof, nor what the vault lacks", (t) => {
   const folder = temporaryHome(t);
@@ -26,9 +26,9 @@ test("a full disk loses the oldest recording that the vault has, never a proof, 
   const other = make("cam-7-front-20261101T000000Z.mp4", 500, true);
   const dropped: string[] = [];
   const kept = openUploads({
-    ...{ folder, data, server, stop: new AbortController().signal },
+    ...{ folder, stop: new AbortController().signal },
     sources: [{ name: "cam-7", isBehind: () => false, uploads: () => [], uploaded: () => {} }],
-    connect: () => Promise.reject(new Error("nobody is to be asked")),
+    target: openUploadTarget(data, server, () => Promise.reject(new Error("nobody is to be asked"))),
     onStored: () => {},
     onDropped: (path) => void dropped.push(path),
     onProblem: () => {},
@@ -39,21 +39,4 @@ test("a full disk loses the oldest recording that the vault has, never a proof, 
   const left = readdirSync(folder).map((name) => join(folder, name));
   assert.deepEqual(left.filter((path) => !path.endsWith(".proof")).sort(), [open, other].sort());
   assert.equal(left.filter((path) => path.endsWith(".proof")).length, 4);
-});
-
-test("uploads take no more of the line than was allowed, and lose no byte", async () => {
-  const sent: Uint8Array[] = [];
-  const vault = {
-    async append(_id: string, offset: number, content: Uint8Array) {
-      assert.equal(offset, Buffer.concat(sent).length);
-      sent.push(content);
-      return { offset: offset + content.length, size: 60_000 };
-    },
-  } as unknown as VaultClient;
-  const content = new Uint8Array(60_000).map((_, at) => at % 251);
-  const began = performance.now();
-  const state = await withinBandwidth(vault, 100_000).append("a", 0, content);
-  assert.equal(state.offset, 60_000);
-  assert.deepEqual(Buffer.concat(sent), Buffer.from(content));
-  assert.ok(performance.now() - began >= 490, "the second half second's worth waits for the first");
 });

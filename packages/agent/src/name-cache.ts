@@ -1,0 +1,27 @@
+/** The name that the recorder's key was enrolled under when the notary was last asked, for starts while offline. */
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { writeAtomicallySync } from "@attestry/files";
+
+/** @param data the data folder */
+export function cachedName(data: string, server: string): string | undefined {
+  try {
+    const { server: of, issuer } = JSON.parse(readFileSync(cachePath(data), "utf8")) as Record<string, unknown>;
+    return of === server && typeof issuer === "string" ? issuer : undefined;
+  } catch {
+    return undefined;
+  }
+}
+
+export function cacheName(data: string, server: string, issuer: string): void {
+  if (cachedName(data, server) === issuer) return;
+  try {
+    writeAtomicallySync(cachePath(data), `${JSON.stringify({ server, issuer })}\n`, { mode: 0o600, folderMode: 0o700 });
+  } catch {
+    // A full disk must not stop registration. Statements under an outdated name are signed again once online.
+  }
+}
+
+function cachePath(data: string): string {
+  return join(data, "recorder.json");
+}

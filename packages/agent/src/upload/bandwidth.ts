@@ -1,0 +1,27 @@
+/** Limits how much of the connection uploads take. */
+import type { UploadState, VaultClient } from "@attestry/core/client";
+import { pause } from "@attestry/core/retry";
+
+/** Each second's bytes are sent in this many parts, so that thumbprints can be sent in between. */
+const partsPerSecond = 2;
+
+/** The same vault, with uploads limited to this many bytes per second. */
+export function withinBandwidth(vault: VaultClient, bytesPerSecond: number | undefined): VaultClient {
+  if (bytesPerSecond === undefined) return vault;
+  const most = Math.ceil(bytesPerSecond / partsPerSecond);
+  let free = 0; // when the connection may be used again
+  return {
+    ...vault,
+    async append(id, offset, content) {
+      let state: UploadState | undefined;
+      for (let at = 0; state === undefined || at < content.length; at += most) {
+        await pause(free - performance.now());
+        const part = content.subarray(at, at + most);
+        free = Math.max(free, performance.now()) + (part.length / bytesPerSecond) * 1000;
+        state = await vault.append(id, offset + at, part);
+        if (state.offset !== offset + at + part.length) break; // the caller sees how far it came
+      }
+      return state;
+    },
+  };
+}

@@ -1,0 +1,24 @@
+/** Connects a recorder to its notary, with this program's pinned keys, signing key and advice. */
+import { openConnection, type RecorderConnection } from "@attestry/agent";
+import { explainRefusal } from "../notarize/registration.ts";
+import { contactNotary } from "../settings/contact.ts";
+import { enrolledName, type IdentityOptions, openIdentity } from "../settings/identity.ts";
+import type { Output } from "../terminal/output.ts";
+
+/** @throws the key's errors, and VERIFY_UNTRUSTED when the notary's keys differ from the pinned ones */
+export function connectRecorder(
+  options: IdentityOptions,
+  { server, data }: { readonly server: string; readonly data: string },
+  output: Output,
+): Promise<RecorderConnection> {
+  return openConnection({
+    server,
+    data,
+    isNamed: (options.issuer ?? options.chain) !== undefined,
+    contact: () => contactNotary(server, data),
+    openIdentity: (notary, issuer) =>
+      openIdentity({ ...options, ...(issuer !== undefined && { issuer }) }, { data, server, notary }, output),
+    enrolledName,
+    explainRefusal,
+  });
+}

@@ -1,0 +1,36 @@
+/** A recorder stores its recordings the way `attestry notarize --store` does, with the same journal. */
+import { basename } from "node:path";
+import type { Upload, UploadTarget } from "@attestry/agent";
+import type { AttestryError } from "@attestry/core";
+import { asAttestryError } from "../errors.ts";
+import type { FoundFile } from "../files/walk.ts";
+import { storeFiles, type VaultConnection } from "../notarize/store.ts";
+import { openJournal } from "../notarize/uploads.ts";
+
+export function openUploadTarget(data: string, server: string, connect: () => Promise<VaultConnection>): UploadTarget {
+  const journal = openJournal(data, server);
+
+  async function store({ path, proof }: Upload): Promise<AttestryError | undefined> {
+    async function* one(): AsyncGenerator<FoundFile> {
+      yield { path, relative: basename(path), proof };
+    }
+    let problem: AttestryError | undefined;
+    await storeFiles(
+      one(),
+      { connection: connect(), server, journal, purpose: "recorded" },
+      {
+        onBytes: () => {},
+        onOutcome: (_file, outcome) => {
+          problem = "error" in outcome ? outcome.error : undefined;
+        },
+      },
+    );
+    return problem;
+  }
+
+  return {
+    store: (upload) => store(upload).catch(asAttestryError),
+    has: (path) => journal.find(path)?.stored !== undefined,
+    forget: journal.remove,
+  };
+}
