@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
-import { run, temporaryHome } from "../test-kit/program.ts";
+import { run, runEach, temporaryHome } from "../test-kit/program.ts";
 import { commands } from "./program.ts";
 
 /** Whether a command's help, or that of one below it, shows how it is used. */
@@ -11,8 +11,10 @@ async function hasExamples(command: string[], help: string, home: string): Promi
   const below = [...(/\nCommands:\n((?: .*\n)+)/.exec(help)?.[1] ?? "").matchAll(/^ {2}(\w+)/gm)].map(
     ([, name]) => name ?? "",
   );
-  const helps = await Promise.all(below.map((name) => run([...command, name, "--help"], { home })));
-  return helps.some(({ stdout }) => stdout.includes("\nExamples:\n"));
+  for (const name of below) {
+    if ((await run([...command, name, "--help"], { home })).stdout.includes("\nExamples:\n")) return true;
+  }
+  return false;
 }
 
 test("the overview names every command, and every command's help has examples", async (t) => {
@@ -22,7 +24,11 @@ test("the overview names every command, and every command's help has examples", 
   assert.equal(tour.stderr, "");
   for (const same of [["--help"], ["help"], ["-h"]]) assert.deepEqual(await run(same, { home }), tour);
   for (const { name, summary } of commands) assert.ok(tour.stdout.includes(`  ${name.padEnd(10)} ${summary}\n`), name);
-  const helps = await Promise.all(commands.map(({ name }) => run([name, "--help"], { home, env: { COLUMNS: "80" } })));
+  // Each command must load alone, without the modules that an earlier one has left.
+  const helps = await runEach(
+    commands.map(({ name }) => [name, "--help"]),
+    { home, ownProcess: true },
+  );
   for (const [at, { code, stdout, stderr }] of helps.entries()) {
     const { name } = commands[at] ?? { name: "" };
     assert.equal(code, 0, name);
@@ -58,7 +64,10 @@ test("a mistyped command ends with exit code 2 and a suggestion on standard erro
     [["vault", "get", "x"], /^attestry: required option '--out <file>' .*\n\(attestry vault get --help shows/],
     [["watch", "nowhere"], /^attestry: nowhere cannot be watched: the file does not exist\.\n$/],
   ];
-  const ran = await Promise.all(wrong.map(([args]) => run(args, { home })));
+  const ran = await runEach(
+    wrong.map(([args]) => args),
+    { home },
+  );
   for (const [at, [args, expected]] of wrong.entries()) {
     const { code, stdout, stderr } = ran[at] ?? { code: null, stdout: "", stderr: "" };
     assert.match(stderr, expected);
@@ -112,7 +121,10 @@ test("an invalid value is refused before any request, with its option, the accep
   ];
   // nobody listens at that address: what went there would end with 3
   const env = { ATTESTRY_SERVER: "http://127.0.0.1:1", ATTESTRY_TOKEN: "t" };
-  const ran = await Promise.all(wrong.map(([args]) => run(args, { home, env })));
+  const ran = await runEach(
+    wrong.map(([args]) => args),
+    { home, env },
+  );
   for (const [at, [args, expected]] of wrong.entries()) {
     const { code, stdout, stderr } = ran[at] ?? { code: null, stdout: "", stderr: "" };
     assert.match(stderr, expected);

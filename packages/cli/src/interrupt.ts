@@ -6,6 +6,7 @@ let interruptedAt = 0;
 export function untilInterrupted(): Promise<void> {
   const { promise, resolve } = Promise.withResolvers<void>();
   onInterrupt = resolve;
+  interruptedAt = 0;
   // the IPC channel to the parent process closes when that ends, for whatever reason
   if (process.channel !== undefined) process.once("disconnect", resolve);
   return promise;

@@ -67,11 +67,21 @@ export const commands: readonly Entry[] = [
 
 /** Runs the command line and ends the process. */
 export async function main(args: readonly string[]): Promise<never> {
-  running.output = createOutput(args.includes("--json"));
+  handleProcessEvents();
+  process.exit(await runCommandLine(args));
+}
+
+/** Handles signals and uncaught errors; called once in a process. */
+export function handleProcessEvents(): void {
   process.stderr.on("error", () => {}); // the reader has ended, but the work continues
   for (const signal of ["SIGINT", "SIGTERM"] as const) process.on(signal, () => interrupt(signal));
   process.on("uncaughtException", (error) => process.exit(report(error)));
-  process.exit(await run(args));
+}
+
+/** Runs the command line and returns its exit code. */
+export function runCommandLine(args: readonly string[]): Promise<number> {
+  running.output = createOutput(args.includes("--json"));
+  return run(args);
 }
 
 async function run(args: readonly string[]): Promise<number> {

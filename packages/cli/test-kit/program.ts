@@ -1,20 +1,15 @@
-/** What the tests of the commands share: the real binary, a real notary, and a home of their own for each test. */
+/** What the tests of the commands share: the program, a real notary, and a home of their own for each test. */
 import { type ChildProcess, spawn } from "node:child_process";
-import { once } from "node:events";
 import { mkdtempSync, rmSync } from "node:fs";
 import { homedir, tmpdir } from "node:os";
 import { join } from "node:path";
-import { text } from "node:stream/consumers";
 import { after } from "node:test";
+import { collect, endMark, type Ran, type RunningCommand, runInHost } from "./hosts.ts";
+
+export type { Ran };
 
 const binary = join(import.meta.dirname, "../bin/attestry");
 const codeCache = join(process.env["XDG_CACHE_HOME"] ?? join(homedir(), ".cache"), "attestry");
-
-export interface Ran {
-  readonly code: number | null;
-  readonly stdout: string;
-  readonly stderr: string;
-}
 
 export interface RunOptions {
   readonly home: string;
@@ -22,6 +17,8 @@ export interface RunOptions {
   /** Another version of the program. */
   readonly program?: string;
   readonly env?: Readonly<Record<string, string>>;
+  /** Starts the real binary, where a process that has run other commands before would not do. */
+  readonly ownProcess?: boolean;
 }
 
 /** What ends some time and tidies up then: a test by its context, or all of a file's. */
@@ -36,27 +33,44 @@ export function temporaryHome(t: Scope): string {
   return folder;
 }
 
-export function start(args: readonly string[], { home, env = {}, program = binary }: RunOptions): ChildProcess {
-  // On a terminal, Node's test runner asks all below it for colours.
-  const ours = /^(ATTESTRY_.*|FORCE_COLOR|COLUMNS)$/;
-  const clean = Object.fromEntries(Object.entries(process.env).filter(([name]) => !ours.test(name)));
-  return spawn(program, args, {
-    cwd: home,
-    env: { ...clean, HOME: home, NODE_COMPILE_CACHE: codeCache, NO_COLOR: "1", ...env },
-    stdio: ["pipe", "pipe", "pipe"],
-  });
+/** Starts the real binary, for tests of signals and streams. */
+export function start(args: readonly string[], options: RunOptions): ChildProcess {
+  const { home, program = binary } = options;
+  return spawn(program, args, { cwd: home, env: environment(options), stdio: ["pipe", "pipe", "pipe"] });
 }
 
-export async function run(args: readonly string[], options: RunOptions): Promise<Ran> {
+/** Runs a command to its end. It runs in a reused process if it can; ATTESTRY_TEST_OWN_PROCESS=1 turns that off. */
+export function run(args: readonly string[], options: RunOptions): Promise<Ran> {
+  return launch(args, options).ended;
+}
+
+/** Runs command lines one after the other, which is much cheaper than all at once: they share one process. */
+export async function runEach(lines: readonly (readonly string[])[], options: RunOptions): Promise<Ran[]> {
+  const results: Ran[] = [];
+  for (const args of lines) results.push(await run(args, options));
+  return results;
+}
+
+function launch(args: readonly string[], options: RunOptions): RunningCommand {
+  if (!needsOwnProcess(args, options)) return runInHost({ args, cwd: options.home, env: environment(options) });
   const child = start(args, options);
   child.stdin?.on("error", () => {}); // it need not read its input
   child.stdin?.end(options.input ?? "");
-  const [stdout, stderr] = await Promise.all([
-    text(child.stdout as never),
-    text(child.stderr as never),
-    once(child, "close"),
-  ]);
-  return { code: child.exitCode, stdout, stderr };
+  return { process: child, ended: collect(child) };
+}
+
+function needsOwnProcess(args: readonly string[], { ownProcess, program, input, env = {} }: RunOptions): boolean {
+  const readsInput = input !== undefined || args.includes("-");
+  const configuresNode = Object.keys(env).some((name) => !/^(ATTESTRY_|AZURE_)/.test(name)); // read at its start only
+  const isWanted = ownProcess === true || Boolean(process.env["ATTESTRY_TEST_OWN_PROCESS"]);
+  return isWanted || program !== undefined || readsInput || configuresNode;
+}
+
+function environment({ home, env }: RunOptions): NodeJS.ProcessEnv {
+  // On a terminal, Node's test runner asks all below it for colours.
+  const ours = /^(ATTESTRY_.*|FORCE_COLOR|COLUMNS)$/;
+  const clean = Object.fromEntries(Object.entries(process.env).filter(([name]) => !ours.test(name)));
+  return { ...clean, HOME: home, NODE_COMPILE_CACHE: codeCache, NO_COLOR: "1", ...env };
 }
 
 /** As `run` with `--json`, with the lines of the answer parsed. */
@@ -95,16 +109,26 @@ export async function startNotary(
   env: NonNullable<RunOptions["env"]> = {},
 ): Promise<RunningNotary> {
   const data = join(home, "notary");
-  const child = start(["up", "--data", data, "--port", "0", "--json", ...args], { home, env });
-  const end = async (signal: NodeJS.Signals): Promise<number | null> => {
-    if (child.exitCode === null && child.signalCode === null) {
-      child.kill(signal);
-      await once(child, "exit");
-    }
-    return child.exitCode;
+  const { process: child, ended } = launch(["up", "--data", data, "--port", "0", "--json", ...args], { home, env });
+  let hasEnded = false;
+  const exitCode = ended.then(({ code }) => {
+    hasEnded = true;
+    return code;
+  });
+  const end = (signal: NodeJS.Signals): Promise<number | null> => {
+    if (!hasEnded) child.kill(signal);
+    return exitCode;
   };
-  t.after(() => end("SIGKILL").then(() => {}));
-  const line = await firstLine(child);
+  t.after(async () => {
+    // After an orderly stop the process can run the next notary. One that a test has left stuck is killed.
+    const timer = setTimeout(() => end("SIGKILL"), 2000);
+    await end("SIGINT");
+    clearTimeout(timer);
+  });
+  const line = await Promise.race([
+    nextLine(child),
+    ended.then(({ stdout, stderr }) => Promise.reject(new Error(`It does not start: ${stdout}${stderr}`))),
+  ]);
   const { url, origin, verifierKeys } = JSON.parse(line) as Partial<RunningNotary>;
   if (url === undefined || origin === undefined || verifierKeys === undefined)
     throw new Error(`It does not start: ${line}`);
@@ -131,6 +155,16 @@ export async function startSuite(
   const home = temporaryHome(suite);
   const notary = await startNotary(suite, home, args);
   return { suite, home, notary, notaryArgs: ["--server", notary.url, "--data", notary.data] };
+}
+
+function nextLine(child: ChildProcess): Promise<string> {
+  let out = "";
+  return new Promise((resolve) =>
+    child.stdout?.on("data", (piece) => {
+      out += piece;
+      if (out.includes("\n") && !out.startsWith(endMark)) resolve(out.slice(0, out.indexOf("\n")));
+    }),
+  );
 }
 
 /** The first line that a process prints. @throws with what it said instead when it ends before */

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { describe, test } from "node:test";
 import { anvilAccountKey, startAnvil } from "@attestry/ledger";
 import { eventually } from "../../../ledger/test-kit/chain.ts";
-import { type Json, type Ran, run, runJson, startNotary, temporaryHome } from "../../test-kit/program.ts";
+import { type Json, type Ran, run, runEach, runJson, startNotary, temporaryHome } from "../../test-kit/program.ts";
 
 async function ask(node: string, method: string, ...params: unknown[]): Promise<Json> {
   const body = JSON.stringify({ jsonrpc: "2.0", id: 1, method, params });
@@ -295,8 +295,9 @@ describe("ledgers on the command line", { concurrency: 2 }, () => {
       [["ledger", "approve", "0x12", ...there], /^attestry: "0x12" is not a proposal's id: 0x and 64 hexadecimal/, 2],
       [["ledger", "resign", "owner", ...there], /^attestry: "owner" is not a role\./m, 2],
     ];
-    const ran = await Promise.all(
-      wrong.map(([args]) => run([...args, ...(args[0] === "up" ? ["--port", "0", "--data", "d"] : [])], { home })),
+    const ran = await runEach(
+      wrong.map(([args]) => [...args, ...(args[0] === "up" ? ["--port", "0", "--data", "d"] : [])]),
+      { home },
     );
     for (const [at, { code, stderr }] of ran.entries()) {
       const [args, expected, exit] = wrong[at] ?? [[], /^/, 0];

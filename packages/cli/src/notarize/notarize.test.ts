@@ -18,7 +18,7 @@ import { buffer } from "node:stream/consumers";
 import { describe, test } from "node:test";
 import { type Json, run, runJson, start, startSuite } from "../../test-kit/program.ts";
 
-const { suite, home, notary, notaryArgs } = await startSuite();
+const { suite, home, notary, notaryArgs } = await startSuite(["--no-ledger"]);
 
 function folder(name: string, files: Record<string, string> = {}): { home: string } {
   const path = join(home, name);

@@ -6,7 +6,7 @@ import { test } from "node:test";
 import { parseProofFile } from "@attestry/core";
 import { runJson, startSuite } from "../../test-kit/program.ts";
 
-const { home, notaryArgs } = await startSuite();
+const { home, notaryArgs } = await startSuite(["--no-ledger"]);
 
 test("a recording goes into the vault with the list of its segments beside it, once", async () => {
   const out = join(home, "recordings");

@@ -19,7 +19,7 @@ import { text } from "node:stream/consumers";
 import { describe, type TestContext, test } from "node:test";
 import { type Json, run, runJson, start, startNotary, startSuite } from "../../test-kit/program.ts";
 
-const { home, notary, notaryArgs } = await startSuite();
+const { home, notary, notaryArgs } = await startSuite(["--no-ledger"]);
 
 /** How many entries the log has of a file's content. */
 async function entriesOf(file: string): Promise<number> {
@@ -181,7 +181,7 @@ describe("watch", { concurrency: 4 }, () => {
   test("the watch waits while the notary is unavailable", async (t) => {
     const own = join(home, "outage-home");
     mkdirSync(own);
-    const other = await startNotary(t, own);
+    const other = await startNotary(t, own, ["--no-ledger"]);
     await other.stop();
     const line = await startLine(t);
     const { child, folder, next } = watch(t, "outage", ["--server", line.url, "--data", other.data]);
@@ -194,7 +194,7 @@ describe("watch", { concurrency: 4 }, () => {
     await line.hasRefused(2);
     assert.equal(existsSync(join(folder, "a.pdf.proof")), false);
     assert.equal(child.exitCode, null);
-    line.connectTo((await startNotary(t, own)).url);
+    line.connectTo((await startNotary(t, own, ["--no-ledger"])).url);
     assert.equal((await next()).status, "notarized");
     assert.equal(said, "");
     assert.equal(await stop(child), 0);
@@ -203,7 +203,7 @@ describe("watch", { concurrency: 4 }, () => {
   test("changed log keys end the watch with a remedy, and the pin stays", async (t) => {
     const homes = ["keys-before", "keys-after"].map((name) => join(home, name)) as [string, string];
     for (const one of homes) mkdirSync(join(one, "notary", "keys"), { recursive: true, mode: 0o700 });
-    const first = await startNotary(t, homes[0]);
+    const first = await startNotary(t, homes[0], ["--no-ledger"]);
     const line = await startLine(t);
     line.connectTo(first.url);
     const { child, folder, next } = watch(t, "keys", ["--server", line.url, "--data", first.data]);
@@ -212,7 +212,7 @@ describe("watch", { concurrency: 4 }, () => {
     const pins = join(first.data, "known-logs.json");
     const noted = readFileSync(pins, "utf8");
     copyFileSync(join(first.data, "keys/issuer.pem"), join(homes[1], "notary/keys/issuer.pem"));
-    const second = await startNotary(t, homes[1], ["--origin", first.origin]);
+    const second = await startNotary(t, homes[1], ["--no-ledger", "--origin", first.origin]);
     await first.stop();
     line.connectTo(second.url);
     const [ended, said] = [once(child, "exit"), text(child.stderr as never)];

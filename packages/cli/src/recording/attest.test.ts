@@ -9,7 +9,7 @@ import { testPlatform } from "../../../core/test-kit/intel-platform.ts";
 import { noise } from "../../../core/test-kit/recording.ts";
 import { run, runJson, startSuite } from "../../test-kit/program.ts";
 
-const { suite, home, notary, notaryArgs } = await startSuite();
+const { suite, home, notary, notaryArgs } = await startSuite(["--no-ledger"]);
 const code = new Uint8Array(32).fill(6);
 
 test("a recording that is signed in an enclave says so, and by which code", { skip: lacksPipes }, async () => {

@@ -11,7 +11,7 @@ import { findAddOn, loadAddOn } from "@attestry/server/add-ons";
 import { hasBroker, startBroker } from "../../../agent/test-kit/broker.ts";
 import { type Json, run, runJson, start, startSuite } from "../../test-kit/program.ts";
 
-const { suite, home, notary } = await startSuite();
+const { suite, home, notary } = await startSuite(["--no-ledger"]);
 const feed = createServer((_request, response) => void response.end("as fetched;"));
 await once(feed.listen(0, "127.0.0.1"), "listening");
 suite.after(() => void feed.close());
@@ -127,13 +127,11 @@ test("what is wrong in the file is told with its place, before anything is recor
     [configured("f", [{ name: "x", source: "y" }], { bandwidth: "fast" }), /"bandwidth" takes bytes, such as/],
     [configured("g", [{ name: "x", source: "mqtt://broker" }]), /source 1: Name a broker and a topic/],
   ];
-  await Promise.all(
-    wrong.map(async ([path, expected]) => {
-      const { code, stderr } = await run(["record", "--config", path], { home });
-      assert.match(stderr, expected);
-      assert.equal(code, 2);
-    }),
-  );
+  for (const [path, expected] of wrong) {
+    const { code, stderr } = await run(["record", "--config", path], { home });
+    assert.match(stderr, expected);
+    assert.equal(code, 2);
+  }
 });
 
 test("a damaged spool is put aside, and the recorder goes on", async () => {

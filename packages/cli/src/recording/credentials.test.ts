@@ -7,7 +7,7 @@ import { signedPicture, signedVideo } from "../../../core/test-kit/credentials.t
 import { readStatus } from "../../test-kit/anchors.ts";
 import { run, runJson, startSuite } from "../../test-kit/program.ts";
 
-const { home, notary, notaryArgs } = await startSuite();
+const { home, notary, notaryArgs } = await startSuite(["--no-ledger"]);
 const now = Math.floor(Date.now() / 1000);
 const signer = await issue({ subject: "CN=Camera 7", notBefore: now - 3600, notAfter: now + 3600 });
 

@@ -6,7 +6,7 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { run, runJson, start, startSuite } from "../../test-kit/program.ts";
 
-const { suite, home, notary } = await startSuite();
+const { suite, home, notary } = await startSuite(["--no-ledger"]);
 const admin = ["--server", notary.url, "--data", notary.data];
 const device = ["--server", notary.url, "--data", join(home, "device")];
 

@@ -10,7 +10,7 @@ import { fragmentsOf } from "./recording.ts";
 
 const hasFfmpeg = spawnSync("ffmpeg", ["-version"]).status === 0;
 const skip = hasFfmpeg ? false : "ffmpeg is not installed";
-const { home, notary, notaryArgs } = await startSuite();
+const { home, notary, notaryArgs } = await startSuite(["--no-ledger"]);
 
 function ffmpeg(...args: readonly string[]): string {
   return execFileSync("ffmpeg", ["-loglevel", "error", "-nostdin", ...args], { cwd: home, encoding: "utf8" });

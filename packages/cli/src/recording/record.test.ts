@@ -9,7 +9,7 @@ import { test } from "node:test";
 import { noise } from "../../../core/test-kit/recording.ts";
 import { type Json, run, runJson, start, startSuite } from "../../test-kit/program.ts";
 
-const { home, notary, notaryArgs } = await startSuite();
+const { home, notary, notaryArgs } = await startSuite(["--no-ledger"]);
 const content = noise(1_000_000, 5);
 
 /** A new folder, with the content of standard input recorded into it: 16 segments of 64 KiB. */

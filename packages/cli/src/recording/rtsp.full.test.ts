@@ -12,7 +12,7 @@ const skip = spawnSync("ffmpeg", ["-version"]).status === 0 ? lacksRtsp() : "ffm
 test("a camera that restarts is recorded again, in the next recording, which names the one before", {
   skip,
 }, async () => {
-  const { suite, home, notary, notaryArgs } = await startSuite();
+  const { suite, home, notary, notaryArgs } = await startSuite(["--no-ledger"]);
   const video = join(home, "film.mp4");
   const picture = ["-f", "lavfi", "-i", "testsrc=size=160x120:rate=10", "-t", "60", "-pix_fmt", "yuv420p"];
   execFileSync("ffmpeg", [

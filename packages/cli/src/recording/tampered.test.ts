@@ -6,7 +6,7 @@ import { test } from "node:test";
 import { noise } from "../../../core/test-kit/recording.ts";
 import { run, runJson, startSuite } from "../../test-kit/program.ts";
 
-const { home, notary, notaryArgs } = await startSuite();
+const { home, notary, notaryArgs } = await startSuite(["--no-ledger"]);
 
 /** A flight log of twenty seconds: two packets a second, 220 bytes each. */
 const log = Buffer.concat(

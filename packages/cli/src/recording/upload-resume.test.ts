@@ -8,7 +8,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { noise } from "../../../core/test-kit/recording.ts";
 import { runJson, start, startSuite } from "../../test-kit/program.ts";
 
-const { suite, home, notary, notaryArgs } = await startSuite();
+const { suite, home, notary, notaryArgs } = await startSuite(["--no-ledger"]);
 
 test("an upload that was cut off goes on where it stopped when the recorder is started again", async () => {
   const out = join(home, "recordings");

@@ -6,7 +6,7 @@ import { describe, test } from "node:test";
 import { noOpenssl } from "../../../core/test-kit/openssl.ts";
 import { firstLine, run, runJson, start, startSuite } from "../../test-kit/program.ts";
 
-const { home, notary, notaryArgs } = await startSuite();
+const { home, notary, notaryArgs } = await startSuite(["--no-ledger"]);
 
 describe("attestry token", { concurrency: 2 }, () => {
   const asked = async (path: string, token: string): Promise<number> =>

@@ -16,7 +16,7 @@ import {
 import { type Entered, enrol, type TestIssuer, trustFile } from "../../test-kit/issuers.ts";
 import { type Json, runJson, startSuite } from "../../test-kit/program.ts";
 
-const { home, notary, notaryArgs } = await startSuite();
+const { home, notary, notaryArgs } = await startSuite(["--no-ledger"]);
 const clerk = await enrol(notary, "https://clerk.example.gov");
 const court = await enrol(notary, "https://court.example.gov");
 const mallory = await enrol(notary, "https://mallory.example.com");

@@ -10,7 +10,7 @@ import type { Relation } from "@attestry/core";
 import { type Entered, enrol } from "../../test-kit/issuers.ts";
 import { type Json, run, runJson, startSuite } from "../../test-kit/program.ts";
 
-const { home, notary, notaryArgs } = await startSuite();
+const { home, notary, notaryArgs } = await startSuite(["--no-ledger"]);
 const clerk = await enrol(notary, "https://clerk.example.gov");
 const mallory = await enrol(notary, "https://mallory.example.com");
 

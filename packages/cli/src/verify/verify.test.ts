@@ -10,7 +10,7 @@ import { encodeProofFile, parseProofFile, withTreeEvidence } from "@attestry/cor
 import { type RunningNotary, run, runJson, startNotary, startSuite } from "../../test-kit/program.ts";
 
 // One notary serves all of these tests; each has a folder of its own below `home`.
-const { suite, home, notary, notaryArgs } = await startSuite();
+const { suite, home, notary, notaryArgs } = await startSuite(["--no-ledger"]);
 
 /** A folder with one notarized file. */
 async function notarized(name: string): Promise<{ home: string; file: string; proof: string }> {
@@ -191,7 +191,7 @@ describe("verify", { concurrency: 2 }, () => {
     const path = join(home, ".attestry", "known-logs.json");
     const pins = JSON.parse(readFileSync(path, "utf8"));
     mkdirSync(join(home, "other"));
-    const other = await startNotary(suite, join(home, "other"), ["--origin", notary.origin]);
+    const other = await startNotary(suite, join(home, "other"), ["--no-ledger", "--origin", notary.origin]);
     const status = await (await fetch(`${other.url}/v1/status`)).json();
     pins.logs[0].verifierKeys = other.verifierKeys;
     pins.logs[0].receiptKey = (status as { receiptKey: string }).receiptKey;
@@ -214,15 +214,15 @@ describe("verify", { concurrency: 2 }, () => {
     const files = ["a", "b", "c"].map((name) => join(root, `${name}.pdf`));
     for (const file of files) writeFileSync(file, `rewritten ${file}`);
     const [a = "", b = "", c = ""] = files;
-    const honest = await startNotary(suite, root);
+    const honest = await startNotary(suite, root, ["--no-ledger"]);
     const at = (notary: RunningNotary): string[] => ["--server", notary.url, "--data", notary.data];
     await run(["notarize", a, ...at(honest)], { home: root });
     await honest.stop();
     cpSync(honest.data, join(root, "copy/notary"), { recursive: true });
-    const longer = await startNotary(suite, root);
+    const longer = await startNotary(suite, root, ["--no-ledger"]);
     await run(["notarize", b, ...at(longer)], { home: root });
     await longer.stop();
-    const forked = await startNotary(suite, join(root, "copy"));
+    const forked = await startNotary(suite, join(root, "copy"), ["--no-ledger"]);
     const lost = await runJson(["verify", b, ...at(forked)], { home: root });
     await run(["notarize", c, ...at(forked)], { home: root });
     const replaced = await runJson(["verify", b, ...at(forked)], { home: root });

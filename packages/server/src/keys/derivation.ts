@@ -14,11 +14,14 @@ export const scryptCost: ScryptCost = { N: 16_384, r: 8, p: 5 };
 /** As OWASP recommends. */
 export const pbkdf2Iterations = 600_000;
 
+/** Who made a passphrase. One of 192 random bits cannot be guessed at any cost, so it gets the least that readers accept. */
+export type PassphraseOrigin = "chosen" | "generated";
+
 /** For what is encrypted now: PBKDF2 in FIPS mode, or when $ATTESTRY_KDF asks for it. @throws USAGE */
-export function newCost(): Cost {
+export function newCost(origin: PassphraseOrigin = "chosen"): Cost {
   const wanted = process.env["ATTESTRY_KDF"] || (getFips() ? "pbkdf2" : "scrypt");
   if (wanted === "pbkdf2") return { iterations: pbkdf2Iterations };
-  if (wanted === "scrypt") return scryptCost;
+  if (wanted === "scrypt") return origin === "generated" ? { ...scryptCost, p: 1 } : scryptCost;
   throw new AttestryError("USAGE", `ATTESTRY_KDF takes scrypt or pbkdf2, not "${wanted}".`);
 }
 

@@ -186,9 +186,10 @@ export async function openLocalKeyring(folder: DataFolder, passphrase: string | 
   const { openOrCreatePassphrase } = await import("./keys/passphrase-file.ts");
   const isThere = existsSync(folder.vaultKeyring);
   const isBeside = existsSync(folder.vaultPassphrase) || (passphrase === undefined && !isThere);
+  const origin = isBeside && !existsSync(folder.vaultPassphrase) ? "generated" : "chosen";
   const secret = isBeside ? await openOrCreatePassphrase(folder.vaultPassphrase) : passphrase;
   if (secret === undefined) {
     throw new AttestryError("USAGE_PASSPHRASE", "The vault's keyring requires its passphrase.");
   }
-  return isThere ? openKeyring(folder.vaultKeyring, secret) : createKeyring(folder.vaultKeyring, secret);
+  return isThere ? openKeyring(folder.vaultKeyring, secret) : createKeyring(folder.vaultKeyring, secret, origin);
 }

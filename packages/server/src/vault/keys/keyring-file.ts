@@ -11,7 +11,14 @@ import {
   randomBytes,
 } from "node:crypto";
 import { AttestryError, concatBytes, decodeBase64, encodeBase64, encodeUtf8 } from "@attestry/core";
-import { type Cost, deriveKey, newCost, pbkdf2Iterations, scryptCost } from "../../keys/derivation.ts";
+import {
+  type Cost,
+  deriveKey,
+  newCost,
+  type PassphraseOrigin,
+  pbkdf2Iterations,
+  scryptCost,
+} from "../../keys/derivation.ts";
 
 /** Length of a key-encryption key. */
 export const keyLength = 32;
@@ -48,8 +55,8 @@ const tagLength = 16;
 const most = { N: 2 ** 18, p: 16 } as const;
 
 /** New parameters with a random salt. */
-export function newLock(): Lock {
-  return { cost: newCost(), salt: new Uint8Array(randomBytes(16)) };
+export function newLock(origin?: PassphraseOrigin): Lock {
+  return { cost: newCost(origin), salt: new Uint8Array(randomBytes(16)) };
 }
 
 /**

@@ -7,8 +7,10 @@ import { type TestContext, test } from "node:test";
 import { inspect } from "node:util";
 import { encodeCbor, isAttestryError } from "@attestry/core";
 import { testKeyWrapper } from "../../../test-kit/vault/key-wrapper.contract.ts";
+import { dataFolder } from "../../folder/data-folder.ts";
 import { writePrivateFile } from "../../system/private-file.ts";
 import { newDataKey } from "../format/stream.ts";
+import { openLocalKeyring } from "../open-keys.ts";
 import { combineWrappers, encodeWrapped, type KeyWrapper, parseWrapped, wrapperIdOf } from "./key-wrapper.ts";
 import { newLock, parseKeyring, sealKeyring, unlock } from "./keyring-file.ts";
 import { createKeyring, type Keyring, openKeyring } from "./local-keyring.ts";
@@ -287,4 +289,16 @@ test("a generated passphrase is created once, and is private", async (t) => {
   assert.equal(await openOrCreatePassphrase(path), "somebody's own");
   await writeFile(path, "\n");
   await assert.rejects(openOrCreatePassphrase(path), { code: "USAGE_PASSPHRASE" });
+});
+
+test("only a passphrase that the notary has just generated is stretched less", async (t) => {
+  const costWith = async (given: string | undefined, inFile?: string): Promise<unknown> => {
+    const folder = dataFolder(await temporaryFolder(t));
+    if (inFile !== undefined) await writePrivateFile(folder.vaultPassphrase, inFile);
+    await openLocalKeyring(folder, given);
+    return parseKeyring(await readFile(folder.vaultKeyring, "utf8"), folder.vaultKeyring).lock.cost;
+  };
+  assert.deepEqual(await costWith(undefined), { N: 16_384, r: 8, p: 1 });
+  assert.deepEqual(await costWith("typed"), { N: 16_384, r: 8, p: 5 });
+  assert.deepEqual(await costWith(undefined, "put there by hand"), { N: 16_384, r: 8, p: 5 });
 });

@@ -5,6 +5,7 @@
  */
 import { createCipheriv, createDecipheriv, createSecretKey, type KeyObject, randomBytes } from "node:crypto";
 import { AttestryError, concatBytes } from "@attestry/core";
+import type { PassphraseOrigin } from "../../keys/derivation.ts";
 import { normalPassphrase, passphraseForms } from "../../keys/passphrase-forms.ts";
 import { readPrivateFile, replacePrivateFile, writePrivateFile } from "../../system/private-file.ts";
 import {
@@ -71,8 +72,8 @@ interface State {
  * Creates a keyring with one key, in a new file.
  * @throws CONFLICT_EXISTS, USAGE_PASSPHRASE (empty), UNAVAILABLE_STORAGE, USAGE_FILE
  */
-export async function createKeyring(path: string, passphrase: string): Promise<Keyring> {
-  const lock = newLock();
+export async function createKeyring(path: string, passphrase: string, origin?: PassphraseOrigin): Promise<Keyring> {
+  const lock = newLock(origin);
   const state = sealState([newKey()], lock, await unlock(lock, normalPassphrase(passphrase)));
   await writePrivateFile(path, state.text);
   return keyringOf(path, state);

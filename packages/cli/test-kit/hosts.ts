@@ -1,0 +1,102 @@
+/** Runs command lines in processes that have the program loaded already: 0.03 processor seconds in place of 0.4 to 2. */
+import { type ChildProcess, fork } from "node:child_process";
+import type { Socket } from "node:net";
+import { join } from "node:path";
+
+export interface CommandRequest {
+  readonly args: readonly string[];
+  readonly cwd: string;
+  readonly env: NodeJS.ProcessEnv;
+}
+
+export interface Ran {
+  readonly code: number | null;
+  readonly stdout: string;
+  readonly stderr: string;
+}
+
+export interface RunningCommand {
+  /** Takes signals until the command has ended. */
+  readonly process: ChildProcess;
+  readonly ended: Promise<Ran>;
+}
+
+/** A host writes it to both outputs after a command, followed by the exit code and a line feed. */
+export const endMark = "\0end of the command\0";
+
+const idle: ChildProcess[] = [];
+/** Hosts that have loaded the server, which takes longest. */
+const servers = new WeakSet<ChildProcess>();
+const mostIdle = 4;
+
+// The tests wait for their hosts to end, so that the hosts' processor time and coverage count.
+process.on("beforeExit", () => {
+  for (const host of idle.splice(0)) endHost(host);
+});
+
+/** Commands that run at the same time get different hosts. */
+export function runInHost(request: CommandRequest): RunningCommand {
+  const isServer = request.args[0] === "up";
+  const fitting = idle.findLastIndex((one) => servers.has(one) === isServer);
+  const host = idle.splice(fitting, 1)[0] ?? startHost(request.env);
+  if (isServer) servers.add(host);
+  setAwaited(host, true);
+  host.send(request);
+  const ended = collect(host).then((ran) => {
+    if (host.exitCode !== null || host.signalCode !== null) return ran;
+    if (idle.length === mostIdle) endHost(host);
+    else {
+      setAwaited(host, false);
+      idle.push(host);
+    }
+    return ran;
+  });
+  return { process: host, ended };
+}
+
+/** What a process prints until it closes, or until both outputs have an end mark. */
+export function collect(child: ChildProcess): Promise<Ran> {
+  const { promise, resolve, reject } = Promise.withResolvers<Ran>();
+  const printed = { stdout: "", stderr: "" };
+  const codes: number[] = [];
+  const finish = (code: number | null): void => {
+    for (const name of ["stdout", "stderr"] as const) child[name]?.removeAllListeners("data");
+    child.off("close", finish).off("error", reject);
+    resolve({ code, ...printed });
+  };
+  for (const name of ["stdout", "stderr"] as const) {
+    child[name]?.setEncoding("utf8").on("data", (piece: string) => {
+      printed[name] += piece;
+      const at = piece.endsWith("\n") ? printed[name].indexOf(endMark, printed[name].length - endMark.length - 4) : -1;
+      if (at < 0) return;
+      codes.push(Number(printed[name].slice(at + endMark.length)));
+      printed[name] = printed[name].slice(0, at);
+      if (codes.length === 2) finish(codes[0] ?? null);
+    });
+  }
+  child.on("close", finish).on("error", reject);
+  return promise;
+}
+
+function startHost(env: NodeJS.ProcessEnv): ChildProcess {
+  const execArgv = ["--require", join(import.meta.dirname, "../bin/imports.cjs")];
+  const module = join(import.meta.dirname, "command-host.ts");
+  const host = fork(module, { env, execArgv, stdio: ["ignore", "pipe", "pipe", "ipc"] });
+  host.once("exit", () => {
+    if (idle.includes(host)) idle.splice(idle.indexOf(host), 1);
+  });
+  return host;
+}
+
+function endHost(host: ChildProcess): void {
+  setAwaited(host, true);
+  if (host.connected) host.disconnect();
+}
+
+/** An idle host must not keep the tests' process alive. */
+function setAwaited(host: ChildProcess, isAwaited: boolean): void {
+  for (const handle of [host, host.channel, host.stdout as Socket, host.stderr as Socket]) {
+    if (isAwaited) handle?.ref();
+    else handle?.unref();
+  }
+}
