@@ -108,4 +108,5 @@ export {
 } from "./step.ts";
 export { inOrder, type Successor, succeed } from "./succeed.ts";
 export { recordsOf } from "./turn.ts";
+export { hashesIn, type NamedValue, partiesIn, valuesIn } from "./verbs.ts";
 export { readApproval, type WrittenApproval, writeApproval } from "./written-approval.ts";

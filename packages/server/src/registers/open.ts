@@ -1,6 +1,7 @@
 /** Opens a notary's registers, in its data folder or its database, and the keys that names in them are encrypted with. */
+
 import { AttestryError, isAttestryError } from "@attestry/core";
-import { parseStep, partyOf, rulesSubject, shippedRules } from "@attestry/core/register";
+import { partyOf, rulesSubject, shippedRules } from "@attestry/core/register";
 import type { Logger } from "pino";
 import type { EarlierIssuer } from "../access/hand-over.ts";
 import type { NotaryIssuer } from "../access/notary-issuer.ts";
@@ -16,11 +17,14 @@ import { createRegisters, type Registers } from "./registers.ts";
 import { connectLedger } from "./rules/ledger-connection.ts";
 import { createRuleRenewals } from "./rules/ledger-renewal.ts";
 import { createSecretsKey, type RegistersLocation } from "./secrets/key.ts";
-import { lockKeysOf, type RegisterContext } from "./state/context.ts";
+import { isPending } from "./state/application.ts";
+import { lockKeysOf, type ReadContext, type RegisterContext, type Transaction } from "./state/context.ts";
 import { createRecordLocks } from "./state/locks.ts";
 import { createRegisterLogWriter } from "./state/log-writer.ts";
+import { createReader } from "./state/reader.ts";
 import { deriveRecords } from "./state/rebuild.ts";
 import { openRuleBook } from "./state/rule-book.ts";
+import { createWriter } from "./state/writer.ts";
 import type { RegisterStore } from "./store.ts";
 
 export interface OpenRegistersOptions extends RegistersLocation {
@@ -70,7 +74,8 @@ export async function openRegisters({
   const names = [issuer.name, ...earlierIssuers.map((one) => one.issuer)];
   await checkStorageIsComplete(store, notary, names);
   const key = createSecretsKey(location, store);
-  const [locks, numbering] = [createRecordLocks(), createRecordLocks()];
+  const locks = createRecordLocks();
+  const reader = createReader(store);
   const ledgers = createRegisterLedgers({
     issuer,
     notary,
@@ -80,63 +85,56 @@ export async function openRegisters({
     now,
     renewRules: (register) => context.renewRules(register),
     async onTaken(register, number) {
-      const step = (await store.readApplication(register, number))?.step;
+      const step = (await reader.readApplication(register, number))?.step;
       if (step === undefined) return;
-      await context.inTurn(async () => {}, parseStep(step)); // durable from here on
-      await context.inTurn(async () => {
-        const application = await store.readApplication(register, number);
-        if (application?.state === "waiting") await advance(context, application);
-      }, parseStep(step));
+      await context.transact(async () => {}, step); // waits until the application's earlier writes are durable
+      await context.transact(async (tx) => {
+        const application = await reader.readApplication(register, number);
+        if (application !== undefined && isPending(application)) await advance(tx, application);
+      }, step);
     },
   });
+  const reads: ReadContext = { reader, ledgers, rules, issuer, earlierIssuers, notaryParty, now, secrets: key.secrets };
+  const transaction: Transaction = { ...reads, ...createWriter(store, logWriter, rules) };
   const context: RegisterContext = {
+    ...reads,
     renewRules: (register) => renewals.renew(register),
-    store,
-    ledgers,
-    logWriter,
-    rules,
-    issuer,
-    earlierIssuers,
-    notaryParty,
-    now,
-    secrets: key.secrets,
-    inOrder: (register, give) => numbering.run(give, [register]),
-    inTurn(change, about) {
-      const settled = async (): ReturnType<typeof change> => {
+    transact(change, about) {
+      const run = async (): ReturnType<typeof change> => {
         await logWriter.settle();
-        return change();
+        return change(transaction);
       };
       return store
-        .durably(() => locks.run(() => store.inTurn(settled, catchUp), about && lockKeysOf(about)))
+        .durably(() => locks.run(() => store.inTurn(run, catchUp), about && lockKeysOf(about)))
         .finally(() => alerts.wake());
     },
   };
   const renewals = createRuleRenewals(context, logger);
-  /** After a turn of another notary. */
+  /** After another notary has written. */
   async function catchUp(): Promise<void> {
     logWriter.lookAgain();
     await Promise.all([rules.refresh(), key.checkCurrent()]);
   }
   let base = publicUrl ?? "";
-  const alerts = createAlerts({ context, own: alertNetworks, base: () => base, logger });
+  const alerts = createAlerts({ context, store, own: alertNetworks, base: () => base, logger });
   // Closed from the last to the first: what starts locks, the turns, then the alerts that a turn wakes.
   opening.defer(() => alerts.close());
   opening.defer(() => locks.idle());
   opening.defer(() => ledgers.close());
   opening.defer(() => renewals.close());
-  const lookAgain = (): Promise<void> =>
+  const reconsiderAll = (): Promise<void> =>
     context
-      .inTurn(async () => {
-        for (const register of context.rules.registers) await reconsider(context, register);
+      .transact(async (tx) => {
+        for (const register of context.rules.registers) await reconsider(tx, register);
       })
       .catch((error: unknown) => logger.error({ err: error }, "register applications could not be processed"));
   await store.durably(() => store.inTurn(() => derive(store, logger), catchUp));
   // A log that currently refuses entries must not keep the notary from starting.
-  await context.inTurn(logWriter.recover).catch((error: unknown) => {
+  await context.transact(logWriter.recover).catch((error: unknown) => {
     logger.error({ err: error }, "register steps are not yet in the log");
   });
-  await lookAgain();
-  opening.adopt(setInterval(lookAgain, interval).unref(), clearInterval);
+  await reconsiderAll();
+  opening.adopt(setInterval(reconsiderAll, interval).unref(), clearInterval);
   if (store.isShared) opening.defer(poll(rulesInterval, () => rules.refresh().then(key.checkCurrent)));
   // Whoever runs another notary copies `keys/`, so the keyring is there from the start.
   if (store.isShared && (await store.readKey()) === undefined) await context.secrets();
@@ -150,11 +148,11 @@ export async function openRegisters({
       const own = publicUrl === undefined ? ownPage(url) : undefined;
       if (own === undefined) return;
       context.rules.setPage(own);
-      const renew = async (): Promise<void> => {
+      const renew = async (tx: Transaction): Promise<void> => {
         for (const register of context.rules.registers)
-          if (context.rules.current(register).entry !== undefined) await context.rules.begin(register);
+          if (context.rules.current(register).entry !== undefined) await tx.beginRegister(register);
       };
-      await context.inTurn(renew).catch((error: unknown) => {
+      await context.transact(renew).catch((error: unknown) => {
         logger.error({ err: error }, "the register rules still name the notary's previous address");
       });
     },

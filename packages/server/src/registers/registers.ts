@@ -1,4 +1,5 @@
-/** The registers of a notary: the operations behind its HTTP routes, over one store. */
+/** The registers of a notary: the operations behind its HTTP routes, over one reader. */
+
 import type {
   ApplicationPage,
   ApplicationState,
@@ -20,6 +21,7 @@ import type { RegisterHost } from "../anchoring/ledger-config.ts";
 import { type Alerts, checkNewsIsPublic, describeNews } from "./alerts/webhooks.ts";
 import { object, refuseAsParty, type SignedAnswer, setAside, withdraw } from "./applications/answers.ts";
 import { approve, lodge, refuse } from "./applications/applications.ts";
+import { describeOutcome } from "./applications/describe.ts";
 import { publicFound, publicRecord } from "./applications/discretion.ts";
 import { type ApplicationQuery, listApplications, readForAnybody, readForOfficers } from "./applications/list.ts";
 import { type IssueCredentialOptions, type IssuedCredential, issueRecordCredential } from "./extracts/credentials.ts";
@@ -48,7 +50,7 @@ export const mostNews = 100;
 /** Maximum records per search. */
 const mostFound = 1000;
 
-/** Every method that changes a register throws as `RegisterContext.inTurn`, and NOT_FOUND for an unknown register. */
+/** Every method that changes a register throws as `RegisterContext.transact`, and NOT_FOUND for an unknown register. */
 export interface Registers {
   list(): Promise<RegisterSummary[]>;
   /** The rule file in force. @throws NOT_FOUND */
@@ -75,7 +77,7 @@ export interface Registers {
   refuse(register: string, number: number, reason: string, announce: () => Promise<void>): Promise<ApplicationState>;
   /** Signed by a required approver. @throws as `object` */
   refuseAsParty(register: string, number: number, refusal: SignedAnswer): Promise<ApplicationState>;
-  /** @throws VERIFY_SIGNATURE, MALFORMED_*, CONFLICT_EXISTS, POLICY_FORBIDDEN when the signer has no standing */
+  /** @throws VERIFY_SIGNATURE, MALFORMED_*, CONFLICT_EXISTS, POLICY_FORBIDDEN when the signer may not object */
   object(register: string, number: number, objection: SignedAnswer): Promise<ApplicationState>;
   /** @param settling its `announce` is called first; the change is made only after that resolves */
   setAside(register: string, number: number, settling: Parameters<typeof setAside>[3]): Promise<ApplicationState>;
@@ -137,7 +139,7 @@ export function createRegisters(
   notary: IssueExtractOptions["notary"],
   { follow, unfollow }: Alerts,
 ): Omit<Registers, "close" | "reachedAt" | "connectLedger"> {
-  const { store, rules: book } = context;
+  const { reader, rules: book } = context;
   return {
     list() {
       const summaries = book.registers.map(async (name): Promise<RegisterSummary> => {
@@ -145,7 +147,7 @@ export function createRegisters(
         return {
           name,
           title: rules.title,
-          records: await store.countRecords(name),
+          records: await reader.countRecords(name),
           rules: rules.hash,
           steps: Object.keys(rules.steps),
           offices: Object.keys(rules.officials),
@@ -164,23 +166,25 @@ export function createRegisters(
     },
     find: async (register, by) =>
       "parcel" in by
-        ? store.findRecords(register, [`parcel:${by.parcel}`], mostFound)
+        ? reader.findRecords(register, [`parcel:${by.parcel}`], mostFound)
         : findByHolder(context, register, by.holder, mostFound),
     async search(register, text, withNames) {
       const found = await searchRecords(context, register, text, withNames);
       return withNames ? found : publicFound(book.current(register).rules, found);
     },
     importRecords: (register, options) => importRecords(context, register, options),
-    lodge: (register, draft, values) => lodge(context, register, draft, values),
+    lodge: (register, draft, values) => lodge(context, register, draft, values).then(describeOutcome),
     application: async (register, number, forOfficers) =>
       forOfficers ? readForOfficers(context, register, number) : readForAnybody(context, register, number),
     applications: (register, query, forOfficers) => listApplications(context, register, query, forOfficers),
-    approve: (register, number, approval) => approve(context, register, number, approval),
-    refuse: (register, number, reason, announce) => refuse(context, register, number, reason, announce),
-    refuseAsParty: (register, number, refusal) => refuseAsParty(context, register, number, refusal),
-    object: (register, number, objection) => object(context, register, number, objection),
-    setAside: (register, number, settling) => setAside(context, register, number, settling),
-    withdraw: (register, number, withdrawal) => withdraw(context, register, number, withdrawal),
+    approve: (register, number, approval) => approve(context, register, number, approval).then(describeOutcome),
+    refuse: (register, number, reason, announce) =>
+      refuse(context, register, number, reason, announce).then(describeOutcome),
+    refuseAsParty: (register, number, refusal) =>
+      refuseAsParty(context, register, number, refusal).then(describeOutcome),
+    object: (register, number, objection) => object(context, register, number, objection).then(describeOutcome),
+    setAside: (register, number, settling) => setAside(context, register, number, settling).then(describeOutcome),
+    withdraw: (register, number, withdrawal) => withdraw(context, register, number, withdrawal).then(describeOutcome),
     takeOrder: (register, order) => takeOrder(context, register, order),
     readOrder: (register, number) => readOrder(context, register, number),
     endOrder: (register, number, withdrawal) => endOrder(context, register, number, withdrawal),
@@ -191,7 +195,7 @@ export function createRegisters(
     title: (register) => book.current(register).rules.title,
     async news(register, which, base, forOfficers = false) {
       if (!forOfficers) checkNewsIsPublic(context, register);
-      const items = await store.listNews(register, which, mostNews);
+      const items = await reader.listNews(register, which, mostNews);
       return Promise.all(items.map((item) => describeNews(context, item, base)));
     },
     follow,

@@ -1,4 +1,5 @@
 /** Two notaries that share a register on a ledger, and do the same at the same moment. */
+
 import assert from "node:assert/strict";
 import { join } from "node:path";
 import { type TestContext, test } from "node:test";
@@ -12,10 +13,12 @@ import { connectLedger } from "./rules/ledger-connection.ts";
 import { createRuleRenewals } from "./rules/ledger-renewal.ts";
 import { proposeRenewal } from "./rules/proposals.ts";
 import { openRegisterStore } from "./sqlite/store.ts";
-import type { RegisterContext } from "./state/context.ts";
+import type { RegisterContext, Transaction } from "./state/context.ts";
 import { createRecordLocks } from "./state/locks.ts";
 import type { RegisterLogWriter } from "./state/log-writer.ts";
+import { createReader } from "./state/reader.ts";
 import { openRuleBook } from "./state/rule-book.ts";
+import { createWriter } from "./state/writer.ts";
 import type { RegisterStore } from "./store.ts";
 
 const logger = pino({ level: "silent" });
@@ -37,7 +40,7 @@ async function openContexts(
 ): Promise<{ store: RegisterStore; contexts: readonly [RegisterContext, RegisterContext] }> {
   const store = openRegisterStore(join(temporaryFolder(t), "registers.db"));
   t.after(() => store.close());
-  const [turns, keeper] = [createRecordLocks(), person().party];
+  const [locks, keeper] = [createRecordLocks(), person().party];
   let entry = 0;
   const open = async (): Promise<RegisterContext> => {
     const record: RegisterLogWriter["record"] = async (events) => {
@@ -47,8 +50,10 @@ async function openContexts(
       await rules.refresh();
     };
     const rules = await openRuleBook({ store, logWriter: { record } as RegisterLogWriter }, keeper);
-    const inTurn: RegisterContext["inTurn"] = (change) => turns.run(() => rules.refresh().then(change));
-    return { store, rules, now: () => 1_800_000_000, inTurn } as unknown as RegisterContext;
+    const reads = { reader: createReader(store), rules, now: () => 1_800_000_000 };
+    const tx = { ...reads, ...createWriter(store, { record } as RegisterLogWriter, rules) } as unknown as Transaction;
+    const transact: RegisterContext["transact"] = (change) => locks.run(() => rules.refresh().then(() => change(tx)));
+    return { ...reads, transact } as unknown as RegisterContext;
   };
   return { store, contexts: [await open(), await open()] };
 }
@@ -56,11 +61,11 @@ async function openContexts(
 test("rules that two notaries bring into force at the same moment are registered once", async (t) => {
   const { store, contexts } = await openContexts(t);
   const [memory, meet] = [createMemoryRegisterLedger(), meeting()];
-  const [{ rules, inTurn }] = contexts;
+  const [{ rules, transact }] = contexts;
   rules.setLedger("land", memory.address);
-  const { text, rules: first } = await inTurn(() => rules.begin("land"));
+  const { text, rules: first } = await transact((tx) => tx.beginRegister("land"));
   await memory.follow(first);
-  await proposeRenewal(contexts[0], "land", newVersion(text, first.version + 1, {}));
+  await transact((tx) => proposeRenewal(tx, "land", newVersion(text, first.version + 1, {})));
   await contexts[1].rules.refresh();
   const notaries = contexts.map((context) => {
     const ledger: RegisterLedger = { ...memory, follow: (next) => memory.follow(next).then(meet) };

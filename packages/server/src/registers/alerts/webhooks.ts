@@ -3,15 +3,16 @@
  * Standard Webhooks 1.0, retried for three days, and delivered in order to each follower. Most fraud can be stopped
  * while the application is still pending.
  */
+
 import { createHmac, randomBytes, timingSafeEqual } from "node:crypto";
 import { AttestryError, encodeBase64, encodeBase64Url, encodeUtf8 } from "@attestry/core";
 import type { NewFollow, RegisterNews } from "@attestry/core/client";
-import { parseStep } from "@attestry/core/register";
 import type { Logger } from "pino";
 import { isoTime } from "../../system/iso-time.ts";
 import { isPublicStep } from "../applications/discretion.ts";
-import type { Delivery, NewsItem } from "../news-store.ts";
-import { noRecord, type RegisterContext } from "../state/context.ts";
+import type { Delivery, NewsItem, NewsStore } from "../news-store.ts";
+import { noRecord, type ReadContext } from "../state/context.ts";
+import type { RegisterStore } from "../store.ts";
 import { type OwnNetworks, type Posted, postToStranger } from "./public-address.ts";
 
 export interface Alerts {
@@ -29,7 +30,9 @@ export interface Alerts {
 }
 
 export interface AlertsContext {
-  readonly context: RegisterContext;
+  readonly context: ReadContext;
+  /** Subscriptions and deliveries, which are no part of a register's state. */
+  readonly store: NewsStore & Pick<RegisterStore, "durably">;
   /** Private networks that webhooks may also be sent to. */
   readonly own: OwnNetworks;
   /** The notary's public address. */
@@ -46,8 +49,8 @@ const longestTry = 30;
 const atOnce = 256;
 const mostFollows = 100_000;
 
-export function createAlerts({ context, own, base, logger }: AlertsContext): Alerts {
-  const { store, now } = context;
+export function createAlerts({ context, store, own, base, logger }: AlertsContext): Alerts {
+  const { reader, now } = context;
   const stopping = new AbortController();
   let timer: NodeJS.Timeout | undefined;
   let planned = Number.POSITIVE_INFINITY; // when the timer ends
@@ -141,7 +144,7 @@ export function createAlerts({ context, own, base, logger }: AlertsContext): Ale
   return {
     async follow(register, url, record) {
       checkNewsIsPublic(context, register);
-      if (record !== undefined && (await store.readRecord(register, record)) === undefined)
+      if (record !== undefined && (await reader.readRecord(register, record)) === undefined)
         throw noRecord(register, record);
       if ((await store.countFollows()) >= mostFollows)
         throw new AttestryError("POLICY_TOO_LARGE", "This notary has reached its limit of register subscriptions.");
@@ -184,7 +187,7 @@ export function createAlerts({ context, own, base, logger }: AlertsContext): Ale
  * Where the law seals the link between two records, application events would reveal it.
  * @throws NOT_FOUND, POLICY_FORBIDDEN when the register's applications are not public
  */
-export function checkNewsIsPublic({ rules: book }: RegisterContext, register: string): void {
+export function checkNewsIsPublic({ rules: book }: ReadContext, register: string): void {
   const { rules } = book.current(register);
   if (Object.keys(rules.steps).every((name) => isPublicStep(rules, name))) return;
   const message = `Applications to the register "${register}" are visible only to the parties.`;
@@ -192,9 +195,9 @@ export function checkNewsIsPublic({ rules: book }: RegisterContext, register: st
 }
 
 /** Its public fields. */
-export async function describeNews({ store }: RegisterContext, item: NewsItem, base: string): Promise<RegisterNews> {
+export async function describeNews({ reader }: ReadContext, item: NewsItem, base: string): Promise<RegisterNews> {
   const { id, register, record, application, state, reason, time } = item;
-  const kept = await store.readApplication(register, application);
+  const found = await reader.readApplication(register, application);
   const at = `${base}/registers/${encodeURIComponent(register)}`;
   return {
     id,
@@ -202,7 +205,7 @@ export async function describeNews({ store }: RegisterContext, item: NewsItem, b
     register,
     record,
     application,
-    step: kept === undefined ? "" : parseStep(kept.step).name,
+    step: found?.step.name ?? "",
     ...(reason !== "" && { reason }),
     time: isoTime(time),
     link: `${at}/applications/${application}`,

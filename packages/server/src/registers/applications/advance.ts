@@ -1,10 +1,7 @@
 /** Decides an application by the rules, and acts on the decision: it waits, is refused, goes to the ledger, or is registered. */
-import { encodeHex, sha256 } from "@attestry/core";
-import type { ApplicationState } from "@attestry/core/client";
 import {
   type Decision,
   encodeRegisteredStep,
-  parseStep,
   type Question,
   type RecordState,
   type Rules,
@@ -12,127 +9,127 @@ import {
   recordsOf,
   type Step,
   signApproval,
+  type WrittenApproval,
   writeApproval,
 } from "@attestry/core/register";
-import { type Asked, awaitsLedger, type Taken } from "../ledger/ledgers.ts";
-import { lockKeysOf, type RegisterContext } from "../state/context.ts";
-import type { Application, KeptApproval, Secret } from "../store.ts";
+import type { Asked, Taken } from "../ledger/ledgers.ts";
+import { type Application, hashOf, isDecided, isPending, type Status, transition } from "../state/application.ts";
+import { lockKeysOf, type ReadContext, type Transaction } from "../state/context.ts";
+import { submittedMessage } from "../state/reader.ts";
+import type { Secret } from "../store.ts";
 import { signedBy } from "./approvals.ts";
 import { followCourt } from "./court-steps.ts";
-import { isDecided, outlookOf, stateOf } from "./describe.ts";
 import { createEvaluator, isUnsigned } from "./evaluator.ts";
 import { ordersBehind } from "./orders-in-force.ts";
 
+/** An application after an operation on it. */
+export interface Outcome {
+  readonly application: Application;
+  /** Why it waits or is refused, if the rules have just said so. */
+  readonly decision?: Decision;
+}
+
 /**
- * Re-evaluates waiting applications, of the register or of some records: time limits expire, and earlier applications
+ * Re-evaluates pending applications, of the register or of some records: time limits expire, and earlier applications
  * may have been decided.
  */
-export async function reconsider(
-  context: RegisterContext,
-  register: string,
-  records?: readonly string[],
-): Promise<void> {
-  for (const { number } of await context.store.listWaiting(register, records)) {
-    const application = await context.store.readApplication(register, number);
-    if (application?.state === "waiting") await advance(context, application);
+export async function reconsider(tx: Transaction, register: string, records?: readonly string[]): Promise<void> {
+  for (const { number } of await tx.reader.listWaiting(register, records)) {
+    const application = await tx.reader.readApplication(register, number); // an earlier one may have changed it
+    if (application !== undefined && isPending(application)) await advance(tx, application);
   }
 }
 
 /** Others may have waited for a step that is decided now. */
-export async function reconsiderAfter(context: RegisterContext, step: Step): Promise<void> {
+export async function reconsiderAfter(tx: Transaction, step: Step): Promise<void> {
   // On a ledger others may have waited for the same land, too.
   const opensLand = step.ledger !== undefined && lockKeysOf(step) === undefined;
-  await reconsider(context, step.register, opensLand ? undefined : recordsOf(step));
+  await reconsider(tx, step.register, opensLand ? undefined : recordsOf(step));
 }
 
-/** Evaluates the application now and acts on the result. Only within `RegisterContext.inTurn`. */
-export async function advance(context: RegisterContext, application: Application): Promise<ApplicationState> {
-  const state = await advanceAlone(context, application);
-  if (isDecided(state)) await reconsiderAfter(context, parseStep(application.step));
-  return state;
+/** Evaluates the application now and acts on the result. */
+export async function advance(tx: Transaction, application: Application): Promise<Outcome> {
+  const outcome = await advanceAlone(tx, application);
+  if (isDecided(outcome.application)) await reconsiderAfter(tx, application.step);
+  return outcome;
 }
 
-/**
- * As `advance`, but skips the applications that waited for it: for a turn that covers only this application's records.
- */
-export async function advanceAlone(context: RegisterContext, application: Application): Promise<ApplicationState> {
-  const { register, number, step: bytes } = application;
-  const { rules } = context.rules.current(register);
-  const step = parseStep(bytes);
-  if (application.reason === awaitsLedger) {
-    const status = await context.ledgers.take(askLedger(context, rules, application));
-    if (status === "underway") return stateOf(application);
-    if (status !== "void") return enter(context, rules, application, status);
+/** As `advance`, but skips the applications that waited for it: for a transaction that locks only its own records. */
+export async function advanceAlone(tx: Transaction, application: Application): Promise<Outcome> {
+  const { register, number, step } = application;
+  const { rules } = tx.rules.current(register);
+  if (application.state === "submitted") {
+    const status = await tx.ledgers.take(askLedger(tx, rules, application));
+    if (status === "underway") return { application };
+    if (status !== "void") return registerStep(tx, rules, application, status);
   }
-  const { approvals, decision, entered } = await decide(context, rules, application);
-  if (decision.decision === "register") {
-    if (step.ledger === undefined) {
-      const taken = { decision, approvals: approvals.map(readApproval), entered };
-      return enter(context, rules, { ...application, approvals }, taken);
-    }
-    const underway: Application = { ...application, approvals, state: "waiting", reason: awaitsLedger };
-    await context.store.putApplication(underway);
-    context.ledgers.wake(register, number); // nothing leaves before the approvals are stored
-    return stateOf(underway);
+  const { approvals, decision, entered } = await decide(tx, rules, application);
+  if (decision.decision !== "register") {
+    if (decision.decision === "wait") tx.ledgers.announce(rules, step);
+    return { application: await tx.putApplication(application, statusOf(decision)), decision };
   }
-  if (decision.decision === "wait") context.ledgers.announce(rules, step);
-  const isOver = decision.decision === "refuse" && !isUnsigned(decision);
-  const state = isOver ? "refused" : decision.decision === "wait" ? "waiting" : "received";
-  const decided: Application = { ...application, state, reason: decision.message };
-  await context.store.putApplication(decided);
-  return { ...stateOf(decided), ...outlookOf(decision) };
+  const approved = { ...application, approvals };
+  if (step.ledger === undefined)
+    return registerStep(tx, rules, approved, { decision, approvals: approvals.map(readApproval), entered });
+  const submitted = await tx.putApplication(approved, {
+    state: "submitted",
+    code: "ALLOWED",
+    message: submittedMessage,
+  });
+  tx.ledgers.wake(register, number); // nothing is sent before the approvals are stored
+  return { application: submitted };
 }
 
-/** Registers the step in the log, with any steps that a court's step entails. Only within `RegisterContext.inTurn`. */
-async function enter(
-  context: RegisterContext,
-  rules: Rules,
-  application: Application,
-  taken: Taken,
-): Promise<ApplicationState> {
-  const { register, number, step: bytes } = application;
-  const step = parseStep(bytes);
-  const { decision, approvals: signed, entered } = taken;
+function statusOf(decision: Exclude<Decision, { decision: "register" }>): Status {
+  const state = decision.decision === "wait" ? "waiting" : isUnsigned(decision) ? "received" : "refused";
+  return { state, code: decision.reason, message: decision.message };
+}
+
+/** Registers the step in the log, with any steps that a court's step entails. */
+async function registerStep(tx: Transaction, rules: Rules, application: Application, taken: Taken): Promise<Outcome> {
+  const { register, number, step, bytes, state, message } = application;
+  const { decision, approvals, entered } = taken;
   const after = [decision.record, ...decision.others];
-  const orders = await ordersBehind(context.store, step);
-  const body = encodeRegisteredStep({ step: bytes, approvals: signed, orders, entered });
-  await context.store.putApplication({ ...application, state: "waiting" });
-  if (decision.others.length > 0) await passOnFollows(context, step, decision.others);
-  const followed = await followCourt(context, { bytes, approvals: signed, after: decision.record });
-  const events = [
+  const body = encodeRegisteredStep({ step: bytes, approvals, orders: await ordersBehind(tx.reader, step), entered });
+  // The approvals are stored first, so that the step is registered after a crash too.
+  const allowed = await tx.putApplication(application, {
+    state: state === "submitted" ? state : "waiting",
+    code: "ALLOWED",
+    message,
+  });
+  if (decision.others.length > 0) await passOnFollows(tx, step, decision.others);
+  const followed = await followCourt(tx, { application, approvals, after: decision.record });
+  const steps = [
     { kind: "step" as const, register, number, body, after },
     ...followed.flatMap(({ event }) => event ?? []),
   ];
-  await context.logWriter.record(events, await carryNames(context, rules, step));
-  for (const one of followed) await reconsider(context, one.register, [one.number]);
-  return stateOf({ ...application, state: "registered", reason: followed.map(({ message }) => message).join(" ") });
+  await tx.registerSteps(steps, await carryNames(tx, rules, step));
+  for (const one of followed) await reconsider(tx, one.register, [one.number]);
+  const effects = followed.map((one) => one.message).join(" ");
+  return { application: transition(allowed, { state: "registered", code: "ALLOWED", message: effects }) };
 }
 
 /**
  * For a ledger that has newer rules than the register: registers the steps that it accepted under the old rules before
- * the new ones take effect here. All other steps in flight are decided under the new rules. Only within
- * `RegisterContext.inTurn`.
+ * the new ones take effect here. All other submitted steps are decided under the new rules.
  */
-export async function concludeSent(context: RegisterContext, register: string): Promise<void> {
-  const { rules } = context.rules.current(register);
-  for (const { number } of await context.store.listWaiting(register)) {
-    const application = await context.store.readApplication(register, number);
-    if (application?.state !== "waiting" || application.reason !== awaitsLedger) continue;
-    const taken = await context.ledgers.conclude(askLedger(context, rules, application));
-    if (taken !== "void") await enter(context, rules, application, taken);
-    else await context.store.putApplication({ ...application, reason: "The rules of the register have changed." });
+export async function concludeSubmitted(tx: Transaction, register: string): Promise<void> {
+  const { rules } = tx.rules.current(register);
+  const message = "The rules of the register have changed.";
+  for (const { number } of await tx.reader.listWaiting(register)) {
+    const application = await tx.reader.readApplication(register, number);
+    if (application?.state !== "submitted") continue;
+    const taken = await tx.ledgers.conclude(askLedger(tx, rules, application));
+    if (taken !== "void") await registerStep(tx, rules, application, taken);
+    else await tx.putApplication(application, { state: "waiting", code: "RULES_CHANGED", message });
   }
 }
 
 /** The followers of a title that is split or merged also follow its successors. */
-function passOnFollows(
-  { store }: RegisterContext,
-  { register, record }: Step,
-  others: readonly RecordState[],
-): Promise<void> {
+function passOnFollows(tx: Transaction, { register, record }: Step, others: readonly RecordState[]): Promise<void> {
   const isNew = ({ version }: RecordState): boolean => version === 1;
   const numbers = (records: readonly RecordState[]): string[] => records.map(({ number }) => number);
-  return store.passOnFollows(
+  return tx.passOnFollows(
     register,
     [record, ...numbers(others.filter((one) => !isNew(one)))],
     numbers(others.filter(isNew)),
@@ -140,47 +137,43 @@ function passOnFollows(
 }
 
 interface Decided {
-  readonly approvals: readonly KeptApproval[];
+  readonly approvals: readonly WrittenApproval[];
   readonly decision: Decision;
   readonly entered: number;
 }
 
 /** The notary approves if the rules accept its approval and nothing else is missing. */
-async function decide(
-  context: RegisterContext,
-  rules: Rules,
-  { step: bytes, approvals }: Application,
-): Promise<Decided> {
+async function decide(context: ReadContext, rules: Rules, application: Application): Promise<Decided> {
+  const { step, approvals } = application;
   const entered = context.now();
-  const step = parseStep(bytes);
   const signed = signedBy(approvals);
   const evaluator = createEvaluator({ ...context, now: () => entered }, rules);
   const decision = await evaluator.ask(step, signed);
-  const isForKeeper = decision.decision === "wait" && decision.missing.some(({ as }) => as === "keeper");
-  if (!isForKeeper) return { approvals, decision, entered };
+  const needsNotary = decision.decision === "wait" && decision.missing.some(({ as }) => as === "keeper");
+  if (!needsNotary) return { approvals, decision, entered };
   const withOwn = await evaluator.ask(step, { ...signed, approvals: [...signed.approvals, context.notaryParty] });
   if (withOwn.decision !== "register") return { approvals, decision, entered };
-  return { approvals: [...approvals, await approveAsNotary(context, bytes)], decision: withOwn, entered };
+  return { approvals: [...approvals, await approveAsNotary(context, application)], decision: withOwn, entered };
 }
 
-function askLedger(context: RegisterContext, rules: Rules, { number, step: bytes, approvals }: Application): Asked {
-  const step = parseStep(bytes);
+function askLedger(context: ReadContext, rules: Rules, { number, step, bytes, approvals }: Application): Asked {
   const question = (now: number): Promise<Question> =>
     createEvaluator({ ...context, now: () => now }, rules).question(step, signedBy(approvals), true);
-  return { application: number, step: bytes, approvals: approvals.map(readApproval), question };
+  return { application: number, step, bytes, approvals: approvals.map(readApproval), question };
 }
 
-export async function approveAsNotary({ issuer }: RegisterContext, step: Uint8Array): Promise<KeptApproval> {
-  return writeApproval(await signApproval(encodeHex(sha256(step)), issuer.signer));
+export async function approveAsNotary({ issuer }: ReadContext, application: Application): Promise<WrittenApproval> {
+  return writeApproval(await signApproval(hashOf(application), issuer.signer));
 }
 
-/** When a key replaces a name, the name is kept. */
-async function carryNames(context: RegisterContext, rules: Rules, { name, change }: Step): Promise<Secret[]> {
+/** When a key replaces a name, the name is carried over to the key. */
+async function carryNames(context: ReadContext, rules: Rules, { name, change }: Step): Promise<Secret[]> {
   if (rules.steps[name]?.replaces !== true) return [];
   const secrets = await context.secrets();
-  const opened = await secrets.open(change.flatMap((one) => (one.verb === "move" ? [one.from.party] : [])));
-  return change.flatMap((one) => {
-    const known = one.verb === "move" ? opened(one.from.party)?.value : undefined;
-    return one.verb === "move" && known !== undefined ? [secrets.sealName(one.to.party, known)] : [];
+  const moves = change.filter((one) => one.verb === "move");
+  const opened = await secrets.open(moves.map(({ from }) => from.party));
+  return moves.flatMap(({ from, to }) => {
+    const known = opened(from.party)?.value;
+    return known === undefined ? [] : [secrets.sealName(to.party, known)];
   });
 }

@@ -2,25 +2,25 @@
  * Responses to an application other than approval: objection, refusal and withdrawal. Each is signed with its author's
  * key.
  */
-import { AttestryError, encodeHex, sha256 } from "@attestry/core";
-import type { ApplicationState } from "@attestry/core/client";
+
+import { AttestryError } from "@attestry/core";
 import {
   type AnswerKind,
   answerHash,
   checkApprovals,
   isByName,
   type Party,
-  parseStep,
   partiesOf as partiesOn,
   partyOf,
   readApproval,
   recordsOf,
 } from "@attestry/core/register";
-import type { RegisterContext } from "../state/context.ts";
-import type { Application, KeptApproval, Objection } from "../store.ts";
-import { advance } from "./advance.ts";
+import { type Application, hashOf } from "../state/application.ts";
+import type { ReadContext, RegisterContext, Transaction } from "../state/context.ts";
+import type { KeptApproval, Objection } from "../store.ts";
+import { advance, type Outcome } from "./advance.ts";
 import { end, findOpen } from "./applications.ts";
-import { partiesOf } from "./approvals.ts";
+import { signersOf } from "./approvals.ts";
 import { canApprove } from "./describe.ts";
 import { createEvaluator } from "./evaluator.ts";
 
@@ -36,25 +36,25 @@ const maxObjections = 64;
  * Objects to an application. It then waits until the objection is withdrawn, dismissed by a registrar, or overruled by
  * a court.
  * @throws VERIFY_SIGNATURE, MALFORMED_STEP, NOT_FOUND, CONFLICT_EXISTS when it is already decided, POLICY_FORBIDDEN
- * when the signer has no standing
+ * when the signer may not object
  */
 export function object(
   context: RegisterContext,
   register: string,
   number: number,
   answer: SignedAnswer,
-): Promise<ApplicationState> {
-  return context.inTurn(async () => {
-    const application = await findOpen(context, register, number);
-    const party = await checkAnswer(context, application, "objection", answer);
-    await checkMayObject(context, application, party);
-    const { store, now } = context;
-    const others = (await store.listObjections(register, number)).filter((one) => one.party !== party);
+): Promise<Outcome> {
+  return context.transact(async (tx) => {
+    const application = await findOpen(tx, register, number);
+    const party = await checkAnswer(tx, application, "objection", answer);
+    await checkMayObject(tx, application, party);
+    const { reader, now } = tx;
+    const others = (await reader.listObjections(register, number)).filter((one) => one.party !== party);
     if (others.length >= maxObjections)
       throw new AttestryError("POLICY_TOO_LARGE", `An application can have at most ${maxObjections} objections.`);
     const { reason, signed } = answer;
-    await store.putObjection({ register, application: number, party, reason, time: now(), signed, settled: undefined });
-    return advance(context, application);
+    await tx.putObjection({ register, application: number, party, reason, time: now(), signed, settled: undefined });
+    return advance(tx, application);
   });
 }
 
@@ -67,18 +67,15 @@ export function refuseAsParty(
   register: string,
   number: number,
   answer: SignedAnswer,
-): Promise<ApplicationState> {
-  return context.inTurn(async () => {
-    const application = await findOpen(context, register, number);
-    const party = await checkAnswer(context, application, "refusal", answer);
-    const { rules } = context.rules.current(register);
-    const decision = await createEvaluator(context, rules).ask(
-      parseStep(application.step),
-      partiesOf(application.approvals),
-    );
+): Promise<Outcome> {
+  return context.transact(async (tx) => {
+    const application = await findOpen(tx, register, number);
+    const party = await checkAnswer(tx, application, "refusal", answer);
+    const { rules } = tx.rules.current(register);
+    const decision = await createEvaluator(tx, rules).ask(application.step, signersOf(application.approvals));
     if (decision.decision !== "wait" || !canApprove(party, decision.missing, rules))
       throw new AttestryError("POLICY_FORBIDDEN", "Only a required approver can refuse the application.");
-    return end(context, application, answer.reason);
+    return end(tx, application, "REFUSED_BY_PARTY", answer.reason);
   });
 }
 
@@ -88,13 +85,13 @@ export function withdraw(
   register: string,
   number: number,
   answer: SignedAnswer,
-): Promise<ApplicationState> {
-  return context.inTurn(async () => {
-    const application = await findOpen(context, register, number);
-    const party = await checkAnswer(context, application, "withdrawal", answer);
-    if (party === parseStep(application.step).applicant)
-      return end(context, application, `The applicant has withdrawn it: ${answer.reason}`);
-    if (await settleObjection(context, application, party, answer.reason)) return advance(context, application);
+): Promise<Outcome> {
+  return context.transact(async (tx) => {
+    const application = await findOpen(tx, register, number);
+    const party = await checkAnswer(tx, application, "withdrawal", answer);
+    if (party === application.step.applicant)
+      return end(tx, application, "WITHDRAWN", `The applicant has withdrawn it: ${answer.reason}`);
+    if (await settleObjection(tx, application, party, answer.reason)) return advance(tx, application);
     throw new AttestryError("POLICY_FORBIDDEN", "Only the applicant can withdraw an application.");
   });
 }
@@ -113,27 +110,27 @@ export function setAside(
     reason,
     announce,
   }: { readonly party: Party; readonly reason: string; readonly announce: () => Promise<void> },
-): Promise<ApplicationState> {
-  return context.inTurn(async () => {
-    const application = await findOpen(context, register, number);
-    if ((await findObjection(context, application, party)) === undefined)
+): Promise<Outcome> {
+  return context.transact(async (tx) => {
+    const application = await findOpen(tx, register, number);
+    if ((await findObjection(tx, application, party)) === undefined)
       throw new AttestryError("NOT_FOUND", `Application ${number} has no objection signed with that key.`);
     await announce();
-    await settleObjection(context, application, party, reason);
-    return advance(context, application);
+    await settleObjection(tx, application, party, reason);
+    return advance(tx, application);
   });
 }
 
 /** The signer of the answer. */
 async function checkAnswer(
-  { rules }: RegisterContext,
-  { register, step }: Application,
+  { rules }: ReadContext,
+  application: Application,
   kind: AnswerKind,
   { reason, signed }: SignedAnswer,
 ): Promise<Party> {
   const approval = readApproval(signed);
-  const hash = answerHash({ kind, about: encodeHex(sha256(step)), reason });
-  await checkApprovals(hash, [approval], rules.current(register).rules.page);
+  const hash = answerHash({ kind, about: hashOf(application), reason });
+  await checkApprovals(hash, [approval], rules.current(application.register).rules.page);
   return partyOf(approval.key);
 }
 
@@ -142,13 +139,12 @@ async function checkAnswer(
  * name, no key can prove to be that holder, so everybody may object.
  */
 async function checkMayObject(
-  { store, rules }: RegisterContext,
-  { register, step: bytes }: Application,
+  { reader, rules }: ReadContext,
+  { register, step }: Application,
   party: Party,
 ): Promise<void> {
-  const step = parseStep(bytes);
   const { notice = 0 } = rules.current(register).rules.steps[step.name] ?? {};
-  const records = await store.readRecords(register, recordsOf(step));
+  const records = await reader.readRecords(register, recordsOf(step));
   const parties = records.flatMap((record) => [...partiesOn(record)]);
   if (notice > 0 || parties.includes(party) || parties.some(isByName)) return;
   const message = "Only somebody with a right in the record can object to this step. Write to the registrar instead.";
@@ -156,21 +152,23 @@ async function checkMayObject(
 }
 
 async function findObjection(
-  { store }: RegisterContext,
+  { reader }: ReadContext,
   { register, number }: Application,
   party: Party,
 ): Promise<Objection | undefined> {
-  return (await store.listObjections(register, number)).find((one) => one.party === party && one.settled === undefined);
+  return (await reader.listObjections(register, number)).find(
+    (one) => one.party === party && one.settled === undefined,
+  );
 }
 
 async function settleObjection(
-  context: RegisterContext,
+  tx: Transaction,
   application: Application,
   party: Party,
   reason: string,
 ): Promise<boolean> {
-  const objection = await findObjection(context, application, party);
+  const objection = await findObjection(tx, application, party);
   if (objection === undefined) return false;
-  await context.store.putObjection({ ...objection, settled: reason });
+  await tx.putObjection({ ...objection, settled: reason });
   return true;
 }

@@ -1,5 +1,4 @@
-import { liftsOf, type Party, partyOf, readApproval } from "@attestry/core/register";
-import type { KeptApproval } from "../store.ts";
+import { liftsOf, type Party, partyOf, readApproval, type WrittenApproval } from "@attestry/core/register";
 
 /** Approvals as input to the engine: who signed, and which blocking entries they waive for the step. */
 export interface Signed {
@@ -7,12 +6,11 @@ export interface Signed {
   readonly lifts?: ReadonlyMap<Party, readonly string[]> | undefined;
 }
 
-export function signedBy(approvals: readonly KeptApproval[]): Signed {
+export function signedBy(approvals: readonly WrittenApproval[]): Signed {
   const isLifting = approvals.some(({ lifts }) => lifts !== undefined);
-  return { approvals: partiesOf(approvals), ...(isLifting && { lifts: liftsOf(approvals.map(readApproval)) }) };
+  return { approvals: signersOf(approvals), ...(isLifting && { lifts: liftsOf(approvals.map(readApproval)) }) };
 }
 
-/** The signer. */
-export function partiesOf(approvals: readonly KeptApproval[]): Party[] {
+export function signersOf(approvals: readonly WrittenApproval[]): Party[] {
   return approvals.map((approval) => partyOf(readApproval(approval).key));
 }

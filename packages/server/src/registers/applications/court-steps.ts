@@ -3,9 +3,11 @@
  * frozen, and unfrozen when the order is set aside. Both steps enter the log together, so neither exists without the
  * other.
  */
-import { AttestryError, encodeHex, sha256 } from "@attestry/core";
+
+import { AttestryError } from "@attestry/core";
 import {
   type Approval,
+  changeHash,
   commitStep,
   decide,
   encodeRegisteredStep,
@@ -15,20 +17,20 @@ import {
   isForOthers,
   type OrderedStep,
   orderedBy,
-  parseStep,
   partyOf,
   type RecordState,
   type Step,
   signApproval,
   writeApproval,
 } from "@attestry/core/register";
-import { noRecord, type RegisterContext } from "../state/context.ts";
+import { type Application, createApplication, hashOf, type Status } from "../state/application.ts";
+import { noRecord, type ReadContext, type Transaction } from "../state/context.ts";
 import type { NewEvent } from "../state/log-writer.ts";
 import { createEvaluator } from "./evaluator.ts";
 
 /** A step of the court's register that is about to be registered. */
 export interface CourtStep {
-  readonly bytes: Uint8Array;
+  readonly application: Application;
   readonly approvals: readonly Approval[];
   /** The order's record after it. */
   readonly after: RecordState;
@@ -45,7 +47,7 @@ export interface Followed {
 }
 
 /** Refuses an order on a record that cannot be frozen, before anybody signs it. @throws NOT_FOUND, MALFORMED_STEP */
-export async function checkNamed({ store, rules: book }: RegisterContext, step: Step): Promise<void> {
+export async function checkFreezable({ reader, rules: book }: ReadContext, step: Step): Promise<void> {
   if (!isForOthers(step)) return;
   for (const change of step.change) {
     if (change.verb !== "link" || change.kind !== "freeze") continue;
@@ -54,7 +56,7 @@ export async function checkNamed({ store, rules: book }: RegisterContext, step: 
       throw new AttestryError("MALFORMED_STEP", 'Write what the order freezes as REGISTER/NUMBER, like "land/4711".');
     const { register, number } = named;
     const { rules } = book.current(register);
-    const record = await store.readRecord(register, number);
+    const record = await reader.readRecord(register, number);
     if (record === undefined) throw noRecord(register, number);
     if (rules.steps["freeze"]?.from.includes(record.state)) continue;
     const why = rules.steps["freeze"] === undefined ? "its register has no freeze step" : `it is ${record.state}`;
@@ -62,29 +64,33 @@ export async function checkNamed({ store, rules: book }: RegisterContext, step: 
   }
 }
 
-/** Only within `RegisterContext.inTurn`, in a turn that waits for all others (`lockKeysOf`). */
-export async function followCourt(context: RegisterContext, court: CourtStep): Promise<Followed[]> {
-  const step = parseStep(court.bytes);
+/** The transaction must have all registers to itself (`lockKeysOf`). */
+export async function followCourt(tx: Transaction, court: CourtStep): Promise<Followed[]> {
+  const { step } = court.application;
   const followed: Followed[] = [];
   if (!isForOthers(step)) return followed;
   for (const { register, number } of frozenBy(court.after.links)) {
-    const record = await context.store.readRecord(register, number);
+    const record = await tx.reader.readRecord(register, number);
     const wanted = record && orderedBy(step, record);
     if (record === undefined) continue;
-    if (wanted !== undefined) followed.push(await follow(context, court, record, wanted));
-    else if (court.after.state === "ended") followed.push(...(await forget(context, court.after, record)));
+    if (wanted !== undefined) followed.push(await follow(tx, court, record, wanted));
+    else if (court.after.state === "ended") followed.push(...(await refuseFreezes(tx, court.after, record)));
   }
   return followed;
 }
 
 /** An ended order freezes nothing, even if somebody still signs it. */
-async function forget({ store }: RegisterContext, order: RecordState, record: RecordState): Promise<Followed[]> {
+async function refuseFreezes(tx: Transaction, order: RecordState, record: RecordState): Promise<Followed[]> {
   const { register, number } = record;
-  const waiting = (await store.listWaiting(register, [number])).filter(({ step }) =>
-    isAboutFreeze(parseStep(step).change, order, record),
+  const waiting = (await tx.reader.listWaiting(register, [number])).filter(({ step }) =>
+    isAboutFreeze(step.change, order, record),
   );
   for (const one of waiting)
-    await store.putApplication({ ...one, state: "refused", reason: `The order ${order.number} has ended.` });
+    await tx.putApplication(one, {
+      state: "refused",
+      code: "ORDER_ENDED",
+      message: `The order ${order.number} has ended.`,
+    });
   return waiting.map(() => ({
     register,
     number,
@@ -94,17 +100,17 @@ async function forget({ store }: RegisterContext, order: RecordState, record: Re
 }
 
 async function follow(
-  context: RegisterContext,
+  tx: Transaction,
   court: CourtStep,
   { register, number, version }: RecordState,
   { name, change, order }: OrderedStep,
 ): Promise<Followed> {
-  const { store, issuer, notaryParty } = context;
-  const { rules } = await context.rules.begin(register);
-  const evaluator = createEvaluator(context, rules);
-  const made = await findMade(context, register, number, change);
-  const at = made ?? { number: (await store.lastNumber(register)) + 1, time: context.now() };
-  const instruments = [encodeHex(sha256(court.bytes)), ...parseStep(court.bytes).instruments.slice(0, 255)];
+  const { reader, issuer, notaryParty } = tx;
+  const { rules } = await tx.beginRegister(register);
+  const evaluator = createEvaluator(tx, rules);
+  const made = await findMade(tx, register, number, change);
+  const at = made ?? { number: (await reader.lastNumber(register)) + 1, time: tx.now() };
+  const instruments = [hashOf(court.application), ...court.application.step.instruments.slice(0, 255)];
   const draft = {
     register,
     rules: rules.hash,
@@ -118,21 +124,24 @@ async function follow(
   };
   const step = commitStep(await evaluator.question(draft, []));
   const bytes = encodeStep(step);
-  const approval = await signApproval(encodeHex(sha256(bytes)), issuer.signer);
+  const application = createApplication(step, bytes);
+  const approval = await signApproval(hashOf(application), issuer.signer);
   const question = await evaluator.question(step, [notaryParty]);
   const sealed = { order, approvals: court.approvals.map(({ key }) => partyOf(key)), state: "in force" as const };
   const decision = decide({ ...question, orders: [...(question.orders ?? []), sealed] });
   const isOver = decision.decision === "refuse";
-  const reason = decision.decision === "register" ? "" : decision.message;
-  const about = { register, record: number, ...at, step: bytes, approvals: [writeApproval(approval)] };
-  await store.putApplication({ ...about, state: isOver ? "refused" : "waiting", reason });
+  const status: Status =
+    decision.decision === "register"
+      ? { state: "waiting", code: "ALLOWED", message: "" }
+      : { state: isOver ? "refused" : "waiting", code: decision.reason, message: decision.message };
+  await tx.putApplication({ ...application, approvals: [writeApproval(approval)] }, status);
   const title = `${register} ${number}`;
   const done = name === "freeze" ? "frozen" : "free again";
   if (decision.decision !== "register") {
-    const next = isOver ? reason : `application ${at.number} waits for a court of that register to sign it.`;
+    const next = isOver ? decision.message : `application ${at.number} waits for a court of that register to sign it.`;
     return { register, number, event: undefined, message: `${title} is not ${done} yet: ${next}` };
   }
-  const orders = [{ order, approvals: court.approvals, by: court.bytes }];
+  const orders = [{ order, approvals: court.approvals, by: court.application.bytes }];
   const body = encodeRegisteredStep({ step: bytes, approvals: [approval], orders, entered: question.now });
   const event: NewEvent = { kind: "step", register, number: at.number, body, after: [decision.record] };
   return { register, number, event, message: `${title} is ${done}.` };
@@ -140,12 +149,12 @@ async function follow(
 
 /** Reuse the application if a crash kept it out of the log. */
 async function findMade(
-  { store, notaryParty }: RegisterContext,
+  { reader, notaryParty }: ReadContext,
   register: string,
   record: string,
   change: Step["change"],
 ): Promise<Step["at"] | undefined> {
-  const wanted = JSON.stringify(change);
-  const steps = (await store.listWaiting(register, [record])).map((one) => parseStep(one.step));
-  return steps.find((one) => one.applicant === notaryParty && JSON.stringify(one.change) === wanted)?.at;
+  const wanted = changeHash(change);
+  const steps = (await reader.listWaiting(register, [record])).map((one) => one.step);
+  return steps.find((one) => one.applicant === notaryParty && changeHash(one.change) === wanted)?.at;
 }

@@ -4,31 +4,34 @@
  */
 import { encodeBase64Url } from "@attestry/core";
 import type { ApplicationState, ApplicationSummary } from "@attestry/core/client";
-import { type Decision, type Missing, type Party, parseStep, type Rules } from "@attestry/core/register";
+import type { Decision, Missing, Party, Rules } from "@attestry/core/register";
 import { isoTime } from "../../system/iso-time.ts";
-import type { RegisterContext } from "../state/context.ts";
-import type { Application } from "../store.ts";
+import { type Application, isDecided } from "../state/application.ts";
+import type { ReadContext } from "../state/context.ts";
+import type { Outcome } from "./advance.ts";
 import { signedBy } from "./approvals.ts";
 import { createEvaluator } from "./evaluator.ts";
 import { findWarnings } from "./warnings.ts";
 
 /** The fields that do not depend on the current time. */
-export function stateOf({ number, record, time, state, reason, step }: Application): ApplicationState {
+export function stateOf({ number, record, time, state, message, step, bytes }: Application): ApplicationState {
   return {
     application: number,
     record,
-    name: parseStep(step).name,
-    state,
-    message: reason,
+    name: step.name,
+    state: state === "submitted" ? "waiting" : state,
+    message,
     lodgedAt: isoTime(time),
-    step: encodeBase64Url(step),
+    step: encodeBase64Url(bytes),
   };
 }
 
+export function describeOutcome({ application, decision }: Outcome): ApplicationState {
+  return { ...stateOf(application), ...(decision && outlookOf(decision)) };
+}
+
 /** The rules' decision: a stable code, a message for people, the missing approvals, and the deadline. */
-export function outlookOf(
-  decision: Decision,
-): Partial<Pick<ApplicationSummary, "reason" | "message" | "missing" | "until">> {
+function outlookOf(decision: Decision): Partial<Pick<ApplicationSummary, "reason" | "message" | "missing" | "until">> {
   if (decision.decision === "register") return {};
   const { reason, message } = decision;
   if (decision.decision === "refuse") return { reason, message };
@@ -40,12 +43,12 @@ export function outlookOf(
 export type Describe = (application: Application, withWarnings?: boolean) => Promise<ApplicationState>;
 
 /** Describes applications as the rules evaluate them now. */
-export function createDescriber(context: RegisterContext, rules: Rules): Describe {
+export function createDescriber(context: ReadContext, rules: Rules): Describe {
   const evaluator = createEvaluator(context, rules);
   return async (application, withWarnings = false) => {
     const state = stateOf(application);
     if (isDecided(application)) return state;
-    const step = parseStep(application.step);
+    const { step } = application;
     const decision = await evaluator.ask(step, signedBy(application.approvals));
     const problem = context.ledgers.problemOf(rules.register, application.number);
     const outlook = problem === undefined ? outlookOf(decision) : { ...outlookOf(decision), message: problem };
@@ -60,14 +63,10 @@ export function createDescriber(context: RegisterContext, rules: Rules): Describ
         decision,
         now: context.now(),
         read: evaluator.read,
-        store: context.store,
+        reader: context.reader,
       }),
     };
   };
-}
-
-export function isDecided({ state }: Pick<Application, "state">): boolean {
-  return state === "registered" || state === "refused";
 }
 
 /** Whether an approval is missing that this party can give. */
@@ -78,10 +77,10 @@ export function canApprove(party: Party, missing: readonly Missing[], { official
 }
 
 async function objectionsTo(
-  { store }: RegisterContext,
+  { reader }: ReadContext,
   { register, number }: Application,
 ): Promise<Pick<ApplicationSummary, "objections">> {
-  const open = (await store.listObjections(register, number)).filter(({ settled }) => settled === undefined);
+  const open = (await reader.listObjections(register, number)).filter(({ settled }) => settled === undefined);
   if (open.length === 0) return {};
   return { objections: open.map(({ party, reason, time }) => ({ party, reason, lodgedAt: isoTime(time) })) };
 }

@@ -5,7 +5,7 @@
 import { decodeBase64Url, encodeBase64Url } from "@attestry/core";
 import type { ApplicationState, ApplicationSummary, FoundRecord, RegisterRecord } from "@attestry/core/client";
 import { encodeStep, hidesLink, parseStep, type Rules, type StepRule } from "@attestry/core/register";
-import { isDecided } from "./describe.ts";
+import { isDecided } from "../state/application.ts";
 
 /** Undefined in registers without such a step. */
 function findClosing(rules: Rules): readonly [name: string, rule: StepRule] | undefined {

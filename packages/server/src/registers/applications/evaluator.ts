@@ -6,7 +6,6 @@ import {
   decide,
   listMissing,
   type Party,
-  parseStep,
   partiesOf as partiesOn,
   preview,
   type Question,
@@ -15,10 +14,10 @@ import {
   recordsOf,
   type Step,
 } from "@attestry/core/register";
-import { awaitsLedger } from "../ledger/ledgers.ts";
-import type { RegisterContext } from "../state/context.ts";
-import type { Application, Objection } from "../store.ts";
-import { partiesOf, type Signed } from "./approvals.ts";
+import type { Application } from "../state/application.ts";
+import type { ReadContext } from "../state/context.ts";
+import type { Objection } from "../store.ts";
+import { type Signed, signersOf } from "./approvals.ts";
 import { ordersOn } from "./orders-in-force.ts";
 
 /**
@@ -45,7 +44,7 @@ const allTitles = 2 ** 31 - 1;
 
 /** @param inForce the register's rules */
 export function createEvaluator(
-  { store, rules: book, now }: Pick<RegisterContext, "store" | "rules" | "now">,
+  { reader, rules: book, now }: Pick<ReadContext, "reader" | "rules" | "now">,
   inForce: Rules,
 ): Evaluator {
   const { register, hash } = inForce;
@@ -57,7 +56,7 @@ export function createEvaluator(
   async function load(numbers: readonly string[]): Promise<void> {
     const wanted = [...new Set(numbers)].filter((number) => !records.has(number));
     if (wanted.length === 0) return;
-    const found = new Map((await store.readRecords(register, wanted)).map((record) => [record.number, record]));
+    const found = new Map((await reader.readRecords(register, wanted)).map((record) => [record.number, record]));
     for (const number of wanted) if (!records.has(number)) records.set(number, found.get(number));
   }
 
@@ -65,7 +64,7 @@ export function createEvaluator(
     const wanted = [...new Set(parcels)].filter((parcel) => !titles.has(parcel));
     if (wanted.length === 0) return;
     const keys = wanted.map((parcel) => `parcel:${parcel}`);
-    const found = await store.findRecords(register, keys, allTitles);
+    const found = await reader.findRecords(register, keys, allTitles);
     await load(found);
     for (const parcel of wanted) titles.set(parcel, new Set());
     for (const number of found) noteParcels(records.get(number));
@@ -78,9 +77,9 @@ export function createEvaluator(
   async function loadWaiting(numbers: readonly string[]): Promise<void> {
     const wanted = [...new Set(numbers)].filter((number) => !waiting.has(number));
     if (wanted.length === 0) return;
-    const found = await store.listWaiting(register, wanted);
+    const found = await reader.listWaiting(register, wanted);
     for (const number of wanted) waiting.set(number, []);
-    for (const one of found) for (const number of recordsOf(parseStep(one.step))) waiting.get(number)?.push(one);
+    for (const one of found) for (const number of recordsOf(one.step)) waiting.get(number)?.push(one);
   }
 
   /**
@@ -88,12 +87,12 @@ export function createEvaluator(
    * step cannot block others.
    */
   function hasPriority({ step, approvals }: Application): boolean {
-    const known = recordsOf(parseStep(step)).flatMap((number) => records.get(number) ?? []);
+    const known = recordsOf(step).flatMap((number) => records.get(number) ?? []);
     const concerned = new Set([
       ...known.flatMap((one) => [...partiesOn(one)]),
       ...Object.values(inForce.officials).flat(),
     ]);
-    return known.length === 0 || partiesOf(approvals).some((party) => concerned.has(party));
+    return known.length === 0 || signersOf(approvals).some((party) => concerned.has(party));
   }
 
   /** Earlier applications that have priority over the step. */
@@ -102,12 +101,12 @@ export function createEvaluator(
     await loadWaiting(touched);
     const found = new Set(touched.flatMap((number) => waiting.get(number) ?? []));
     const earlier = [...found].filter(({ number }) => number < step.at.number);
-    await load(earlier.flatMap((one) => recordsOf(parseStep(one.step))));
-    return earlier.filter(hasPriority).map((one) => parseStep(one.step));
+    await load(earlier.flatMap((one) => recordsOf(one.step)));
+    return earlier.filter(hasPriority).map((one) => one.step);
   }
 
   async function objectorsTo({ at }: Step): Promise<Party[]> {
-    objections ??= store.listOpenObjections(register);
+    objections ??= reader.listOpenObjections(register);
     return (await objections).filter(({ application }) => application === at.number).map(({ party }) => party);
   }
 
@@ -119,7 +118,7 @@ export function createEvaluator(
     const record = records.get(step.record);
     numbers.delete(step.record);
     const others = [...numbers].flatMap((number) => records.get(number) ?? []);
-    const orders = record === undefined ? [] : await ordersOn(store, register, step.record);
+    const orders = record === undefined ? [] : await ordersOn(reader, register, step.record);
     const rules = step.rules === hash ? inForce : book.rulesOf(register, step.rules);
     const given = "approvals" in signed ? signed : { approvals: signed };
     const asked = { rules, record, others, step, ...given, now: now(), orders };
@@ -131,11 +130,11 @@ export function createEvaluator(
   async function findRival({ change, at }: Step): Promise<Application | undefined> {
     const parcels = parcelsOf(change);
     if (inForce.ledger === undefined || parcels.length === 0) return undefined;
-    return (await store.listWaiting(register)).find(
-      ({ number, reason, step }) =>
+    return (await reader.listWaiting(register)).find(
+      ({ number, state, step }) =>
         number !== at.number &&
-        reason === awaitsLedger &&
-        parcelsOf(parseStep(step).change).some((parcel) => parcels.includes(parcel)),
+        state === "submitted" &&
+        parcelsOf(step.change).some((parcel) => parcels.includes(parcel)),
     );
   }
 

@@ -1,12 +1,12 @@
 /** Lists applications: those on a record, those that await a party, and an officer's work list. */
 import { AttestryError, decodeBase64Url, encodeBase64Url } from "@attestry/core";
 import type { ApplicationPage, ApplicationState, ApplicationSummary, RegisterValue } from "@attestry/core/client";
-import { type Party, parseStep, type Rules } from "@attestry/core/register";
+import { hashesIn, type Party, parseStep, type Rules } from "@attestry/core/register";
 import { isOutline, isOutlineField } from "../fields/places.ts";
 import type { Secrets } from "../secrets/secrets.ts";
-import type { RegisterContext } from "../state/context.ts";
-import type { Application } from "../store.ts";
-import { partiesOf } from "./approvals.ts";
+import type { Application } from "../state/application.ts";
+import type { ReadContext } from "../state/context.ts";
+import { signersOf } from "./approvals.ts";
 import { canApprove, createDescriber } from "./describe.ts";
 import { publicApplication } from "./discretion.ts";
 
@@ -14,7 +14,7 @@ export interface ApplicationQuery {
   readonly record?: string | undefined;
   /** Only those that await this party, personally or as an office holder. */
   readonly party?: Party | undefined;
-  readonly state?: Exclude<Application["state"], "received"> | undefined;
+  readonly state?: "waiting" | "registered" | "refused" | undefined;
   /** Only those with smaller numbers. */
   readonly before?: number | undefined;
 }
@@ -24,13 +24,13 @@ const pageLength = 50;
 
 /** @throws NOT_FOUND */
 export async function readApplication(
-  context: RegisterContext,
+  context: ReadContext,
   register: string,
   number: number,
   withWarnings = false,
 ): Promise<ApplicationState> {
   const { rules } = context.rules.current(register);
-  const application = await context.store.readApplication(register, number);
+  const application = await context.reader.readApplication(register, number);
   const described = application && (await createDescriber(context, rules)(application, withWarnings));
   const shown = withWarnings ? described : described && publicApplication(rules, described);
   if (shown !== undefined) return shown;
@@ -39,7 +39,7 @@ export async function readApplication(
 
 /** Includes names, and warnings to check before approval. @throws NOT_FOUND, UNAVAILABLE_* */
 export async function readForOfficers(
-  context: RegisterContext,
+  context: ReadContext,
   register: string,
   number: number,
 ): Promise<ApplicationState> {
@@ -49,7 +49,7 @@ export async function readForOfficers(
 
 /** Includes parcel outlines, so that approvers can see the land. @throws as `readForOfficers` */
 export async function readForAnybody(
-  context: RegisterContext,
+  context: ReadContext,
   register: string,
   number: number,
 ): Promise<ApplicationState> {
@@ -70,7 +70,7 @@ async function openValues(
   secrets: Secrets,
   { step, ...application }: Pick<Application, "register" | "number"> & Pick<ApplicationState, "step">,
 ): Promise<RegisterValue[]> {
-  const hashes = new Set(JSON.stringify(parseStep(decodeBase64Url(step)).change).match(/\b[0-9a-f]{64}\b/g));
+  const hashes = hashesIn(parseStep(decodeBase64Url(step)).change);
   const opened = await secrets.open(hashes, application);
   return [...hashes].flatMap((hash) => {
     const opening = opened(hash);
@@ -86,7 +86,7 @@ async function openValues(
  * @throws NOT_FOUND
  */
 export async function listApplications(
-  context: RegisterContext,
+  context: ReadContext,
   register: string,
   { record, party, state, before }: ApplicationQuery,
   withWarnings: boolean,
@@ -96,7 +96,7 @@ export async function listApplications(
   const found: ApplicationSummary[] = [];
   const wanted = party === undefined ? state : "waiting";
   for (let last = before; ; ) {
-    const page = await context.store.listApplications(register, { record, state: wanted, before: last }, pageLength);
+    const page = await context.reader.listApplications(register, { record, state: wanted, before: last }, pageLength);
     const all = await Promise.all(page.map((application) => describe(application, withWarnings)));
     for (const [at, application] of page.entries()) {
       const whole = all[at] as ApplicationState;
@@ -119,12 +119,12 @@ function isAwaited(
   missing: ApplicationSummary["missing"],
   rules: Rules,
 ): boolean {
-  return !partiesOf(approvals).includes(party) && canApprove(party, missing ?? [], rules);
+  return !signersOf(approvals).includes(party) && canApprove(party, missing ?? [], rules);
 }
 
 /** The pending applications that touch a record, including those made on other records, oldest first. */
-export async function pendingOn(context: RegisterContext, rules: Rules, record: string): Promise<ApplicationSummary[]> {
-  const waiting = await context.store.listWaiting(rules.register, [record]);
+export async function pendingOn(context: ReadContext, rules: Rules, record: string): Promise<ApplicationSummary[]> {
+  const waiting = await context.reader.listWaiting(rules.register, [record]);
   if (waiting.length === 0) return [];
   const describe = createDescriber(context, rules);
   const all = await Promise.all(waiting.map((application) => describe(application)));

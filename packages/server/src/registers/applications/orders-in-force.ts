@@ -1,4 +1,5 @@
 /** Submitted court orders, as input to the rules engine. */
+
 import {
   changeHash,
   courtRegister,
@@ -8,36 +9,41 @@ import {
   type SealedOrder,
   type Step,
 } from "@attestry/core/register";
-import type { KeptOrder, RegisterStore } from "../store.ts";
-import { partiesOf } from "./approvals.ts";
-
-type Store = Pick<RegisterStore, "listOrders" | "readRecord">;
+import type { RegisterReader } from "../state/reader.ts";
+import type { KeptOrder } from "../store.ts";
+import { signersOf } from "./approvals.ts";
 
 /** An order's status. A court that keeps its register of orders here also stays and ends them there. */
-export async function stateOfOrder(store: Store, { number, ended }: KeptOrder): Promise<SealedOrder["state"]> {
+export async function stateOfOrder(
+  reader: RegisterReader,
+  { number, ended }: KeptOrder,
+): Promise<SealedOrder["state"]> {
   if (ended !== undefined) return "ended";
-  const state = (await store.readRecord(courtRegister, number))?.state;
+  const state = (await reader.readRecord(courtRegister, number))?.state;
   return state === "stayed" || state === "ended" ? state : "in force";
 }
 
 /** All orders that name the record. */
-export async function ordersOn(store: Store, register: string, record: string): Promise<SealedOrder[]> {
-  const orders = (await store.listOrders(register, record)).map(async (kept) => ({
-    order: parseOrder(kept.body),
-    approvals: partiesOf(kept.approvals),
-    state: await stateOfOrder(store, kept),
+export async function ordersOn(reader: RegisterReader, register: string, record: string): Promise<SealedOrder[]> {
+  const orders = (await reader.listOrders(register, record)).map(async (stored) => ({
+    order: parseOrder(stored.body),
+    approvals: signersOf(stored.approvals),
+    state: await stateOfOrder(reader, stored),
   }));
   return Promise.all(orders);
 }
 
 /** The orders in force that require exactly this change; they are registered with the step. */
-export async function ordersBehind(store: Store, { register, record, change }: Step): Promise<RegisteredOrder[]> {
-  const kept = await store.listOrders(register, record);
-  if (kept.length === 0) return [];
+export async function ordersBehind(
+  reader: RegisterReader,
+  { register, record, change }: Step,
+): Promise<RegisteredOrder[]> {
+  const stored = await reader.listOrders(register, record);
+  if (stored.length === 0) return [];
   const wanted = changeHash(change);
-  const orders = kept.map(async (one) => {
+  const orders = stored.map(async (one) => {
     const order = parseOrder(one.body);
-    const isBehind = order.changes.includes(wanted) && (await stateOfOrder(store, one)) === "in force";
+    const isBehind = order.changes.includes(wanted) && (await stateOfOrder(reader, one)) === "in force";
     return isBehind ? [{ order, approvals: one.approvals.map(readApproval) }] : [];
   });
   return (await Promise.all(orders)).flat();

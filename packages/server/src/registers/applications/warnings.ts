@@ -1,7 +1,7 @@
 /** Warnings for an officer to check before approving an application. They are advisory: people decide. */
 import type { ApplicationWarning } from "@attestry/core/client";
-import { charges, type Decision, parseStep, type RecordState, type Rules, type Step } from "@attestry/core/register";
-import type { LikenessStore, RegisterStore } from "../store.ts";
+import { charges, type Decision, type RecordState, type Rules, type Step } from "@attestry/core/register";
+import type { RegisterReader } from "../state/reader.ts";
 
 export interface Warned {
   /** The application's own number. */
@@ -12,7 +12,7 @@ export interface Warned {
   /** Seconds of Unix time. */
   readonly now: number;
   readonly read: (record: string) => Promise<RecordState | undefined>;
-  readonly store: Pick<LikenessStore, "findAlike"> & Pick<RegisterStore, "listWaiting">;
+  readonly reader: RegisterReader;
 }
 
 /** Seconds before an application's deadline at which the warning starts. */
@@ -30,10 +30,10 @@ export async function findWarnings(asked: Warned): Promise<ApplicationWarning[]>
 }
 
 /** Earlier pending applications for the same step on the same record. */
-async function repetitionWarnings({ application, step, store }: Warned): Promise<ApplicationWarning[]> {
+async function repetitionWarnings({ application, step, reader }: Warned): Promise<ApplicationWarning[]> {
   const asked = contentOf(step);
-  const waiting = await store.listWaiting(step.register, [step.record]);
-  const same = waiting.filter((other) => other.number < application && contentOf(parseStep(other.step)) === asked);
+  const waiting = await reader.listWaiting(step.register, [step.record]);
+  const same = waiting.filter((other) => other.number < application && contentOf(other.step) === asked);
   return same.map(({ number }) => ({ code: "REPEATED", message: `Application ${number} requests the same change.` }));
 }
 
@@ -44,12 +44,12 @@ function contentOf({ record, name, change }: Step): string {
 
 /** Checked only until the record is registered, not for each later certificate. */
 async function likenessWarnings(
-  { rules, step, store }: Warned,
+  { rules, step, reader }: Warned,
   record: RecordState | undefined,
 ): Promise<ApplicationWarning[]> {
   const to = rules.steps[step.name]?.to;
   if (rules.held.length > 0 || to === undefined || to === record?.state) return [];
-  const records = await store.findAlike(step.register, step.record, step.at.number);
+  const records = await reader.findAlike(step.register, step.record, step.at.number);
   return records.length === 0 ? [] : [{ code: "DUPLICATE", message: `It looks like ${records.join(", ")}.`, records }];
 }
 

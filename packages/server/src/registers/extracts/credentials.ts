@@ -21,22 +21,22 @@ export interface IssuedCredential {
   readonly proof: Uint8Array;
 }
 
-/** @throws NOT_FOUND, POLICY_FORBIDDEN for a record that is no longer in force, MALFORMED_KEY; as `RegisterContext.inTurn` */
+/** @throws NOT_FOUND, POLICY_FORBIDDEN for a record that is no longer in force, MALFORMED_KEY; as `RegisterContext.transact` */
 export function issueRecordCredential(
   context: RegisterContext,
   register: string,
   number: string,
   { notary, base, before, holderKey }: IssueCredentialOptions,
 ): Promise<IssuedCredential> {
-  return context.inTurn(async () => {
-    const record = await describeRecord(context, register, number, true);
-    checkInForce(context.rules.current(register).rules, record);
+  return context.transact(async (tx) => {
+    const record = await describeRecord(tx, register, number, true);
+    checkInForce(tx.rules.current(register).rules, record);
     const { version } = record;
-    const about = { register, record: number, version, issuer: base, issuedAt: context.now(), holderKey };
-    const credential = await issueCredential({ ...about, claims: claimsOf(record, before) }, context.issuer.signer);
+    const about = { register, record: number, version, issuer: base, issuedAt: tx.now(), holderKey };
+    const credential = await issueCredential({ ...about, claims: claimsOf(record, before) }, tx.issuer.signer);
     const kind = { contentType: credentialContentType, subject: recordSubject(register, number) };
-    const { index, leafHash } = await context.issuer.register(signedPart(credential), kind);
-    await context.store.addExtract({ entry: index, leafHash, register, record: number, version });
+    const { index, leafHash } = await tx.issuer.register(signedPart(credential), kind);
+    await tx.addExtract({ entry: index, leafHash, register, record: number, version });
     return { credential, proof: await notary.proofFile(index) };
   });
 }

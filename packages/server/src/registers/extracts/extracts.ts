@@ -2,6 +2,7 @@
  * Extracts: documents that show a record's content. They are registered like any file, with a proof file that includes
  * the record's full history. Once the record changes, the log marks the extract as superseded.
  */
+
 import {
   AttestryError,
   decodeHex,
@@ -16,13 +17,13 @@ import type { ExtractStatus, RegisterRecord } from "@attestry/core/client";
 import {
   encodeHistory,
   type History,
+  hashesIn,
   headOf,
   ledgerRecord,
-  parseRegisteredStep,
-  parseStep,
   type RecordState,
   type Rules,
   recordSubject,
+  type Step,
   standing,
 } from "@attestry/core/register";
 import type { CertificateLanguage } from "../../documents/words.ts";
@@ -32,7 +33,7 @@ import { isoTime } from "../../system/iso-time.ts";
 import { describeRecord } from "../records/describe.ts";
 import { relatedSteps } from "../records/related-steps.ts";
 import type { Secrets } from "../secrets/secrets.ts";
-import { noRecord, type RegisterContext } from "../state/context.ts";
+import { noRecord, type ReadContext, type RegisterContext, type Transaction } from "../state/context.ts";
 
 export interface IssueExtractOptions {
   readonly notary: Pick<Notary, "find" | "extract" | "proofFile" | "origin" | "issuers">;
@@ -50,7 +51,7 @@ export interface IssuedExtract {
 const maxSteps = 500;
 
 /**
- * @throws NOT_FOUND, PUSHBACK, POLICY_TOO_LARGE for a history too long for a proof file; as `RegisterContext.inTurn`
+ * @throws NOT_FOUND, PUSHBACK, POLICY_TOO_LARGE for a history too long for a proof file; as `RegisterContext.transact`
  */
 export async function issueExtract(
   context: RegisterContext,
@@ -61,10 +62,10 @@ export async function issueExtract(
   for (;;) {
     const record = await describeRecord(context, register, number, true);
     const pdf = await print(context, record, options);
-    const issued = await context.inTurn(async () => {
-      const kept = await context.store.readRecord(register, number);
+    const issued = await context.transact(async (tx) => {
+      const kept = await tx.reader.readRecord(register, number);
       if (kept === undefined) throw noRecord(register, number);
-      return kept.version === record.version ? registerPages(context, kept, pdf, options.notary) : undefined;
+      return kept.version === record.version ? registerPages(tx, kept, pdf, options.notary) : undefined;
     });
     if (issued !== undefined) return issued; // else the record has changed while the pages were set
   }
@@ -72,14 +73,14 @@ export async function issueExtract(
 
 /** @param file SHA-256 of the extract @throws NOT_FOUND when the notary has not issued it */
 export async function findExtract(
-  { store, rules, issuer, earlierIssuers }: RegisterContext,
+  { reader, rules, issuer, earlierIssuers }: ReadContext,
   notary: IssueExtractOptions["notary"],
   file: string,
 ): Promise<Omit<ExtractStatus, "since">> {
   for (const name of [issuer.name, ...earlierIssuers.map((one) => one.issuer)]) {
     const found = await findNewest(notary, { digest: decodeHex(file), issuer: name });
     const { extract } = found?.statement ?? {};
-    const record = extract && (await store.readRecord(extract.register, extract.record));
+    const record = extract && (await reader.readRecord(extract.register, extract.record));
     if (found === undefined || extract === undefined || record === undefined) continue;
     const { register, record: number, version } = extract;
     const issuedAt = isoTime(found.statement.issuedAt ?? found.registeredAt);
@@ -90,7 +91,7 @@ export async function findExtract(
 }
 
 function print(
-  { rules, now }: RegisterContext,
+  { rules, now }: ReadContext,
   record: RegisterRecord,
   { notary, language, base }: IssueExtractOptions,
 ): Promise<Uint8Array> {
@@ -118,20 +119,20 @@ export function checkInForce(rules: Rules, { number, state }: Pick<RegisterRecor
 }
 
 async function registerPages(
-  context: RegisterContext,
+  tx: Transaction,
   record: RecordState,
   pdf: Uint8Array,
   notary: IssueExtractOptions["notary"],
 ): Promise<IssuedExtract> {
-  const { store, issuer } = context;
+  const { reader, issuer } = tx;
   const { register, number, version } = record;
-  const last = (await store.readSteps(register, number)).at(-1);
+  const last = (await reader.readSteps(register, number)).at(-1);
   if (last === undefined) throw new AttestryError("FATAL_CORRUPT", `${number} has no steps. Run attestry audit.`);
-  const history = encodeHistory(await gatherHistory(context, record, notary));
+  const history = encodeHistory(await gatherHistory(tx, record, notary));
   const extract = { register, record: number, version, step: sha256(last.step) };
   const about = { contentType: "application/pdf", subject: recordSubject(register, number), extract };
   const { index, leafHash } = await issuer.register(pdf, about);
-  await store.addExtract({ entry: index, leafHash, register, record: number, version });
+  await tx.addExtract({ entry: index, leafHash, register, record: number, version });
   const { statement, evidence, receipts, later } = parseProofFile(await notary.proofFile(index));
   const proof = encodeProofFile({
     statement,
@@ -144,18 +145,18 @@ async function registerPages(
 
 /** The steps that determine the record's state: its own and those of its predecessors. */
 async function gatherHistory(
-  context: RegisterContext,
+  context: ReadContext,
   record: RecordState,
   notary: IssueExtractOptions["notary"],
 ): Promise<History> {
-  const steps = await relatedSteps(context.store, record, maxSteps);
-  const parsed = steps.map(({ step }) => parseStep(parseRegisteredStep(step).step));
+  const steps = await relatedSteps(context.reader, record, maxSteps);
+  const parsed = steps.map((step) => step.parsed);
   const all = context.rules.all(record.register);
   const named = new Set(parsed.map((step) => step.rules));
   for (const { entry } of steps) named.add(all.findLast((file) => Number(file.entry) < entry)?.rules.hash ?? "");
   const files = all.filter(({ rules }) => named.has(rules.hash));
   const records = new Set(parsed.map((step) => step.record));
-  const erased = [...records].map((number) => context.store.listErasures(record.register, number));
+  const erased = [...records].map((number) => context.reader.listErasures(record.register, number));
   const erasures = (await Promise.all(erased)).flat();
   return {
     keys: await gatherKeys(context, notary),
@@ -163,7 +164,7 @@ async function gatherHistory(
       files.map(async ({ text, entry }) => ({ text, proof: await notary.proofFile(entry as number) })),
     ),
     steps: await Promise.all(steps.map(async ({ step, entry }) => ({ step, proof: await notary.proofFile(entry) }))),
-    values: await openingsOf(await context.secrets(), JSON.stringify(parsed)),
+    values: await openingsOf(await context.secrets(), parsed),
     ...(erasures.length > 0 && {
       erasures: await Promise.all(
         erasures.map(async ({ body, entry }) => ({ erasure: body, proof: await notary.proofFile(entry) })),
@@ -175,7 +176,7 @@ async function gatherHistory(
 
 /** Proof that the ledger has the current record; undefined without a ledger. @throws UNAVAILABLE_LEDGER */
 async function proveOnLedger(
-  { ledgers, rules: book }: RegisterContext,
+  { ledgers, rules: book }: ReadContext,
   record: RecordState,
 ): Promise<Uint8Array | undefined> {
   const { register, number } = record;
@@ -194,7 +195,7 @@ async function proveOnLedger(
 
 /** The notary's earlier keys, as far as they are still known. */
 async function gatherKeys(
-  { earlierIssuers }: RegisterContext,
+  { earlierIssuers }: ReadContext,
   notary: IssueExtractOptions["notary"],
 ): Promise<History["keys"]> {
   const keys = earlierIssuers.map(async ({ issuer, until }) => {
@@ -205,8 +206,8 @@ async function gatherKeys(
 }
 
 /** Every value that the steps have a hash of, as far as it is still known. */
-async function openingsOf(secrets: Secrets, text: string): Promise<History["values"]> {
-  const hashes = new Set(text.match(/\b[0-9a-f]{64}\b/g));
+async function openingsOf(secrets: Secrets, steps: readonly Step[]): Promise<History["values"]> {
+  const hashes = hashesIn(steps.flatMap(({ change }) => change));
   const opened = await secrets.open(hashes);
   return [...hashes].flatMap((hash) => {
     const opening = opened(hash);

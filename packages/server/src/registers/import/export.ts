@@ -2,7 +2,7 @@
 import type { ExportPage } from "@attestry/core/client";
 import { current, type RecordState } from "@attestry/core/register";
 import { openNames } from "../records/describe.ts";
-import type { RegisterContext } from "../state/context.ts";
+import type { ReadContext } from "../state/context.ts";
 import { oldRecordOf } from "./table-record.ts";
 
 const pageLength = 500;
@@ -11,9 +11,9 @@ const pageLength = 500;
  * @param after the number of the last record of the previous page
  * @throws NOT_FOUND for an unknown register
  */
-export async function exportRecords(context: RegisterContext, register: string, after = ""): Promise<ExportPage> {
+export async function exportRecords(context: ReadContext, register: string, after = ""): Promise<ExportPage> {
   context.rules.current(register);
-  const page = await context.store.scanRecords(register, after, pageLength);
+  const page = await context.reader.scanRecords(register, after, pageLength);
   const states = page.map(({ state }) => current(JSON.parse(state) as RecordState, context.now()));
   const names = await openNames(await context.secrets(), states);
   const records = states.map((state) => oldRecordOf(state, names(state)));

@@ -2,6 +2,7 @@
  * Imports records from an older register. The notary opens each as the register's keeper, with the rules' import step
  * and without examining it. Records that already exist are not opened again.
  */
+
 import { setImmediate } from "node:timers/promises";
 import { AttestryError, encodeHex, isAttestryError, sha256, tidyText } from "@attestry/core";
 import type { OldHolder, OldRecord } from "@attestry/core/client";
@@ -23,7 +24,7 @@ import {
 import { createEvaluator, type Evaluator } from "../applications/evaluator.ts";
 import { openNames } from "../records/describe.ts";
 import type { Secrets } from "../secrets/secrets.ts";
-import type { RegisterContext } from "../state/context.ts";
+import type { ReadContext, RegisterContext, Transaction } from "../state/context.ts";
 import type { NewEvent } from "../state/log-writer.ts";
 import type { Secret } from "../store.ts";
 import { isSameRecord, oldRecordOf, parseEnd } from "./table-record.ts";
@@ -69,25 +70,25 @@ interface Opened {
   readonly secrets: readonly Secret[];
 }
 
-/** @throws NOT_FOUND for a register that is unknown or allows no imports; as `RegisterContext.inTurn` */
+/** @throws NOT_FOUND for a register that is unknown or allows no imports; as `RegisterContext.transact` */
 export function importRecords(context: RegisterContext, register: string, options: ImportOptions): Promise<Imported> {
-  return context.inTurn(async () => {
+  return context.transact(async (tx) => {
     const { records, dryRun = false } = options;
-    const { rules } = dryRun ? context.rules.current(register) : await context.rules.begin(register);
+    const { rules } = dryRun ? tx.rules.current(register) : await tx.beginRegister(register);
     if (rules.steps[takeOver] === undefined)
       throw new AttestryError("NOT_FOUND", `The register "${register}" does not import records from older registers.`);
-    const secrets = await context.secrets();
-    const evaluator = createEvaluator(context, rules);
-    const last = await context.store.lastNumber(register);
-    const open = createOpener(context, { rules, evaluator, secrets, source: options.source, last });
+    const secrets = await tx.secrets();
+    const evaluator = createEvaluator(tx, rules);
+    const last = await tx.reader.lastNumber(register);
+    const open = createOpener(tx, { rules, evaluator, secrets, source: options.source, last });
     const [opened, refused]: [Opened[], RefusedRecord[]] = [[], []];
     let unchanged = 0;
     let names: Awaited<ReturnType<typeof openNames>> | undefined;
     for (const [at, record] of records.entries()) {
       if (at % pieceLength === 0) names = await lookUp(evaluator, secrets, records.slice(at, at + pieceLength));
-      if (at % atOnce === atOnce - 1) await setImmediate(); // others ask for something too
+      if (at % atOnce === atOnce - 1) await setImmediate(); // lets other requests run
       const known = await evaluator.read(record.number);
-      const holding = known && current(known, context.now());
+      const holding = known && current(known, tx.now());
       if (holding !== undefined && names !== undefined && isSameRecord(record, oldRecordOf(holding, names(holding)))) {
         unchanged += 1;
         continue;
@@ -98,7 +99,7 @@ export function importRecords(context: RegisterContext, register: string, option
     }
     if (!dryRun && opened.length > 0) {
       await options.announce?.(opened.length);
-      await recordAll(context, register, opened);
+      await registerAll(tx, register, opened);
     }
     return { imported: opened.length, unchanged, refused };
   });
@@ -134,7 +135,7 @@ interface OpenerContext {
 }
 
 function createOpener(
-  { notaryParty, now }: RegisterContext,
+  { notaryParty, now }: ReadContext,
   { rules, evaluator, secrets, source, last }: OpenerContext,
 ): (record: OldRecord) => Promise<Opened | Refusal> {
   const { register } = rules;
@@ -142,11 +143,11 @@ function createOpener(
   return async ({ number, state = opensAs, holders, parcels, entries = [], fields = {} }) => {
     if (state !== opensAs)
       return { reason: "STATE", why: `it is ${state}; only records that are ${opensAs} are imported` };
-    const kept: Secret[] = [];
+    const sealed: Secret[] = [];
     const change: Change[] = [];
     const keep = (field: string, value: string): Hash => {
       const { digest, secret } = secrets.seal(field, tidyText(value));
-      kept.push(secret);
+      sealed.push(secret);
       return digest;
     };
     const named = new Set<Party>();
@@ -155,7 +156,7 @@ function createOpener(
       if (key === undefined) return name === undefined ? undefined : keep(partyField, name);
       if (name !== undefined && !named.has(key)) {
         named.add(key);
-        kept.push(secrets.sealName(key, tidyText(name)));
+        sealed.push(secrets.sealName(key, tidyText(name)));
         const field = nameFieldOf(key);
         change.push({ verb: "set", field, digest: keep(field, name) });
       }
@@ -200,7 +201,7 @@ function createOpener(
       const decision = await evaluator.decide(step, [notaryParty]);
       if (decision.decision !== "register") return { reason: decision.reason, why: decision.message };
       last += 1;
-      return { step: bytes, number: last, after: [decision.record, ...decision.others], secrets: kept };
+      return { step: bytes, number: last, after: [decision.record, ...decision.others], secrets: sealed };
     } catch (error) {
       if (isAttestryError(error) && error.code === "MALFORMED_STEP") return { reason: error.code, why: error.message };
       throw error;
@@ -212,22 +213,22 @@ function createOpener(
  * Pipelined: the next batch is signed and stored while the log registers the previous one. No batch starts after a
  * failure.
  */
-async function recordAll(context: RegisterContext, register: string, opened: readonly Opened[]): Promise<void> {
-  const recording: Promise<void>[] = [];
+async function registerAll(tx: Transaction, register: string, opened: readonly Opened[]): Promise<void> {
+  const inFlight: Promise<void>[] = [];
   for (let at = 0; at < opened.length; at += pieceLength) {
     const piece = opened.slice(at, at + pieceLength);
-    const events = await Promise.all(piece.map((one) => approve(context, register, one)));
-    if (recording.length > 1) await recording.shift();
+    const events = await Promise.all(piece.map((one) => approve(tx, register, one)));
+    if (inFlight.length > 1) await inFlight.shift();
     const secrets = piece.flatMap((one) => one.secrets);
-    const recorded = context.logWriter.record(events, secrets);
-    recorded.catch(() => {}); // told below
-    recording.push(recorded);
+    const recorded = tx.registerSteps(events, secrets);
+    recorded.catch(() => {}); // awaited below
+    inFlight.push(recorded);
   }
-  await Promise.all(recording);
+  await Promise.all(inFlight);
 }
 
 async function approve(
-  { issuer, now }: RegisterContext,
+  { issuer, now }: ReadContext,
   register: string,
   { step, number, after }: Opened,
 ): Promise<NewEvent> {

@@ -15,7 +15,6 @@ import {
   ledgerName,
   ledgerRecord,
   ledgerStep,
-  parseStep,
   type Question,
   type Rules,
   type Step,
@@ -25,19 +24,14 @@ import {
 import type { LedgerVersion, RegisterLedger, SentStep } from "@attestry/ledger";
 import type { NotaryIssuer } from "../../access/notary-issuer.ts";
 import type { Notary } from "../../notary/notary.ts";
-import { createAppliedSteps } from "./admissions.ts";
+import { createAdmissions, type EncodedStep } from "./admissions.ts";
 import { createLedgerQueue, type LedgerQueue, type LedgerQueueParts } from "./queue.ts";
-
-/** The reason shown while a step waits for the ledger. */
-export const awaitsLedger = "The ledger has not taken the step yet.";
 
 type Registering = Extract<Decision, { decision: "register" }>;
 
-export interface Asked {
+export interface Asked extends EncodedStep {
   /** The number of the application. */
   readonly application: number;
-  /** From `encodeStep`. */
-  readonly step: Uint8Array;
   readonly approvals: readonly Approval[];
   /** The engine's input as of that time, on which it allowed the step. */
   question(now: number): Question | Promise<Question>;
@@ -94,7 +88,7 @@ export function createRegisterLedgers(parts: RegisterLedgersParts): RegisterLedg
   const { signer, logger, now, onTaken } = parts;
   const ledgers = new Map<string, RegisterLedger>();
   const queue = createLedgerQueue(ledgers, parts);
-  const applied = createAppliedSteps(parts);
+  const admissions = createAdmissions(parts);
   const announced = new Set<Hash>();
   let waking = 0;
 
@@ -109,11 +103,11 @@ export function createRegisterLedgers(parts: RegisterLedgersParts): RegisterLedg
    * The step as of its application time, and its state on the ledger; undefined if the rules would not have allowed it
    * then.
    */
-  async function look({ step, approvals, question }: Asked, entered: number): Promise<Looked | undefined> {
+  async function look({ bytes, approvals, question }: Asked, entered: number): Promise<Looked | undefined> {
     const asked = await question(entered);
     const decision = decide(asked);
     if (decision.decision !== "register") return undefined;
-    const own = await signApproval(encodeHex(sha256(step)), signer);
+    const own = await signApproval(encodeHex(sha256(bytes)), signer);
     const after = ledgerRecord(asked.rules, decision.record);
     const found = await ledgers.get(asked.rules.register)?.read(after.name, after.version);
     return { decision, approvals: [...approvals, own], entered, asked, after, found };
@@ -124,9 +118,9 @@ export function createRegisterLedgers(parts: RegisterLedgersParts): RegisterLedg
   }
 
   /** Clears the application's in-flight state. */
-  function settled({ step, application }: Asked, { decision, approvals, entered }: Looked): Taken {
-    applied.forget(step);
-    queue.forget(parseStep(step).register, application);
+  function settled({ step, bytes, application }: Asked, { decision, approvals, entered }: Looked): Taken {
+    admissions.forget({ step, bytes });
+    queue.forget(step.register, application);
     return { decision, approvals, entered };
   }
 
@@ -145,17 +139,17 @@ export function createRegisterLedgers(parts: RegisterLedgersParts): RegisterLedg
         });
     },
     async take(asked) {
-      const { application, step } = asked;
-      const { register } = parseStep(step);
+      const { application, step, bytes } = asked;
+      const { register } = step;
       queue.remove(register, application);
       queue.setProblem(register, application, undefined);
-      const known = await applied.find(step);
+      const known = await admissions.find(asked);
       let looked = known && (await look(asked, known));
       if (!looked) {
         // The earlier decision was based on another record or other rules, and the log admitted the step only for
         // those.
         if (decide(await asked.question(now())).decision !== "register") return "void";
-        looked = await look(asked, await applied.add(step));
+        looked = await look(asked, await admissions.add(asked));
       }
       if (looked === undefined) return "void";
       if (isTaken(looked)) return settled(asked, looked);
@@ -167,14 +161,14 @@ export function createRegisterLedgers(parts: RegisterLedgersParts): RegisterLedg
         queue.setProblem(register, application, message);
         return "underway";
       }
-      const sent: SentStep = { ...ledgerStep(question), step, approvals };
+      const sent: SentStep = { ...ledgerStep(question), step: bytes, approvals };
       queue.add({ application, rules, sent, after });
       return "underway";
     },
     async conclude(asked) {
-      const known = await applied.find(asked.step);
+      const known = await admissions.find(asked);
       const looked = known && (await look(asked, known));
-      queue.remove(parseStep(asked.step).register, asked.application);
+      queue.remove(asked.step.register, asked.application);
       return looked && isTaken(looked) ? settled(asked, looked) : "void";
     },
     adopt: async (rules, records) => ledgers.get(rules.register)?.adopt(rules, records, signer),

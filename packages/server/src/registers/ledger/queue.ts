@@ -142,7 +142,7 @@ export function createLedgerQueue(ledgers: ReadonlyMap<string, RegisterLedger>, 
     const { application, rules, sent } = one;
     const key = nameOf(rules.register, application);
     const reason = await ledger.ask(rules, sent, signer).finally(() => noteSent([one]));
-    if (waiting.get(key) !== one) return false; // it was looked at anew meanwhile
+    if (waiting.get(key) !== one) return false; // it was decided again meanwhile
     if ((reason === undefined || reason === "NOTICE") && ++one.misses < mostMisses) return true;
     waiting.delete(key);
     problems.set(key, `The ledger does not take the step: ${reason ?? "it will be sent again"}.`);
@@ -165,7 +165,7 @@ export function createLedgerQueue(ledgers: ReadonlyMap<string, RegisterLedger>, 
       .finally(() => {
         working = undefined;
         const isMore = [...waiting.values()].some(({ rules }) => ledgers.has(rules.register));
-        if (isMore && !stopping.signal.aborted) start(); // it came while the last look ended
+        if (isMore && !stopping.signal.aborted) start(); // a step was queued during the previous poll
       });
   }
 

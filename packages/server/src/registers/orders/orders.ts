@@ -2,6 +2,7 @@
  * Accepts court orders. An order lists changes to records and is signed by the court alone. The notary applies for the
  * changes immediately, and the order replaces the approval of those who lose by them until the court ends it.
  */
+
 import { AttestryError, encodeHex, sha256 } from "@attestry/core";
 import type { ApplicationState, CourtOrder, RegisterValue } from "@attestry/core/client";
 import {
@@ -18,9 +19,10 @@ import {
 } from "@attestry/core/register";
 import { reconsider } from "../applications/advance.ts";
 import { applyAsNotary } from "../applications/applications.ts";
+import { describeOutcome } from "../applications/describe.ts";
 import { readApplication } from "../applications/list.ts";
 import { ordersOn, stateOfOrder } from "../applications/orders-in-force.ts";
-import { noRecord, type RegisterContext } from "../state/context.ts";
+import { noRecord, type ReadContext, type RegisterContext } from "../state/context.ts";
 import type { KeptApproval, KeptOrder } from "../store.ts";
 
 export interface NewOrder {
@@ -37,9 +39,9 @@ export interface NewOrder {
  * when another order has its number
  */
 export function takeOrder(context: RegisterContext, register: string, given: NewOrder): Promise<CourtOrder> {
-  return context.inTurn(async () => {
-    const { store, now } = context;
-    const { rules } = await context.rules.begin(register);
+  return context.transact(async (tx) => {
+    const { reader, now } = tx;
+    const { rules } = await tx.beginRegister(register);
     const order = parseOrder(given.order);
     if (order.register !== register)
       throw new AttestryError("MALFORMED_STEP", `The order is about the register "${order.register}".`);
@@ -48,50 +50,50 @@ export function takeOrder(context: RegisterContext, register: string, given: New
     // Before the order is stored, because that uses up its number.
     for (const { step } of drafts) {
       const isOpened = rules.steps[step.name]?.from.includes("none") === true;
-      if (!isOpened && (await store.readRecord(register, step.record)) === undefined)
+      if (!isOpened && (await reader.readRecord(register, step.record)) === undefined)
         throw noRecord(register, step.record);
     }
-    const known = await store.readOrder(register, order.number);
+    const known = await reader.readOrder(register, order.number);
     if (known !== undefined && encodeHex(sha256(known.body)) !== encodeHex(sha256(given.order)))
       throw new AttestryError("CONFLICT_EXISTS", `There is another order with the number ${order.number}.`);
     const { number, records } = order;
     const about = { register, number, body: given.order, approvals: given.approvals };
-    let kept: KeptOrder = known ?? { ...about, time: now(), ended: undefined, applications: [] };
-    await store.putOrder(kept, records);
+    let stored: KeptOrder = known ?? { ...about, time: now(), ended: undefined, applications: [] };
+    await tx.putOrder(stored, records);
     const applications: ApplicationState[] = [];
     for (const { step, values } of drafts) {
-      const before = await findApplication(context, kept, step);
+      const before = await findApplication(tx, stored, step);
       if (before !== undefined) {
         applications.push(before);
         continue;
       }
-      const version = (await store.readRecord(register, step.record))?.version ?? 0;
-      const state = await applyAsNotary(context, { ...step, rules: rules.hash, version }, values);
-      kept = { ...kept, applications: [...kept.applications, state.application] };
-      await store.putOrder(kept, []);
+      const version = (await reader.readRecord(register, step.record))?.version ?? 0;
+      const state = describeOutcome(await applyAsNotary(tx, { ...step, rules: rules.hash, version }, values));
+      stored = { ...stored, applications: [...stored.applications, state.application] };
+      await tx.putOrder(stored, []);
       applications.push(state);
     }
-    return { ...(await describeOrder(context, kept)), applications };
+    return { ...(await describeOrder(tx, stored)), applications };
   });
 }
 
 /** Earlier applications under this order that were not refused: an order is carried out once. */
 async function findApplication(
-  context: RegisterContext,
+  context: ReadContext,
   { register, applications }: KeptOrder,
   wanted: Step,
 ): Promise<ApplicationState | undefined> {
-  const made = await Promise.all(applications.map((number) => context.store.readApplication(register, number)));
+  const made = await Promise.all(applications.map((number) => context.reader.readApplication(register, number)));
   const found = made.find((application) => {
     if (application === undefined || application.state === "refused") return false;
-    const { record, change } = parseStep(application.step);
+    const { record, change } = application.step;
     return record === wanted.record && changeHash(change) === changeHash(wanted.change);
   });
   return found && readApplication(context, register, found.number, true);
 }
 
 /** @throws NOT_FOUND */
-export async function readOrder(context: RegisterContext, register: string, number: string): Promise<CourtOrder> {
+export async function readOrder(context: ReadContext, register: string, number: string): Promise<CourtOrder> {
   return describeOrder(context, await findOrder(context, register, number));
 }
 
@@ -105,14 +107,16 @@ export function endOrder(
   number: string,
   { reason, signed }: { readonly reason: string; readonly signed: KeptApproval },
 ): Promise<CourtOrder> {
-  return context.inTurn(async () => {
-    const kept = await findOrder(context, register, number);
-    const { rules } = context.rules.current(register);
-    await checkCourt(rules, answerHash({ kind: "withdrawal", about: encodeHex(sha256(kept.body)), reason }), [signed]);
-    const ended: KeptOrder = { ...kept, ended: kept.ended ?? reason };
-    await context.store.putOrder(ended, []);
-    await reconsider(context, register);
-    return describeOrder(context, ended);
+  return context.transact(async (tx) => {
+    const stored = await findOrder(tx, register, number);
+    const { rules } = tx.rules.current(register);
+    await checkCourt(rules, answerHash({ kind: "withdrawal", about: encodeHex(sha256(stored.body)), reason }), [
+      signed,
+    ]);
+    const ended: KeptOrder = { ...stored, ended: stored.ended ?? reason };
+    await tx.putOrder(ended, []);
+    await reconsider(tx, register);
+    return describeOrder(tx, ended);
   });
 }
 
@@ -130,24 +134,24 @@ function readDraft(bytes: Uint8Array, { register, records, changes }: Order): St
   throw new AttestryError("MALFORMED_STEP", `The order does not ask for this step of ${step.record}.`);
 }
 
-async function findOrder({ store }: RegisterContext, register: string, number: string): Promise<KeptOrder> {
-  const kept = await store.readOrder(register, number);
-  if (kept !== undefined) return kept;
+async function findOrder({ reader }: ReadContext, register: string, number: string): Promise<KeptOrder> {
+  const stored = await reader.readOrder(register, number);
+  if (stored !== undefined) return stored;
   throw new AttestryError("NOT_FOUND", `The register "${register}" has no order ${number}.`);
 }
 
-async function describeOrder({ store }: RegisterContext, kept: KeptOrder): Promise<CourtOrder> {
-  const { register, number, ended } = kept;
-  const { records, until } = parseOrder(kept.body);
+async function describeOrder({ reader }: ReadContext, stored: KeptOrder): Promise<CourtOrder> {
+  const { register, number, ended } = stored;
+  const { records, until } = parseOrder(stored.body);
   const resting = new Set<string>();
-  for (const state of await store.readRecords(register, records)) {
-    const fallen = fallenOrders(state, await ordersOn(store, register, state.number));
+  for (const state of await reader.readRecords(register, records)) {
+    const fallen = fallenOrders(state, await ordersOn(reader, register, state.number));
     if (fallen.some(({ order }) => order === number)) resting.add(state.number);
   }
   return {
     number,
-    hash: encodeHex(sha256(kept.body)),
-    state: await stateOfOrder(store, kept),
+    hash: encodeHex(sha256(stored.body)),
+    state: await stateOfOrder(reader, stored),
     records,
     ...(until !== undefined && { until: new Date(until * 1000).toISOString() }),
     ...(ended !== undefined && { reason: ended }),

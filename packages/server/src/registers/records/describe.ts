@@ -1,43 +1,35 @@
 /** A record's view for people. Names are included only for authorized readers. */
 import type { RegisterRecord, RegisterStep } from "@attestry/core/client";
-import {
-  current,
-  isNameField,
-  nameFieldOf,
-  type Party,
-  parseRegisteredStep,
-  parseStep,
-  type RecordState,
-} from "@attestry/core/register";
+import { current, isNameField, nameFieldOf, type Party, type RecordState } from "@attestry/core/register";
 import { isoTime } from "../../system/iso-time.ts";
 import { pendingOn } from "../applications/list.ts";
 import { placesOf } from "../fields/places.ts";
 import type { Secrets } from "../secrets/secrets.ts";
-import { noRecord, type RegisterContext } from "../state/context.ts";
-import type { KeptStep } from "../store.ts";
+import { noRecord, type ReadContext } from "../state/context.ts";
+import { type HistoryStep, parseHistoryStep } from "../state/reader.ts";
 import { describeFreezes } from "./freezes.ts";
 import { describeLedgerStatus } from "./ledger-status.ts";
 
 /** @param withNames whether the reader may see personal data @throws NOT_FOUND, FATAL_CORRUPT, UNAVAILABLE_* */
 export async function describeRecord(
-  context: RegisterContext,
+  context: ReadContext,
   register: string,
   number: string,
   withNames: boolean,
 ): Promise<RegisterRecord> {
   const { rules } = context.rules.current(register);
-  const kept = await context.store.readRecord(register, number);
-  if (kept === undefined) throw noRecord(register, number);
-  const record = current(kept, context.now());
+  const stored = await context.reader.readRecord(register, number);
+  if (stored === undefined) throw noRecord(register, number);
+  const record = current(stored, context.now());
   const [open, names, history, applications] = await Promise.all([
     openPublic(context, record),
     withNames ? context.secrets().then((secrets) => openNames(secrets, [record])) : undefined,
-    context.store.readSteps(register, number),
+    context.reader.readSteps(register, number),
     pendingOn(context, rules, number),
   ]);
   const { nameOf, openValue } = names?.(record) ?? nobody;
   const outline = findOutline(open, record);
-  const steps = history.map((step, at) => describeStep(step, at, number));
+  const steps = history.map((step, at) => describeStep(parseHistoryStep(step), at, number));
   const links = record.links.flatMap(({ kind, record: other, digest }) => {
     const linked = other ?? openValue(digest);
     return linked === undefined ? [] : [{ kind, record: linked }];
@@ -69,7 +61,7 @@ export async function describeRecord(
     applications,
     steps,
     rules: rules.hash,
-    ...(await describeLedgerStatus(context, rules, kept)),
+    ...(await describeLedgerStatus(context, rules, stored)),
   };
 }
 
@@ -83,7 +75,7 @@ function ordered({ reliances }: RecordState, steps: readonly RegisterStep[], ent
 type Open = (digest: string | undefined) => string | undefined;
 
 /** The public values: the land's location. */
-async function openPublic(context: RegisterContext, record: RecordState): Promise<Open> {
+async function openPublic(context: ReadContext, record: RecordState): Promise<Open> {
   const outline = outlineOf(record);
   const fields = [...placesOf(record), ...(outline === undefined ? [] : [outline])];
   if (fields.length === 0) return nobody.openValue;
@@ -140,9 +132,8 @@ const named = (name: string | undefined): { name?: string } => (name === undefin
 const valued = (value: string | undefined): { value?: string } => (value === undefined ? {} : { value });
 
 /** Each step makes one version of every record that it touches. */
-function describeStep({ number, step: bytes, entry }: KeptStep, at: number, record: string): RegisterStep {
-  const { step, entered } = parseRegisteredStep(bytes);
-  const { name, at: arrival, instruments, change, record: own } = parseStep(step);
+function describeStep({ number, registered, parsed, entry }: HistoryStep, at: number, record: string): RegisterStep {
+  const { name, at: arrival, instruments, change, record: own } = parsed;
   const others = (verb: "open" | "close"): string[] =>
     change.flatMap((one) => (one.verb === verb ? (one.record ?? own) : [])).filter((other) => other !== record);
   const [closed, opened] = [others("close"), others("open")];
@@ -151,7 +142,7 @@ function describeStep({ number, step: bytes, entry }: KeptStep, at: number, reco
     name,
     application: number,
     lodgedAt: isoTime(arrival.time),
-    registeredAt: isoTime(entered),
+    registeredAt: isoTime(registered.entered),
     entryIndex: entry,
     instruments,
     ...(closed.length > 0 && { closed }),

@@ -1,28 +1,21 @@
 /** The effect of a court order on records of other registers, whose own courts may have to sign it first. */
 import type { RecordLink } from "@attestry/core/client";
-import {
-  courtRegister,
-  freezesBy,
-  frozenBy,
-  isAboutFreeze,
-  parseStep,
-  type RecordState,
-} from "@attestry/core/register";
-import type { RegisterContext } from "../state/context.ts";
+import { courtRegister, freezesBy, frozenBy, isAboutFreeze, type RecordState } from "@attestry/core/register";
+import type { ReadContext } from "../state/context.ts";
 
 /** Reports for each record in the order whether it is frozen, and which related application is pending. */
 export function describeFreezes(
-  { store }: Pick<RegisterContext, "store">,
+  { reader }: Pick<ReadContext, "reader">,
   order: Pick<RecordState, "register" | "number">,
   links: readonly RecordLink[],
 ): Promise<RecordLink[]> {
   return Promise.all(
     links.map(async (link) => {
       const [named] = order.register === courtRegister ? frozenBy([link]) : [];
-      const record = named && (await store.readRecord(named.register, named.number));
+      const record = named && (await reader.readRecord(named.register, named.number));
       if (record === undefined) return link;
-      const waiting = (await store.listWaiting(record.register, [record.number])).find(({ step }) =>
-        isAboutFreeze(parseStep(step).change, order, record),
+      const waiting = (await reader.listWaiting(record.register, [record.number])).find(({ step }) =>
+        isAboutFreeze(step.change, order, record),
       );
       const frozen = freezesBy(order, record).length > 0;
       return { ...link, frozen, ...(waiting !== undefined && { application: waiting.number }) };

@@ -1,7 +1,7 @@
 /** Names who decides what is registered, as the end of a sentence. Every page and proof states it. */
 import type { RecordOnLedger } from "@attestry/core/client";
 import { headOf, isSameAddress, ledgerRecord, type RecordState, type Rules } from "@attestry/core/register";
-import type { RegisterContext } from "../state/context.ts";
+import type { ReadContext } from "../state/context.ts";
 
 export function decidedByOf({ ledger }: Rules): string {
   if (ledger === undefined) return "the rules engine of this notary alone; no ledger takes part";
@@ -17,7 +17,7 @@ const statusWords: Readonly<Record<RecordOnLedger["state"], string>> = {
 
 /** As `decidedByOf`, plus whether the ledger's copy of the record is current. */
 export async function describeLedgerStatus(
-  { ledgers }: Pick<RegisterContext, "ledgers">,
+  { ledgers }: Pick<ReadContext, "ledgers">,
   rules: Rules,
   record: RecordState,
 ): Promise<{ readonly decidedBy: string; readonly ledger?: RecordOnLedger }> {
@@ -39,7 +39,7 @@ export async function describeLedgerStatus(
 }
 
 async function readStatus(
-  ledgers: RegisterContext["ledgers"],
+  ledgers: ReadContext["ledgers"],
   rules: Rules,
   record: RecordState,
 ): Promise<Pick<RecordOnLedger, "state" | "block">> {

@@ -1,12 +1,7 @@
 /** The steps that determine a record's state: its own and those of its predecessors. */
 import { AttestryError } from "@attestry/core";
-import { parseRegisteredStep, parseStep, type RegisteredStep, recordsOf, type Step } from "@attestry/core/register";
-import type { KeptStep, RegisterStore } from "../store.ts";
-
-export interface RelatedStep extends KeptStep {
-  readonly registered: RegisteredStep;
-  readonly parsed: Step;
-}
+import { recordsOf } from "@attestry/core/register";
+import { type HistoryStep, parseHistoryStep, type RegisterReader } from "../state/reader.ts";
 
 /**
  * In the order of the log.
@@ -14,24 +9,23 @@ export interface RelatedStep extends KeptStep {
  * @throws POLICY_TOO_LARGE
  */
 export async function relatedSteps(
-  store: Pick<RegisterStore, "readSteps">,
+  reader: Pick<RegisterReader, "readSteps">,
   { register, number }: { readonly register: string; readonly number: string },
   most: number = Number.POSITIVE_INFINITY,
-): Promise<RelatedStep[]> {
-  const found = new Map<number, RelatedStep>(); // by entry
+): Promise<HistoryStep[]> {
+  const found = new Map<number, HistoryStep>(); // by entry
   const seen = new Map<string, number>(); // by record: up to which entry its steps were read
   const open: [record: string, until: number][] = [[number, Number.POSITIVE_INFINITY]];
   for (let next = open.pop(); next !== undefined; next = open.pop()) {
     const [record, until] = next;
     if (until <= (seen.get(record) ?? -1)) continue;
     seen.set(record, until);
-    for (const kept of await store.readSteps(register, record)) {
-      if (kept.entry > until) break;
-      if (found.has(kept.entry)) continue;
-      const registered = parseRegisteredStep(kept.step);
-      const parsed = parseStep(registered.step);
-      found.set(kept.entry, { ...kept, registered, parsed });
-      open.push(...recordsOf(parsed).map((other): [string, number] => [other, kept.entry]));
+    for (const stored of await reader.readSteps(register, record)) {
+      if (stored.entry > until) break;
+      if (found.has(stored.entry)) continue;
+      const step = parseHistoryStep(stored);
+      found.set(stored.entry, step);
+      open.push(...recordsOf(step.parsed).map((other): [string, number] => [other, stored.entry]));
     }
     if (found.size <= most) continue;
     const message = `The history of ${number} has more than ${most} steps, too many for a proof file.`;

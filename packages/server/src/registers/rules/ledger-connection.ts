@@ -23,25 +23,25 @@ const longestPause = 60_000;
  * @param host undefined if the notary has no ledger
  */
 export function connectLedger(
-  start: LedgerConnection,
+  connection: LedgerConnection,
   wanted: readonly string[],
   host: Promise<RegisterHost> | undefined,
 ): void {
-  const { context, logger } = start;
+  const { context, logger } = connection;
   const there = context.rules.registers.filter((name) => context.rules.current(name).rules.ledger !== undefined);
   for (const register of new Set([...wanted, ...there])) {
     if (host === undefined)
       logger.error({ register }, "the register is on a ledger, and the notary was started without one");
-    else void connectWithRetries(start, register, host);
+    else void connectWithRetries(connection, register, host);
   }
 }
 
 async function connectWithRetries(
-  start: LedgerConnection,
+  connection: LedgerConnection,
   register: string,
   host: Promise<RegisterHost>,
 ): Promise<void> {
-  const { context, log, logger } = start;
+  const { context, log, logger } = connection;
   for (let pause = 1000; ; pause = Math.min(2 * pause, longestPause)) {
     try {
       const { openRegister } = await host;
@@ -51,7 +51,7 @@ async function connectWithRetries(
       if (entry === undefined || !isSameAddress(known, ledger.address))
         await moveToContract(context, register, ledger.address);
       context.ledgers.use(register, ledger);
-      await context.inTurn(() => reconsider(context, register)); // what was on its way when the notary stopped
+      await context.transact((tx) => reconsider(tx, register)); // resumes steps that were submitted when the notary stopped
       await context.renewRules(register);
       return;
     } catch (error) {
@@ -69,13 +69,13 @@ async function moveToContract(context: RegisterContext, register: string, addres
   context.rules.setLedger(register, address);
   const { entry, rules } = context.rules.current(register);
   if (entry === undefined || rules.ledger === undefined) {
-    await context.inTurn(() => context.rules.begin(register)); // from then on every notary knows the contract
+    await context.transact((tx) => tx.beginRegister(register)); // from then on every notary knows the contract
     const { ledger = address } = context.rules.current(register).rules;
     if (isSameAddress(ledger, address)) return;
     context.rules.setLedger(register, ledger);
     throw new AttestryError("UNAVAILABLE_LEDGER", "Another notary has just put the register on the ledger.");
   }
-  await context.inTurn(() => proposeRenewal(context, register));
+  await context.transact((tx) => proposeRenewal(tx, register));
   await context.renewRules(register);
   if (isSameAddress(context.rules.current(register).rules.ledger, address)) return;
   const message = `The contract of the register "${register}" is not on this ledger. The office holders must approve a new one: attestry register rules ${register}`;
@@ -83,8 +83,8 @@ async function moveToContract(context: RegisterContext, register: string, addres
 }
 
 /** A contract that was deployed for it earlier and awaits approval. */
-async function findProposed({ store, rules }: RegisterContext, register: string): Promise<LedgerAddress | undefined> {
+async function findProposed({ reader, rules }: RegisterContext, register: string): Promise<LedgerAddress | undefined> {
   const { ledger } = rules.current(register).rules;
-  const proposed = (await store.listProposals(register)).map(({ text }) => parseRules(text).ledger);
+  const proposed = (await reader.listProposals(register)).map(({ text }) => parseRules(text).ledger);
   return ledger && proposed.find((one) => one !== undefined && !isSameAddress(one, ledger));
 }

@@ -8,7 +8,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { isAttestryError } from "@attestry/core";
 import { isSameAddress, newVersion, parseRules, type Rules } from "@attestry/core/register";
 import type { Logger } from "pino";
-import { concludeSent } from "../applications/advance.ts";
+import { concludeSubmitted } from "../applications/advance.ts";
 import type { RegisterContext } from "../state/context.ts";
 import type { Proposal } from "../store.ts";
 import { enforce, findAgreed, proposeRenewal } from "./proposals.ts";
@@ -56,7 +56,7 @@ export function createRuleRenewals(context: RegisterContext, logger: Logger): Ru
   };
 }
 
-/** @throws as `RegisterLedger.follow` and `RegisterContext.inTurn` */
+/** @throws as `RegisterLedger.follow` and `RegisterContext.transact` */
 async function bringIntoForce(context: RegisterContext, register: string, signal: AbortSignal): Promise<void> {
   for (let next = await findNext(context, register); next !== undefined; next = await findNext(context, register)) {
     const rules = parseRules(next.text);
@@ -67,10 +67,10 @@ async function bringIntoForce(context: RegisterContext, register: string, signal
     if (signal.aborted) return;
     if (!isLeaving) await ledger?.follow(rules);
     const agreed = next;
-    await context.inTurn(async () => {
+    await context.transact(async (tx) => {
       if (context.rules.current(register).rules.version >= rules.version) return; // another notary was first
-      if (!isLeaving) await concludeSent(context, register);
-      await enforce(context, agreed);
+      if (!isLeaving) await concludeSubmitted(tx, register);
+      await enforce(tx, agreed);
     });
   }
 }
@@ -112,6 +112,6 @@ async function findNext(context: RegisterContext, register: string): Promise<Pro
   }
   if (own === undefined) return undefined;
   const renewal = own;
-  await context.inTurn(() => proposeRenewal(context, register, renewal));
+  await context.transact((tx) => proposeRenewal(tx, register, renewal));
   return findAgreed(context, register);
 }

@@ -2,6 +2,7 @@
  * Changes to a register's rules or office holders. Somebody proposes the next version of the rule file, and it takes
  * effect once the approvers named by the current version have signed it.
  */
+
 import { AttestryError } from "@attestry/core";
 import type { RulesChange, RulesProposal } from "@attestry/core/client";
 import {
@@ -21,8 +22,8 @@ import {
 } from "@attestry/core/register";
 import { isoTime } from "../../system/iso-time.ts";
 import { reconsider } from "../applications/advance.ts";
-import { partiesOf } from "../applications/approvals.ts";
-import type { RegisterContext } from "../state/context.ts";
+import { signersOf } from "../applications/approvals.ts";
+import type { ReadContext, RegisterContext, Transaction } from "../state/context.ts";
 import type { RuleFile } from "../state/rule-book.ts";
 import type { KeptApproval, Proposal } from "../store.ts";
 
@@ -40,8 +41,8 @@ export function proposeRules(
   text: string,
   announce: () => Promise<void>,
 ): Promise<RulesChange> {
-  return changeInTurn(context, register, async () => {
-    const { rules: book } = context;
+  return transactChange(context, register, async (tx) => {
+    const { rules: book } = tx;
     const next = parseRules(text);
     if (next.register !== register)
       throw new AttestryError("MALFORMED_RULES", `The rule file is for the register "${next.register}".`);
@@ -49,11 +50,11 @@ export function proposeRules(
       const why = `it does not say whose approval its next version needs; list offices, such as "amend": ["officer"]`;
       throw new AttestryError("MALFORMED_RULES", `The rule file cannot be used: amend: ${why}.`);
     }
-    const before = isThere(context, register) ? book.current(register).rules : undefined;
+    const before = isThere(tx, register) ? book.current(register).rules : undefined;
     if (before !== undefined) checkContinuity(before, next);
     const prepared = book.prepare(register, text);
     if (before?.ledger !== undefined) checkOrder(book.all(register), parseRules(prepared));
-    return propose(context, register, prepared, announce);
+    return propose(tx, register, prepared, announce);
   });
 }
 
@@ -79,8 +80,8 @@ export function proposeOfficials(
   officials: Readonly<Record<string, readonly Party[]>>,
   announce: () => Promise<void>,
 ): Promise<RulesChange> {
-  return changeInTurn(context, register, async () => {
-    const { text, rules } = context.rules.current(register);
+  return transactChange(context, register, async (tx) => {
+    const { text, rules } = tx.rules.current(register);
     const offices = Object.keys(rules.officials).filter((name) => name !== "keeper");
     const unknown = Object.keys(officials).find((office) => !offices.includes(office));
     if (unknown !== undefined)
@@ -88,12 +89,7 @@ export function proposeOfficials(
         "MALFORMED_RULES",
         `The register has no office "${unknown}". It has ${offices.join(", ")}.`,
       );
-    return propose(
-      context,
-      register,
-      context.rules.prepare(register, newVersion(text, rules.version, officials)),
-      announce,
-    );
+    return propose(tx, register, tx.rules.prepare(register, newVersion(text, rules.version, officials)), announce);
   });
 }
 
@@ -107,10 +103,10 @@ export function approveRules(
   id: string,
   given: KeptApproval,
 ): Promise<RulesChange> {
-  return changeInTurn(context, register, async () => {
-    const { store, rules: book } = context;
+  return transactChange(context, register, async (tx) => {
+    const { rules: book } = tx;
     const before = book.current(register).rules;
-    const proposal = (await listOpen(context, register)).find((one) => one.id === id);
+    const proposal = (await listOpen(tx, register)).find((one) => one.id === id);
     if (proposal === undefined)
       throw new AttestryError(
         "NOT_FOUND",
@@ -123,43 +119,43 @@ export function approveRules(
     }
     const approvals = [...proposal.approvals.filter(({ key }) => key !== given.key), given];
     const signed: Proposal = { ...proposal, approvals };
-    if (missingFor(before, signed).length === 0) return agree(context, signed);
-    await store.putProposal(signed);
-    return describeChange(context, register, signed);
+    if (missingFor(before, signed).length === 0) return agree(tx, signed);
+    await tx.putProposal(signed);
+    return describeChange(tx, register, signed);
   });
 }
 
 /** On a ledger, a fully approved change takes a moment; wait, so that the caller learns the outcome. */
-async function changeInTurn(
+async function transactChange(
   context: RegisterContext,
   register: string,
-  change: () => Promise<RulesChange>,
+  change: (tx: Transaction) => Promise<RulesChange>,
 ): Promise<RulesChange> {
-  const changed = await context.inTurn(change);
+  const changed = await context.transact(change);
   if (changed.proposal?.missing.some(({ as }) => as === "ledger") !== true) return changed;
   await context.renewRules(register);
   return describeChange(context, register, await findAgreed(context, register));
 }
 
 /** Proposals that await approval, oldest first. @throws NOT_FOUND */
-export async function listProposals(context: RegisterContext, register: string): Promise<RulesProposal[]> {
+export async function listProposals(context: ReadContext, register: string): Promise<RulesProposal[]> {
   return (await listOpen(context, register)).map((one) => describeProposal(context, one));
 }
 
 async function propose(
-  context: RegisterContext,
+  tx: Transaction,
   register: string,
   text: string,
   announce: () => Promise<void>,
 ): Promise<RulesChange> {
   const { draft } = parseRules(text);
-  const known = await listOpen(context, register);
+  const known = await listOpen(tx, register);
   const proposal = known.find(({ id }) => id === draft) ?? {
     register,
     id: draft,
     text,
     approvals: [],
-    time: context.now(),
+    time: tx.now(),
   };
   if (known.length >= maxProposals)
     throw new AttestryError(
@@ -167,45 +163,44 @@ async function propose(
       `${maxProposals} changes of these rules are already pending. Decide them first.`,
     );
   await announce();
-  const before = isThere(context, register) ? context.rules.current(register).rules : undefined;
-  if (before === undefined || missingFor(before, proposal).length === 0) return agree(context, proposal);
-  await context.store.putProposal(proposal);
-  return describeChange(context, register, proposal);
+  const before = isThere(tx, register) ? tx.rules.current(register).rules : undefined;
+  if (before === undefined || missingFor(before, proposal).length === 0) return agree(tx, proposal);
+  await tx.putProposal(proposal);
+  return describeChange(tx, register, proposal);
 }
 
 /**
  * Enacts a fully approved proposal. On a ledger it takes effect there first (`renewRules`).
  * @throws CONFLICT_EXISTS while another version is being sent to the ledger
  */
-async function agree(context: RegisterContext, proposal: Proposal): Promise<RulesChange> {
+async function agree(tx: Transaction, proposal: Proposal): Promise<RulesChange> {
   const { register, id } = proposal;
-  if (!isOnLedger(context, register)) return enforce(context, proposal);
-  const agreed = await findAgreed(context, register);
+  if (!isOnLedger(tx, register)) return enforce(tx, proposal);
+  const agreed = await findAgreed(tx, register);
   if (agreed !== undefined && agreed.id !== id) {
     const { version } = parseRules(agreed.text);
     const message = `Version ${version} of the rules of "${register}" is being sent to the register's ledger. Try again once it is in force.`;
     throw new AttestryError("CONFLICT_EXISTS", message);
   }
-  await context.store.putProposal(proposal);
-  return describeChange(context, register, proposal);
+  await tx.putProposal(proposal);
+  return describeChange(tx, register, proposal);
 }
 
 /**
- * Stores the notary's own change to the rules of a register on a ledger, so that it is the same after a crash. Only
- * within `RegisterContext.inTurn`.
+ * Stores the notary's own change to the rules of a register on a ledger, so that it is the same after a crash.
  */
 export async function proposeRenewal(
-  context: RegisterContext,
+  tx: Transaction,
   register: string,
-  text: string | undefined = context.rules.renewal(register),
+  text: string | undefined = tx.rules.renewal(register),
 ): Promise<void> {
   if (text === undefined) return;
   const id = parseRules(text).draft;
-  if ((await context.store.listProposals(register)).some((one) => one.id === id)) return;
-  await context.store.putProposal({ register, id, text, approvals: [], time: context.now() });
+  if ((await tx.reader.listProposals(register)).some((one) => one.id === id)) return;
+  await tx.putProposal({ register, id, text, approvals: [], time: tx.now() });
 }
 
-function isOnLedger({ rules }: RegisterContext, register: string): boolean {
+function isOnLedger({ rules }: ReadContext, register: string): boolean {
   return isThere({ rules }, register) && rules.current(register).rules.ledger !== undefined;
 }
 
@@ -213,37 +208,30 @@ function isOnLedger({ rules }: RegisterContext, register: string): boolean {
  * The agreed next version of the rules, to take effect on the register's ledger and then here. It never expires,
  * because the ledger may already have it.
  */
-export async function findAgreed(context: RegisterContext, register: string): Promise<Proposal | undefined> {
+export async function findAgreed(context: ReadContext, register: string): Promise<Proposal | undefined> {
   if (!isOnLedger(context, register)) return undefined;
   const { rules } = context.rules.current(register);
   const isAgreed = (one: Proposal): boolean =>
     parseRules(one.text).version > rules.version && missingFor(rules, one).length === 0;
-  return (await context.store.listProposals(register)).find(isAgreed);
+  return (await context.reader.listProposals(register)).find(isAgreed);
 }
 
 /**
- * Other proposals were made for the previous version: appointments are proposed again, other rule changes are not. Only
- * within `RegisterContext.inTurn`.
+ * Other proposals were made for the previous version: appointments are proposed again, other rule changes are not.
  */
-export async function enforce(
-  context: RegisterContext,
-  { register, id, text, approvals }: Proposal,
-): Promise<RulesChange> {
-  const others = (await listOpen(context, register)).filter((one) => one.id !== id);
-  const before = others.length === 0 ? undefined : context.rules.current(register).rules;
-  await context.rules.put(register, approvals.length === 0 ? text : withApprovals(text, approvals));
-  await context.store.dropProposals(register);
-  for (const one of others) if (before !== undefined) await proposeAgain(context, one, before);
-  await reconsider(context, register); // what was made for other rules is told so
-  return describeChange(context, register);
+export async function enforce(tx: Transaction, { register, id, text, approvals }: Proposal): Promise<RulesChange> {
+  const others = (await listOpen(tx, register)).filter((one) => one.id !== id);
+  const before = others.length === 0 ? undefined : tx.rules.current(register).rules;
+  await tx.putRules(register, approvals.length === 0 ? text : withApprovals(text, approvals));
+  await tx.dropProposals(register);
+  for (const one of others) if (before !== undefined) await proposeAgain(tx, one, before);
+  await reconsider(tx, register); // refuses what was made for other rules
+  return describeChange(tx, register);
 }
 
 /** A pending appointment carries over, but the office holders must approve it again for the new version. */
-async function proposeAgain(
-  { rules: book, store }: RegisterContext,
-  { register, text: old, time }: Proposal,
-  before: Rules,
-): Promise<void> {
+async function proposeAgain(tx: Transaction, { register, text: old, time }: Proposal, before: Rules): Promise<void> {
+  const { rules: book } = tx;
   const [wanted, { rules, text }] = [parseRules(old), book.current(register)];
   if (wanted.terms !== before.terms || rules.terms !== before.terms) return;
   const changed = Object.entries(wanted.officials).filter(
@@ -251,20 +239,20 @@ async function proposeAgain(
   );
   const next = book.prepare(register, newVersion(text, rules.version, Object.fromEntries(changed)));
   if (describeAmendment(rules, parseRules(next)).length === 0) return; // they came into office with the other change
-  await store.putProposal({ register, id: parseRules(next).draft, text: next, approvals: [], time });
+  await tx.putProposal({ register, id: parseRules(next).draft, text: next, approvals: [], time });
 }
 
-function isThere({ rules }: Pick<RegisterContext, "rules">, register: string): boolean {
+function isThere({ rules }: Pick<ReadContext, "rules">, register: string): boolean {
   return shippedRules.has(register) || rules.all(register).length > 0;
 }
 
 function missingFor(before: Rules, { text, approvals }: Proposal): Missing[] {
-  return missingForAmendment(before, parseRules(text), partiesOf(approvals));
+  return missingForAmendment(before, parseRules(text), signersOf(approvals));
 }
 
 /** Excludes expired proposals and those made for an earlier version. */
-async function listOpen({ store, rules: book, now }: RegisterContext, register: string): Promise<Proposal[]> {
-  const proposals = await store.listProposals(register);
+async function listOpen({ reader, rules: book, now }: ReadContext, register: string): Promise<Proposal[]> {
+  const proposals = await reader.listProposals(register);
   if (proposals.length === 0) return [];
   const { version, days, holidays } = book.current(register).rules;
   return proposals.filter(
@@ -272,13 +260,13 @@ async function listOpen({ store, rules: book, now }: RegisterContext, register: 
   );
 }
 
-function describeChange(context: RegisterContext, register: string, proposal?: Proposal): RulesChange {
+function describeChange(context: ReadContext, register: string, proposal?: Proposal): RulesChange {
   const { rules, text } = context.rules.current(register);
   const inForce = { register, version: rules.version, hash: rules.hash, text };
   return { inForce, ...(proposal !== undefined && { proposal: describeProposal(context, proposal) }) };
 }
 
-function describeProposal({ rules: book }: RegisterContext, proposal: Proposal): RulesProposal {
+function describeProposal({ rules: book }: ReadContext, proposal: Proposal): RulesProposal {
   const { register, id, text, approvals, time } = proposal;
   const before = book.current(register).rules;
   const missing = missingFor(before, proposal);
@@ -287,7 +275,7 @@ function describeProposal({ rules: book }: RegisterContext, proposal: Proposal):
     version: before.version + 1,
     text,
     changes: describeAmendment(before, parseRules(text)),
-    approvedBy: partiesOf(approvals),
+    approvedBy: signersOf(approvals),
     missing: missing.length === 0 ? [{ as: "ledger" }] : missing,
     proposedAt: isoTime(time),
     until: isoTime(deadline(time, before.days, before.holidays)),

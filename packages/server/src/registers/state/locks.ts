@@ -16,23 +16,23 @@ export function createRecordLocks(): RecordLocks {
   let lastOfAll: Promise<unknown> = Promise.resolve();
 
   function runAlone<T>(change: () => Promise<T>): Promise<T> {
-    const turn = Promise.all([lastOfAll, ...last.values()]).then(change);
+    const result = Promise.all([lastOfAll, ...last.values()]).then(change);
     last.clear();
-    lastOfAll = turn.catch(() => {});
-    return turn;
+    lastOfAll = result.catch(() => {});
+    return result;
   }
 
   return {
     run(change, records) {
       if (records === undefined) return runAlone(change);
-      const turn = Promise.all([lastOfAll, ...records.map((record) => last.get(record))]).then(change);
-      const over = turn
+      const result = Promise.all([lastOfAll, ...records.map((record) => last.get(record))]).then(change);
+      const over = result
         .catch(() => {})
         .then(() => {
           for (const record of records) if (last.get(record) === over) last.delete(record);
         });
       for (const record of records) last.set(record, over);
-      return turn;
+      return result;
     },
     idle: () => runAlone(async () => {}),
   };

@@ -32,7 +32,7 @@ export interface RuleBook {
   current(register: string): RuleFile;
   /** All that were ever in force, the oldest first. */
   all(register: string): readonly RuleFile[];
-  /** Whether `begin` has nothing to do. @throws as `current` */
+  /** Whether `RuleWriter.begin` has nothing to do. @throws as `current` */
   isBegun(register: string): boolean;
   /**
    * The rules that decide a step which names that rule file; the rules in force if the step must be redone.
@@ -40,25 +40,28 @@ export interface RuleBook {
    */
   rulesOf(register: string, named: Hash): Rules;
   /**
-   * The rule file in force, with the notary as keeper, registered before any step follows it. On a ledger new rules are in force there first,
-   * so there the notary's own changes wait (`renewal`). @throws as `current`, `RegisterLogWriter.record`
-   */
-  begin(register: string): Promise<RuleFile>;
-  /**
    * The next version of a rule file whose details of the notary are out of date; undefined if they are current.
    * @throws as `current`
    */
   renewal(register: string): string | undefined;
   /** A rule file as the next version, with the notary as its keeper. @throws MALFORMED_RULES */
   prepare(register: string, text: string): string;
-  /** Puts it in force. @throws as `RegisterLogWriter.record` */
-  put(register: string, text: string): Promise<RuleFile>;
   /** Loads rule files that were added since the last read. */
   refresh(): Promise<void>;
   /** Sets the notary's address: the origin of the page where passkeys approve. */
   setPage(page: string): void;
   /** Routes the register's steps through that ledger; `begin` records this in a new version of the rules. */
   setLedger(register: string, ledger: LedgerAddress): void;
+}
+
+export interface RuleWriter {
+  /**
+   * The rule file in force, with the notary as keeper, registered before any step follows it. On a ledger new rules are in force there first,
+   * so there the notary's own changes wait (`renewal`). @throws as `current`, `RegisterLogWriter.record`
+   */
+  begin(register: string): Promise<RuleFile>;
+  /** Puts it in force. @throws as `RegisterLogWriter.record` */
+  put(register: string, text: string): Promise<RuleFile>;
 }
 
 /**
@@ -69,7 +72,7 @@ export async function openRuleBook(
   { store, logWriter }: { readonly store: RegisterStore; readonly logWriter: RegisterLogWriter },
   keeper: Party,
   page?: string | undefined,
-): Promise<RuleBook> {
+): Promise<RuleBook & RuleWriter> {
   const shipped = new Map<string, RuleFile>();
   const ledgers = new Map<string, LedgerAddress>();
   let isLocal = false; // whether the page is on this very machine

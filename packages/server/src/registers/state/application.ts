@@ -1,0 +1,85 @@
+/** An application as a state machine: its states, the transitions between them, and the reasons for them. */
+import { AttestryError, encodeHex, sha256 } from "@attestry/core";
+import type { Hash, RefusalReason, Step, WaitReason, WrittenApproval } from "@attestry/core/register";
+
+export type ApplicationPhase = "received" | "waiting" | "submitted" | "registered" | "refused";
+
+/**
+ * The states that may follow each state. An open application is decided anew whenever something changes, so it can
+ * return to an earlier state, as when the only officer who signed it leaves the office.
+ */
+const transitions: Readonly<Record<ApplicationPhase, readonly ApplicationPhase[]>> = {
+  /** No party that the step concerns has signed. It blocks nothing, and is deleted after a day. */
+  received: ["received", "waiting", "submitted", "refused"],
+  /** It holds its place in line, and waits for approvals, a deadline, another application or the log. */
+  waiting: ["received", "waiting", "submitted", "registered", "refused"],
+  /** The rules allow it, and it is on its way to the register's ledger, which may already have accepted it. */
+  submitted: ["received", "waiting", "submitted", "registered", "refused"],
+  registered: [],
+  refused: [],
+};
+
+/** Reasons besides those of the rules engine. */
+type OwnReason =
+  /** Nobody has signed it. */
+  | "UNSIGNED"
+  /** The rules allow it: it waits only for the ledger or the log, or is registered. */
+  | "ALLOWED"
+  /** The ledger got new rules before it accepted the step. */
+  | "RULES_CHANGED"
+  /** The court's order that asked for it has ended. */
+  | "ORDER_ENDED"
+  | "REFUSED_BY_OFFICER"
+  | "REFUSED_BY_PARTY"
+  | "WITHDRAWN"
+  /** It was stored before reasons had codes. */
+  | "UNKNOWN";
+
+export type ReasonCode = RefusalReason | WaitReason | OwnReason;
+
+export interface Status {
+  readonly state: ApplicationPhase;
+  readonly code: ReasonCode;
+  /** For people; it may be somebody's own words. Programs go by `code`. */
+  readonly message: string;
+}
+
+export interface Application extends Status {
+  readonly register: string;
+  readonly number: number;
+  readonly record: string;
+  /** When it came in: seconds of Unix time. */
+  readonly time: number;
+  readonly step: Step;
+  /** The encoded step, whose SHA-256 the approvers sign. */
+  readonly bytes: Uint8Array;
+  readonly approvals: readonly WrittenApproval[];
+}
+
+/** A new application for a step that has its number. */
+export function createApplication(step: Step, bytes: Uint8Array): Application {
+  const { register, record, at } = step;
+  const status: Status = { state: "received", code: "UNSIGNED", message: "Nobody has signed it yet." };
+  return { register, record, ...at, step, bytes, approvals: [], ...status };
+}
+
+/** The application in its next state. @throws CONFLICT_EXISTS when that state cannot follow the present one */
+export function transition(application: Application, { state, code, message }: Status): Application {
+  const { number, state: present } = application;
+  if (transitions[present].includes(state)) return { ...application, state, code, message };
+  throw new AttestryError("CONFLICT_EXISTS", `Application ${number} is ${present}, and cannot become ${state}.`);
+}
+
+export function isDecided({ state }: Pick<Status, "state">): boolean {
+  return transitions[state].length === 0;
+}
+
+/** Whether it holds a place in line. */
+export function isPending({ state }: Pick<Status, "state">): boolean {
+  return state === "waiting" || state === "submitted";
+}
+
+/** What approvers sign. */
+export function hashOf({ bytes }: Pick<Application, "bytes">): Hash {
+  return encodeHex(sha256(bytes));
+}
