@@ -16,6 +16,8 @@ export type SeenHead = Pick<Head, "size" | "rootHash">;
 export interface Continuity {
   /** Why registration has stopped; permanent until the next start. */
   readonly refusal: AttestryError | undefined;
+  /** The same reason without the advice: the log may have entries that this copy lacks. */
+  readonly behind: string | undefined;
   /**
    * Compares the log with what somebody has seen of it. The caller must know that the log published that head.
    * @param who subject of a sentence: "The ledger X"
@@ -47,9 +49,11 @@ export interface ContinuityOptions {
 export async function createContinuity({ store, signer, path, logger }: ContinuityOptions): Promise<Continuity> {
   const reader = createLogReader(store);
   let refusal: AttestryError | undefined;
+  let behind: string | undefined;
 
   function refuse(what: string, next = wayOut): void {
     if (refusal !== undefined) return;
+    behind = what;
     refusal = new AttestryError("UNAVAILABLE_LOG", `${what} ${next}`);
     logger.error({ err: refusal }, "registration has stopped");
   }
@@ -110,6 +114,9 @@ export async function createContinuity({ store, signer, path, logger }: Continui
   return {
     get refusal(): AttestryError | undefined {
       return refusal;
+    },
+    get behind(): string | undefined {
+      return behind;
     },
     check,
     checkNote,

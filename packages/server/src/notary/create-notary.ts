@@ -185,6 +185,9 @@ async function compose(
     receiptKeyUri: thumbprintUri(signer.receiptKeyThumbprint),
     issuers,
     state,
+    get behind(): string | undefined {
+      return continuity.behind;
+    },
     metrics,
     get status(): NotaryStatus {
       return status();

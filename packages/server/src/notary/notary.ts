@@ -87,6 +87,11 @@ export interface Notary extends Pick<Prover, "receipts" | "receipt" | "receiptOf
   readonly issuers: Issuers;
   /** What follows from the log, whatever the storage holds. */
   readonly state: LogState;
+  /**
+   * Why this copy may lack entries of its log, in sentences for everybody; undefined when nothing suggests that. Such a
+   * notary says of nothing that it is current.
+   */
+  readonly behind: string | undefined;
   readonly metrics: Metrics;
   readonly status: NotaryStatus;
   /**
