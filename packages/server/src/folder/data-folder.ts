@@ -1,9 +1,10 @@
 /** The data folder: the path of each file in it, and the administrator's token. */
+
 import { randomBytes } from "node:crypto";
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { AttestryError, encodeBase64Url, isAttestryError } from "@attestry/core";
-import { makeFolder } from "../system/make-folder.ts";
+import { makeFolder } from "@attestry/files";
 import { readPrivateFile, writePrivateFile } from "../system/private-file.ts";
 import { systemReason } from "../system/system-reason.ts";
 

@@ -3,8 +3,10 @@
  * Histograms can be added, so longer periods have exact quantiles too. One small file stores them; a crash loses a
  * minute at most, and only plots need it.
  */
+
 import { readFileSync } from "node:fs";
-import { rename, writeFile } from "node:fs/promises";
+import { createLock } from "@attestry/core/lock";
+import { writeAtomically } from "@attestry/files";
 
 export interface Latency {
   /** Records that a registration was answered after this many milliseconds. */
@@ -41,11 +43,11 @@ export function openLatency(path: string, now: () => number): Latency {
   const rings = [createRing(60, 24 * 60), createRing(3600, 31 * 24)];
   read(path, rings);
   let changed = false;
-  let writing: Promise<void> = Promise.resolve();
+  const writing = createLock();
   const save = (): Promise<void> => {
-    if (changed) writing = writing.then(() => write(path, rings)).catch(() => {}); // a full disk costs plots, nothing else
+    if (changed) writing.run(() => write(path, rings)).catch(() => {}); // a full disk costs plots, nothing else
     changed = false;
-    return writing;
+    return writing.idle();
   };
   const timer = setInterval(save, 60_000).unref();
   return {
@@ -113,8 +115,7 @@ function summarise(histogram: Histogram): LatencySummary {
 /** One line of JSON: for each ring and slot, its number, then buckets and counts alternately. */
 async function write(path: string, rings: readonly Ring[]): Promise<void> {
   const rows = rings.map(({ slots }) => [...slots].map(([number, slot]) => [number, ...[...slot].flat()]));
-  await writeFile(`${path}.new`, JSON.stringify(rows), { mode: 0o600 });
-  await rename(`${path}.new`, path);
+  await writeAtomically(path, JSON.stringify(rows), { mode: 0o600, soleWriter: true });
 }
 
 function read(path: string, rings: readonly Ring[]): void {

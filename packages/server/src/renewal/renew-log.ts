@@ -1,14 +1,14 @@
 /** Renews all proofs of a log, beside the running notary. What was collected is kept, so an interrupted run continues. */
+
 import { closeSync, linkSync, openSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
 import { AttestryError, encodeCbor, isAttestryError, keyThumbprint, thumbprintUri } from "@attestry/core";
 import { type Covered, renewalTree } from "@attestry/core/renewal";
+import { makeFolder, syncFolder } from "@attestry/files";
 import { lockFolder } from "../db/sqlite/database.ts";
 import { dataFolder } from "../folder/data-folder.ts";
 import { readLogPublicKeys } from "../log/heads.ts";
-import { makeFolder } from "../system/make-folder.ts";
-import { syncFolder } from "../system/private-file.ts";
 import { systemReason } from "../system/system-reason.ts";
 import { renewalsFolder } from "./folder.ts";
 import { nativeHash, type Sealer } from "./seal.ts";

@@ -1,26 +1,21 @@
 /** Files that nobody else may read: written atomically, and refused when others could have read or changed them. */
-import { randomBytes } from "node:crypto";
-import { link, open, readFile, rename, stat, unlink } from "node:fs/promises";
-import { dirname } from "node:path";
+
+import { readFile, stat } from "node:fs/promises";
 import { AttestryError, decodeSavedText } from "@attestry/core/signing";
-import { makeFolder } from "./make-folder.ts";
+import { writeAtomically } from "@attestry/files";
 import { systemReason } from "./system-reason.ts";
+
+const privately = { mode: 0o600, sync: "content-and-name" } as const;
 
 /**
  * Writes a new file, mode 0600. When it resolves, the file is durable; when it rejects, the file does not exist.
  * @throws CONFLICT_EXISTS, UNAVAILABLE_STORAGE (disk full), USAGE_FILE
  */
 export async function writePrivateFile(path: string, content: string | Uint8Array): Promise<void> {
-  const temporary = `${path}.${randomBytes(6).toString("hex")}.tmp`;
   try {
-    makeFolder(dirname(path), 0o700);
-    await writeDurably(temporary, content);
-    await link(temporary, path); // unlike rename, never replaces a file
-    await syncFolder(dirname(path));
+    await writeAtomically(path, content, { ...privately, folderMode: 0o700, exclusive: true });
   } catch (error) {
     throw fileError(error, path, "written");
-  } finally {
-    await unlink(temporary).catch(() => {});
   }
 }
 
@@ -29,13 +24,9 @@ export async function writePrivateFile(path: string, content: string | Uint8Arra
  * @throws UNAVAILABLE_STORAGE (disk full), USAGE_FILE
  */
 export async function replacePrivateFile(path: string, content: string | Uint8Array): Promise<void> {
-  const temporary = `${path}.${randomBytes(6).toString("hex")}.tmp`;
   try {
-    await writeDurably(temporary, content);
-    await rename(temporary, path);
-    await syncFolder(dirname(path));
+    await writeAtomically(path, content, privately);
   } catch (error) {
-    await unlink(temporary).catch(() => {});
     throw fileError(error, path, "written");
   }
 }
@@ -65,26 +56,6 @@ async function readPrivateBytes(path: string): Promise<Buffer> {
     return await readFile(path);
   } catch (error) {
     throw fileError(error, path, "read");
-  }
-}
-
-async function writeDurably(path: string, content: string | Uint8Array): Promise<void> {
-  const file = await open(path, "wx", 0o600);
-  try {
-    await file.writeFile(content);
-    await file.sync();
-  } finally {
-    await file.close();
-  }
-}
-
-export async function syncFolder(path: string): Promise<void> {
-  if (process.platform === "win32") return; // folders cannot be opened on this system
-  const folder = await open(path, "r");
-  try {
-    await folder.sync();
-  } finally {
-    await folder.close();
   }
 }
 

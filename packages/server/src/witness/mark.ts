@@ -2,7 +2,8 @@
  * `witness.mark`: how far the witness had come with each log, signed with its Ed25519 key. An older row of `witness.db` is
  * as validly signed as the newest, so only this shows that one was put back or deleted. It is up to a second behind.
  */
-import { existsSync, readFileSync, renameSync, writeFileSync } from "node:fs";
+
+import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import {
   AttestryError,
@@ -15,6 +16,8 @@ import {
   type Signer,
   verifySignature,
 } from "@attestry/core";
+import { createLock } from "@attestry/core/lock";
+import { writeAtomicallySync } from "@attestry/files";
 import type { Logger } from "pino";
 import type { WitnessState } from "./state.ts";
 
@@ -85,18 +88,12 @@ export async function openWitnessMark(
     void logs.set(origin, { ...unmarked, ...logs.get(origin), ...change });
 
   let timer: NodeJS.Timeout | undefined;
-  let last: Promise<unknown> = Promise.resolve();
-  function inTurn<T>(act: () => Promise<T>): Promise<T> {
-    const done = last.then(act);
-    last = done.catch(() => {});
-    return done;
-  }
+  const lock = createLock();
   async function write(): Promise<void> {
     const [path, text] = [join(folder, markName), JSON.stringify([...logs])];
     const signature = encodeBase64(await signer.sign(toBeSigned(text)));
     try {
-      writeFileSync(`${path}.tmp`, `${text}\n${signature}\n`, { mode: 0o600, flush: true });
-      renameSync(`${path}.tmp`, path);
+      writeAtomicallySync(path, `${text}\n${signature}\n`, { mode: 0o600, sync: "content", soleWriter: true });
     } catch (cause) {
       throw new AttestryError("UNAVAILABLE_STORAGE", `${markName} cannot be written.`, { cause });
     }
@@ -104,7 +101,7 @@ export async function openWitnessMark(
   function flush(): Promise<void> {
     clearTimeout(timer);
     timer = undefined;
-    return inTurn(write).catch((err: unknown) => logger.error({ err }, "the witness's mark cannot be written"));
+    return lock.run(write).catch((err: unknown) => logger.error({ err }, "the witness's mark cannot be written"));
   }
   const writeSoon = (): void => {
     timer ??= setTimeout(flush, 1000).unref();
@@ -117,7 +114,7 @@ export async function openWitnessMark(
       writeSoon();
     },
     putKeys: (history, isAllowed) =>
-      inTurn(async () => {
+      lock.run(async () => {
         if (!isAllowed()) return false;
         const [{ origin }, next] = [history, fingerprintOf(history)];
         const { keys } = logs.get(origin) ?? unmarked;
@@ -130,6 +127,6 @@ export async function openWitnessMark(
         writeSoon();
         return true;
       }),
-    close: async () => void (await last.then(() => timer && flush())),
+    close: async () => void (await lock.idle().then(() => timer && flush())),
   };
 }

@@ -1,9 +1,10 @@
 /** Selects the files of a data folder that belong in a backup, and stores and restores them in chunks. */
+
 import { existsSync, mkdirSync, readdirSync, statSync } from "node:fs";
 import { open } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { AttestryError } from "@attestry/core";
-import { syncFolder } from "../../db/sqlite/database.ts";
+import { syncFolderSync } from "@attestry/files";
 import { lastBackupName } from "../../folder/last-backup.ts";
 import { readUpTo } from "../../vault/objects/fs-file.ts";
 import type { Repository } from "./repository/repository.ts";
@@ -73,6 +74,6 @@ export async function restoreFiles(repository: Repository, { files }: Snapshot, 
         done += (await file.write(content, done, content.length - done, at * chunkLength + done)).bytesWritten;
     });
     await file.sync();
-    syncFolder(dirname(join(folder, path)));
+    syncFolderSync(dirname(join(folder, path)));
   }
 }

@@ -1,8 +1,9 @@
 /** Makes a new data folder, and perhaps a database, from a backup (docs/restore.md). */
+
 import { mkdirSync, readdirSync, readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { AttestryError, decodeSavedText } from "@attestry/core";
-import { syncFolder } from "../../db/sqlite/database.ts";
+import { syncFolderSync } from "@attestry/files";
 import { createDataFolder, dataFolder } from "../../folder/data-folder.ts";
 import { restoringName, retire, retiredName, whyRetired } from "../../folder/folder-state.ts";
 import { checkOrigin } from "../../log/heads.ts";
@@ -99,7 +100,7 @@ async function restoreFolder(options: RestoreOptions): Promise<RestoreResult> {
   if (database !== undefined) await importTables(data, database);
   held.dispose();
   rmSync(join(data, restoringName), { recursive: true });
-  syncFolder(data);
+  syncFolderSync(data);
   return { ...result, missing, successor, registers: doubt === undefined };
 }
 
@@ -140,7 +141,7 @@ function claimFolder(data: string, held: DisposableStack): void {
       `${data} is not empty, and a restore never overwrites files. Choose a new folder.`,
     );
   mkdirSync(join(data, restoringName), { recursive: true, mode: 0o700 });
-  syncFolder(data);
+  syncFolderSync(data);
   held.defer(lock(join(data, restoringName), `Another restore is writing to ${data}.`));
   for (const name of names)
     if (name !== restoringName && name !== "objects") rmSync(join(data, name), { recursive: true });

@@ -2,10 +2,12 @@
  * Opens the log's SQLite file with durable settings and one writer at a time, and maps SQLite's errors to ours (result
  * codes: https://www.sqlite.org/rescode.html).
  */
-import { closeSync, existsSync, fsyncSync, openSync, statSync } from "node:fs";
+
+import { existsSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
 import { AttestryError, isAttestryError } from "@attestry/core";
+import { syncFolderSync } from "@attestry/files";
 import { databasePath } from "../../folder/data-folder.ts";
 import { connect, transaction } from "./connection.ts";
 
@@ -73,7 +75,7 @@ function create(db: DatabaseSync, folder: string, origin: string | undefined): v
     db.exec(schema);
     db.prepare("INSERT INTO log (id, origin) VALUES (1, ?)").run(origin);
   });
-  syncFolder(folder);
+  syncFolderSync(folder);
 }
 
 function checkSchema(db: DatabaseSync): void {
@@ -97,19 +99,6 @@ function checkLength(db: DatabaseSync, path: string): void {
 
 function pragma(db: DatabaseSync, name: string): number {
   return Number(Object.values(db.prepare(`PRAGMA ${name}`).get() ?? {})[0]);
-}
-
-/**
- * A new file's name is durable once its folder is synced. Windows has no such operation, and refuses to open a folder.
- */
-export function syncFolder(folder: string): void {
-  if (process.platform === "win32") return;
-  const descriptor = openSync(folder, "r");
-  try {
-    fsyncSync(descriptor);
-  } finally {
-    closeSync(descriptor);
-  }
 }
 
 /**

@@ -2,10 +2,11 @@
  * The high-water mark: the newest head's size and root hash in a small separate file. It detects a truncated
  * write-ahead log, or a database restored from an older copy, which SQLite cannot.
  */
+
 import { closeSync, constants, fsyncSync, ftruncateSync, openSync, readFileSync, writeSync } from "node:fs";
 import { join } from "node:path";
 import { encodeHex } from "@attestry/core";
-import { syncFolder } from "../../db/sqlite/database.ts";
+import { syncFolderSync } from "@attestry/files";
 import type { Head } from "./log-store.ts";
 
 export interface HighWaterMark {
@@ -60,7 +61,7 @@ export function openHighWaterMark(folder: string): HighWaterWriter {
   const descriptor = openSync(highWaterPath(folder), constants.O_RDWR | constants.O_CREAT);
   if (readHighWaterMark(folder) === undefined) ftruncateSync(descriptor); // or an existing log would stay behind its mark
   fsyncSync(descriptor);
-  syncFolder(folder);
+  syncFolderSync(folder);
   let written = -1;
   return {
     write({ size, rootHash }: Head): void {

@@ -2,12 +2,14 @@
  * The embedded catalogue driver: one SQLite file (`node:sqlite`) beside the log; every write is synced before it
  * resolves.
  */
+
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { DatabaseSync, type SQLInputValue } from "node:sqlite";
 import { AttestryError, type ErrorCode } from "@attestry/core";
+import { syncFolderSync } from "@attestry/files";
 import { Kysely, SqliteDialect } from "kysely";
-import { syncFolder, translate } from "../../db/sqlite/database.ts";
+import { translate } from "../../db/sqlite/database.ts";
 import { openReadOnly } from "../../db/sqlite/read-only.ts";
 import type { Catalogue } from "./catalogue.ts";
 import { type CatalogueTables, sqlite } from "./flavours.ts";
@@ -59,7 +61,7 @@ export async function openSqliteCatalogue({
       check: async () => integrityProblems(database),
     });
     if (freeLocks) database.exec("UPDATE vault_upload SET lock_until = 0");
-    if (isNew) syncFolder(folder);
+    if (isNew) syncFolderSync(folder);
     return catalogue;
   } catch (error) {
     if (database.isOpen) database.close();

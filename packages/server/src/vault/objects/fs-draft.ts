@@ -3,9 +3,11 @@
  * a map of 4 bytes for each segment (its length, little-endian; 0 for none). A map entry is written after its segment
  * is durable, so after a crash every segment in the map exists.
  */
+
 import { constants } from "node:fs";
 import { type FileHandle, mkdir, open } from "node:fs/promises";
-import { readUpTo, syncFolder, writeAll } from "./fs-file.ts";
+import { syncFolder } from "@attestry/files";
+import { readUpTo, writeAll } from "./fs-file.ts";
 import { openMap, readEntry } from "./fs-map.ts";
 import { createTurns, inGroups, inRuns, type Piece } from "./fs-queue.ts";
 import { segmentLength } from "./object-store.ts";

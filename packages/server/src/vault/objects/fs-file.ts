@@ -1,5 +1,5 @@
 /** Helpers for `node:fs`: complete reads and writes, and durable file names. */
-import { type FileHandle, open } from "node:fs/promises";
+import type { FileHandle } from "node:fs/promises";
 
 /** Reads from that offset up to `length` bytes, or to the end. */
 export async function readUpTo(file: FileHandle, length: number, position: number): Promise<Uint8Array> {
@@ -16,11 +16,4 @@ export async function writeAll(file: FileHandle, bytes: Uint8Array, position: nu
   for (let at = 0; at < bytes.length; ) {
     at += (await file.write(bytes, at, bytes.length - at, position + at)).bytesWritten;
   }
-}
-
-/** Makes the file names in a folder durable. */
-export async function syncFolder(path: string): Promise<void> {
-  if (process.platform === "win32") return; // folders cannot be opened on this system
-  await using folder = await open(path, "r");
-  await folder.sync();
 }

@@ -3,11 +3,13 @@
  * exactly the ciphertext, readable by implementations of Tink's streaming AEAD. While it is being written, its name has
  * `.part` and `.map` appended (see `fs-draft.ts`); a rename completes it. Only the owner can access the files.
  */
+
 import { mkdir, open, readdir, rename, stat, unlink } from "node:fs/promises";
 import { dirname, join, resolve } from "node:path";
 import { AttestryError } from "@attestry/core";
+import { syncFolder } from "@attestry/files";
 import { createDrafts, type DraftPaths, newAlignedMemory, readDraft } from "./fs-draft.ts";
-import { readUpTo, syncFolder } from "./fs-file.ts";
+import { readUpTo } from "./fs-file.ts";
 import { readMap } from "./fs-map.ts";
 import {
   checkIndex,

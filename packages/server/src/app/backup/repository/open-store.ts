@@ -1,8 +1,9 @@
 /** Opens the location of a backup: a folder, or an address in Blob Storage, whose driver is loaded only then. */
+
 import { mkdir, readdir, readFile, rm } from "node:fs/promises";
 import { dirname, join, relative, resolve, sep } from "node:path";
 import { AttestryError, isAttestryError } from "@attestry/core";
-import { syncFolder } from "../../../db/sqlite/database.ts";
+import { syncFolderSync } from "@attestry/files";
 import { replacePrivateFile } from "../../../system/private-file.ts";
 import { systemReason } from "../../../system/system-reason.ts";
 import type { BackupStore, BlobLocation } from "./store.ts";
@@ -33,7 +34,8 @@ function folderStore(root: string): BackupStore {
     async put(name, bytes) {
       const path = join(root, name);
       const made = await mkdir(dirname(path), { recursive: true, mode: 0o700 }).catch(refused);
-      for (let at = dirname(path); made !== undefined && at.startsWith(made); at = dirname(at)) syncFolder(dirname(at));
+      for (let at = dirname(path); made !== undefined && at.startsWith(made); at = dirname(at))
+        syncFolderSync(dirname(at));
       await replacePrivateFile(path, bytes);
     },
     get: (name) => readFile(join(root, name)).catch(unlessMissing),
