@@ -1,5 +1,7 @@
 /** Keeps `DIR/notary.mark` up to date while the notary runs. */
+
 import type { PublicKey } from "@attestry/core";
+import { createLock } from "@attestry/core/lock";
 import type { Logger } from "pino";
 import type { Issuer } from "../log/issuers/issuer-store.ts";
 import type { Notary } from "../notary/notary.ts";
@@ -46,11 +48,11 @@ export async function keepNotaryMark({ path, issuer, keys, notary, logger }: Mar
   } catch (err) {
     logger.error({ err, path }, "notary.mark was not written by this notary and is replaced: run attestry audit");
   }
-  let work: Promise<void> = Promise.resolve();
+  const lock = createLock();
 
   /** One write at a time; a failed one is repeated with the next check. */
   function note(change: () => NotaryMark | Promise<NotaryMark>): Promise<void> {
-    work = work.then(async () => {
+    return lock.run(async () => {
       try {
         mark = await change();
         const bytes = encodeMark(mark);
@@ -63,7 +65,6 @@ export async function keepNotaryMark({ path, issuer, keys, notary, logger }: Mar
         logger.error({ err, path }, "notary.mark could not be written");
       }
     });
-    return work;
   }
 
   const look = (): Promise<void> =>

@@ -2,9 +2,10 @@
  * Anchors the log on one configured ledger, in the background: opens it, however long that takes, compares what it has
  * of the log, and runs its anchorer.
  */
+
 import { once } from "node:events";
-import { setTimeout as sleep } from "node:timers/promises";
 import { AttestryError, isAttestryError, type Signer } from "@attestry/core";
+import { backOff, pause } from "@attestry/core/retry";
 import {
   type Anchorer,
   type AnchorerStatus,
@@ -62,7 +63,8 @@ export function createLedgerWorker(options: LedgerWorkerOptions): LedgerWorker {
   let health: HealthCheck | undefined;
   let problem: AnchorerStatus["problem"];
 
-  const pause = (ms: number): Promise<void> => sleep(ms, undefined, { signal, ref: false }).catch(() => {});
+  const pauseAfter = (failures: number): Promise<void> =>
+    pause(backOff(failures, 1000, maxPause), { signal, ref: false });
 
   /** Compares what the ledger has of the log, which may be more than this copy. @returns whether it answered */
   async function compare({ name, readNewest }: Ledger): Promise<boolean> {
@@ -76,9 +78,9 @@ export function createLedgerWorker(options: LedgerWorkerOptions): LedgerWorker {
   }
 
   async function compareOnce(ledger: Ledger): Promise<void> {
-    for (let wait = 1000; !(await compare(ledger)); wait = Math.min(2 * wait, maxPause)) {
+    for (let failures = 1; !(await compare(ledger)); failures++) {
       asked.resolve();
-      await pause(wait);
+      await pauseAfter(failures);
       if (signal.aborted) return;
     }
     asked.resolve();
@@ -116,7 +118,7 @@ export function createLedgerWorker(options: LedgerWorkerOptions): LedgerWorker {
   }
 
   async function openPatiently(): Promise<void> {
-    for (let wait = 1000; !signal.aborted; wait = Math.min(2 * wait, maxPause)) {
+    for (let failures = 1; !signal.aborted; failures++) {
       try {
         await open();
         problem = undefined;
@@ -128,7 +130,7 @@ export function createLedgerWorker(options: LedgerWorkerOptions): LedgerWorker {
         problem = { code, message, since: problem?.since ?? Date.now() };
         asked.resolve();
       }
-      await pause(wait);
+      await pauseAfter(failures);
     }
   }
 

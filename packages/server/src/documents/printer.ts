@@ -2,8 +2,10 @@
  * Renders certificates one by one, each on its own thread: reading fonts and laying out pages takes some tenths of a
  * second of processor time, which must not delay registrations.
  */
+
 import { Worker } from "node:worker_threads";
 import { AttestryError, type ErrorCode } from "@attestry/core";
+import { createLock } from "@attestry/core/lock";
 import type { CertificateOptions } from "./certificate.ts";
 import type { ExtractOptions } from "./extract.ts";
 
@@ -21,7 +23,7 @@ export interface Printer {
 
 export function createPrinter(longestQueue = 16): Printer {
   let worker: Worker | undefined;
-  let last: Promise<unknown> = Promise.resolve();
+  const lock = createLock();
   let waiting = 0;
   let closed = false;
 
@@ -42,11 +44,11 @@ export function createPrinter(longestQueue = 16): Printer {
     async print(order: PrintOrder): Promise<Uint8Array> {
       if (waiting >= longestQueue) throw new AttestryError("PUSHBACK");
       waiting += 1;
-      const printed = last.then(() => printNow(order));
-      last = printed.catch(() => {});
-      return printed.finally(() => {
-        waiting -= 1;
-      });
+      return lock
+        .run(() => printNow(order))
+        .finally(() => {
+          waiting -= 1;
+        });
     },
     async close(): Promise<void> {
       closed = true;

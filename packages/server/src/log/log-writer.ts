@@ -3,7 +3,9 @@
  * makes all of it durable. If other processes write to the same log, it takes turns with them, and follows them while
  * it has nothing to write.
  */
+
 import { AttestryError, encodeHex, equalBytes, isAttestryError } from "@attestry/core";
+import { retry } from "@attestry/core/retry";
 import { createNewestHead } from "./newest-head.ts";
 import type { AdmittedEntry, Batch, CurrentHead, Head, LogStore } from "./store/log-store.ts";
 import { growTree, type LoadedTree, loadTree, type Tree } from "./tree.ts";
@@ -157,14 +159,10 @@ export async function createLogWriter({
 /** How often a batch is rebuilt because other processes wrote first: they take turns, but turns are not enforced. */
 const maxAttempts = 10;
 
-async function untilNoConflict<T>(attempt: () => Promise<T>): Promise<T> {
-  for (let left = maxAttempts; ; left--) {
-    try {
-      return await attempt();
-    } catch (error) {
-      if (left <= 1 || !isAttestryError(error) || error.code !== "CONFLICT_SIZE") throw error;
-    }
-  }
+function untilNoConflict<T>(attempt: () => Promise<T>): Promise<T> {
+  return retry(attempt, (error, failures) =>
+    failures < maxAttempts && isAttestryError(error) && error.code === "CONFLICT_SIZE" ? 0 : undefined,
+  );
 }
 
 type Assigned = Pick<Sequenced, "index" | "isNew">;

@@ -1,4 +1,5 @@
 /** Builds the vault from its parts. */
+import { createLock } from "@attestry/core/lock";
 import { pino } from "pino";
 import { createActs } from "./acts.ts";
 import { createHousekeeping } from "./housekeeping.ts";
@@ -21,7 +22,7 @@ const defaultUploadLife = 7 * 24 * 3_600_000;
 export async function createVault(options: VaultOptions): Promise<Vault> {
   const { catalogue, objects, notary, issuer, keepRecordClass = async () => {} } = options;
   const recordClasses = new Map(options.recordClasses ?? defaultRecordClasses);
-  let changed: Promise<void> = Promise.resolve();
+  const classChanges = createLock();
   const { clock = Date.now, uploadLife = defaultUploadLife, logger = pino({ level: "silent" }) } = options;
   const now = (): number => Math.floor(clock() / 1000);
   const recorder = createRecorder({ catalogue, issuer, now, logger });
@@ -34,9 +35,11 @@ export async function createVault(options: VaultOptions): Promise<Vault> {
   return {
     recordClasses,
     setRecordClass(name, retention): Promise<void> {
-      const change = changed.catch(() => {}).then(() => keepRecordClass(name, retention)); // each change reads what the previous one wrote
-      changed = change.then(() => void recordClasses.set(name, retention));
-      return changed;
+      // Each change reads what the previous one wrote.
+      return classChanges.run(async () => {
+        await keepRecordClass(name, retention);
+        recordClasses.set(name, retention);
+      });
     },
     ...uploads,
     ...createReading(parts),

@@ -2,8 +2,9 @@
  * Locks of uploads: one writer at a time across all processes, by a lock in the catalogue that expires. The writer's
  * state stays in memory for the next part, unless somebody else has continued the upload meanwhile.
  */
-import { setTimeout as sleep } from "node:timers/promises";
+
 import { equalBytes, isAttestryError } from "@attestry/core";
+import { retry } from "@attestry/core/retry";
 import type { Catalogue, Lock, LockedUpload, Tail, UploadRow } from "./catalogue/catalogue.ts";
 import { newObjectId } from "./objects/object-store.ts";
 import { type Opening, openSession } from "./open-session.ts";
@@ -61,16 +62,10 @@ export function createLocks(parts: LockParts): Locks {
       const terms: Lock = { holder, now: renewed, until: renewed + lockTime };
       return catalogue.lockUpload(id, terms);
     };
-    const first = async (): Promise<LockedUpload> => {
-      for (let left = tries; ; left--) {
-        try {
-          return await take();
-        } catch (error) {
-          if (left === 0 || !isAttestryError(error) || error.code !== "CONFLICT_LOCKED") throw error;
-          await sleep(20);
-        }
-      }
-    };
+    const first = (): Promise<LockedUpload> =>
+      retry(take, (error, failures) =>
+        failures <= tries && isAttestryError(error) && error.code === "CONFLICT_LOCKED" ? 20 : undefined,
+      );
     const keep = (): Promise<unknown> | undefined => (clock() - renewed >= renewAfter ? take() : undefined);
     let held: Held | undefined;
     try {

@@ -3,7 +3,10 @@
  * in rounds of one head each, so that fast and slow witnesses sign the same one and reach a quorum. Registration never
  * waits here, except for callers that ask for a cosigned head, up to a time limit.
  */
+
 import { type ErrorCode, encodeNote, encodeUtf8, isAttestryError, type NoteSignature, parseNote } from "@attestry/core";
+import { createLock } from "@attestry/core/lock";
+import { backOff, pause } from "@attestry/core/retry";
 import { satisfies, type WitnessGroup } from "@attestry/core/tlog";
 import type { Logger } from "pino";
 import type { CurrentHead } from "../log/store/log-store.ts";
@@ -153,7 +156,7 @@ export function createWitnessClient(options: WitnessClientOptions): WitnessClien
       if (isAttestryError(error) && error.code === "VERIFY_CONSISTENCY")
         await options.onRefusal?.(witness.target, error.data["witnessSize"] as number | undefined);
       witness.answered.resolve();
-      await pause(Math.min(retryAfter * 2 ** (witness.failures - 1), longestPause), stopping.signal);
+      await pause(backOff(witness.failures, retryAfter, longestPause), { signal: stopping.signal, ref: false });
     } finally {
       witness.busy = false;
       advance();
@@ -212,7 +215,7 @@ export function createWitnessClient(options: WitnessClientOptions): WitnessClien
     },
 
     async awaitAnswers(milliseconds: number): Promise<void> {
-      const enough = pause(milliseconds, stopping.signal);
+      const enough = pause(milliseconds, { signal: stopping.signal, ref: false });
       await Promise.race([enough, Promise.all(asked.map(({ answered }) => answered.promise))]);
     },
 
@@ -231,14 +234,14 @@ function createKeeper({ keep, keepEvery = 10_000, logger }: WitnessClientOptions
 } {
   let latest: CurrentHead | undefined;
   let timer: NodeJS.Timeout | undefined;
-  let writing: Promise<void> = Promise.resolve();
+  const writing = createLock();
 
   function write(): void {
     if (latest === undefined) return;
     const { size, note } = latest;
     latest = undefined;
-    writing = writing
-      .then(() => keep(size, note))
+    writing
+      .run(() => keep(size, note))
       .catch((error: unknown) => {
         logger.error({ err: error, size }, "a cosigned checkpoint could not be stored");
       });
@@ -257,22 +260,7 @@ function createKeeper({ keep, keepEvery = 10_000, logger }: WitnessClientOptions
     async close(): Promise<void> {
       write();
       clearTimeout(timer);
-      await writing;
+      await writing.idle();
     },
   };
-}
-
-/** Ends early when the signal aborts. */
-function pause(milliseconds: number, signal: AbortSignal): Promise<void> {
-  return new Promise((resolve) => {
-    const timer = setTimeout(done, milliseconds);
-    timer.unref();
-    function done(): void {
-      clearTimeout(timer);
-      signal.removeEventListener("abort", done);
-      resolve();
-    }
-    signal.addEventListener("abort", done);
-    if (signal.aborted) done();
-  });
 }

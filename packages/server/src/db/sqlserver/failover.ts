@@ -1,5 +1,5 @@
 /** Waits out a failover, during which the server refuses logins (Azure SQL: "Troubleshoot transient connection errors"). */
-import { setTimeout as sleep } from "node:timers/promises";
+import { backOff, retry } from "@attestry/core/retry";
 import { isFailingOver, numberOf, translateError } from "./errors.ts";
 
 export interface FailoverOptions {
@@ -23,17 +23,18 @@ export function retryDuringFailover<T>(
   let mayBeMoving = azureHost.test(host);
   return async () => {
     const deadline = performance.now() + patience;
-    for (let pause = 100; ; pause = Math.min(2 * pause, 5000)) {
-      try {
-        const connection = await connect();
-        mayBeMoving = true;
-        return connection;
-      } catch (error) {
-        const isTransient = isFailingOver(error) || (mayBeMoving && numberOf(error) === cannotOpen);
-        if (!isTransient) throw error;
-        if (performance.now() + pause > deadline) throw translateError(error);
-        await sleep(pause, undefined, { signal }).catch(() => Promise.reject(translateError(error)));
-      }
+    const isTransient = (error: unknown): boolean =>
+      isFailingOver(error) || (mayBeMoving && numberOf(error) === cannotOpen);
+    const waitAfter = (error: unknown, failures: number): number | undefined => {
+      const wait = backOff(failures, 100, 5000);
+      return isTransient(error) && performance.now() + wait <= deadline ? wait : undefined;
+    };
+    try {
+      const connection = await retry(connect, waitAfter, { signal });
+      mayBeMoving = true;
+      return connection;
+    } catch (error) {
+      throw isTransient(error) ? translateError(error) : error;
     }
   };
 }

@@ -3,8 +3,10 @@
  * unwrap, so a rotation is: `addKey`, re-wrap every data key, `retire`. AES-256-GCM with random nonces (NIST SP 800-38D
  * §8.2.2), for up to 2^32 wrappings with one key (§8.3).
  */
+
 import { createCipheriv, createDecipheriv, createSecretKey, type KeyObject, randomBytes } from "node:crypto";
 import { AttestryError, concatBytes } from "@attestry/core";
+import { createLock } from "@attestry/core/lock";
 import type { PassphraseOrigin } from "../../keys/derivation.ts";
 import { normalPassphrase, passphraseForms } from "../../keys/passphrase-forms.ts";
 import { readPrivateFile, replacePrivateFile, writePrivateFile } from "../../system/private-file.ts";
@@ -123,19 +125,17 @@ function sealState(keys: readonly Key[], lock: Lock, lockKey: KeyObject): State 
 
 function keyringOf(path: string, opened: State): Keyring {
   let state = opened;
-  let changes: Promise<unknown> = Promise.resolve();
+  const lock = createLock();
   const newest = () => state.keys.at(-1) as Key;
 
   /** Changes run one by one, each based on the previous one's result. */
   function change<T>(next: (before: State) => Promise<readonly [State, T]>): Promise<T> {
-    const done = changes.then(async () => {
+    return lock.run(async () => {
       const [after, result] = await next(state);
       await replace(path, state.text, after.text);
       state = after;
       return result;
     });
-    changes = done.catch(() => {});
-    return done;
   }
 
   return {

@@ -2,7 +2,9 @@
  * A token of a PKCS#11 module (OASIS, v2.40 §5.5 and §5.6), logged in. A session does one operation at a time, so
  * callers take turns; after an error its state is unknown, so the next caller gets a new session.
  */
+
 import { AttestryError, isAttestryError } from "@attestry/core";
+import { createLock } from "@attestry/core/lock";
 import { type Handle, type Pkcs11Library, returnValue } from "./pkcs11-binding.ts";
 
 export interface Pkcs11Session {
@@ -23,7 +25,7 @@ export interface Pkcs11Token {
 /** @param label of the token */
 export function openToken({ cryptoki, constants }: Pkcs11Library, label: string, pin: string): Pkcs11Token {
   let session: Pkcs11Session | undefined;
-  let turn: Promise<unknown> = Promise.resolve();
+  const lock = createLock();
   let refused: AttestryError | undefined;
 
   function findSlot(): Handle {
@@ -72,15 +74,9 @@ export function openToken({ cryptoki, constants }: Pkcs11Library, label: string,
     }
   }
 
-  function inTurn<T>(act: () => Promise<T>): Promise<T> {
-    const done = turn.then(act);
-    turn = done.catch(() => {});
-    return done;
-  }
-
   return {
     use: (act) =>
-      inTurn(() =>
+      lock.run(() =>
         attempt(act)
           .catch((error: unknown) => {
             if (isAttestryError(error)) throw error;
@@ -90,7 +86,7 @@ export function openToken({ cryptoki, constants }: Pkcs11Library, label: string,
             throw isAttestryError(error) ? error : unavailable(error);
           }),
       ),
-    close: () => inTurn(async () => drop()),
+    close: () => lock.run(async () => drop()),
   };
 }
 

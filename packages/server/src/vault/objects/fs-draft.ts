@@ -6,10 +6,11 @@
 
 import { constants } from "node:fs";
 import { type FileHandle, mkdir, open } from "node:fs/promises";
+import { createLock } from "@attestry/core/lock";
 import { syncFolder } from "@attestry/files";
 import { readUpTo, writeAll } from "./fs-file.ts";
 import { openMap, readEntry } from "./fs-map.ts";
-import { createTurns, inGroups, inRuns, type Piece } from "./fs-queue.ts";
+import { inGroups, inRuns, type Piece } from "./fs-queue.ts";
 import { segmentLength } from "./object-store.ts";
 
 export interface DraftPaths {
@@ -78,10 +79,10 @@ async function openDraft(paths: DraftPaths, settle: Settler): Promise<Draft & { 
   named.catch(() => {}); // reported to the writers
   const syncData = inGroups(() => data.datasync());
   const note = inGroups(map.write);
-  const inTurn = createTurns();
+  const lock = createLock();
   const direct = await openDirect(paths.part);
   // A file accepts one write at a time; others would block threads that the syncs need.
-  const putCached = ({ index, segment }: Piece) => inTurn(() => writeAll(data, segment, index * segmentLength));
+  const putCached = ({ index, segment }: Piece) => lock.run(() => writeAll(data, segment, index * segmentLength));
   const putDirect = direct && inRuns((run) => writeDirect(direct, run, putCached));
 
   /** Writes past the system's cache if possible: less work, and a long recording does not displace what others need. */

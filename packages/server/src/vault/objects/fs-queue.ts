@@ -24,16 +24,6 @@ export function inGroups<T = void>(act: (group: readonly T[]) => Promise<void>):
   };
 }
 
-/** Runs functions one by one, in the order of the calls. */
-export function createTurns(): <T>(run: () => Promise<T>) => Promise<T> {
-  let last: Promise<unknown> = Promise.resolve();
-  return (run) => {
-    const turn = last.then(run, run);
-    last = turn;
-    return turn;
-  };
-}
-
 /** A segment on its way to the disk. */
 export interface Piece {
   readonly index: number;
