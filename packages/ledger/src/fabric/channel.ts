@@ -1,8 +1,9 @@
 /** A channel through the gateway of one of its peers: querying chaincodes, reading blocks, sending calls. */
 import { createPrivateKey, type KeyObject, X509Certificate } from "node:crypto";
 import { AttestryError, encodeHex } from "@attestry/core";
-import { type FabricBlock, fabricBlockHash, parseFabricBlock, parseProto } from "@attestry/core/fabric";
+import { type FabricBlock, fabricBlockHash, parseFabricBlock } from "@attestry/core/fabric";
 import type { FabricLibraries, Gateway } from "./libraries.ts";
+import { decode, ledger, transactions } from "./messages/index.ts";
 import type { ProposedCall } from "./proposal.ts";
 import { explain, isAnswer, refuse } from "./refusal.ts";
 
@@ -65,11 +66,8 @@ export function openChannel(options: ChannelOptions): Channel {
       }),
     async outcomeOf(transaction) {
       try {
-        const processed = parseProto(
-          await read(blocks, "GetTransactionByID", [channel, transaction]),
-          "UNAVAILABLE_LEDGER",
-        );
-        return processed.number(2);
+        const processed = await read(blocks, "GetTransactionByID", [channel, transaction]);
+        return decode(transactions.ProcessedTransaction, processed).getValidationcode();
       } catch (error) {
         if (isAnswer(error)) return undefined;
         throw explain(error, "look for a transaction", host);
@@ -77,7 +75,7 @@ export function openChannel(options: ChannelOptions): Channel {
     },
     blockOf: async (transaction) => parse(await readFrom("GetBlockByTxID", transaction)),
     readBlock: async (number) => parse(await readFrom("GetBlockByNumber", String(number))),
-    height: async () => parseProto(await readFrom("GetChainInfo"), "UNAVAILABLE_LEDGER").number(1) - 1,
+    height: async () => decode(ledger.BlockchainInfo, await readFrom("GetChainInfo")).getHeight() - 1,
     async send(call) {
       let doing = "have the anchor endorsed";
       try {

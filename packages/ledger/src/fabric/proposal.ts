@@ -3,9 +3,18 @@
  * nonce, and peers let an id take effect once. Here the nonce is derived from the anchor, so the ledger itself prevents
  * duplicates even if a notary loses its state.
  */
-import { concatBytes, encodeHex, encodeUtf8, type PublicKey, sha256 } from "@attestry/core";
-import { encodeProto } from "@attestry/core/fabric";
+import { encodeHex, encodeUtf8, type PublicKey, sha256 } from "@attestry/core";
 import type { AnchorTarget } from "../ledger.ts";
+import {
+  build,
+  encode,
+  encodeIdentity,
+  encodeProposal,
+  gateway,
+  proposals,
+  type Sender,
+  transactionId,
+} from "./messages/index.ts";
 
 export interface Caller {
   readonly channel: string;
@@ -24,44 +33,29 @@ export interface ProposedCall {
 }
 
 /** The sender's identity and the nonce of the n-th attempt to anchor a target. */
-function headerOf(caller: Caller, { origin, size, rootHash }: AnchorTarget, attempt: number): Uint8Array[] {
+function senderOf(caller: Caller, { origin, size, rootHash }: AnchorTarget, attempt: number): Sender {
   const { channel, chaincode, organisation, certificate, logKey } = caller;
   const [root, key] = [encodeHex(rootHash), encodeHex(logKey.bytes)];
   const what = JSON.stringify(["attestry anchor", channel, chaincode, origin, size, root, key, attempt]);
-  return [encodeProto({ 1: organisation, 2: certificate }), sha256(encodeUtf8(what)).subarray(0, 24)];
+  return { creator: encodeIdentity(organisation, certificate), nonce: sha256(encodeUtf8(what)).subarray(0, 24) };
 }
 
 /** The id of the transaction that the n-th attempt makes, from 0. */
 export function transactionOf(caller: Caller, target: AnchorTarget, attempt: number): string {
-  const [creator = new Uint8Array(), nonce = new Uint8Array()] = headerOf(caller, target, attempt);
-  return encodeHex(sha256(concatBytes(nonce, creator)));
+  return transactionId(senderOf(caller, target, attempt));
 }
 
-/** @param args of the chaincode's function @param now milliseconds since the epoch */
+/** @param input the chaincode's function, and its arguments @param now milliseconds since the epoch */
 export function proposeCall(
   caller: Caller,
   target: AnchorTarget,
   attempt: number,
-  [name, ...args]: readonly string[],
+  input: readonly string[],
   now: number = Date.now(),
 ): ProposedCall {
-  const { channel, chaincode } = caller;
-  const transaction = transactionOf(caller, target, attempt);
-  const [creator, nonce] = headerOf(caller, target, attempt);
-  const called = encodeProto({ 2: chaincode });
-  const time = encodeProto({ 1: Math.floor(now / 1000), 2: (now % 1000) * 1_000_000 });
-  const endorserTransaction = 3; // common.HeaderType
-  const channelHeader = encodeProto({
-    1: endorserTransaction,
-    3: time,
-    4: channel,
-    5: transaction,
-    7: encodeProto({ 2: called }),
-  });
-  const header = encodeProto({ 1: channelHeader, 2: encodeProto({ 1: creator, 2: nonce }) });
-  const input = encodeProto({ 1: [name ?? "", ...args] });
-  const node = 2; // protos.ChaincodeSpec.Type
-  const specification = encodeProto({ 1: encodeProto({ 1: node, 2: called, 3: input }) });
-  const proposal = encodeProto({ 1: header, 2: encodeProto({ 1: specification }) });
-  return { transaction, bytes: encodeProto({ 1: transaction, 2: encodeProto({ 1: proposal }) }) };
+  const sender = senderOf(caller, target, attempt);
+  const transaction = transactionId(sender);
+  const proposalBytes = encodeProposal(sender, caller.channel, [caller.chaincode, ...input], now);
+  const proposal = build(proposals.SignedProposal, { proposalBytes });
+  return { transaction, bytes: encode(gateway.ProposedTransaction, { transactionId: transaction, proposal }) };
 }

@@ -1,9 +1,22 @@
 /** What a member's administrator signs: calls of a peer's own chaincodes, and changes of the channel (`common/common.proto`). */
 import { randomBytes, verify, X509Certificate } from "node:crypto";
-import { concatBytes, encodeHex, sha256 } from "@attestry/core";
-import { type ChannelConfiguration, encodeProto } from "@attestry/core/fabric";
+import { concatBytes } from "@attestry/core";
+import type { ChannelConfiguration } from "@attestry/core/fabric";
+import {
+  build,
+  buildHeader,
+  common,
+  configtx,
+  decode,
+  encode,
+  encodeIdentity,
+  encodeProposal,
+  identities,
+  proposals,
+  type Sender,
+  transactionId,
+} from "@attestry/ledger/fabric-messages";
 import { isIssuedBy, signLow } from "./certificates.ts";
-import { inside } from "./configuration.ts";
 import { type FabricCard, readKey } from "./members.ts";
 
 export interface Administrator {
@@ -20,45 +33,40 @@ export async function openAdministrator(
   const key = await readKey(folder, name, "admin");
   return {
     organisation,
-    identity: encodeProto({ 1: organisation, 2: admin }),
+    identity: encodeIdentity(organisation, admin),
     sign: (content) => signLow(content, key),
   };
 }
 
-/** Envelopes, signed proposals and signed requests all have this form. */
-export const signed = ({ sign }: Administrator, content: Uint8Array): Uint8Array =>
-  encodeProto({ 1: content, 2: sign(content) });
-
-/** `common.HeaderType` */
-const types = { configUpdate: 2, endorserTransaction: 3 } as const;
-
-function headerOf({ identity }: Administrator, type: number, channel: string, extension?: Uint8Array) {
-  const nonce = randomBytes(24);
-  const id = encodeHex(sha256(concatBytes(nonce, identity)));
-  const time = encodeProto({ 1: Math.floor(Date.now() / 1000) });
-  const about = encodeProto({ 1: type, 3: time, 4: channel, 5: id, 7: extension });
-  return { id, header: encodeProto({ 1: about, 2: encodeProto({ 1: identity, 2: nonce }) }) };
+/** The fields of an envelope, or of a signed request to the discovery service. */
+export function signed({ sign }: Administrator, payload: Uint8Array): Record<"payload" | "signature", Uint8Array> {
+  return { payload, signature: sign(payload) };
 }
+
+const newSender = ({ identity }: Administrator): Sender => ({ creator: identity, nonce: randomBytes(24) });
 
 /** A chaincode, its function, and the arguments. */
 export type Call = readonly [chaincode: string, name: string, ...(string | Uint8Array)[]];
 
-/** `protos.SignedProposal`. @param channel empty for what concerns the peer alone */
+/** @param channel empty for what concerns the peer alone */
 export function propose(
   by: Administrator,
   channel: string,
-  [chaincode, ...input]: Call,
-): { readonly id: string; readonly proposal: Uint8Array } {
-  const called = encodeProto({ 2: chaincode });
-  const { id, header } = headerOf(by, types.endorserTransaction, channel, encodeProto({ 2: called }));
-  const invocation = encodeProto({ 1: encodeProto({ 2: called, 3: encodeProto({ 1: input }) }) });
-  return { id, proposal: signed(by, encodeProto({ 1: header, 2: encodeProto({ 1: invocation }) })) };
+  call: Call,
+): { readonly id: string; readonly proposal: proposals.SignedProposal } {
+  const sender = newSender(by);
+  const proposalBytes = encodeProposal(sender, channel, call);
+  const proposal = build(proposals.SignedProposal, { proposalBytes, signature: by.sign(proposalBytes) });
+  return { id: transactionId(sender), proposal };
 }
 
 /** `common.ConfigSignature` */
-export function signUpdate({ identity, sign }: Administrator, update: Uint8Array): Uint8Array {
-  const header = encodeProto({ 1: identity, 2: randomBytes(24) });
-  return encodeProto({ 1: header, 2: sign(concatBytes(header, update)) });
+export function signUpdate(by: Administrator, update: Uint8Array): Uint8Array {
+  const signatureHeader = encode(common.SignatureHeader, newSender(by));
+  return encode(configtx.ConfigSignature, {
+    signatureHeader,
+    signature: by.sign(concatBytes(signatureHeader, update)),
+  });
 }
 
 /** The organization of the channel whose administrator signed this update; undefined for anything else. */
@@ -68,13 +76,15 @@ export function signerOf(
   { ordering }: ChannelConfiguration,
 ): string | undefined {
   try {
-    const [parts, creator] = [inside(signature), inside(signature, 1, 1)];
-    const certificate = new X509Certificate(creator.bytes(2));
-    const authorities = ordering.get(creator.text(1))?.authorities ?? [];
+    const parts = decode(configtx.ConfigSignature, signature);
+    const header = parts.getSignatureHeader_asU8();
+    const creator = decode(identities.SerializedIdentity, decode(common.SignatureHeader, header).getCreator_asU8());
+    const certificate = new X509Certificate(creator.getIdBytes_asU8());
+    const authorities = ordering.get(creator.getMspid())?.authorities ?? [];
     const isGood =
       authorities.some((authority) => isIssuedBy(certificate, new X509Certificate(authority), "admin")) &&
-      verify("sha256", concatBytes(parts.bytes(1), update), certificate.publicKey, parts.bytes(2));
-    return isGood ? creator.text(1) : undefined;
+      verify("sha256", concatBytes(header, update), certificate.publicKey, parts.getSignature_asU8());
+    return isGood ? creator.getMspid() : undefined;
   } catch {
     return undefined;
   }
@@ -87,6 +97,8 @@ export function updateEnvelope(
   update: Uint8Array,
   signatures: readonly Uint8Array[],
 ): Uint8Array {
-  const { header } = headerOf(by, types.configUpdate, channel);
-  return signed(by, encodeProto({ 1: header, 2: encodeProto({ 1: update, 2: signatures }) }));
+  const header = buildHeader(newSender(by), { type: common.HeaderType.CONFIG_UPDATE, channelId: channel });
+  const signaturesList = signatures.map((one) => decode(configtx.ConfigSignature, one));
+  const data = encode(configtx.ConfigUpdateEnvelope, { configUpdate: update, signaturesList });
+  return encode(common.Envelope, signed(by, encode(common.Payload, { header, data })));
 }

@@ -2,8 +2,9 @@
  * The updates that add a member to a channel, change its certificates, or remove it. Orderers change one at a time, so
  * that the others keep running. Each member computes the updates itself, and so signs nothing that somebody else wrote.
  */
-import { equalBytes } from "@attestry/core";
-import { encodeGroup, encodeUpdate, type Group, inside, withParts } from "./configuration.ts";
+import { decodeUtf8, equalBytes } from "@attestry/core";
+import { channelValues, decode } from "@attestry/ledger/fabric-messages";
+import { buildGroup, encodeUpdate, type Group, withParts } from "./configuration.ts";
 import { type Consenter, consenterOf, mspOf, orderingParts, organisationGroup } from "./first-block.ts";
 import type { FabricCard, FabricNodeCard } from "./members.ts";
 
@@ -30,7 +31,7 @@ function changesOf(channel: string, start: Group, steps: readonly Step[]): Chang
   return steps.flatMap(({ apply, ...step }) => {
     const before = tree;
     tree = apply(before);
-    if (equalBytes(encodeGroup(tree), encodeGroup(before))) return [];
+    if (equalBytes(buildGroup(tree).serializeBinary(), buildGroup(before).serializeBinary())) return [];
     return [{ voters: Object.keys(ordering(before).groups), ...step, update: encodeUpdate(channel, before, tree) }];
   });
 }
@@ -38,18 +39,15 @@ function changesOf(channel: string, start: Group, steps: readonly Step[]): Chang
 const ordering = (tree: Group): Group => tree.groups["Orderer"] as Group;
 
 export function consentersOf(tree: Group): Consenter[] {
-  return inside(ordering(tree).values["Orderers"]?.content ?? new Uint8Array())
-    .list(1)
-    .map((bytes) => {
-      const one = inside(bytes);
-      return {
-        id: one.number(1),
-        address: `${one.text(2)}:${one.number(3)}`,
-        organisation: one.text(4),
-        certificate: one.text(5),
-        bytes,
-      };
-    });
+  return decode(channelValues.Orderers, ordering(tree).values["Orderers"]?.content)
+    .getConsenterMappingList()
+    .map((message) => ({
+      id: message.getId(),
+      address: `${message.getHost()}:${message.getPort()}`,
+      organisation: message.getMspId(),
+      certificate: decodeUtf8(message.getIdentity_asU8(), "UNAVAILABLE_LEDGER"),
+      message,
+    }));
 }
 
 function withConsenters(tree: Group, consenters: readonly Consenter[]): Group {

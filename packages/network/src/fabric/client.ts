@@ -6,12 +6,25 @@ import { X509Certificate } from "node:crypto";
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { AttestryError, sha256 } from "@attestry/core";
-import { encodeProto } from "@attestry/core/fabric";
+import {
+  broadcasts,
+  build,
+  common,
+  decode,
+  discovery,
+  encode,
+  gateway,
+  gossip,
+  identities,
+  ledger,
+  queries,
+  responses,
+  transactions,
+} from "@attestry/ledger/fabric-messages";
 import { pathsOf } from "../folder.ts";
 import { nameOf, usualPorts } from "./addresses.ts";
 import { type Administrator, type Call, openAdministrator, propose, signed } from "./administrator.ts";
 import { hasSameKey, issueCertificate } from "./certificates.ts";
-import { inside } from "./configuration.ts";
 import { type FabricNetwork, type FabricNode, ownNodes } from "./folder.ts";
 import { type FabricNodeCard, keyPath } from "./members.ts";
 import { callGrpc, callHttps, type Endpoint, refusal } from "./transport.ts";
@@ -67,9 +80,10 @@ const quickMs = 15_000;
 export async function ask({ peer, administrator }: Client, channel: string, call: Call): Promise<Uint8Array> {
   const { proposal } = propose(administrator, channel, call);
   const timeoutMs = call[1].startsWith("Get") ? quickMs : undefined;
-  const response = inside(await callGrpc(peer, "protos.Endorser/ProcessProposal", proposal, timeoutMs), 4);
-  if (response.number(1) === 200) return response.bytes(3);
-  throw refusal(peer, response.text(2));
+  const answer = await callGrpc(peer, "protos.Endorser/ProcessProposal", proposal.serializeBinary(), timeoutMs);
+  const response = decode(responses.ProposalResponse, answer).getResponse();
+  if (response?.getStatus() === common.Status.SUCCESS) return response.getPayload_asU8();
+  throw refusal(peer, response?.getMessage() ?? "");
 }
 
 /** Resolves when the call has taken effect on the channel (`gateway/gateway.proto`). @param endorsers organizations */
@@ -79,12 +93,21 @@ export async function transact(
   endorsers: readonly string[],
 ): Promise<void> {
   const { id, proposal } = propose(administrator, channel, call);
-  const gateway = (method: string, message: Uint8Array) => callGrpc(peer, `gateway.Gateway/${method}`, message);
-  const endorsed = await gateway("Endorse", encodeProto({ 1: id, 2: channel, 3: proposal, 4: endorsers }));
-  await gateway("Submit", encodeProto({ 1: id, 2: channel, 3: signed(administrator, inside(endorsed, 1).bytes(1)) }));
-  const question = signed(administrator, encodeProto({ 1: id, 2: channel, 3: administrator.identity }));
-  const code = inside(await gateway("CommitStatus", question)).number(1);
-  if (code !== 0) throw refusal(peer, `${call[1]} had no effect (validation code ${code}). Run this again.`);
+  const send = (method: string, message: Uint8Array) => callGrpc(peer, `gateway.Gateway/${method}`, message);
+  const about = { transactionId: id, channelId: channel };
+  const endorsed = await send(
+    "Endorse",
+    encode(gateway.EndorseRequest, { ...about, proposedTransaction: proposal, endorsingOrganizationsList: endorsers }),
+  );
+  const payload = decode(gateway.EndorseResponse, endorsed).getPreparedTransaction()?.getPayload_asU8();
+  if (payload === undefined) throw refusal(peer, `${call[1]} was not endorsed. Run this again.`);
+  const preparedTransaction = build(common.Envelope, signed(administrator, payload));
+  await send("Submit", encode(gateway.SubmitRequest, { ...about, preparedTransaction }));
+  const request = encode(gateway.CommitStatusRequest, { ...about, identity: administrator.identity });
+  const question = encode(gateway.SignedCommitStatusRequest, { request, signature: administrator.sign(request) });
+  const code = decode(gateway.CommitStatusResponse, await send("CommitStatus", question)).getResult();
+  if (code !== transactions.TxValidationCode.VALID)
+    throw refusal(peer, `${call[1]} had no effect (validation code ${code}). Run this again.`);
 }
 
 export const readConfigurationBlock = (client: Client): Promise<Uint8Array> =>
@@ -92,7 +115,8 @@ export const readConfigurationBlock = (client: Client): Promise<Uint8Array> =>
 
 /** The number of the peer's newest block. */
 export async function readHeight(client: Client): Promise<number> {
-  return inside(await ask(client, client.channel, ["qscc", "GetChainInfo", client.channel])).number(1) - 1;
+  const answer = await ask(client, client.channel, ["qscc", "GetChainInfo", client.channel]);
+  return decode(ledger.BlockchainInfo, answer).getHeight() - 1;
 }
 
 export interface LivePeers {
@@ -103,41 +127,57 @@ export interface LivePeers {
 
 /** The channel's peers that this one hears from (`discovery/protocol.proto`). */
 export async function readPeers({ peer, administrator, channel }: Client): Promise<LivePeers> {
-  const query = encodeProto({ 1: channel, 3: [new Uint8Array()] });
+  const query = build(discovery.Query, { channel, peerQuery: new discovery.PeerMembershipQuery() });
   // A query is bound to its connection by a client certificate, which may be self-signed.
   const { certificate: cert, key } = issueCertificate({ organisation: administrator.organisation, name: "discovery" });
   const bound = { ...peer, client: { cert, key: String(key.export({ type: "pkcs8", format: "pem" })) } };
-  const question = encodeProto({
-    1: encodeProto({ 1: administrator.identity, 2: sha256(new X509Certificate(cert).raw) }),
-    2: [query],
+  const authentication = build(discovery.AuthInfo, {
+    clientIdentity: administrator.identity,
+    clientTlsCertHash: sha256(new X509Certificate(cert).raw),
   });
-  const answer = await callGrpc(bound, "discovery.Discovery/Discover", signed(administrator, question), quickMs);
-  const error = inside(answer, 1, 1).text(1);
-  if (error !== "") throw refusal(peer, error);
-  const peers = inside(answer, 1, 4)
-    .list(1)
-    .flatMap((organisation) => inside(organisation, 2).list(1));
+  const request = encode(discovery.Request, { authentication, queriesList: [query] });
+  const question = encode(discovery.SignedRequest, signed(administrator, request));
+  const answer = await callGrpc(bound, "discovery.Discovery/Discover", question, quickMs);
+  const [result] = decode(discovery.Response, answer).getResultsList();
+  const error = result?.getError();
+  if (error !== undefined) throw refusal(peer, error.getContent());
+  const peers: discovery.Peer[] = [];
+  result
+    ?.getMembers()
+    ?.getPeersByOrgMap()
+    .forEach((organisation) => {
+      peers.push(...organisation.getPeersList());
+    });
+  const certificateOf = (one: discovery.Peer) =>
+    decode(identities.SerializedIdentity, one.getIdentity_asU8()).getIdBytes_asU8();
   return {
     count: peers.length,
     heightOf(node) {
-      const found = peers.find((one) => hasSameKey(inside(one, 3).bytes(2), node.peer));
-      return found && inside(found, 1, 1, 15, 5).number(1) - 1; // state_info, payload, state_info, properties
+      const found = peers.find((one) => hasSameKey(certificateOf(one), node.peer));
+      if (found === undefined) return undefined;
+      const state = decode(gossip.GossipMessage, found.getStateInfo()?.getPayload_asU8()).getStateInfo();
+      return (state?.getProperties()?.getLedgerHeight() ?? 0) - 1;
     },
   };
 }
 
 /** The orderer forwards it to the leader. */
 export async function broadcast({ orderer }: Client, envelope: Uint8Array): Promise<void> {
-  const answer = inside(await callGrpc(orderer, "orderer.AtomicBroadcast/Broadcast", envelope));
-  if (answer.number(1) !== 200) throw refusal(orderer, answer.text(2));
+  const sent = await callGrpc(orderer, "orderer.AtomicBroadcast/Broadcast", envelope);
+  const answer = decode(broadcasts.BroadcastResponse, sent);
+  if (answer.getStatus() !== common.Status.SUCCESS) throw refusal(orderer, answer.getInfo());
 }
+
+const unusableFirstBlock =
+  "an earlier version of Attestry made this channel's first block, and no orderer can join it. " +
+  "Nothing was recorded on the channel. Make the network again with attestry network new.";
 
 async function askOrderer({ admin, node }: Client, path: string, form?: FormData): Promise<string | undefined> {
   const client = { cert: node.ordererTls, key: await readFile(admin.keyFile, "utf8") };
   const { status, body } = await callHttps({ ...admin, client }, `/participation/v1/channels${path}`, form);
   if (status === 404 && form === undefined) return undefined;
   if (status < 300) return body;
-  throw refusal(admin, body);
+  throw refusal(admin, body.includes("RequestMaxBytes is bigger") ? `${unusableFirstBlock} (${body})` : body);
 }
 
 /** The orderer's part in the channel; undefined where it has not joined. */
@@ -155,8 +195,8 @@ export async function joinChannel(client: Client, first: Uint8Array, latest: Uin
     form.set("config-block", new Blob([Uint8Array.from(latest)]), "config.block");
     await askOrderer(client, "", form);
   }
-  const joined = inside(await ask(client, "", ["cscc", "GetChannels"])).list(1);
-  if (!joined.some((one) => inside(one).text(1) === client.channel))
+  const joined = decode(queries.ChannelQueryResponse, await ask(client, "", ["cscc", "GetChannels"]));
+  if (!joined.getChannelsList().some((one) => one.getChannelId() === client.channel))
     await ask(client, "", ["cscc", "JoinChain", first]);
 }
 

@@ -1,6 +1,7 @@
 /** A channel's configuration as a tree, and the update from one to another (`common/configtx.proto`). */
 import { equalBytes } from "@attestry/core";
-import { encodeProto, parseFabricBlock, parseProto } from "@attestry/core/fabric";
+import { parseFabricBlock } from "@attestry/core/fabric";
+import { build, common, configtx, decode, encode, policies as policyMessages } from "@attestry/ledger/fabric-messages";
 
 interface Versioned {
   /** Counts its changes; a group changes when it gains or loses a part. */
@@ -59,57 +60,65 @@ function withItems(items: Named<Item>, contents: Named<Uint8Array>): Named<Item>
   return { ...items, ...Object.fromEntries(changed) };
 }
 
-/** @param known what it has at the same version is only named, and all names are sorted: each member gets the same bytes */
-export function encodeGroup(group: Group, known?: Group): Uint8Array {
-  const list = <Part>(parts: Named<Part>, encode: (part: Part, name: string) => Uint8Array): Uint8Array[] => {
-    const entries = Object.entries(parts);
-    if (known !== undefined) entries.sort(([a], [b]) => (a < b ? -1 : 1));
-    return entries.map(([name, part]) => encodeProto({ 1: name, 2: [encode(part, name)] }));
-  };
-  const items = (kind: "values" | "policies"): Uint8Array[] =>
-    list(group[kind], ({ version, content, changedBy }, name) =>
-      encodeProto(known?.[kind][name]?.version === version ? { 1: version } : { 1: version, 2: content, 3: changedBy }),
-    );
-  return encodeProto({
-    1: group.version,
-    2: list(group.groups, (one, name) => encodeGroup(one, known?.groups[name])),
-    3: items("values"),
-    4: items("policies"),
-    5: known?.version === group.version ? undefined : group.changedBy,
+function mapParts<From, To>(parts: Named<From>, change: (part: From, name: string) => To): Named<To> {
+  return Object.fromEntries(Object.entries(parts).map(([name, part]) => [name, change(part, name)]));
+}
+
+/** Each member gets the same bytes for the same group. @param known what it has at the same version is only named */
+export function buildGroup(group: Group, known?: Group): configtx.ConfigGroup {
+  return build(configtx.ConfigGroup, {
+    version: group.version,
+    groupsMap: mapParts(group.groups, (one, name) => buildGroup(one, known?.groups[name])),
+    valuesMap: mapParts(group.values, ({ version, content, changedBy }, name) => {
+      const isKnown = known?.values[name]?.version === version;
+      return build(configtx.ConfigValue, isKnown ? { version } : { version, value: content, modPolicy: changedBy });
+    }),
+    policiesMap: mapParts(group.policies, ({ version, content, changedBy }, name) => {
+      if (known?.policies[name]?.version === version) return build(configtx.ConfigPolicy, { version });
+      const policy = decode(policyMessages.Policy, content);
+      return build(configtx.ConfigPolicy, { version, policy, modPolicy: changedBy });
+    }),
+    modPolicy: known?.version === group.version ? undefined : group.changedBy,
   });
 }
 
 /** `common.ConfigUpdate`. It names the version of every part, so its signatures are invalid after any other change. */
-export function encodeUpdate(channel: string, before: Group, after: Group): Uint8Array {
-  return encodeProto({ 1: channel, 2: encodeGroup(before, before), 3: encodeGroup(after, before) });
-}
-
-/** The message that is so many fields deep in a node's answer. @throws UNAVAILABLE_LEDGER */
-export function inside(bytes: Uint8Array, ...fields: readonly number[]): ReturnType<typeof parseProto> {
-  const parse = (part: Uint8Array) => parseProto(part, "UNAVAILABLE_LEDGER");
-  return fields.reduce((message, field) => parse(message.bytes(field)), parse(bytes));
+export function encodeUpdate(channelId: string, before: Group, after: Group): Uint8Array {
+  const [readSet, writeSet] = [buildGroup(before, before), buildGroup(after, before)];
+  return encode(configtx.ConfigUpdate, { channelId, readSet, writeSet });
 }
 
 /** @param block `common.Block` with a configuration @throws UNAVAILABLE_LEDGER */
 export function readTree(block: Uint8Array): Group {
-  const [envelope = new Uint8Array()] = parseFabricBlock(block, "UNAVAILABLE_LEDGER").transactions;
-  return readGroup(inside(envelope, 1, 2, 1).bytes(2)); // payload, data, config, channel_group
+  const [envelope] = parseFabricBlock(block, "UNAVAILABLE_LEDGER").transactions;
+  const payload = decode(common.Payload, decode(common.Envelope, envelope).getPayload_asU8());
+  const config = decode(configtx.ConfigEnvelope, payload.getData_asU8()).getConfig();
+  return readGroup(config?.getChannelGroup() ?? new configtx.ConfigGroup());
 }
 
-function readGroup(bytes: Uint8Array): Group {
-  const group = inside(bytes);
-  const named = <Part>(field: number, read: (part: Uint8Array) => Part): Named<Part> =>
-    Object.fromEntries(group.list(field).map((entry) => [inside(entry).text(1), read(inside(entry).bytes(2))]));
+function readGroup(group: configtx.ConfigGroup): Group {
   return {
-    version: group.number(1),
-    changedBy: group.text(5),
-    groups: named(2, readGroup),
-    values: named(3, readItem),
-    policies: named(4, readItem),
+    ...readVersioned(group),
+    groups: readMap(group.getGroupsMap(), readGroup),
+    values: readMap(group.getValuesMap(), (value) => ({ ...readVersioned(value), content: value.getValue_asU8() })),
+    policies: readMap(group.getPoliciesMap(), (policy) => ({
+      ...readVersioned(policy),
+      content: policy.getPolicy()?.serializeBinary() ?? new Uint8Array(),
+    })),
   };
 }
 
-function readItem(bytes: Uint8Array): Item {
-  const item = inside(bytes);
-  return { version: item.number(1), content: item.bytes(2), changedBy: item.text(3) };
+function readVersioned(part: configtx.ConfigGroup | configtx.ConfigValue | configtx.ConfigPolicy): Versioned {
+  return { version: part.getVersion(), changedBy: part.getModPolicy() };
+}
+
+function readMap<From, To>(
+  map: { forEach(visit: (part: From, name: string) => void): void },
+  read: (part: From) => To,
+): Named<To> {
+  const entries: [string, To][] = [];
+  map.forEach((part, name) => {
+    entries.push([name, read(part)]);
+  });
+  return Object.fromEntries(entries);
 }

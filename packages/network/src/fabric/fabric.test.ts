@@ -6,11 +6,13 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, test } from "node:test";
 import { parseConfiguration, parseFabricBlock } from "@attestry/core/fabric";
+import { decode, ordererValues, smartBft } from "@attestry/ledger/fabric-messages";
 import { writeFiles } from "../files.ts";
 import { pathsOf, writeWhole } from "../folder.ts";
 import { createNetwork, startNetwork } from "../network.ts";
 import { formatPlan, type Plan } from "../plan.ts";
 import { makePlan } from "../read-plan.ts";
+import { readTree } from "./configuration.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "attestry-fabric-"));
 after(() => rmSync(folder, { recursive: true, force: true }));
@@ -42,12 +44,21 @@ test("the channel's first block names every member as an orderer and as an endor
     [...consenters.values()].map(({ organisation }) => organisation),
     all,
   );
-  assert.deepEqual([[...ordering.keys()], [...endorsing.keys()]], [all, all]);
+  assert.deepEqual([new Set(ordering.keys()), new Set(endorsing.keys())], [new Set(all), new Set(all)]);
   const [first] = consenters.values();
   const authority = new X509Certificate(endorsing.get("CountyMSP")?.authorities[0] ?? new Uint8Array());
   const orderer = new X509Certificate(first?.certificate ?? new Uint8Array());
   assert.ok(orderer.verify(authority.publicKey) && orderer.checkIssued(authority));
   assert.ok(orderer.checkPrivateKey(createPrivateKey(textOf("network/keys/county/county-1-orderer.key"))));
+});
+
+test("the first block allows no request that is larger than a block, since orderers refuse to join such a channel", () => {
+  const values = readTree(Uint8Array.fromBase64(textOf("network", "first-block.base64"))).groups["Orderer"]?.values;
+  const consensus = decode(ordererValues.ConsensusType, values?.["ConsensusType"]?.content);
+  const options = decode(smartBft.Options, consensus.getMetadata_asU8());
+  const blockLimit = decode(ordererValues.BatchSize, values?.["BatchSize"]?.content).getAbsoluteMaxBytes();
+  assert.ok(options.getRequestPoolSize() > 0 && blockLimit > 0);
+  assert.ok(options.getRequestMaxBytes() <= blockLimit);
 });
 
 test("a trial is one project whose ports are open on this machine alone", async () => {

@@ -4,12 +4,13 @@ import { parseConfiguration, parseFabricBlock } from "@attestry/core/fabric";
 import { targetsOf } from "../deploy/targets.ts";
 import { pathsOf } from "../folder.ts";
 import type { NetworkKind } from "../kind.ts";
-import { describeFabric } from "./deployment.ts";
-import { makeFirstBlock, quorumOf } from "./first-block.ts";
 import { blockFile, openFabric, writeBlock } from "./folder.ts";
 import { createMember } from "./members.ts";
-import { membership } from "./membership.ts";
-import { observe, openMember, start } from "./running.ts";
+import { quorumOf } from "./quorum.ts";
+
+// These load Fabric's message definitions, which takes a tenth of a second that networks of other kinds are spared.
+const running = () => import("./running.ts");
+const membership = async () => (await import("./membership.ts")).membership;
 
 /** Fabric's rule for channels' names. */
 const isChannel = (value: unknown): boolean => typeof value === "string" && /^[a-z][a-z0-9.-]{0,248}$/.test(value);
@@ -26,6 +27,7 @@ export const fabric: NetworkKind = {
   async create({ path, plan }) {
     const members = [];
     for (const member of plan.members) members.push(await createMember(path, member));
+    const { makeFirstBlock } = await import("./first-block.ts");
     const block = makeFirstBlock(String(plan.settings["channel"]), members);
     await writeBlock(blockFile(path, "first"), block);
   },
@@ -36,9 +38,18 @@ export const fabric: NetworkKind = {
     const message = `${pathsOf(path).plan}: the channel cannot be renamed. Write channel: ${channel}`;
     throw new AttestryError("USAGE_FILE", message);
   },
-  start,
-  observe,
-  openMember,
-  ...membership,
-  targets: targetsOf(describeFabric),
+  start: async (...args) => (await running()).start(...args),
+  observe: async (...args) => (await running()).observe(...args),
+  openMember: async (...args) => (await running()).openMember(...args),
+  invite: async (...args) => (await membership()).invite(...args),
+  join: async (...args) => (await membership()).join(...args),
+  accept: async (...args) => (await membership()).accept(...args),
+  remove: async (...args) => (await membership()).remove(...args),
+  replace: async (...args) => (await membership()).replace(...args),
+  renew: async (...args) => (await membership()).renew(...args),
+  requests: {
+    sign: async (...args) => (await membership()).requests.sign(...args),
+    verify: async (...args) => (await membership()).requests.verify(...args),
+  },
+  targets: targetsOf(async (folder) => (await import("./deployment.ts")).describeFabric(folder)),
 };

@@ -3,38 +3,58 @@
  * and a majority decides about the channel.
  */
 import { randomBytes } from "node:crypto";
-import { concatBytes, encodeHex, sha256 } from "@attestry/core";
-import { encodeProto, type ProtoField } from "@attestry/core/fabric";
+import { encodeUtf8, sha256 } from "@attestry/core";
+import {
+  build,
+  buildHeader,
+  channelValues,
+  common,
+  configtx,
+  encode,
+  encodeIdentity,
+  mspConfig,
+  ordererValues,
+  peerValues,
+  policies,
+  principals,
+  smartBft,
+} from "@attestry/ledger/fabric-messages";
 import { addressOf } from "./addresses.ts";
-import { encodeGroup, type Group, groupOf, type Named } from "./configuration.ts";
+import { buildGroup, type Group, groupOf, type Named } from "./configuration.ts";
 import type { FabricCard, FabricNodeCard } from "./members.ts";
+import { quorumOf } from "./quorum.ts";
 
 /** `common.Block` */
 export function makeFirstBlock(channel: string, members: readonly FabricCard[]): Uint8Array {
-  const nonce = randomBytes(24);
-  const seconds = encodeProto({ 1: Math.floor(Date.now() / 1000) });
-  const config = 1; // common.HeaderType
-  const channelHeader = encodeProto({ 1: config, 2: 1, 3: seconds, 4: channel, 5: encodeHex(sha256(nonce)) });
-  const header = encodeProto({ 1: channelHeader, 2: encodeProto({ 2: nonce }) });
-  const content = encodeProto({ 1: encodeProto({ 2: encodeGroup(channelGroup(members)) }) });
-  const transaction = encodeProto({ 1: encodeProto({ 1: header, 2: content }) });
-  const lastConfig = encodeProto({ 1: [new Uint8Array()] }); // itself: block 0
-  const metadata = [encodeProto({ 1: lastConfig }), ...Array.from({ length: 4 }, () => new Uint8Array())];
-  const blockHeader = encodeProto({ 3: sha256(transaction) });
-  return encodeProto({ 1: blockHeader, 2: encodeProto({ 1: [transaction] }), 3: encodeProto({ 1: metadata }) });
+  const sender = { creator: new Uint8Array(), nonce: randomBytes(24) };
+  const header = buildHeader(sender, { type: common.HeaderType.CONFIG, version: 1, channelId: channel });
+  const config = build(configtx.Config, { channelGroup: buildGroup(channelGroup(members)) });
+  const payload = encode(common.Payload, { header, data: encode(configtx.ConfigEnvelope, { config }) });
+  const transaction = encode(common.Envelope, { payload });
+  const lastConfig = build(common.LastConfig, { index: 0 });
+  const signatures = encode(common.Metadata, { value: encode(common.OrdererBlockMetadata, { lastConfig }) });
+  const unused = Array.from({ length: 4 }, () => new Uint8Array());
+  return encode(common.Block, {
+    header: build(common.BlockHeader, { number: 0, dataHash: sha256(transaction) }),
+    data: build(common.BlockData, { dataList: [transaction] }),
+    metadata: build(common.BlockMetadata, { metadataList: [signatures, ...unused] }),
+  });
 }
 
-/** `common.Capabilities` with one of them: the oldest version of Fabric that may take part. */
-const capability = (name: string): Uint8Array => encodeProto({ 1: [encodeProto({ 1: name, 2: [new Uint8Array()] })] });
+/** The oldest version of Fabric that may take part. */
+const capability = (name: string): Uint8Array =>
+  encode(channelValues.Capabilities, { capabilitiesMap: { [name]: new channelValues.Capability() } });
 
-/** `common.ImplicitMetaPolicy`: how many of the organizations' own policies of that name have to hold. */
-const among = (rule: "any" | "majority", name: string): Uint8Array =>
-  encodeProto({ 1: 3, 2: encodeProto({ 1: name, 2: rule === "any" ? 0 : 2 }) });
+/** `common.Policy`: how many of the organizations' own policies of that name have to hold. */
+function among(rule: "ANY" | "MAJORITY", subPolicy: string): Uint8Array {
+  const value = encode(policies.ImplicitMetaPolicy, { subPolicy, rule: policies.ImplicitMetaPolicy.Rule[rule] });
+  return encode(policies.Policy, { type: policies.Policy.PolicyType.IMPLICIT_META, value });
+}
 
 const shared = {
-  Readers: among("any", "Readers"),
-  Writers: among("any", "Writers"),
-  Admins: among("majority", "Admins"),
+  Readers: among("ANY", "Readers"),
+  Writers: among("ANY", "Writers"),
+  Admins: among("MAJORITY", "Admins"),
 };
 
 /** An orderer that signs blocks. */
@@ -44,29 +64,32 @@ export interface Consenter {
   readonly organisation: string;
   /** PEM */
   readonly certificate: string;
-  /** `common.Consenter` */
-  readonly bytes: Uint8Array;
+  readonly message: channelValues.Consenter;
 }
 
 export function consenterOf(id: number, { organisation }: FabricCard, node: FabricNodeCard): Consenter {
   const [host, port] = addressOf("orderer", node);
-  const bytes = encodeProto({
-    1: id,
-    2: host,
-    3: port,
-    4: organisation,
-    5: node.orderer,
-    6: node.ordererTls,
-    7: node.ordererTls,
+  const message = build(channelValues.Consenter, {
+    id,
+    host,
+    port,
+    mspId: organisation,
+    identity: encodeUtf8(node.orderer),
+    clientTlsCert: encodeUtf8(node.ordererTls),
+    serverTlsCert: encodeUtf8(node.ordererTls),
   });
-  return { id, address: `${host}:${port}`, organisation, certificate: node.orderer, bytes };
+  return { id, address: `${host}:${port}`, organisation, certificate: node.orderer, message };
 }
 
 /** Orderers refuse a configuration whose policy for blocks does not name exactly them, in their order. */
 export function orderingParts(consenters: readonly Consenter[]): Record<"values" | "policies", Named<Uint8Array>> {
-  const identities = consenters.map((one) => principal(2, encodeProto({ 1: one.organisation, 2: one.certificate })));
+  const identities = consenters.map((one) =>
+    principalOf("IDENTITY", encodeIdentity(one.organisation, one.certificate)),
+  );
   return {
-    values: { Orderers: encodeProto({ 1: consenters.map(({ bytes }) => bytes) }) },
+    values: {
+      Orderers: encode(channelValues.Orderers, { consenterMappingList: consenters.map(({ message }) => message) }),
+    },
     policies: { BlockValidation: outOf(quorumOf(consenters.length), identities) },
   };
 }
@@ -75,104 +98,126 @@ function channelGroup(members: readonly FabricCard[]): Group {
   const organisations = (make: (member: FabricCard) => Group): Named<Group> =>
     Object.fromEntries(members.map((member) => [member.organisation, make(member)]));
   const orderers = members.flatMap((member) => member.nodes.map((node) => ({ member, node })));
-  const { values, policies } = orderingParts(orderers.map(({ member, node }, at) => consenterOf(at + 1, member, node)));
+  const ordering = orderingParts(orderers.map(({ member, node }, at) => consenterOf(at + 1, member, node)));
   const orderer = groupOf({
     groups: organisations((member) => organisationGroup(member, true)),
     values: {
       // Small blocks: a proof of an anchor holds its whole block.
-      BatchSize: encodeProto({ 1: 10, 2: 512 * 1024, 3: 128 * 1024 }),
-      BatchTimeout: encodeProto({ 1: "1s" }),
+      BatchSize: encode(ordererValues.BatchSize, {
+        maxMessageCount: 10,
+        absoluteMaxBytes: 512 * 1024,
+        preferredMaxBytes: 128 * 1024,
+      }),
+      BatchTimeout: encode(ordererValues.BatchTimeout, { timeout: "1s" }),
       Capabilities: capability("V2_0"),
-      ConsensusType: encodeProto({ 1: "BFT", 2: smartBft() }),
-      ...values,
+      ConsensusType: encode(ordererValues.ConsensusType, { type: "BFT", metadata: smartBftOptions() }),
+      ...ordering.values,
     },
-    policies: { ...shared, ...policies },
+    policies: { ...shared, ...ordering.policies },
   });
   const application = groupOf({
     groups: organisations((member) => organisationGroup(member, false)),
     values: { Capabilities: capability("V2_5") },
     policies: {
       ...shared,
-      Endorsement: among("majority", "Endorsement"),
-      LifecycleEndorsement: among("majority", "Endorsement"),
+      Endorsement: among("MAJORITY", "Endorsement"),
+      LifecycleEndorsement: among("MAJORITY", "Endorsement"),
     },
   });
   return groupOf({
     groups: { Application: application, Orderer: orderer },
     values: {
-      BlockDataHashingStructure: encodeProto({ 1: 0xffffffff }),
+      BlockDataHashingStructure: encode(channelValues.BlockDataHashingStructure, { width: 0xffffffff }),
       Capabilities: capability("V3_0"),
-      HashingAlgorithm: encodeProto({ 1: "SHA256" }),
+      HashingAlgorithm: encode(channelValues.HashingAlgorithm, { name: "SHA256" }),
     },
     policies: shared,
   });
 }
 
-/** SmartBFT: ⌈(n + f + 1) / 2⌉ with f = ⌊(n − 1) / 3⌋. */
-export function quorumOf(orderers: number): number {
-  return Math.ceil((orderers + Math.floor((orderers - 1) / 3) + 1) / 2);
+/**
+ * The values of Fabric's sample configuration. `requestMaxBytes` is left out, as there: it then equals the size of a block,
+ * and an orderer refuses to join a channel where it is larger.
+ */
+function smartBftOptions(): Uint8Array {
+  return encode(smartBft.Options, {
+    requestBatchMaxCount: 100,
+    requestBatchMaxBytes: 10 * 1024 * 1024,
+    requestBatchMaxInterval: "50ms",
+    incomingMessageBufferSize: 200,
+    requestPoolSize: 400,
+    requestForwardTimeout: "2s",
+    requestComplainTimeout: "20s",
+    requestAutoRemoveTimeout: "3m0s",
+    viewChangeResendInterval: "5s",
+    viewChangeTimeout: "20s",
+    leaderHeartbeatTimeout: "1m0s",
+    leaderHeartbeatCount: 10,
+    collectTimeout: "1s",
+  });
 }
-
-/** `smartbft.Options`, with the values of Fabric's sample configuration. */
-function smartBft(): Uint8Array {
-  const [maxBytes, requests, pool, heartbeats] = [10 * 1024 * 1024, 100, 400, 10];
-  const times: Record<number, ProtoField> = {
-    3: "50ms",
-    6: "2s",
-    7: "20s",
-    8: "3m0s",
-    10: "5s",
-    11: "20s",
-    12: "1m0s",
-    14: "1s",
-  };
-  return encodeProto({ ...times, 1: requests, 2: maxBytes, 4: 200, 5: pool, 9: maxBytes, 13: heartbeats });
-}
-
-/** `msp.MSPRole.MSPRoleType` */
-const role = { member: 0, admin: 1, client: 2, peer: 3 } as const;
 
 /** `msp.MSPConfig` */
 export function mspOf({ organisation, authority, tlsAuthority, revoked }: FabricCard): Uint8Array {
-  const unit = (name: string): Uint8Array => encodeProto({ 1: authority, 2: name });
-  const units = encodeProto({ 1: 1, 2: unit("client"), 3: unit("peer"), 4: unit("admin"), 5: unit("orderer") });
-  const hashes = encodeProto({ 1: "SHA2", 2: "SHA256" });
-  const msp = encodeProto({ 1: organisation, 2: [authority], 5: revoked, 8: hashes, 9: [tlsAuthority], 11: units });
-  return encodeProto({ 2: msp });
+  const certificate = encodeUtf8(authority);
+  const unit = (name: string) =>
+    build(mspConfig.FabricOUIdentifier, { certificate, organizationalUnitIdentifier: name });
+  const config = encode(mspConfig.FabricMSPConfig, {
+    name: organisation,
+    rootCertsList: [certificate],
+    revocationListList: revoked?.map((list) => encodeUtf8(list)),
+    cryptoConfig: build(mspConfig.FabricCryptoConfig, {
+      signatureHashFamily: "SHA2",
+      identityIdentifierHashFunction: "SHA256",
+    }),
+    tlsRootCertsList: [encodeUtf8(tlsAuthority)],
+    fabricNodeOus: build(mspConfig.FabricNodeOUs, {
+      enable: true,
+      clientOuIdentifier: unit("client"),
+      peerOuIdentifier: unit("peer"),
+      adminOuIdentifier: unit("admin"),
+      ordererOuIdentifier: unit("orderer"),
+    }),
+  });
+  return encode(mspConfig.MSPConfig, { config });
 }
 
 export function organisationGroup(member: FabricCard, isOrdering: boolean): Group {
-  const { organisation, nodes } = member;
-  const anyOf = (...roles: readonly number[]): Uint8Array =>
-    outOf(1, roles.map((one) => principal(0, encodeProto({ 1: organisation, 2: one })))); // biome-ignore format: one line
-  const { admin, client, peer, member: anyone } = role;
-  const endpoints = encodeProto({ 1: nodes.map((node) => addressOf("orderer", node).join(":")) });
+  const { organisation: mspIdentifier, nodes } = member;
+  const { MSPRole } = principals;
+  const withRole = (role: keyof typeof MSPRole.MSPRoleType) =>
+    principalOf("ROLE", encode(MSPRole, { mspIdentifier, role: MSPRole.MSPRoleType[role] }));
+  const anyOf = (...roles: readonly (keyof typeof MSPRole.MSPRoleType)[]): Uint8Array => outOf(1, roles.map(withRole));
+  const addressesList = nodes.map((node) => addressOf("orderer", node).join(":"));
+  const endpoints = encode(channelValues.OrdererAddresses, { addressesList });
   // Through them other organizations' peers find this one's, and have it endorse.
-  const anchors = encodeProto({
-    1: nodes.map((node) => addressOf("peer", node)).map(([host, port]) => encodeProto({ 1: host, 2: port })),
-  });
+  const anchorPeersList = nodes
+    .map((node) => addressOf("peer", node))
+    .map(([host, port]) => build(peerValues.AnchorPeer, { host, port }));
+  const anchors = encode(peerValues.AnchorPeers, { anchorPeersList });
   return groupOf({
     values: { MSP: mspOf(member), ...(isOrdering ? { Endpoints: endpoints } : { AnchorPeers: anchors }) },
     policies: isOrdering
-      ? { Readers: anyOf(anyone), Writers: anyOf(anyone), Admins: anyOf(admin) }
+      ? { Readers: anyOf("MEMBER"), Writers: anyOf("MEMBER"), Admins: anyOf("ADMIN") }
       : {
-          Readers: anyOf(admin, peer, client),
-          Writers: anyOf(admin, client),
-          Admins: anyOf(admin),
-          Endorsement: anyOf(peer),
+          Readers: anyOf("ADMIN", "PEER", "CLIENT"),
+          Writers: anyOf("ADMIN", "CLIENT"),
+          Admins: anyOf("ADMIN"),
+          Endorsement: anyOf("PEER"),
         },
   });
 }
 
-/** `msp.MSPPrincipal`. @param kind 0 a role, 2 one identity */
-const principal = (kind: number, what: Uint8Array): Uint8Array => encodeProto({ 1: kind, 2: what });
+function principalOf(kind: "ROLE" | "IDENTITY", principal: Uint8Array): principals.MSPPrincipal {
+  const { MSPPrincipal } = principals;
+  return build(MSPPrincipal, { principalClassification: MSPPrincipal.Classification[kind], principal });
+}
 
-/** `common.Policy` with a `SignaturePolicyEnvelope`: so many of those must have signed. */
-function outOf(count: number, principals: readonly Uint8Array[]): Uint8Array {
-  // Numbers from 0 on, which are written even if they are 0: the field is one of several.
-  const signedBy = principals.map((_, at) =>
-    concatBytes(Uint8Array.of(0x08), at < 128 ? Uint8Array.of(at) : Uint8Array.of((at % 128) + 128, at >> 7)),
-  );
-  const rule = encodeProto({ 2: encodeProto({ 1: count, 2: signedBy }) });
-  return encodeProto({ 1: 1, 2: encodeProto({ 2: rule, 3: principals }) });
+/** `common.Policy`: `n` of those must have signed. */
+function outOf(n: number, identitiesList: readonly principals.MSPPrincipal[]): Uint8Array {
+  const { Policy, SignaturePolicy, SignaturePolicyEnvelope } = policies;
+  const rulesList = identitiesList.map((_, signedBy) => build(SignaturePolicy, { signedBy }));
+  const rule = build(SignaturePolicy, { nOutOf: build(SignaturePolicy.NOutOf, { n, rulesList }) });
+  const value = encode(SignaturePolicyEnvelope, { rule, identitiesList });
+  return encode(Policy, { type: Policy.PolicyType.SIGNATURE, value });
 }

@@ -2,20 +2,21 @@
  * Deploys the anchor chaincode to a channel (`peer/lifecycle/lifecycle.proto`). Each step is skipped if already done.
  */
 import { isAttestryError } from "@attestry/core";
-import { encodeProto, type ProtoField } from "@attestry/core/fabric";
+import { build, decode, encode, type Fields, lifecycle } from "@attestry/ledger/fabric-messages";
 import type { Call } from "./administrator.ts";
 import { type Chaincode, chaincodeName } from "./chaincode.ts";
 import { ask, type Client, transact } from "./client.ts";
-import { inside } from "./configuration.ts";
 
-type Message = Readonly<Record<number, ProtoField>>;
+type Definition = Fields<lifecycle.CommitChaincodeDefinitionArgs>;
 
-const lifecycle = (name: string, message: Message = {}): Call => ["_lifecycle", name, encodeProto(message)];
+const call = (name: string, message: Uint8Array = new Uint8Array()): Call => ["_lifecycle", name, message];
 
 export async function installChaincode(client: Client, chaincode: Chaincode): Promise<void> {
-  const installed = inside(await ask(client, "", lifecycle("QueryInstalledChaincodes"))).list(1);
-  if (installed.some((one) => inside(one).text(1) === chaincode.id)) return;
-  await ask(client, "", lifecycle("InstallChaincode", { 1: chaincode.package }));
+  const answer = await ask(client, "", call("QueryInstalledChaincodes"));
+  const installed = decode(lifecycle.QueryInstalledChaincodesResult, answer).getInstalledChaincodesList();
+  if (installed.some((one) => one.getPackageId() === chaincode.id)) return;
+  const message = encode(lifecycle.InstallChaincodeArgs, { chaincodeInstallPackage: chaincode.package });
+  await ask(client, "", call("InstallChaincode", message));
 }
 
 /**
@@ -28,41 +29,51 @@ export async function approveChaincode(
 ): Promise<string | undefined> {
   const [first] = clients;
   const committed = await readDefinition(first);
-  const definition = committed ?? { 1: 1, 2: chaincodeName, 3: "1" }; // the channel's own policy endorses: a majority
+  // Without a policy of its own the channel's applies: a majority endorses.
+  const definition = committed ?? { sequence: 1, name: chaincodeName, version: "1" };
+  const localPackage = build(lifecycle.ChaincodeSource.Local, { packageId: id });
+  const source = build(lifecycle.ChaincodeSource, { localPackage });
+  const approval = encode(lifecycle.ApproveChaincodeDefinitionForMyOrgArgs, { ...definition, source });
   for (const client of clients) {
     if (await hasApproved(client, definition)) continue;
-    const approval = { ...definition, 9: encodeProto({ 2: encodeProto({ 1: id }) }) };
-    await transact(client, lifecycle("ApproveChaincodeDefinitionForMyOrg", approval), [
-      client.administrator.organisation,
-    ]);
+    await transact(client, call("ApproveChaincodeDefinitionForMyOrg", approval), [client.administrator.organisation]);
   }
   if (committed !== undefined) return undefined;
   const last = clients.at(-1) ?? first; // its peer has the block of the last approval
-  const all = inside(await ask(last, last.channel, lifecycle("CheckCommitReadiness", definition))).list(1);
-  const approving = all.filter((one) => inside(one).number(2) === 1).map((one) => inside(one).text(1));
+  const question = call("CheckCommitReadiness", encode(lifecycle.CheckCommitReadinessArgs, definition));
+  const readiness = decode(lifecycle.CheckCommitReadinessResult, await ask(last, last.channel, question));
+  const all = readiness.getApprovalsMap().getEntryList();
+  const approving = all.filter(([, approves]) => approves).map(([organisation]) => organisation);
   if (2 * approving.length <= all.length) {
     return `${approving.length} of ${all.length} members have approved the chaincode. Anchors wait until more than half have run attestry network up.`;
   }
-  await transact(last, lifecycle("CommitChaincodeDefinition", definition), approving);
+  const commit = encode(lifecycle.CommitChaincodeDefinitionArgs, definition);
+  await transact(last, call("CommitChaincodeDefinition", commit), approving);
   return undefined;
 }
 
 /** As the members committed it, by these steps or by hand. */
-async function readDefinition(client: Client): Promise<Message | undefined> {
-  const all = inside(await ask(client, client.channel, lifecycle("QueryChaincodeDefinitions"))).list(1);
-  const found = all.map((one) => inside(one)).find((one) => one.text(1) === chaincodeName);
+async function readDefinition(client: Client): Promise<Definition | undefined> {
+  const answer = await ask(client, client.channel, call("QueryChaincodeDefinitions"));
+  const all = decode(lifecycle.QueryChaincodeDefinitionsResult, answer).getChaincodeDefinitionsList();
+  const found = all.find((one) => one.getName() === chaincodeName);
   if (found === undefined) return undefined;
-  const same = Object.fromEntries([3, 4, 5, 6, 7].map((field) => [field, found.bytes(field)]));
-  return { 1: found.number(2), 2: chaincodeName, ...same, 8: found.number(8) };
+  return {
+    sequence: found.getSequence(),
+    name: chaincodeName,
+    version: found.getVersion(),
+    endorsementPlugin: found.getEndorsementPlugin(),
+    validationPlugin: found.getValidationPlugin(),
+    validationParameter: found.getValidationParameter_asU8(),
+    collections: found.getCollections(),
+    initRequired: found.getInitRequired(),
+  };
 }
 
-async function hasApproved(client: Client, definition: Message): Promise<boolean> {
+async function hasApproved(client: Client, { name, sequence }: Definition): Promise<boolean> {
+  const question = encode(lifecycle.QueryApprovedChaincodeDefinitionArgs, { name, sequence });
   try {
-    await ask(
-      client,
-      client.channel,
-      lifecycle("QueryApprovedChaincodeDefinition", { 1: chaincodeName, 2: definition[1] }),
-    );
+    await ask(client, client.channel, call("QueryApprovedChaincodeDefinition", question));
     return true;
   } catch (error) {
     if (isAttestryError(error) && error.code === "POLICY_LEDGER") return false;

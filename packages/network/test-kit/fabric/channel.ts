@@ -6,12 +6,11 @@ import assert from "node:assert/strict";
 import { createHash, verify, X509Certificate } from "node:crypto";
 import { createRequire } from "node:module";
 
-// biome-ignore lint/suspicious/noExplicitAny: the libraries are optional, and so are their types
+// biome-ignore lint/suspicious/noExplicitAny: the mock reaches fields by names that it puts together
 export type Message = any;
 
-export const load: (name: string) => Message = createRequire(
-  new URL("../../../server/add-ons/fabric/package.json", import.meta.url),
-);
+/** Not the add-on's copy: the generated gRPC services refuse messages once a second copy is loaded in the process. */
+export const load: (name: string) => Message = createRequire(import.meta.resolve("@hyperledger/fabric-protos"));
 
 export const protos = (): Message => load("@hyperledger/fabric-protos");
 
@@ -69,6 +68,19 @@ export class Channel {
     this.#parts = new Map(
       flatten(common.ConfigEnvelope.deserializeBinary(this.#payload.getData_asU8()).getConfig().getChannelGroup()),
     );
+    this.#checkLimits();
+  }
+
+  /** SmartBFT's `Config.Validate`, with the size of a block as the limit of a batch (`orderer/consensus/smartbft/util.go`). */
+  #checkLimits(): void {
+    const { orderer } = protos();
+    const { Options } = load("@hyperledger/fabric-protos/lib/orderer/smartbft/configuration_pb.js");
+    const value = (name: string) => this.#parts.get(`/Groups:Orderer/Values:${name}`).getValue_asU8();
+    const options = Options.deserializeBinary(
+      orderer.ConsensusType.deserializeBinary(value("ConsensusType")).getMetadata_asU8(),
+    );
+    const batchLimit = orderer.BatchSize.deserializeBinary(value("BatchSize")).getAbsoluteMaxBytes();
+    assert.ok(options.getRequestMaxBytes() <= batchLimit, "RequestMaxBytes is bigger than RequestBatchMaxBytes");
   }
 
   organisations(side = "Application"): string[] {
