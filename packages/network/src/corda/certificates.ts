@@ -4,24 +4,17 @@ import {
   createPublicKey,
   generateKeyPairSync,
   type KeyObject,
-  randomBytes,
   sign,
   X509Certificate,
 } from "node:crypto";
 import { encodeBase64 } from "@attestry/core";
 import {
-  derBits,
-  derCertificateTime,
-  derContext,
-  derElement,
-  derInteger,
-  derOctets,
-  derOid,
-  derSequence,
-  derSet,
-  derText,
-  derTrue,
-} from "@attestry/core/timestamp";
+  attachSignature,
+  type CertificateFields,
+  encodeCertificateContent,
+  type Party,
+} from "@attestry/core/certificates";
+import { derInteger } from "@attestry/core/timestamp";
 
 /** DER in base64; the key as PKCS #8. */
 export interface Credential {
@@ -69,40 +62,33 @@ function newKey(use: keyof typeof uses): KeyObject {
 
 function certify(use: keyof typeof uses, name: string, key: KeyObject, member: string, signer: KeyObject): Credential {
   const now = Math.floor(Date.now() / 1000) - 300; // clocks differ
-  const algorithm = derSequence(derOid("1.2.840.10045.4.3.2")); // ecdsa-with-SHA256
-  const issuer = nameOf(`${member} authority`);
-  const content = derSequence(
-    derContext(0, derInteger(2)), // version 3
-    derInteger(randomBytes(16)),
-    algorithm,
+  const issuer = partyOf(`${member} authority`, signer);
+  const content = encodeCertificateContent({
     issuer,
-    derSequence(derCertificateTime(now), derCertificateTime(now + uses[use].years * 365 * 86_400)),
-    use === "authority" ? issuer : nameOf(name),
-    createPublicKey(key).export({ type: "spki", format: "der" }),
-    derContext(3, derSequence(...extensionsOf(use, name))),
-  );
-  const certificate = derSequence(content, algorithm, derBits(sign("sha256", content, signer)));
+    subject: use === "authority" ? issuer : partyOf(name, key),
+    notBefore: now,
+    notAfter: now + uses[use].years * 365 * 86_400,
+    keyIds: false,
+    ...extensionsOf(use, name),
+  });
+  const certificate = attachSignature(content, sign("sha256", content, signer));
   return { key: encodeBase64(key.export({ type: "pkcs8", format: "der" })), certificate: encodeBase64(certificate) };
 }
 
-function extensionsOf(use: keyof typeof uses, name: string): Uint8Array[] {
-  if (use === "authority") return [derSequence(derOid("2.5.29.19"), derTrue, derOctets(derSequence(derTrue)))]; // basicConstraints
+function extensionsOf(
+  use: keyof typeof uses,
+  name: string,
+): Pick<CertificateFields, "authority" | "extensions" | "hosts"> {
+  if (use === "authority") return { authority: {} };
   const { role } = uses[use];
-  if (role !== undefined) return [derSequence(derOid("1.3.6.1.4.1.50530.1.1"), derOctets(derInteger(role)))];
-  const hosts = [name, "localhost"].map((host) => derElement(0x82, Buffer.from(host)));
-  const names = derSequence(...hosts, derElement(0x87, Uint8Array.of(127, 0, 0, 1)));
-  return [derSequence(derOid("2.5.29.17"), derOctets(names))]; // subjectAltName
+  if (role !== undefined) return { extensions: { "1.3.6.1.4.1.50530.1.1": derInteger(role) } };
+  return { hosts: [name, "localhost", Uint8Array.of(127, 0, 0, 1)] };
 }
 
 /** Corda requires a location. A plan has none, and "ZZ" is the code for an unknown country. */
 export const legalName = (name: string): string => `O=${name}, L=Attestry, C=ZZ`;
 
-function nameOf(organisation: string): Uint8Array {
-  const part = (type: string, value: Uint8Array): Uint8Array => derSet(derSequence(derOid(type), value));
-  const country = derElement(0x13, Buffer.from("ZZ")); // PrintableString
-  return derSequence(
-    part("2.5.4.6", country),
-    part("2.5.4.7", derText("Attestry")),
-    part("2.5.4.10", derText(organisation)),
-  );
+function partyOf(organisation: string, key: KeyObject): Party {
+  const spki = createPublicKey(key).export({ type: "spki", format: "der" });
+  return { name: { C: "ZZ", L: "Attestry", O: organisation }, spki };
 }

@@ -7,7 +7,7 @@ import { AttestryError } from "@attestry/core";
 import { type NetworkFolder, pathsOf, readJson, writeJson, writeWhole } from "../folder.ts";
 import type { Member } from "../plan.ts";
 import { nameOf, type Ports } from "./addresses.ts";
-import { encodeName, type Issued, issueCertificate, revokeCertificates, type Subject } from "./certificates.ts";
+import { type Issued, issueCertificate, revokeCertificates, type Subject } from "./certificates.ts";
 
 /** Certificates in PEM, no secrets. */
 export interface FabricCard {
@@ -149,7 +149,7 @@ export async function replaceNodeKeys(folder: string, organisation: string, name
   const open = async (what: string, certificate: string): Promise<Issued> => ({
     certificate,
     key: await readKey(folder, organisation, what),
-    name: encodeName({ O: organisation, CN: `${organisation} ${what.replace("-", " ")}` }),
+    name: { O: organisation, CN: `${organisation} ${what.replace("-", " ")}` },
   });
   const [ca, tls] = [await open("ca", card.authority), await open("tls-ca", card.tlsAuthority)];
   const revoked = [...(card.revoked ?? []), revokeCertificates(await issuedTo(folder, organisation, old), ca)];

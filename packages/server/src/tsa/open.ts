@@ -1,7 +1,8 @@
 /** The notary's own time stamp authority. Its key and certificates are created with the first stamp, and stored. */
 import { randomBytes } from "node:crypto";
 import { join } from "node:path";
-import { encodeBase64, isAttestryError, parsePemCertificates, type Signer } from "@attestry/core";
+import { isAttestryError, parsePemCertificates, type Signer } from "@attestry/core";
+import { encodePem } from "@attestry/core/certificates";
 import type { Logger } from "pino";
 import { openOrCreateSigner, type Passphrase } from "../keys/file-signer.ts";
 import { readPrivateFile, writePrivateFile } from "../system/private-file.ts";
@@ -58,7 +59,7 @@ async function makeCertificates(authority: Signer, path: string, options: OpenAu
   // X.509 limits the length of the name; the random part still distinguishes the roots of two logs.
   const name = `${origin.slice(0, 39)} ${randomBytes(4).toString("hex")}`;
   const made = await createAuthorityCertificates({ root, authority: authority.publicKey, name, notBefore, notAfter });
-  const pem = [made.leaf, made.root].map(toPem).join("");
+  const pem = [made.leaf, made.root].map((der) => encodePem("CERTIFICATE", der)).join("");
   await writePrivateFile(path, pem);
   return pem;
 }
@@ -70,9 +71,4 @@ async function readIfThere(path: string): Promise<string | undefined> {
     if (isAttestryError(error) && error.code === "NOT_FOUND") return undefined;
     throw error;
   }
-}
-
-function toPem(der: Uint8Array): string {
-  const lines = encodeBase64(der).match(/.{1,64}/g) ?? [];
-  return `-----BEGIN CERTIFICATE-----\n${lines.join("\n")}\n-----END CERTIFICATE-----\n`;
 }
