@@ -1,4 +1,5 @@
 #!/bin/bash
+# shellcheck disable=SC2154 # settings.sh sets $version and $checksum
 # Runs a Corda node with its bridge, and the notary where its settings are here: run.sh DATA_FOLDER. It needs a JDK 11.
 # The first start downloads Corda and Quasar. Without internet put their jars into the data folder, or set MAVEN_REPOSITORY.
 set -euo pipefail

@@ -20,6 +20,7 @@ import {
   yaml,
 } from "./machines.ts";
 import { monitoringFiles, scrapedOf } from "./monitoring.ts";
+import { shellScript } from "./shell.ts";
 
 /**
  * Of a trial's own bridge. Nodes have fixed addresses in its lower half, and Docker assigns addresses in the upper one.
@@ -140,14 +141,8 @@ const addressOf = ({ name, host }: Alias): string =>
   isIP(host) === 0 ? `\${${variableOf(name)}:?run sh hosts.sh}` : host;
 
 function hostsScript(aliases: readonly Alias[]): string {
-  return `#!/bin/sh
-# Looks up the other nodes' addresses for Compose. Run it before the first start, and when one of them changes.
-set -eu
-cd "$(dirname "$0")"
-{
-${printHosts(aliases.map(({ name, host }) => ({ name: variableOf(name), host })))}
-} | awk '{ for (at = 2; at <= NF; at++) print $at "=" $1 }' > .env
-`;
+  const variables = aliases.map(({ name, host }) => ({ name: variableOf(name), host }));
+  return shellScript("compose-hosts.sh", { PRINT_HOSTS: printHosts(variables) });
 }
 
 function copierOf(programs: readonly Program[]): Copier {

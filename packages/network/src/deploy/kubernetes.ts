@@ -20,6 +20,7 @@ import {
   yaml,
 } from "./machines.ts";
 import { monitoringFiles, scrapedOf } from "./monitoring.ts";
+import { shellScript } from "./shell.ts";
 
 export function kubernetesFiles(deployment: Deployment): MadeFiles {
   const isTrial = deployment.nodes.every(({ host }) => host === undefined);
@@ -195,16 +196,5 @@ function containerOf(program: Program, { command, arguments: words, environment 
 }
 
 function backupScript(programs: readonly Program[]): string {
-  return `#!/bin/sh
-# Takes a snapshot of each disk while the nodes run. The cluster needs a default VolumeSnapshotClass.
-set -eu
-for name in ${programs.map(({ name }) => name).join(" ")}; do
-  kubectl create --filename - <<END
-apiVersion: snapshot.storage.k8s.io/v1
-kind: VolumeSnapshot
-metadata: { name: $name-$(date -u +%Y%m%d-%H%M%S) }
-spec: { source: { persistentVolumeClaimName: data-$name-0 } }
-END
-done
-`;
+  return shellScript("kubernetes-backup.sh", { PROGRAMS: programs.map(({ name }) => name).join(" ") });
 }

@@ -5,6 +5,7 @@
 import { encodeHex, sha256 } from "@attestry/core";
 import type { Deployment, NotaryAccess, PlacedNode } from "../deploy/deployment.ts";
 import { inFolder, json, publicFiles } from "../deploy/machines.ts";
+import { shellScript } from "../deploy/shell.ts";
 import type { NetworkFolder } from "../folder.ts";
 import type { MadeFiles, Target } from "../kind.ts";
 import { nodesOf } from "../plan.ts";
@@ -94,26 +95,6 @@ function notaryOf(network: FabricNetwork, { name, host }: PlacedNode): NotaryAcc
 }
 
 function joinScript(target: "compose" | "systemd", nodes: readonly FabricNode[]): string {
-  const isCompose = target === "compose";
-  const joinPeer = isCompose
-    ? `docker compose run --rm --no-deps -T -v "$PWD/$3/admin:/admin:ro" -v "$PWD/first.block:/first.block:ro" \\
-    -e CORE_PEER_MSPCONFIGPATH=/admin/msp "$1-peer" peer channel join --blockpath /first.block`
-    : `set -a
-  . /etc/fabric/peer.env
-  CORE_PEER_MSPCONFIGPATH=$PWD/$3/admin/msp /opt/fabric/bin/peer channel join --blockpath first.block`;
-  return `#!/bin/sh
-# Has this machine's nodes join the channel with Fabric's own programs. Run it once, or use attestry network up.
-set -eu
-cd "$(dirname "$0")"
-${isCompose ? "docker compose up --detach --wait\n" : ""}base64 -d first-block.base64 > first.block
-
-join_node() {
-  tls=${isCompose ? "$1" : "/etc/fabric/orderer"}/tls
-  curl --fail-with-body --silent --show-error --cacert "$tls/members.crt" --cert "$tls/server.crt" --key "$tls/server.key" \\
-    --resolve "$1:$2:127.0.0.1" --form config-block=@first.block "https://$1:$2/participation/v1/channels"
-  ${joinPeer}
-}
-
-${nodes.map(({ name, member }, at) => `join_node ${name} ${ports.admin + at * portStep} ${member.name}`).join("\n")}
-`;
+  const calls = nodes.map(({ name, member }, at) => `join_node ${name} ${ports.admin + at * portStep} ${member.name}`);
+  return shellScript(`fabric-join-${target}.sh`, { JOIN_NODES: calls.join("\n") });
 }

@@ -1,5 +1,6 @@
 /** The three programs of a node, wherever it runs: orderer, peer, and the chaincode beside the peer. */
 import type { Program } from "../deploy/deployment.ts";
+import { shellScript } from "../deploy/shell.ts";
 import { nameOf, type Role, usualPorts } from "./addresses.ts";
 import type { Chaincode } from "./chaincode.ts";
 import type { FabricNode } from "./folder.ts";
@@ -73,22 +74,9 @@ function chaincodeProgram({ name, ports = usualPorts }: FabricNode, { chaincode 
     needs: { cpus: 0.1, memory: 0.25, mostMemory: 1, disk: 1 },
     keys: [],
     configure: ({ config, data, listen }) => ({
-      files: { ...chaincode.files, "start.sh": startScript },
+      files: { ...chaincode.files, "start.sh": shellScript("fabric-chaincode.sh") },
       command: "/bin/sh",
       arguments: [`${config}/start.sh`, data, `${listen}:${ports.chaincode}`, chaincode.id],
     }),
   };
 }
-
-const startScript = `#!/bin/sh
-# sh start.sh DATA ADDRESS ID. Needs Node 24 or later, and npm's registry at the first start.
-set -eu
-mkdir -p "$1"
-cp -f "$(dirname "$0")"/* "$1"
-cd "$1"
-if ! cmp -s package-lock.json installed.json; then
-  npm ci --ignore-scripts --no-audit --no-fund --cache .npm
-  cp -f package-lock.json installed.json
-fi
-exec node node_modules/fabric-shim/cli.js server --chaincode-address "$2" --chaincode-id "$3"
-`;

@@ -5,6 +5,7 @@ import type { Plan, PlannedNode } from "../../plan.ts";
 import type { Deployment, Key } from "../deployment.ts";
 import { aliasesOf, assignMachines, inFolder, json, type Machine, publicFiles } from "../machines.ts";
 import { dashboardOf } from "../monitoring.ts";
+import { shellScript } from "../shell.ts";
 import { makeForm } from "./form.ts";
 import { nodeScript } from "./node-machine.ts";
 import { makeTemplate } from "./template.ts";
@@ -63,28 +64,14 @@ function keysScript(keys: readonly Key[], account: Omit<Key, "name"> | undefined
   const read = ({ from, isHex }: Omit<Key, "name">): string =>
     `"$(${isHex === true ? "cat" : "base64"} < ${from} | tr -d '\\n')"`;
   const files = [...keys, ...(account === undefined ? [] : [account])].map(({ from }) => from);
-  return `#!/bin/sh
-# Prints your keys as the template's parameters: sh keys.sh FOLDER-OF-THE-NETWORK
-set -eu
-cd "\${1:?Name the folder of the network.}"
-ls ${files.join(" ")} >/dev/null
-cat <<END
-{ ${account === undefined ? "" : `"accountKey": { "value": ${read(account)} },\n  `}"nodeKeys": { "value": {
-${keys.map((key) => `    "${key.name}": ${read(key)}`).join(",\n")}
-} } }
-END
-`;
+  return shellScript("azure-keys.sh", {
+    FILES: files.join(" "),
+    ACCOUNT_KEY: account === undefined ? "" : `"accountKey": { "value": ${read(account)} },\n  `,
+    NODE_KEYS: keys.map((key) => `    "${key.name}": ${read(key)}`).join(",\n"),
+  });
 }
 
 function backupScript(machines: readonly Machine[], withNotary: boolean): string {
-  return `#!/bin/sh
-# Takes a snapshot of each machine's data disk while it runs. Needs Azure's command line.
-set -eu
-group=\${1:?Name the resource group.}
-for name in ${machines.map(({ name }) => name).join(" ")}${withNotary ? " notary" : ""}; do
-  show() { az vm show --resource-group "$group" --name "$name" --query "$1" --output tsv; }
-  az snapshot create --resource-group "$group" --name "$name-$(date -u +%Y%m%d-%H%M%S)" --incremental true \\
-    --location "$(show location)" --source "$(show 'storageProfile.dataDisks[0].managedDisk.id')" --output none
-done
-`;
+  const names = [...machines.map(({ name }) => name), ...(withNotary ? ["notary"] : [])];
+  return shellScript("azure-backup.sh", { MACHINES: names.join(" ") });
 }

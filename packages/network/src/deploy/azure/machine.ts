@@ -6,6 +6,7 @@ import { dirname } from "node:path/posix";
 import { gzipSync } from "node:zlib";
 import type { Content } from "../../kind.ts";
 import { yaml } from "../machines.ts";
+import { shellScript } from "../shell.ts";
 import { addressId, api, groupId, identityId, idOf, networkId, subnetId } from "./resources.ts";
 
 export interface VirtualMachine {
@@ -133,30 +134,9 @@ export const firstStart: string = `#cloud-config\n${yaml({
 export const vaultMark = "__VAULT__";
 export const identityMark = "__IDENTITY__";
 
-/** Begins a script in which `secret NAME` prints a secret of the machine's vault. */
-export const withSecrets: string = `#!/bin/sh
-set -eu
-umask 077
-vault='${vaultMark}'
-vault="\${vault%/}"
-identity='http://169.254.169.254/metadata/identity/oauth2/token?api-version=2018-02-01&client_id=${identityMark}'
-resource="https://\${vault#https://*.}"
-token=$(curl -fsS --retry 10 --retry-all-errors -H Metadata:true "$identity&resource=$resource" | jq -r .access_token)
-secret() {
-  answer=$(curl -fsS --retry 5 -H "Authorization: Bearer $token" "$vault/secrets/$1?api-version=7.4") || return 1
-  printf '%s' "$answer" | jq -r .value
-}
-`;
-
-/** The earlier template ran Besu as the unit `ledger`, with the disk at /srv/ledger. Its notary has today's unit and folder. */
-const takeOver = `if [ -f /etc/systemd/system/ledger.service ]; then
-  apt-get update
-  DEBIAN_FRONTEND=noninteractive apt-get install --yes prometheus
-  systemctl disable --now ledger
-  [ -d /srv/ledger/besu ] || mv /srv/ledger/data /srv/ledger/besu
-  rm /etc/systemd/system/ledger.service
-fi
-`;
+/** The start of a script in which `secret NAME` prints a secret of the machine's vault. */
+export const secretsScript = (): string =>
+  shellScript("azure-secrets.sh", { VAULT: vaultMark, IDENTITY: identityMark });
 
 /**
  * The script of a deployment: it writes the files, and restarts the services.
@@ -167,20 +147,15 @@ export function configureScript(
   files: Readonly<Record<string, Content>>,
   services: Readonly<Record<string, string>>,
 ): string {
-  const names = Object.keys(services).join(" ");
   const units = Object.entries(services).flatMap(([name, script]) => [
     writeText(`/usr/local/sbin/${name}`, script),
     writeText(`/etc/systemd/system/${name}.service`, unitOf(name)),
   ]);
-  return `#!/bin/bash
-set -eu
-umask 022
-cloud-init status --wait >/dev/null || true
-${takeOver}mkdir -p ${[...new Set(Object.keys(files).map(dirname))].join(" ")}
-${[...Object.entries(files).map(([path, content]) => writeFile(path, content)), ...units].join("")}systemctl daemon-reload
-systemctl enable ${names}
-systemctl restart ${names}
-`;
+  return shellScript("azure-configure.sh", {
+    FOLDERS: [...new Set(Object.keys(files).map(dirname))].join(" "),
+    WRITE_FILES: [...Object.entries(files).map(([path, content]) => writeFile(path, content)), ...units].join(""),
+    SERVICES: Object.keys(services).join(" "),
+  });
 }
 
 const writeText = (path: string, text: string): string => `cat > ${path} <<'END_OF_FILE'\n${text}END_OF_FILE\n`;

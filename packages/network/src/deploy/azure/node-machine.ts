@@ -16,7 +16,8 @@ import {
   shellWord,
 } from "../machines.ts";
 import { monitoringFiles, scrapedOf } from "../monitoring.ts";
-import { backupDevice, configureScript, withSecrets } from "./machine.ts";
+import { shellScript } from "../shell.ts";
+import { backupDevice, configureScript, secretsScript } from "./machine.ts";
 
 export interface NodeSetting {
   readonly metrics: Metrics;
@@ -45,33 +46,16 @@ export function nodeScript(machine: Machine, { metrics, aliases, offered, all }:
     "/etc/default/prometheus":
       'ARGS="--config.file=/etc/ledger/monitoring/prometheus.yml --web.listen-address=127.0.0.1:9090"\n',
     "/etc/default/prometheus-node-exporter": 'ARGS="--web.listen-address=127.0.0.1:9100"\n',
-    "/etc/ledger/hosts.sh": hostsScript(aliases),
+    "/etc/ledger/hosts.sh": shellScript("azure-hosts.sh", { PRINT_HOSTS: printHosts(aliases) }),
     "/etc/cron.d/ledger": "* * * * * root sh /etc/ledger/hosts.sh\n",
   };
   const services = programs.map((program) => [`ledger-${program.product}`, startScript(program, offered)]);
-  const waiting = programs.map(
-    (one) => `until docker exec ledger-${one.product} bash -c '${portTest(one)}' 2>/dev/null; do sleep 5; done\n`,
-  );
-  return `${configureScript(files, Object.fromEntries(services))}${prepareBackups}systemctl restart prometheus prometheus-node-exporter\n${waiting.join("")}`;
-}
-
-/** A machine among `earlierMachines` has no disk for backups until it is given one; they go to its system disk. */
-const prepareBackups = `if ! command -v prometheus-node-exporter >/dev/null; then
-  apt-get update
-  DEBIAN_FRONTEND=noninteractive apt-get install --yes -o Dpkg::Options::=--force-confold prometheus-node-exporter
-fi
-if [ -e ${backupDevice} ] && ! mountpoint --quiet ${backupFolder}; then
-  blkid --probe ${backupDevice} >/dev/null || mkfs.ext4 -q -L ledger-backups ${backupDevice}
-  mkdir -p ${backupFolder}
-  grep -q ' ${backupFolder} ' /etc/fstab || echo 'LABEL=ledger-backups ${backupFolder} ext4 defaults,nofail 0 2' >> /etc/fstab
-  mount ${backupFolder}
-fi
-sh /etc/ledger/schedule.sh
-`;
-
-/** Other members' machines may come later. The file is written in place, so that running containers see it. */
-function hostsScript(aliases: readonly Alias[]): string {
-  return `umask 022\nhosts=$(echo 127.0.0.1 localhost\n${printHosts(aliases)})\necho "$hosts" > /etc/ledger/hosts\n`;
+  return shellScript("azure-configure-node.sh", {
+    CONFIGURE: configureScript(files, Object.fromEntries(services)),
+    DEVICE: backupDevice,
+    BACKUPS: backupFolder,
+    AWAIT_PROGRAMS: programs.map((one) => `await_program ledger-${one.product} ${shellWord(portTest(one))}`).join("\n"),
+  });
 }
 
 /** Keys are held only in memory, and fetched again at each start. */
@@ -94,16 +78,18 @@ function startScript(program: Program, offered: number | undefined): string {
     ...Object.entries(environment).flatMap(([variable, value]) => ["-e", `${variable}=${value}`]),
     ...(command === undefined ? [] : ["--entrypoint", command]),
   ];
-  return `${withSecrets}mkdir -p ${config} ${data}
-cp -R /etc/ledger/${name}/. ${config}
-${program.keys.map((key) => fetchKey(key, `${config}/${key.path}`)).join("")}chown -R ${container.user ?? 0} ${config} ${data}
-sh /etc/ledger/hosts.sh
-docker network inspect ledger >/dev/null 2>&1 || docker network create ledger
-exec docker run ${[...options, container.image, ...words].map(shellWord).join(" ")}
-`;
+  return shellScript("azure-start-node.sh", {
+    SECRETS: secretsScript(),
+    NAME: name,
+    CONFIG: config,
+    DATA: data,
+    FETCH_KEYS: program.keys.map((key) => fetchKey(key, `${config}/${key.path}`)).join(""),
+    USER: container.user ?? 0,
+    ARGUMENTS: [...options, container.image, ...words].map(shellWord).join(" "),
+  });
 }
 
-/** Lines of a script that begins `withSecrets`. */
+/** Lines of a script that begins with `secretsScript`. */
 export function fetchKey({ name, isHex }: Key, file: string): string {
   return `key=$(secret ${name})\nmkdir -p ${dirname(file)}\necho "$key"${isHex === true ? "" : " | base64 -d"} > ${file}\n`;
 }

@@ -1,7 +1,8 @@
 /** The notary machine's setup: fetches its secrets from its vault, and runs the notary. */
 import type { NotaryAccess } from "../deployment.ts";
 import { inFolder, json, publicFiles } from "../machines.ts";
-import { configureScript, identityMark, vaultMark, withSecrets } from "./machine.ts";
+import { shellScript } from "../shell.ts";
+import { configureScript, identityMark, secretsScript, vaultMark } from "./machine.ts";
 import { fetchKey } from "./node-machine.ts";
 
 /** Written into the machine's files when the template is deployed. */
@@ -66,28 +67,22 @@ export function notaryScript(access: NotaryAccess): string {
 /** Secrets are held only in memory, except those that the notary reads from its data folder. */
 function startScript(settings: NotarySettings, { files, key, contract, hosts = {} }: NotaryAccess): string {
   const run = (anchors: boolean) => settings.arguments("/data", "/run/notary", anchors).join(" ");
-  const names = Object.entries(hosts).map(([name, address]) => `--add-host ${name}:${address} `);
-  const withContract = `# The contract is there once the network has started.
-if contract=$(secret contract 2>/dev/null); then
-  printf '{"contract":"%s"}\\n' "$contract" > "$data/${contract}"
-else
-  set -- ${run(false)}
-fi
-`;
-  const renewed = Object.keys(files).map((file) => `cp /etc/notary/${file} "$data/${file}"\n`);
-  return `${withSecrets}database=$(secret database)
-passphrase=$(secret passphrase)
-tls=$(secret tls)
-entra=$(secret entra)
-data=/srv/notary
-install -d -m 0700 /run/notary "$data"
-printf '%s\\n' "ATTESTRY_DATABASE=$database" "ATTESTRY_PASSPHRASE=$passphrase" 'AZURE_CLIENT_ID=${marks.identity}' 'AZURE_AUTHORITY_HOST=${marks.login}' > /run/notary/environment
-printf '%s\\n' "$tls" > /run/notary/tls.pem
-cp -rn /etc/notary/. "$data/"
-printf '%s\\n' "$entra" > "$data/entra.secret"
-${renewed.join("")}${fetchKey({ ...key, name: "account" }, `$data/${key.path}`)}set -- ${run(true)}
-${contract === undefined ? "" : withContract}chown -R 1000:1000 "$data" /run/notary
-exec docker run --name notary --no-healthcheck -p 443:8080 --env-file /run/notary/environment \\
-  ${names.join("")}-v /run/notary:/run/notary:ro -v "$data":/data '${marks.image}' "$@"
-`;
+  return shellScript("azure-start-notary.sh", {
+    SECRETS: secretsScript(),
+    IDENTITY: marks.identity,
+    LOGIN: marks.login,
+    RENEW_FILES: Object.keys(files)
+      .map((file) => `cp /etc/notary/${file} "$data/${file}"`)
+      .join("\n"),
+    FETCH_KEY: fetchKey({ ...key, name: "account" }, `$data/${key.path}`),
+    ARGUMENTS: run(true),
+    FETCH_CONTRACT:
+      contract === undefined
+        ? ""
+        : shellScript("azure-fetch-contract.sh", { FILE: contract, ARGUMENTS_WITHOUT_LEDGER: run(false) }),
+    ADD_HOSTS: Object.entries(hosts)
+      .map(([name, address]) => `--add-host ${name}:${address} `)
+      .join(""),
+    IMAGE: marks.image,
+  });
 }

@@ -1,6 +1,7 @@
 /** The timer of systemd that runs a machine's backup script every day, also where the nodes are containers. */
 import type { MadeFiles } from "../../kind.ts";
 import { type Machine, publicFiles } from "../machines.ts";
+import { shellScript } from "../shell.ts";
 import { textfileFolder } from "./alerts.ts";
 import { backupScript, type Copier, stateFolder } from "./script.ts";
 import { copyMinutes, turnOf } from "./turns.ts";
@@ -59,18 +60,12 @@ AccuracySec=1s
 [Install]
 WantedBy=timers.target
 `,
-    "schedule.sh": `#!/bin/sh
-# Has backup.sh run every day at ${time} UTC. Run it as root, and again when these files change.
-set -eu
-cd "$(dirname "$0")"
-install -d -m 0700 ${backupFolder}
-install -d -m 0755 ${textfileFolder} ${stateFolder}
-${staysHere ? 'ln -sf "$PWD/backup.sh"' : "install -m 0755 backup.sh"} ${installed}
-install -m 0644 ledger-backup.service ledger-backup-resume.service ledger-backup.timer /etc/systemd/system/
-systemctl daemon-reload
-systemctl enable ledger-backup.timer ledger-backup-resume.service
-systemctl restart ledger-backup.timer
-echo "Backups go to ${backupFolder} every day at ${time} UTC. Their alerts need prometheus-node-exporter."
-`,
+    "schedule.sh": shellScript("schedule.sh", {
+      TIME: time,
+      BACKUPS: backupFolder,
+      METRICS: textfileFolder,
+      STATE: stateFolder,
+      INSTALL_SCRIPT: `${staysHere ? 'ln -sf "$PWD/backup.sh"' : "install -m 0755 backup.sh"} ${installed}`,
+    }),
   });
 }

@@ -1,0 +1,30 @@
+/**
+ * The shell scripts that operators get are the files of `shell/`. Each is valid as it stands, so that ShellCheck can read
+ * it; what depends on the network is written as `@NAME@`.
+ */
+import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
+
+const folder = new URL("./shell/", import.meta.url);
+
+/** A mark, with its line's end if it is alone on the line. */
+const mark = /^@([A-Z_]+)@\n|@([A-Z_]+)@/gm;
+
+/**
+ * The script with its marks filled in, and without its notes for ShellCheck. Values are shell text: the caller quotes them.
+ * A mark that is alone on its line takes any number of lines, or none.
+ */
+export function shellScript(name: string, values: Readonly<Record<string, string | number>> = {}): string {
+  const unused = new Set(Object.keys(values));
+  const script = readFileSync(new URL(name, folder), "utf8")
+    .replace(/^ *# shellcheck .*\n/gm, "")
+    .replace(mark, (_, alone: string | undefined, inLine: string) => {
+      const key = alone ?? inLine;
+      assert.ok(key in values, `${name} needs a value for ${key}.`);
+      unused.delete(key);
+      const text = String(values[key]);
+      return alone === undefined || text === "" || text.endsWith("\n") ? text : `${text}\n`;
+    });
+  assert.ok(unused.size === 0, `${name} has no mark for ${[...unused].join(", ")}.`);
+  return script;
+}
