@@ -57,7 +57,7 @@ test("a certificate allows only the uses that were asked for", () => {
   }
   const bare = new x509.X509Certificate(issue({ keyIds: false, extensions: { "1.2.3": Uint8Array.of(5, 0) } }));
   assert.deepEqual(
-    bare.extensions.map(({ type }) => type),
+    Array.from(bare.extensions, ({ type }) => type),
     ["1.2.3"],
   );
 });
