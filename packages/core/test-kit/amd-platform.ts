@@ -11,12 +11,18 @@ export interface AmdPlatform {
   readonly chain: readonly Uint8Array[];
   /** The same as PEM. */
   readonly certificates: Uint8Array;
-  /** 64 bytes of data; policy bits besides those that are always set. */
-  report(
-    data: Uint8Array,
-    options?: { readonly code?: Uint8Array; readonly policy?: bigint; readonly vmpl?: number },
-  ): Uint8Array;
+  /** @param data 64 bytes */
+  report(data: Uint8Array, options?: ReportOptions): Uint8Array;
   revocations(options?: { readonly isRevoked?: boolean }): Promise<Uint8Array>;
+}
+
+interface ReportOptions {
+  readonly code?: Uint8Array;
+  /** Bits besides those that are always set. */
+  readonly policy?: bigint;
+  readonly vmpl?: number;
+  /** Changes the report before it is signed. */
+  readonly edit?: (report: Buffer) => void;
 }
 
 const firmware = [4, 0, 24, 219] as const;
@@ -38,7 +44,7 @@ export async function amdPlatform(from: number): Promise<AmdPlatform> {
     root: root.der,
     chain: [vcek.der, ask.der, root.der],
     certificates: new Uint8Array(Buffer.from(pem(vcek.der, ask.der, root.der))),
-    report(data, { code = new Uint8Array(48).fill(1), policy = 0n, vmpl = 0 } = {}) {
+    report(data, { code = new Uint8Array(48).fill(1), policy = 0n, vmpl = 0, edit } = {}) {
       const report = Buffer.alloc(1184);
       report.writeUInt32LE(3, 0);
       report.writeBigUInt64LE(policy | (1n << 17n), 8);
@@ -49,6 +55,7 @@ export async function amdPlatform(from: number): Promise<AmdPlatform> {
       for (const [at, offset] of [0, 1, 6, 7].entries()) report[0x180 + offset] = firmware[at] ?? 0;
       report[0x188] = 0x19; // the family of Milan, whose models begin with 0
       report.set(chipId, 0x1a0);
+      edit?.(report);
       const key = KeyObject.from(vcek.keys.privateKey);
       const signature = sign("sha384", report.subarray(0, 0x2a0), { key, dsaEncoding: "ieee-p1363" });
       report.set(signature.subarray(0, 48).reverse(), 0x2a0);

@@ -31,6 +31,10 @@ export interface CollateralOptions {
   readonly signer?: "tcb" | "machine";
   /** Members of TCB info in the place of the right ones. */
   readonly info?: Readonly<Record<string, unknown>>;
+  /** The same of the quoting enclave's identity. */
+  readonly identity?: Readonly<Record<string, unknown>>;
+  /** Whom the root's list names: the authority that certifies machines, or the TCB signing key. */
+  readonly rootRevokes?: "ca" | "tcb";
 }
 
 const version = 5;
@@ -73,7 +77,8 @@ export async function testPlatform(kind: "sgx" | "tdx", from: number): Promise<T
       const signature = sign("sha256", signed, { key: attestation.privateKey, dsaEncoding: "ieee-p1363" });
       return new Uint8Array(Buffer.concat([signed, sized(4, Buffer.concat([signature, attestationKey, ...rest]))]));
     },
-    async collateral({ level = "UpToDate", least = version, isRevoked = false, signer = "tcb", info: other } = {}) {
+    async collateral(options = {}) {
+      const { level = "UpToDate", least = version, isRevoked = false, signer = "tcb", rootRevokes } = options;
       const components = Array.from({ length: 16 }, () => ({ svn: least }));
       const none = "0".repeat(16);
       const info = {
@@ -95,7 +100,7 @@ export async function testPlatform(kind: "sgx" | "tdx", from: number): Promise<T
             ...(level !== "UpToDate" && { advisoryIDs: ["INTEL-SA-00000"] }),
           },
         ],
-        ...other,
+        ...options.info,
       };
       const qe = {
         ...{ id: kind === "sgx" ? "QE" : "TD_QE", version: 2, ...dates, miscselect: "00000000" },
@@ -107,6 +112,7 @@ export async function testPlatform(kind: "sgx" | "tdx", from: number): Promise<T
         ...{ mrsigner: quotingEnclave.toString("hex").toUpperCase(), isvprodid: 1 },
         tcbEvaluationDataNumber: 1,
         tcbLevels: [{ tcb: { isvsvn: 8 }, tcbDate: dates.issueDate, tcbStatus: "UpToDate" }],
+        ...options.identity,
       };
       const [by, signers] =
         signer === "tcb" ? [tcb, pem(tcb.der, root.der)] : [machine, pem(machine.der, ca.der, root.der)];
@@ -118,7 +124,7 @@ export async function testPlatform(kind: "sgx" | "tdx", from: number): Promise<T
         qeIdentity: new Uint8Array(qeIdentity),
         qeIdentitySignature: new Uint8Array(rawSign(by, qeIdentity)),
         qeIdentitySigners: new Uint8Array(Buffer.from(signers)),
-        rootRevocations: await revocationList(root, from),
+        rootRevocations: await revocationList(root, from, rootRevokes === undefined ? [] : [{ ca, tcb }[rootRevokes]]),
         pckRevocations: await revocationList(ca, from, isRevoked ? [machine] : []),
       };
     },

@@ -1,4 +1,5 @@
 /** For tests: what came of an appraisal or a check, in a word. */
+import assert from "node:assert/strict";
 import { isAttestryError } from "../src/index.ts";
 
 /** The error's code, or `accepted`. Any other error is a fault of ours. */
@@ -7,6 +8,11 @@ export function codeOf(action: Promise<unknown>): Promise<string> {
     () => "accepted",
     (error) => (isAttestryError(error) ? error.code : Promise.reject(error)),
   );
+}
+
+/** Runs each case in turn, and compares what came of it with the code beside it. */
+export async function assertOutcomes(cases: Record<string, readonly [string, () => Promise<unknown>]>): Promise<void> {
+  for (const [name, [expected, action]] of Object.entries(cases)) assert.equal(await codeOf(action()), expected, name);
 }
 
 /** The same bytes with one bit changed. */

@@ -2,7 +2,8 @@ import assert from "node:assert/strict";
 import { KeyObject, sign } from "node:crypto";
 import { test } from "node:test";
 import { type Issued, issue, pem } from "../../../test-kit/certificates.ts";
-import { codeOf, withChangedByte } from "../../../test-kit/outcome.ts";
+import { assertOutcomes, codeOf, withChangedByte } from "../../../test-kit/outcome.ts";
+import { rootsOf } from "../../../test-kit/roots.ts";
 import { lacksEvidence, tokenSample } from "../../../test-kit/shared-evidence.ts";
 import { encodeBase64Url, encodeUtf8 } from "../../index.ts";
 import { keyName, parseMakerChain } from "../chain.ts";
@@ -31,9 +32,9 @@ test("a real token holds while it is valid, under the service's key that the tru
 
 const at = Date.parse("2026-06-01") / 1000;
 
-function tokenOf(service: Issued, claims: object): Uint8Array {
+function tokenOf(service: Issued, claims: object, header: object = {}): Uint8Array {
   const part = (value: object): string => encodeBase64Url(encodeUtf8(JSON.stringify(value)));
-  const text = `${part({ alg: "RS256" })}.${part({ iss: "https://attest.example", nbf: at, exp: at + 600, ...claims })}`;
+  const text = `${part({ alg: "RS256", ...header })}.${part({ iss: "https://attest.example", nbf: at, exp: at + 600, ...claims })}`;
   const key = KeyObject.from(service.keys.privateKey);
   return encodeUtf8(`${text}.${encodeBase64Url(new Uint8Array(sign("sha256", Buffer.from(text), key)))}`);
 }
@@ -70,7 +71,36 @@ test("a VBS enclave is known by the service's word, and its report must be of th
   assert.deepEqual(good.reportData, new Uint8Array(data));
   assert.equal((await appraise({ enclaveFlags: 4 })).isDebug, true);
   assert.equal(await codeOf(appraise({}, vbsReport(author.subarray(0, 16), author))), "VERIFY_EVIDENCE_PLATFORM");
+  assert.equal(await codeOf(appraise({}, vbsReport(image, Buffer.alloc(32)))), "VERIFY_EVIDENCE_PLATFORM");
   assert.equal(await codeOf(appraise({}, vbsReport(image, author, 1))), "VERIFY_EVIDENCE_PLATFORM");
   for (const claim of Object.keys(claims))
     assert.equal(await codeOf(appraise({ [claim]: undefined })), "MALFORMED_EVIDENCE");
+});
+
+test("a token counts only under the trusted service's signature, and only while it is valid", async () => {
+  const issueService = () => issue({ subject: "CN=https://attest.example", kind: "RSA 2048" });
+  const [service, namesake] = [await issueService(), await issueService()];
+  const roots = rootsOf(service.der);
+  const claims = {
+    "x-ms-attestation-type": "sgx",
+    "x-ms-sgx-mrenclave": "01".repeat(32),
+    "x-ms-sgx-mrsigner": "02".repeat(32),
+    "x-ms-sgx-is-debuggable": false,
+    "x-ms-sgx-report-data": "03".repeat(64),
+  };
+  const appraise = (token: Uint8Array, by = service) =>
+    appraiseToken({ token, certificates: encodeUtf8(pem(by.der)), vbsReport: undefined }, { at, roots });
+  const withClaims = (changed: object) => appraise(tokenOf(service, { ...claims, ...changed }));
+  assert.equal((await withClaims({})).code, "01".repeat(32));
+  assert.equal((await withClaims({ "x-ms-sgx-is-debuggable": true })).isDebug, true);
+  await assertOutcomes({
+    "another key's signature": ["VERIFY_EVIDENCE_SIGNATURE", () => appraise(tokenOf(namesake, claims))],
+    "another key with its own certificate": ["VERIFY_CERTIFICATE", () => appraise(tokenOf(namesake, claims), namesake)],
+    "another algorithm": ["MALFORMED_EVIDENCE", () => appraise(tokenOf(service, claims, { alg: "none" }))],
+    "a critical header": ["MALFORMED_EVIDENCE", () => appraise(tokenOf(service, claims, { crit: ["b64"] }))],
+    expired: ["VERIFY_EVIDENCE_TIME", () => withClaims({ nbf: at - 2 * 86_400, exp: at - 86_400 })],
+    "not valid yet": ["VERIFY_EVIDENCE_TIME", () => withClaims({ nbf: at + 86_400, exp: at + 2 * 86_400 })],
+    "no end": ["MALFORMED_EVIDENCE", () => withClaims({ exp: undefined })],
+    "no issuer": ["MALFORMED_EVIDENCE", () => withClaims({ iss: undefined })],
+  });
 });

@@ -2,11 +2,14 @@
 import assert from "node:assert/strict";
 import { createHash, KeyObject, sign } from "node:crypto";
 import { test } from "node:test";
-import { issue } from "../../../test-kit/certificates.ts";
+import { issue, noon } from "../../../test-kit/certificates.ts";
+import { contentOf } from "../../../test-kit/recording.ts";
 import { checkOnvif, type OnvifResult } from "./onvif.ts";
+import { findCameraSignature } from "./signature.ts";
 
 const sha256 = (...parts: readonly Uint8Array[]): Buffer => createHash("sha256").update(Buffer.concat(parts)).digest();
-const camera = await issue({ subject: "CN=camera 7" });
+const maker = await issue({ subject: "CN=maker", ca: {} });
+const camera = await issue({ subject: "CN=camera 7", by: maker });
 const pem = `-----BEGIN CERTIFICATE-----\n${Buffer.from(camera.der).toString("base64")}\n-----END CERTIFICATE-----\n`;
 const key = KeyObject.from(camera.keys.privateKey as never);
 
@@ -102,3 +105,49 @@ for (const hasLists of [true, false]) {
     assert.equal(found?.asSigned, 20); // of the second film nothing is compared any more
   });
 }
+
+/** An MP4 file whose one sample holds all the units. */
+function mp4Of(units: readonly Buffer[]): Buffer {
+  const numbers = (...values: readonly number[]): Buffer => Buffer.from(Uint32Array.from(values).buffer).swap32();
+  const box = (type: string, ...body: readonly Buffer[]): Buffer =>
+    Buffer.concat([numbers(8 + Buffer.concat(body).length), Buffer.from(type), ...body]);
+  const sample = Buffer.concat(units.flatMap((unit) => [numbers(unit.length), unit]));
+  const head = box("ftyp", Buffer.from("isom"));
+  const table = box(
+    "stbl",
+    box("stsd", numbers(0, 1), box("avc1", Buffer.alloc(78))),
+    box("stsz", numbers(0, sample.length, 1)),
+    box("stsc", numbers(0, 1, 1, 1, 1)),
+    box("stco", numbers(0, 1, head.length + 8)),
+  );
+  const track = box("trak", box("tkhd", numbers(0, 0, 0, 1)), box("mdia", box("minf", table)));
+  return Buffer.concat([head, box("mdat", sample), box("moov", track)]);
+}
+
+const report = (units: readonly Buffer[], roots: readonly Uint8Array[] = []) =>
+  findCameraSignature(contentOf(mp4Of(units)), { roots, at: noon("2026-06-01") });
+
+test("a file is reported as good only while every signature holds and every frame is as it was signed", async () => {
+  const units = film();
+  assert.equal((await report(units))?.status, "good");
+  const message = Buffer.from(units[11] as Buffer);
+  message.writeUInt8(message.readUInt8(message.length - 2) ^ 1, message.length - 2); // the signature's last byte
+  const otherFrame = Buffer.from([0x41, 0x80, 9, 9, 0x80]);
+  const edits: [Buffer[], RegExp][] = [
+    [units.with(11, message), /^1 of 4 signatures are not valid/],
+    [units.with(7, otherFrame), /; changed, moved or missing: 1\./],
+    [units.toSpliced(7, 0, otherFrame), /; put in: 1\./],
+    [units.toSpliced(12, 6), /; whole groups of frames missing: 1\./],
+  ];
+  for (const [edited, detail] of edits) {
+    const found = await report(edited);
+    assert.equal(found?.status, "bad");
+    assert.match(found.detail, detail);
+  }
+});
+
+test("the camera's certificate is vouched for only under its maker's key", async () => {
+  assert.match((await report(film(), [maker.der]))?.detail ?? "", /which your trust file vouches for/);
+  const namesake = await issue({ subject: maker.subject, ca: {} });
+  assert.match((await report(film(), [namesake.der]))?.detail ?? "", /no trust file vouches for it/);
+});

@@ -1,0 +1,8 @@
+/** For tests: trust in test authorities, in the form that an appraisal of hardware evidence takes. */
+import { keyName } from "../src/evidence/chain.ts";
+import { parseCertificate } from "../src/x509/certificate.ts";
+
+/** @param certificates DER */
+export function rootsOf(...certificates: readonly Uint8Array[]): Set<string> {
+  return new Set(certificates.map((der) => keyName(parseCertificate(der).subjectKey)));
+}
