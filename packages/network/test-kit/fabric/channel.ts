@@ -9,8 +9,9 @@ import { createRequire } from "node:module";
 // biome-ignore lint/suspicious/noExplicitAny: the mock reaches fields by names that it puts together
 export type Message = any;
 
-/** Not the add-on's copy: the generated gRPC services refuse messages once a second copy is loaded in the process. */
-export const load: (name: string) => Message = createRequire(import.meta.resolve("@hyperledger/fabric-protos"));
+export const load: (name: string) => Message = createRequire(
+  new URL("../../../server/add-ons/fabric/package.json", import.meta.url),
+);
 
 export const protos = (): Message => load("@hyperledger/fabric-protos");
 

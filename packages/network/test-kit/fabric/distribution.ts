@@ -46,6 +46,12 @@ function portOf(address = ""): number {
 const listen = (address?: string, server: Server = createServer((socket) => socket.destroy())): Server =>
   server.listen(portOf(address), "127.0.0.1");
 
+/** The generated services check an answer's class, which fails where two copies of the definitions share their classes. */
+function serviceOf(methods: Record<string, object>): object {
+  const responseSerialize = (answer: Message): Buffer => Buffer.from(answer.serializeBinary());
+  return Object.fromEntries(Object.entries(methods).map(([name, method]) => [name, { ...method, responseSerialize }]));
+}
+
 function serveGrpc(address = "", certificate = "", key = ""): Message {
   const grpc = load("@grpc/grpc-js");
   const server = new grpc.Server();
@@ -101,7 +107,7 @@ const serveOrderer =
         return new orderer.BroadcastResponse().setStatus(400).setInfo(String(error));
       }
     };
-    server.addService(orderer.AtomicBroadcastService, {
+    server.addService(serviceOf(orderer.AtomicBroadcastService), {
       broadcast: (call: Message) =>
         call.on("data", (one: Message) => call.write(take(one))).on("end", () => call.end()),
     });
@@ -135,14 +141,14 @@ const servePeer =
     const server = serveGrpc(get("LISTENADDRESS"), get("TLS_CERT_FILE"), get("TLS_KEY_FILE"));
     const respond = (signed: Message, endorsers: string[] = []): Message =>
       new peer.Response().setStatus(200).setPayload(execute(world.channel, node, signed, endorsers));
-    server.addService(peer.EndorserService, {
+    server.addService(serviceOf(peer.EndorserService), {
       processProposal: unary(async (signed) => {
         const refuse = (error: unknown) => new peer.Response().setStatus(500).setMessage(String(error));
         return new peer.ProposalResponse().setResponse(await Promise.try(() => respond(signed)).catch(refuse));
       }),
     });
     const endorsed = new Map<string, Message>();
-    server.addService(gateway.GatewayService, {
+    server.addService(serviceOf(gateway.GatewayService), {
       evaluate: unary((request) => new gateway.EvaluateResponse().setResult(respond(request.getProposedTransaction()))),
       endorse: unary((request) => {
         endorsed.set(request.getTransactionId(), request);
@@ -165,7 +171,7 @@ const servePeer =
         return new gateway.CommitStatusResponse();
       }),
     });
-    server.addService(discovery.DiscoveryService, { discover: unary((signed) => discover(world, signed)) });
+    server.addService(serviceOf(discovery.DiscoveryService), { discover: unary((signed) => discover(world, signed)) });
     const others = [listen(get("CHAINCODELISTENADDRESS")), listen(settings["CORE_OPERATIONS_LISTENADDRESS"])];
     world.peers.add(node);
     return () => {
