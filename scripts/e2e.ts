@@ -1,5 +1,6 @@
 // The first quarter of an hour of a new user, on a real installation: clone, install, start a notary, notarize files,
 // verify them with and without the network, detect a forgery. Every step is a command from the README or the help text.
+// `npm run e2e -- FOLDER` makes the clone there, and leaves it.
 import assert from "node:assert/strict";
 import { type ChildProcess, execFileSync, spawn } from "node:child_process";
 import {
@@ -14,11 +15,11 @@ import {
 } from "node:fs";
 import { createServer } from "node:net";
 import { tmpdir } from "node:os";
-import { join } from "node:path";
+import { resolve as absolute, join } from "node:path";
 
 const root = join(import.meta.dirname, "..");
 const work = mkdtempSync(join(tmpdir(), "attestry-e2e-"));
-const clone = join(work, "clone");
+const clone = absolute(process.argv[2] ?? join(work, "clone"));
 const data = join(work, "data");
 const deeds = join(work, "deeds");
 const proofs = join(work, "proofs");

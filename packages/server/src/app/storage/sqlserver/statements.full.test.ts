@@ -3,7 +3,6 @@ import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { join } from "node:path";
 import { test } from "node:test";
-import { sqlServerForTests } from "../../../../test-kit/sqlserver/server.ts";
 import { allStatements } from "../../../../test-kit/sqlserver/statements.ts";
 
 const statements = await allStatements();
@@ -60,11 +59,6 @@ test("text is compared by its bytes, in columns with a length", () => {
     assert.ok(length === "max" || Number(length) <= 512, all);
   }
   assert.ok(!statements.some(({ text }) => /\bvarchar\b/i.test(text)), "text is Unicode everywhere");
-});
-
-test("reports whether a real server runs the statements", (t) => {
-  const { skip } = sqlServerForTests();
-  t.diagnostic(skip ?? "contracts.test.ts runs them on the server that ATTESTRY_TEST_SQLSERVER names");
 });
 
 /** A Python that has sqlfluff: the one that .ci/tools makes, or the machine's. */
