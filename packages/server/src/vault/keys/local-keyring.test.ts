@@ -1,6 +1,7 @@
 import assert from "node:assert/strict";
 import { createHash, randomBytes } from "node:crypto";
-import { chmod, mkdtemp, readdir, readFile, rm, stat, writeFile } from "node:fs/promises";
+import fs, { chmod, mkdtemp, readdir, readFile, rm, stat, writeFile } from "node:fs/promises";
+import { syncBuiltinESMExports } from "node:module";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { type TestContext, test } from "node:test";
@@ -196,15 +197,18 @@ test("a failed write changes nothing, and the next one succeeds", async (t) => {
 });
 
 test("a failed write leaves the old file and no temporary file", async (t) => {
-  const { path } = await newKeyring(t);
+  const { path, keyring } = await newKeyring(t);
   const [folder, text] = [join(path, ".."), await readFile(path, "utf8")];
-  const longName = join(folder, "k".repeat(250)); // too long for a temporary name beside it
-  await writeFile(longName, text, { mode: 0o600 });
-  const keyring = await openKeyring(longName, "secret");
+  const rename = t.mock.method(fs, "rename", () => Promise.reject(Object.assign(new Error(), { code: "EIO" })));
+  syncBuiltinESMExports();
+  t.after(() => {
+    rename.mock.restore();
+    syncBuiltinESMExports();
+  });
   await assert.rejects(keyring.addKey(), { code: "USAGE_FILE" });
   assert.equal(keyring.keys.length, 1);
-  assert.equal(await readFile(longName, "utf8"), text);
-  assert.equal((await readdir(folder)).length, 2);
+  assert.equal(await readFile(path, "utf8"), text);
+  assert.equal((await readdir(folder)).length, 1);
 });
 
 test("simultaneous changes are all saved", async (t) => {
