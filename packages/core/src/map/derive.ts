@@ -48,8 +48,13 @@ export function addEntry(map: Writable, index: number, entry: Uint8Array): void 
   // A fact is stated once. An event that states one again was decided on outdated state, and does not count.
   if (stated.some((fact) => map.get(fact.key) !== undefined)) return;
   for (const fact of stated) map.set(fact.key, encodeLoggedFact({ index, value: fact.value }));
-  list(eventsKey(key.thumbprint, contentType, subject));
+  if (!isWildcard(subject)) list(eventsKey(key.thumbprint, contentType, subject));
   for (const other of also) list(eventsKey(key.thumbprint, alsoKind, other));
+}
+
+/** A subject that stands for many and hides which is meant. A list of its events would say nothing, and grow without end. */
+function isWildcard(subject: string): boolean {
+  return subject.endsWith(":*");
 }
 
 function parseIfStatement(entry: Uint8Array): Statement | undefined {

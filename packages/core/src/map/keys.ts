@@ -52,8 +52,10 @@ const idLength = 32;
  */
 export function withEntry(list: Uint8Array | undefined, index: number, toBeSigned: Uint8Array): Uint8Array | undefined {
   const tag = sha256(toBeSigned).subarray(0, tagLength);
-  const isListed = partsOf(list, listedLength).some((listed) => equalBytes(listed.subarray(indexLength), tag));
-  return isListed ? undefined : concatBytes(list ?? new Uint8Array(), encodeIndex(index), tag);
+  const before = list ?? new Uint8Array();
+  for (let at = indexLength; at < before.length; at += listedLength)
+    if (before[at] === tag[0] && equalBytes(before.subarray(at, at + tagLength), tag)) return undefined;
+  return concatBytes(before, encodeIndex(index), tag);
 }
 
 /** The indexes in a list of entries, oldest first. @throws MALFORMED_PROOF_FILE */

@@ -6,7 +6,7 @@
  * log, and its value is masked, both by HMAC of a secret: readers of the log cannot link two versions, or guess a row.
  */
 import { createHmac, randomBytes } from "node:crypto";
-import { equalBytes, handOverKind, keyThumbprint, type PublicKey } from "@attestry/core";
+import { equalBytes, handOverKind, keyThumbprint, type PublicKey, type Statement } from "@attestry/core";
 import {
   eventsKey,
   factKey,
@@ -46,9 +46,13 @@ export interface Facts {
 
 export interface OwnState {
   readonly log: LogState;
+  /** The notary's keys, current and earlier. */
+  readonly keys: readonly PublicKey[];
   /** The notary's own events of one kind about a subject, all of them, oldest first. @param kind as for `eventsKey` */
   indexesOf(kind: string, subject: string): Promise<number[]>;
   eventsOf(kind: string, subject: string): Promise<ProvedEntry[]>;
+  /** The entry in which a statement is an event that counts, if there is one. */
+  findEvent(statement: Statement): Promise<number | undefined>;
   /** Whether that entry is an event of the notary that counts. */
   counts(entry: Pick<ProvedEntry, "index" | "statement">): Promise<boolean>;
   /** Whether a key is the notary's, or was. */
@@ -106,16 +110,29 @@ export function createOwnState(log: LogState, keys: readonly PublicKey[], curren
 
   const indexesOf: OwnState["indexesOf"] = (kind, subject) => read((map, own) => listed(map, own, kind, subject));
 
+  /** An event with facts counts where they were stated; any other, where it is listed. */
+  function candidatesOf({ facts: [first] = [], contentType = "", subject }: Statement): Promise<number[]> {
+    if (first === undefined) return indexesOf(contentType, subject);
+    return read((map, own) => [findFact(map, own, first.name)?.index ?? []].flat());
+  }
+
+  async function findEvent(statement: Statement): Promise<number | undefined> {
+    for (const index of (await candidatesOf(statement)).reverse())
+      if (equalBytes((await log.entry(index)).statement.toBeSigned, statement.toBeSigned)) return index;
+    return undefined;
+  }
+
   return {
     log,
+    keys,
     indexesOf,
     async eventsOf(kind, subject) {
       const events: ProvedEntry[] = [];
       for (const index of await indexesOf(kind, subject)) events.push(await log.entry(index));
       return events;
     },
-    counts: async ({ index, statement }) =>
-      (await indexesOf(statement.contentType ?? "", statement.subject)).includes(index),
+    findEvent,
+    counts: async ({ index, statement }) => (await candidatesOf(statement)).includes(index),
     isOwnKey: (thumbprint) => thumbprints.some((own) => equalBytes(own, thumbprint)),
     hasStated: (facts) =>
       read((map, own) => {
