@@ -34,7 +34,7 @@ export type { HttpOptions } from "./http.ts";
 export * from "./judging.ts";
 export { createNotaryClient, type EntryQuery, type NotaryClient, type NotaryClientOptions } from "./notary-client.ts";
 export { recordStateOf } from "./record-state.ts";
-export { createRegisterClient, type RegisterClient } from "./register-client.ts";
+export { createRegisterClient, type RegisterClient, type RegisterClientOptions } from "./register-client.ts";
 export {
   type CredentialRequest,
   createRegisterDataClient,

@@ -1,12 +1,12 @@
 /**
  * A notary's registers: what a record says, applications with the signatures on them, extracts, and records out of older registers.
- * Reading without names and signing applications take no token.
+ * Reading what is public and signing applications take no token.
  */
 import { decodeBase64, encodeBase64Url } from "../bytes.ts";
 import { AttestryError } from "../errors.ts";
 import type { Approval, Hash, Party } from "../register/index.ts";
 import { type WrittenApproval, writeApproval } from "../register/written-approval.ts";
-import { createSend, type HttpOptions } from "./http.ts";
+import { createSend, type HttpOptions, type Send } from "./http.ts";
 import { getJson, postJson } from "./notary-client.ts";
 import type {
   ApplicationPage,
@@ -84,9 +84,20 @@ export interface RegisterClient {
   ): Promise<{ readonly pdf: Uint8Array; readonly proof: Uint8Array }>;
 }
 
+export interface RegisterClientOptions extends HttpOptions {
+  /** Gives the pass (`encodePass`) by which a party or office holder is recognized; asked before each request. */
+  readonly pass?: (() => Promise<string | undefined>) | undefined;
+}
+
 /** @throws USAGE for an address that is none; every call POLICY_UNAUTHORISED, POLICY_FORBIDDEN, NOT_FOUND, UNAVAILABLE_* */
-export function createRegisterClient(options: HttpOptions): RegisterClient {
-  const send = createSend(options);
+export function createRegisterClient(options: RegisterClientOptions): RegisterClient {
+  const sendPlainly = createSend(options);
+  const send: Send = async (exchange) => {
+    const pass = await options.pass?.();
+    return sendPlainly(
+      pass === undefined ? exchange : { ...exchange, headers: { ...exchange.headers, "x-attestry-pass": pass } },
+    );
+  };
   const at = (register: string, rest = ""): string => `/v1/registers/${encodeURIComponent(register)}${rest}`;
   const applicationAt = (register: string, application: number, rest: string): string =>
     at(register, `/applications/${application}${rest}`);

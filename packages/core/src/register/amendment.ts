@@ -115,7 +115,19 @@ export function compareRules(before: Rules, next: Rules): RulesDifference[] {
       return [{ about, name, how: old === undefined ? "new" : now === undefined ? "taken out" : "changed" }];
     });
   });
-  const plain = ["title", "page", "ledger", "states", "held", "revoked", "days", "holidays", "apart", "amend"] as const;
+  const plain = [
+    "title",
+    "page",
+    "ledger",
+    "states",
+    "held",
+    "revoked",
+    "days",
+    "holidays",
+    "apart",
+    "amend",
+    "visibility",
+  ] as const;
   const members = plain.filter((member) => JSON.stringify(before[member]) !== JSON.stringify(next[member]));
   return [...people, ...parts, ...members.map((name): RulesDifference => ({ about: "file", name, how: "changed" }))];
 }

@@ -85,7 +85,7 @@ export function preview(question: Question): Preview | Refusal {
   });
 }
 
-function orRefusal<T>(work: () => T): T | Refusal {
+export function orRefusal<T>(work: () => T): T | Refusal {
   try {
     return work();
   } catch (error) {
@@ -98,8 +98,7 @@ function orRefusal<T>(work: () => T): T | Refusal {
 export function examine({ rules, record, others = [], step, approvals, lifts, now, orders = [] }: Question): Signing {
   const rule = findRule(rules, step);
   checkVersion(rule, record, step);
-  if (rule.instrument && step.instruments.length === 0)
-    refuse("INSTRUMENT", `The step "${step.name}" rests on a document. Add its thumbprint to the application.`);
+  checkInstrument(rule, step);
   const outcome = carryOut({ rules, rule, record, others, step, now });
   checkCommitment({ rules, rule, step, outcome });
   return readSigning({ rules, rule, step, outcome }, approvals, orders, now, lifts);
@@ -151,13 +150,18 @@ function answer(question: Question): Decision {
   return { decision: "register", record: own ?? entered, others };
 }
 
-function findRule(rules: Rules, step: Step): StepRule {
+export function findRule(rules: Rules, step: Step): StepRule {
   if (step.register !== rules.register || step.rules !== rules.hash)
     refuse("RULES", "The application was made for other rules than those in force. Make it again.");
   const rule = rules.steps[step.name];
   if (rule === undefined)
     refuse("STEP", `This register has no step "${step.name}". It has ${Object.keys(rules.steps).join(", ")}.`);
   return rule;
+}
+
+export function checkInstrument(rule: StepRule, step: Step): void {
+  if (rule.instrument && step.instruments.length === 0)
+    refuse("INSTRUMENT", `The step "${step.name}" rests on a document. Add its thumbprint to the application.`);
 }
 
 function checkVersion(rule: StepRule, record: RecordState | undefined, step: Step): void {

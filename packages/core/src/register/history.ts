@@ -2,6 +2,7 @@
  * The history that an extract includes: the rule files, and every step back to the first registration, each with the
  * proof that it is in the log. Whoever checks the extract replays them, and needs nobody for that.
  */
+
 import { decodeHex, encodeHex, encodeUtf8 } from "../bytes.ts";
 import { asText, type CborValue, decodeCbor, encodeCbor } from "../cose/cbor.ts";
 import { thumbprintUri } from "../cose/key.ts";
@@ -21,6 +22,7 @@ import { createReplay } from "./replay.ts";
 import { parseRules } from "./rule-file.ts";
 import type { Rules } from "./rules.ts";
 import { parseStep, recordSubject, type Step, stepContentType } from "./step.ts";
+import { closedSubject } from "./subject.ts";
 
 export interface History {
   /** The notary's earlier keys, each with the proof of the entry that replaced it. */
@@ -116,7 +118,9 @@ export async function checkHistory(
   const proven = async (proof: Uint8Array, content: Uint8Array, subject: string, type: string): Promise<number> => {
     const entry = await prove(proof, sha256(content));
     if (!isOwn(entry)) throw broken(`Entry ${entry.index} of the log is not by the notary that issued the extract.`);
-    if (entry.subject === subject && entry.contentType === type) return entry.index;
+    // The proven content names its record, so a closed register need not name it in the log.
+    const isAbout = entry.subject === subject || (entry.subject === closedSubject && type !== rulesContentType);
+    if (isAbout && entry.contentType === type) return entry.index;
     throw broken(`Entry ${entry.index} of the log is not about ${subject}.`);
   };
   const files = rules.map(({ text }) => parseRules(text));

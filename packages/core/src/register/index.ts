@@ -75,6 +75,7 @@ export {
 export { hashOfValue, isNameField, nameFieldOf, partyField } from "./names.ts";
 export { liftedBy, listMissing, type Missing } from "./needs.ts";
 export { encodeOrder, fallenOrders, type Order, orderHash, parseOrder, type SealedOrder } from "./order.ts";
+export { checkPass, encodePass, passHash, passSeconds } from "./pass.ts";
 export { type Assertion, isPasskeyApproval, type PasskeyApproval, passkeyApproval, passkeyKeys } from "./passkey.ts";
 export { type Application, embeddedEngine, type RegisterEngine } from "./port.ts";
 export { type RefusalReason, refusals, type WaitReason, waits } from "./reasons.ts";
@@ -106,7 +107,18 @@ export {
   stepContentType,
   stepHash,
 } from "./step.ts";
+export { closedSubject, logSubjectOf } from "./subject.ts";
 export { inOrder, type Successor, succeed } from "./succeed.ts";
 export { recordsOf } from "./turn.ts";
+export { decideUnexamined } from "./unexamined.ts";
 export { hashesIn, type NamedValue, partiesIn, valuesIn } from "./verbs.ts";
+export {
+  coversDecisions,
+  type Grants,
+  isGranted,
+  isPartlyGranted,
+  isPublicRegister,
+  type Part,
+  type Visibility,
+} from "./visibility.ts";
 export { readApproval, type WrittenApproval, writeApproval } from "./written-approval.ts";

@@ -2,11 +2,13 @@
  * Rule files: which steps a register knows, and what each needs (JSON; docs/format/register.md). Parsing is strict. A
  * contradictory file is refused with the error's location and a fix.
  */
+
 import { encodeHex, encodeUtf8 } from "../bytes.ts";
 import { type CborValue, encodeCbor } from "../cose/cbor.ts";
 import { sha256 } from "../crypto/index.ts";
 import type { LedgerAddress } from "./ledger-address.ts";
 import type { Hash, Party } from "./record.ts";
+import { defaultVisibility } from "./rules/visibility.ts";
 import { checkNames, type EntryRule, type Need, type Rules, type StepRule } from "./rules.ts";
 import { checkRules } from "./rules-check.ts";
 import {
@@ -23,6 +25,7 @@ import {
   parseJson,
   refuseRules,
 } from "./rules-json.ts";
+import { checkVisibility, parseVisibility } from "./visibility.ts";
 import type { WrittenApproval } from "./written-approval.ts";
 
 /** @throws MALFORMED_RULES */
@@ -44,12 +47,13 @@ export function parseRules(text: string): Rules {
     "approvals",
     "entries",
     "steps",
+    "visibility",
   ]);
   const days = asNumber(file["days"] ?? 20, "days", 1);
   const { approvals, ...draft } = file;
   const { version: _, officials: __, ...terms } = draft;
   const { page: ___, ledger: ____, ...ownRules } = terms;
-  const rules: Rules = {
+  const parsed: Omit<Rules, "visibility"> = {
     hash: encodeHex(sha256(encodeUtf8(text))),
     draft: hashOfJson(draft),
     terms: hashOfJson(terms),
@@ -73,7 +77,11 @@ export function parseRules(text: string): Rules {
     entries: asTable(file["entries"], "entries", parseEntryRule),
     steps: asTable(file["steps"], "steps", (rule, jsonPath) => parseStepRule(rule, jsonPath, days)),
   };
+  const visibility = parseVisibility(file["visibility"] ?? defaultVisibility(parsed));
+  const rules: Rules = { ...parsed, visibility };
   checkRules(rules);
+  // The defaults may name steps and offices that this file does not have.
+  if (file["visibility"] !== undefined) checkVisibility(visibility, rules);
   return rules;
 }
 

@@ -1,7 +1,9 @@
 /** What a register's rules say, as data: its states, its offices, what its entries do, and what each step needs. */
+
 import type { LedgerAddress } from "./ledger-address.ts";
 import type { Hash, Party } from "./record.ts";
 import type { Verb } from "./step.ts";
+import type { Visibility } from "./visibility.ts";
 import type { WrittenApproval } from "./written-approval.ts";
 
 export interface Rules {
@@ -43,6 +45,8 @@ export interface Rules {
   readonly approvals: readonly WrittenApproval[];
   readonly entries: Readonly<Record<string, EntryRule>>;
   readonly steps: Readonly<Record<string, StepRule>>;
+  /** Who sees what. A file that does not say gets closed defaults. */
+  readonly visibility: Visibility;
 }
 
 /** What an entry of that kind does. */

@@ -3,6 +3,8 @@
  * fields, of which the register holds salted hashes. After an adoption or a change of legal gender the old record
  * closes, and its link to the new one is a salted hash as well.
  */
+import { birthVisibility } from "./visibility.ts";
+
 export const birthRules: string = `{
   "register": "births",
   "version": 1,
@@ -19,6 +21,7 @@ export const birthRules: string = `{
     "late": { "stops": ["register"] },
     "correction": { "stops": ["certify", "ask-correction"], "own": true }
   },
+  "visibility": ${JSON.stringify(birthVisibility)},
   "steps": {
     "take-over": {
       "from": ["none"], "to": "registered", "needs": ["keeper"], "change": ["open", "set", "add entitled"]

@@ -2,6 +2,8 @@
  * The rules of a court's register of its orders. An order takes effect when it is made, others act on the sealed one,
  * and a stay with an end date expires automatically.
  */
+import { courtOrderVisibility } from "./visibility.ts";
+
 export const courtOrderRules: string = `{
   "register": "court-orders",
   "version": 1,
@@ -16,6 +18,7 @@ export const courtOrderRules: string = `{
     "service": {},
     "stay": {}
   },
+  "visibility": ${JSON.stringify(courtOrderVisibility)},
   "steps": {
     "take-over": {
       "from": ["none"], "to": "in force", "needs": ["keeper"], "change": ["open", "set", "add party", "add creditor", "link"]

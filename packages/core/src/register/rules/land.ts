@@ -3,6 +3,8 @@
  * periods and offices are defaults for each country to adapt. Where a right can end without its holder's approval, two
  * officers must agree, or a court, so that one stolen key moves no title.
  */
+import { landVisibility } from "./visibility.ts";
+
 export const landRules: string = `{
   "register": "land",
   "version": 1,
@@ -22,6 +24,7 @@ export const landRules: string = `{
     "freeze": { "stops": "all", "unless": "order" },
     "reservation": { "reserves": 30 }
   },
+  "visibility": ${JSON.stringify(landVisibility)},
   "steps": {
     "take-over": {
       "from": ["none"], "to": "open", "needs": ["keeper"], "change": ["open", "add", "set"]

@@ -5,6 +5,7 @@
  */
 import { isAttestryError, parseStatement } from "@attestry/core";
 import {
+  closedSubject,
   erasureContentType,
   recordSubject,
   rulesContentType,
@@ -20,7 +21,11 @@ import type { NewPending, Pending, RegisterStore, Secret } from "../store.ts";
 export const outdatedContentType = "application/vnd.attestry.register-outdated";
 
 /** What is to be registered. */
-export type NewEvent = Omit<NewPending, "statement" | "kind"> & { readonly kind: "rules" | "step" };
+export type NewEvent = Omit<NewPending, "statement" | "kind"> & {
+  readonly kind: "rules" | "step";
+  /** A step's subject in the log (`logSubjectOf`); default: `closedSubject`. */
+  readonly subject?: string;
+};
 
 export interface RegisterLogWriter {
   /**
@@ -35,7 +40,12 @@ export interface RegisterLogWriter {
    * interrupted, the next `settle` finishes it.
    * @throws as `record`
    */
-  erase(erasure: { readonly register: string; readonly record: string; readonly body: Uint8Array }): Promise<number>;
+  erase(erasure: {
+    readonly register: string;
+    readonly record: string;
+    readonly body: Uint8Array;
+    readonly subject?: string;
+  }): Promise<number>;
   /** Finishes what was left pending, so that the next decision sees it. @throws as `record` */
   settle(): Promise<void>;
   /** Another notary may have left something pending, or finished what this one left. */
@@ -189,8 +199,8 @@ export function createRegisterLogWriter({ store, issuer, notary, onRules }: Regi
       const changed = events.flatMap(({ after }) => after).filter(({ version }) => version > 1);
       for (const { register, number: record } of changed) await outdate({ register, record });
     },
-    async erase({ register, record, body }) {
-      const about = { contentType: erasureContentType, subject: recordSubject(register, record) };
+    async erase({ register, body, subject = closedSubject }) {
+      const about = { contentType: erasureContentType, subject };
       const statement = await issuer.sign(body, about);
       const erased = { kind: "erasure", register, number: 0, statement, body, after: [] } as const;
       const entry = await store.durably(() => take([erased], []));
@@ -210,9 +220,9 @@ export function createRegisterLogWriter({ store, issuer, notary, onRules }: Regi
   };
 }
 
-function aboutOf({ kind, register, after: [own] }: NewEvent): EventKind {
+function aboutOf({ kind, register, after: [own], subject = closedSubject }: NewEvent): EventKind {
   if (kind === "rules" || own === undefined) return { contentType: rulesContentType, subject: rulesSubject(register) };
-  return { contentType: stepContentType, subject: recordSubject(register, own.number) };
+  return { contentType: stepContentType, subject };
 }
 
 /** Whether the log's refusal is permanent. */

@@ -1,4 +1,5 @@
 /** The one way to change the state of registers. Only a transaction has these methods (`RegisterContext.transact`). */
+import { logSubjectOf } from "@attestry/core/register";
 import type {
   Extract,
   KeptOrder,
@@ -11,7 +12,7 @@ import type {
 import { type Application, type Status, transition } from "./application.ts";
 import { createRecordLocks } from "./locks.ts";
 import type { NewEvent, RegisterLogWriter } from "./log-writer.ts";
-import type { RuleFile, RuleWriter } from "./rule-book.ts";
+import type { RuleBook, RuleFile, RuleWriter } from "./rule-book.ts";
 
 export interface RegisterWriter {
   /** Calls `use` with the register's next application number. Nobody else gets one until it has resolved. */
@@ -47,8 +48,13 @@ export interface RegisterWriter {
   passOnFollows(register: string, from: readonly string[], to: readonly string[]): Promise<void>;
 }
 
-export function createWriter(store: RegisterStore, logWriter: RegisterLogWriter, rules: RuleWriter): RegisterWriter {
+export function createWriter(
+  store: RegisterStore,
+  logWriter: RegisterLogWriter,
+  rules: RuleBook & RuleWriter,
+): RegisterWriter {
   const numbering = createRecordLocks();
+  const subjectOf = (register: string, record = ""): string => logSubjectOf(rules.current(register).rules, record);
   return {
     withNextNumber: (register, use) =>
       numbering.run(async () => use((await store.lastNumber(register)) + 1), [register]),
@@ -60,8 +66,12 @@ export function createWriter(store: RegisterStore, logWriter: RegisterLogWriter,
     dropUnsigned: (before) => store.dropReceived(before),
     putObjection: (objection) => store.putObjection(objection),
     putOrder: (order, records) => store.putOrder(order, records),
-    registerSteps: (steps, secrets) => logWriter.record(steps, secrets),
-    erase: (erasure) => logWriter.erase(erasure),
+    registerSteps: (steps, secrets) =>
+      logWriter.record(
+        steps.map((step) => ({ ...step, subject: subjectOf(step.register, step.after[0]?.number) })),
+        secrets,
+      ),
+    erase: (erasure) => logWriter.erase({ ...erasure, subject: subjectOf(erasure.register, erasure.record) }),
 
     beginRegister: (register) => rules.begin(register),
     putRules: (register, text) => rules.put(register, text),

@@ -1,0 +1,67 @@
+/**
+ * A pass: how a party, who has a key and no account, is recognized when reading a register (docs/format/register.md).
+ * It is signed like an approval, over a hash that no step has. It shows what its key may see, and can change nothing.
+ */
+import { decodeBase64Url, decodeUtf8, encodeBase64Url, encodeHex, encodeUtf8 } from "../bytes.ts";
+import { type CborValue, encodeCbor } from "../cose/cbor.ts";
+import { sha256 } from "../crypto/index.ts";
+import { AttestryError } from "../errors.ts";
+import { type Approval, checkApprovals } from "./approval.ts";
+import type { Hash, Party } from "./record.ts";
+import { readApproval, type WrittenApproval, writeApproval } from "./written-approval.ts";
+
+/** Seconds for which a new pass is made. */
+export const passSeconds: number = 30 * 60;
+/** Seconds of remaining validity that a notary accepts; the difference allows for clocks that are wrong. */
+const longestPass = 2 * 3600;
+/** One passkey signature fits two keys, and a new device cannot tell which is its own. */
+const maxSigners = 2;
+
+/**
+ * What is signed.
+ * @param origin of the notary's log, so that no other notary accepts the pass
+ * @param until seconds of Unix time
+ */
+export function passHash(origin: string, until: number): Hash {
+  const members = new Map<string, CborValue>([["pass", origin], ["until", until]]); // biome-ignore format: one line
+  return encodeHex(sha256(encodeCbor(members)));
+}
+
+/** The value of the header `x-attestry-pass`. @param approvals of its `passHash` */
+export function encodePass(until: number, approvals: readonly Approval[]): string {
+  return encodeBase64Url(encodeUtf8(JSON.stringify({ until, approvals: approvals.map(writeApproval) })));
+}
+
+export interface PassContext {
+  readonly origin: string;
+  /** Seconds of Unix time. */
+  readonly now: number;
+  /** As `Rules.page`. */
+  readonly page: string | undefined;
+}
+
+/** The parties that the pass stands for. @throws POLICY_UNAUTHORISED */
+export async function checkPass(pass: string, { origin, now, page }: PassContext): Promise<Party[]> {
+  const { until, approvals } = parsePass(pass);
+  if (until <= now || until > now + longestPass)
+    throw new AttestryError("POLICY_UNAUTHORISED", "The pass has expired, or your clock is wrong. Sign a new one.");
+  return checkApprovals(passHash(origin, until), approvals, page).catch((cause: unknown) => {
+    throw new AttestryError("POLICY_UNAUTHORISED", "The pass was not signed for this notary. Sign a new one.", {
+      cause,
+    });
+  });
+}
+
+function parsePass(pass: string): { readonly until: number; readonly approvals: readonly Approval[] } {
+  let cause: unknown;
+  try {
+    const { until, approvals } = JSON.parse(decodeUtf8(decodeBase64Url(pass))) as Record<string, unknown>;
+    if (Number.isSafeInteger(until) && Array.isArray(approvals) && approvals.length <= maxSigners) {
+      const written = approvals as readonly WrittenApproval[];
+      return { until: until as number, approvals: written.map((one) => readApproval({ ...one, lifts: undefined })) };
+    }
+  } catch (error) {
+    cause = error;
+  }
+  throw new AttestryError("POLICY_UNAUTHORISED", "The header x-attestry-pass is not a pass.", { cause });
+}

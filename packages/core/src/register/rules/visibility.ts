@@ -1,0 +1,54 @@
+/**
+ * Who sees what in the shipped registers. A rule file without the member `visibility` gets the same, so registers from
+ * before that member existed are closed without a vote.
+ */
+import { hidesLink, type Rules } from "../rules.ts";
+
+const staff = { officers: ["all"], auditors: ["all"], applicationParties: ["field", "names"] };
+const withoutValues = ["all but values"];
+
+/** Buyers and lenders must see what is held, charged and applied for. Names and other values are closed. */
+export const landVisibility: object = {
+  public: [...withoutValues, "field place", "field address", "field outline", "field geometry"],
+  ...staff,
+};
+
+/** Nothing is public. Those who are entitled to certificates do not see which change was made, or is applied for. */
+export const birthVisibility: object = {
+  recordParties: [
+    ...["record", "state", "holders", "entries", "parcels", "links", "field names"],
+    ...["step take-over", "step notify", "step declare", "step register", "step register-late", "step certify"],
+    "application revoke", // they may object to it
+  ],
+  offices: { clerk: withoutValues, officer: withoutValues, senior: withoutValues, court: withoutValues },
+  ...staff,
+};
+
+/** That an order exists and is in force is public, unless the court decides otherwise. What it says is not. */
+export const courtOrderVisibility: object = {
+  public: ["record", "state", "step", "links"],
+  recordParties: withoutValues,
+  offices: { judge: withoutValues, appeal: withoutValues, clerk: withoutValues, server: withoutValues },
+  confidentialBy: "confidential",
+  ...staff,
+};
+
+const shipped = new Map([
+  ["land", landVisibility],
+  ["births", birthVisibility],
+  ["court-orders", courtOrderVisibility],
+]);
+
+/** For a rule file that does not say. In a register that Attestry does not ship, nothing is public. */
+export function defaultVisibility({
+  register,
+  officials,
+  steps,
+}: Pick<Rules, "register" | "officials" | "steps">): object {
+  const inOffice = Object.fromEntries(Object.keys(officials).map((office) => [office, withoutValues]));
+  // A file that has added a step with a sealed link was never public, whatever its name.
+  const isAltered = register !== "births" && Object.values(steps).some(hidesLink);
+  return (
+    (isAltered ? undefined : shipped.get(register)) ?? { recordParties: withoutValues, offices: inOffice, ...staff }
+  );
+}

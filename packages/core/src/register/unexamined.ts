@@ -1,0 +1,29 @@
+/**
+ * The decision on an application that must not be compared with its record yet, because its signers may not see that
+ * record. It depends on the rules, the step and the signatures alone, so it reveals nothing about the register.
+ */
+import { deadline } from "./days.ts";
+import { checkInstrument, type Decision, findRule, orRefusal, type Question } from "./engine.ts";
+import { listMissing } from "./needs.ts";
+import { refuse } from "./reasons.ts";
+
+/** Never `register`. Never throws for an invalid application. */
+export function decideUnexamined({
+  rules,
+  step,
+  approvals,
+  now,
+}: Pick<Question, "rules" | "step" | "approvals" | "now">): Decision {
+  return orRefusal((): Decision => {
+    const rule = findRule(rules, step);
+    checkInstrument(rule, step);
+    if (!rule.needs.flat().includes("applicant") || !approvals.includes(step.applicant))
+      refuse("STRANGER", "No required approver has signed. Ask one of them to apply, or to approve first.");
+    const until = deadline(step.at.time, Math.max(rule.days, rule.notice), rules.holidays);
+    if (now > until) refuse("LAPSED", "The approval period ended with approvals missing. Make the application again.");
+    const missing = rule.needs.flatMap((need) => (need.includes("applicant") ? [] : need.map((as) => ({ as }))));
+    const message =
+      missing.length === 0 ? "An officer must sign it first." : `Still to approve: ${listMissing(missing, rule)}.`;
+    return { decision: "wait", reason: "APPROVALS", message, missing, until };
+  });
+}

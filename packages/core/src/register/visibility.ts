@@ -1,0 +1,128 @@
+/**
+ * Who sees what in a register: the member `visibility` of a rule file (docs/format/register.md). Each audience has a
+ * list of grants. What is not listed is closed.
+ */
+import { asList, asName, asNames, asObject, asTable, refuseRules } from "./rules-json.ts";
+
+/** The parts of a register that can be shown. */
+const parts = [
+  "record",
+  "count",
+  "state",
+  "step",
+  "application",
+  "holders",
+  "entries",
+  "parcels",
+  "links",
+  "field names",
+  "orders",
+  "field",
+  "names",
+] as const;
+export type Part = (typeof parts)[number];
+
+/** The parts that are stored encrypted. */
+const values: readonly Part[] = ["field", "names"];
+
+/** A part ("field"), one item of a part ("field place"), "all", or "all but values". */
+export type Grants = readonly string[];
+
+export interface Visibility {
+  /** Everybody. */
+  readonly public: Grants;
+  /** Those with a share in the record or an entry on it. */
+  readonly recordParties: Grants;
+  /** The values that came with an application, for its parties. They always see the application itself. */
+  readonly applicationParties: Grants;
+  /** The role registrar. */
+  readonly officers: Grants;
+  /** The role auditor. */
+  readonly auditors: Grants;
+  /** The keys that hold each office. */
+  readonly offices: Readonly<Record<string, Grants>>;
+  /** The field that makes a record confidential; undefined if none can be. */
+  readonly confidentialBy: string | undefined;
+}
+
+/** Whether the grants show the whole part, or that item of it. */
+export function isGranted(grants: Grants, part: Part, item?: string): boolean {
+  return grants.some(
+    (grant) =>
+      grant === "all" ||
+      grant === part ||
+      (grant === "all but values" && !values.includes(part)) ||
+      (item !== undefined && grant === `${part} ${item}` && grant !== "field names"),
+  );
+}
+
+/** Whether the grants show the part, or at least one item of it. */
+export function isPartlyGranted(grants: Grants, part: "step" | "application"): boolean {
+  return isGranted(grants, part) || grants.some((grant) => grant.startsWith(`${part} `));
+}
+
+/** Whether the grants show all that a decision of the rules engine can reveal about a record. */
+export function coversDecisions(grants: Grants): boolean {
+  return (["record", "state", "holders", "entries"] as const).every((part) => isGranted(grants, part));
+}
+
+/** Whether everybody may see every record and every application, so that reading needs no pass. */
+export function isPublicRegister({ visibility }: { readonly visibility: Visibility }): boolean {
+  const { public: grants, confidentialBy } = visibility;
+  return confidentialBy === undefined && coversDecisions(grants) && isGranted(grants, "application");
+}
+
+const audiences = ["public", "recordParties", "applicationParties", "officers", "auditors"] as const;
+
+/** @throws MALFORMED_RULES */
+export function parseVisibility(value: unknown): Visibility {
+  const given = asObject(value, "visibility", [...audiences, "offices", "confidentialBy"]);
+  const grantsOf = (audience: (typeof audiences)[number]): Grants =>
+    parseGrants(given[audience], `visibility.${audience}`);
+  const { confidentialBy } = given;
+  return {
+    public: grantsOf("public"),
+    recordParties: grantsOf("recordParties"),
+    applicationParties: grantsOf("applicationParties"),
+    officers: grantsOf("officers"),
+    auditors: grantsOf("auditors"),
+    offices: asTable(given["offices"], "visibility.offices", parseGrants),
+    confidentialBy: confidentialBy === undefined ? undefined : asName(confidentialBy, "visibility.confidentialBy"),
+  };
+}
+
+function parseGrants(value: unknown, jsonPath: string): Grants {
+  const known: readonly string[] = [...parts, "all", "all but values"];
+  const grants = asNames(asList(value, jsonPath), jsonPath);
+  const unknown = grants.find((grant) => !known.includes(grant) && !/^(state|step|application|field) /.test(grant));
+  if (unknown !== undefined) refuseRules(jsonPath, `"${unknown}" is not a grant; use ${known.join(", ")}`);
+  return grants;
+}
+
+/** A misspelt name must not close something unnoticed, and an application must not show what the record hides. */
+export function checkVisibility(
+  visibility: Visibility,
+  names: { readonly states: readonly string[]; readonly steps: object; readonly officials: object },
+): void {
+  const lists: [string, Grants][] = [
+    ...audiences.map((audience): [string, Grants] => [audience, visibility[audience]]),
+    ...Object.entries(visibility.offices).map(([office, grants]): [string, Grants] => [`offices.${office}`, grants]),
+  ];
+  for (const office of Object.keys(visibility.offices))
+    if (!(office in names.officials)) refuseRules("visibility.offices", `"${office}" is not an office of this file`);
+  for (const [audience, grants] of lists) {
+    for (const grant of grants) {
+      const [, part, item = ""] = /^(state|step|application) (.+)$/.exec(grant) ?? [];
+      if (part === undefined || (part === "state" ? names.states.includes(item) : item in names.steps)) continue;
+      refuseRules(`visibility.${audience}`, `"${item}" is not a ${part === "state" ? "state" : "step"} of this file`);
+    }
+    const all = [...visibility.public, ...grants];
+    if (!isPartlyGranted(grants, "application")) continue;
+    const hidden = inSteps.find((part) => !isGranted(all, part));
+    if (hidden !== undefined)
+      refuseRules(`visibility.${audience}`, `an application shows its signed step, so "${hidden}" must be listed too`);
+  }
+}
+
+/** What the signed bytes of a step contain. */
+const inSteps: readonly Part[] = ["record", "holders", "entries", "parcels", "links", "field names"];
