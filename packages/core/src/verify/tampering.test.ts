@@ -76,6 +76,7 @@ test("a proof with any one byte changed is never verified, shows no earlier time
     const start = Buffer.from(proof).indexOf(part);
     return at >= start && at < start + part.length;
   };
+  const kindAt = Buffer.from(proof).indexOf("evm", Buffer.from(proof).indexOf(anchor));
   const earliest = original.notAfter?.time ?? 0;
   const check = async (at: number, flip: number): Promise<void> => {
     const report = await verify({ proof: proof.with(at, (proof[at] ?? 0) ^ flip), digest, trust });
@@ -84,8 +85,12 @@ test("a proof with any one byte changed is never verified, shows no earlier time
     if (isWithin(at, anchor)) assert.ok(!passes(report, "anchors"), what);
     if (isWithin(at, token)) assert.ok(!passes(report, "time_stamps"), what);
     if (isWithin(at, checkpointAfter)) assert.ok(!passes(report, "not_before"), what);
-    assert.ok(["invalid", "untrusted", "incomplete"].includes(report.verdict), what);
+    // An anchor of an unknown kind may be of a later version. It proves nothing, and the proof holds without it.
+    const isOtherKind = at >= kindAt && at < kindAt + "evm".length && report.verdict === "verified";
+    if (isOtherKind) assert.equal(report.checks.find(({ name }) => name === "anchors")?.status, "unknown", what);
+    else assert.ok(["invalid", "untrusted", "incomplete"].includes(report.verdict), what);
   };
+  await check(kindAt, 1);
   await fc.assert(fc.asyncProperty(fc.nat(proof.length - 1), fc.integer({ min: 1, max: 255 }), check), {
     numRuns: runs(1500),
   });
