@@ -19,7 +19,7 @@ const { values: options, positionals: named } = parseArgs({
     // Leaves out the files that such a report shows as run in full depth, and counts their results.
     after: { type: "string" },
     // More files at once than cores: many tests spend half of their time waiting for a disk, a block or a timer.
-    jobs: { type: "string", default: String(availableParallelism() + 1) },
+    jobs: { type: "string", default: String(availableParallelism() + 2) },
   },
 });
 
