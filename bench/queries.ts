@@ -1,4 +1,5 @@
 /** Searches, listings and the audit at large sizes, in processor time. The rows are made up, since only their number matters. */
+
 import assert from "node:assert/strict";
 import { mkdirSync } from "node:fs";
 import { join } from "node:path";
@@ -7,9 +8,10 @@ import { issuerKey, subjectKey } from "../packages/server/src/log/look-up-keys.t
 import { findEntries } from "../packages/server/src/log/search.ts";
 import { entriesPerRun } from "../packages/server/src/log/store/log-store.ts";
 import { openSqliteStore } from "../packages/server/src/log/store/sqlite/log-store.ts";
-import { openSqliteCatalogue } from "../packages/server/src/vault/catalogue/sqlite-catalogue.ts";
+import { openCatalogue } from "../packages/server/src/vault/catalogue/sql-catalogue.ts";
 import { collectAudit, openSequencer, origin, sampleEntry } from "../packages/server/test-kit/log/sample-log.ts";
 import { createIssuer } from "../packages/server/test-kit/notary.ts";
+import { filesIn } from "../packages/server/test-kit/storage.ts";
 import { type Bench, type Figure, spent } from "./figure.ts";
 
 export const benchQueries: Bench = async ({ folder, quick }) => [
@@ -57,14 +59,14 @@ async function search(folder: string, size: number): Promise<Figure> {
 
 /** Only the oldest objects have the class. The catalogue starts without its listing indexes, as after an upgrade. */
 async function listing(folder: string, size: number): Promise<Figure[]> {
-  await (await openSqliteCatalogue({ folder })).close();
+  await (await openCatalogue(filesIn(folder))).close();
   using database = new DatabaseSync(join(folder, "vault.db"));
   for (const name of ["record_class", "state", "record_class_state"])
     database.exec(`DROP INDEX vault_object_by_${name}`);
   database.exec(`${upTo(size)} INSERT INTO vault_object SELECT printf('%032x', i), 'whole', printf('%064x', i), 1, 1,
     iif(i < 10, 'rare', 'usual'), NULL, 'deed', i, i, 1, 1, '[]', NULL, 1, zeroblob(40), zeroblob(60), 'local', NULL FROM n`);
   const list = async (): Promise<number> => {
-    const catalogue = await openSqliteCatalogue({ folder, readOnly: true });
+    const catalogue = await openCatalogue(filesIn(folder), { readOnly: true });
     const { processor } = await spent(async () => {
       assert.equal((await catalogue.findObjects({ recordClass: "rare", limit: 50 })).length, 10);
     });
@@ -72,7 +74,7 @@ async function listing(folder: string, size: number): Promise<Figure[]> {
     return processor * 1000;
   };
   const limit = { name: "without the index", value: await list() };
-  const indexing = await spent(async () => (await openSqliteCatalogue({ folder })).close());
+  const indexing = await spent(async () => (await openCatalogue(filesIn(folder))).close());
   return [
     { name: `listing by a rare class, ${words(size)} objects`, value: await list(), unit: "ms", limit, target },
     { name: "adding its indexes, once", value: indexing.processor, unit: "s" },

@@ -2,6 +2,7 @@
  * Registers, through the notary itself and durable in the log: records taken over out of an older one, steps that four people approve, and
  * the audit that replays them all; each beside what all cores check of signatures alone.
  */
+
 import { dirname, join } from "node:path";
 import { decodeBase64Url, encodeBase64Url, encodeCoseKey, encodeHex, type Signer, sha256 } from "@attestry/core";
 import {
@@ -17,12 +18,13 @@ import {
 } from "@attestry/core/register";
 import { pino } from "pino";
 import { openNotaryIssuer } from "../packages/server/src/access/notary-issuer.ts";
-import { createDataFolder } from "../packages/server/src/folder/data-folder.ts";
+import { openStorage } from "../packages/server/src/db/storage.ts";
+import { createDataFolder, dataFolder } from "../packages/server/src/folder/data-folder.ts";
 import { createNotary } from "../packages/server/src/notary/create-notary.ts";
 import { checkRecords } from "../packages/server/src/registers/audit/threads.ts";
 import { openRegisters } from "../packages/server/src/registers/open.ts";
 import type { Registers } from "../packages/server/src/registers/registers.ts";
-import { openRegisterStore } from "../packages/server/src/registers/sqlite/store.ts";
+import { openRegisterStore } from "../packages/server/src/registers/store.ts";
 import { createIssuer } from "../packages/server/test-kit/notary.ts";
 import { type Bench, type Figure, spent } from "./figure.ts";
 import { p256VerifyRate, signatureRate } from "./limits.ts";
@@ -60,7 +62,7 @@ async function withRegisters(
 
 /** The audit's replay of a register again and again; the first times are for starting threads and compiling, and do not count. */
 async function benchReplay(path: string): Promise<Figure> {
-  const store = openRegisterStore(path, { readOnly: true });
+  const store = await openRegisterStore(await openStorage(dataFolder(dirname(path))), { readOnly: true });
   try {
     let signatures = 0;
     for (const { record } of await store.scanRecords("land", "", titles))
@@ -192,7 +194,7 @@ async function benchEngine(
   signers: readonly Signer[],
 ): Promise<Figure> {
   const rules = parseRules(registers.rules("land").text);
-  const store = openRegisterStore(path, { readOnly: true });
+  const store = await openRegisterStore(await openStorage(dataFolder(dirname(path))), { readOnly: true });
   const now = Math.floor(Date.now() / 1000);
   const applications = await Promise.all(
     asked.map(async ({ number: record, ...about }, index) => {

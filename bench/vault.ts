@@ -2,6 +2,7 @@
  * The vault: storing one large object, compared with SHA-256, AES-256-GCM and the disk, each alone in the same run; and
  * reading 1 MB from its middle.
  */
+
 import { createCipheriv, createHash, randomBytes, randomFillSync } from "node:crypto";
 import { closeSync, constants, fsyncSync, openSync, rmSync, writeSync } from "node:fs";
 import { open } from "node:fs/promises";
@@ -11,13 +12,14 @@ import { openNotaryIssuer } from "../packages/server/src/access/notary-issuer.ts
 import { createDataFolder } from "../packages/server/src/folder/data-folder.ts";
 import { openOrCreateSigner } from "../packages/server/src/keys/file-signer.ts";
 import { createNotary } from "../packages/server/src/notary/create-notary.ts";
-import { openSqliteCatalogue } from "../packages/server/src/vault/catalogue/sqlite-catalogue.ts";
+import { openCatalogue } from "../packages/server/src/vault/catalogue/sql-catalogue.ts";
 import { createVault } from "../packages/server/src/vault/create-vault.ts";
 import { createKeyring } from "../packages/server/src/vault/keys/local-keyring.ts";
 import { newAlignedMemory } from "../packages/server/src/vault/objects/fs-draft.ts";
 import { openFsStore } from "../packages/server/src/vault/objects/fs-store.ts";
 import type { ObjectStore } from "../packages/server/src/vault/objects/object-store.ts";
 import type { Vault } from "../packages/server/src/vault/vault.ts";
+import { filesIn } from "../packages/server/test-kit/storage.ts";
 import { type Bench, median, percentile, seconds } from "./figure.ts";
 
 const mebibyte = 1024 * 1024;
@@ -89,7 +91,7 @@ async function openFixture(data: string): Promise<VaultFixture> {
   const { objects, readSegments } = counted(await openFsStore({ folder: join(data, "objects") }));
   const keys = await createKeyring(folder.vaultKeyring, "of the bench");
   const vault = await createVault({
-    catalogue: await openSqliteCatalogue({ folder: data }),
+    catalogue: await openCatalogue(filesIn(data)),
     objects,
     keys,
     notary,

@@ -4,7 +4,10 @@ import { after, before, test } from "node:test";
 import type { ObjectStore } from "@attestry/server/vault";
 import type * as Cosmos from "@azure/cosmos";
 import type * as Blobs from "@azure/storage-blob";
-import { openSqliteCatalogue, sqliteTables } from "../../server/src/vault/catalogue/sqlite-catalogue.ts";
+import { sqliteTables } from "../../server/src/db/sqlite/tables.ts";
+import { catalogueSchema } from "../../server/src/vault/catalogue/schema.ts";
+import { openCatalogue } from "../../server/src/vault/catalogue/sql-catalogue.ts";
+import { filesIn } from "../../server/test-kit/storage.ts";
 import { type TamperFixture, testTampering } from "../../server/test-kit/vault/tampering.contract.ts";
 import {
   blobFixture,
@@ -36,8 +39,8 @@ function fixture(
 ): TamperFixture {
   const folder = temporaryFolder(t);
   return {
-    openCatalogue: () => openSqliteCatalogue({ folder }),
-    openTables: async () => sqliteTables(new DatabaseSync(join(folder, "vault.db"))),
+    openCatalogue: () => openCatalogue(filesIn(folder)),
+    openTables: async () => sqliteTables(new DatabaseSync(join(folder, "vault.db")), catalogueSchema).db,
     openObjects,
     dropSegment,
   };

@@ -4,10 +4,10 @@ import { join } from "node:path";
 import { test } from "node:test";
 import type { ConnectSqlServer } from "@attestry/server/sqlserver";
 import type { AzureDrivers } from "@attestry/server/vault";
-import { embeddedStorage } from "../../server/src/app/storage/sqlite/storage.ts";
 import { dataFolder } from "../../server/src/folder/data-folder.ts";
 import { newObjectId } from "../../server/src/vault/objects/object-store.ts";
 import { openVaultStorage } from "../../server/src/vault/open.ts";
+import { filesIn } from "../../server/test-kit/storage.ts";
 import { randomSegment, storeObject } from "../../server/test-kit/vault/segments.ts";
 import {
   blobFixture,
@@ -48,7 +48,7 @@ test("with Azure in vault.json, objects are stored in Azure and the catalogue st
     writeFileSync(join(folder, "vault.json"), JSON.stringify({ objects }));
     writeFileSync(join(folder, "secret"), `${secret}\n`, { mode: 0o600 });
     const data = dataFolder(folder);
-    const storage = await openVaultStorage(embeddedStorage(data), data);
+    const storage = await openVaultStorage(filesIn(data.folder), data);
     const id = newObjectId();
     const segment = randomSegment(100);
     await storeObject(storage.objects, id, [segment]);

@@ -18,4 +18,4 @@ export type {
   Submission,
 } from "./ledger.ts";
 export { admissionSeconds, type LedgerVersion, type RegisterLedger, type SentStep } from "./register-ledger.ts";
-export { openSqliteAnchorStore } from "./sqlite-anchor-store.ts";
+export { anchorFile, openSqliteAnchorStore } from "./sqlite-anchor-store.ts";

@@ -15,14 +15,25 @@ const kindByName = "CASE WHEN ledger GLOB 'tsa *' THEN 'authority' ELSE 'ledger'
 
 /** The statements that migrate each version of the schema from the previous one. A new file runs all of them. */
 const versions = [
-  `CREATE TABLE anchor (ledger TEXT, origin TEXT, size INTEGER, root_hash BLOB NOT NULL, state TEXT NOT NULL
+  [
+    `CREATE TABLE anchor (ledger TEXT, origin TEXT, size INTEGER, root_hash BLOB NOT NULL, state TEXT NOT NULL
     CHECK (state IN ('submitted', 'included', 'final', 'lost')), submitted_at INTEGER NOT NULL, journal TEXT,
     block INTEGER, block_id TEXT, block_time INTEGER, proof BLOB, problem TEXT,
-    PRIMARY KEY (ledger, origin, size)) STRICT;
-  PRAGMA application_id = ${applicationId};`,
-  `ALTER TABLE anchor ADD COLUMN kind TEXT NOT NULL DEFAULT 'ledger' CHECK (kind IN ('ledger', 'authority'));
-  UPDATE anchor SET kind = ${kindByName};`,
+    PRIMARY KEY (ledger, origin, size)) STRICT`,
+    `PRAGMA application_id = ${applicationId}`,
+  ],
+  [
+    "ALTER TABLE anchor ADD COLUMN kind TEXT NOT NULL DEFAULT 'ledger' CHECK (kind IN ('ledger', 'authority'))",
+    `UPDATE anchor SET kind = ${kindByName}`,
+  ],
 ];
+
+/** For a notary's list of tables. */
+export const anchorFile: { readonly applicationId: number; readonly migrations: readonly (readonly string[])[] } = {
+  applicationId,
+  migrations: versions,
+};
+
 const schemaVersion = versions.length;
 
 const settings = `
@@ -90,7 +101,7 @@ function prepareSchema(db: DatabaseSync, readOnly: boolean): number {
 function upgrade(db: DatabaseSync, from: number): void {
   db.exec("BEGIN IMMEDIATE");
   try {
-    db.exec(`${versions.slice(from).join("\n")} PRAGMA user_version = ${schemaVersion}; COMMIT`);
+    db.exec(`${versions.slice(from).flat().join(";")}; PRAGMA user_version = ${schemaVersion}; COMMIT`);
   } catch (error) {
     if (db.isTransaction) db.exec("ROLLBACK");
     throw error;

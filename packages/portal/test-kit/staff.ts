@@ -15,7 +15,7 @@ export async function sessionOf(
 ): Promise<Pick<BrowserContextOptions, "storageState">> {
   const id = randomBytes(32).toString("base64url");
   const at = Math.floor(Date.now() / 1000);
-  const store = openSqliteAccessStore(join(server.data, "access.db"));
+  const store = await openSqliteAccessStore(join(server.data, "access.db"));
   await store.addSession({ key: hashSecret(id), name, roles, provider: undefined, startedAt: at, seenAt: at });
   await store.close();
   const { hostname } = new URL(server.url);

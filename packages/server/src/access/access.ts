@@ -59,7 +59,7 @@ export async function openAccess(parts: AccessParts): Promise<Access> {
   const signIn = createSignIn(await Promise.all(providers.map((one) => openProvider(one, folder.folder))), now);
   const ownIssuer = await openNotaryIssuer({ notary, path: folder.custodyKey, passphrase, now });
   await using opening = new AsyncDisposableStack();
-  const store = opening.adopt(openSqliteAccessStore(folder.access), (one) => one.close());
+  const store = opening.adopt(await openSqliteAccessStore(folder.access), (one) => one.close());
   const keys = await readOwnKeys(folder);
   const keeper = await keepNotaryMark({ path: folder.mark, issuer: ownIssuer, keys, notary, logger });
   opening.defer(keeper.close);

@@ -34,22 +34,22 @@ const session = (key: string, more: Partial<Session> = {}): Session => ({
 for (const [driver, open] of [
   ["sqlite", (folder: string) => openSqliteAccessStore(join(folder, "access.db"))],
 ] as const) {
-  const withStore = (t: TestContext): { store: AccessStore; reopen: () => Promise<AccessStore> } => {
+  const withStore = async (t: TestContext): Promise<{ store: AccessStore; reopen: () => Promise<AccessStore> }> => {
     const folder = temporaryFolder(t);
-    let store = open(folder);
+    let store = await open(folder);
     t.after(() => store.close());
     return {
       store,
       async reopen(): Promise<AccessStore> {
         await store.close();
-        store = open(folder);
+        store = await open(folder);
         return store;
       },
     };
   };
 
   test(`${driver}: credentials are kept in their order, with their use and revocation`, async (t) => {
-    const { store, reopen } = withStore(t);
+    const { store, reopen } = await withStore(t);
     const certificate = credential("a", { kind: "certificate", key: "CN=a", expiresAt: 900 });
     await store.addCredential(credential("z"));
     await store.addCredential(certificate);
@@ -65,7 +65,7 @@ for (const [driver, open] of [
   });
 
   test(`${driver}: ids and tokens are used once for good, names and certificates until they are revoked`, async (t) => {
-    const { store } = withStore(t);
+    const { store } = await withStore(t);
     await store.addCredential(credential("a"));
     await store.addCredential(credential("c", { kind: "certificate", key: "CN=c" }));
     const clashes = [
@@ -86,7 +86,7 @@ for (const [driver, open] of [
   });
 
   test(`${driver}: sessions are kept until they end, are removed, or grow old`, async (t) => {
-    const { store, reopen } = withStore(t);
+    const { store, reopen } = await withStore(t);
     await store.addSession(session("a"));
     await store.addSession(session("b", { provider: undefined, roles: [] }));
     await store.addSession(session("c", { startedAt: 10, seenAt: 400 }));
@@ -107,7 +107,7 @@ for (const [driver, open] of [
   });
 
   test(`${driver}: an invitation outlasts a restart, and lets one in`, async (t) => {
-    const { store, reopen } = withStore(t);
+    const { store, reopen } = await withStore(t);
     const invitation = { key: "hash of a code", name: "cam-7", by: "ana", as: "session", expiresAt: 500 } as const;
     await store.addInvitation({ ...invitation, key: "old", expiresAt: 90 }, 80);
     await store.addInvitation(invitation, 100);
@@ -119,7 +119,7 @@ for (const [driver, open] of [
   });
 
   test(`${driver}: actions are listed once they are in the log, and only others can be forgotten`, async (t) => {
-    const { store, reopen } = withStore(t);
+    const { store, reopen } = await withStore(t);
     const [first, second, third] = [
       await store.addAction(Uint8Array.of(1)),
       await store.addAction(Uint8Array.of(2)),
@@ -147,13 +147,13 @@ for (const [driver, open] of [
   });
 }
 
-test("a damaged access store, and one of a newer version, are refused by their own codes", (t) => {
+test("a damaged access store, and one of a newer version, are refused by their own codes", async (t) => {
   const path = join(temporaryFolder(t), "access.db");
   writeFileSync(path, "not a database, but long enough to be read as the header of one".repeat(20));
-  assert.throws(() => openSqliteAccessStore(path), refusal("FATAL_CORRUPT"));
+  await assert.rejects(openSqliteAccessStore(path), refusal("FATAL_CORRUPT"));
   const newer = join(temporaryFolder(t), "access.db");
   const database = new DatabaseSync(newer);
-  database.exec("PRAGMA user_version = 2");
+  database.exec("PRAGMA user_version = 999");
   database.close();
-  assert.throws(() => openSqliteAccessStore(newer), refusal("FATAL_VERSION"));
+  await assert.rejects(openSqliteAccessStore(newer), refusal("FATAL_VERSION"));
 });

@@ -1,9 +1,9 @@
 /** Opens a notary's log with its keys and issuers, and checks that they belong together. */
 
 import { AttestryError, isAttestryError } from "@attestry/core";
-import { openStorage } from "../app/storage/open.ts";
-import type { Storage } from "../app/storage/storage.ts";
 import { lockFolder } from "../db/sqlite/database.ts";
+import type { Storage } from "../db/storage.ts";
+import { openStorage } from "../db/storage.ts";
 import type { DataFolder } from "../folder/data-folder.ts";
 import {
   createHeadSigner,
@@ -14,8 +14,10 @@ import {
   readLogPublicKeys,
 } from "./heads.ts";
 import type { IssuerStore } from "./issuers/issuer-store.ts";
+import { lacksIssuers, openIssuerStore } from "./issuers/sql-store.ts";
 import { checkLastChange, finishKeyChange } from "./key-changes.ts";
 import type { LogStore, SignedHead } from "./store/log-store.ts";
+import { hasLog, openLogStore } from "./store/open.ts";
 
 export interface OpenLogOptions {
   readonly origin?: string;
@@ -40,11 +42,11 @@ export async function openLog(folder: DataFolder, options: OpenLogOptions): Prom
   await using opening = new AsyncDisposableStack();
   opening.defer(lockFolder(folder.folder)); // with a database too: the folder's marks and anchors have one writer
   const storage = opening.adopt(await openStorage(folder, options.database), (one) => one.close());
-  if (options.mustExist === true && !(await storage.hasLog())) throw noLog(folder);
+  if (options.mustExist === true && !(await hasLog(storage))) throw noLog(folder);
   const { store, signer } = await openStore(storage, folder, options, opening);
   const size = (await store.readHead())?.size ?? 0;
-  if (size > 0 && !(await storage.hasIssuers())) throw missingIssuers(folder);
-  const issuers = opening.adopt(await storage.openIssuers(), (one) => one.close());
+  if (size > 0 && lacksIssuers(storage)) throw missingIssuers(folder);
+  const issuers = opening.adopt(await openIssuerStore(storage), (one) => one.close());
   const opened = opening.move();
   return { store, signer, issuers, close: () => opened.disposeAsync() };
 }
@@ -56,11 +58,12 @@ async function openStore(
   opening: AsyncDisposableStack,
 ): Promise<Pick<OpenedLog, "store" | "signer">> {
   const open = async (name: string | undefined): Promise<LogStore> =>
-    opening.adopt(await storage.openLog({ origin: name, readOnly: serveOnly, isOwn: isSignedBy(folder) }), (one) =>
-      one.close(),
+    opening.adopt(
+      await openLogStore(storage, { origin: name, readOnly: serveOnly, isOwn: isSignedBy(folder) }),
+      (one) => one.close(),
     );
   // Without a given origin the keys come first: the default is derived from one.
-  const there = origin !== undefined || serveOnly || (await storage.hasLog()) ? await open(origin) : undefined;
+  const there = origin !== undefined || serveOnly || (await hasLog(storage)) ? await open(origin) : undefined;
   const head = await there?.readHead();
   if (there !== undefined) await finishKeyChange(folder.keys, there);
   const keys = await openLogKeys(folder.keys, { passphrase, create: head === undefined }).catch((error) => {

@@ -5,8 +5,8 @@ import { partyOf, rulesSubject, shippedRules } from "@attestry/core/register";
 import type { Logger } from "pino";
 import type { EarlierIssuer } from "../access/hand-over.ts";
 import type { NotaryIssuer } from "../access/notary-issuer.ts";
-import { openStorage } from "../app/storage/open.ts";
 import { poll } from "../db/shared/poll.ts";
+import { openStorage } from "../db/storage.ts";
 import { findNewest } from "../log/search.ts";
 import type { Notary } from "../notary/notary.ts";
 import { isLoopback } from "../system/loopback.ts";
@@ -26,6 +26,7 @@ import { deriveRecords } from "./state/rebuild.ts";
 import { openRuleBook } from "./state/rule-book.ts";
 import { createWriter } from "./state/writer.ts";
 import type { RegisterStore } from "./store.ts";
+import { openRegisterStore } from "./store.ts";
 
 export interface OpenRegistersOptions extends RegistersLocation {
   /** Address of a database for them; default: the data folder. */
@@ -66,7 +67,7 @@ export async function openRegisters({
 }: OpenRegistersOptions): Promise<Registers> {
   const storage = await openStorage(location.folder, database);
   await using opening = new AsyncDisposableStack();
-  const store = await storage.openRegisters().finally(() => storage.close());
+  const store = await openRegisterStore(storage).finally(() => storage.close());
   opening.defer(() => store.close());
   const logWriter = createRegisterLogWriter({ store, issuer, notary, onRules: () => rules.refresh() });
   const notaryParty = partyOf(issuer.publicKey);

@@ -1,7 +1,6 @@
 /** Two notaries that share a register on a ledger, and do the same at the same moment. */
 
 import assert from "node:assert/strict";
-import { join } from "node:path";
 import { type TestContext, test } from "node:test";
 import { newVersion, parseRules } from "@attestry/core/register";
 import type { RegisterLedger } from "@attestry/ledger";
@@ -9,10 +8,10 @@ import { pino } from "pino";
 import { createMemoryRegisterLedger } from "../../../ledger/test-kit/memory-register-ledger.ts";
 import { temporaryFolder } from "../../test-kit/notary.ts";
 import { person } from "../../test-kit/register.ts";
+import { filesIn } from "../../test-kit/storage.ts";
 import { connectLedger } from "./rules/ledger-connection.ts";
 import { createRuleRenewals } from "./rules/ledger-renewal.ts";
 import { proposeRenewal } from "./rules/proposals.ts";
-import { openRegisterStore } from "./sqlite/store.ts";
 import type { RegisterContext, Transaction } from "./state/context.ts";
 import { createRecordLocks } from "./state/locks.ts";
 import type { RegisterLogWriter } from "./state/log-writer.ts";
@@ -20,6 +19,7 @@ import { createReader } from "./state/reader.ts";
 import { openRuleBook } from "./state/rule-book.ts";
 import { createWriter } from "./state/writer.ts";
 import type { RegisterStore } from "./store.ts";
+import { openRegisterStore } from "./store.ts";
 
 const logger = pino({ level: "silent" });
 
@@ -38,7 +38,7 @@ function meeting(): () => Promise<void> {
 async function openContexts(
   t: TestContext,
 ): Promise<{ store: RegisterStore; contexts: readonly [RegisterContext, RegisterContext] }> {
-  const store = openRegisterStore(join(temporaryFolder(t), "registers.db"));
+  const store = await openRegisterStore(filesIn(temporaryFolder(t)));
   t.after(() => store.close());
   const [locks, keeper] = [createRecordLocks(), person().party];
   let entry = 0;

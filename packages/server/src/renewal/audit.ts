@@ -24,7 +24,7 @@ export async function* auditRenewals(data: string, store: LogStore): AsyncGenera
       yield { record: "storage", problem: "missing", at: { file: lost }, message: `${lost} is missing. ${cure}` };
       before = undefined;
     }
-    const damage = checkFile(data, { file, tables: ["blocks", "paths", "renewal"] });
+    const damage = await checkFile(data, { file, tables: ["blocks", "paths", "renewal"] });
     yield* damage;
     const earlier = before;
     before = undefined;

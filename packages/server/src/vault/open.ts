@@ -1,15 +1,18 @@
 /** Opens a notary's vault over its data folder or its database. */
+
 import type { Logger } from "pino";
 import { handOver } from "../access/hand-over.ts";
 import type { NotaryIssuer } from "../access/notary-issuer.ts";
-import { openStorage } from "../app/storage/open.ts";
-import type { Storage } from "../app/storage/storage.ts";
+import type { Storage } from "../db/storage.ts";
+import { openStorage } from "../db/storage.ts";
 import type { DataFolder } from "../folder/data-folder.ts";
 import type { Notary } from "../notary/notary.ts";
 import type { Catalogue } from "./catalogue/catalogue.ts";
+import { openCatalogue } from "./catalogue/sql-catalogue.ts";
 import { readVaultConfig, writeRecordClass } from "./config.ts";
 import { createVault } from "./create-vault.ts";
 import type { ObjectStore } from "./objects/object-store.ts";
+import { openObjectStore } from "./objects/open.ts";
 import { openKeys } from "./open-keys.ts";
 import type { Retention } from "./retention.ts";
 import type { Vault } from "./vault.ts";
@@ -108,9 +111,9 @@ export async function openVaultStorage(
   readOnly = false,
 ): Promise<VaultStorage> {
   const { objects } = readVaultConfig(vaultConfig);
-  const catalogue = await storage.openCatalogue(readOnly);
+  const catalogue = await openCatalogue(storage, { readOnly, freeLocks: !readOnly && !storage.isShared });
   try {
-    if (objects === undefined) return { catalogue, objects: await storage.openObjects(readOnly) };
+    if (objects === undefined) return { catalogue, objects: await openObjectStore(storage, { readOnly }) };
     return { catalogue, objects: await (await import("./azure.ts")).openAzureObjects(objects, folder) };
   } catch (error) {
     await catalogue.close();

@@ -2,11 +2,12 @@
  * A process that registers entries in a log that others write to as well, and prints each answer and each head that it serves,
  * until its parent kills it or closes its input. Arguments: the database's address, and a word for new names.
  */
+
 import { writeSync } from "node:fs";
 import { flushCompileCache } from "node:module";
 import { encodeHex } from "@attestry/core";
-import { openPostgresStorage } from "../../src/app/storage/postgres/storage.ts";
 import { openSequencer, origin, sampleEntry } from "../log/sample-log.ts";
+import { openLogAt } from "../storage.ts";
 
 const [url = "", word = ""] = process.argv.slice(2);
 let isEnding = false;
@@ -15,8 +16,7 @@ process.stdin.on("end", () => {
 });
 process.stdin.resume();
 
-const storage = await openPostgresStorage(url);
-const store = await storage.openLog({ origin });
+const store = await openLogAt(url, { origin });
 const sequencer = await openSequencer(store, {
   onHead: ({ size, rootHash }) => void writeSync(1, `head ${size} ${encodeHex(rootHash)}\n`),
 });
@@ -43,4 +43,3 @@ flushCompileCache(); // a killed process would not leave its cache behind
 await Promise.all([0, 1, 2].map(submitUntilEnd));
 await sequencer.close();
 await store.close();
-await storage.close();

@@ -1,21 +1,12 @@
 /** What kysely makes of every call to the registers' store, with rows found and with none. */
 import { encodeUtf8 } from "@attestry/core";
 import { encodeErasure, encodeStep, type RecordState } from "@attestry/core/register";
-import {
-  type CompiledQuery,
-  Kysely,
-  MssqlAdapter,
-  MssqlIntrospector,
-  MssqlQueryCompiler,
-  type QueryResult,
-} from "kysely";
-import type { Parts } from "../../src/registers/shared/rows.ts";
-import { registersPart } from "../../src/registers/shared/schema.ts";
-import { registerKind, registerTurn } from "../../src/registers/shared/sqlserver.ts";
-import { allMethods } from "../../src/registers/shared/store.ts";
-import type { Tables, Writing } from "../../src/registers/shared/tables.ts";
-import type { Application, Pending } from "../../src/registers/store.ts";
+import { storageOf } from "../../src/db/storage.ts";
+import { dataFolder } from "../../src/folder/data-folder.ts";
+import { registersSchema } from "../../src/registers/store/schema.ts";
+import { type Application, openRegisterStore, type Pending, type StoreMethods } from "../../src/registers/store.ts";
 import type { NamedStatement } from "./named-statement.ts";
+import { recordingDatabase } from "./recorder.ts";
 
 const hash = "a".repeat(64);
 const [register, record, number, time] = ["land", "1", 1, 1_800_000_000] as const;
@@ -32,7 +23,7 @@ const state: RecordState = {
 const child: RecordState = { ...state, holders: [], parcels: [], fields: [{ name: "mother", digest: hash }] };
 
 /** One that has every column that any statement asks for. */
-const row = (look_up: Uint8Array): object => ({
+const row = (look_up: Uint8Array): Record<string, unknown> => ({
   ...{ register, record, number, time, look_up, last: 1, count: 1, id: 1, fence: 1, holder: "", follow: "f", entry: 1 },
   ...{
     state: JSON.stringify(state),
@@ -40,53 +31,27 @@ const row = (look_up: Uint8Array): object => ({
     approvals: "[]",
     applications: "[]",
     signed: "{}",
-
-    content: "{}",
+    text: "{}",
   },
   ...{ digest: bytes, sealed: bytes, wrapped: bytes, bytes, step: bytes, due: 1, key: "k", reason: "", application: 1 },
 });
 
-export async function registerStatements(): Promise<NamedStatement[]> {
-  const made = new Map<string, NamedStatement>();
-  for (const rows of [[], twoWords.map(row)])
-    await callAll(rows, ({ sql, parameters }) => {
-      made.set(sql, { name: `registers ${made.size}`, text: sql, values: parameters });
+export async function registerStatements(made: Map<string, NamedStatement>): Promise<void> {
+  for (const isFound of [false, true]) {
+    const database = await recordingDatabase("registers", made, (text) => {
+      if (text.includes('"part"')) return [{ version: registersSchema.migrations.length }];
+      return isFound || /object_id\(|^select .*"register_turn"/i.test(text) ? twoWords.map(row) : [];
     });
-  const tables = registersPart(registerKind).statements.map((text, at) => ({ name: `registers table ${at}`, text }));
-  const turns = Object.entries(registerTurn.texts).map(([name, text]) => ({ name: `registers turn ${name}`, text }));
-  return [...made.values(), ...tables, ...turns];
+    const store = await openRegisterStore(storageOf(dataFolder("no-data-folder"), database));
+    await store.inTurn(
+      () => callAll(store, isFound),
+      async () => {},
+    );
+    await Promise.all([store.close(), database.close()]);
+  }
 }
 
-async function callAll(rows: readonly object[], keep: (query: CompiledQuery) => void): Promise<void> {
-  const connection = {
-    executeQuery: async <R>(query: CompiledQuery): Promise<QueryResult<R>> => {
-      keep(query);
-      return { rows: rows as R[], numAffectedRows: 1n };
-    },
-    streamQuery: (): never => {
-      throw new TypeError("nothing streams");
-    },
-  };
-  const nothing = async (): Promise<void> => {};
-  const db = new Kysely<Tables>({
-    dialect: {
-      createAdapter: () => new MssqlAdapter(),
-      createDriver: () => ({
-        init: nothing,
-        acquireConnection: async () => connection,
-        beginTransaction: nothing,
-        commitTransaction: nothing,
-        rollbackTransaction: nothing,
-        releaseConnection: nothing,
-        destroy: nothing,
-      }),
-      createIntrospector: (given) => new MssqlIntrospector(given),
-      createQueryCompiler: () => new MssqlQueryCompiler(),
-    },
-  }).withSchema("attestry");
-  const write: Parts["write"] = (change) => db.transaction().execute((tables) => change(tables as Writing));
-  await registerKind.holdFence(1).execute(db);
-  const store = allMethods({ db, kind: registerKind, write, writeAnytime: write });
+async function callAll(store: StoreMethods, isFound: boolean): Promise<void> {
   const step = encodeStep({
     ...{
       register,
@@ -152,7 +117,6 @@ async function callAll(rows: readonly object[], keep: (query: CompiledQuery) => 
     putKey: () => store.putKey(encodeUtf8("key")),
     replaceKey: () => store.replaceKey({ wrapped: bytes, reseal: () => secret, added: [secret] }),
     listErasures: () => store.listErasures(register, record),
-    purge: () => store.purge(),
     readApplication: () => store.readApplication(register, number),
     async putApplication() {
       for (const one of ["received", "waiting", "refused"] as const)
@@ -201,5 +165,5 @@ async function callAll(rows: readonly object[], keep: (query: CompiledQuery) => 
     findAlike: () => store.findAlike(register, record, number),
   };
   // Where nothing is found some calls fail at their end; what they ran by then counts.
-  for (const call of Object.values(calls)) await (rows.length === 0 ? call().catch(() => {}) : call());
+  for (const call of Object.values(calls)) await (isFound ? call() : call().catch(() => {}));
 }

@@ -3,11 +3,9 @@
  * can be started here, so without it the tests are skipped and say so.
  */
 
-import { openSqlServerStorage } from "../../src/app/storage/sqlserver/storage.ts";
-import type { Storage } from "../../src/app/storage/storage.ts";
+import { sharedSchemas } from "../../src/app/schemas.ts";
 import { openDatabase } from "../../src/db/sqlserver/database.ts";
 import { parseSqlServerUrl } from "../../src/db/sqlserver/settings.ts";
-import { registerTables } from "../../src/registers/shared/schema.ts";
 import { isLoopback } from "../../src/system/loopback.ts";
 
 export interface TestSqlServer {
@@ -51,18 +49,12 @@ export function sqlServerForTests(): TestSqlServer {
   };
 }
 
-const tables = [
-  ...["log", "entry", "tile", "seen", "look_up", "head", "cosigned", "issuer", "chain", "segment", "object", "part"],
-  ...["vault_object", "vault_custody", "vault_upload", "vault_label", "vault_schema"],
-  ...registerTables,
-];
+/** The last of a schema first: it may refer to an earlier one. */
+const tables = sharedSchemas
+  .flatMap((schema) => Object.entries(schema.tables).map(([name, { sharedName = name }]) => sharedName))
+  .concat("part")
+  .reverse();
 const emptying = [
   ...tables.map((table) => `DROP TABLE IF EXISTS attestry.${table}`),
   "DROP TYPE IF EXISTS attestry.list",
 ];
-
-/** Opens a part of a database's storage, which holds the database open for itself. */
-export async function opening<T>(url: string, open: (storage: Storage) => Promise<T>): Promise<T> {
-  const storage = await openSqlServerStorage(url);
-  return open(storage).finally(() => storage.close());
-}

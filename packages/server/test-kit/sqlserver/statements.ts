@@ -1,51 +1,61 @@
 /** Every statement that the drivers for SQL Server run, by name, for tests that look at their T-SQL. */
-import { type CompiledQuery, DummyDriver, Kysely, MssqlAdapter, MssqlIntrospector, MssqlQueryCompiler } from "kysely";
-import { begin, commit, readServer, rollback, sessionSettings } from "../../src/db/sqlserver/database.ts";
-import { schemaSql } from "../../src/db/sqlserver/schema.ts";
-import { issuerSql, issuersPart } from "../../src/log/issuers/sqlserver-sql.ts";
+import { sharedSchemas } from "../../src/app/schemas.ts";
+import { prepareTables, sharedTables } from "../../src/db/shared/tables.ts";
+import { rollback } from "../../src/db/sqlserver/database.ts";
+import { issuersSchema } from "../../src/log/issuers/schema.ts";
+import { issuerStore } from "../../src/log/issuers/sql-store.ts";
 import { scannedTables } from "../../src/log/store/rows.ts";
-import { logPart, logSql, turn } from "../../src/log/store/sqlserver/log-sql.ts";
-import { type CatalogueTables, changeTables, createTables, sqlServer } from "../../src/vault/catalogue/flavours.ts";
+import { logSql } from "../../src/log/store/sqlserver/log-sql.ts";
 import { addListingIndexes } from "../../src/vault/catalogue/listing-indexes.ts";
 import { fromFacts } from "../../src/vault/catalogue/rows.ts";
-import { parts } from "../../src/vault/catalogue/sql-catalogue.ts";
-import { objectSql, objectsPart } from "../../src/vault/objects/sqlserver-sql.ts";
+import { catalogueSchema } from "../../src/vault/catalogue/schema.ts";
+import { sqlCatalogue } from "../../src/vault/catalogue/sql-catalogue.ts";
+import { objectSql } from "../../src/vault/objects/sqlserver-sql.ts";
 import { nextBatch } from "../log/log-store.contract.ts";
 import { sampleEntries } from "../log/sample-log.ts";
 import { sampleFacts, sampleUpload } from "../vault/catalogue.contract.ts";
 import { backupStatements } from "./backup-statements.ts";
 import type { NamedStatement } from "./named-statement.ts";
+import { recordingDatabase } from "./recorder.ts";
 import { registerStatements } from "./register-statements.ts";
 
 export async function allStatements(): Promise<NamedStatement[]> {
-  const fixed = {
-    log: logSql,
-    object: objectSql,
-    issuer: issuerSql,
-    schema: schemaSql,
-    logTurn: turn.texts,
-  };
+  const fixed = { log: logSql, object: objectSql, transaction: { rollback } };
   const named = Object.entries(fixed).flatMap(([part, statements]) =>
     Object.entries(statements).flatMap(([name, text]) =>
       typeof text === "string" ? [{ name: `${part} ${name}`, text }] : [],
     ),
   );
-  const tables = [logPart, issuersPart, objectsPart].flatMap(({ name, statements }) =>
-    statements.map((text, at) => ({ name: `${name} table ${at}`, text })),
-  );
-  const batches = Object.entries({ begin, commit, rollback, readServer, sessionSettings }).map(([name, text]) => ({
-    name,
-    text,
-  }));
-  return [
-    ...batches,
-    ...named,
-    ...tables,
-    ...backupStatements,
-    ...(await logStatements()),
-    ...(await catalogueStatements()),
-    ...(await registerStatements()),
-  ];
+  const made = new Map<string, NamedStatement>();
+  for (const add of [migrationStatements, issuerStatements, catalogueStatements, registerStatements]) await add(made);
+  return [...named, ...backupStatements, ...(await logStatements()), ...made.values()];
+}
+
+/** Every migration of every schema, from an empty database and from version 1. */
+async function migrationStatements(made: Map<string, NamedStatement>): Promise<void> {
+  for (const schema of sharedSchemas)
+    for (const found of [[], [{ version: 1 }]]) {
+      const database = await recordingDatabase(`${schema.name} migration`, made, (text) =>
+        /^select (1 as found|"version")/.test(text) ? found : [],
+      );
+      await prepareTables(database, schema).finally(database.close);
+    }
+}
+
+async function issuerStatements(made: Map<string, NamedStatement>): Promise<void> {
+  const database = await recordingDatabase("issuers", made, () => []);
+  await database.session(async (session) => {
+    await logSql.lock.take(session);
+    await logSql.lock.release(session);
+  });
+  const store = issuerStore(sharedTables(database, issuersSchema));
+  const bytes = new Uint8Array(32);
+  await store.add({ id: "a", kind: "key", issuer: undefined, material: bytes, addedAt: 1, revoked: undefined });
+  await store.revoke("a", { at: 1, reason: "" });
+  await store.list();
+  await store.putChain(bytes, [bytes]);
+  await store.readChain(bytes);
+  await store.close();
 }
 
 async function logStatements(): Promise<NamedStatement[]> {
@@ -65,27 +75,11 @@ async function logStatements(): Promise<NamedStatement[]> {
 }
 
 /** What kysely makes of every call to the catalogue, with rows found and with none. */
-async function catalogueStatements(): Promise<NamedStatement[]> {
-  const made = new Map<string, NamedStatement>();
-  const driver = new DummyDriver();
-  const compiler = new MssqlQueryCompiler();
-  const db = new Kysely<CatalogueTables>({
-    dialect: {
-      createAdapter: () => new MssqlAdapter(),
-      createDriver: () => driver,
-      createIntrospector: (given) => new MssqlIntrospector(given),
-      createQueryCompiler: () => compiler,
-    },
-    log: ({ query }) => void keep(query),
-  }).withSchema("attestry");
-  function keep({ sql, parameters }: CompiledQuery): void {
-    made.set(sql, { name: `catalogue ${made.size}`, text: sql, values: parameters });
-  }
-  for (const step of [...createTables(db, sqlServer), ...changeTables(db, sqlServer)]) await step.execute();
-  await sqlServer.isCreated.execute(db);
-  await addListingIndexes({ db, flavour: sqlServer });
-  await db.selectFrom("vault_schema").select("version").execute();
-  const catalogue = parts({ db, flavour: sqlServer, translate: (error) => error as never });
+async function catalogueStatements(made: Map<string, NamedStatement>): Promise<void> {
+  const hasTable = (text: string) => (text.startsWith("select 1 as found") ? [{ found: 1 }] : []);
+  const tables = sharedTables(await recordingDatabase("catalogue", made, hasTable), catalogueSchema);
+  await addListingIndexes(tables);
+  const { check: _, close, ...catalogue } = sqlCatalogue(tables);
   const upload = sampleUpload({ content: undefined });
   const { id } = upload;
   const facts = sampleFacts(id);
@@ -141,9 +135,9 @@ async function catalogueStatements(): Promise<NamedStatement[]> {
   await catalogue.settleEvent(id, 0, 1, facts).catch(() => {});
   // What comes after a row was found.
   const values = { header: key.wrappedKey, wrapped_key: key.wrappedKey, wrapper_id: "a", place: null };
-  await db
+  await tables.db
     .insertInto("vault_object")
     .values({ ...fromFacts(facts), ...values })
     .execute();
-  return [...made.values()];
+  await close();
 }

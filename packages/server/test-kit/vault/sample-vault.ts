@@ -1,4 +1,5 @@
 /** A vault for tests: a real notary and log, the embedded storages unless others are given, keys in memory. */
+
 import { createCipheriv, createDecipheriv, createHash, randomBytes } from "node:crypto";
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -9,13 +10,14 @@ import { type NotaryIssuer, openNotaryIssuer } from "../../src/access/notary-iss
 import { createNotary } from "../../src/notary/create-notary.ts";
 import type { Notary } from "../../src/notary/notary.ts";
 import type { Catalogue } from "../../src/vault/catalogue/catalogue.ts";
-import { openSqliteCatalogue } from "../../src/vault/catalogue/sqlite-catalogue.ts";
+import { openCatalogue } from "../../src/vault/catalogue/sql-catalogue.ts";
 import { createVault } from "../../src/vault/create-vault.ts";
 import { encodeWrapped, type KeyWrapper, parseWrapped } from "../../src/vault/keys/key-wrapper.ts";
 import { openFsStore } from "../../src/vault/objects/fs-store.ts";
 import type { ObjectStore } from "../../src/vault/objects/object-store.ts";
 import type { Upload, Vault, VaultObject, VaultOptions } from "../../src/vault/vault.ts";
 import { createIssuer, type Issuer } from "../notary.ts";
+import { filesIn } from "../storage.ts";
 
 export const access = { who: "clerk A. Moreno", purpose: "filing" } as const;
 
@@ -61,7 +63,7 @@ export function temporaryFolder(t: TestContext): string {
 /** The embedded storages in a folder. */
 export function localLocation(folder: string): VaultLocation {
   return {
-    openCatalogue: () => openSqliteCatalogue({ folder }),
+    openCatalogue: () => openCatalogue(filesIn(folder)),
     openObjects: () => openFsStore({ folder: join(folder, "objects") }),
   };
 }

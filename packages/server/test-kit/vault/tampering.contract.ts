@@ -10,7 +10,7 @@ import type { Finding } from "../../src/log/audit/finding.ts";
 import { auditedLog } from "../../src/log/audit/read-log.ts";
 import { openSqliteStore } from "../../src/log/store/sqlite/log-store.ts";
 import { auditVault } from "../../src/vault/audit/audit.ts";
-import type { CatalogueTables, CustodyTable, ObjectTable } from "../../src/vault/catalogue/flavours.ts";
+import type { CatalogueTables, CustodyTable, ObjectTable } from "../../src/vault/catalogue/schema.ts";
 import { segmentStart, segmentsOfRange } from "../../src/vault/format/geometry.ts";
 import { createStream } from "../../src/vault/format/stream.ts";
 import type { VaultObject } from "../../src/vault/vault.ts";

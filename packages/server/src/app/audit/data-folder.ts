@@ -5,6 +5,8 @@
 
 import { parseStatement, parseVerifierKey } from "@attestry/core";
 import { auditAnchors, type KeptAnchors } from "../../anchoring/audit.ts";
+import type { Storage } from "../../db/storage.ts";
+import { openStorage } from "../../db/storage.ts";
 import { type DataFolder, dataFolder, isWitnessFolder } from "../../folder/data-folder.ts";
 import { namesOf, readOwnKeys } from "../../keys/own-keys.ts";
 import { type AuditSummary, auditLog } from "../../log/audit/audit.ts";
@@ -18,13 +20,13 @@ import { isCorrection } from "../../log/clock-correction.ts";
 import { createHeadVerifier, readLogPublicKeys } from "../../log/heads.ts";
 import { lookUpKeys } from "../../log/look-up-keys.ts";
 import type { LogStore } from "../../log/store/log-store.ts";
+import { openLogStore } from "../../log/store/open.ts";
 import { inheritedSize } from "../../log/succession.ts";
 import type { RegistersAuditSummary } from "../../registers/audit/audit.ts";
 import { auditRenewals } from "../../renewal/audit.ts";
 import type { VaultAuditSummary } from "../../vault/audit/audit.ts";
 import type { WitnessAuditSummary } from "../../witness/audit/audit.ts";
-import { openStorage } from "../storage/open.ts";
-import type { Storage } from "../storage/storage.ts";
+import { schemas } from "../schemas.ts";
 import { checkKept, readMark } from "./kept.ts";
 import { auditPart } from "./parts.ts";
 import { auditSettings } from "./settings.ts";
@@ -73,7 +75,7 @@ export async function* auditData(options: AuditDataOptions): AsyncGenerator<Find
   }
   await using opened = new AsyncDisposableStack();
   const storage = opened.adopt(await openStorage(folder, options.database), (one) => one.close());
-  const store = opened.adopt(await storage.openLog({ readOnly: true }), (one) => one.close());
+  const store = opened.adopt(await openLogStore(storage, { readOnly: true }), (one) => one.close());
   let findings = 0;
   const steps = auditAll(folder, storage, store, options);
   for (;;) {
@@ -114,7 +116,7 @@ async function* auditAll(
   const issuers = namesOf(await readOwnKeys(folder));
   const { isShared } = storage;
   const inherited = yield* auditPredecessors({ data: folder.folder, log: store, own: issuers, isShared });
-  const damage = checkFiles(folder.folder, isShared);
+  const damage = await checkFiles(storage, schemas);
   yield* damage;
   const beside = (yield* auditPart(parts.beside, damage, auditBeside(folder, storage, store))) ?? {
     unknown: [],

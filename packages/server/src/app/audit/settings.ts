@@ -3,6 +3,7 @@
  * carried out, so the expected settings are derived from the actions and compared with the stored ones, in both
  * directions.
  */
+
 import { existsSync } from "node:fs";
 import { basename } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
@@ -15,14 +16,15 @@ import { checkTokens } from "../../access/audit/tokens.ts";
 import type { NotaryMark } from "../../access/notary-mark.ts";
 import { openSqliteAccessStore } from "../../access/sqlite-store.ts";
 import type { AccessStore } from "../../access/store.ts";
+import type { Storage } from "../../db/storage.ts";
 import type { DataFolder } from "../../folder/data-folder.ts";
 import { listKeyFiles } from "../../keys/file-signer.ts";
 import type { Finding } from "../../log/audit/finding.ts";
 import type { AuditedLog } from "../../log/audit/read-log.ts";
 import type { IssuerStore } from "../../log/issuers/issuer-store.ts";
 import { localUserName } from "../../log/issuers/issuers.ts";
+import { lacksIssuers, openIssuerStore } from "../../log/issuers/sql-store.ts";
 import { readVaultConfig } from "../../vault/config.ts";
-import type { Storage } from "../storage/storage.ts";
 import { checkClasses } from "./classes.ts";
 
 export interface SettingsAuditOptions {
@@ -124,7 +126,7 @@ async function openAccessStore(
 }
 
 async function openIssuers({ storage, log }: SettingsAuditOptions, found: Finding[]): Promise<IssuerStore | undefined> {
-  if (await storage.hasIssuers()) return storage.openIssuers(true);
+  if (!lacksIssuers(storage)) return openIssuerStore(storage, { readOnly: true });
   if ((await log.entry(0)) === undefined) return undefined;
   const message = "issuers.db, the list of enrolled and revoked issuers, is missing. Restore it from a backup.";
   found.push({ record: "storage", problem: "missing", at: {}, message });

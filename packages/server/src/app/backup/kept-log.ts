@@ -1,10 +1,12 @@
 /** The log of a data folder, opened to be read and compared. */
+
 import { AttestryError, createFrontier, equalBytes, isAttestryError, leafHash } from "@attestry/core";
+import { openStorage } from "../../db/storage.ts";
 import { dataFolder } from "../../folder/data-folder.ts";
 import type { SeenHead } from "../../log/continuity.ts";
 import { createHeadVerifier, type HeadVerifier, readLogPublicKeys } from "../../log/heads.ts";
 import type { CurrentHead, LogStore } from "../../log/store/log-store.ts";
-import { openStorage } from "../storage/open.ts";
+import { hasLog, openLogStore } from "../../log/store/open.ts";
 
 export interface Seen extends SeenHead {
   /** Signed by the log; ledgers and marks keep none. */
@@ -25,8 +27,8 @@ export async function openKeptLog(data: string, database?: string): Promise<Kept
   const folder = dataFolder(data);
   await using opening = new AsyncDisposableStack();
   const storage = opening.adopt(await openStorage(folder, database), (one) => one.close());
-  if (!(await storage.hasLog())) throw noLog(data);
-  const store = await storage.openLog({ readOnly: true });
+  if (!(await hasLog(storage))) throw noLog(data);
+  const store = await openLogStore(storage, { readOnly: true });
   opening.defer(store.close);
   const head = await store.readHead();
   if (head === undefined) throw noLog(data);

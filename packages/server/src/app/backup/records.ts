@@ -1,16 +1,18 @@
 /** Copies stored records into a backup and back. They stay encrypted, and each is copied once. */
+
 import { createHash } from "node:crypto";
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
 import { isAttestryError } from "@attestry/core";
+import { openStorage } from "../../db/storage.ts";
 import { dataFolder } from "../../folder/data-folder.ts";
 import { openAzureObjects } from "../../vault/azure.ts";
 import { readVaultConfig } from "../../vault/config.ts";
 import { createStream } from "../../vault/format/stream.ts";
 import type { KeyWrapper } from "../../vault/keys/key-wrapper.ts";
 import type { ObjectStore } from "../../vault/objects/object-store.ts";
-import { openStorage } from "../storage/open.ts";
+import { openObjectStore } from "../../vault/objects/open.ts";
 import type { Repository } from "./repository/repository.ts";
 import { segmentName, type Writer } from "./repository/writer.ts";
 import { rowsOf } from "./rows.ts";
@@ -55,7 +57,7 @@ export async function openObjects(data: string, database: string | undefined, re
   const { objects } = readVaultConfig(folder.vaultConfig);
   if (objects !== undefined) return openAzureObjects(objects, data);
   const storage = await openStorage(folder, database);
-  return storage.openObjects(readOnly).finally(() => storage.close());
+  return openObjectStore(storage, { readOnly }).finally(() => storage.close());
 }
 
 export interface RecordSource {

@@ -1,10 +1,12 @@
 /** `@attestry/server/doctor`: examines how a notary is operated, by its data folder and its address. */
+
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { AttestryError } from "@attestry/core";
 import { createNotaryClient } from "@attestry/core/client";
+import { openStorage } from "../../db/storage.ts";
 import { type DataFolder, dataFolder } from "../../folder/data-folder.ts";
-import { openStorage } from "../storage/open.ts";
+import { openLogStore } from "../../log/store/open.ts";
 import { type Diagnosis, fail, pass, runChecks } from "./diagnosis.ts";
 import { folderChecks, keyringChecks, storageChecks } from "./folder.ts";
 import { runningChecks } from "./running.ts";
@@ -44,7 +46,7 @@ async function examineStorage(
   try {
     await using opened = new AsyncDisposableStack();
     const storage = opened.adopt(await openStorage(folder, database), (one) => one.close());
-    const log = opened.adopt(await storage.openLog({ readOnly: true }), (one) => one.close());
+    const log = opened.adopt(await openLogStore(storage, { readOnly: true }), (one) => one.close());
     const message = `The log ${log.origin} can be read; its size is ${(await log.readHead())?.size ?? 0}.`;
     return {
       origin: log.origin,

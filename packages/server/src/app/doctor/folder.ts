@@ -1,4 +1,5 @@
 /** The doctor's checks of a data folder. They need no passphrase, change no data, and may run beside the notary. */
+
 import { X509Certificate } from "node:crypto";
 import fs from "node:fs";
 import { basename, join } from "node:path";
@@ -6,17 +7,20 @@ import { isAttestryError } from "@attestry/core";
 import { readSignInConfig } from "../../access/sign-in-config.ts";
 import { openSqliteAccessStore } from "../../access/sqlite-store.ts";
 import { writeAheadFiles } from "../../db/sqlite/write-ahead.ts";
+import type { Storage } from "../../db/storage.ts";
 import type { DataFolder } from "../../folder/data-folder.ts";
 import { whyRetired } from "../../folder/folder-state.ts";
 import { readLastBackup } from "../../folder/last-backup.ts";
 import { networkShareOf } from "../../folder/network-share.ts";
 import { listKeyFiles } from "../../keys/file-signer.ts";
+import { openIssuerStore } from "../../log/issuers/sql-store.ts";
+import { openRegisterStore } from "../../registers/store.ts";
 import { isoTime } from "../../system/iso-time.ts";
+import { openCatalogue } from "../../vault/catalogue/sql-catalogue.ts";
 import { readVaultConfig } from "../../vault/config.ts";
 import { fitOfKeyring, lackedByVault, lacksKey, vaultLacksKey } from "../../vault/keyring-fit.ts";
 import { readAgency } from "../agency.ts";
 import { readReport } from "../audit/report.ts";
-import type { Storage } from "../storage/storage.ts";
 import { type Checks, checkExpiry, daysUntil, fail, pass, type Result, warn } from "./diagnosis.ts";
 
 export const folderChecks: Checks<DataFolder> = {
@@ -119,7 +123,7 @@ export const folderChecks: Checks<DataFolder> = {
   },
 
   async tokens({ access }) {
-    const store = openSqliteAccessStore(access, { readOnly: true });
+    const store = await openSqliteAccessStore(access, { readOnly: true });
     const all = await store.listCredentials().finally(store.close);
     // An expired one may have been left to expire on purpose.
     const results = all.flatMap(({ name, revokedAt, expiresAt = 0 }) =>
@@ -138,7 +142,7 @@ export const folderChecks: Checks<DataFolder> = {
 
 export const storageChecks: Checks<Storage> = {
   async indexes(storage) {
-    const catalogue = await storage.openCatalogue(true);
+    const catalogue = await openCatalogue(storage, { readOnly: true });
     const missing = await catalogue.missingIndexes().finally(catalogue.close);
     if (missing.length === 0) return pass("The vault's catalogue has its indexes.");
     const cure = storage.isShared
@@ -148,7 +152,7 @@ export const storageChecks: Checks<Storage> = {
   },
 
   async issuers(storage) {
-    const store = await storage.openIssuers(true);
+    const store = await openIssuerStore(storage, { readOnly: true });
     const roots = (await store.list().finally(store.close)).filter(({ kind, revoked }) => kind === "root" && !revoked);
     const results = roots.map(({ id, material }) => {
       const cure = "Enroll its successor, and revoke it when it has expired: attestry issuer.";
@@ -164,14 +168,14 @@ export const storageChecks: Checks<Storage> = {
 
 export const keyringChecks: Checks<{ readonly folder: DataFolder; readonly storage: Storage }> = {
   async vault({ folder, storage }) {
-    const catalogue = await storage.openCatalogue(true);
+    const catalogue = await openCatalogue(storage, { readOnly: true });
     if (!(await catalogue.listWrappers().finally(catalogue.close)).some(lackedByVault(folder))) return [];
     const from = storage.isShared ? "the notary that has the key" : "a backup";
     return fail(vaultLacksKey, `Copy it from ${from}, and keep this file until an audit has passed.`);
   },
 
   async registers({ folder, storage }) {
-    const store = await storage.openRegisters(true).catch((error: unknown) => {
+    const store = await openRegisterStore(storage, { readOnly: true }).catch((error: unknown) => {
       if (!isAttestryError(error) || error.code !== "NOT_FOUND") throw error;
     });
     const wrapped = await store?.readKey().finally(store.close);

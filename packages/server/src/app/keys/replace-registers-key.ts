@@ -1,9 +1,12 @@
 /** Replaces the key that encrypts the names and values in a stopped notary's registers. */
+
 import { AttestryError, isAttestryError } from "@attestry/core";
+import { openStorage } from "../../db/storage.ts";
 import { dataFolder } from "../../folder/data-folder.ts";
 import { whyRetired } from "../../folder/folder-state.ts";
+import { hasLog } from "../../log/store/open.ts";
 import { replaceSecretsKey } from "../../registers/secrets/key.ts";
-import { openStorage } from "../storage/open.ts";
+import { openRegisterStore } from "../../registers/store.ts";
 import { lockKeys } from "./replace.ts";
 
 export interface ReplaceRegistersKeyOptions {
@@ -24,11 +27,11 @@ export async function replaceRegistersKey({ data, database, passphrase }: Replac
     throw new AttestryError("UNAVAILABLE_LOG", `${retired} Replace the key where the log goes on.`);
   await using opened = new AsyncDisposableStack();
   const storage = opened.adopt(await openStorage(folder, database), (one) => one.close());
-  if (!(await storage.hasLog())) {
+  if (!(await hasLog(storage))) {
     const message = `There is no log in ${data}. Name the notary's folder with --data, and its database with --database.`;
     throw new AttestryError("USAGE", message);
   }
-  const store = opened.adopt(await storage.openRegisters(), (one) => one.close());
+  const store = opened.adopt(await openRegisterStore(storage), (one) => one.close());
   if ((await store.readKey()) === undefined)
     throw new AttestryError("NOT_FOUND", "The registers have no key yet: no name was stored.");
   return await replaceSecretsKey({ folder, passphrase }, store).catch((error: unknown) => {

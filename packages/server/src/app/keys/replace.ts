@@ -61,7 +61,7 @@ export async function replaceAdminToken(data: string): Promise<string> {
   using _ = lockKeys(folder);
   if (!existsSync(folder.access))
     throw new AttestryError("USAGE", `${data} is not a notary's folder. Name that: --data DIR.`);
-  const store = openSqliteAccessStore(folder.access);
+  const store = await openSqliteAccessStore(folder.access);
   try {
     for (const { key } of await store.listSessions()) await store.removeSession(key);
   } finally {

@@ -5,18 +5,16 @@
 import { AttestryError } from "@attestry/core";
 import type { ClientBase, Pool, PoolClient, PoolConfig, QueryArrayConfig } from "pg";
 import { loadAddOn } from "../../system/add-ons.ts";
-import { closedDatabase, type Querier, type Row, type Database as SharedDatabase } from "../shared/database.ts";
-import { isDeadConnection, sqlStateOf, translateError, translateOpenError } from "./errors.ts";
+import {
+  type Answer,
+  type Connection,
+  closedDatabase,
+  type Database,
+  type Querier,
+  type Row,
+} from "../shared/database.ts";
+import { errors, isDeadConnection, translateError, translateOpenError } from "./errors.ts";
 import { type DatabaseSettings, parseDatabaseUrl } from "./settings.ts";
-
-/**
- * `data.sqlState` of its errors is PostgreSQL's code, if there is one. Each statement is prepared once per connection.
- */
-export interface Database extends SharedDatabase {
-  /** A connection for a library, which releases it; its errors are PostgreSQL's own. */
-  connect(): Promise<PoolClient>;
-  share(): Database;
-}
 
 /** The most connections of one process: even the smallest cloud server allows several processes. */
 const poolSize = 8;
@@ -24,7 +22,8 @@ const poolSize = 8;
 const timeouts = { connect: 5000, lock: 3000, statement: 15_000, idleTransaction: 10_000, query: 20_000 };
 
 /**
- * Connects, and checks that the server's settings make commits durable.
+ * Connects, and checks that the server's settings make commits durable. `data.sqlState` of its errors is
+ * PostgreSQL's code, if there is one.
  * @throws USAGE when the address, the user or the server's settings cannot be used; UNAVAILABLE_STORAGE when it cannot
  *   be reached
  */
@@ -123,9 +122,21 @@ function share(pool: Pool, count: { hands: number }): Database {
     withClient((querier) => querier.query(text, values));
 
   return {
-    async connect(): Promise<PoolClient> {
+    kind: "postgres",
+    errors,
+    async lend(timeout = timeouts.query): Promise<Connection> {
       if (!open) throw closedDatabase();
-      return connect();
+      const client = await connect();
+      const run = (text: string, values: readonly unknown[]): Promise<Answer> =>
+        send(client, { text, values: [...values], rowMode: "array", query_timeout: timeout });
+      return {
+        run,
+        batch: (text) => client.query(text),
+        begin: () => run("BEGIN", []),
+        commit: () => run("COMMIT", []),
+        rollBack: () => run("ROLLBACK", []),
+        release: (isGood) => client.release(!isGood),
+      };
     },
     query: (text, values) => translated(() => askOnce(text, values)),
     read: (text, values) => translated(() => askAgain(() => askOnce(text, values))),
@@ -173,9 +184,12 @@ const names = new Map<string, string>();
 async function ask(on: ClientBase, text: string, values: readonly unknown[] = []): Promise<Row[]> {
   const name = names.get(text) ?? `a${names.size}`;
   names.set(text, name);
-  const query: QueryArrayConfig = { name, text, values: [...values], rowMode: "array" };
-  const { rows } = await on.query(query);
-  if (!unproven.has(on)) return rows;
+  return (await send(on, { name, text, values: [...values], rowMode: "array" })).rows;
+}
+
+async function send(on: ClientBase, query: QueryArrayConfig & { query_timeout?: number }): Promise<Answer> {
+  const { rows, fields, rowCount } = await on.query(query);
+  if (!unproven.has(on)) return { rows, columns: fields.map(({ name }) => name), affected: rowCount ?? 0 };
   throw new AttestryError("UNAVAILABLE_STORAGE", "The database's standby did not confirm what was written.");
 }
 
@@ -190,11 +204,6 @@ async function askAgain(query: () => Promise<Row[]>): Promise<Row[]> {
       if (left === 0 || !isDeadConnection(error)) throw error;
     }
   }
-}
-
-/** Whether an error says that a row exists already. */
-export function isDuplicate(error: unknown): boolean {
-  return sqlStateOf(error) === "23505";
 }
 
 const int8 = 20;

@@ -3,20 +3,30 @@
  * the driver attaches its client to errors, and the client has the password.
  */
 import { AttestryError, type ErrorCode, isAttestryError } from "@attestry/core";
-import { unreachable, withConnectionAdvice } from "../shared/unreachable.ts";
+import type { DatabaseErrors } from "../shared/database.ts";
+import { unreachableDatabase, withConnectionAdvice } from "../shared/unreachable.ts";
 
 const messages = {
-  UNAVAILABLE_STORAGE: unreachable,
   FATAL_CORRUPT: "The database's content is damaged. Run attestry audit, then restore a backup.",
   FATAL_INTERNAL: "The database failed unexpectedly.",
 } as const satisfies Partial<Record<ErrorCode, string>>;
+
+export const errors: DatabaseErrors = {
+  translate: translateError,
+  translateOpen: translateOpenError,
+  isDuplicate: (error) => sqlStateOf(error) === "23505",
+  isUndone: (error) => sqlStateOf(error) === "40P01",
+  isDeadConnection,
+};
 
 /** An error of a query: UNAVAILABLE_STORAGE, FATAL_CORRUPT or FATAL_INTERNAL; our own errors unchanged. */
 export function translateError(error: unknown): AttestryError {
   if (isAttestryError(error)) return error;
   const sqlState = sqlStateOf(error);
   const code = codeFor(sqlState);
-  return new AttestryError(code, messages[code], { cause: plainCause(error), data: sqlState ? { sqlState } : {} });
+  const [cause, data] = [plainCause(error), sqlState ? { sqlState } : {}];
+  if (code === "UNAVAILABLE_STORAGE") return unreachableDatabase(cause, data);
+  return new AttestryError(code, messages[code], { cause, data });
 }
 
 /** An error when opening, which the operator sees and can correct: also USAGE, with what to do. */
@@ -65,7 +75,7 @@ const unavailable = /^(08|28|40|53|57|58030|55|25006|42501|3D000)/;
 // respects.
 const corrupt = /^(XX001|XX002|58P01|42P01|42703|3F000|23)/;
 
-function codeFor(sqlState: string | undefined): keyof typeof messages {
+function codeFor(sqlState: string | undefined): keyof typeof messages | "UNAVAILABLE_STORAGE" {
   if (sqlState === undefined || unavailable.test(sqlState)) return "UNAVAILABLE_STORAGE";
   return corrupt.test(sqlState) ? "FATAL_CORRUPT" : "FATAL_INTERNAL";
 }

@@ -1,7 +1,7 @@
 /**
  * A database that several notaries share, as its stores use it: statements with positional values, rows as arrays;
- * numbers as numbers, bytes as bytes. Placeholders and all other SQL differ by kind, so each store is given its
- * statements.
+ * numbers as numbers, bytes as bytes. Stores use it through Kysely (`tables.ts`), except where hand-written SQL is
+ * faster.
  */
 import { AttestryError } from "@attestry/core";
 
@@ -19,7 +19,44 @@ export interface Querier {
   query(text: string, values?: readonly unknown[]): Promise<Row[]>;
 }
 
+/** One connection of the pool. Its errors are the driver's own: see `DatabaseErrors`. */
+export interface Connection {
+  run(text: string, values: readonly unknown[]): Promise<Answer>;
+  /** Runs statements without values, whose settings and transactions persist. */
+  batch(text: string): Promise<unknown>;
+  begin(): Promise<unknown>;
+  commit(): Promise<unknown>;
+  rollBack(): Promise<unknown>;
+  /** Returns it to the pool, or closes it if its state is unknown. */
+  release(isGood: boolean): void;
+}
+
+export interface Answer {
+  /** Integers as numbers, bytes as bytes, text as strings. */
+  readonly rows: Row[];
+  /** The names of the columns. */
+  readonly columns: readonly string[];
+  /** How many rows the statements wrote. */
+  readonly affected: number;
+}
+
+/** What the errors of a kind of database mean. */
+export interface DatabaseErrors {
+  /** An error of a statement, as ours. */
+  translate(error: unknown): AttestryError;
+  /** An error when opening, which the operator sees and can correct: also USAGE, with what to do. */
+  translateOpen(error: unknown): AttestryError;
+  isDuplicate(error: unknown): boolean;
+  /** Whether the server rolled the transaction back in favour of another, so that it should be run again. */
+  isUndone(error: unknown): boolean;
+  isDeadConnection(error: unknown): boolean;
+}
+
 export interface Database extends Querier {
+  readonly kind: "postgres" | "sqlserver";
+  readonly errors: DatabaseErrors;
+  /** @param timeout milliseconds that a statement may take on PostgreSQL, if not the usual time */
+  lend(timeout?: number): Promise<Connection>;
   /** As `query`, for reads: repeated when the connection turns out to be dead, as idle ones can be. */
   read(text: string, values?: readonly unknown[]): Promise<Row[]>;
   /**
@@ -41,7 +78,7 @@ export function closedDatabase(): AttestryError {
 }
 
 /** Opens a store on its own handle, which is closed if that fails. */
-export async function onOwnHand<D extends { close(): Promise<void> }, S>(
+export async function onOwnHandle<D extends { close(): Promise<void> }, S>(
   shared: { share(): D },
   open: (database: D) => Promise<S>,
 ): Promise<S> {

@@ -1,11 +1,17 @@
 /** The error for a database that cannot be reached. */
 import { AttestryError } from "@attestry/core";
 
-export const unreachable = "The database cannot be reached, or refuses temporarily. No partial write occurred.";
+const unreachable = "unreachable";
+
+/** @param data the server's own code, if there is one */
+export function unreachableDatabase(cause: Error, data: AttestryError["data"]): AttestryError {
+  const message = "The database cannot be reached, or refuses temporarily. No partial write occurred.";
+  return new AttestryError("UNAVAILABLE_STORAGE", message, { cause, data: { ...data, storage: unreachable } });
+}
 
 /** For an operator who opens the database: adds the system's error code and what to check. Other errors are unchanged. */
 export function withConnectionAdvice(error: AttestryError): AttestryError {
-  if (error.message !== unreachable) return error;
+  if (error.data["storage"] !== unreachable) return error;
   const { code, cause, data } = error;
   const [reason] = /^E[A-Z_]{3,}\b/.exec(cause instanceof Error ? cause.message : "") ?? [];
   const what = `The database cannot be reached, or refuses temporarily${reason === undefined ? "" : ` (${reason})`}.`;

@@ -3,21 +3,12 @@
  * process. Everything is in the schema `attestry`.
  */
 import { AttestryError } from "@attestry/core";
-import { closedDatabase, type Querier, type Row, type Database as SharedDatabase } from "../shared/database.ts";
+import { type Connection, closedDatabase, type Database, type Querier, type Row } from "../shared/database.ts";
 import { type ConnectSqlServer, loadDriver, type SqlServerConnection, type SqlValue } from "./driver.ts";
-import { isDeadConnection, isUndone, translateError, translateOpenError } from "./errors.ts";
+import { errors, isDeadConnection, isUndone, translateError, translateOpenError } from "./errors.ts";
 import { retryDuringFailover } from "./failover.ts";
 import { createPool, type Pool } from "./pool.ts";
 import { parseSqlServerUrl } from "./settings.ts";
-
-/** `data.sqlError` of its errors is SQL Server's number, if there is one. */
-export interface Database extends SharedDatabase {
-  /** A connection for a library; its errors are the driver's own. */
-  connect(): Promise<SqlServerConnection>;
-  /** Returns it to the pool. */
-  release(connection: SqlServerConnection, isGood: boolean): void;
-  share(): Database;
-}
 
 /** The most connections of one process: even the smallest cloud server allows several processes. */
 const poolSize = 8;
@@ -27,7 +18,8 @@ const lockTimeout = 3000;
 const failoverTimeout = 60_000;
 
 /**
- * Connects, and checks that the server's settings make commits durable.
+ * Connects, and checks that the server's settings make commits durable. `data.sqlError` of its errors is
+ * SQL Server's number, if there is one.
  * @param connect only tests replace the installed driver's
  * @throws USAGE when the address, the user, the driver or the server's settings cannot be used; UNAVAILABLE_STORAGE
  */
@@ -160,11 +152,20 @@ function share(pool: Pool, count: { hands: number }): Database {
   });
 
   return {
-    async connect(): Promise<SqlServerConnection> {
+    kind: "sqlserver",
+    errors,
+    async lend(): Promise<Connection> {
       if (!open) throw closedDatabase();
-      return pool.take();
+      const connection = await pool.take();
+      return {
+        run: (text, values) => connection.run(text, values as readonly SqlValue[]),
+        batch: (text) => connection.batch(text),
+        begin: () => connection.batch(begin),
+        commit: () => connection.batch(commit),
+        rollBack: () => connection.batch(rollback),
+        release: (isGood) => pool.give(connection, isGood),
+      };
     },
-    release: (connection, isGood) => pool.give(connection, isGood),
     query: (text, values) => translated(() => ask(text, values)),
     read: (text, values) => translated(() => askAgain(text, values)),
     session: (use) => translated(() => withConnection((connection) => use(querierOf(connection))), 1),

@@ -3,7 +3,7 @@
  * loaded only for such an address.
  */
 import { AttestryError } from "@attestry/core";
-import type { Row } from "../shared/database.ts";
+import type { Answer } from "../shared/database.ts";
 import type { SqlServerSettings } from "./settings.ts";
 
 /** Rows of the table type `attestry.list`, as one parameter: two integers and bytes each. */
@@ -14,14 +14,7 @@ export interface List {
 /** A parameter: bigint, nvarchar, varbinary, or a table. */
 export type SqlValue = null | number | string | Uint8Array | List;
 
-export interface Answer {
-  /** Integers as numbers, bytes as bytes, text as strings. */
-  readonly rows: Row[];
-  /** The names of the columns. */
-  readonly columns: readonly string[];
-  /** How many rows the statements wrote. */
-  readonly affected: number;
-}
+export type { Answer };
 
 /** The error of a connection: SQL Server's error number, or the connection's state. */
 export interface ConnectionError extends Error {

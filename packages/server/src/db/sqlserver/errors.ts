@@ -3,11 +3,11 @@
  * connectivity"). Only the cause's number and message are kept, without the values that messages repeat.
  */
 import { AttestryError, type ErrorCode, isAttestryError } from "@attestry/core";
-import { unreachable, withConnectionAdvice } from "../shared/unreachable.ts";
+import type { DatabaseErrors } from "../shared/database.ts";
+import { unreachableDatabase, withConnectionAdvice } from "../shared/unreachable.ts";
 import type { ConnectionError } from "./driver.ts";
 
 const messages = {
-  UNAVAILABLE_STORAGE: unreachable,
   FATAL_CORRUPT: "The database's content is damaged. Run attestry audit, then restore a backup.",
   FATAL_INTERNAL: "The database failed unexpectedly.",
 } as const satisfies Partial<Record<ErrorCode, string>>;
@@ -24,15 +24,25 @@ const undone = new Set([1205, 3960]);
 // Definite refusals: the whole statement was rolled back (SET XACT_ABORT ON), and the session continues.
 const definite = new Set([...corrupt, ...internal, ...undone, 229, 262, 1204, 1222, 1101, 1105, 9002, 3906]);
 
+export const errors: DatabaseErrors = {
+  translate: translateError,
+  translateOpen: translateOpenError,
+  isDuplicate,
+  isUndone,
+  isDeadConnection,
+};
+
 /** An error of a query: UNAVAILABLE_STORAGE, FATAL_CORRUPT or FATAL_INTERNAL; our own errors unchanged. */
 export function translateError(error: unknown): AttestryError {
   if (isAttestryError(error)) return error;
   const sqlError = numberOf(error);
   const code = codeFor(error, sqlError);
-  return new AttestryError(code, messages[code], { cause: plainCause(error), data: dataOf(sqlError) });
+  const [cause, data] = [plainCause(error), dataOf(sqlError)];
+  if (code === "UNAVAILABLE_STORAGE") return unreachableDatabase(cause, data);
+  return new AttestryError(code, messages[code], { cause, data });
 }
 
-function codeFor(error: unknown, sqlError: number | undefined): keyof typeof messages {
+function codeFor(error: unknown, sqlError: number | undefined): keyof typeof messages | "UNAVAILABLE_STORAGE" {
   if (error instanceof TypeError) return "FATAL_INTERNAL"; // an invalid parameter
   if (sqlError === undefined) return "UNAVAILABLE_STORAGE";
   if (corrupt.has(sqlError)) return "FATAL_CORRUPT";

@@ -38,10 +38,12 @@ test("a read survives a failover, and a write that may have happened is not repe
 
 test("the waiting ends when the time is up, or the database is closed", async () => {
   const options = { host: "db", patience: 50, signal: new AbortController().signal };
-  await assert.rejects(retryDuringFailover(driver([40613]), options)(), { data: { sqlError: 40613 } });
+  await assert.rejects(retryDuringFailover(driver([40613]), options)(), {
+    data: { sqlError: 40613, storage: "unreachable" },
+  });
   const logins: number[] = [];
   const database = await openDatabase(local, driver(logins));
-  database.release(await database.connect(), false);
+  (await database.lend()).release(false);
   logins.push(40613);
   await Promise.all([assert.rejects(database.read("SELECT"), { code: "UNAVAILABLE_STORAGE" }), database.close()]);
 });

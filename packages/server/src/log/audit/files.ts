@@ -1,57 +1,42 @@
 /** Audits the SQLite files of a data folder as files: their pages, their tables, and code that was put into them. */
+import { createHash } from "node:crypto";
 import { existsSync } from "node:fs";
 import { join } from "node:path";
-import type { DatabaseSync } from "node:sqlite";
+import { DatabaseSync } from "node:sqlite";
 import { isAttestryError } from "@attestry/core";
+import { migrate, readVersion } from "../../db/sql/migrate.ts";
+import type { Schema } from "../../db/sql/schema.ts";
 import { toStorageError } from "../../db/sqlite/database.ts";
 import { openReadOnly } from "../../db/sqlite/read-only.ts";
-import { newsTables } from "../../registers/sqlite/news.ts";
+import { sqliteTables } from "../../db/sqlite/tables.ts";
+import type { Storage } from "../../db/storage.ts";
 import type { Finding } from "./finding.ts";
 
 export interface DatabaseFile {
   readonly file: string;
-  /** Those that every version has. */
-  readonly tables: readonly string[];
-  /** Its driver checks its pages, later in the audit. */
-  readonly hasOwnCheck?: true;
-  /** It is in the data folder even when the log is in a shared database. */
-  readonly isLocal?: true;
+  /** The tables that it must have; for a schema, those that its migrations create up to the file's version. */
+  readonly tables: readonly string[] | Schema;
 }
 
-const files: readonly DatabaseFile[] = [
-  { file: "log.db", tables: [], hasOwnCheck: true }, // without its tables no audit starts
-  { file: "issuers.db", tables: ["issuers", "chains"] },
-  { file: "access.db", tables: ["credentials", "sessions", "actions"], isLocal: true },
-  { file: "anchors.db", tables: ["anchor"], isLocal: true },
-  { file: "vault.db", tables: ["vault_schema", "vault_object", "vault_custody", "vault_upload"], hasOwnCheck: true },
-  {
-    file: "registers.db",
-    tables: [
-      "rules",
-      "steps",
-      "touched",
-      "records",
-      "found_by",
-      "pending",
-      "secrets",
-      "secrets_key",
-      "applications",
-      "extracts",
-    ],
-  },
-];
-
 /** A missing file is reported by the part of the audit that needs it. @throws UNAVAILABLE_STORAGE */
-export function checkFiles(folder: string, isShared: boolean): Finding[] {
-  const used = files.filter(({ file, isLocal }) => (isLocal || !isShared) && existsSync(join(folder, file)));
-  return used.flatMap((one) => checkFile(folder, one));
+export async function checkFiles(
+  { folder: { folder }, isShared }: Storage,
+  schemas: readonly Schema[],
+): Promise<Finding[]> {
+  const found: Finding[] = [];
+  for (const schema of schemas) {
+    const file = schema.file?.name;
+    if (file === undefined || (isShared && !schema.isLocal) || !existsSync(join(folder, file))) continue;
+    found.push(...(await checkFile(folder, { file, tables: schema })));
+  }
+  return found;
 }
 
 /** @throws UNAVAILABLE_STORAGE */
-export function checkFile(folder: string, one: DatabaseFile): Finding[] {
+export async function checkFile(folder: string, one: DatabaseFile): Promise<Finding[]> {
   try {
     using database = openReadOnly(join(folder, one.file));
-    return [...checkDatabase(database, one)];
+    return await checkDatabase(database, one);
   } catch (cause) {
     const error = toStorageError(cause, folder);
     if (!isAttestryError(error) || error.code !== "FATAL_CORRUPT") throw error;
@@ -59,23 +44,34 @@ export function checkFile(folder: string, one: DatabaseFile): Finding[] {
   }
 }
 
-function* checkDatabase(database: DatabaseSync, { file, tables, hasOwnCheck }: DatabaseFile): Generator<Finding> {
-  const schema = database.prepare("SELECT lower(type) AS type, name, sql FROM sqlite_schema").all();
-  const missing = tables.filter((table) => !schema.some(({ type, name }) => type === "table" && name === table));
-  if (missing.length > 0) yield finding(file, "missing", `lacks these tables: ${missing.join(", ")}`);
+async function checkDatabase(database: DatabaseSync, { file, tables }: DatabaseFile): Promise<Finding[]> {
+  const found: Finding[] = [];
+  const objects = database.prepare("SELECT lower(type) AS type, name, sql FROM sqlite_schema").all();
+  const { formerTriggers = [], hasOwnCheck } = ("migrations" in tables && tables.file) || {};
+  const wanted = "migrations" in tables ? await expectedTables(database, tables) : tables;
+  const missing = wanted.filter((table) => !objects.some(({ type, name }) => type === "table" && name === table));
+  if (missing.length > 0) found.push(finding(file, "missing", `lacks these tables: ${missing.join(", ")}`));
   // A trigger can undo a revocation later, while every row is correct today.
-  for (const { type, name } of schema.filter(
-    ({ type, sql }) => type === "view" || (type === "trigger" && !isOwnTrigger(String(sql))),
-  ))
-    yield finding(file, "extra", `has the ${type} "${name}", which the notary did not create`);
-  if (hasOwnCheck) return;
+  for (const { type, name, sql } of objects) {
+    if (type !== "view" && type !== "trigger") continue;
+    if (formerTriggers.includes(createHash("sha256").update(String(sql)).digest("hex"))) continue;
+    found.push(finding(file, "extra", `has the ${type} "${name}", which the notary did not create`));
+  }
+  if (hasOwnCheck) return found;
   const result = String(database.prepare("PRAGMA integrity_check(1)").get()?.["integrity_check"]);
-  if (result !== "ok") yield finding(file, "unreadable", `is damaged: ${result.split("\n").at(-1)}`);
+  return result === "ok" ? found : [...found, finding(file, "unreadable", `is damaged: ${result.split("\n").at(-1)}`)];
 }
 
-function isOwnTrigger(sql: string): boolean {
-  const plain = (text: string): string => text.replaceAll("IF NOT EXISTS ", "").replace(/\s+/g, " ");
-  return plain(newsTables).includes(plain(sql));
+/** Runs the migrations in memory. For a file that names no version, or an unknown one, those of the first version count. */
+async function expectedTables(database: DatabaseSync, schema: Schema): Promise<string[]> {
+  const stated = await readVersion(schema, sqliteTables(database, schema)).catch(() => 0);
+  using model = new DatabaseSync(":memory:");
+  const tables = sqliteTables(model, schema);
+  await tables.durably(() => migrate(schema, tables, { version: Math.max(stated, 1) }));
+  const rows = model.prepare("SELECT name FROM sqlite_schema WHERE type = 'table'").all();
+  return rows
+    .map(({ name }) => String(name))
+    .filter((name) => name in schema.tables && !schema.tables[name]?.isOptional);
 }
 
 function finding(file: string, problem: Finding["problem"], what: string): Finding {

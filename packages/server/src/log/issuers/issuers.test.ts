@@ -30,11 +30,12 @@ import {
   temporaryFolder,
   trustIn,
 } from "../../../test-kit/notary.ts";
-import { openSqliteIssuerStore } from "./sqlite-store.ts";
+import { filesIn } from "../../../test-kit/storage.ts";
+import { openIssuerStore } from "./sql-store.ts";
 
 testIssuerStore("SQLite", async (t) => {
-  const path = join(temporaryFolder(t), "issuers.db");
-  return { open: async () => openSqliteIssuerStore(path) };
+  const storage = filesIn(temporaryFolder(t));
+  return { open: () => openIssuerStore(storage) };
 });
 
 test("a damaged issuers' store, and one of a newer version, are refused by their own codes", async (t) => {
@@ -44,13 +45,13 @@ test("a damaged issuers' store, and one of a newer version, are refused by their
     join(folder, "a", "issuers.db"),
     "not a database, but long enough to be read as the header of one".repeat(20),
   );
-  assert.throws(() => openSqliteIssuerStore(join(folder, "a", "issuers.db")), refusal("FATAL_CORRUPT"));
+  await assert.rejects(openIssuerStore(filesIn(join(folder, "a"))), refusal("FATAL_CORRUPT"));
   const path = join(folder, "issuers.db");
-  await openSqliteIssuerStore(path).close();
+  await (await openIssuerStore(filesIn(folder))).close();
   const database = new DatabaseSync(path);
-  database.exec("PRAGMA user_version = 2");
+  database.exec("PRAGMA user_version = 999");
   database.close();
-  assert.throws(() => openSqliteIssuerStore(path), refusal("FATAL_VERSION"));
+  await assert.rejects(openIssuerStore(filesIn(folder)), refusal("FATAL_VERSION"));
 });
 
 test("enrolments and revocations survive a restart", async (t) => {

@@ -4,14 +4,14 @@ import { testIssuerStore } from "../../../test-kit/issuers/issuer-store.contract
 import { createIssuer, refusal } from "../../../test-kit/notary.ts";
 import { postgresForTests } from "../../../test-kit/postgres/server.ts";
 import { until } from "../../../test-kit/postgres/until.ts";
-import { openPostgresStorage } from "../../app/storage/postgres/storage.ts";
+import { openIn } from "../../../test-kit/storage.ts";
 import { createIssuers } from "./issuers.ts";
+import { openIssuerStore } from "./sql-store.ts";
 
 const postgres = postgresForTests();
 
 async function openStore(url: string) {
-  const storage = await openPostgresStorage(url);
-  return storage.openIssuers().finally(() => storage.close());
+  return openIn(url, openIssuerStore);
 }
 
 testIssuerStore(

@@ -193,3 +193,15 @@ export function splitKeys(keys: Uint8Array): Uint8Array[] {
 
 /** How many entries share a run of look-up rows: new rows change one small region, and a search probes each run. */
 export const entriesPerRun = 32_768;
+
+export interface LogOptions {
+  /** Required to create a log; if given for an existing log, it must match. */
+  readonly origin?: string | undefined;
+  /** For the audit: writes nothing, and may run beside the notary. */
+  readonly readOnly?: boolean | undefined;
+  /**
+   * Whether the notary's keys signed a head of the log. Only then may its `log.mark` stop the other notaries from
+   * extending the log.
+   */
+  readonly isOwn?: ((origin: string, head: SignedHead) => Promise<boolean>) | undefined;
+}

@@ -10,9 +10,8 @@ import type { NewFollow, RegisterNews } from "@attestry/core/client";
 import type { Logger } from "pino";
 import { isoTime } from "../../system/iso-time.ts";
 import { isPublicStep } from "../applications/discretion.ts";
-import type { Delivery, NewsItem, NewsStore } from "../news-store.ts";
 import { noRecord, type ReadContext } from "../state/context.ts";
-import type { RegisterStore } from "../store.ts";
+import type { Delivery, NewsItem, RegisterStore } from "../store.ts";
 import { type OwnNetworks, type Posted, postToStranger } from "./public-address.ts";
 
 export interface Alerts {
@@ -32,7 +31,7 @@ export interface Alerts {
 export interface AlertsContext {
   readonly context: ReadContext;
   /** Subscriptions and deliveries, which are no part of a register's state. */
-  readonly store: NewsStore & Pick<RegisterStore, "durably">;
+  readonly store: RegisterStore;
   /** Private networks that webhooks may also be sent to. */
   readonly own: OwnNetworks;
   /** The notary's public address. */

@@ -1,4 +1,5 @@
 // An order in the court's own register freezes the title that it names, in one act; setting it aside frees the title again.
+
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { AttestryError } from "@attestry/core";
@@ -14,12 +15,13 @@ import {
 import { pino } from "pino";
 import { temporaryFolder } from "../../../test-kit/notary.ts";
 import { hashOf, person, startRegister } from "../../../test-kit/register.ts";
+import { filesIn } from "../../../test-kit/storage.ts";
 import { openNotaryIssuer } from "../../access/notary-issuer.ts";
 import { auditData } from "../../app/audit/data-folder.ts";
 import { dataFolder } from "../../folder/data-folder.ts";
 import { createNotary } from "../../notary/create-notary.ts";
 import { openRegisters } from "../open.ts";
-import { openRegisterStore } from "../sqlite/store.ts";
+import { openRegisterStore } from "../store.ts";
 
 const naming = (record: string): Change[] => [
   { verb: "open", holders: [] },
@@ -58,7 +60,7 @@ test("an order freezes the title that it names, and a sale under way goes throug
   await server.close();
   assert.deepEqual(await Array.fromAsync(auditData({ data: server.data })), []);
   // The court's signature freezes nothing that its order does not name.
-  const store = openRegisterStore(dataFolder(server.data).registers, { readOnly: true });
+  const store = await openRegisterStore(filesIn(server.data), { readOnly: true });
   const steps = (await store.readSteps("land", "1")).map(({ step }) => parseRegisteredStep(step));
   const files = (await store.listRules()).filter(({ register }) => register === "land");
   const other = (await store.readSteps("court-orders", "17/26")).map(({ step }) => parseRegisteredStep(step).step)[1];

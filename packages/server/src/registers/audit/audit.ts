@@ -2,15 +2,17 @@
  * The audit of registers: each step and rule file that the log has the hash of is kept as it was registered, and there is no
  * other; replayed by the rules that were in force, the steps of each record come to what the register says of it.
  */
+
 import { encodeHex, equalBytes, isAttestryError, type Statement, sha256 } from "@attestry/core";
 import { erasureContentType, parseErasure } from "@attestry/core/register";
-import type { Storage } from "../../app/storage/storage.ts";
+import type { Storage } from "../../db/storage.ts";
 import { dataFolder } from "../../folder/data-folder.ts";
 import type { Finding } from "../../log/audit/finding.ts";
 import type { AuditedLog } from "../../log/audit/read-log.ts";
 import { reasonOf } from "../../log/audit/scan.ts";
 import { fitOfKeyring, lacksKey } from "../../vault/keyring-fit.ts";
 import type { KeptEntry, RegisterStore } from "../store.ts";
+import { openRegisterStore } from "../store.ts";
 import { auditAmendments } from "./amendments.ts";
 import { cure } from "./records.ts";
 import { auditSteps } from "./steps.ts";
@@ -24,7 +26,7 @@ export interface RegistersAuditSummary {
 }
 
 export interface RegistersAuditOptions {
-  readonly storage: Pick<Storage, "openRegisters" | "isShared">;
+  readonly storage: Storage;
   /** For threads of their own. */
   readonly location: StorageLocation;
   /** The log, which was audited before. */
@@ -42,7 +44,7 @@ export async function* auditRegisters(
   const { storage, log, issuers } = options;
   let store: RegisterStore;
   try {
-    store = await storage.openRegisters(true);
+    store = await openRegisterStore(storage, { readOnly: true });
   } catch (error) {
     const location = storage.isShared ? "the database" : "registers.db";
     if (isAttestryError(error) && error.code === "NOT_FOUND") return yield* auditWithout(log, issuers, location);

@@ -1,13 +1,15 @@
 /** A thread that replays records: answers each range of them with what does not hold there. */
+
 import { parentPort, workerData } from "node:worker_threads";
-import { openStorage } from "../../app/storage/open.ts";
+import { openStorage } from "../../db/storage.ts";
 import { dataFolder } from "../../folder/data-folder.ts";
+import { openRegisterStore } from "../store.ts";
 import { createRangeCheck } from "./records.ts";
 import type { Answered, Asked, StorageLocation } from "./threads.ts";
 
 const { data, database } = workerData as StorageLocation;
 const storage = await openStorage(dataFolder(data), database);
-const store = await storage.openRegisters(true).finally(() => storage.close());
+const store = await openRegisterStore(storage, { readOnly: true }).finally(() => storage.close());
 const check = createRangeCheck(store);
 
 parentPort?.on("message", async ({ id, range }: Asked) => {

@@ -1,5 +1,6 @@
 // Steps on a ledger in memory: it and the register judge each by the same rules and the same people, also when those change meanwhile, or the
 // notary is cut off in between.
+
 import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
 import { AttestryError, parseStatement, type Signer } from "@attestry/core";
@@ -23,13 +24,14 @@ import {
 } from "../../../../ledger/test-kit/memory-register-ledger.ts";
 import { createIssuer, temporaryFolder } from "../../../test-kit/notary.ts";
 import { hashOf, type Person, person } from "../../../test-kit/register.ts";
+import { filesIn } from "../../../test-kit/storage.ts";
 import { openNotaryIssuer } from "../../access/notary-issuer.ts";
 import { auditData } from "../../app/audit/data-folder.ts";
 import { dataFolder } from "../../folder/data-folder.ts";
 import { createNotary } from "../../notary/create-notary.ts";
 import { openRegisters } from "../open.ts";
 import type { Registers } from "../registers.ts";
-import { openRegisterStore } from "../sqlite/store.ts";
+import { openRegisterStore } from "../store.ts";
 
 const settled = async (): Promise<void> => {};
 const give = (from: string, to: Person): Change[] => [
@@ -128,7 +130,7 @@ const officersOf = (registers: Registers): readonly string[] =>
 
 /** Register and ledger have the title alike, and the audit finds nothing. */
 async function checkAgreement({ data, ledger }: Stage, version: number): Promise<void> {
-  const store = openRegisterStore(dataFolder(data).registers, { readOnly: true });
+  const store = await openRegisterStore(filesIn(data), { readOnly: true });
   const [record] = await store.readRecords("land", ["1"]);
   const text = (await store.listRules()).findLast(({ register }) => register === "land")?.text ?? "";
   await store.close();

@@ -1,14 +1,16 @@
 // Whoever runs the notary changes neither the rules nor who is in office alone; and a sale outlives a change of officers.
+
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { type Change, newVersion, parseRules } from "@attestry/core/register";
 import { person, startRegister } from "../../../test-kit/register.ts";
+import { filesIn } from "../../../test-kit/storage.ts";
 import { openNotaryIssuer } from "../../access/notary-issuer.ts";
 import { auditData } from "../../app/audit/data-folder.ts";
 import { dataFolder } from "../../folder/data-folder.ts";
 import { createNotary } from "../../notary/create-notary.ts";
-import { openRegisterStore } from "../sqlite/store.ts";
 import { createRegisterLogWriter } from "../state/log-writer.ts";
+import { openRegisterStore } from "../store.ts";
 
 test("a sale under way goes on when an officer is replaced, and only who is in office then can enter it", async (t) => {
   const { anybody, registrar, officer, senior, apply, approve, ownTitle, server } = await startRegister(t);
@@ -65,7 +67,7 @@ test("rules that the notary has changed without those in office are told by the 
   const folder = dataFolder(data);
   const notary = await createNotary({ data });
   const issuer = await openNotaryIssuer({ notary, path: folder.custodyKey, now: () => Math.floor(Date.now() / 1000) });
-  const store = openRegisterStore(folder.registers);
+  const store = await openRegisterStore(filesIn(folder.folder));
   const forged = newVersion(text, version + 1, { officer: [person().party] });
   const body = new TextEncoder().encode(forged);
   const { record } = createRegisterLogWriter({ store, issuer, notary });

@@ -12,12 +12,16 @@ import {
 } from "../../../test-kit/vault/sample-vault.ts";
 import { testTampering } from "../../../test-kit/vault/tampering.contract.ts";
 import { auditData } from "../../app/audit/data-folder.ts";
-import { sqliteTables } from "../catalogue/sqlite-catalogue.ts";
+import { sqliteTables } from "../../db/sqlite/tables.ts";
+import { catalogueSchema } from "../catalogue/schema.ts";
 import { createKeyring } from "../keys/local-keyring.ts";
 
 testTampering("SQLite and the local disk", async (t) => {
   const folder = temporaryFolder(t);
-  return { ...localLocation(folder), openTables: async () => sqliteTables(new DatabaseSync(join(folder, "vault.db"))) };
+  return {
+    ...localLocation(folder),
+    openTables: async () => sqliteTables(new DatabaseSync(join(folder, "vault.db")), catalogueSchema).db,
+  };
 });
 
 test("the audit covers log and vault while the notary runs, and decrypts content with the passphrase", async (t) => {

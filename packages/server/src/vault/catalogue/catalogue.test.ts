@@ -4,17 +4,18 @@ import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
 import { test } from "node:test";
 import { refusal, temporaryFolder } from "../../../test-kit/notary.ts";
+import { filesIn } from "../../../test-kit/storage.ts";
 import { addObject, testCatalogue } from "../../../test-kit/vault/catalogue.contract.ts";
-import { openSqliteCatalogue } from "./sqlite-catalogue.ts";
+import { openCatalogue } from "./sql-catalogue.ts";
 
 testCatalogue("SQLite", async (t) => {
   const folder = temporaryFolder(t as Parameters<typeof temporaryFolder>[0]);
-  return { isShared: false, open: () => openSqliteCatalogue({ folder }) };
+  return { isShared: false, open: () => openCatalogue(filesIn(folder)) };
 });
 
 test("SQLite: the wrapped key of an erased object is removed from all files", async (t) => {
   const folder = temporaryFolder(t);
-  const catalogue = await openSqliteCatalogue({ folder });
+  const catalogue = await openCatalogue(filesIn(folder));
   t.after(() => catalogue.close());
   const stored = await addObject(catalogue);
   const wrappedKey = (await catalogue.readObject(stored.id))?.wrappedKey ?? new Uint8Array();
@@ -33,7 +34,7 @@ test("SQLite: the wrapped key of an erased object is removed from all files", as
 
 test("SQLite: a catalogue of the previous version is migrated", async (t) => {
   const folder = temporaryFolder(t);
-  const before = await openSqliteCatalogue({ folder });
+  const before = await openCatalogue(filesIn(folder));
   const { id } = await addObject(before);
   await before.close();
   const database = new DatabaseSync(join(folder, "vault.db"));
@@ -41,7 +42,7 @@ test("SQLite: a catalogue of the previous version is migrated", async (t) => {
   database.exec("UPDATE vault_schema SET version = 1");
   database.close();
   for (let again = 0; again < 2; again++) {
-    const catalogue = await openSqliteCatalogue({ folder });
+    const catalogue = await openCatalogue(filesIn(folder));
     assert.equal((await catalogue.readObject(id))?.storageId, id);
     await catalogue.close();
   }
@@ -49,8 +50,8 @@ test("SQLite: a catalogue of the previous version is migrated", async (t) => {
 
 test("SQLite: an invalid row, a damaged file and a newer schema have different errors", async (t) => {
   const folder = temporaryFolder(t);
-  await assert.rejects(openSqliteCatalogue({ folder, readOnly: true }), refusal("NOT_FOUND"));
-  const catalogue = await openSqliteCatalogue({ folder });
+  await assert.rejects(openCatalogue(filesIn(folder), { readOnly: true }), refusal("NOT_FOUND"));
+  const catalogue = await openCatalogue(filesIn(folder));
   const { id } = await addObject(catalogue);
   await catalogue.close();
   const path = join(folder, "vault.db");
@@ -59,14 +60,14 @@ test("SQLite: an invalid row, a damaged file and a newer schema have different e
     database.exec(`BEGIN; UPDATE vault_object SET ${change};`);
     database.exec("COMMIT");
     database.close();
-    const opened = await openSqliteCatalogue({ folder, readOnly: true });
+    const opened = await openCatalogue(filesIn(folder), { readOnly: true });
     await assert.rejects(opened.readObject(id), refusal("FATAL_CORRUPT"), change);
     await opened.close();
   }
   const database = new DatabaseSync(path);
   database.exec("UPDATE vault_schema SET version = 3");
   database.close();
-  await assert.rejects(openSqliteCatalogue({ folder }), refusal("FATAL_VERSION"));
+  await assert.rejects(openCatalogue(filesIn(folder)), refusal("FATAL_VERSION"));
   writeFileSync(path, "no database at all, whatever its name says");
-  await assert.rejects(openSqliteCatalogue({ folder }), refusal("FATAL_CORRUPT"));
+  await assert.rejects(openCatalogue(filesIn(folder)), refusal("FATAL_CORRUPT"));
 });

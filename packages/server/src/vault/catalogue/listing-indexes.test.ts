@@ -3,17 +3,19 @@ import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
 import { test } from "node:test";
 import { temporaryFolder } from "../../../test-kit/notary.ts";
+import { filesIn } from "../../../test-kit/storage.ts";
+import { sqliteTables } from "../../db/sqlite/tables.ts";
 import type { ObjectQuery } from "./catalogue.ts";
-import { sqlite } from "./flavours.ts";
+import { catalogueSchema } from "./schema.ts";
+import { openCatalogue } from "./sql-catalogue.ts";
 import { sqlObjects } from "./sql-objects.ts";
-import { openSqliteCatalogue, sqliteTables } from "./sqlite-catalogue.ts";
 
 test("each listing uses the index of its rarest term, and those by class or state need no sorting", async (t) => {
   const folder = temporaryFolder(t);
-  await (await openSqliteCatalogue({ folder })).close();
+  await (await openCatalogue(filesIn(folder))).close();
   using database = new DatabaseSync(join(folder, "vault.db"));
   const prepared = t.mock.method(database, "prepare");
-  const { findObjects } = sqlObjects({ db: sqliteTables(database), flavour: sqlite });
+  const { findObjects } = sqlObjects(sqliteTables(database, catalogueSchema));
   const plans: [Omit<ObjectQuery, "limit">, RegExp][] = [
     [{ recordClass: "deed" }, /^SEARCH .* \(record_class=\? AND stored_index<\?\)$/],
     [{ state: "erased" }, /^SEARCH .* \(state=\? AND stored_index<\?\)$/],
@@ -30,11 +32,11 @@ test("each listing uses the index of its rarest term, and those by class or stat
 
 test("a catalogue without an index is read as it is, and gets the index when it is opened for writing", async (t) => {
   const folder = temporaryFolder(t);
-  await (await openSqliteCatalogue({ folder })).close();
+  await (await openCatalogue(filesIn(folder))).close();
   using database = new DatabaseSync(join(folder, "vault.db"));
   database.exec("DROP INDEX vault_object_by_state");
   for (const readOnly of [true, false]) {
-    const catalogue = await openSqliteCatalogue({ folder, readOnly });
+    const catalogue = await openCatalogue(filesIn(folder), { readOnly });
     assert.deepEqual(await catalogue.missingIndexes(), readOnly ? ["vault_object_by_state"] : []);
     await catalogue.close();
   }

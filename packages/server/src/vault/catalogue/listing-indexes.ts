@@ -2,25 +2,18 @@
  * The indexes that list objects by class and state, newest first. They are not part of the schema's version: a
  * catalogue gives the same answers without them, and an earlier program can use one that has them.
  */
-import { type RawBuilder, sql } from "kysely";
-import type { CatalogueDatabase, Flavour } from "./flavours.ts";
+import type { CatalogueDatabase } from "./schema.ts";
 
 const listingIndexes = [["record_class"], ["state"], ["record_class", "state"]].map((columns) => ({
   name: `vault_object_by_${columns.join("_")}`,
   columns: [...columns, "stored_index"],
 }));
 
-const indexNames: Readonly<Record<Flavour["name"], RawBuilder<{ name: string }>>> = {
-  sqlite: sql`select name from pragma_index_list('vault_object')`,
-  postgres: sql`select indexname as name from pg_indexes where schemaname = 'attestry' and tablename = 'vault_object'`,
-  sqlserver: sql`select name from sys.indexes where object_id = object_id('attestry.vault_object')`,
-};
-
 export async function missingIndexes({
   db,
-  flavour,
+  dialect,
 }: CatalogueDatabase): Promise<{ name: string; columns: string[] }[]> {
-  const { rows } = await indexNames[flavour.name].execute(db);
+  const { rows } = await dialect.listIndexes("vault_object").execute(db);
   return listingIndexes.filter(({ name }) => !rows.some((row) => row.name === name));
 }
 

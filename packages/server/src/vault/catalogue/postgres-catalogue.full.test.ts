@@ -1,8 +1,8 @@
 import { test } from "node:test";
 import { postgresForTests } from "../../../test-kit/postgres/server.ts";
+import { openIn } from "../../../test-kit/storage.ts";
 import { testCatalogue } from "../../../test-kit/vault/catalogue.contract.ts";
-import { openDatabase } from "../../db/postgres/database.ts";
-import { openPostgresCatalogue } from "./postgres-catalogue.ts";
+import { openCatalogue } from "./sql-catalogue.ts";
 
 const postgres = postgresForTests();
 
@@ -10,15 +10,5 @@ if (postgres.skip !== undefined) test("PostgreSQL: the catalogue", { skip: postg
 else
   testCatalogue("PostgreSQL", async () => {
     const url = await (await postgres.server()).createDatabase();
-    return {
-      isShared: true,
-      async open() {
-        const database = await openDatabase(url);
-        try {
-          return await openPostgresCatalogue(database);
-        } finally {
-          await database.close();
-        }
-      },
-    };
+    return { isShared: true, open: () => openIn(url, openCatalogue) };
   });

@@ -5,7 +5,7 @@
 import { Buffer } from "node:buffer";
 import { AttestryError, decodeHex, encodeHex } from "@attestry/core";
 import type { Content, CustodyRow, ObjectFacts, StoredObject, Tail, UploadRow } from "./catalogue.ts";
-import type { CustodyTable, ObjectTable, UploadTable } from "./flavours.ts";
+import type { CustodyTable, ObjectTable, UploadTable } from "./schema.ts";
 
 /** Parses an integer in any form that a driver returns. */
 export function toInteger(value: unknown): number {

@@ -1,37 +1,29 @@
 /** The catalogue's custody events in SQL, and the changes of objects that follow from them. */
 import { AttestryError, isAttestryError } from "@attestry/core";
 import type { Kysely } from "kysely";
+import { take } from "../../db/sql/dialect.ts";
+import type { Tables } from "../../db/sql/schema.ts";
 import type { Catalogue, CustodyRow, ObjectFacts, SettledEvent } from "./catalogue.ts";
-import { type CatalogueDatabase, type CatalogueTables, take } from "./flavours.ts";
 import { fromBytes, fromFacts, toBytes, toCustody, toInteger } from "./rows.ts";
-
-export interface SqlCustodyOptions extends CatalogueDatabase {
-  /**
-   * Maps an error of the driver: CONFLICT_EXISTS for an existing key, UNAVAILABLE_STORAGE, FATAL_CORRUPT. Returns our
-   * own errors unchanged.
-   */
-  translate(error: unknown): AttestryError;
-  /** Called after an object was erased, for storage that keeps copies of overwritten data. */
-  afterErasure?(): Promise<void>;
-}
+import type { CatalogueTables } from "./schema.ts";
 
 type CustodyMethods = Pick<
   Catalogue,
   "addEvent" | "withdrawEvent" | "settleEvent" | "readEvents" | "listPending" | "scanEvents"
 >;
 
-export function sqlCustody({ db, flavour, translate, afterErasure }: SqlCustodyOptions): CustodyMethods {
+export function sqlCustody({ db, dialect, transaction, purge }: Tables<CatalogueTables>): CustodyMethods {
   async function settle(objectId: string, sequence: number, entryIndex: number, after: ObjectFacts): Promise<void> {
-    await db.transaction().execute(async (transaction) => {
-      await transaction
+    await transaction(async ({ db }) => {
+      await db
         .updateTable("vault_custody")
         .set({ entry_index: entryIndex, statement: fromBytes(new Uint8Array()) })
         .where("object_id", "=", objectId)
         .where("sequence", "=", sequence)
         .where("entry_index", "is", null)
         .execute();
-      if (sequence === 0) await makeObject(transaction, after);
-      else await changeObject(transaction, sequence, after);
+      if (sequence === 0) await makeObject(db, after);
+      else await changeObject(db, sequence, after);
     });
   }
 
@@ -49,12 +41,11 @@ export function sqlCustody({ db, flavour, translate, afterErasure }: SqlCustodyO
     async settleEvent(objectId: string, sequence: number, entryIndex: number, after: ObjectFacts): Promise<void> {
       try {
         await settle(objectId, sequence, entryIndex, after);
-      } catch (cause) {
-        const error = translate(cause);
+      } catch (error) {
         if (!isAttestryError(error) || error.code !== "CONFLICT_EXISTS") throw error;
         await settle(objectId, sequence, entryIndex, after); // another process created the object meanwhile
       }
-      if (after.state === "erased") await afterErasure?.();
+      if (after.state === "erased") await purge(); // the write-ahead log would keep the page with the key
     },
 
     async readEvents(objectId: string): Promise<CustodyRow[]> {
@@ -64,14 +55,14 @@ export function sqlCustody({ db, flavour, translate, afterErasure }: SqlCustodyO
 
     async listPending(limit: number): Promise<CustodyRow[]> {
       const query = db.selectFrom("vault_custody").selectAll().where("entry_index", "is", null);
-      const rows = await take(flavour, query.orderBy("object_id").orderBy("sequence"), limit).execute();
+      const rows = await take(dialect, query.orderBy("object_id").orderBy("sequence"), limit).execute();
       return rows.filter(({ object_id }, at) => object_id !== rows[at - 1]?.object_id).map(toCustody);
     },
 
     async scanEvents(after: number, limit: number): Promise<SettledEvent[]> {
       const query = db.selectFrom("vault_custody").selectAll().where("entry_index", ">", after);
       const ordered = query.orderBy("entry_index").orderBy("object_id").orderBy("sequence");
-      const rows = await take(flavour, ordered, limit).execute();
+      const rows = await take(dialect, ordered, limit).execute();
       return rows.map((row) => ({ ...toCustody(row), entryIndex: toInteger(row.entry_index) }));
     },
   };

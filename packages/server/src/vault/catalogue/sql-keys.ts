@@ -1,12 +1,13 @@
 /** The wrapped keys of the catalogue's objects and uploads in SQL, for the rotation of key-encryption keys. */
 import { sql } from "kysely";
+import { take } from "../../db/sql/dialect.ts";
 import type { Catalogue, WrappedKey } from "./catalogue.ts";
-import { type CatalogueDatabase, take } from "./flavours.ts";
 import { fromBytes, toBytes, toInteger } from "./rows.ts";
+import type { CatalogueDatabase } from "./schema.ts";
 
 export function sqlKeys({
   db,
-  flavour,
+  dialect,
 }: CatalogueDatabase): Pick<Catalogue, "listKeys" | "countKeys" | "listWrappers" | "replaceKey"> {
   const tables = ["vault_object", "vault_upload"] as const;
   const none = sql<boolean>`wrapped_key <> ${fromBytes(new Uint8Array())}`; // an erased object has no key
@@ -19,7 +20,7 @@ export function sqlKeys({
             .where("wrapper_id", "<>", otherThan)
             .where("id", ">", after ?? "")
             .orderBy("id");
-          return take(flavour, others, limit).execute();
+          return take(dialect, others, limit).execute();
         }),
       );
       const rows = lists.flat().sort((a, b) => (a.id < b.id ? -1 : 1));

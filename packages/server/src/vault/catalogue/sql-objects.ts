@@ -1,17 +1,18 @@
 /** The catalogue's objects in SQL: reading and searching their rows. */
 import { encodeHex } from "@attestry/core";
 import { type RawBuilder, sql } from "kysely";
+import { take } from "../../db/sql/dialect.ts";
 import type { Catalogue, ObjectQuery, StoredObject } from "./catalogue.ts";
-import { type CatalogueDatabase, take } from "./flavours.ts";
 import { missingIndexes } from "./listing-indexes.ts";
 import { toObject } from "./rows.ts";
+import type { CatalogueDatabase } from "./schema.ts";
 
 export function sqlObjects({
   db,
-  flavour,
+  dialect,
 }: CatalogueDatabase): Pick<Catalogue, "readObject" | "listObjects" | "listIds" | "findObjects" | "missingIndexes"> {
   return {
-    missingIndexes: async () => (await missingIndexes({ db, flavour })).map(({ name }) => name),
+    missingIndexes: async () => (await missingIndexes({ db, dialect })).map(({ name }) => name),
 
     async readObject(id: string): Promise<StoredObject | undefined> {
       const row = await db.selectFrom("vault_object").selectAll().where("id", "=", id).executeTakeFirst();
@@ -24,7 +25,7 @@ export function sqlObjects({
         .selectAll()
         .where("id", ">", after ?? "")
         .orderBy("id");
-      return (await take(flavour, query, limit).execute()).map(toObject);
+      return (await take(dialect, query, limit).execute()).map(toObject);
     },
 
     async listIds(after: string | undefined, limit: number): Promise<string[]> {
@@ -32,8 +33,8 @@ export function sqlObjects({
       const rows = db.selectFrom("vault_object").select("id").where("id", ">", from).orderBy("id");
       const events = db.selectFrom("vault_custody").select("object_id as id").distinct().where("object_id", ">", from);
       const lists = [
-        await take(flavour, rows, limit).execute(),
-        await take(flavour, events.orderBy("id"), limit).execute(),
+        await take(dialect, rows, limit).execute(),
+        await take(dialect, events.orderBy("id"), limit).execute(),
       ];
       return [...new Set(lists.flat().map(({ id }) => id))].sort().slice(0, limit);
     },
@@ -49,14 +50,14 @@ export function sqlObjects({
       let query = db.selectFrom("vault_object").selectAll().orderBy("stored_index", "desc");
       if (contentHash !== undefined) query = query.where("content_hash", "=", encodeHex(contentHash));
       if (subject !== undefined) query = query.where("subject", "=", subject);
-      if (subject !== undefined && flavour.ignoresSpaces) query = query.where(lengthOf("subject"), "=", subject.length);
+      if (subject !== undefined && dialect.ignoresSpaces) query = query.where(lengthOf("subject"), "=", subject.length);
       // SQLite has no statistics, and would prefer the index of a frequent class. A unary plus hides that index.
-      const isHidden = flavour.name === "sqlite" && (contentHash ?? subject) !== undefined;
+      const isHidden = dialect.name === "sqlite" && (contentHash ?? subject) !== undefined;
       const column = (name: string) => (isHidden ? sql<string>`+${sql.ref(name)}` : sql.ref<string>(name));
       if (recordClass !== undefined) query = query.where(column("record_class"), "=", recordClass);
       if (state !== undefined) query = query.where(column("state"), "=", state);
       if (below !== undefined) query = query.where("stored_index", "<", below);
-      return (await take(flavour, query, limit).execute()).map(toObject);
+      return (await take(dialect, query, limit).execute()).map(toObject);
     },
   };
 }

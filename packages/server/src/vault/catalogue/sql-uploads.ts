@@ -1,9 +1,10 @@
 /** The catalogue's uploads in SQL: their rows, the lock of their writer, and the storage ids of their content. */
 import { AttestryError } from "@attestry/core";
 import { type RawBuilder, sql } from "kysely";
+import { take } from "../../db/sql/dialect.ts";
 import type { Catalogue, Content, Lock, LockedUpload, Tail, UploadRow } from "./catalogue.ts";
-import { type CatalogueDatabase, take } from "./flavours.ts";
 import { fromBytes, fromContent, fromTail, fromUpload, toUpload } from "./rows.ts";
+import type { CatalogueDatabase } from "./schema.ts";
 
 type UploadMethods = Pick<
   Catalogue,
@@ -19,7 +20,7 @@ type UploadMethods = Pick<
   | "usesStorageId"
 >;
 
-export function sqlUploads({ db, flavour }: CatalogueDatabase): UploadMethods {
+export function sqlUploads({ db, dialect }: CatalogueDatabase): UploadMethods {
   const read = async (id: string): Promise<UploadRow | undefined> => {
     const row = await db.selectFrom("vault_upload").selectAll().where("id", "=", id).executeTakeFirst();
     return row && toUpload(row);
@@ -67,7 +68,7 @@ export function sqlUploads({ db, flavour }: CatalogueDatabase): UploadMethods {
         .selectAll()
         .where("id", ">", after ?? "")
         .orderBy("id");
-      return (await take(flavour, query, limit).execute()).map(toUpload);
+      return (await take(dialect, query, limit).execute()).map(toUpload);
     },
 
     async usesStorageId(storageId: string): Promise<boolean> {

@@ -1,21 +1,8 @@
 /** The statements of the `ObjectStore` on PostgreSQL. */
 
-import { postgresSchema } from "../../db/postgres/schema.ts";
-import { openPart, type SchemaPart } from "../../db/shared/schema.ts";
 import type { ObjectSql } from "./sql-store.ts";
 
-const objectsPart: SchemaPart = {
-  name: "objects",
-  version: 1,
-  statements: [
-    'CREATE TABLE object (id text COLLATE "C" PRIMARY KEY, sealed bigint)',
-    `CREATE TABLE segment (id text COLLATE "C" REFERENCES object, idx bigint, bytes bytea NOT NULL, PRIMARY KEY (id, idx))`,
-    "ALTER TABLE segment ALTER bytes SET STORAGE EXTERNAL", // encrypted data cannot be compressed
-  ],
-};
-
 export const objectSql: ObjectSql = {
-  openTables: (database, readOnly) => openPart(database, objectsPart, postgresSchema, readOnly),
   putSegment: `
     WITH unsealed AS (SELECT 1 FROM object WHERE id = $1 AND sealed IS NULL FOR SHARE)
     INSERT INTO segment SELECT $1, $2, $3 FROM unsealed

@@ -2,19 +2,19 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { postgresForTests } from "../../../test-kit/postgres/server.ts";
 import { until } from "../../../test-kit/postgres/until.ts";
+import { openIn } from "../../../test-kit/storage.ts";
 import { createLine } from "../../../test-kit/vault/line.ts";
 import { testObjectStore } from "../../../test-kit/vault/object-store.contract.ts";
 import { randomSegment, storeObject } from "../../../test-kit/vault/segments.ts";
-import { openPostgresStorage } from "../../app/storage/postgres/storage.ts";
 import { openDatabase } from "../../db/postgres/database.ts";
 import { newObjectId, type ObjectStore } from "./object-store.ts";
+import { openObjectStore } from "./open.ts";
 
 const postgres = postgresForTests();
 const skip = { skip: postgres.skip ?? false };
 
 async function openStore(url: string): Promise<ObjectStore> {
-  const storage = await openPostgresStorage(url);
-  return storage.openObjects().finally(() => storage.close());
+  return openIn(url, openObjectStore);
 }
 
 testObjectStore(

@@ -18,8 +18,6 @@ import {
 
 /** The SQL that differs by kind of database. */
 export interface ObjectSql {
-  /** Checks that the tables exist, or creates them. @throws NOT_FOUND when `readOnly`, FATAL_VERSION, USAGE */
-  openTables(database: Database, readOnly: boolean): Promise<void>;
   /**
    * Id, index, bytes → a row if it was written: the object exists and is not complete. It cannot be completed
    * meanwhile.
@@ -51,9 +49,8 @@ export interface ObjectSql {
   readonly countAll: string;
 }
 
-/** A store on a database, which it closes. @throws FATAL_VERSION, USAGE, UNAVAILABLE_STORAGE, NOT_FOUND when `readOnly` */
-export async function openSharedObjects(database: Database, sql: ObjectSql, readOnly: boolean): Promise<ObjectStore> {
-  await sql.openTables(database, readOnly);
+/** A store on a database, which it closes. Its tables must exist. */
+export function sharedObjects(database: Database, sql: ObjectSql): ObjectStore {
   return {
     writesAtOnce: 6, // leaves some of the connections to others
     async writeSegment(id: string, index: number, segment: Uint8Array): Promise<void> {

@@ -3,19 +3,7 @@
  * outside the row's page.
  */
 
-import { openPart, type SchemaPart } from "../../db/shared/schema.ts";
-import { binary, sqlServerSchema } from "../../db/sqlserver/schema.ts";
 import type { ObjectSql } from "./sql-store.ts";
-
-export const objectsPart: SchemaPart = {
-  name: "objects",
-  version: 1,
-  statements: [
-    `CREATE TABLE attestry.object (id nvarchar(64) ${binary} NOT NULL PRIMARY KEY, sealed bigint)`,
-    `CREATE TABLE attestry.segment (id nvarchar(64) ${binary} NOT NULL REFERENCES attestry.object (id), idx bigint NOT NULL,
-      bytes varbinary(max) NOT NULL, PRIMARY KEY (id, idx))`,
-  ],
-};
 
 /**
  * REPEATABLEREAD keeps the object's row locked, shared with other writers, until the segment is written. UPDLOCK and
@@ -35,7 +23,6 @@ const putSegment = `
   SELECT @open WHERE @open = 1`;
 
 export const objectSql: ObjectSql = {
-  openTables: (database, readOnly) => openPart(database, objectsPart, sqlServerSchema, readOnly),
   putSegment,
   addObject: `INSERT INTO attestry.object (id)
     SELECT @1 WHERE NOT EXISTS (SELECT 1 FROM attestry.object WITH (UPDLOCK, SERIALIZABLE) WHERE id = @1)`,

@@ -60,7 +60,7 @@ export async function auditWitness({ folder, keys, witness }: DataFolder): Promi
   const copy = held.adopt(mkdtempSync(join(tmpdir(), "attestry-audit-")), (path) => rmSync(path, { recursive: true }));
   copyDatabase(witness, join(copy, file));
   const later = marks && (await readWitnessMark(folder, own[0]));
-  const damage = checkFile(copy, { file, tables: ["heads"] });
+  const damage = await checkFile(copy, { file, tables: ["heads"] });
   found.push(...damage);
   if (damage.some(({ problem }) => problem !== "extra")) return result;
   try {

@@ -4,44 +4,61 @@ import { join } from "node:path";
 import { DatabaseSync, type SQLInputValue } from "node:sqlite";
 import { AttestryError } from "@attestry/core";
 import type { Row } from "../../../db/shared/database.ts";
-import { openDatabase } from "../../../db/sqlite/database.ts";
+import { prepareTables } from "../../../db/shared/tables.ts";
+import { versionsTable } from "../../../db/sql/kysely.ts";
+import { checkVersion } from "../../../db/sql/migrate.ts";
+import type { Schema } from "../../../db/sql/schema.ts";
+import { openSqliteTables } from "../../../db/sqlite/tables.ts";
+import { openSharedDatabase, storageOf } from "../../../db/storage.ts";
 import { dataFolder } from "../../../folder/data-folder.ts";
-import { openStorage } from "../../storage/open.ts";
+import { hasLog } from "../../../log/store/open.ts";
+import { openCatalogue } from "../../../vault/catalogue/sql-catalogue.ts";
+import { sharedSchemas } from "../../schemas.ts";
 import { openSession, type Session } from "./session.ts";
 import { insertRows, mostRows, quoted, selectPage } from "./statements.ts";
-import { movedFiles, ownTables, type Table, tablesOf, unknownTable } from "./tables.ts";
+import { moved, movedFiles, type Table, tablesOf, unknownTable } from "./tables.ts";
 
-/** Creates the tables beside the log, or migrates them to this version. */
-async function openTables(folder: string, database?: string): Promise<void> {
+/** Creates the tables in an empty database. @throws CONFLICT_EXISTS when it has a log; as `openSharedDatabase` */
+export async function prepareDatabase(folder: string, url: string): Promise<void> {
   await using opened = new AsyncDisposableStack();
-  const storage = opened.adopt(await openStorage(dataFolder(folder), database), (one) => one.close());
-  if (storage.isShared && (await storage.hasLog()))
+  const database = opened.adopt(await openSharedDatabase(url), (one) => one.close());
+  const storage = storageOf(dataFolder(folder), database);
+  if (await hasLog(storage))
     throw new AttestryError("CONFLICT_EXISTS", "The database has a log already. Restore into an empty one.");
-  for (const open of [storage.openIssuers, storage.openRegisters, storage.openCatalogue]) await (await open()).close();
+  for (const [, schema] of moved) await prepareTables(database, schema);
+  await (await openCatalogue(storage)).close(); // adds the indexes that no version requires
 }
 
-/** Creates the tables in an empty database. @throws CONFLICT_EXISTS when it has a log; as `openStorage` */
-export function prepareDatabase(folder: string, database: string): Promise<void> {
-  return openTables(folder, database);
-}
-
-/** Writes what the session reads into new embedded files. @throws FATAL_VERSION when a table would be left out */
+/**
+ * Writes what the session reads into new embedded files, each of the version that the database has.
+ * @throws FATAL_VERSION when a table would be left out
+ */
 export async function exportTables(session: Session, folder: string): Promise<void> {
-  openDatabase(folder, { origin: "", readOnly: false }).close();
-  await openTables(folder);
   const listed = await session.run({ text: session.dialect.listTables, values: [] });
-  const left = new Set(listed.map(([name]) => String(name)));
-  for (const file of movedFiles) {
+  const names = listed.map(([name]) => String(name));
+  const known = sharedSchemas.flatMap(({ tables }) =>
+    Object.entries(tables).map(([name, one]) => one.sharedName ?? name),
+  );
+  for (const name of names)
+    if (name !== versionsTable && !known.includes(name)) throw unknownTable("the database", name);
+  for (const [file, schema] of moved) {
+    const version = await versionIn(session, schema, names);
+    await (await openSqliteTables(join(folder, file), schema, { version })).close();
     using db = new DatabaseSync(join(folder, file));
     db.exec("PRAGMA journal_mode = MEMORY; PRAGMA synchronous = OFF; BEGIN");
-    // The copied rows already include what triggers would write.
-    const triggers = db.prepare("SELECT name, sql FROM sqlite_schema WHERE type = 'trigger'").all();
-    for (const { name } of triggers) db.exec(`DROP TRIGGER ${name}`);
-    for (const table of tablesOf(file, db)) if (left.delete(table.shared.name)) await exportTable(session, table, db);
-    for (const { sql } of triggers) db.exec(String(sql));
+    for (const table of tablesOf(file, schema, db))
+      if (names.includes(table.shared.name)) await exportTable(session, table, db);
     db.exec("COMMIT; PRAGMA journal_mode = WAL");
   }
-  for (const name of left) if (!ownTables.includes(name)) throw unknownTable("the database", name);
+}
+
+/** Undefined if the database lacks the schema. @param tables those of the database @throws FATAL_VERSION */
+async function versionIn(session: Session, schema: Schema, tables: readonly string[]): Promise<number | undefined> {
+  const { name, versionTable } = schema;
+  const from = versionTable === undefined ? `${versionsTable} WHERE name = '${name}'` : versionTable;
+  if (!tables.includes(versionTable ?? versionsTable)) return undefined;
+  const [row] = await session.run({ text: `SELECT version FROM attestry.${from}`, values: [] });
+  return row && checkVersion(schema, Number(row[0]));
 }
 
 async function exportTable(session: Session, { embedded, shared, toEmbedded }: Table, db: DatabaseSync): Promise<void> {
@@ -56,12 +73,12 @@ async function exportTable(session: Session, { embedded, shared, toEmbedded }: T
 
 /** Moves a folder's embedded files into a prepared database, in one transaction. */
 export async function importTables(folder: string, database: string): Promise<void> {
-  await openTables(folder);
+  for (const [file, schema] of moved) await (await openSqliteTables(join(folder, file), schema)).close();
   await using session = await openSession(database);
   await session.beginWriting();
-  for (const file of movedFiles) {
+  for (const [file, schema] of moved) {
     using db = new DatabaseSync(join(folder, file), { readOnly: true });
-    for (const table of tablesOf(file, db)) await importTable(session, table, db);
+    for (const table of tablesOf(file, schema, db)) await importTable(session, table, db);
   }
   await session.commit();
   for (const file of movedFiles)

@@ -1,14 +1,16 @@
-/** Maps embedded tables to the tables of a shared database, including the columns that differ. */
+/** Maps the tables of a SQLite file to those of a shared database, as their schema declares it. */
 import type { DatabaseSync } from "node:sqlite";
 import { AttestryError } from "@attestry/core";
-import { registerTables } from "../../../registers/shared/schema.ts";
+import type { Schema, TableFacts } from "../../../db/sql/schema.ts";
+import { sharedSchemas } from "../../schemas.ts";
 import type { Shape } from "./statements.ts";
 
-/** The files that a shared database replaces. */
-export const movedFiles: readonly string[] = ["log.db", "issuers.db", "vault.db", "registers.db"];
+/** The files that a shared database replaces, with their schemas. */
+export const moved: readonly (readonly [file: string, schema: Schema])[] = sharedSchemas.flatMap((schema) =>
+  schema.file === undefined ? [] : [[schema.file.name, schema] as const],
+);
 
-/** Versions and locks, which each storage keeps for itself; and stored records, which are copied one by one. */
-export const ownTables: readonly string[] = ["part", "vault_schema", "register_turn", "object", "segment"];
+export const movedFiles: readonly string[] = moved.map(([file]) => file);
 
 export interface Table {
   readonly embedded: Shape;
@@ -22,55 +24,36 @@ export interface Table {
   readonly isNumbered: boolean;
 }
 
-/** Columns that only a shared database has. */
-const derived: Readonly<Record<string, Table["toShared"]>> = {
-  log: { size: "(SELECT max(size) FROM head)" },
-  register_record: { since: "state ->> 'since'" },
-};
-
-/** @throws FATAL_VERSION for a table that a shared database has no counterpart of */
-export function tablesOf(file: string, db: DatabaseSync): Table[] {
+/** The tables to copy. @throws FATAL_VERSION for a table that the schema does not declare */
+export function tablesOf(file: string, schema: Schema, db: DatabaseSync): Table[] {
   const names = (query: string, ...values: string[]): string[] =>
     db
       .prepare(query)
       .all(...values)
       .map((row) => String(row["name"]));
-  const all = names("SELECT name FROM sqlite_schema WHERE type = 'table' AND name NOT GLOB 'sqlite_*'");
-  return all
-    .filter((name) => !ownTables.includes(name))
-    .map((name) => {
-      const columns = names("SELECT name FROM pragma_table_info(?)", name);
-      const key = names("SELECT name FROM pragma_table_info(?) WHERE pk > 0 ORDER BY pk", name);
-      if (![name, ...columns].every((one) => /^\w+$/.test(one))) throw unknownTable(file, name);
-      return pair({ name, columns, key }, sharedName(file, name));
-    });
+  return names("SELECT name FROM sqlite_schema WHERE type = 'table' AND name NOT GLOB 'sqlite_*'").flatMap((name) => {
+    const facts = Object.hasOwn(schema.tables, name) ? schema.tables[name] : undefined;
+    const columns = names("SELECT name FROM pragma_table_info(?)", name);
+    const key = names("SELECT name FROM pragma_table_info(?) WHERE pk > 0 ORDER BY pk", name);
+    if (facts === undefined || !columns.every((column) => /^\w+$/.test(column))) throw unknownTable(file, name);
+    return facts.isNotCopied ? [] : [pair({ name, columns, key }, facts)];
+  });
 }
 
-function pair(embedded: Shape, name: string): Table {
-  const { columns, key } = embedded;
-  const renamed = (column: string): string => (column === "text" ? "content" : column);
-  const isNumbered = name === "issuer";
-  // Bytes are never null in a shared database.
+function pair(embedded: Shape, facts: TableFacts): Table {
+  const { name, columns, key } = embedded;
+  const { sharedName = name, sharedColumns = {}, sharedOnly, emptyForNull = [], isNumbered = false } = facts;
+  const renamed = (column: string): string => sharedColumns[column] ?? column;
   const written = columns
     .filter((column) => !(isNumbered && key.includes(column)))
-    .map((column) => [renamed(column), column === "look_up" ? "ifnull(look_up, x'')" : `"${column}"`]);
+    .map((column) => [renamed(column), emptyForNull.includes(column) ? `ifnull("${column}", x'')` : `"${column}"`]);
   return {
     embedded,
-    shared: { name, columns: columns.map(renamed), key },
-    toShared: { ...Object.fromEntries(written), ...derived[name] },
-    toEmbedded: columns.map((column) => (column === "look_up" ? "nullif(?, x'')" : "?")),
+    shared: { name: sharedName, columns: columns.map(renamed), key: key.map(renamed) },
+    toShared: { ...Object.fromEntries(written), ...sharedOnly },
+    toEmbedded: columns.map((column) => (emptyForNull.includes(column) ? "nullif(?, x'')" : "?")),
     isNumbered,
   };
-}
-
-/** Shared tables have their names in the singular. */
-function sharedName(file: string, name: string): string {
-  if (file === "issuers.db") return name.replace(/s$/, "");
-  if (file !== "registers.db") return name;
-  const forms = [name, name.replace(/s$/, ""), name.replace(/es$/, ""), name.replace(/ies$/, "y")];
-  const found = registerTables.find((table) => forms.some((form) => table === `register_${form}`));
-  if (found === undefined) throw unknownTable(file, name);
-  return found;
 }
 
 export function unknownTable(database: string, name: string): AttestryError {

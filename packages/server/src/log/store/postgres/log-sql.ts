@@ -5,33 +5,10 @@
 import type { AttestryError } from "@attestry/core";
 import { bigintArray, byteaArray } from "../../../db/postgres/arrays.ts";
 import { isUncertain } from "../../../db/postgres/errors.ts";
-import { postgresSchema } from "../../../db/postgres/schema.ts";
-import { endTurn, takeTurn } from "../../../db/postgres/turn.ts";
-import { openPart, type SchemaPart } from "../../../db/shared/schema.ts";
+import { sessionLock } from "../../../db/shared/lock.ts";
 import { type Batch, entriesPerRun, splitKeys } from "../log-store.ts";
 import { headColumns } from "../rows.ts";
-import type { LogSql } from "../shared/log-sql.ts";
-
-/** The log's tables: as in the embedded store, and in `log` what several writers need. */
-const logPart: SchemaPart = {
-  name: "log",
-  version: 1,
-  statements: [
-    `CREATE TABLE log (id bigint PRIMARY KEY CHECK (id = 1), origin text NOT NULL, size bigint, note bytea,
-      fence bigint NOT NULL DEFAULT 0)`,
-    "CREATE TABLE entry (idx bigint PRIMARY KEY, entry bytea NOT NULL)",
-    "CREATE TABLE tile (level bigint, idx bigint, hashes bytea NOT NULL, PRIMARY KEY (level, idx))",
-    // Signatures and hashes cannot be compressed.
-    "ALTER TABLE entry ALTER entry SET STORAGE EXTERNAL",
-    "ALTER TABLE tile ALTER hashes SET STORAGE EXTERNAL",
-    "CREATE TABLE seen (issued_at bigint, leaf_hash bytea, idx bigint NOT NULL, PRIMARY KEY (issued_at, leaf_hash))",
-    "CREATE TABLE look_up (run bigint, key bytea, idx bigint, PRIMARY KEY (run, key, idx))",
-    `CREATE TABLE head (size bigint PRIMARY KEY, root_hash bytea NOT NULL, time bigint NOT NULL,
-      note_signature bytea NOT NULL, receipt_signature bytea NOT NULL, previous_size bigint NOT NULL)`,
-    "CREATE INDEX head_by_time ON head (time)",
-    "CREATE TABLE cosigned (size bigint PRIMARY KEY, note bytea NOT NULL)",
-  ],
-};
+import { type LogSql, logLock } from "../shared/log-sql.ts";
 
 const putBatch = `
   WITH moved AS (
@@ -80,14 +57,12 @@ const probe = (direction: "" | "DESC"): string => `
     SELECT idx FROM look_up WHERE look_up.run = runs.run AND key = $3 AND idx >= $4 AND idx < $5 ORDER BY idx ${direction} LIMIT $6
   ) AS found ORDER BY idx ${direction} LIMIT $6`;
 
-const lockKey = 0x4174_7375; // distinct from the schema's lock
 const head = `SELECT ${headColumns} FROM head`;
 /** Both tables have a column `size`. */
 const headOfTable = headColumns.replaceAll(/\w+/g, "head.$&");
 const readHead = `SELECT ${headOfTable}, note, log.size FROM head, log ORDER BY head.size DESC LIMIT 1`;
 
 export const logSql: LogSql = {
-  openTables: (database, readOnly) => openPart(database, logPart, postgresSchema, readOnly),
   readOrigin: "SELECT origin FROM log",
   addLog: "INSERT INTO log (id, origin) VALUES (1, $1) ON CONFLICT DO NOTHING",
   putBatch: (batch, fence) => ({ text: putBatch, values: batchValues(batch, fence) }),
@@ -95,8 +70,7 @@ export const logSql: LogSql = {
   readState: "SELECT fence, size, (SELECT max(size) FROM head) FROM log",
   isUncertain: (error: AttestryError) => isUncertain(error),
 
-  takeTurn: (session) => takeTurn(session, lockKey),
-  endTurn: (session) => endTurn(session, lockKey),
+  lock: sessionLock("postgres", logLock),
   readTime: "SELECT floor(extract(epoch FROM clock_timestamp()))::bigint",
   tryWrite: "UPDATE log SET fence = fence",
   readSize: "SELECT size FROM log",

@@ -13,8 +13,8 @@ import {
 import { createLateLine } from "../../../../test-kit/postgres/late-line.ts";
 import { postgresForTests, type TestPostgres } from "../../../../test-kit/postgres/server.ts";
 import { until } from "../../../../test-kit/postgres/until.ts";
+import { openLogAt } from "../../../../test-kit/storage.ts";
 import { createLine } from "../../../../test-kit/vault/line.ts";
-import { openPostgresStorage } from "../../../app/storage/postgres/storage.ts";
 import { openDatabase } from "../../../db/postgres/database.ts";
 import type { Sequenced, Sequencer } from "../../sequencer.ts";
 import type { AdmittedEntry, LogStore } from "../log-store.ts";
@@ -23,9 +23,8 @@ import type { SharedLogOptions } from "../shared/log-store.ts";
 const postgres = postgresForTests();
 const skip = { skip: postgres.skip ?? false };
 
-async function openStore(url: string, { folder, ...options }: SharedLogOptions = { origin }): Promise<LogStore> {
-  const storage = await openPostgresStorage(url, folder);
-  return storage.openLog(options).finally(() => storage.close());
+function openStore(url: string, options: SharedLogOptions = { origin }): Promise<LogStore> {
+  return openLogAt(url, options);
 }
 
 testLogStore(

@@ -17,12 +17,12 @@ import type { LogSql } from "./log-sql.ts";
 export function createTurns(database: Database, sql: LogSql): SharedLog["inTurn"] {
   return (write) =>
     database.session(async (session) => {
-      const isTaken = await sql.takeTurn(session);
+      const isTaken = await sql.lock.take(session);
       const size = await readSize(session, sql);
       try {
         return await write(size);
       } finally {
-        if (isTaken) await sql.endTurn(session).catch(() => {});
+        if (isTaken) await sql.lock.release(session).catch(() => {});
       }
     });
 }
@@ -30,7 +30,7 @@ export function createTurns(database: Database, sql: LogSql): SharedLog["inTurn"
 /** A write within a turn, as for a batch, that does not wait for hanging processes. */
 export async function tryWrite(database: Database, sql: LogSql): Promise<void> {
   await database.session(async (session) => {
-    if (!(await sql.takeTurn(session))) {
+    if (!(await sql.lock.take(session))) {
       throw new AttestryError(
         "UNAVAILABLE_STORAGE",
         "A connection to the database holds the turn to write, and does not respond.",
@@ -40,7 +40,7 @@ export async function tryWrite(database: Database, sql: LogSql): Promise<void> {
       await readSize(session, sql);
       await database.query(sql.tryWrite);
     } finally {
-      await sql.endTurn(session).catch(() => {});
+      await sql.lock.release(session).catch(() => {});
     }
   });
 }

@@ -1,13 +1,13 @@
 /** The SQL of the log's store that differs by kind of database. Columns and values are in the order given here. */
 import type { AttestryError } from "@attestry/core";
-import type { Database, Querier, Statement } from "../../../db/shared/database.ts";
+import type { Statement } from "../../../db/shared/database.ts";
+import type { LockName, SessionLock } from "../../../db/shared/lock.ts";
 import type { AdmittedEntry, Batch } from "../log-store.ts";
 import type { KeyValue, ScannedTable } from "../rows.ts";
 
-export interface LogSql {
-  /** Checks that the tables exist, or creates them. @throws NOT_FOUND when `readOnly`, FATAL_VERSION, USAGE */
-  openTables(database: Database, readOnly: boolean): Promise<void>;
+export const logLock: LockName = { postgres: 0x4174_7375, sqlserver: "attestry.turn" };
 
+export interface LogSql {
   /** The origin; no row without a log. */
   readonly readOrigin: string;
   /** Creates the log: origin. Does nothing if there is one. */
@@ -25,9 +25,8 @@ export interface LogSql {
   /** Whether a statement may have been carried out although it failed, or may still be. */
   isUncertain(error: AttestryError): boolean;
 
-  /** Waits some seconds for the session's turn to write. Returns whether it has it. */
-  takeTurn(session: Querier): Promise<boolean>;
-  endTurn(session: Querier): Promise<unknown>;
+  /** Held by the notary that writes. */
+  readonly lock: SessionLock;
   /** Writes the log's row without changing it. */
   readonly tryWrite: string;
   /** The log's size; negative when entries were lost. */

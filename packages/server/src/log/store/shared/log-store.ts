@@ -1,8 +1,8 @@
 /** The `LogStore` driver for databases where several processes share one log. */
 import { AttestryError } from "@attestry/core";
-import type { LogOptions } from "../../../app/storage/storage.ts";
 import type { Database, Row } from "../../../db/shared/database.ts";
 import { findRegression, type HighWaterMark, openHighWaterMark, readHighWaterMark } from "../high-water.ts";
+import type { LogOptions } from "../log-store.ts";
 import {
   type Batch,
   type CurrentHead,
@@ -23,20 +23,10 @@ export interface SharedLogOptions extends LogOptions {
 }
 
 /**
- * Whether the database has a log. Creates the tables if there are none. @throws FATAL_VERSION, USAGE,
- * UNAVAILABLE_STORAGE
- */
-export async function hasSharedLog(database: Database, sql: LogSql): Promise<boolean> {
-  await sql.openTables(database, false);
-  return (await database.read(sql.readOrigin)).length > 0;
-}
-
-/**
  * Opens or creates the log of a database, which it closes; read-only access needs SELECT only. @throws as
- * `Storage.openLog`
+ * `openLogStore`
  */
 export async function openSharedLog(database: Database, sql: LogSql, options: SharedLogOptions): Promise<LogStore> {
-  await sql.openTables(database, options.readOnly ?? false);
   const origin = await openLog(database, sql, options);
   const mark = options.folder === undefined ? undefined : readHighWaterMark(options.folder);
   const regression = await regressionOf(database, sql, mark);

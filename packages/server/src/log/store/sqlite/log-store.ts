@@ -4,11 +4,12 @@
  */
 import type { DatabaseSync } from "node:sqlite";
 import { AttestryError } from "@attestry/core";
-import { confineToReading, readTogether } from "../../../db/sqlite/connection.ts";
-import { lockFolder, openDatabase, translate } from "../../../db/sqlite/database.ts";
+import { lockFolder, translate } from "../../../db/sqlite/database.ts";
 import { findRegression, openHighWaterMark, readHighWaterMark } from "../high-water.ts";
 import { type AdmittedEntry, type CurrentHead, entriesPerRun, type LogStore, type LookUpRange } from "../log-store.ts";
 import { headColumns, optional, toBytes, toCosigned, toHead, toInteger } from "../rows.ts";
+import { confineToReading, readTogether } from "./connection.ts";
+import { openDatabase } from "./database.ts";
 import { prepareScans, type Query } from "./rows.ts";
 import { createSqliteWriter, type SqliteWriter, writerThread } from "./writer.ts";
 

@@ -4,11 +4,11 @@
  */
 import type { SQLInputValue } from "node:sqlite";
 import { parentPort, workerData } from "node:worker_threads";
-import { connect, transaction } from "../../../db/sqlite/connection.ts";
-import { prepareInsertRows } from "../../../db/sqlite/insert-rows.ts";
-import { openWriteAhead } from "../../../db/sqlite/write-ahead.ts";
 import { type AdmittedEntry, type Batch, entriesPerRun, splitKeys } from "../log-store.ts";
 import { unpackBatch, type WriterAnswer, type WriterOrder } from "./batch.ts";
+import { connect, transaction } from "./connection.ts";
+import { prepareInsertRows } from "./insert-rows.ts";
+import { openWriteAhead } from "./write-ahead.ts";
 
 type Writing = ReturnType<typeof openWriting>;
 

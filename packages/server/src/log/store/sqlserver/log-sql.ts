@@ -5,37 +5,13 @@
  */
 
 import { encodeHex } from "@attestry/core";
-import { openPart, type SchemaPart } from "../../../db/shared/schema.ts";
+import { sessionLock } from "../../../db/shared/lock.ts";
 import type { List, SqlValue } from "../../../db/sqlserver/driver.ts";
 import { isUncertain } from "../../../db/sqlserver/errors.ts";
-import { sqlServerSchema } from "../../../db/sqlserver/schema.ts";
-import { type TurnSql, turnSql } from "../../../db/sqlserver/turn.ts";
 import { type Batch, entriesPerRun, splitKeys } from "../log-store.ts";
 import { headColumns, type KeyValue } from "../rows.ts";
-import type { LogSql } from "../shared/log-sql.ts";
+import { type LogSql, logLock } from "../shared/log-sql.ts";
 import { maxProbed } from "../shared/log-store.ts";
-
-/** The log's tables: as in the embedded store, and in `log` what several writers need. */
-export const logPart: SchemaPart = {
-  name: "log",
-  version: 1,
-  statements: [
-    "CREATE TYPE attestry.list AS TABLE (a bigint NOT NULL, b bigint NOT NULL, bytes varbinary(max) NOT NULL)",
-    `CREATE TABLE attestry.log (id bigint NOT NULL PRIMARY KEY CHECK (id = 1), origin nvarchar(max) NOT NULL, size bigint,
-      note varbinary(max), fence bigint NOT NULL DEFAULT 0)`,
-    "CREATE TABLE attestry.entry (idx bigint NOT NULL PRIMARY KEY, entry varbinary(max) NOT NULL)",
-    `CREATE TABLE attestry.tile (level bigint NOT NULL, idx bigint NOT NULL, hashes varbinary(max) NOT NULL,
-      PRIMARY KEY (level, idx))`,
-    `CREATE TABLE attestry.seen (issued_at bigint NOT NULL, leaf_hash varbinary(32) NOT NULL, idx bigint NOT NULL,
-      PRIMARY KEY (issued_at, leaf_hash))`,
-    `CREATE TABLE attestry.look_up (run bigint NOT NULL, "key" varbinary(8) NOT NULL, idx bigint NOT NULL,
-      PRIMARY KEY (run, "key", idx))`,
-    `CREATE TABLE attestry.head (size bigint NOT NULL PRIMARY KEY, root_hash varbinary(32) NOT NULL, time bigint NOT NULL,
-      note_signature varbinary(64) NOT NULL, receipt_signature varbinary(64) NOT NULL, previous_size bigint NOT NULL)`,
-    "CREATE INDEX head_by_time ON attestry.head (time)",
-    "CREATE TABLE attestry.cosigned (size bigint NOT NULL PRIMARY KEY, note varbinary(max) NOT NULL)",
-  ],
-};
 
 /**
  * Tables: @9 position, time of issue, leaf hash; @10 position, 0, entry; @11 index, 0, key; @12 level, index, hashes.
@@ -121,8 +97,6 @@ const putCosigned = `
   IF @@ROWCOUNT = 0 INSERT INTO attestry.cosigned (size, note) VALUES (@1, @2);
   COMMIT TRANSACTION`;
 
-export const turn: TurnSql = turnSql("attestry.turn");
-
 /**
  * The rows after a key of several columns: T-SQL cannot compare rows. The condition on the first column lets the server
  * use the index.
@@ -140,7 +114,6 @@ function alternatives(columns: readonly string[]): string[] {
 }
 
 export const logSql: LogSql = {
-  openTables: (database, readOnly) => openPart(database, logPart, sqlServerSchema, readOnly),
   readOrigin: "SELECT origin FROM attestry.log",
   addLog: `INSERT INTO attestry.log (id, origin)
     SELECT 1, @1 WHERE NOT EXISTS (SELECT 1 FROM attestry.log WITH (UPDLOCK, SERIALIZABLE) WHERE id = 1)`,
@@ -149,8 +122,7 @@ export const logSql: LogSql = {
   readState,
   isUncertain,
 
-  takeTurn: turn.take,
-  endTurn: turn.end,
+  lock: sessionLock("sqlserver", logLock),
   readTime: "SELECT DATEDIFF_BIG(second, '1970-01-01', SYSUTCDATETIME())",
   tryWrite: `BEGIN TRANSACTION;${writeNothingNew} COMMIT TRANSACTION`,
   readSize: "SELECT size FROM attestry.log",

@@ -1,0 +1,83 @@
+/** The tables of `access.db`, which every notary has in its own data folder. */
+import type { Generated } from "kysely";
+import type { Migrator, Schema } from "../db/sql/schema.ts";
+
+export interface AccessTables {
+  credentials: {
+    place: Generated<number>;
+    id: string;
+    kind: string;
+    key: string;
+    name: string;
+    roles: string;
+    added_at: number;
+    expires_at: number | null;
+    last_used_at: number | null;
+    revoked_at: number | null;
+  };
+  sessions: { key: string; name: string; roles: string; provider: string | null; started_at: number; seen_at: number };
+  actions: { sequence: Generated<number>; event: Uint8Array; entry_index: number | null };
+  invitations: { key: string; name: string; by: string; kind: string; expires_at: number };
+}
+
+async function createTables({ createTable, createIndex }: Migrator): Promise<void> {
+  await createTable("credentials", {
+    columns: {
+      place: "integer",
+      id: "id",
+      kind: "id",
+      key: "name",
+      name: "name",
+      roles: "text",
+      added_at: "integer",
+      "expires_at?": "integer",
+      "last_used_at?": "integer",
+      "revoked_at?": "integer",
+    },
+    key: ["place"],
+    checks: ["kind in ('token', 'certificate')"],
+  });
+  const [isUnique, inForce] = [true, "revoked_at is null"];
+  await createIndex("credentials", ["id"], { isUnique });
+  await createIndex("credentials", ["kind", "key"], {
+    name: "credentials_by_key",
+    isUnique,
+    where: `${inForce} or kind = 'token'`,
+  });
+  await createIndex("credentials", ["name"], { isUnique, where: inForce });
+  await createTable("sessions", {
+    columns: {
+      key: "name",
+      name: "text",
+      roles: "text",
+      "provider?": "text",
+      started_at: "integer",
+      seen_at: "integer",
+    },
+    key: ["key"],
+    isCompact: true,
+  });
+  await createTable("actions", { columns: { sequence: "serial", event: "bytes", "entry_index?": "integer" } });
+}
+
+/** Some files of version 1 have this table already. */
+async function addInvitations({ hasTable, createTable }: Migrator): Promise<void> {
+  if (await hasTable("invitations")) return;
+  await createTable("invitations", {
+    columns: { key: "name", name: "name", by: "text", kind: "id", expires_at: "integer" },
+    key: ["key"],
+    isCompact: true,
+  });
+}
+
+const may = ["UPDATE", "DELETE"] as const;
+
+export const accessSchema: Schema<AccessTables> = {
+  name: "access",
+  title: "The access store",
+  conflict: "The name or certificate is in use.",
+  file: { name: "access.db" },
+  isLocal: true,
+  tables: { credentials: { may: ["UPDATE"] }, sessions: { may }, actions: { may }, invitations: { may } },
+  migrations: [{ up: createTables }, { up: addInvitations }],
+};

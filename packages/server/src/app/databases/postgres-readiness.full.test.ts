@@ -1,0 +1,58 @@
+/** What `/readyz` says of a notary whose database lets nobody write. */
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { startTestServer } from "../../../test-kit/notary.ts";
+import { createLateLine } from "../../../test-kit/postgres/late-line.ts";
+import { postgresForTests } from "../../../test-kit/postgres/server.ts";
+import { until } from "../../../test-kit/postgres/until.ts";
+import { openDatabase } from "../../db/postgres/database.ts";
+
+const postgres = postgresForTests();
+
+test("a notary is not ready while its database is silent, its lock is held or its log is refused", {
+  skip: postgres.skip ?? false,
+}, async (t) => {
+  const server = await postgres.server();
+  const direct = await server.createDatabase();
+  const line = await createLateLine(server.port);
+  t.after(() => line.close());
+  const notary = await startTestServer(t, { database: direct.replace(`:${server.port}/`, `:${line.port}/`) });
+  const untilStatus = async (status: number): Promise<string> => {
+    for (;;) {
+      const begun = performance.now();
+      const response = await notary.fetch("/readyz");
+      const text = await response.text();
+      assert.ok(performance.now() - begun < 6000, "it takes two seconds at most");
+      if (response.status === status) return text;
+      assert.ok([200, 503].includes(response.status), text);
+    }
+  };
+  await untilStatus(200);
+  assert.match(await (await notary.fetch("/v1/registers")).text(), /"registers":\[/);
+
+  line.hold(Number.POSITIVE_INFINITY); // what goes to the server does not arrive
+  assert.match(await untilStatus(503), /has not answered for 2 seconds/);
+  await line.deliver();
+  await untilStatus(200);
+
+  const other = await openDatabase(direct);
+  t.after(() => other.close());
+  const held = Promise.withResolvers<void>();
+  let isHeld = false;
+  const holding = other.session(async (session) => {
+    await session.query("SELECT pg_advisory_lock($1)", [0x4174_7375]);
+    isHeld = true;
+    await held.promise;
+    await session.query("SELECT pg_advisory_unlock($1)", [0x4174_7375]);
+  });
+  await until(() => isHeld);
+  await untilStatus(503);
+  held.resolve();
+  await holding;
+  await untilStatus(200);
+
+  await server.sql(direct, "UPDATE attestry.log SET size = -9");
+  assert.match(await untilStatus(503), /FATAL_CORRUPT/);
+  await server.sql(direct, "UPDATE attestry.log SET size = (SELECT MAX(size) FROM attestry.head)");
+  await untilStatus(200);
+});

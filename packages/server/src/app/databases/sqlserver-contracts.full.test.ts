@@ -1,0 +1,89 @@
+/**
+ * What every driver must do, done against a real server when there is one: `ATTESTRY_TEST_SQLSERVER=… npm test --
+ * packages/server/src/app/databases/sqlserver-contracts.full.test.ts`. All in one file, since its tests have one database and take turns.
+ */
+import { test } from "node:test";
+import { testIssuerStore } from "../../../test-kit/issuers/issuer-store.contract.ts";
+import { testLogStore } from "../../../test-kit/log/log-store.contract.ts";
+import { origin } from "../../../test-kit/log/sample-log.ts";
+import { testNotaries } from "../../../test-kit/notary.contract.ts";
+import { testSharedRegisters } from "../../../test-kit/registers/notaries.contract.ts";
+import { testRegisterStore } from "../../../test-kit/registers/store.contract.ts";
+import { sqlServerForTests } from "../../../test-kit/sqlserver/server.ts";
+import { openIn, openLogAt } from "../../../test-kit/storage.ts";
+import { testCatalogue } from "../../../test-kit/vault/catalogue.contract.ts";
+import { createLine } from "../../../test-kit/vault/line.ts";
+import { testObjectStore } from "../../../test-kit/vault/object-store.contract.ts";
+import { testTampering } from "../../../test-kit/vault/tampering.contract.ts";
+import { sharedTables } from "../../db/shared/tables.ts";
+import { openDatabase } from "../../db/sqlserver/database.ts";
+import { openIssuerStore } from "../../log/issuers/sql-store.ts";
+import { openRegisterStore } from "../../registers/store.ts";
+import { catalogueSchema } from "../../vault/catalogue/schema.ts";
+import { openCatalogue } from "../../vault/catalogue/sql-catalogue.ts";
+import { openObjectStore } from "../../vault/objects/open.ts";
+
+const { skip, port, emptyDatabase, sql } = sqlServerForTests();
+const name = "SQL Server";
+
+testLogStore(
+  name,
+  async () => {
+    const url = await emptyDatabase();
+    return { open: () => openLogAt(url, { origin }) };
+  },
+  skip,
+);
+
+testIssuerStore(
+  name,
+  async () => {
+    const url = await emptyDatabase();
+    return { open: () => openIn(url, openIssuerStore) };
+  },
+  skip,
+);
+
+testRegisterStore(
+  name,
+  async () => {
+    const url = await emptyDatabase();
+    return { open: () => openIn(url, openRegisterStore) };
+  },
+  skip,
+);
+
+testObjectStore(
+  name,
+  async (t) => {
+    const url = new URL(await emptyDatabase());
+    const open = () => openIn(url.href, openObjectStore);
+    if (port === undefined) return { open };
+    const line = await createLine(port);
+    t.after(() => line.close());
+    url.port = String(line.port);
+    return { open, line };
+  },
+  { hasLine: port !== undefined, skip },
+);
+
+testNotaries(name, emptyDatabase, skip);
+testSharedRegisters(name, emptyDatabase, skip);
+
+if (skip !== undefined) test("SQL Server: the catalogue, and the audit over it", { skip }, () => {});
+else {
+  testCatalogue(name, async () => {
+    const url = await emptyDatabase();
+    return { isShared: true, open: () => openIn(url, openCatalogue) };
+  });
+
+  testTampering(name, async () => {
+    const url = await emptyDatabase();
+    return {
+      openCatalogue: () => openIn(url, openCatalogue),
+      openObjects: () => openIn(url, openObjectStore),
+      openTables: async () => sharedTables(await openDatabase(url), catalogueSchema).db,
+      dropSegment: (id, index) => sql(`DELETE FROM attestry.segment WHERE id = N'${id}' AND idx = ${index}`),
+    };
+  });
+}

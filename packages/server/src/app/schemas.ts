@@ -1,0 +1,22 @@
+/** Every table that a notary has. Backup, moves between storages, the audit of files and the manual's grants follow from it. */
+import { accessSchema } from "../access/schema.ts";
+import { anchorsSchema } from "../anchoring/schema.ts";
+import type { Schema } from "../db/sql/schema.ts";
+import { issuersSchema } from "../log/issuers/schema.ts";
+import { logSchema } from "../log/store/schema.ts";
+import { registersSchema } from "../registers/store/schema.ts";
+import { catalogueSchema } from "../vault/catalogue/schema.ts";
+import { objectsSchema } from "../vault/objects/schema.ts";
+
+export const schemas: readonly Schema[] = [
+  logSchema,
+  issuersSchema,
+  accessSchema,
+  anchorsSchema,
+  catalogueSchema,
+  objectsSchema,
+  registersSchema,
+];
+
+/** Those that are in the shared database, if the notary has one. */
+export const sharedSchemas: readonly Schema[] = schemas.filter(({ isLocal }) => !isLocal);

@@ -1,0 +1,45 @@
+/** Locks that a session holds, so that notaries take turns. They are granted in the order of requests, and end with the session. */
+import type { Database, Querier } from "./database.ts";
+
+export interface SessionLock {
+  /** Waits some seconds. Returns whether the session has the lock. */
+  take(session: Querier): Promise<boolean>;
+  release(session: Querier): Promise<unknown>;
+}
+
+/** PostgreSQL names locks by numbers, SQL Server by text. */
+export interface LockName {
+  readonly postgres: number;
+  readonly sqlserver: string;
+}
+
+export function sessionLock(kind: Database["kind"], name: LockName): SessionLock {
+  return kind === "postgres" ? advisoryLock(name.postgres) : applicationLock(name.sqlserver);
+}
+
+function advisoryLock(key: number): SessionLock {
+  return {
+    async take(session) {
+      try {
+        await session.query("SELECT pg_advisory_lock($1)", [key]);
+        return true;
+      } catch (error) {
+        // lock_timeout: the process that has the lock may hang.
+        if ((error as { code?: unknown } | null)?.code === "55P03") return false;
+        throw error;
+      }
+    },
+    release: (session) => session.query("SELECT pg_advisory_unlock($1)", [key]),
+  };
+}
+
+function applicationLock(resource: string): SessionLock {
+  const take = `
+  DECLARE @result int;
+  EXEC @result = sp_getapplock @Resource = N'${resource}', @LockMode = N'Exclusive', @LockOwner = N'Session', @LockTimeout = 3000;
+  SELECT @result`;
+  return {
+    take: async (session) => Number((await session.query(take))[0]?.[0] ?? -1) >= 0, // negative: a time-out
+    release: (session) => session.query(`EXEC sp_releaseapplock @Resource = N'${resource}', @LockOwner = N'Session'`),
+  };
+}

@@ -1,0 +1,95 @@
+/** A schema's tables in a shared database, where all are in the SQL schema `attestry`. */
+import { AttestryError } from "@attestry/core";
+import { sql } from "kysely";
+import { postgres, sqlServer } from "../sql/dialect.ts";
+import { createKysely, versionsTable } from "../sql/kysely.ts";
+import { isReadable, migrate, readVersion } from "../sql/migrate.ts";
+import { createMigrator } from "../sql/migrator.ts";
+import type { AnyTables, OpenOptions, Schema, Sql, Tables } from "../sql/schema.ts";
+import { type Database, onOwnHandle } from "./database.ts";
+import { createSharedDriver } from "./driver.ts";
+
+/** How often a transaction is tried when the server rolls it back as a deadlock victim. */
+const mostRuns = 5;
+/** Milliseconds that a statement of a migration may take. */
+const migrationTimeout = 3_600_000;
+
+/** Opens them on a handle of their own. @throws as `prepareTables` */
+export function openSharedTables<DB>(shared: Database, schema: Schema<DB>, options?: OpenOptions): Promise<Tables<DB>> {
+  return onOwnHandle(shared, async (database) => {
+    await prepareTables(database, schema, options);
+    return sharedTables(database, schema);
+  });
+}
+
+/**
+ * Creates or migrates the tables. If they are current, it needs only the right to read.
+ * @throws NOT_FOUND when `readOnly` and they do not exist; FATAL_VERSION when a newer program wrote them; USAGE when
+ *   they need a migration and the user may not run it; UNAVAILABLE_STORAGE
+ */
+export async function prepareTables(database: Database, schema: Schema, options: OpenOptions = {}): Promise<void> {
+  const { readOnly = false, version = schema.migrations.length } = options;
+  const fail = (error: unknown): never => {
+    throw database.errors.translateOpen(error);
+  };
+  const found = await readVersion(schema, sharedTables(database, schema)).catch(fail);
+  if (readOnly && found === 0)
+    throw new AttestryError("NOT_FOUND", `The database has no tables of the part "${schema.name}".`);
+  if (readOnly && !isReadable(schema, found)) throw needsOwner(schema, found);
+  if (readOnly || found >= version) return;
+  await migrate(schema, sharedTables(database, schema, migrationTimeout), { version, lock: (on) => lock(schema, on) })
+    .catch(fail)
+    .catch((error: AttestryError) => {
+      throw found > 0 && error.code === "USAGE" ? needsOwner(schema, found, error) : error;
+    });
+}
+
+/** Statements on a handle, whose tables are taken as they are. Closing them closes it. */
+export function sharedTables<DB>(database: Database, schema: Schema<DB>, timeout?: number): Tables<DB> {
+  const dialect = database.kind === "postgres" ? postgres : sqlServer;
+  const db = createKysely<DB>(schema, dialect, createSharedDriver(database, schema, timeout));
+  return {
+    db,
+    dialect,
+    async transaction(change) {
+      for (let left = mostRuns - 1; ; left--) {
+        try {
+          return await db.transaction().execute((within) => change({ db: within, dialect }));
+        } catch (error) {
+          if (left === 0 || !database.errors.isUndone(error)) throw error;
+        }
+      }
+    },
+    durably: (act) => act(), // each write resolves once it is durable
+    purge: async () => {}, // docs/databases.md says what becomes of overwritten data
+    check: async () => [],
+    close: () => database.close(),
+  };
+}
+
+/** Waits for another process that migrates, then creates the SQL schema and the table of versions if they are missing. */
+async function lock(schema: Schema, on: Sql<AnyTables>): Promise<void> {
+  const migrator = createMigrator(schema, on);
+  if (on.dialect.name === "postgres") {
+    const timeouts = ["statement_timeout", "lock_timeout", "idle_in_transaction_session_timeout"];
+    await migrator.run(...timeouts.map((name) => `SET LOCAL ${name} = ${migrationTimeout}`));
+    await migrator.run(`SELECT pg_advisory_xact_lock(${0x4174_7374})`); // "Atst"
+    // CREATE SCHEMA IF NOT EXISTS would need the right to create one.
+    const { rows } = await sql`SELECT 1 FROM pg_namespace WHERE nspname = 'attestry'`.execute(on.db);
+    if (rows.length === 0) await migrator.run("CREATE SCHEMA attestry");
+  } else {
+    const { rows } = await sql<{ result: number }>`DECLARE @result int;
+      EXEC @result = sp_getapplock @Resource = N'attestry.schema', @LockMode = N'Exclusive', @LockOwner = N'Transaction', @LockTimeout = 15000;
+      SELECT @result AS result`.execute(on.db);
+    if ((rows[0]?.result ?? -1) < 0)
+      throw new AttestryError("UNAVAILABLE_STORAGE", "Another process is changing the database's tables. Try again.");
+    await migrator.run("IF SCHEMA_ID(N'attestry') IS NULL EXEC (N'CREATE SCHEMA attestry')"); // it must be alone in its batch
+  }
+  if (!(await migrator.hasTable(versionsTable)))
+    await migrator.createTable(versionsTable, { columns: { name: "id", version: "integer" }, key: ["name"] });
+}
+
+function needsOwner({ name, migrations }: Schema, found: number, cause?: unknown): AttestryError {
+  const message = `The database's part "${name}" has version ${found}, and this program needs ${migrations.length}. Start a notary once as the database's owner, then grant the privileges again (docs/databases.md).`;
+  return new AttestryError("USAGE", message, { cause, data: { found, known: migrations.length } });
+}

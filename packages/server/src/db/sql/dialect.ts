@@ -1,0 +1,97 @@
+/** What differs between SQLite, PostgreSQL and SQL Server, for statements that are written once. */
+import { type RawBuilder, type SelectQueryBuilder, sql } from "kysely";
+
+/**
+ * - `id`, `name`, `key`, `text`: at most 64, 128, 160 and 512 characters, compared by their code points. SQL Server
+ *   allows 450 characters in a primary key.
+ * - `long`: text of any length; `bytes`: bytes of any length. Neither can be part of a key or an index.
+ * - `digest`: at most 32 bytes.
+ * - `serial`: the table's key, which the database numbers in ascending order, perhaps with gaps.
+ */
+export type ColumnType = "id" | "name" | "key" | "text" | "long" | "integer" | "bytes" | "digest" | "serial";
+
+export interface Dialect {
+  readonly name: "sqlite" | "postgres" | "sqlserver";
+  readonly types: Readonly<Record<ColumnType, string>>;
+  /** The most parameters of one statement. */
+  readonly mostValues: number;
+  /** The highest character: an upper bound for prefix searches. */
+  readonly lastCharacter: string;
+  /** Whether texts that differ only in trailing spaces count as equal. */
+  readonly ignoresSpaces: boolean;
+  /** The value of an `emptyForNull` column that has none. SQL Server accepts no untyped null for bytes. */
+  readonly noBytes: Uint8Array | null;
+  /** One row if the table exists. @param table its name in this database */
+  findTable(table: string): RawBuilder<unknown>;
+  /** @param table its name in this database */
+  listIndexes(table: string): RawBuilder<{ name: string }>;
+  /** An integer member of a JSON object in a text column. */
+  jsonInteger(column: string, member: string): RawBuilder<number>;
+}
+
+export const sqlite: Dialect = {
+  name: "sqlite",
+  types: {
+    ...{ id: "text", name: "text", key: "text", text: "text", long: "text" },
+    ...{ integer: "integer", bytes: "blob", digest: "blob", serial: "integer primary key autoincrement" },
+  },
+  mostValues: 30_000,
+  lastCharacter: "\u{10ffff}",
+  ignoresSpaces: false,
+  noBytes: null,
+  findTable: (table) => sql`select 1 as found from sqlite_schema where type = 'table' and name = ${table}`,
+  listIndexes: (table) => sql`select name from pragma_index_list(${table})`,
+  jsonInteger: (column, member) => sql`json_extract(${sql.ref(column)}, ${sql.lit(`$.${member}`)})`,
+};
+
+const bytewise = 'text collate "C"';
+
+export const postgres: Dialect = {
+  name: "postgres",
+  types: {
+    ...{ id: bytewise, name: bytewise, key: bytewise, text: bytewise, long: "text" },
+    ...{ integer: "bigint", bytes: "bytea", digest: "bytea" },
+    serial: "bigint generated always as identity primary key",
+  },
+  mostValues: 30_000,
+  lastCharacter: "\u{10ffff}",
+  ignoresSpaces: false,
+  noBytes: new Uint8Array(),
+  // Not `to_regclass`: its cache can miss a table that another session created while this one waited for a lock.
+  findTable: (table) => sql`select 1 as found from pg_tables where schemaname = 'attestry' and tablename = ${table}`,
+  listIndexes: (table) =>
+    sql`select indexname as name from pg_indexes where schemaname = 'attestry' and tablename = ${table}`,
+  jsonInteger: (column, member) => sql`(${sql.ref(column)}::json ->> ${sql.lit(member)})::bigint`,
+};
+
+/** Unicode, as the driver sends text: an index is not used for a value of another type. */
+const unicode = (length: number): string => `nvarchar(${length}) collate Latin1_General_100_BIN2`;
+
+export const sqlServer: Dialect = {
+  name: "sqlserver",
+  types: {
+    ...{ id: unicode(64), name: unicode(128), key: unicode(160), text: unicode(512), long: "nvarchar(max)" },
+    ...{ integer: "bigint", bytes: "varbinary(max)", digest: "varbinary(32)", serial: "bigint identity primary key" },
+  },
+  mostValues: 2000,
+  lastCharacter: "\uffff", // text is compared by its UTF-16 code units
+  ignoresSpaces: true,
+  noBytes: new Uint8Array(),
+  findTable: (table) => sql`select 1 as found where object_id(${`attestry.${table}`}) is not null`,
+  listIndexes: (table) => sql`select name from sys.indexes where object_id = object_id(${`attestry.${table}`})`,
+  jsonInteger: (column, member) => sql`cast(json_value(${sql.ref(column)}, ${sql.lit(`$.${member}`)}) as bigint)`,
+};
+
+/** Limits a query to its first rows. */
+export function take<DB, TB extends keyof DB, O>(
+  { name }: Dialect,
+  query: SelectQueryBuilder<DB, TB, O>,
+  count: number,
+): SelectQueryBuilder<DB, TB, O> {
+  return name === "sqlserver" ? query.top(count) : query.limit(count);
+}
+
+/** A column whose indexes SQLite must not use: it has no statistics, and sometimes prefers a bad one. */
+export function unindexed<T>({ name }: Dialect, column: string): RawBuilder<T> {
+  return name === "sqlite" ? sql<T>`+${sql.ref(column)}` : sql.ref<T>(column);
+}

@@ -1,0 +1,60 @@
+/** Kysely for one schema on one kind of database. Its compiler writes the names that tables and columns have there. */
+import {
+  type ColumnNode,
+  type DefaultQueryCompiler,
+  type Driver,
+  Kysely,
+  MssqlAdapter,
+  MssqlQueryCompiler,
+  PostgresAdapter,
+  PostgresQueryCompiler,
+  type QueryCompiler,
+  type SchemableIdentifierNode,
+  SqliteAdapter,
+  SqliteQueryCompiler,
+} from "kysely";
+import type { Dialect } from "./dialect.ts";
+import type { Schema } from "./schema.ts";
+
+/** The table of a shared database with the version of each schema. */
+export const versionsTable = "part";
+
+const adapters = { sqlite: SqliteAdapter, postgres: PostgresAdapter, sqlserver: MssqlAdapter };
+
+export function createKysely<DB>(schema: Schema, { name }: Dialect, driver: Driver): Kysely<DB> {
+  return new Kysely<DB>({
+    dialect: {
+      createAdapter: () => new adapters[name](),
+      createDriver: () => driver,
+      createQueryCompiler() {
+        if (name === "sqlite") return new SqliteQueryCompiler();
+        // PostgreSQL's connections have the schema in their search path.
+        if (name === "postgres") return sharedCompiler(PostgresQueryCompiler, schema, "");
+        return sharedCompiler(MssqlQueryCompiler, schema, '"attestry".');
+      },
+      createIntrospector() {
+        throw new TypeError("tables are known from their schema");
+      },
+    },
+  });
+}
+
+function sharedCompiler(Base: typeof DefaultQueryCompiler, { tables }: Schema, prefix: string): QueryCompiler {
+  const facts = Object.entries(tables);
+  const names = new Map(facts.map(([table, { sharedName = table }]) => [table, sharedName]));
+  names.set(versionsTable, versionsTable);
+  const columns = new Map(facts.flatMap(([, { sharedColumns = {} }]) => Object.entries(sharedColumns)));
+  return new (class extends Base {
+    protected override visitSchemableIdentifier(node: SchemableIdentifierNode): void {
+      const name = names.get(node.identifier.name);
+      if (name === undefined) super.visitSchemableIdentifier(node);
+      else this.append(`${prefix}"${name}"`);
+    }
+
+    protected override visitColumn(node: ColumnNode): void {
+      const name = columns.get(node.column.name);
+      if (name === undefined) super.visitColumn(node);
+      else this.append(`"${name}"`);
+    }
+  })();
+}

@@ -1,0 +1,75 @@
+/**
+ * The one runner of numbered migrations. Kysely's own needs tables of its own and the right to write them at every
+ * start; here a notary whose schema is current needs only to read its version, where released versions have kept it.
+ */
+import { AttestryError } from "@attestry/core";
+import { sql } from "kysely";
+import { versionsTable } from "./kysely.ts";
+import { createMigrator } from "./migrator.ts";
+import type { AnyTables, Schema, Sql, Tables } from "./schema.ts";
+
+/** The number of the last migration that ran; 0 for none. @throws FATAL_VERSION when a newer program wrote the tables */
+export async function readVersion(schema: Schema, on: Sql<AnyTables>): Promise<number> {
+  return checkVersion(schema, Number(await readStored(schema, on)));
+}
+
+/** @throws FATAL_VERSION when this program does not know the version */
+export function checkVersion(schema: Schema, found: number): number {
+  const known = schema.migrations.length;
+  if (found >= 0 && found <= known) return found;
+  const message = `${schema.title} has schema version ${found}; this program supports versions up to ${known}. It was written by a newer Attestry, which you need to use, or is damaged.`;
+  throw new AttestryError("FATAL_VERSION", message, { data: { found, known } });
+}
+
+/** Whether a program that only reads can use tables of this version as they are. */
+export function isReadable({ migrations }: Schema, version: number): boolean {
+  return migrations.slice(version).every(({ isOptionalForReaders }) => isOptionalForReaders);
+}
+
+export interface MigrateOptions {
+  /** The last migration to run; default: all. */
+  readonly version?: number | undefined;
+  /** Runs first in the transaction, and keeps other processes out until it ends. SQLite's transactions do that anyway. */
+  lock?(on: Sql<AnyTables>): Promise<void>;
+}
+
+/** Runs the pending migrations, all or none. Safe to call from several processes at once. @throws as `readVersion` */
+export function migrate(
+  schema: Schema,
+  tables: Pick<Tables<AnyTables>, "transaction">,
+  { version = schema.migrations.length, lock }: MigrateOptions = {},
+): Promise<void> {
+  return tables.transaction(async (on) => {
+    await lock?.(on);
+    const found = await readVersion(schema, on);
+    if (found >= version) return; // another process was first
+    const migrator = createMigrator(schema, on);
+    for (const migration of schema.migrations.slice(found, version)) await migration.up(migrator);
+    await writeVersion(schema, on, found, version);
+  });
+}
+
+async function readStored(schema: Schema, on: Sql<AnyTables>): Promise<unknown> {
+  const { db, dialect } = on;
+  const { name, versionTable } = schema;
+  if (versionTable === undefined && dialect.name === "sqlite")
+    return (await sql<{ user_version: number }>`pragma user_version`.execute(db)).rows[0]?.user_version;
+  const table = versionTable ?? versionsTable;
+  if (!(await createMigrator(schema, on).hasTable(table))) return 0;
+  const query = db.selectFrom(table).select("version");
+  const row = await (versionTable === undefined ? query.where("name", "=", name) : query).executeTakeFirst();
+  return row?.version ?? 0;
+}
+
+async function writeVersion(schema: Schema, on: Sql<AnyTables>, before: number, version: number): Promise<void> {
+  const { db, dialect } = on;
+  const { name, versionTable, file } = schema;
+  const { run } = createMigrator(schema, on);
+  if (dialect.name === "sqlite" && file?.applicationId) await run(`pragma application_id = ${file.applicationId}`);
+  if (versionTable !== undefined) {
+    await db.deleteFrom(versionTable).execute();
+    await db.insertInto(versionTable).values({ version }).execute();
+  } else if (dialect.name === "sqlite") await run(`pragma user_version = ${version}`);
+  else if (before === 0) await db.insertInto(versionsTable).values({ name, version }).execute();
+  else await db.updateTable(versionsTable).set({ version }).where("name", "=", name).execute();
+}

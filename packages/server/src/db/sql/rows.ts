@@ -1,0 +1,103 @@
+/** Writes many rows with few statements, in forms that all three databases accept. Call them within a transaction. */
+import type { ExpressionBuilder, Kysely, OnConflictBuilder } from "kysely";
+import type { Dialect } from "./dialect.ts";
+import type { AnyTables, Sql } from "./schema.ts";
+
+type Row = Record<string, unknown>;
+type Key<Of> = readonly (keyof Of & string)[];
+
+/** T-SQL's limit for VALUES. SQLite keeps short statements prepared, and long ones are no faster there. */
+const mostRows = { sqlite: 64, postgres: 1000, sqlserver: 1000 };
+
+/** Splits items into lists that fit one statement. @param each parameters per item */
+export function inPieces<T>({ name, mostValues }: Dialect, items: readonly T[], each = 1): T[][] {
+  const length = Math.min(mostRows[name], Math.floor((mostValues - 10) / each));
+  return Array.from({ length: Math.ceil(items.length / length) }, (_, at) =>
+    items.slice(at * length, (at + 1) * length),
+  );
+}
+
+/** @throws CONFLICT_EXISTS when a key exists */
+export function insertRows<DB, T extends keyof DB & string>(
+  on: Sql<DB>,
+  table: T,
+  rows: readonly DB[T][],
+): Promise<void> {
+  return insert(on, table, rows as readonly Row[]);
+}
+
+/** Inserts rows, or replaces those with the same key. Of several with one key, the last counts. */
+export async function putRows<DB, T extends keyof DB & string>(
+  on: Sql<DB>,
+  table: T,
+  key: Key<DB[T]>,
+  given: readonly DB[T][],
+): Promise<void> {
+  // SQLite takes a key twice in one statement.
+  const rows =
+    on.dialect.name === "sqlite" ? (given as readonly Row[]) : [...byKey(key, given as readonly Row[]).values()];
+  if (on.dialect.name === "sqlserver") {
+    for (const some of inPieces(on.dialect, rows, keyWeight(key)))
+      await loose(on)
+        .deleteFrom(table as string)
+        .where(hasKeyOf(key, some))
+        .execute();
+    return insert(on, table, rows);
+  }
+  const others = Object.keys(rows[0] ?? {}).filter((column) => !(key as readonly string[]).includes(column));
+  return insert(on, table, rows, (conflict) =>
+    conflict
+      .columns(key)
+      .doUpdateSet(({ ref }) => Object.fromEntries(others.map((column) => [column, ref(`excluded.${column}`)]))),
+  );
+}
+
+/**
+ * Inserts the rows whose key does not exist. It needs no right to change the table.
+ * @throws CONFLICT_EXISTS on SQL Server, when another process inserts the same key at the same time
+ */
+export async function addMissingRows<DB, T extends keyof DB & string>(
+  on: Sql<DB>,
+  table: T,
+  key: Key<DB[T]>,
+  given: readonly DB[T][],
+): Promise<void> {
+  const rows = given as readonly Row[];
+  if (on.dialect.name !== "sqlserver") return insert(on, table, rows, (conflict) => conflict.doNothing());
+  const missing = byKey(key, rows);
+  for (const some of inPieces(on.dialect, rows, keyWeight(key))) {
+    const found = await loose(on)
+      .selectFrom(table as string)
+      .select([...key] as string[])
+      .where(hasKeyOf(key, some))
+      .execute();
+    for (const known of byKey(key, found).keys()) missing.delete(known);
+  }
+  return insert(on, table, [...missing.values()]);
+}
+
+type OnConflict = (
+  conflict: OnConflictBuilder<AnyTables, string>,
+) => ReturnType<OnConflictBuilder<AnyTables, string>["doNothing" | "doUpdateSet"]>;
+
+async function insert<DB>(on: Sql<DB>, table: string, rows: readonly Row[], onConflict?: OnConflict): Promise<void> {
+  for (const some of inPieces(on.dialect, rows, Object.keys(rows[0] ?? {}).length)) {
+    const query = loose(on).insertInto(table).values(some);
+    await (onConflict === undefined ? query : query.onConflict(onConflict)).execute();
+  }
+}
+
+const loose = <DB>({ db }: Sql<DB>): Kysely<AnyTables> => db as unknown as Kysely<AnyTables>;
+
+/** Keeps a list of alternatives short, since the compiler nests them. */
+const keyWeight = (key: readonly string[]): number => 4 * key.length;
+
+function hasKeyOf(key: readonly string[], rows: readonly Row[]) {
+  return (is: ExpressionBuilder<AnyTables, string>) =>
+    is.or(rows.map((row) => is.and(key.map((column) => is(column, "=", row[column])))));
+}
+
+function byKey(key: readonly string[], rows: readonly Row[]): Map<string, Row> {
+  const plain = (value: unknown): unknown => (value instanceof Uint8Array ? Buffer.from(value).toString("hex") : value);
+  return new Map(rows.map((row) => [JSON.stringify(key.map((column) => plain(row[column]))), row]));
+}

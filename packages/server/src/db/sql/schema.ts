@@ -1,0 +1,139 @@
+/**
+ * How a feature declares its tables. Opening, migrating, backup, the audit of files and the manual's grants all follow
+ * from this declaration.
+ */
+import type { Kysely } from "kysely";
+import type { ColumnType, Dialect } from "./dialect.ts";
+
+/** Tables of any version. */
+export type AnyTables = Record<string, Record<string, unknown>>;
+
+export interface Schema<DB = AnyTables> {
+  /** Its row in a shared database's table of versions. */
+  readonly name: string;
+  /** Its name for users, at the start of a sentence: "The access store". */
+  readonly title: string;
+  /** Its SQLite file in a data folder; omitted if it exists only in shared databases. */
+  readonly file?: SqliteFile;
+  /** It stays in the data folder even when the notary has a shared database. */
+  readonly isLocal?: true;
+  /** By the names that statements and SQLite use. */
+  readonly tables: { readonly [T in keyof DB]: TableFacts };
+  /** The first has number 1. Append only: a released migration never changes. */
+  readonly migrations: readonly Migration[];
+  /** A table with one column `version`, where a schema has always kept its version in one. */
+  readonly versionTable?: string;
+  /** The message of CONFLICT_EXISTS, when a row has the key of another. */
+  readonly conflict?: string;
+}
+
+export interface SqliteFile {
+  readonly name: string;
+  /** In the file's header, so that another program's database is not mistaken for this one. */
+  readonly applicationId?: number;
+  /** Pragmas of a connection that writes. */
+  readonly settings?: string;
+  /** Concurrent transactions share one sync. They are then durable only when `Tables.durably` resolves. */
+  readonly hasGroupCommit?: true;
+  /** Only one process may have it open. */
+  readonly isExclusive?: true;
+  /** Its store checks the pages itself, so that the audit of files need not. */
+  readonly hasOwnCheck?: true;
+  /** Triggers that files of earlier versions have: the SHA-256 of each one's text, in hexadecimal. */
+  readonly formerTriggers?: readonly string[];
+}
+
+export interface TableFacts {
+  /** What a notary's database user may do besides SELECT and INSERT. */
+  readonly may: readonly ("UPDATE" | "DELETE")[];
+  /** Its name in a shared database, if that differs. */
+  readonly sharedName?: string;
+  /** The names of its columns in a shared database, where they differ. Select such a column with an alias. */
+  readonly sharedColumns?: Readonly<Record<string, string>>;
+  /** Columns of bytes that are null in SQLite and empty in a shared database: see `Dialect.noBytes`. */
+  readonly emptyForNull?: readonly string[];
+  /** Columns that only a shared database has, each as an expression of SQLite, for a move into such a database. */
+  readonly sharedOnly?: Readonly<Record<string, string>>;
+  /** Its key is `serial`, so a shared database numbers its rows itself. */
+  readonly isNumbered?: true;
+  /** Earlier programs may have left it out, without a difference in the version. */
+  readonly isOptional?: true;
+  /** A version or a lock, which each storage keeps for itself: backups and moves leave it out. */
+  readonly isNotCopied?: true;
+}
+
+export interface Migration {
+  /** Runs in one transaction with all other pending ones, while no other process migrates. */
+  up(migrator: Migrator): Promise<unknown>;
+  /** Read-only programs, such as the audit, can read a database that has not had it yet. */
+  readonly isOptionalForReaders?: true;
+}
+
+export interface TableShape {
+  /** A name that ends in "?" may be null. */
+  readonly columns: Readonly<Record<string, ColumnType>>;
+  /** Omitted if a column is `serial`. */
+  readonly key?: readonly string[];
+  readonly indexes?: readonly (readonly string[])[];
+  /** Conditions that every row meets, in SQL that all databases accept. */
+  readonly checks?: readonly string[];
+  /** Its rows are short and found by their key: SQLite then stores them in the key's index. */
+  readonly isCompact?: true;
+}
+
+export interface IndexOptions {
+  readonly name?: string;
+  readonly isUnique?: boolean;
+  /** Only rows that meet this condition, in SQL. */
+  readonly where?: string;
+}
+
+/** What a migration works with. Each method does the right thing in all three databases. */
+export interface Migrator {
+  /** For rows, and whatever the methods lack. */
+  readonly db: Kysely<AnyTables>;
+  readonly dialect: Dialect;
+  hasTable(table: string): Promise<boolean>;
+  createTable(table: string, shape: TableShape): Promise<void>;
+  /** @param initial the value in existing rows; without one the column may be null */
+  addColumn(table: string, column: string, type: ColumnType, initial?: string | number): Promise<void>;
+  /** Does nothing if the table has an index of that name. */
+  createIndex(table: string, columns: readonly string[], options?: IndexOptions): Promise<void>;
+  /** Runs hand-written statements, one after the other. */
+  run(...statements: readonly string[]): Promise<void>;
+}
+
+/** Tables, or a transaction on them. */
+export interface Sql<DB> {
+  readonly db: Kysely<DB>;
+  readonly dialect: Dialect;
+}
+
+/** A feature's open tables. Statements throw CONFLICT_EXISTS, UNAVAILABLE_STORAGE, FATAL_CORRUPT or FATAL_INTERNAL. */
+export interface Tables<DB> extends Sql<DB> {
+  /**
+   * Runs one transaction. `change` must use only the handle that it is given, since SQLite has one connection; and it
+   * may run more than once, when the server requires it.
+   */
+  transaction<T>(change: (sql: Sql<DB>) => Promise<T>): Promise<T>;
+  /** Resolves once `act` has and all writes so far are synced. @throws when some could not be synced and are lost */
+  durably<T>(act: () => Promise<T>): Promise<T>;
+  /** Removes overwritten data from SQLite's side files. A database server does that on its own schedule. */
+  purge(): Promise<void>;
+  /** SQLite's own check of the file: one line for each problem. */
+  check(): Promise<string[]>;
+  /** Later statements reject with UNAVAILABLE_STORAGE. */
+  close(): Promise<void>;
+}
+
+export interface OpenOptions {
+  /** Changes nothing, and may run beside the notary. */
+  readonly readOnly?: boolean | undefined;
+  /** Migrates only up to this version, for a copy of an older database. */
+  readonly version?: number | undefined;
+}
+
+/** A table's name in this kind of database. */
+export function storedName({ tables }: Schema, { name }: Pick<Dialect, "name">, table: string): string {
+  return name === "sqlite" ? table : (tables[table]?.sharedName ?? table);
+}

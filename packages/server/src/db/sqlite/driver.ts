@@ -1,0 +1,59 @@
+/** A Kysely driver over one connection of `node:sqlite`. Kysely lends it to one statement or transaction at a time. */
+import type { DatabaseSync, SQLInputValue, StatementSync } from "node:sqlite";
+import type { CompiledQuery, DatabaseConnection, Driver, QueryResult } from "kysely";
+import type { Transactions } from "./write-group.ts";
+
+/** Statements that stay prepared. */
+const mostPrepared = 256;
+
+/** `node:sqlite` binds null for an empty array that has no memory behind it. */
+const empty = new Uint8Array(new ArrayBuffer(1), 0, 0);
+
+/** @param translate converts SQLite's errors to ours */
+export function createSqliteDriver(
+  database: DatabaseSync,
+  transactions: Transactions,
+  translate: (error: unknown) => unknown,
+): Driver {
+  const prepared = new Map<string, { statement: StatementSync; hasRows: boolean }>();
+  let lastError: unknown;
+
+  async function translated<T>(act: () => T): Promise<T> {
+    try {
+      return act();
+    } catch (error) {
+      lastError = error;
+      throw translate(error);
+    }
+  }
+
+  function execute<R>({ sql, parameters }: CompiledQuery): QueryResult<R> {
+    let found = prepared.get(sql);
+    if (found === undefined) {
+      const statement = database.prepare(sql);
+      if (prepared.size === mostPrepared) prepared.clear();
+      found = { statement, hasRows: statement.columns().length > 0 };
+      prepared.set(sql, found);
+    }
+    const values = parameters.map((one) => (one instanceof Uint8Array && one.length === 0 ? empty : one));
+    if (found.hasRows) return { rows: found.statement.all(...(values as SQLInputValue[])) as R[] };
+    const { changes, lastInsertRowid } = found.statement.run(...(values as SQLInputValue[]));
+    return { rows: [], numAffectedRows: BigInt(changes), insertId: BigInt(lastInsertRowid) };
+  }
+
+  const connection: DatabaseConnection = {
+    executeQuery: (query) => translated(() => execute(query)),
+    streamQuery() {
+      throw new TypeError("read large results in pages");
+    },
+  };
+  return {
+    init: async () => {},
+    acquireConnection: async () => connection,
+    releaseConnection: async () => {},
+    beginTransaction: () => translated(transactions.begin),
+    commitTransaction: () => translated(transactions.commit),
+    rollbackTransaction: () => translated(() => transactions.rollBack(lastError)),
+    destroy: () => translated(() => database.isOpen && database.close()).then(() => {}),
+  };
+}

@@ -1,0 +1,146 @@
+/** A schema's tables in their SQLite file (`node:sqlite`), opened with durable settings and migrated. */
+import { existsSync, mkdtempSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { basename, dirname, join } from "node:path";
+import { DatabaseSync } from "node:sqlite";
+import { AttestryError, isAttestryError } from "@attestry/core";
+import { syncFolderSync } from "@attestry/files";
+import { sqlite } from "../sql/dialect.ts";
+import { createKysely } from "../sql/kysely.ts";
+import { isReadable, migrate, readVersion } from "../sql/migrate.ts";
+import type { AnyTables, OpenOptions, Schema, Tables } from "../sql/schema.ts";
+import { cannotBeUsed, folderInUse, toStorageError } from "./database.ts";
+import { createSqliteDriver } from "./driver.ts";
+import { openReadOnly } from "./read-only.ts";
+import { groupedTransactions, singleTransactions } from "./write-group.ts";
+
+/** FULL: a commit returns after its fsync. */
+const durable = `
+  PRAGMA journal_mode = WAL;
+  PRAGMA synchronous = FULL;
+  PRAGMA fullfsync = ON;
+  PRAGMA checkpoint_fullfsync = ON;
+`;
+
+/**
+ * Opens the file, or creates it. An older one is migrated; with `readOnly`, a temporary copy of it is.
+ * @throws NOT_FOUND when `readOnly` and it does not exist; FATAL_CORRUPT, FATAL_VERSION, UNAVAILABLE_STORAGE;
+ *   CONFLICT_LOCKED when another process has an exclusive file open
+ */
+export async function openSqliteTables<DB>(
+  path: string,
+  schema: Schema<DB>,
+  { readOnly = false, version = schema.migrations.length }: OpenOptions = {},
+): Promise<Tables<DB>> {
+  const isNew = !existsSync(path);
+  if (readOnly && isNew) throw new AttestryError("NOT_FOUND", `There is no file ${basename(path)}.`);
+  let database: DatabaseSync | undefined;
+  try {
+    database = readOnly ? openReadOnly(path) : new DatabaseSync(path, { timeout: schema.file?.isExclusive ? 0 : 5000 });
+    database.exec("PRAGMA cell_size_check = ON");
+    if (schema.file?.isExclusive) database.exec("PRAGMA locking_mode = EXCLUSIVE");
+    checkApplication(database, schema, path);
+    const tables = sqliteTables<AnyTables>(database, schema);
+    const found = await readVersion(schema, tables);
+    if (readOnly && found === 0)
+      throw new AttestryError("FATAL_CORRUPT", `${schema.title} is empty. Restore it from a backup.`);
+    if (readOnly && !isReadable(schema, found)) return await openMigratedCopy(database, schema);
+    if (!readOnly) {
+      database.exec(durable + (schema.file?.settings ?? ""));
+      // An exclusive file is locked from its first transaction on.
+      if (found < version || schema.file?.isExclusive) await tables.durably(() => migrate(schema, tables, { version }));
+      if (isNew) syncFolderSync(dirname(path));
+    }
+    return tables as unknown as Tables<DB>;
+  } catch (error) {
+    if (database?.isOpen) database.close();
+    throw toOpenError(translate(schema, error), schema, path);
+  }
+}
+
+/** Statements on an open connection, whose tables are taken as they are. Closing them closes it. */
+export function sqliteTables<DB>(database: DatabaseSync, schema: Schema<DB>): Tables<DB> {
+  const translated = (error: unknown): unknown => translate(schema, error);
+  const transactions = schema.file?.hasGroupCommit
+    ? groupedTransactions(database, translated)
+    : singleTransactions(database);
+  const db = createKysely<DB>(schema, sqlite, createSqliteDriver(database, transactions, translated));
+  /** Runs between transactions. */
+  const alone = <T>(act: () => T): Promise<T> =>
+    db.connection().execute(async () => {
+      try {
+        transactions.flush();
+        return act();
+      } catch (error) {
+        throw translated(error);
+      }
+    });
+  return {
+    db,
+    dialect: sqlite,
+    transaction: (change) => db.transaction().execute((within) => change({ db: within, dialect: sqlite })),
+    durably: transactions.durably,
+    purge: () => alone(() => database.exec("PRAGMA wal_checkpoint(TRUNCATE)")),
+    check: () =>
+      alone(() => {
+        const rows = database.prepare("PRAGMA integrity_check(20)").all();
+        return rows.map((row) => String(row["integrity_check"])).filter((line) => line !== "ok");
+      }),
+    close: () => alone(() => void (database.isOpen && database.close())),
+  };
+}
+
+/** Readers then need to know only the newest schema, and the file stays as it is. Closing them closes the original too. */
+async function openMigratedCopy<DB>(original: DatabaseSync, schema: Schema<DB>): Promise<Tables<DB>> {
+  using opening = new DisposableStack();
+  const folder = mkdtempSync(join(tmpdir(), "attestry-"));
+  const remove = (): void => rmSync(folder, { recursive: true, force: true });
+  opening.defer(remove);
+  original.prepare("VACUUM INTO ?").run(join(folder, "copy.db"));
+  const copy = opening.use(new DatabaseSync(join(folder, "copy.db")));
+  copy.exec("PRAGMA journal_mode = MEMORY; PRAGMA synchronous = OFF");
+  const tables = sqliteTables<AnyTables>(copy, schema);
+  await tables.durably(() => migrate(schema, tables));
+  copy.exec("PRAGMA query_only = ON");
+  if (process.platform !== "win32") remove(); // an open file stays readable, and a killed process leaves nothing behind
+  opening.use(original);
+  const opened = opening.move();
+  return {
+    ...(tables as unknown as Tables<DB>),
+    check: sqliteTables(original, schema).check,
+    close: () => tables.close().finally(() => opened.dispose()),
+  };
+}
+
+function checkApplication(database: DatabaseSync, { file }: Schema, path: string): void {
+  if (file?.applicationId === undefined || database.prepare("SELECT 1 FROM sqlite_schema").get() === undefined) return;
+  if (database.prepare("PRAGMA application_id").get()?.["application_id"] === file.applicationId) return;
+  throw new AttestryError("FATAL_CORRUPT", `The file ${basename(path)} is a database of something else.`);
+}
+
+// Result codes: https://sqlite.org/rescode.html
+const duplicate = new Set([1555, 2067]); // CONSTRAINT_PRIMARYKEY, CONSTRAINT_UNIQUE
+const locked = new Set([5, 6]); // BUSY, LOCKED
+const closed = 21; // MISUSE
+
+function translate({ title, conflict }: Schema, cause: unknown): unknown {
+  const error = toStorageError(cause);
+  if (error === cause || !isAttestryError(error)) return error;
+  const { code, data } = error;
+  const options = { cause, data };
+  if (duplicate.has(Number(data["sqlite"])))
+    return new AttestryError("CONFLICT_EXISTS", conflict ?? `${title} already has such a row.`, { cause });
+  if (data["sqlite"] === closed) return new AttestryError("UNAVAILABLE_STORAGE", `${title} was closed.`, options);
+  if (code === "FATAL_INTERNAL") return new AttestryError(code, `${title} failed unexpectedly.`, options);
+  if (code === "FATAL_CORRUPT")
+    return new AttestryError(code, `${title} is damaged. Restore it from a backup.`, options);
+  const message = `${title} cannot be read or written (disk full, or no permission). No partial write occurred.`;
+  return new AttestryError(code, message, options);
+}
+
+/** At the start only the operator sees an error, so it may name the path. */
+function toOpenError(error: unknown, { file }: Schema, path: string): unknown {
+  if (!isAttestryError(error) || error.code !== "UNAVAILABLE_STORAGE") return error;
+  if (file?.isExclusive && locked.has(Number(error.data["sqlite"]) & 0xff)) return folderInUse(dirname(path), error);
+  return new AttestryError(error.code, cannotBeUsed(path), { cause: error.cause });
+}

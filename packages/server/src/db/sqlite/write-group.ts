@@ -1,0 +1,98 @@
+/**
+ * Transactions on a SQLite connection, one at a time. With group commit, concurrent ones are savepoints of one
+ * transaction and share its sync, which allows thousands of small writes a second.
+ */
+import type { DatabaseSync } from "node:sqlite";
+
+/** All but `durably` throw SQLite's errors. */
+export interface Transactions {
+  begin(): void;
+  commit(): void;
+  rollBack(cause: unknown): void;
+  /** Syncs what has been committed; not within a transaction. */
+  flush(): void;
+  /** Resolves once `act` has and all writes so far are synced. @throws when some could not be synced and are lost */
+  durably<T>(act: () => Promise<T>): Promise<T>;
+}
+
+/** Each is durable when `commit` returns. */
+export function singleTransactions(database: DatabaseSync): Transactions {
+  return {
+    begin: () => database.exec("BEGIN IMMEDIATE"),
+    commit: () => database.exec("COMMIT"),
+    rollBack() {
+      if (database.isOpen && database.isTransaction) database.exec("ROLLBACK"); // after some errors SQLite has done it
+    },
+    flush() {},
+    durably: (act) => act(),
+  };
+}
+
+/** Each is readable when `commit` returns, and durable when `durably` resolves. */
+export function groupedTransactions(database: DatabaseSync, translate: (error: unknown) => unknown): Transactions {
+  let group: PromiseWithResolvers<void> | undefined;
+  let isWriting = false;
+  /** The group's time came while a transaction was open. */
+  let isDue = false;
+  let losses = 0;
+  let loss: unknown;
+
+  function flush(): void {
+    isDue = isWriting;
+    if (group === undefined || isWriting) return;
+    try {
+      database.exec("COMMIT");
+      group.resolve();
+      group = undefined;
+    } catch (error) {
+      lose(error);
+      if (database.isTransaction) database.exec("ROLLBACK");
+    }
+  }
+
+  function lose(error: unknown): void {
+    losses += 1;
+    loss = translate(error);
+    group?.reject(loss);
+    group = undefined;
+  }
+
+  function end(): void {
+    isWriting = false;
+    if (isDue) flush();
+  }
+
+  return {
+    begin() {
+      if (group !== undefined && !database.isTransaction) flush(); // it was rolled back: this reports the loss
+      if (group === undefined) {
+        database.exec("BEGIN IMMEDIATE");
+        group = Promise.withResolvers();
+        group.promise.catch(() => {}); // `durably` reads `losses` too
+        setImmediate(flush);
+      }
+      database.exec("SAVEPOINT one");
+      isWriting = true;
+    },
+    commit() {
+      database.exec("RELEASE one");
+      end();
+    },
+    rollBack(cause) {
+      try {
+        if (database.isTransaction) database.exec("ROLLBACK TO one; RELEASE one");
+        else lose(cause); // SQLite has rolled back the whole group, as it does when the disk is full
+      } finally {
+        end();
+      }
+    },
+    flush,
+    async durably(act) {
+      const before = losses;
+      const result = await act();
+      await group?.promise;
+      if (losses !== before) throw loss;
+      return result;
+    },
+  };
+}

@@ -1,0 +1,38 @@
+/** Where a notary's tables are: in files of its data folder, or in a database. Each feature opens its own store from this. */
+import { AttestryError } from "@attestry/core";
+import type { DataFolder } from "../folder/data-folder.ts";
+import { isDatabaseUrl as isPostgresUrl } from "./postgres/settings.ts";
+import type { Database } from "./shared/database.ts";
+import { isSqlServerUrl } from "./sqlserver/settings.ts";
+
+/** A store that was opened from it is closed separately, and may stay open after this is closed. */
+export interface Storage {
+  /** Every process that writes its files holds its lock (`lockFolder`). */
+  readonly folder: DataFolder;
+  /** Undefined: the tables are in files of the folder. */
+  readonly database: Database | undefined;
+  /** Whether other notaries may use it too, each with its own data folder and the same keys. */
+  readonly isShared: boolean;
+  close(): Promise<void>;
+}
+
+/** @param url address on PostgreSQL or SQL Server; default: files in the data folder @throws as `openSharedDatabase` */
+export async function openStorage(folder: DataFolder, url?: string | undefined): Promise<Storage> {
+  return storageOf(folder, url === undefined ? undefined : await openSharedDatabase(url));
+}
+
+/** The storage on an open database, which it closes, or on the folder's files. */
+export function storageOf(folder: DataFolder, database?: Database | undefined): Storage {
+  return { folder, database, isShared: database !== undefined, close: async () => database?.close() };
+}
+
+/**
+ * Connects; the driver is loaded on demand.
+ * @throws USAGE when the address, the user or the server's settings cannot be used; USAGE_FILE; UNAVAILABLE_STORAGE
+ */
+export async function openSharedDatabase(url: string): Promise<Database> {
+  if (isPostgresUrl(url)) return (await import("./postgres/database.ts")).openDatabase(url);
+  if (isSqlServerUrl(url)) return (await import("./sqlserver/database.ts")).openDatabase(url);
+  const known = "postgres://USER@HOST/DATABASE or sqlserver://USER@HOST/DATABASE";
+  throw new AttestryError("USAGE", `A database's address looks like ${known}.`);
+}

@@ -1,0 +1,96 @@
+/** The `IssuerStore` in SQL. In a shared database, an enrollment or revocation applies to all notaries. */
+import { statSync } from "node:fs";
+import { decodeCbor, encodeCbor, isAttestryError } from "@attestry/core";
+import type { Selectable } from "kysely";
+import { poll } from "../../db/shared/poll.ts";
+import { addMissingRows } from "../../db/sql/rows.ts";
+import type { OpenOptions, Tables } from "../../db/sql/schema.ts";
+import type { Storage } from "../../db/storage.ts";
+import { openTables } from "../../db/tables.ts";
+import { toBytes } from "../store/rows.ts";
+import { type Issuer, type IssuerStore, notEnrolled } from "./issuer-store.ts";
+import { type IssuerTables, issuersSchema } from "./schema.ts";
+
+/** Milliseconds until a process sees another's enrollment or revocation. */
+const interval = 300;
+
+/** Whether a data folder lacks the file of issuers. If its log has entries, that file was lost. */
+export function lacksIssuers({ isShared, folder }: Storage): boolean {
+  return !isShared && (statSync(folder.issuers, { throwIfNoEntry: false })?.size ?? 0) === 0;
+}
+
+/** Opens the store, or creates it. @throws as `openTables` */
+export async function openIssuerStore(storage: Storage, options?: OpenOptions): Promise<IssuerStore> {
+  return issuerStore(await openTables(storage, issuersSchema, options));
+}
+
+export function issuerStore(tables: Tables<IssuerTables>): IssuerStore {
+  const { db, dialect } = tables;
+  const stops: (() => void)[] = [];
+
+  function watch(onChange: () => Promise<void>): void {
+    // Rows are only added and revoked, so these counts change with every change.
+    const counts = db
+      .selectFrom("issuers")
+      .select(({ fn }) => [fn.countAll().as("added"), fn.count("revoked_at").as("revoked")]);
+    let known: string | undefined;
+    const ask = async (): Promise<void> => {
+      const found = JSON.stringify(await counts.execute());
+      if (found !== known) await onChange();
+      known = found;
+    };
+    stops.push(poll(interval, ask));
+  }
+
+  return {
+    list: async () => (await db.selectFrom("issuers").selectAll().orderBy("place").execute()).map(toIssuer),
+
+    async add({ id, kind, issuer = null, material, addedAt }) {
+      await db.insertInto("issuers").values({ id, kind, issuer, material, added_at: addedAt }).execute();
+    },
+
+    async revoke(id, { at, reason }) {
+      const update = db.updateTable("issuers").set({ revoked_at: at, reason }).where("id", "=", id);
+      if ((await update.where("revoked_at", "is", null).executeTakeFirst()).numUpdatedRows === 0n) throw notEnrolled();
+    },
+
+    async putChain(x5t, chain) {
+      await addMissingRows(tables, "chains", ["x5t"], [{ x5t, certificates: encodeCbor([...chain]) }]).catch(
+        (error) => {
+          if (!isAttestryError(error) || error.code !== "CONFLICT_EXISTS") throw error; // else another process was first
+        },
+      );
+    },
+
+    async readChain(x5t) {
+      const row = await db.selectFrom("chains").select("certificates").where("x5t", "=", x5t).executeTakeFirst();
+      return row && (decodeCbor(toBytes(row.certificates), { code: "FATAL_CORRUPT" }) as Uint8Array[]);
+    },
+
+    ...(dialect.name !== "sqlite" && { watch }),
+
+    async close() {
+      for (const stop of stops) stop();
+      await tables.close();
+    },
+  };
+}
+
+function toIssuer({
+  id,
+  kind,
+  issuer,
+  material,
+  added_at,
+  revoked_at,
+  reason,
+}: Selectable<IssuerTables["issuers"]>): Issuer {
+  return {
+    id,
+    kind: kind === "root" ? "root" : "key",
+    issuer: issuer ?? undefined,
+    material: toBytes(material),
+    addedAt: added_at,
+    revoked: revoked_at === null ? undefined : { at: revoked_at, reason: String(reason) },
+  };
+}

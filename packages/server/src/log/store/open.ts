@@ -1,0 +1,42 @@
+/** Opens the log's store: `log.db` in the data folder, or its tables in a shared database. */
+import { type Database, onOwnHandle } from "../../db/shared/database.ts";
+import { prepareTables } from "../../db/shared/tables.ts";
+import type { Storage } from "../../db/storage.ts";
+import type { LogOptions, LogStore } from "./log-store.ts";
+import { logSql as postgresSql } from "./postgres/log-sql.ts";
+import { logSchema } from "./schema.ts";
+import type { LogSql } from "./shared/log-sql.ts";
+import { openSharedLog } from "./shared/log-store.ts";
+import { hasSqliteLog } from "./sqlite/database.ts";
+import { openSqliteStore } from "./sqlite/log-store.ts";
+import { logSql as sqlServerSql } from "./sqlserver/log-sql.ts";
+
+/** Whether there is a log. In a database it creates the tables if there are none. @throws as `openLogStore` */
+export async function hasLog({ folder, database }: Storage): Promise<boolean> {
+  if (database === undefined) return hasSqliteLog(folder.folder);
+  await prepareTables(database, logSchema);
+  return (await database.read(sqlFor(database).readOrigin)).length > 0;
+}
+
+/**
+ * Opens the log, or creates it. Whoever writes holds the folder's lock.
+ * @throws CONFLICT_EXISTS when it has another origin; USAGE when it is new and no origin is given; FATAL_CORRUPT when
+ *   it is damaged, or behind `log.mark`; FATAL_VERSION when a newer version wrote it; UNAVAILABLE_STORAGE; NOT_FOUND
+ *   when `readOnly` and it does not exist
+ */
+export async function openLogStore({ folder: { folder }, database }: Storage, options: LogOptions): Promise<LogStore> {
+  if (database !== undefined) return openLogIn(database, { ...options, folder });
+  return openSqliteStore({ folder, origin: options.origin, readOnly: options.readOnly, isLocked: true });
+}
+
+/** As `openLogStore`, on a handle of its own. Without a folder it keeps no `log.mark`. */
+export function openLogIn(shared: Database, options: Parameters<typeof openSharedLog>[2]): Promise<LogStore> {
+  return onOwnHandle(shared, async (database) => {
+    await prepareTables(database, logSchema, options);
+    return openSharedLog(database, sqlFor(database), options);
+  });
+}
+
+function sqlFor({ kind }: Database): LogSql {
+  return kind === "postgres" ? postgresSql : sqlServerSql;
+}

@@ -1,0 +1,71 @@
+/**
+ * Connections to the log's SQLite file: the settings that make a commit durable, and transactions. Loads only SQLite.
+ */
+
+import { DatabaseSync } from "node:sqlite";
+import { openReadOnly } from "../../../db/sqlite/read-only.ts";
+import { databasePath } from "../../../folder/data-folder.ts";
+
+/**
+ * FULL: a commit returns after its fsync. The cache size limits memory: 8 MiB instead of 32 save 18 MiB, and were as
+ * fast at 5 million entries. With 4,000 pages of WAL, frequently changed pages are checkpointed once.
+ */
+const settings = `
+  PRAGMA journal_mode = WAL;
+  PRAGMA synchronous = FULL;
+  PRAGMA fullfsync = ON;
+  PRAGMA checkpoint_fullfsync = ON;
+  PRAGMA cache_size = -8192;
+  PRAGMA cell_size_check = ON;
+  PRAGMA wal_autocheckpoint = 4000;
+  PRAGMA journal_size_limit = 67108864;
+`;
+
+/** The audit probes the table of duplicates at random; with the default of 2 MiB each probe of a large log is a read. */
+const readerSettings = "PRAGMA cell_size_check = ON; PRAGMA cache_size = -32768";
+
+const busyTimeout = 5000;
+
+/** @throws SQLite's errors */
+export function connect(folder: string, { readOnly }: { readOnly: boolean }): DatabaseSync {
+  const db = readOnly
+    ? openReadOnly(databasePath(folder))
+    : new DatabaseSync(databasePath(folder), { timeout: busyTimeout });
+  try {
+    db.exec(readOnly ? readerSettings : settings);
+    return db;
+  } catch (error) {
+    db.close();
+    throw error;
+  }
+}
+
+/**
+ * Makes a connection read-only, with a small cache, since every commit of another connection empties it. Unlike one
+ * that was opened read-only, it can still checkpoint the write-ahead log if it is closed last.
+ */
+export function confineToReading(db: DatabaseSync): void {
+  db.exec("PRAGMA query_only = ON; PRAGMA cache_size = -8192");
+}
+
+/** Runs `write` in one transaction: committed and fsynced when this returns, rolled back when it throws. */
+export function transaction<T>(db: DatabaseSync, write: () => T): T {
+  return within(db, "BEGIN IMMEDIATE", write);
+}
+
+/** Runs `read` on one snapshot of the log, and takes SQLite's locks once instead of for each query. */
+export function readTogether<T>(db: DatabaseSync, read: () => T): T {
+  return within(db, "BEGIN", read);
+}
+
+function within<T>(db: DatabaseSync, begin: string, act: () => T): T {
+  db.exec(begin);
+  try {
+    const result = act();
+    db.exec("COMMIT");
+    return result;
+  } catch (error) {
+    if (db.isTransaction) db.exec("ROLLBACK"); // after some errors SQLite has already rolled back
+    throw error;
+  }
+}

@@ -1,0 +1,82 @@
+/** Opens `log.db`. Its statements are hand-written and synchronous, so it is created and checked here. */
+import { existsSync, statSync } from "node:fs";
+import type { DatabaseSync } from "node:sqlite";
+import { AttestryError } from "@attestry/core";
+import { syncFolderSync } from "@attestry/files";
+import { translate } from "../../../db/sqlite/database.ts";
+import { databasePath } from "../../../folder/data-folder.ts";
+import { applicationId, sqliteStatements } from "../schema.ts";
+import { connect, transaction } from "./connection.ts";
+
+const schemaVersion = 1;
+
+/**
+ * Opens `log.db` in a folder, creating it if missing. @throws NOT_FOUND when read-only and missing; FATAL_CORRUPT when
+ * it is not a log; FATAL_VERSION when a newer version wrote it
+ */
+export function openDatabase(folder: string, options: { origin: string | undefined; readOnly: boolean }): DatabaseSync {
+  const path = databasePath(folder);
+  if (options.readOnly && !existsSync(path)) throw new AttestryError("NOT_FOUND", "There is no log in this folder.");
+  return translate(() => {
+    const db = connect(folder, options);
+    try {
+      if (isEmpty(db) && !options.readOnly) create(db, folder, options.origin);
+      checkSchema(db);
+      if (!options.readOnly) checkLength(db, path);
+      return db;
+    } catch (error) {
+      db.close();
+      throw error;
+    }
+  }, folder);
+}
+
+/** Whether the folder has a log. @throws as `openDatabase` */
+export function hasSqliteLog(folder: string): boolean {
+  if (!existsSync(databasePath(folder))) return false;
+  return translate(() => {
+    const db = connect(folder, { readOnly: true });
+    try {
+      return !isEmpty(db);
+    } finally {
+      db.close();
+    }
+  }, folder);
+}
+
+function isEmpty(db: DatabaseSync): boolean {
+  return pragma(db, "user_version") === 0 && db.prepare("SELECT 1 FROM sqlite_schema").get() === undefined;
+}
+
+function create(db: DatabaseSync, folder: string, origin: string | undefined): void {
+  if (origin === undefined) throw new AttestryError("USAGE", "A new log needs an origin.");
+  transaction(db, () => {
+    for (const statement of sqliteStatements) db.exec(statement);
+    db.exec(`PRAGMA application_id = ${applicationId}; PRAGMA user_version = ${schemaVersion}`);
+    db.prepare("INSERT INTO log (id, origin) VALUES (1, ?)").run(origin);
+  });
+  syncFolderSync(folder);
+}
+
+function checkSchema(db: DatabaseSync): void {
+  const version = pragma(db, "user_version");
+  if (pragma(db, "application_id") !== applicationId || version < 1) {
+    throw new AttestryError("FATAL_CORRUPT", "The file log.db is not an Attestry log.");
+  }
+  if (version > schemaVersion) {
+    const message = `The log has schema version ${version}; this program supports versions up to ${schemaVersion}. A newer one wrote it, or log.db is damaged.`;
+    throw new AttestryError("FATAL_VERSION", message, { data: { found: version, known: schemaVersion } });
+  }
+}
+
+/** SQLite detects missing pages, but not a partial one. Pages in the write-ahead log do not count as missing. */
+function checkLength(db: DatabaseSync, path: string): void {
+  const isWhole = () => statSync(path).size % pragma(db, "page_size") === 0;
+  if (isWhole()) return;
+  db.exec("PRAGMA wal_checkpoint(TRUNCATE)");
+  if (!isWhole()) throw new AttestryError("FATAL_CORRUPT", "The file log.db was cut short. Restore it from a backup.");
+}
+
+function pragma(db: DatabaseSync, name: string): number {
+  return Number(Object.values(db.prepare(`PRAGMA ${name}`).get() ?? {})[0]);
+}

@@ -1,0 +1,41 @@
+/**
+ * The write-ahead file of an embedded log (https://sqlite.org/wal.html). SQLite clears it by itself unless a reader
+ * uses an old snapshot. One long reader, or overlapping ones without a gap, would let it grow until the disk is full.
+ */
+import type { DatabaseSync } from "node:sqlite";
+import { sizeOf } from "../../../db/sqlite/write-ahead.ts";
+import { databasePath } from "../../../folder/data-folder.ts";
+
+/** How many times the size that SQLite truncates the file to (`journal_size_limit`, 64 MiB) is allowed: 1 GiB. */
+const mostTimes = 16;
+/** Milliseconds to wait for readers. */
+const patience = 100;
+const busyTimeout = 5000;
+
+export interface WriteAhead {
+  /**
+   * Clears the file when it has grown too large. Returns its size when that is impossible and it may not grow any more.
+   */
+  clear(): number | undefined;
+}
+
+export function openWriteAhead(db: DatabaseSync, folder: string): WriteAhead {
+  const path = `${databasePath(folder)}-wal`;
+  const limit = db.prepare("PRAGMA journal_size_limit");
+  let next = 0; // size at which clearing is worth another wait
+
+  return {
+    clear(): number | undefined {
+      const size = sizeOf(path);
+      const usual = Number(limit.get()?.["journal_size_limit"]);
+      if (size <= 2 * usual) next = 0;
+      if (size <= Math.max(2 * usual, next)) return undefined;
+      db.exec(`PRAGMA busy_timeout = ${patience}`);
+      const cleared = db.prepare("PRAGMA wal_checkpoint(TRUNCATE)").get();
+      db.exec(`PRAGMA busy_timeout = ${busyTimeout}`);
+      if (cleared?.["busy"] === 0) return undefined;
+      next = Math.min(size + usual, mostTimes * usual);
+      return size > mostTimes * usual ? size : undefined;
+    },
+  };
+}

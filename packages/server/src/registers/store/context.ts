@@ -1,0 +1,26 @@
+/** What each function of the store works with. */
+import { AttestryError } from "@attestry/core";
+import type { Write } from "../../db/shared/write-group.ts";
+import type { Sql, Tables } from "../../db/sql/schema.ts";
+import type { RegisterTables } from "./schema.ts";
+
+/** The tables, or a transaction on them. */
+export type RegisterSql = Sql<RegisterTables>;
+
+export interface StoreContext extends RegisterSql, Pick<Tables<RegisterTables>, "durably"> {
+  /** One transaction, within a turn. It is readable when this resolves, and durable when `durably` does. */
+  readonly write: Write<RegisterTables>;
+  /** One durable transaction, for data unrelated to records and applications; allowed at any time. */
+  readonly writeAnytime: Write<RegisterTables>;
+  /** The time up to which unsigned applications have been deleted. */
+  droppedUntil: number;
+}
+
+/** A column of JSON. @throws FATAL_CORRUPT */
+export function fromJson<T>(text: string): T {
+  try {
+    return JSON.parse(text) as T;
+  } catch (cause) {
+    throw new AttestryError("FATAL_CORRUPT", "A row of the registers is damaged. Run attestry audit.", { cause });
+  }
+}

@@ -1,0 +1,101 @@
+/** What is written when an item is in the log. All of it runs within a transaction. */
+import { decodeHex } from "@attestry/core";
+import { parseErasure, type RecordState } from "@attestry/core/register";
+import { addMissingRows, inPieces, insertRows, putRows } from "../../db/sql/rows.ts";
+import { likenessOf } from "../fields/likeness.ts";
+import { soughtFieldsOf } from "../fields/places.ts";
+import type { RegisterSql } from "./context.ts";
+import { addNews } from "./news-rows.ts";
+import { putSecrets } from "./secret-rows.ts";
+import { type DerivedStep, keysOf, type Pending } from "./values.ts";
+
+interface Logged extends Pending {
+  readonly entry: number;
+}
+
+/** Applies them in order. Consecutive steps of one register are written together. */
+export async function applyLogged(on: RegisterSql, logged: readonly Logged[]): Promise<void> {
+  let steps: Logged[] = [];
+  for (const [at, one] of logged.entries()) {
+    const { kind, register, number, body, entry } = one;
+    if (kind === "outdated")
+      await on.db.updateTable("extracts").set({ is_outdated: 1 }).where("entry", "=", number).execute();
+    else if (kind === "rules")
+      await insertRows(on, "rules", [{ entry, register, text: new TextDecoder().decode(body) }]);
+    else if (kind === "erasure") await erase(on, one);
+    else {
+      steps.push(one);
+      const next = logged[at + 1];
+      if (next?.kind === "step" && next.register === register) continue;
+      await addSteps(on, register, steps);
+      steps = [];
+    }
+  }
+}
+
+async function erase(on: RegisterSql, { body, entry }: Logged): Promise<void> {
+  const { register, record, digests } = parseErasure(body);
+  for (const some of inPieces(
+    on.dialect,
+    digests.map((digest) => decodeHex(digest)),
+  ))
+    await on.db.deleteFrom("secrets").where("digest", "in", some).execute();
+  await insertRows(on, "erasures", [{ entry, register, record, body }]);
+}
+
+async function addSteps(on: RegisterSql, register: string, steps: readonly Logged[]): Promise<void> {
+  const rows = steps.map(({ number, body, entry }) => ({ register, number, step: body, entry }));
+  await insertRows(on, "steps", rows);
+  await writeDerived(on, register, steps, { mayExist: false });
+  const numbers = steps.map(({ number }) => number);
+  for (const some of inPieces(on.dialect, numbers)) await closeApplications(on, register, some);
+}
+
+/** Marks those that exist as registered. Their secrets become permanent. */
+async function closeApplications(on: RegisterSql, register: string, numbers: readonly number[]): Promise<void> {
+  const { db } = on;
+  const query = db.selectFrom("applications").select(["register", "record", "number", "reason"]);
+  const closed = await query
+    .where("register", "=", register)
+    .where("number", "in", numbers)
+    .orderBy("number")
+    .execute();
+  if (closed.length === 0) return;
+  const update = db.updateTable("applications").set({ state: "registered", reason: "" });
+  await update.where("register", "=", register).where("number", "in", numbers).execute();
+  const applied = db.selectFrom("applied_secrets").select(["digest", "sealed", "look_up"]);
+  await putSecrets(on, await applied.where("register", "=", register).where("number", "in", numbers).execute());
+  await db.deleteFrom("applied_secrets").where("register", "=", register).where("number", "in", numbers).execute();
+  for (const application of closed) await addNews(on, "registered", application);
+}
+
+/**
+ * Writes the records that result from steps, and their search keys.
+ * @param mayExist whether even records of version 1 may have rows already
+ */
+export async function writeDerived(
+  on: RegisterSql,
+  register: string,
+  steps: readonly DerivedStep[],
+  { mayExist }: { readonly mayExist: boolean },
+): Promise<void> {
+  const touched = steps.flatMap(({ number, after }) => after.map((one) => ({ register, record: one.number, number })));
+  await addMissingRows(on, "touched", ["register", "record", "number"], touched);
+  const newest = [...new Map(steps.flatMap(({ after }) => after).map((one) => [one.number, one])).values()];
+  const records = newest.map((one) => ({ register, record: one.number, state: JSON.stringify(one) }));
+  await putRows(on, "records", ["register", "record"], records);
+
+  const changed = newest.filter(({ version }) => mayExist || version > 1).map(({ number }) => number);
+  for (const some of inPieces(on.dialect, changed))
+    for (const table of ["found_by", "likenesses"] as const)
+      await on.db.deleteFrom(table).where("register", "=", register).where("record", "in", some).execute();
+  const keys = newest.flatMap((one) => keysOf(one).map((key) => ({ register, key, record: one.number })));
+  await addMissingRows(on, "found_by", ["register", "key", "record"], keys);
+  const digests = (fieldsOf: (record: RecordState) => RecordState["fields"]) =>
+    newest.flatMap((one) =>
+      fieldsOf(one).map(({ digest }) => ({ register, digest: decodeHex(digest), record: one.number })),
+    );
+  await addMissingRows(on, "likenesses", ["register", "record", "digest"], digests(likenessOf));
+  // Earlier places stay, since no index leads to them from the record. Readers check the record's current content.
+  await addMissingRows(on, "places", ["register", "digest", "record"], digests(soughtFieldsOf));
+}

@@ -1,0 +1,35 @@
+/** Writes an application's event in the same transaction as its state, so that a crash loses none. */
+import { insertRows } from "../../db/sql/rows.ts";
+import type { RegisterSql } from "./context.ts";
+import type { Application, NewsItem } from "./values.ts";
+
+/** Stores each state of an application once, and queues it for the subscribers. A refusal counts only if it was lodged. */
+export async function addNews(
+  on: RegisterSql,
+  state: NewsItem["state"],
+  { register, record, number, reason }: Pick<Application, "register" | "record" | "number" | "reason">,
+): Promise<void> {
+  const { db } = on;
+  const earlier = db.selectFrom("news").select("state").where("register", "=", register);
+  const told = await earlier.where("application", "=", number).execute();
+  if (told.some((one) => one.state === state) || (state === "refused" && told.length === 0)) return;
+  const id = await nextId(on, "news");
+  const time = Math.floor(Date.now() / 1000);
+  const news = { id, register, record, application: number, state, reason: state === "refused" ? reason : "", time };
+  await insertRows(on, "news", [news]);
+
+  const also = db.selectFrom("also_about").select("record").where("register", "=", register);
+  const records = ["", record, ...(await also.where("number", "=", number).execute()).map((one) => one.record)];
+  const followed = db.selectFrom("followed").select("follow").where("register", "=", register);
+  const follows = new Set((await followed.where("record", "in", records).execute()).map(({ follow }) => follow));
+  if (follows.size === 0) return;
+  const first = await nextId(on, "deliveries");
+  const deliveries = [...follows].map((follow, at) => ({ id: first + at, follow, news: id, due: 0, attempts: 0 }));
+  await insertRows(on, "deliveries", deliveries);
+}
+
+/** Changes run one after the other, so nobody else takes it. */
+async function nextId({ db }: RegisterSql, table: "news" | "deliveries"): Promise<number> {
+  const query = db.selectFrom(table).select(({ fn }) => fn.max("id").as("last"));
+  return ((await query.executeTakeFirst())?.last ?? 0) + 1;
+}

@@ -1,0 +1,156 @@
+/** Reads and searches records. A record is the result of its steps, stored so that reading it needs no replay. */
+import { encodeHex } from "@attestry/core";
+import type { RecordState } from "@attestry/core/register";
+import { take, unindexed } from "../../db/sql/dialect.ts";
+import { inPieces } from "../../db/sql/rows.ts";
+import { fromJson, type RegisterSql } from "./context.ts";
+import type { KeptRecord } from "./values.ts";
+
+export async function readRecord(on: RegisterSql, register: string, record: string): Promise<RecordState | undefined> {
+  return (await readRecords(on, register, [record]))[0];
+}
+
+/** The records that exist, in any order. */
+export async function readRecords(
+  { db, dialect }: RegisterSql,
+  register: string,
+  records: readonly string[],
+): Promise<RecordState[]> {
+  const query = db.selectFrom("records").select("state").where("register", "=", register);
+  const pages = inPieces(dialect, records).map((some) => query.where("record", "in", some).execute());
+  return (await Promise.all(pages)).flat().map(({ state }) => fromJson(state));
+}
+
+export async function countRecords({ db }: RegisterSql, register: string): Promise<number> {
+  const query = db.selectFrom("records").select(({ fn }) => fn.countAll<number>().as("count"));
+  return (await query.where("register", "=", register).executeTakeFirstOrThrow()).count;
+}
+
+/** The records that any of these parties (`party:ID`) or parcels (`parcel:NUMBER`) is in, in the order of their numbers. */
+export async function findRecords(
+  { db, dialect }: RegisterSql,
+  register: string,
+  keys: readonly string[],
+  limit: number,
+): Promise<string[]> {
+  const all = db.selectFrom("found_by").where("register", "=", register);
+  const pages = inPieces(dialect, keys).map((some) => {
+    const [key = ""] = some;
+    if (some.length === 1) return take(dialect, all.select("record").where("key", "=", key).orderBy("record"), limit);
+    // SQLite would walk through all records in order, rather than sort those that it finds.
+    const record = unindexed<string>(dialect, "record");
+    return take(dialect, all.select(record.as("record")).distinct().where("key", "in", some).orderBy(record), limit);
+  });
+  return numbersOf(await Promise.all(pages.map((page) => page.execute())))
+    .sort()
+    .slice(0, limit);
+}
+
+/** Records whose number, or whose parcel's number, has this prefix; the former first. */
+export async function searchRecords(
+  { db, dialect }: RegisterSql,
+  register: string,
+  begins: string,
+  limit: number,
+): Promise<string[]> {
+  const numbered = db
+    .selectFrom("records")
+    .select("record")
+    .where("register", "=", register)
+    .where("record", ">=", begins)
+    .where("record", "<", begins + dialect.lastCharacter)
+    .orderBy("record");
+  const keyed = db
+    .selectFrom("found_by")
+    .select("record")
+    .where("register", "=", register)
+    .where("key", ">=", `parcel:${begins}`)
+    .where("key", "<", `parcel:${begins}${dialect.lastCharacter}`)
+    .orderBy("key")
+    .orderBy("record");
+  const pages = [take(dialect, numbered, limit).execute(), take(dialect, keyed, limit).execute()];
+  return numbersOf(await Promise.all(pages)).slice(0, limit);
+}
+
+/** Stored records, ordered by number. */
+export function scanRecords(
+  { db, dialect }: RegisterSql,
+  register: string,
+  after: string,
+  limit: number,
+): Promise<KeptRecord[]> {
+  const query = db.selectFrom("records").select(["record", "state"]).where("register", "=", register);
+  return take(dialect, query.where("record", ">", after).orderBy("record"), limit).execute();
+}
+
+/** The number of the record at this offset after another one; undefined if there are too few. */
+export async function skipRecords(
+  { db, dialect }: RegisterSql,
+  register: string,
+  after: string,
+  count: number,
+): Promise<string | undefined> {
+  const all = db.selectFrom("records").select("record").where("register", "=", register).where("record", ">", after);
+  const rest = all.orderBy("record").offset(count - 1);
+  return (await (dialect.name === "sqlserver" ? rest.fetch(1) : rest.limit(1)).executeTakeFirst())?.record;
+}
+
+/** A record's stored search keys. */
+export async function keysOf({ db }: RegisterSql, register: string, record: string): Promise<string[]> {
+  const query = db.selectFrom("found_by").select("key").where("register", "=", register).where("record", "=", record);
+  return (await query.execute()).map(({ key }) => key);
+}
+
+/** Records by the digest of a place or a holder's name (`soughtFieldsOf`); also those that had the value in the past. */
+export async function findPlaces(
+  { db, dialect }: RegisterSql,
+  register: string,
+  digests: readonly Uint8Array[],
+): Promise<string[]> {
+  const query = db.selectFrom("places").select("record").where("register", "=", register);
+  const pages = inPieces(dialect, digests).map((some) => query.where("digest", "in", some).execute());
+  return numbersOf(await Promise.all(pages)).sort();
+}
+
+/**
+ * Possible duplicates: records that have two values or more in common with this one, as it is or as the application
+ * would have it; three at most. It compares keyed hashes, and reads no value.
+ */
+export async function findAlike(
+  { db, dialect }: RegisterSql,
+  register: string,
+  record: string,
+  application: number,
+): Promise<string[]> {
+  const applied = db
+    .selectFrom("applied_secrets")
+    .select("look_up")
+    .where("register", "=", register)
+    .where("number", "=", application);
+  const known = db
+    .selectFrom("likenesses")
+    .innerJoin("secrets", "secrets.digest", "likenesses.digest")
+    .select("look_up")
+    .where("register", "=", register)
+    .where("record", "=", record);
+  const found = (await Promise.all([applied.execute(), known.execute()])).flat();
+  const own = new Map(found.flatMap(({ look_up }) => (look_up?.length ? [[encodeHex(look_up), look_up]] : [])));
+  if (own.size < 2) return [];
+  const alike = db
+    .selectFrom("secrets")
+    .crossJoin("likenesses") // makes SQLite read the tables in this order
+    .select("record")
+    .whereRef("likenesses.digest", "=", "secrets.digest")
+    .where("look_up", "in", [...own.values()])
+    .where(unindexed(dialect, "register"), "=", register)
+    .where("record", "<>", record)
+    .groupBy("record")
+    .having(({ fn }) => fn.count("look_up").distinct(), ">=", 2)
+    .orderBy(({ fn }) => fn.count("look_up").distinct(), "desc")
+    .orderBy("record");
+  return numbersOf([await take(dialect, alike, 3).execute()]);
+}
+
+function numbersOf(pages: readonly (readonly { readonly record: string }[])[]): string[] {
+  return [...new Set(pages.flat().map(({ record }) => record))];
+}

@@ -1,0 +1,128 @@
+/** The tables of registers as they are now. `migrations.ts` creates them. */
+import type { Schema } from "../../db/sql/schema.ts";
+import { migrations } from "./migrations.ts";
+
+export interface RegisterTables {
+  turn: { id: number; holder: string; fence: number };
+  rules: { entry: number; register: string; text: string };
+  steps: { register: string; number: number; step: Uint8Array; entry: number };
+  touched: { register: string; record: string; number: number };
+  records: { register: string; record: string; state: string };
+  found_by: { register: string; key: string; record: string };
+  pending: {
+    place: number;
+    kind: string;
+    register: string;
+    number: number;
+    statement: Uint8Array;
+    body: Uint8Array;
+    after: string;
+  };
+  secrets: { digest: Uint8Array; sealed: Uint8Array; look_up: Uint8Array | null };
+  secrets_key: { id: number; wrapped: Uint8Array };
+  applications: {
+    register: string;
+    number: number;
+    record: string;
+    time: number;
+    step: Uint8Array;
+    approvals: string;
+    state: string;
+    reason: string;
+  };
+  /** The other records that an application touches, which is rare. */
+  also_about: { register: string; record: string; number: number };
+  applied_secrets: RegisterTables["secrets"] & { register: string; number: number };
+  extracts: {
+    entry: number;
+    leaf_hash: Uint8Array;
+    register: string;
+    record: string;
+    version: number;
+    is_outdated: number;
+  };
+  erasures: { entry: number; register: string; record: string; body: Uint8Array };
+  objections: {
+    register: string;
+    application: number;
+    party: string;
+    reason: string;
+    time: number;
+    signed: string;
+    settled: string | null;
+  };
+  orders: {
+    register: string;
+    number: string;
+    body: Uint8Array;
+    approvals: string;
+    time: number;
+    ended: string | null;
+    applications: string;
+  };
+  ordered: { register: string; record: string; number: string };
+  proposals: { register: string; id: string; text: string; approvals: string; time: number };
+  news: {
+    id: number;
+    register: string;
+    record: string;
+    application: number;
+    state: string;
+    reason: string;
+    time: number;
+  };
+  follows: { id: string; url: string; time: number };
+  /** `record` is empty where somebody follows a whole register. */
+  followed: { register: string; record: string; follow: string };
+  deliveries: { id: number; follow: string; news: number; due: number; attempts: number };
+  places: { register: string; digest: Uint8Array; record: string };
+  likenesses: { register: string; record: string; digest: Uint8Array };
+}
+
+const may = ["UPDATE", "DELETE"] as const;
+const sharedColumns = { text: "content" };
+const emptyForNull = ["look_up"];
+
+export const registersSchema: Schema<RegisterTables> = {
+  name: "registers",
+  title: "The store of registers",
+  file: {
+    name: "registers.db",
+    // Rows are inserted at random positions in large indexes, so a cache of 2 MiB would read most pages again for each
+    // batch. Erased data must not remain in free pages.
+    settings: "PRAGMA secure_delete = ON; PRAGMA cache_size = -32768; PRAGMA wal_autocheckpoint = 4000",
+    hasGroupCommit: true,
+    formerTriggers: [
+      "5f8799efc8b5235ade3dd880b664c0c210e3dcb2effb1dafa84c607ad46eb6d7", // news_of_kept
+      "fc4c86177cf4d99b7fddd12a08f935d70bb2a194d570d5069a9d4652d5f3d4cf", // news_of_registered
+      "08415b20a34d40dfaa81b055632d7a4bf42f91e5945f8582fd897fd7fac4086a", // deliveries_of_news
+    ],
+  },
+  tables: {
+    turn: { sharedName: "register_turn", may: ["UPDATE"], isNotCopied: true },
+    rules: { sharedName: "register_rules", may: [], sharedColumns },
+    steps: { sharedName: "register_step", may: [] },
+    touched: { sharedName: "register_touched", may: [] },
+    records: { sharedName: "register_record", may },
+    found_by: { sharedName: "register_found_by", may },
+    pending: { sharedName: "register_pending", may },
+    secrets: { sharedName: "register_secret", may, emptyForNull },
+    secrets_key: { sharedName: "register_secrets_key", may: ["UPDATE"] },
+    applications: { sharedName: "register_application", may },
+    also_about: { sharedName: "register_also_about", may },
+    applied_secrets: { sharedName: "register_applied_secret", may, emptyForNull },
+    extracts: { sharedName: "register_extract", may },
+    erasures: { sharedName: "register_erasure", may: [] },
+    objections: { sharedName: "register_objection", may },
+    orders: { sharedName: "register_order", may },
+    ordered: { sharedName: "register_ordered", may },
+    proposals: { sharedName: "register_proposal", may, sharedColumns },
+    news: { sharedName: "register_news", may: [] },
+    follows: { sharedName: "register_follow", may },
+    followed: { sharedName: "register_followed", may },
+    deliveries: { sharedName: "register_delivery", may },
+    places: { sharedName: "register_place", may },
+    likenesses: { sharedName: "register_likeness", may },
+  },
+  migrations,
+};

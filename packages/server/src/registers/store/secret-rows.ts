@@ -1,0 +1,16 @@
+/** Rows of encrypted values, which several parts of the store write. */
+import { putRows } from "../../db/sql/rows.ts";
+import type { RegisterSql } from "./context.ts";
+import type { RegisterTables } from "./schema.ts";
+import type { Secret } from "./values.ts";
+
+type SecretRow = RegisterTables["secrets"];
+
+export function toSecretRow({ dialect }: RegisterSql, { digest, sealed, lookUp }: Secret): SecretRow {
+  return { digest, sealed, look_up: lookUp ?? dialect.noBytes };
+}
+
+/** Inserts or replaces them: the name of a party with a key is stored once. */
+export function putSecrets(on: RegisterSql, rows: readonly SecretRow[]): Promise<void> {
+  return putRows(on, "secrets", ["digest"], rows);
+}

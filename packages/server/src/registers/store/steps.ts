@@ -1,0 +1,79 @@
+/** Reads what is in the log: steps, rule files and erasures. */
+import { encodeUtf8 } from "@attestry/core";
+import { take } from "../../db/sql/dialect.ts";
+import { inPieces } from "../../db/sql/rows.ts";
+import type { RegisterSql } from "./context.ts";
+import type { KeptEntry, KeptRules, KeptStep, LoggedStep, RecordHistory } from "./values.ts";
+
+/** The oldest first. @param after only those of later entries in the log */
+export function listRules({ db }: RegisterSql, after = -1): Promise<KeptRules[]> {
+  const query = db.selectFrom("rules").select(["register", "text as text", "entry"]);
+  return query.where("entry", ">", after).orderBy("entry").execute();
+}
+
+/** All steps that changed a record, in log order, which may differ from the order of arrival. */
+export async function readSteps(on: RegisterSql, register: string, record: string): Promise<KeptStep[]> {
+  return (await stepsOf(on, register, [record])).map(({ number, step, entry }) => ({ number, step, entry }));
+}
+
+/** As `readSteps` and `keysOf`, for many records at once. */
+export async function readHistories(
+  on: RegisterSql,
+  register: string,
+  records: readonly string[],
+): Promise<ReadonlyMap<string, RecordHistory>> {
+  const histories = new Map(records.map((record) => [record, { steps: [] as KeptStep[], keys: [] as string[] }]));
+  const keys = on.db.selectFrom("found_by").select(["record", "key"]).where("register", "=", register);
+  for (const some of inPieces(on.dialect, [...histories.keys()])) {
+    const [steps, found] = await Promise.all([stepsOf(on, register, some), keys.where("record", "in", some).execute()]);
+    for (const { record, ...step } of steps) histories.get(record)?.steps.push(step);
+    for (const { record, key } of found) histories.get(record)?.keys.push(key);
+  }
+  return histories;
+}
+
+async function stepsOf({ db }: RegisterSql, register: string, records: readonly string[]) {
+  const query = db
+    .selectFrom("touched")
+    .crossJoin("steps") // makes SQLite read the tables in this order
+    .select(["record", "steps.number", "step", "entry"])
+    .whereRef("steps.register", "=", "touched.register")
+    .whereRef("steps.number", "=", "touched.number")
+    .where("touched.register", "=", register)
+    .where("record", "in", records);
+  return (await query.execute()).sort((a, b) => a.entry - b.entry);
+}
+
+/** Steps, rule files and erasures by their entries in the log. */
+export async function scanEntries({ db, dialect }: RegisterSql, after: number, limit: number): Promise<KeptEntry[]> {
+  const steps = db.selectFrom("steps").select(["entry", "step as bytes"]).where("entry", ">", after);
+  const rules = db.selectFrom("rules").select(["entry", "text as text"]).where("entry", ">", after);
+  const erasures = db.selectFrom("erasures").select(["entry", "body as bytes"]).where("entry", ">", after);
+  const [some, files, erased] = await Promise.all([
+    take(dialect, steps.orderBy("entry"), limit).execute(),
+    take(dialect, rules.orderBy("entry"), limit).execute(),
+    take(dialect, erasures.orderBy("entry"), limit).execute(),
+  ]);
+  const texts = files.map(({ entry, text }): KeptEntry => ({ entry, bytes: encodeUtf8(text) }));
+  return [...some, ...texts, ...erased].sort((a, b) => a.entry - b.entry).slice(0, limit);
+}
+
+/** By their entries in the log. */
+export function scanSteps({ db, dialect }: RegisterSql, after: number, limit: number): Promise<LoggedStep[]> {
+  return take(dialect, db.selectFrom("steps").selectAll().where("entry", ">", after).orderBy("entry"), limit).execute();
+}
+
+/** The last one in the log. */
+export function newestStep({ db, dialect }: RegisterSql): Promise<LoggedStep | undefined> {
+  return take(dialect, db.selectFrom("steps").selectAll().orderBy("entry", "desc"), 1).executeTakeFirst();
+}
+
+/** A record's erasures, oldest first: each as from `encodeErasure`, with its log entry. */
+export function listErasures(
+  { db }: RegisterSql,
+  register: string,
+  record: string,
+): Promise<{ readonly body: Uint8Array; readonly entry: number }[]> {
+  const query = db.selectFrom("erasures").select(["body", "entry"]).where("register", "=", register);
+  return query.where("record", "=", record).orderBy("entry").execute();
+}

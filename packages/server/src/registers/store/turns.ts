@@ -1,0 +1,128 @@
+/**
+ * Which notary changes the registers now. As for the log, turns are a session lock: granted in the order of requests,
+ * and released when the process ends. The holder keeps its turn briefly for further changes that arrive. A turn whose
+ * connection was lost ends without its notary knowing, so every transaction also checks a fence that the next notary
+ * has moved.
+ */
+import { randomUUID } from "node:crypto";
+import { AttestryError } from "@attestry/core";
+import { sql } from "kysely";
+import type { Database, Querier } from "../../db/shared/database.ts";
+import { sessionLock } from "../../db/shared/lock.ts";
+import type { RegisterSql } from "./context.ts";
+
+export interface SharedTurns {
+  inTurn<T>(change: () => Promise<T>, catchUp: () => Promise<void>): Promise<T>;
+  /** @throws UNAVAILABLE_STORAGE when another notary has had a turn since this one's began */
+  check(within: RegisterSql): Promise<void>;
+  /** The next turn begins as if another notary had written. */
+  doubt(): void;
+}
+
+interface Turn {
+  /** Resolves when it has begun. */
+  readonly begun: Promise<void>;
+  /** Resolves when it is over. */
+  readonly over: Promise<void>;
+  readonly end: () => void;
+  changes: number;
+  /** From then on changes wait for the next one. */
+  until: number;
+}
+
+/** Milliseconds during which a turn accepts further changes while other notaries may be waiting. */
+const longest = 200;
+/** Milliseconds that a notary waits for its turn. */
+const patience = 60_000;
+
+export function createSharedTurns(database: Database, db: RegisterSql["db"]): SharedTurns {
+  const lock = sessionLock(database.kind, { postgres: 0x4174_7376, sqlserver: "attestry.registers" });
+  const own = randomUUID();
+  let last: Turn | undefined;
+  let fence = -1;
+  let isCertain = false;
+
+  async function take(session: Querier): Promise<void> {
+    const end = performance.now() + patience;
+    while (!(await lock.take(session)))
+      if (performance.now() > end)
+        throw new AttestryError("UNAVAILABLE_STORAGE", "Another notary is changing the registers. Try again later.");
+  }
+
+  /** Whether another notary has had a turn, or the outcome of this one's turn is unknown. */
+  async function moveFence(): Promise<boolean> {
+    const found = await db.selectFrom("turn").select(["holder", "fence"]).executeTakeFirstOrThrow();
+    if (found.holder === own && isCertain) return false;
+    isCertain = false; // until it has caught up
+    const next = found.fence + 1;
+    const moving = db.updateTable("turn").set({ holder: own, fence: next }).where("fence", "=", found.fence);
+    const { numUpdatedRows } = await moving.executeTakeFirst(); // waits for what the one before still writes
+    if (numUpdatedRows === 0n) throw lost();
+    fence = next;
+    return true;
+  }
+
+  function begin(before: Promise<void>, catchUp: () => Promise<void>): Turn {
+    const [begun, ended] = [Promise.withResolvers<void>(), Promise.withResolvers<void>()];
+    const run = async (session: Querier): Promise<void> => {
+      await take(session);
+      try {
+        if (await moveFence()) await catchUp();
+        isCertain = true;
+        turn.until = performance.now() + longest;
+        begun.resolve();
+        await ended.promise;
+      } finally {
+        await lock.release(session); // if that fails, the session is closed, and with it the lock is gone
+      }
+    };
+    const over = before.then(() => database.session(run)).catch(begun.reject);
+    const turn: Turn = { begun: begun.promise, over, end: ended.resolve, changes: 0, until: Number.POSITIVE_INFINITY };
+    turn.begun.catch(() => {
+      if (last === turn) last = undefined;
+    });
+    return turn;
+  }
+
+  return {
+    async inTurn(change, catchUp) {
+      if (last === undefined || performance.now() > last.until) last = begin(last?.over ?? Promise.resolve(), catchUp);
+      const turn = last;
+      turn.changes += 1;
+      try {
+        await turn.begun;
+        return await change();
+      } finally {
+        turn.changes -= 1;
+        if (turn.changes === 0) {
+          turn.until = 0;
+          turn.end();
+        }
+      }
+    },
+    async check(within) {
+      // The row stays locked, so the fence cannot be moved before the transaction ends.
+      const held =
+        database.kind === "postgres"
+          ? sql`SELECT fence FROM ${sql.table("turn")} WHERE fence = ${fence} FOR SHARE`
+          : sql`SELECT fence FROM ${sql.table("turn")} WITH (REPEATABLEREAD) WHERE fence = ${fence}`;
+      if ((await held.execute(within.db)).rows.length > 0) return;
+      isCertain = false;
+      throw lost();
+    },
+    doubt() {
+      isCertain = false;
+    },
+  };
+}
+
+/** Changes nothing. @throws UNAVAILABLE_STORAGE when the user may not take turns */
+export async function checkMayChange({ db }: RegisterSql): Promise<void> {
+  await db.updateTable("turn").set({ fence: 0 }).where("id", "<", 0).execute();
+}
+
+function lost(): AttestryError {
+  const message =
+    "The connection to the database was lost, and another notary has changed the registers since. Try again.";
+  return new AttestryError("UNAVAILABLE_STORAGE", message);
+}

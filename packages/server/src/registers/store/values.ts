@@ -1,0 +1,184 @@
+/** What the store of registers takes and returns. */
+import type { Hash, Party, RecordState, WrittenApproval } from "@attestry/core/register";
+
+/** A stored record. */
+export interface KeptRecord {
+  readonly record: string;
+  /** A `RecordState` as JSON. */
+  readonly state: string;
+}
+
+/** A step, a rule file or an erasure. */
+export interface KeptEntry {
+  readonly entry: number;
+  readonly bytes: Uint8Array;
+}
+
+/** An item waiting to enter the log, with its signed statement. */
+export interface NewPending {
+  /** `outdated`: marks an extract as no longer current. */
+  readonly kind: "rules" | "step" | "outdated" | "erasure";
+  readonly register: string;
+  /** The step's number; for an outdated extract, its log entry; for an erasure, 0. */
+  readonly number: number;
+  readonly statement: Uint8Array;
+  /** The rule file, the registered step, or the erasure; empty for an extract. */
+  readonly body: Uint8Array;
+  /** The records as they are after the step, its own first. */
+  readonly after: readonly RecordState[];
+}
+
+export interface Pending extends NewPending {
+  /** They are settled in this order. */
+  readonly place: number;
+}
+
+/** A step that is in the log. */
+export interface KeptStep {
+  /** The number of its application. */
+  readonly number: number;
+  /** The registered step's bytes. */
+  readonly step: Uint8Array;
+  readonly entry: number;
+}
+
+export interface LoggedStep extends KeptStep {
+  readonly register: string;
+}
+
+export interface RecordHistory {
+  readonly steps: readonly KeptStep[];
+  readonly keys: readonly string[];
+}
+
+export interface DerivedStep {
+  readonly number: number;
+  /** The records as they are after the step, its own first. */
+  readonly after: readonly RecordState[];
+}
+
+export interface KeptRules {
+  readonly register: string;
+  readonly text: string;
+  readonly entry: number;
+}
+
+export interface Application {
+  readonly register: string;
+  readonly number: number;
+  readonly record: string;
+  /** When it came in: seconds of Unix time. */
+  readonly time: number;
+  /** From `encodeStep`. */
+  readonly step: Uint8Array;
+  readonly approvals: readonly KeptApproval[];
+  /** `received`: no required approver has signed, so it blocks nothing. */
+  readonly state: "received" | "waiting" | "registered" | "refused";
+  /** Why it waits or was refused. */
+  readonly reason: string;
+}
+
+export type KeptApproval = WrittenApproval;
+
+/** An objection to an application, which waits until the objection is withdrawn or a registrar dismisses it. */
+export interface Objection {
+  readonly register: string;
+  readonly application: number;
+  readonly party: Party;
+  readonly reason: string;
+  /** Seconds of Unix time. */
+  readonly time: number;
+  /** Over the `answerHash` of the objection. */
+  readonly signed: KeptApproval;
+  /** What ended it; undefined while it is open. */
+  readonly settled: string | undefined;
+}
+
+/** A court's order about records of a register. */
+export interface KeptOrder {
+  readonly register: string;
+  readonly number: string;
+  /** From `encodeOrder`. */
+  readonly body: Uint8Array;
+  readonly approvals: readonly KeptApproval[];
+  /** When it came in: seconds of Unix time. */
+  readonly time: number;
+  /** Why it is no longer in force; undefined while it is. */
+  readonly ended: string | undefined;
+  /** Numbers of the applications that the notary made under it. */
+  readonly applications: readonly number[];
+}
+
+/** The next version of a rule file, which waits for approvals. */
+export interface Proposal {
+  readonly register: string;
+  /** What is signed: the file's `draft`. */
+  readonly id: Hash;
+  readonly text: string;
+  readonly approvals: readonly KeptApproval[];
+  /** Seconds of Unix time. */
+  readonly time: number;
+}
+
+/** An issued extract. */
+export interface Extract {
+  readonly entry: number;
+  readonly leafHash: Uint8Array;
+  readonly register: string;
+  readonly record: string;
+  readonly version: number;
+}
+
+/** A record's search keys: its holders (`party:ID`) and its parcels (`parcel:NUMBER`). */
+export function keysOf({ holders, parcels }: RecordState): string[] {
+  return [...holders.map(({ party }) => `party:${party}`), ...parcels.map((parcel) => `parcel:${parcel.number}`)];
+}
+
+/** A value that a salted hash stands for, encrypted. */
+export interface Secret {
+  /** The hash, 32 bytes. */
+  readonly digest: Uint8Array;
+  readonly sealed: Uint8Array;
+  /** The search key of a name; undefined for other values. */
+  readonly lookUp: Uint8Array | undefined;
+}
+
+export interface NewKey {
+  readonly wrapped: Uint8Array;
+  /** A stored secret under this key, with the same digest. */
+  reseal(digest: Uint8Array, sealed: Uint8Array): Secret;
+  /** Further secrets, under this key. */
+  readonly added: readonly Secret[];
+}
+
+/** An event: an application's change of state. */
+export interface NewsItem {
+  /** Increasing. */
+  readonly id: number;
+  readonly register: string;
+  readonly record: string;
+  readonly application: number;
+  /** `waiting`: it was lodged, and one of its parties has signed it. */
+  readonly state: "waiting" | "registered" | "refused";
+  /** Why it was refused. */
+  readonly reason: string;
+  /** Seconds of Unix time. */
+  readonly time: number;
+}
+
+/** A webhook subscription. */
+export interface Follow {
+  readonly id: string;
+  readonly url: string;
+  readonly time: number;
+}
+
+/** An event that has not been delivered to a subscriber yet. */
+export interface Delivery {
+  readonly id: number;
+  readonly follow: string;
+  readonly news: number;
+  readonly attempts: number;
+  /** Seconds of Unix time. */
+  readonly due: number;
+}

@@ -1,0 +1,22 @@
+/** Stands in for SQL Server's connections: it notes every statement, and answers each with the same rows. */
+import type { Database } from "../../src/db/shared/database.ts";
+import { openDatabase, readServer } from "../../src/db/sqlserver/database.ts";
+import type { NamedStatement } from "./named-statement.ts";
+
+type Rows = readonly Readonly<Record<string, unknown>>[];
+
+/** @param made gets each statement once, under its text */
+export function recordingDatabase(
+  name: string,
+  made: Map<string, NamedStatement>,
+  answer: (text: string) => Rows,
+): Promise<Database> {
+  const run = async (text: string, values: readonly unknown[] = []) => {
+    if (!made.has(text)) made.set(text, { name: `${name} ${made.size}`, text, values });
+    if (text === readServer) return { rows: [[16, 3, 0]], columns: [], affected: 0 };
+    const rows = text.includes("sp_getapplock") ? [{ result: 0 }] : answer(text);
+    return { rows: rows.map(Object.values), columns: Object.keys(rows[0] ?? {}), affected: 1 };
+  };
+  const connect = async () => ({ run, batch: (text: string) => run(text), isOpen: true, close() {} });
+  return openDatabase("sqlserver://user:password@localhost/recorded", connect);
+}
