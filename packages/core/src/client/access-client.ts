@@ -2,24 +2,10 @@
  * A notary's tokens, client certificates, sessions, administrative actions and audits, for those who may manage or read
  * them.
  */
+
+import type { AccessToken, AdministrativeAction, AuditState, PortalSession } from "./api-types.ts";
 import { createSend, type HttpOptions } from "./http.ts";
 import { getJson, postJson } from "./notary-client.ts";
-
-/** A token or an enrolled client certificate; never its secret. */
-export interface AccessToken {
-  readonly id: string;
-  readonly kind: "token" | "certificate";
-  readonly name: string;
-  /** Of `reader`, `creator`, `custodian`, `administrator`, `auditor`. */
-  readonly roles: readonly string[];
-  /** Subject (RFC 4514) or alternative name of the certificate. */
-  readonly certificate?: string;
-  /** ISO 8601, as all times here. */
-  readonly addedAt: string;
-  readonly expiresAt?: string;
-  readonly lastUsedAt?: string;
-  readonly revokedAt?: string;
-}
 
 export interface NewAccessToken {
   readonly name: string;
@@ -27,81 +13,6 @@ export interface NewAccessToken {
   readonly expiresAt?: Date;
   /** Enrolls this certificate instead of making a token. */
   readonly certificate?: string;
-}
-
-export interface AdministrativeAction {
-  readonly sequence: number;
-  /** The log's entry that holds the SHA-256 of `event`. */
-  readonly entryIndex: number;
-  readonly action: string;
-  readonly who: string;
-  readonly time: string;
-  readonly facts: Readonly<Record<string, unknown>>;
-  /** Deterministic CBOR, base64url. */
-  readonly event: string;
-}
-
-/** A user who is signed in at the portal. `id` is not a credential. */
-export interface PortalSession {
-  readonly id: string;
-  readonly name: string;
-  readonly roles: readonly string[];
-  /** Id of the OpenID provider that vouched for them; absent for the one-time link. */
-  readonly provider?: string;
-  /** True for the session that made the request. */
-  readonly isOwn?: boolean;
-  readonly startedAt: string;
-  readonly seenAt: string;
-}
-
-/** One inconsistency. */
-export interface AuditFinding {
-  readonly record: string;
-  readonly problem: string;
-  /** Which record: its `index`, `object`, `subject`, `segment`, … */
-  readonly at: Readonly<Record<string, unknown>>;
-  readonly expected?: string;
-  readonly found?: string;
-  /** One line for people, in English. */
-  readonly message: string;
-}
-
-/** All holds only when there are no findings, and no `problem`. */
-export interface AuditReport {
-  readonly startedAt: string;
-  readonly endedAt: string;
-  readonly by: string;
-  /** What was audited; absent when the audit did not finish. */
-  readonly scope?: {
-    readonly treeSize: number;
-    readonly rootHash?: string;
-    readonly checkpointTime?: string;
-    readonly vault?: { readonly objects: number; readonly events: number; readonly bytes: number };
-  };
-  /** Number of inconsistencies; `named` has the first 1,000. */
-  readonly findings: number;
-  readonly named: readonly AuditFinding[];
-  /** What the audit did not or cannot check, as sentences. */
-  readonly limits: readonly string[];
-  /** Stored data that nothing can be checked against, as sentences; also in `limits`. */
-  readonly unknown?: readonly string[];
-  /** Why the audit did not finish. */
-  readonly problem?: { readonly code: string; readonly message: string };
-}
-
-export interface AuditState {
-  /** Progress of the running audit: entries out of `total`, then stored objects. */
-  readonly running?: {
-    readonly startedAt: string;
-    readonly by: string;
-    readonly entries: number;
-    readonly total: number;
-    readonly objects: number;
-    readonly findings: number;
-  };
-  readonly last?: AuditReport;
-  /** When the next scheduled audit starts; absent without a schedule. */
-  readonly next?: string;
 }
 
 export interface AccessClient {

@@ -7,6 +7,7 @@ import { type AttestryError, isAttestryError } from "../errors.ts";
 import { followKeys, namesKeys } from "../log-keys/follow.ts";
 import type { ProofFile } from "../statement/proof-file.ts";
 import { emptyTrust, type Trust } from "../trust.ts";
+import type { EnrolledIssuer } from "./api-types.ts";
 import { showsTrustedKeys } from "./ask-later.ts";
 import {
   followPin,
@@ -22,7 +23,7 @@ import {
   showsPin,
 } from "./known-logs.ts";
 import { createNotaryClient, type NotaryClient, type NotaryClientOptions } from "./notary-client.ts";
-import type { EnrolledIssuer, NotaryStatus } from "./resources.ts";
+import type { NotaryStatus } from "./resources.ts";
 
 export interface ReachedNotary {
   readonly url: string;

@@ -1,6 +1,7 @@
 /** Goes through the pages of a search. */
+
+import type { EntrySummary } from "./api-types.ts";
 import type { EntryQuery, NotaryClient } from "./notary-client.ts";
-import type { EntrySummary } from "./resources.ts";
 
 /** As many as a page may have. */
 const pageLength = 500;

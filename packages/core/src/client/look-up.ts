@@ -1,8 +1,8 @@
 /** Picks the author's entry among all entries of the same content, which anybody can register again. */
 import type { Report } from "../verify/report.ts";
+import type { EntrySummary } from "./api-types.ts";
 import { collectEntries } from "./find.ts";
 import type { NotaryClient } from "./notary-client.ts";
-import type { EntrySummary } from "./resources.ts";
 
 /** The result of verifying one entry's proof. */
 export interface Judgement<Answer> {

@@ -12,17 +12,10 @@ import { maxNoteLength } from "../statement/evidence.ts";
 import { maxProofFileLength } from "../statement/proof-file.ts";
 import type { QuotedCheckpoint } from "../statement/statement.ts";
 import { type Registration, readAnswer, readCheckpoint, type ShownCheckpoint } from "./answer.ts";
+import type { AnchorSummary, EnrolledIssuer, EntryPage, EntrySummary, StatusHistory } from "./api-types.ts";
 import { createSend, type HttpOptions, type Send } from "./http.ts";
 import { createKeyring, type ShownKeys } from "./keyring.ts";
-import type {
-  AnchorSummary,
-  EnrolledIssuer,
-  EntryPage,
-  EntrySummary,
-  HistorySpan,
-  NotaryStatus,
-  StatusHistory,
-} from "./resources.ts";
+import type { HistorySpan, NotaryStatus } from "./resources.ts";
 import { withEarlierKeys } from "./shown-keys.ts";
 
 export interface EntryQuery {

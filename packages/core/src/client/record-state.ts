@@ -1,6 +1,6 @@
 /** A record as the rules engine wants it, out of what a notary says of it: so that a step can be looked at before it is asked for. */
 import type { RecordState } from "../register/index.ts";
-import type { RegisterRecord } from "./register-resources.ts";
+import type { RegisterRecord } from "./api-types.ts";
 
 /** The record as the rules engine wants it, out of what the notary says of it. */
 export function recordStateOf(record: RegisterRecord): RecordState {

@@ -7,10 +7,10 @@ import { sha256 } from "../crypto/index.ts";
 import { type AttestryError, isAttestryError } from "../errors.ts";
 import { type ProofFile, parseProofFile } from "../statement/proof-file.ts";
 import type { VerifyOptions } from "../verify/verify.ts";
+import type { EnrolledIssuer } from "./api-types.ts";
 import { askLater, showsTrustedKeys, type Verified } from "./ask-later.ts";
 import type { CheckedNotary, ReachedNotary } from "./check-notary.ts";
 import { findInherited } from "./find-inherited.ts";
-import type { EnrolledIssuer } from "./resources.ts";
 
 /** The state of the contact. `another_log`: the proof is of a log that the notary does not serve. */
 export type NotaryContact = "reached" | "unreachable" | "another_log" | "other_keys" | "not_asked";

@@ -6,8 +6,6 @@ import { decodeBase64, encodeBase64Url } from "../bytes.ts";
 import { AttestryError } from "../errors.ts";
 import type { Approval, Hash, Party } from "../register/index.ts";
 import { type WrittenApproval, writeApproval } from "../register/written-approval.ts";
-import { createSend, type HttpOptions, type Send } from "./http.ts";
-import { getJson, postJson } from "./notary-client.ts";
 import type {
   ApplicationPage,
   ApplicationQuery,
@@ -16,7 +14,6 @@ import type {
   ExtractStatus,
   FoundRecord,
   ImportAnswer,
-  NewCourtOrder,
   NewFollow,
   NewsQuery,
   OldRecord,
@@ -27,8 +24,10 @@ import type {
   RegisterValue,
   RulesChange,
   RulesProposal,
-  SignedAnswer,
-} from "./register-resources.ts";
+} from "./api-types.ts";
+import { createSend, type HttpOptions, type Send } from "./http.ts";
+import { getJson, postJson } from "./notary-client.ts";
+import type { NewCourtOrder, SignedAnswer } from "./register-resources.ts";
 
 export interface RegisterClient {
   registers(): Promise<readonly RegisterSummary[]>;

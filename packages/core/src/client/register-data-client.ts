@@ -1,41 +1,8 @@
 /** A notary's registers as data: all of their records, credentials for wallets, and what a lawful order erases. */
 import { decodeBase64 } from "../bytes.ts";
-import type { Hash } from "../register/index.ts";
+import type { CredentialRequest, ErasureAnswer, ErasureRequest, ExportPage } from "./api-types.ts";
 import { createSend, type HttpOptions } from "./http.ts";
 import { getJson, postJson } from "./notary-client.ts";
-import type { OldRecord } from "./register-resources.ts";
-
-export interface ExportPage {
-  /** In the order of their numbers, each as `importRecords` takes it. */
-  readonly records: readonly OldRecord[];
-  /** What to ask for the next page with; left out on the last. */
-  readonly next?: string;
-}
-
-export interface CredentialRequest {
-  /** Says of dates whether they are before these, without the date: "2008", "2008-06-30". */
-  readonly before?: readonly string[] | undefined;
-  /** COSE_Key of the holder's wallet, base64url: the credential is bound to it. */
-  readonly holderKey?: string | undefined;
-}
-
-export interface ErasureRequest {
-  /** SHA-256 of the order that it rests on. */
-  readonly order: Hash;
-  /** For the record of administrative actions; no personal data. */
-  readonly reason: string;
-  /** Names of fields; with `holders` left out too, all that the register knows of the record. */
-  readonly fields?: readonly string[] | undefined;
-  /** Names of people on the record, as anybody writes them. */
-  readonly holders?: readonly string[] | undefined;
-}
-
-export interface ErasureAnswer {
-  /** How many values are gone. */
-  readonly erased: number;
-  /** The log's entry that says so. */
-  readonly entryIndex: number;
-}
 
 export interface RegisterDataClient {
   /** @param after `next` of the page before */

@@ -4,82 +4,9 @@
  */
 import { decodeHex, encodeBase64, encodeHex, encodeUtf8 } from "../bytes.ts";
 import { AttestryError, isAttestryError } from "../errors.ts";
+import type { Custody, ObjectLabel, RecordClass, VaultKeys, VaultObject } from "./api-types.ts";
 import { createSend, createStreamingSend, type HttpOptions } from "./http.ts";
 import { getJson, postJson } from "./notary-client.ts";
-
-/** An object as the notary describes it. Times are ISO 8601. */
-export interface VaultObject {
-  readonly id: string;
-  /** `erased`: content and key are gone, the rest stays. */
-  readonly state: "whole" | "erased";
-  /** SHA-256 of the content, hexadecimal. */
-  readonly hash: string;
-  readonly size: number;
-  readonly subject: string;
-  readonly contentType?: string;
-  readonly recordClass: string;
-  /** The log's entry that it was stored under. */
-  readonly entryIndex: number;
-  readonly storedAt: string;
-  readonly retainUntil?: string;
-  /** The orders that hold it. */
-  readonly holds: readonly string[];
-  readonly erasedAt?: string;
-  /** In the answer to an erasure: the key is destroyed, but the storage keeps the ciphertext until its own policy ends. */
-  readonly keptByStorage?: true;
-}
-
-/** What tells objects apart in a list. It is private, and its uploader's word: nothing of it is signed. */
-export interface ObjectLabel {
-  /** `modifiedAt`: ISO 8601, in UTC. */
-  readonly file?: { readonly name: string; readonly modifiedAt?: string | undefined } | undefined;
-  /** Of a recording. `thumbnail`: a JPEG picture, base64. */
-  readonly preview?: { readonly seconds?: number | undefined; readonly thumbnail?: string | undefined } | undefined;
-}
-
-/** What was done to an object, by whom, when and why, with the facts of its own. */
-export interface CustodyEntry {
-  readonly action: "stored" | "read" | "exported" | "held" | "released" | "reclassified" | "erased";
-  readonly objectId: string;
-  readonly who: string;
-  readonly purpose: string;
-  readonly time: string;
-  /** The log's entry that holds the SHA-256 of `event`. */
-  readonly entryIndex: number;
-  /** Whether the log has this event, according to the notary. */
-  readonly inLog: boolean;
-  /** The event's bytes (docs/format/custody.md), base64. */
-  readonly event: string;
-  readonly order?: string;
-  readonly recordClass?: string;
-}
-
-/** An object's chain of custody. `issuer`: the key whose statements register the events, according to the notary. */
-export interface Custody {
-  readonly issuer: string;
-  /** Its earlier keys, each with the entry that replaced it. */
-  readonly earlier?: readonly { readonly issuer: string; readonly until: number }[] | undefined;
-  readonly events: readonly CustodyEntry[];
-}
-
-/** The vault's keys. `pending`: data keys that are still wrapped with an older key; a rotation is unfinished. */
-export interface VaultKeys {
-  readonly key: string;
-  readonly pending: number;
-  readonly rotation: {
-    readonly state: "none" | "running" | "done" | "failed";
-    readonly done: number;
-    readonly total: number;
-    /** A code of the error catalogue. */
-    readonly problem?: string;
-  };
-}
-
-export interface RecordClass {
-  readonly name: string;
-  /** Seconds. */
-  readonly retention: number | "forever";
-}
 
 export interface UploadState {
   /** Offset of the next byte: so many are stored durably. */

@@ -5,6 +5,7 @@ import type { FastifyInstance } from "fastify";
 import { Type } from "typebox";
 import { principalOf } from "../access/hook.ts";
 import type { AccessRouteContext } from "../access/routes/context.ts";
+import { resource } from "../http/resource.ts";
 import { failures } from "../http/schemas.ts";
 import { isoTime } from "../system/iso-time.ts";
 import { createDevices, type Device } from "./devices.ts";
@@ -16,19 +17,38 @@ const name = Type.String({ pattern: tokenName.pattern, description: tokenName.de
 const time = Type.String({ maxLength: 40, description: "ISO 8601, e.g. 2026-11-22T10:00:00Z" });
 const count = Type.Integer({ minimum: 0, maximum: Number.MAX_SAFE_INTEGER });
 
-const reportSchema = Type.Object(
+const reportSchema = resource(
+  "DeviceReport",
+  "What a device says of itself, with the time by its own clock",
   {
     time,
     problems: Type.Array(Type.String({ maxLength: 500 }), { maxItems: 20 }),
-    ...{ sources: count, recording: count, waiting: count, waitedFor: count },
-    ...{ uploads: count, uploadBytes: count, diskFree: count, diskSize: count },
+    sources: count,
+    recording: { ...count, description: "How many of the sources record" },
+    waiting: { ...count, description: "Segments that are not registered yet" },
+    waitedFor: { ...count, description: "Seconds for which the oldest of them has waited" },
+    uploads: { ...count, description: "Recordings that are not in the vault yet" },
+    uploadBytes: count,
+    diskFree: { ...count, description: "Bytes" },
+    diskSize: { ...count, description: "Bytes" },
   },
   strict,
 );
-const deviceSchema = Type.Object({
+const deviceSchema = resource("DeviceState", "A device, with its last report since the notary started", {
   ...{ name, enrolledAt: time, lastSeen: Type.Optional(time), revokedAt: Type.Optional(time) },
   report: Type.Optional(reportSchema),
-  clockAhead: Type.Optional(Type.Integer()),
+  clockAhead: Type.Optional(
+    Type.Integer({ description: "Seconds by which its clock was ahead of the notary's; negative if behind" }),
+  ),
+});
+const codeSchema = resource("DeviceCode", "A code that enrolls one device, once", {
+  name,
+  code: Type.String(),
+  expiresAt: time,
+});
+const enrolledSchema = resource("EnrolledDevice", "The token lets the device store recordings and send reports", {
+  name,
+  token: Type.String(),
 });
 
 export async function deviceRoutes(app: FastifyInstance, { access, notary }: AccessRouteContext): Promise<void> {
@@ -54,7 +74,7 @@ export async function deviceRoutes(app: FastifyInstance, { access, notary }: Acc
       summary: "Create a one-time enrollment code for a device, valid for a day",
       security,
       body: Type.Object({ name }, strict),
-      response: { 200: Type.Object({ name, code: Type.String(), expiresAt: time }), ...failures },
+      response: { 200: codeSchema, ...failures },
     },
     async handler(request) {
       const { code, expiresAt } = await devices.invite(principalOf(request), request.body.name);
@@ -74,7 +94,7 @@ export async function deviceRoutes(app: FastifyInstance, { access, notary }: Acc
         },
         strict,
       ),
-      response: { 200: Type.Object({ name, token: Type.String() }), ...failures },
+      response: { 200: enrolledSchema, ...failures },
     },
     handler: (request) => devices.enrol(request.body.code, parseCoseKey(decodeBase64Url(request.body.key))),
   });

@@ -1,6 +1,7 @@
 /** JSON schemas of our own API: they check requests, and are shown in the OpenAPI document. */
 import { issuerId } from "@attestry/core/client";
 import { type TSchema, Type } from "typebox";
+import { resource } from "./resource.ts";
 
 const uint = Type.Integer({ minimum: 0, maximum: Number.MAX_SAFE_INTEGER });
 const hash = Type.String({ pattern: "^[0-9a-f]{64}$", description: "32 bytes, lower-case hexadecimal" });
@@ -59,16 +60,26 @@ export const historyQuery: TSchema = Type.Object(
   strict,
 );
 const perStep = Type.Array(Type.Union([Type.Number(), Type.Null()]));
-export const historySchema: TSchema = Type.Object({
-  span: Type.String(),
-  step: Type.Integer({ description: "Seconds" }),
-  from: time,
-  sizes: Type.Array(uint, { description: "Tree size at the start of each step, and now" }),
-  latency: Type.Object({ count: Type.Array(uint), median: perStep, slow: perStep }, { description: "Milliseconds" }),
-  anchors: Type.Array(Type.Object({ place: Type.String(), kind: Type.String(), delay: perStep }), {
-    description: "Seconds from the registration of each step's last entry to the anchor that covers it",
-  }),
-});
+export const historySchema: TSchema = resource(
+  "StatusHistory",
+  "How the log did over time; a list has null for a step in which nothing happened",
+  {
+    span: Type.String({ enum: ["hour", "day", "month"] }),
+    step: Type.Integer({ description: "Seconds" }),
+    from: { ...time, description: "Start of the first step, ISO 8601; the last step is not over yet" },
+    sizes: Type.Array(uint, { description: "Tree size at the start of each step, and now" }),
+    latency: Type.Object(
+      { count: Type.Array(uint), median: perStep, slow: perStep },
+      { description: "How long registrations took, in milliseconds; nineteen of twenty were faster than `slow`" },
+    ),
+    anchors: Type.Array(
+      Type.Object({ place: Type.String(), kind: Type.String({ enum: ["ledger", "authority"] }), delay: perStep }),
+      {
+        description: "Seconds from the registration of each step's last entry to the anchor that covers it",
+      },
+    ),
+  },
+);
 
 export interface EntryQueryParams {
   readonly hash?: string;
@@ -96,14 +107,14 @@ export const entryQuery: TSchema = Type.Object(
   strict,
 );
 
-export const entrySchema: TSchema = Type.Object({
+export const entrySchema: TSchema = resource("EntrySummary", "An entry of the log", {
   index: uint,
   leafHash: hash,
   hash,
   issuer: Type.String(),
   subject: Type.String(),
-  issuedAt: Type.Optional(time),
-  registeredAt: time,
+  issuedAt: Type.Optional({ ...time, description: "ISO 8601, by the issuer's clock" }),
+  registeredAt: { ...time, description: "ISO 8601, by the log's clock" },
   contentType: Type.Optional(Type.String()),
   relation: Type.Optional(
     Type.Object({
@@ -112,9 +123,17 @@ export const entrySchema: TSchema = Type.Object({
       reason: Type.String(),
     }),
   ),
-  after: Type.Optional(Type.Object({ origin: Type.String(), size: uint, rootHash: hash })),
+  after: Type.Optional(
+    Type.Object(
+      { origin: Type.String(), size: uint, rootHash: hash },
+      { description: "The checkpoint that the statement quotes: it was signed after that" },
+    ),
+  ),
 });
-export const entryPage: TSchema = Type.Object({ entries: Type.Array(entrySchema), next: Type.Optional(Type.String()) });
+export const entryPage: TSchema = resource("EntryPage", "A page of entries", {
+  entries: Type.Array(entrySchema),
+  next: Type.Optional(Type.String()),
+});
 
 export type IssuerBody =
   | { readonly issuer?: string; readonly key: string }
@@ -151,7 +170,7 @@ const since = Type.String({
 });
 export const revokeBody: TSchema = Type.Object({ reason: text, since: Type.Optional(since) }, strict);
 
-export const issuerSchema: TSchema = Type.Object({
+export const issuerSchema: TSchema = resource("EnrolledIssuer", "A key or root that may sign statements", {
   id: Type.String(),
   issuer: Type.Optional(
     Type.String({ description: "Absent for a root whose certificates may use any of their names" }),
@@ -165,22 +184,26 @@ export const issuerSchema: TSchema = Type.Object({
 });
 export const issuerList: TSchema = Type.Object({ issuers: Type.Array(issuerSchema) });
 
-const anchorTargetSchema = Type.Object({
-  name: Type.String(),
-  kind: Type.Union([Type.Literal("ledger"), Type.Literal("authority")]),
-  about: Type.Record(Type.String(), Type.Union([Type.String(), Type.Number()])),
-  submitted: uint,
-  included: uint,
-  final: uint,
-  lost: uint,
-  finalSize: Type.Integer({ minimum: 0, description: "Entries that a final anchor covers" }),
-  finalTime: Type.Optional(time),
-  problem: Type.Optional(Type.String()),
-});
+const anchorTargetSchema = resource(
+  "AnchorTargetSummary",
+  "A ledger or time stamp authority, with the number of anchors in each state",
+  {
+    name: Type.String(),
+    kind: Type.Union([Type.Literal("ledger"), Type.Literal("authority")]),
+    about: Type.Record(Type.String(), Type.Union([Type.String(), Type.Number()])),
+    submitted: uint,
+    included: uint,
+    final: uint,
+    lost: uint,
+    finalSize: Type.Integer({ minimum: 0, description: "Entries that a final anchor covers" }),
+    finalTime: Type.Optional(time),
+    problem: Type.Optional(Type.String({ description: "What prevents new anchors" })),
+  },
+);
 
 export const anchorList: TSchema = Type.Object({
   anchors: Type.Array(
-    Type.Object({
+    resource("AnchorSummary", "An anchor or time stamp of the log", {
       place: Type.String(),
       kind: Type.Union([Type.Literal("ledger"), Type.Literal("authority")]),
       about: Type.Record(Type.String(), Type.Union([Type.String(), Type.Number()])),
@@ -204,21 +227,23 @@ export const anchorQuery: TSchema = Type.Object(
   { limit: Type.Optional(Type.Integer({ minimum: 1, maximum: 500, default: 100 })) },
   strict,
 );
-export const statusSchema: TSchema = Type.Object({
+export const statusSchema: TSchema = resource("StatusAnswer", "The log's keys, size and health", {
   origin: Type.String(),
   version: Type.String(),
   verifierKeys: Type.Array(Type.String({ description: "C2SP verifier key" })),
   receiptKey: Type.String({ description: "RFC 9679 thumbprint URI" }),
-  keyChanges: Type.Optional(Type.Array(Type.String({ description: "A signed change of the log's keys, base64" }))),
+  keyChanges: Type.Optional(
+    Type.Array(Type.String(), { description: "The signed changes of the log's keys, oldest first, base64" }),
+  ),
   treeSize: uint,
   rootHash: hash,
   checkpointTime: time,
   witnesses: Type.Array(
-    Type.Object({
+    resource("WitnessSummary", "A witness that the notary asks to cosign", {
       name: Type.String(),
       url: Type.String(),
       verifierKeys: Type.Array(Type.String({ description: "C2SP verifier key" })),
-      lastSize: uint,
+      lastSize: { ...uint, description: "Size of the last tree that it cosigned; 0 for none" },
       lastTime: Type.Optional(time),
       healthy: Type.Boolean(),
       code: Type.Optional(
@@ -228,6 +253,11 @@ export const statusSchema: TSchema = Type.Object({
       ),
     }),
   ),
-  queue: Type.Object({ entries: uint, bytes: uint }),
-  anchoring: Type.Object({ problem: Type.Optional(Type.String()), places: Type.Array(anchorTargetSchema) }),
+  queue: Type.Object({ entries: uint, bytes: uint }, { description: "Statements that wait to be registered" }),
+  anchoring: Type.Object({
+    problem: Type.Optional(
+      Type.String({ description: "Why no ledger or authority is listed although some are configured" }),
+    ),
+    places: Type.Array(anchorTargetSchema),
+  }),
 });

@@ -3,7 +3,7 @@ import { test } from "node:test";
 import { encodeBase64 } from "../../bytes.ts";
 import { encodeCustodyEvent } from "../../custody/event.ts";
 import { emptyTrust } from "../../trust.ts";
-import type { CustodyEntry } from "../vault-client.ts";
+import type { CustodyEntry } from "../api-types.ts";
 import { checkCustodyEvent, readCustody } from "./check.ts";
 
 const objectId = "aebagbafaydqqcikbmga2dqpca";

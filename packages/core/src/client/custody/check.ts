@@ -7,7 +7,7 @@ import { sha256 } from "../../crypto/index.ts";
 import { type CustodyEvent, custodyContentType, parseCustodyEvent } from "../../custody/event.ts";
 import { AttestryError } from "../../errors.ts";
 import { verify } from "../../verify/verify.ts";
-import type { Custody, CustodyEntry } from "../vault-client.ts";
+import type { Custody, CustodyEntry } from "../api-types.ts";
 import type { CustodyContext } from "./context.ts";
 import { type CustodyIssuers, isOwnSigner } from "./hand-over.ts";
 

@@ -7,7 +7,7 @@
 import { parseThumbprintUri } from "../../cose/key.ts";
 import { handOverKind } from "../../custody/event.ts";
 import { verify } from "../../verify/verify.ts";
-import type { Custody } from "../vault-client.ts";
+import type { Custody } from "../api-types.ts";
 import type { CustodyContext } from "./context.ts";
 
 /** The keys that register custody events: the current one, and earlier ones with the entry that replaced each. */

@@ -5,9 +5,9 @@ import { AttestryError } from "../../errors.ts";
 import type { Trust } from "../../trust.ts";
 import { examineAnchors } from "../../verify/anchors.ts";
 import type { Check } from "../../verify/report.ts";
+import type { AnchorSummary } from "../api-types.ts";
 import { askLedgers, type LedgerNode } from "../ledger-nodes.ts";
 import { withinRate } from "../many.ts";
-import type { AnchorSummary } from "../resources.ts";
 import type { ServedLog, Source } from "./log.ts";
 import {
   type CheckedAnchor,

@@ -1,6 +1,7 @@
 /** JSON schemas of tokens, actions and sessions. */
 import { tokenId } from "@attestry/core/client";
 import { type TSchema, Type } from "typebox";
+import { resource } from "../../http/resource.ts";
 import { type Permission, permissions, type Role, roles } from "../roles.ts";
 
 const strict = { additionalProperties: false } as const;
@@ -57,7 +58,11 @@ const tokenMembers = {
   lastUsedAt: Type.Optional(time),
   revokedAt: Type.Optional(time),
 };
-export const tokenSchema: TSchema = Type.Object(tokenMembers);
+export const tokenSchema: TSchema = resource(
+  "AccessToken",
+  "A token or an enrolled client certificate, without its secret",
+  tokenMembers,
+);
 export const newTokenSchema: TSchema = Type.Object({
   ...tokenMembers,
   token: Type.Optional(Type.String({ description: "The secret; not shown again" })),
@@ -87,7 +92,7 @@ export interface ActionJson {
 }
 export const actionList: TSchema = Type.Object({
   actions: Type.Array(
-    Type.Object({
+    resource("AdministrativeAction", "An administrator's action, as the log has it", {
       sequence: uint,
       entryIndex: Type.Integer({ minimum: 0, description: "The log's entry with the hash of `event`" }),
       action: Type.String(),
@@ -118,11 +123,11 @@ export interface OpenSessionJson {
 }
 export const sessionList: TSchema = Type.Object({
   sessions: Type.Array(
-    Type.Object({
+    resource("PortalSession", "A user who is signed in at the portal", {
       id: Type.String({ description: "Identifies the session; not a credential" }),
       name: Type.String(),
       roles: Type.Array(role),
-      provider: Type.Optional(Type.String()),
+      provider: Type.Optional(Type.String({ description: "Id of the OpenID provider; absent for the one-time link" })),
       isOwn: Type.Optional(Type.Boolean({ description: "True for the session that makes the request" })),
       startedAt: time,
       seenAt: time,

@@ -2,6 +2,7 @@
 import { readFileSync } from "node:fs";
 import { type TSchema, Type } from "typebox";
 import { Check } from "typebox/schema";
+import { resource } from "../../http/resource.ts";
 import type { Finding } from "../../log/audit/finding.ts";
 import type { VaultAuditSummary } from "../../vault/audit/audit.ts";
 
@@ -45,34 +46,38 @@ export const maxNamed = 1000;
 const text = Type.String();
 const uint = Type.Integer({ minimum: 0, maximum: Number.MAX_SAFE_INTEGER });
 
-export const reportSchema: TSchema = Type.Object({
-  startedAt: text,
-  endedAt: text,
-  by: text,
-  scope: Type.Optional(
-    Type.Object({
-      treeSize: uint,
-      rootHash: Type.Optional(text),
-      checkpointTime: Type.Optional(text),
-      vault: Type.Optional(Type.Object({ objects: uint, events: uint, bytes: uint })),
-    }),
-  ),
-  findings: Type.Integer({ minimum: 0, description: "Number of inconsistencies" }),
-  named: Type.Array(
-    Type.Object({
-      record: text,
-      problem: text,
-      at: Type.Record(Type.String(), Type.Unknown(), { description: "What it concerns: index, object, segment, …" }),
-      expected: Type.Optional(text),
-      found: Type.Optional(text),
-      message: text,
-    }),
-    { description: "The first 1,000 inconsistencies" },
-  ),
-  limits: Type.Array(text, { description: "What the audit did not or cannot check" }),
-  unknown: Type.Optional(Type.Array(text, { description: "Stored data that nothing can be checked against" })),
-  problem: Type.Optional(Type.Object({ code: text, message: text }, { description: "Why the audit did not finish" })),
-});
+export const reportSchema: TSchema = resource(
+  "AuditReport",
+  "An audit has passed only if it has no findings and no problem; an unfinished one has no scope",
+  {
+    startedAt: text,
+    endedAt: text,
+    by: text,
+    scope: Type.Optional(
+      Type.Object({
+        treeSize: uint,
+        rootHash: Type.Optional(text),
+        checkpointTime: Type.Optional(text),
+        vault: Type.Optional(Type.Object({ objects: uint, events: uint, bytes: uint })),
+      }),
+    ),
+    findings: Type.Integer({ minimum: 0, description: "Number of inconsistencies" }),
+    named: Type.Array(
+      resource("AuditFinding", "One inconsistency", {
+        record: text,
+        problem: text,
+        at: Type.Record(Type.String(), Type.Unknown(), { description: "What it concerns: index, object, segment, …" }),
+        expected: Type.Optional(text),
+        found: Type.Optional(text),
+        message: text,
+      }),
+      { description: "The first 1,000 inconsistencies" },
+    ),
+    limits: Type.Array(text, { description: "What the audit did not or cannot check" }),
+    unknown: Type.Optional(Type.Array(text, { description: "Stored data that nothing can be checked against" })),
+    problem: Type.Optional(Type.Object({ code: text, message: text }, { description: "Why the audit did not finish" })),
+  },
+);
 
 /** Reads the report in a file; undefined when it is missing or unreadable, which says nothing about the last result. */
 export function readReport(path: string): AuditReport | undefined {

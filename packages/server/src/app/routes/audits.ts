@@ -3,6 +3,7 @@ import type { FastifyInstance } from "fastify";
 import { type TSchema, Type } from "typebox";
 import { principalOf } from "../../access/hook.ts";
 import { forbidCaching } from "../../http/no-store.ts";
+import { resource } from "../../http/resource.ts";
 import { failures } from "../../http/schemas.ts";
 import { reportSchema } from "../audit/report.ts";
 import type { RouteContext } from "./context.ts";
@@ -12,7 +13,7 @@ const security = [{ administrator: [] }];
 const config = { permission: "audit:run" } as const;
 const uint = Type.Integer({ minimum: 0 });
 
-const auditState: TSchema = Type.Object({
+const auditState: TSchema = resource("AuditState", "The running audit, the last one, and the next", {
   running: Type.Optional(
     Type.Object({
       startedAt: Type.String(),

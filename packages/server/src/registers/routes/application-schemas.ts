@@ -1,5 +1,6 @@
 /** JSON schemas of applications and court orders. */
 import { type TSchema, Type } from "typebox";
+import { resource } from "../../http/resource.ts";
 import type { KeptApproval } from "../store.ts";
 import { fieldValue, hash, name, number, positive, type RegisterParams, strict, text, time } from "./values.ts";
 
@@ -94,22 +95,32 @@ const summary = {
   record: Type.String(),
   name: Type.String({ description: "The requested step" }),
   state: Type.Union(["received", "waiting", "registered", "refused"].map((state) => Type.Literal(state))),
-  reason: Type.Optional(Type.String()),
-  message: Type.String(),
+  reason: Type.Optional(Type.String({ description: "Why it waits or was refused: a code that never changes" })),
+  message: Type.String({ description: "The same for people" }),
   missing: Type.Optional(
-    Type.Array(Type.Object({ as: Type.String(), party: Type.Optional(hash), entry: Type.Optional(Type.String()) })),
+    Type.Array(
+      resource("ApplicationNeed", "An approval that is missing", {
+        as: Type.String(),
+        party: Type.Optional(hash),
+        entry: Type.Optional(Type.String()),
+      }),
+    ),
   ),
   objections: Type.Optional(
     Type.Array(Type.Object({ party: hash, reason: Type.String(), lodgedAt: time }), {
       description: "Open objections, which block the application",
     }),
   ),
-  until: Type.Optional(time),
+  until: Type.Optional({ ...time, description: "When it is decided again at the latest, ISO 8601" }),
   lodgedAt: time,
   warnings: Type.Optional(
     Type.Array(
-      Type.Object({
-        code: Type.String(),
+      resource("ApplicationWarning", "Something to check before approval", {
+        code: Type.String({
+          enum: ["DUPLICATE", "REPEATED", "CHARGE", "RUNS_OUT"],
+          description:
+            "DUPLICATE: the record may exist already. REPEATED: an earlier application asks for the same. CHARGE: one stays on the record. RUNS_OUT: the time for the missing approvals is nearly over",
+        }),
         message: Type.String(),
         records: Type.Optional(Type.Array(Type.String(), { description: "Possible duplicates" })),
       }),
@@ -120,19 +131,30 @@ const summary = {
   ),
 };
 
-export const applicationSummary: TSchema = Type.Object(summary);
+export const applicationSummary: TSchema = resource(
+  "ApplicationSummary",
+  "An application; one that is only received has no needed approval yet, and holds up nothing",
+  summary,
+);
 
-export const applicationSchema: TSchema = Type.Object({
+export const applicationSchema: TSchema = resource("ApplicationState", "An application with its step", {
   ...summary,
   step: Type.String({ description: "The step's bytes, base64url; approvers sign their SHA-256" }),
   values: Type.Optional(
-    Type.Array(Type.Object({ salt: Type.String(), field: Type.String(), value: Type.String() }), {
-      description: "The values behind the hashes in the step; for registrars and auditors",
-    }),
+    Type.Array(
+      resource("RegisterValue", "A value that a hash in a step stands for; `salt` has 16 bytes, base64url", {
+        salt: Type.String(),
+        field: Type.String(),
+        value: Type.String(),
+      }),
+      {
+        description: "The values behind the hashes in the step; for registrars and auditors",
+      },
+    ),
   ),
 });
 
-export const orderSchema: TSchema = Type.Object({
+export const orderSchema: TSchema = resource("CourtOrder", "A court's order; `hash` is what was signed", {
   number,
   hash,
   state: Type.Union(["in force", "stayed", "ended"].map((state) => Type.Literal(state))),
@@ -151,7 +173,9 @@ export interface ApplicationsQuery {
   readonly state?: "waiting" | "registered" | "refused";
   readonly before?: number;
 }
-export const applicationsQuery: TSchema = Type.Object(
+export const applicationsQuery: TSchema = resource(
+  "ApplicationQuery",
+  "Which applications to list",
   {
     record: Type.Optional(number),
     party: Type.Optional({ ...hash, description: "Key thumbprint: only applications that await this person" }),
@@ -160,7 +184,11 @@ export const applicationsQuery: TSchema = Type.Object(
   },
   strict,
 );
-export const applicationPage: TSchema = Type.Object({
-  applications: Type.Array(applicationSummary),
-  next: Type.Optional(positive),
-});
+export const applicationPage: TSchema = resource(
+  "ApplicationPage",
+  "Applications, newest first; the last page has no `next`",
+  {
+    applications: Type.Array(applicationSummary),
+    next: Type.Optional(positive),
+  },
+);

@@ -1,6 +1,7 @@
 /** JSON schemas of records, credentials and erasures. */
 import type { CredentialRequest, ErasureRequest } from "@attestry/core/client";
 import { type TSchema, Type } from "typebox";
+import { resource } from "../../http/resource.ts";
 import { hash, number, parcel, positive, strict, text, uint } from "./values.ts";
 
 const person = {
@@ -8,13 +9,16 @@ const person = {
   key: Type.Optional({ ...hash, description: "Thumbprint of the person's key; for an erased name, the party" }),
 };
 
-/** A record in the import and export format. */
-export const oldRecord: TSchema = Type.Object(
+export const oldRecord: TSchema = resource(
+  "OldRecord",
+  "A record in the import and export format",
   {
     number,
     state: Type.Optional(Type.String({ maxLength: 64, description: "Only records in force are imported" })),
     holders: Type.Array(
-      Type.Object(
+      resource(
+        "OldHolder",
+        "A holder in the import and export format",
         {
           ...person,
           share: Type.Array(positive, { minItems: 2, maxItems: 2 }),
@@ -27,7 +31,9 @@ export const oldRecord: TSchema = Type.Object(
     parcels: Type.Optional(Type.Array(parcel, { maxItems: 4096 })),
     entries: Type.Optional(
       Type.Array(
-        Type.Object(
+        resource(
+          "OldEntry",
+          "An entry in the import and export format",
           {
             kind: Type.String({
               minLength: 1,
@@ -54,10 +60,16 @@ export interface ExportQuery {
   readonly after?: string;
 }
 export const exportQuery: TSchema = Type.Object({ after: Type.Optional(number) }, strict);
-export const exportPage: TSchema = Type.Object({ records: Type.Array(oldRecord), next: Type.Optional(Type.String()) });
+export const exportPage: TSchema = resource(
+  "ExportPage",
+  "Records in the order of their numbers; the last page has no `next`",
+  { records: Type.Array(oldRecord), next: Type.Optional(Type.String()) },
+);
 
 export type CredentialBody = CredentialRequest;
-export const credentialBody: TSchema = Type.Object(
+export const credentialBody: TSchema = resource(
+  "CredentialRequest",
+  "What a credential says, and whose wallet it is bound to",
   {
     before: Type.Optional(
       Type.Array(
@@ -80,13 +92,19 @@ export const credentialAnswer: TSchema = Type.Object({
 });
 
 export type ErasureBody = ErasureRequest;
-export const erasureBody: TSchema = Type.Object(
+export const erasureBody: TSchema = resource(
+  "ErasureRequest",
+  "What to erase; without `fields` and `holders`, all that the register knows of the record",
   {
     order: { ...hash, description: "SHA-256 of the order that requires the erasure" },
-    reason: text,
+    reason: { ...text, description: "For the record of administrative actions, so without personal data" },
     fields: Type.Optional(Type.Array(Type.String({ minLength: 1, maxLength: 128 }), { maxItems: 256 })),
     holders: Type.Optional(Type.Array(text, { maxItems: 256 })),
   },
   strict,
 );
-export const erasureAnswer: TSchema = Type.Object({ erased: uint, entryIndex: uint });
+export const erasureAnswer: TSchema = resource(
+  "ErasureAnswer",
+  "How many values were erased, and the log's entry that says so",
+  { erased: uint, entryIndex: uint },
+);

@@ -1,6 +1,7 @@
 /** Public application events: as JSON, as Atom feeds, and through webhooks. */
 import type { FastifyInstance, FastifyReply, FastifyRequest } from "fastify";
 import { type TSchema, Type } from "typebox";
+import { resource } from "../../http/resource.ts";
 import { failures } from "../../http/schemas.ts";
 import { addressOf } from "../../notary/routes/certificates.ts";
 import { writeFeed } from "../alerts/feed.ts";
@@ -25,13 +26,15 @@ interface NewsQuery {
   readonly after?: number;
   readonly before?: number;
 }
-const newsQuery = Type.Object(
+const newsQuery = resource(
+  "NewsQuery",
+  "Which events to list; `after` and `before` are ids of events",
   { record: Type.Optional(number), after: Type.Optional(id), before: Type.Optional(id) },
   strict,
 );
 const feedQuery = Type.Object({ before: Type.Optional(id) }, strict);
 
-const item = Type.Object({
+const item = resource("RegisterNews", "What has become of an application; ids count up", {
   id,
   type: Type.Union(["lodged", "registered", "refused"].map((type) => Type.Literal(type))),
   register: Type.String(),
@@ -55,7 +58,7 @@ const followBody = Type.Object(
   },
   strict,
 );
-const newFollow = Type.Object({
+const newFollow = resource("NewFollow", "A new subscription to events", {
   id: Type.String(),
   secret: Type.String({ description: "The secret that signs the messages (Standard Webhooks 1.0)" }),
 });

@@ -5,6 +5,7 @@
 import type { Party } from "@attestry/core/register";
 import type { FastifyInstance } from "fastify";
 import { type TSchema, Type } from "typebox";
+import { resource } from "../../http/resource.ts";
 import { failures } from "../../http/schemas.ts";
 import type { Registers } from "../registers.ts";
 import type { KeptApproval } from "../store.ts";
@@ -31,18 +32,25 @@ const partiesBody = Type.Object({ parties }, strict);
 const officialsBody = Type.Object({ officials: Type.Record(name, parties, { minProperties: 1 }) }, strict);
 const textBody = Type.Object({ text: Type.String({ description: "The rule file (docs/format/register.md)" }) }, strict);
 
-const proposal = Type.Object({
-  id: hash,
-  version: Type.Integer(),
-  text: Type.String(),
-  changes: Type.Array(Type.String()),
-  approvedBy: Type.Array(hash),
-  missing: Type.Array(Type.Object({ as: Type.String() })),
-  proposedAt: time,
-  until: time,
-});
+const proposal = resource(
+  "RulesProposal",
+  "The next version of a rule file; the office holders sign its `id` before `until`",
+  {
+    id: hash,
+    version: Type.Integer(),
+    text: Type.String(),
+    changes: Type.Array(Type.String()),
+    approvedBy: Type.Array(hash),
+    missing: Type.Array(Type.Object({ as: Type.String() })),
+    proposedAt: time,
+    until: time,
+  },
+);
 const proposalList: TSchema = Type.Object({ proposals: Type.Array(proposal) });
-const change: TSchema = Type.Object({ inForce: rulesSchema, proposal: Type.Optional(proposal) });
+const change: TSchema = resource("RulesChange", "Has no proposal when what was asked for is in force already", {
+  inForce: rulesSchema,
+  proposal: Type.Optional(proposal),
+});
 
 const answers = { 200: change, ...failures };
 const config = { permission: "register:appoint" } as const;

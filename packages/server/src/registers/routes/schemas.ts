@@ -1,6 +1,7 @@
 /** JSON schemas of registers and their records. */
 import type { OldRecord } from "@attestry/core/client";
 import { type TSchema, Type } from "typebox";
+import { resource } from "../../http/resource.ts";
 import { applicationSummary } from "./application-schemas.ts";
 import { oldRecord } from "./data-schemas.ts";
 import { hash, name, number, parcel, positive, strict, text, time, uint } from "./values.ts";
@@ -33,10 +34,17 @@ export const importBody: TSchema = Type.Object(
   },
   strict,
 );
-export const importAnswer: TSchema = Type.Object({
+export const importAnswer: TSchema = resource("ImportAnswer", "What became of imported records", {
   imported: uint,
-  unchanged: uint,
-  refused: Type.Array(Type.Object({ at: uint, number: Type.String(), reason: Type.String(), why: Type.String() })),
+  unchanged: { ...uint, description: "In the register already, and the same" },
+  refused: Type.Array(
+    Type.Object({
+      at: { ...uint, description: "Its index among those that were sent" },
+      number: Type.String(),
+      reason: Type.String(),
+      why: Type.String(),
+    }),
+  ),
 });
 
 export interface ExtractBody {
@@ -55,22 +63,26 @@ export interface ExtractParams {
   readonly sha256: string;
 }
 export const extractParams: TSchema = Type.Object({ sha256: hash }, strict);
-export const extractStatus: TSchema = Type.Object({
-  register: Type.String(),
-  number: Type.String(),
-  version: positive,
-  standing: Type.Union(["current", "outdated", "revoked"].map((standing) => Type.Literal(standing))),
-  issuedAt: time,
-  entryIndex: uint,
-  since: Type.Array(Type.Object({ version: positive, name: Type.String(), registeredAt: time })),
-});
+export const extractStatus: TSchema = resource(
+  "ExtractStatus",
+  "Whether an extract is still current; an outdated one was right when it was issued",
+  {
+    register: Type.String(),
+    number: Type.String(),
+    version: positive,
+    standing: Type.Union(["current", "outdated", "revoked"].map((standing) => Type.Literal(standing))),
+    issuedAt: time,
+    entryIndex: uint,
+    since: Type.Array(Type.Object({ version: positive, name: Type.String(), registeredAt: time })),
+  },
+);
 
 export const registerSummaries: TSchema = Type.Array(
-  Type.Object({
+  resource("RegisterSummary", "A register", {
     name,
     title: Type.String(),
     records: uint,
-    rules: hash,
+    rules: { ...hash, description: "SHA-256 of the rule file in force, which new steps must name" },
     steps: Type.Array(Type.String()),
     offices: Type.Array(Type.String()),
     decidedBy: Type.String(),
@@ -78,7 +90,7 @@ export const registerSummaries: TSchema = Type.Array(
 );
 export const registerList: TSchema = Type.Object({ registers: registerSummaries });
 
-export const rulesSchema: TSchema = Type.Object({
+export const rulesSchema: TSchema = resource("RegisterRules", "The rule file in force", {
   register: Type.String(),
   version: positive,
   hash,
@@ -93,84 +105,101 @@ export const searchQuery: TSchema = Type.Object(
   strict,
 );
 export const searchAnswer: TSchema = Type.Object({
-  records: Type.Array(Type.Object({ number: Type.String(), state: Type.String(), parcels: Type.Array(parcel) })),
+  records: Type.Array(
+    resource("FoundRecord", "A record that a search found", {
+      number: Type.String(),
+      state: Type.String(),
+      parcels: Type.Array(parcel),
+    }),
+  ),
 });
 
-export const recordSchema: TSchema = Type.Object({
-  register: Type.String(),
-  number: Type.String(),
-  version: positive,
-  since: Type.Integer({ minimum: 1, description: "Extracts of this version or later are still current" }),
-  state: Type.String(),
-  holders: Type.Array(
-    Type.Object({
-      name: Type.Optional(Type.String({ description: "For readers with a role that allows it" })),
-      share: Type.String({ description: "1/2" }),
-      party: hash,
-      joint: Type.Optional(uint),
-    }),
-  ),
-  entries: Type.Array(
-    Type.Object({
-      id: Type.String(),
-      kind: Type.String(),
-      party: Type.Optional(hash),
-      name: Type.Optional(Type.String()),
-      rank: Type.Optional(uint),
-      order: Type.Optional(Type.String({ description: "Number of the underlying court order" })),
-      amount: Type.Optional({ ...uint, description: "In the smallest unit of the currency" }),
-      currency: Type.Optional(Type.String({ description: "ISO 4217" })),
-      until: Type.Optional(time),
-    }),
-  ),
-  parcels: Type.Array(parcel),
-  fields: Type.Array(Type.Object({ name: Type.String(), digest: hash, value: Type.Optional(Type.String()) })),
-  links: Type.Optional(
-    Type.Array(
-      Type.Object({
-        kind: Type.String(),
-        record: Type.String(),
-        frozen: Type.Optional(
-          Type.Boolean({ description: "Orders only: whether the freeze is in effect on that record" }),
-        ),
-        application: Type.Optional({
-          ...uint,
-          description:
-            "The application in that record's register to freeze or unfreeze it, which awaits a court of that register",
-        }),
+export const recordSchema: TSchema = resource(
+  "RegisterRecord",
+  "A record as it is now; names and values are there for those who may see them",
+  {
+    register: Type.String(),
+    number: Type.String(),
+    version: positive,
+    since: Type.Integer({ minimum: 1, description: "Extracts of this version or later are still current" }),
+    state: Type.String(),
+    holders: Type.Array(
+      resource("RegisterHolder", "A holder of a record", {
+        name: Type.Optional(Type.String({ description: "For readers with a role that allows it" })),
+        share: Type.String({ description: "1/2" }),
+        party: hash,
+        joint: Type.Optional(uint),
       }),
-      {
-        description: "Related records: its predecessors, or those that an order freezes (land/4711)",
-      },
     ),
-  ),
-  outline: Type.Optional(Type.Unknown({ description: "The land's boundary: a GeoJSON geometry" })),
-  applications: Type.Array(applicationSummary, { description: "Pending applications, oldest first" }),
-  steps: Type.Array(
-    Type.Object({
-      version: positive,
-      name: Type.String(),
-      application: uint,
-      lodgedAt: time,
-      registeredAt: time,
-      entryIndex: uint,
-      instruments: Type.Array(hash, { description: "SHA-256 of the supporting documents" }),
-      closed: Type.Optional(Type.Array(Type.String(), { description: "Other records that it closed" })),
-      opened: Type.Optional(Type.Array(Type.String(), { description: "Successors of the closed records" })),
-    }),
-  ),
-  rules: hash,
-  decidedBy: Type.String(),
-  ledger: Type.Optional(
-    Type.Object(
-      {
-        chainId: positive,
-        contract: Type.String(),
-        state: Type.Union(["in force", "absent", "different", "unreachable"].map((state) => Type.Literal(state))),
-        block: Type.Optional(uint),
-        made: Type.Optional({ ...hash, description: "The ledger's step that approvals of the next step build on" }),
-      },
-      { description: "The contract that must accept each step, and whether its copy of the record is current" },
+    entries: Type.Array(
+      resource("RegisterEntry", "A charge, restriction or notice; charges come in order of rank", {
+        id: Type.String(),
+        kind: Type.String(),
+        party: Type.Optional(hash),
+        name: Type.Optional(Type.String()),
+        rank: Type.Optional(uint),
+        order: Type.Optional(Type.String({ description: "Number of the underlying court order" })),
+        amount: Type.Optional({ ...uint, description: "In the smallest unit of the currency" }),
+        currency: Type.Optional(Type.String({ description: "ISO 4217" })),
+        until: Type.Optional(time),
+      }),
     ),
-  ),
-});
+    parcels: Type.Array(parcel),
+    fields: Type.Array(Type.Object({ name: Type.String(), digest: hash, value: Type.Optional(Type.String()) })),
+    links: Type.Optional(
+      Type.Array(
+        resource("RecordLink", "A related record", {
+          kind: Type.String(),
+          record: Type.String(),
+          frozen: Type.Optional(
+            Type.Boolean({ description: "Orders only: whether the freeze is in effect on that record" }),
+          ),
+          application: Type.Optional({
+            ...uint,
+            description:
+              "The application in that record's register to freeze or unfreeze it, which awaits a court of that register",
+          }),
+        }),
+        {
+          description: "Related records: its predecessors, or those that an order freezes (land/4711)",
+        },
+      ),
+    ),
+    outline: Type.Optional(Type.Unknown({ description: "The land's boundary: a GeoJSON geometry" })),
+    applications: Type.Array(applicationSummary, { description: "Pending applications, oldest first" }),
+    steps: Type.Array(
+      resource("RegisterStep", "A registered step of a record, with the version that it made", {
+        version: positive,
+        name: Type.String(),
+        application: uint,
+        lodgedAt: time,
+        registeredAt: time,
+        entryIndex: uint,
+        instruments: Type.Array(hash, { description: "SHA-256 of the supporting documents" }),
+        closed: Type.Optional(Type.Array(Type.String(), { description: "Other records that it closed" })),
+        opened: Type.Optional(Type.Array(Type.String(), { description: "Successors of the closed records" })),
+      }),
+    ),
+    rules: hash,
+    decidedBy: Type.String(),
+    ledger: Type.Optional(
+      resource(
+        "RecordOnLedger",
+        "The contract that must accept each step, and whether its copy of the record is current",
+        {
+          chainId: positive,
+          contract: Type.String(),
+          state: Type.Union(
+            ["in force", "absent", "different", "unreachable"].map((state) => Type.Literal(state)),
+            { description: "absent: the record gets there with its next step or extract" },
+          ),
+          block: Type.Optional({
+            ...uint,
+            description: "In which the contract took this version, if the node still knows",
+          }),
+          made: Type.Optional({ ...hash, description: "The ledger's step that approvals of the next step build on" }),
+        },
+      ),
+    ),
+  },
+);

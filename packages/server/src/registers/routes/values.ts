@@ -1,5 +1,6 @@
 /** Shared value schemas and route parameters of the register API. */
 import { type TSchema, Type } from "typebox";
+import { resource } from "../../http/resource.ts";
 
 export const strict: { readonly additionalProperties: false } = { additionalProperties: false };
 export const name: TSchema = Type.String({ minLength: 1, maxLength: 64 });
@@ -26,7 +27,12 @@ export const text: TSchema = Type.String({
 export const time: TSchema = Type.String({ description: "ISO 8601" });
 /** A field's value; a parcel's outline can be long. */
 export const fieldValue: TSchema = Type.String({ minLength: 1, maxLength: 65_536 });
-export const parcel: TSchema = Type.Object({ number, area: Type.Optional(uint) }, strict);
+export const parcel: TSchema = resource(
+  "RegisterParcel",
+  "A parcel, with its area in square metres",
+  { number, area: Type.Optional(uint) },
+  strict,
+);
 
 export interface RegisterParams {
   readonly register: string;

@@ -5,6 +5,7 @@ import type { FastifyInstance } from "fastify";
 import { Type } from "typebox";
 import { principalOf } from "../../access/hook.ts";
 import { forbidCaching } from "../../http/no-store.ts";
+import { resource } from "../../http/resource.ts";
 import { failures } from "../../http/schemas.ts";
 import type { VaultRouteContext } from "./context.ts";
 import { type RefParams, refParams, type UploadParams, uploadParams } from "./schemas.ts";
@@ -28,7 +29,12 @@ const preview = Type.Object(
   },
   strict,
 );
-const label = Type.Object({ file: Type.Optional(file), preview: Type.Optional(preview) }, strict);
+const label = resource(
+  "ObjectLabel",
+  "What tells objects apart in a list; it is private, and nothing of it is signed",
+  { file: Type.Optional(file), preview: Type.Optional(preview) },
+  strict,
+);
 const common = { tags: ["vault"], security: [{ administrator: [] }], response: { 200: label, ...failures } };
 
 export async function labelRoutes(app: FastifyInstance, { vault }: VaultRouteContext): Promise<void> {

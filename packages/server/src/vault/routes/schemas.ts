@@ -1,6 +1,7 @@
 /** JSON schemas of the vault: objects, custody, and requests. */
 import { encodeBase64, encodeHex } from "@attestry/core";
 import { type TSchema, Type } from "typebox";
+import { resource } from "../../http/resource.ts";
 import { isoTime } from "../../system/iso-time.ts";
 import type { RecordClasses, Retention } from "../retention.ts";
 import type { CustodyRecord, Upload, VaultObject } from "../vault.ts";
@@ -85,23 +86,33 @@ export const objectQuery: TSchema = Type.Object(
   strict,
 );
 
-export const objectSchema: TSchema = Type.Object({
-  id,
-  state: Type.String({ description: "whole, or erased: content and key are deleted, the rest remains" }),
-  hash,
-  size: uint,
-  subject: text,
-  contentType: Type.Optional(text),
-  recordClass: text,
-  entryIndex: Type.Integer({ description: "The statement that it was stored with" }),
-  storedAt: time,
-  retainUntil: Type.Optional(time),
-  holds: Type.Array(text),
-  erasedAt: Type.Optional(time),
-  keptByStorage: Type.Optional(
-    Type.Boolean({ description: "After an erasure: the storage keeps the ciphertext until its own policy ends" }),
-  ),
-});
+export const objectSchema: TSchema = resource(
+  "VaultObject",
+  "An object in the vault; `holds` names the orders that hold it",
+  {
+    id,
+    state: Type.String({
+      enum: ["whole", "erased"],
+      description: "whole, or erased: content and key are deleted, the rest remains",
+    }),
+    hash,
+    size: uint,
+    subject: text,
+    contentType: Type.Optional(text),
+    recordClass: text,
+    entryIndex: Type.Integer({ description: "The statement that it was stored with" }),
+    storedAt: time,
+    retainUntil: Type.Optional(time),
+    holds: Type.Array(text),
+    erasedAt: Type.Optional(time),
+    keptByStorage: Type.Optional(
+      Type.Boolean({
+        enum: [true],
+        description: "After an erasure: the storage keeps the ciphertext until its own policy ends",
+      }),
+    ),
+  },
+);
 export const objectPage: TSchema = Type.Object({
   objects: Type.Array(objectSchema),
   next: Type.Optional(Type.String()),
@@ -115,7 +126,7 @@ export const uploadSchema: TSchema = Type.Object({
   recordClass: text,
 });
 
-export const custodyList: TSchema = Type.Object({
+export const custodyList: TSchema = resource("Custody", "An object's chain of custody, according to the notary", {
   issuer: Type.String({ description: "The key whose statements register custody events: the notary's own" }),
   earlier: Type.Optional(
     Type.Array(
@@ -127,9 +138,11 @@ export const custodyList: TSchema = Type.Object({
     ),
   ),
   events: Type.Array(
-    Type.Object(
+    resource(
+      "CustodyEntry",
+      "What was done to an object, by whom, when and why; further members depend on the action",
       {
-        action: Type.String(),
+        action: Type.String({ enum: ["stored", "read", "exported", "held", "released", "reclassified", "erased"] }),
         objectId: id,
         who: text,
         purpose: text,
@@ -137,15 +150,20 @@ export const custodyList: TSchema = Type.Object({
         entryIndex: Type.Integer({ description: "The log's entry with the SHA-256 of `event`" }),
         inLog: Type.Boolean({ description: "False if the event was edited: the log has a different hash" }),
         event: Type.String({ description: "The event's bytes (docs/format/custody.md), base64" }),
+        order: Type.Optional(Type.String()),
+        recordClass: Type.Optional(Type.String()),
       },
-      { additionalProperties: true, description: "Further members depend on the action" },
+      { additionalProperties: true },
     ),
   ),
 });
 
 export const classList: TSchema = Type.Object({
   recordClasses: Type.Array(
-    Type.Object({ name: text, retention: Type.Union([uint, Type.Literal("forever")], { description: "Seconds" }) }),
+    resource("RecordClass", "A class of records, with its least retention", {
+      name: text,
+      retention: Type.Union([uint, Type.Literal("forever")], { description: "Seconds" }),
+    }),
   ),
 });
 

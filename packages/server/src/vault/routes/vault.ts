@@ -9,6 +9,7 @@ import { type TSchema, Type } from "typebox";
 import type { ActionName, Facts } from "../../access/action-event.ts";
 import { principalOf } from "../../access/hook.ts";
 import { forbidCaching } from "../../http/no-store.ts";
+import { resource } from "../../http/resource.ts";
 import { failures } from "../../http/schemas.ts";
 import { maxRetentionDays, type Retention } from "../retention.ts";
 import type { VaultRouteContext } from "./context.ts";
@@ -19,14 +20,14 @@ const security = [{ administrator: [] }];
 const config = { permission: "vault:manage" } as const;
 const uint = Type.Integer({ minimum: 0 });
 
-const keyState: TSchema = Type.Object({
+const keyState: TSchema = resource("VaultKeys", "The vault's keys", {
   key: Type.String({ description: "The current key-encryption key" }),
   pending: Type.Integer({ description: "Data keys that are still wrapped with another key: a rotation is unfinished" }),
   rotation: Type.Object({
-    state: Type.String({ description: "none, running, done or failed" }),
+    state: Type.String({ enum: ["none", "running", "done", "failed"] }),
     done: uint,
     total: uint,
-    problem: Type.Optional(Type.String()),
+    problem: Type.Optional(Type.String({ description: "A code of the error catalogue" })),
   }),
 });
 

@@ -1,0 +1,812 @@
+// biome-ignore-all format: generated
+/**
+ * What a notary's HTTP API answers and takes in JSON (docs/http.md).
+ * Do not edit: `npm run api-types` writes this file from the server's schemas.
+ */
+
+/** A token or an enrolled client certificate, without its secret */
+export interface AccessToken {
+  readonly id: string;
+  readonly kind: "token" | "certificate";
+  readonly name: string;
+  readonly roles: readonly string[];
+  readonly certificate?: string;
+  /** ISO 8601, e.g. 2026-11-22T10:00:00Z */
+  readonly addedAt: string;
+  /** ISO 8601, e.g. 2026-11-22T10:00:00Z */
+  readonly expiresAt?: string;
+  /** ISO 8601, e.g. 2026-11-22T10:00:00Z */
+  readonly lastUsedAt?: string;
+  /** ISO 8601, e.g. 2026-11-22T10:00:00Z */
+  readonly revokedAt?: string;
+}
+
+/** An administrator's action, as the log has it */
+export interface AdministrativeAction {
+  readonly sequence: number;
+  /** The log's entry with the hash of `event` */
+  readonly entryIndex: number;
+  readonly action: string;
+  readonly who: string;
+  /** ISO 8601, e.g. 2026-11-22T10:00:00Z */
+  readonly time: string;
+  readonly facts: Readonly<Record<string, unknown>>;
+  /** Deterministic CBOR, base64url */
+  readonly event: string;
+}
+
+/** An anchor or time stamp of the log */
+export interface AnchorSummary {
+  readonly place: string;
+  readonly kind: "ledger" | "authority";
+  readonly about: Readonly<Record<string, string | number>>;
+  readonly size: number;
+  /** 32 bytes, lower-case hexadecimal */
+  readonly rootHash: string;
+  readonly state: "submitted" | "included" | "final" | "lost";
+  /** ISO 8601, e.g. 2026-11-22T10:00:00Z */
+  readonly submittedAt: string;
+  readonly block?: number;
+  readonly blockId?: string;
+  /** ISO 8601, e.g. 2026-11-22T10:00:00Z */
+  readonly time?: string;
+  readonly problem?: string;
+}
+
+/** A ledger or time stamp authority, with the number of anchors in each state */
+export interface AnchorTargetSummary {
+  readonly name: string;
+  readonly kind: "ledger" | "authority";
+  readonly about: Readonly<Record<string, string | number>>;
+  readonly submitted: number;
+  readonly included: number;
+  readonly final: number;
+  readonly lost: number;
+  /** Entries that a final anchor covers */
+  readonly finalSize: number;
+  /** ISO 8601, e.g. 2026-11-22T10:00:00Z */
+  readonly finalTime?: string;
+  /** What prevents new anchors */
+  readonly problem?: string;
+}
+
+/** An approval that is missing */
+export interface ApplicationNeed {
+  readonly as: string;
+  /** 32 bytes, lower-case hexadecimal */
+  readonly party?: string | undefined;
+  readonly entry?: string | undefined;
+}
+
+/** Applications, newest first; the last page has no `next` */
+export interface ApplicationPage {
+  readonly applications: readonly ApplicationSummary[];
+  readonly next?: number;
+}
+
+/** Which applications to list */
+export interface ApplicationQuery {
+  /** A record's number: 1 to 128 characters, without NUL */
+  readonly record?: string;
+  /** Key thumbprint: only applications that await this person */
+  readonly party?: string;
+  readonly state?: "waiting" | "registered" | "refused";
+  /** `next` of the previous page */
+  readonly before?: number;
+}
+
+/** An application with its step */
+export interface ApplicationState {
+  readonly application: number;
+  readonly record: string;
+  /** The requested step */
+  readonly name: string;
+  readonly state: "received" | "waiting" | "registered" | "refused";
+  /** Why it waits or was refused: a code that never changes */
+  readonly reason?: string;
+  /** The same for people */
+  readonly message: string;
+  readonly missing?: readonly ApplicationNeed[];
+  /** Open objections, which block the application */
+  readonly objections?: readonly {
+    /** 32 bytes, lower-case hexadecimal */
+    readonly party: string;
+    readonly reason: string;
+    /** ISO 8601 */
+    readonly lodgedAt: string;
+  }[];
+  /** When it is decided again at the latest, ISO 8601 */
+  readonly until?: string;
+  /** ISO 8601 */
+  readonly lodgedAt: string;
+  /** What to check before approval; for registrars and auditors */
+  readonly warnings?: readonly ApplicationWarning[];
+  /** The step's bytes, base64url; approvers sign their SHA-256 */
+  readonly step: string;
+  /** The values behind the hashes in the step; for registrars and auditors */
+  readonly values?: readonly RegisterValue[];
+}
+
+/** An application; one that is only received has no needed approval yet, and holds up nothing */
+export interface ApplicationSummary {
+  readonly application: number;
+  readonly record: string;
+  /** The requested step */
+  readonly name: string;
+  readonly state: "received" | "waiting" | "registered" | "refused";
+  /** Why it waits or was refused: a code that never changes */
+  readonly reason?: string;
+  /** The same for people */
+  readonly message: string;
+  readonly missing?: readonly ApplicationNeed[];
+  /** Open objections, which block the application */
+  readonly objections?: readonly {
+    /** 32 bytes, lower-case hexadecimal */
+    readonly party: string;
+    readonly reason: string;
+    /** ISO 8601 */
+    readonly lodgedAt: string;
+  }[];
+  /** When it is decided again at the latest, ISO 8601 */
+  readonly until?: string;
+  /** ISO 8601 */
+  readonly lodgedAt: string;
+  /** What to check before approval; for registrars and auditors */
+  readonly warnings?: readonly ApplicationWarning[];
+}
+
+/** Something to check before approval */
+export interface ApplicationWarning {
+  /** DUPLICATE: the record may exist already. REPEATED: an earlier application asks for the same. CHARGE: one stays on the record. RUNS_OUT: the time for the missing approvals is nearly over */
+  readonly code: "DUPLICATE" | "REPEATED" | "CHARGE" | "RUNS_OUT";
+  readonly message: string;
+  /** Possible duplicates */
+  readonly records?: readonly string[];
+}
+
+/** One inconsistency */
+export interface AuditFinding {
+  readonly record: string;
+  readonly problem: string;
+  /** What it concerns: index, object, segment, … */
+  readonly at: Readonly<Record<string, unknown>>;
+  readonly expected?: string;
+  readonly found?: string;
+  readonly message: string;
+}
+
+/** An audit has passed only if it has no findings and no problem; an unfinished one has no scope */
+export interface AuditReport {
+  readonly startedAt: string;
+  readonly endedAt: string;
+  readonly by: string;
+  readonly scope?: {
+    readonly treeSize: number;
+    readonly rootHash?: string;
+    readonly checkpointTime?: string;
+    readonly vault?: {
+      readonly objects: number;
+      readonly events: number;
+      readonly bytes: number;
+    };
+  };
+  /** Number of inconsistencies */
+  readonly findings: number;
+  /** The first 1,000 inconsistencies */
+  readonly named: readonly AuditFinding[];
+  /** What the audit did not or cannot check */
+  readonly limits: readonly string[];
+  /** Stored data that nothing can be checked against */
+  readonly unknown?: readonly string[];
+  /** Why the audit did not finish */
+  readonly problem?: {
+    readonly code: string;
+    readonly message: string;
+  };
+}
+
+/** The running audit, the last one, and the next */
+export interface AuditState {
+  readonly running?: {
+    readonly startedAt: string;
+    readonly by: string;
+    /** Entries of the log audited so far */
+    readonly entries: number;
+    readonly total: number;
+    /** Stored objects audited so far */
+    readonly objects: number;
+    readonly findings: number;
+  };
+  readonly last?: AuditReport;
+  /** When the next scheduled audit starts; absent without a schedule */
+  readonly next?: string;
+}
+
+/** A court's order; `hash` is what was signed */
+export interface CourtOrder {
+  /** A record's number: 1 to 128 characters, without NUL */
+  readonly number: string;
+  /** 32 bytes, lower-case hexadecimal */
+  readonly hash: string;
+  readonly state: "in force" | "stayed" | "ended";
+  readonly records: readonly string[];
+  /** ISO 8601 */
+  readonly until?: string;
+  /** Why it ended */
+  readonly reason?: string;
+  /** Records that still depend on the order although it is no longer in force */
+  readonly resting: readonly string[];
+  /** Applications made with the order */
+  readonly applications: readonly ApplicationState[];
+}
+
+/** What a credential says, and whose wallet it is bound to */
+export interface CredentialRequest {
+  /** Cutoff dates: the credential states whether a date is before each, without revealing it */
+  readonly before?: readonly string[] | undefined;
+  /** COSE_Key of the holder's wallet, base64url */
+  readonly holderKey?: string | undefined;
+}
+
+/** An object's chain of custody, according to the notary */
+export interface Custody {
+  /** The key whose statements register custody events: the notary's own */
+  readonly issuer: string;
+  /** The notary's earlier keys */
+  readonly earlier?: readonly {
+    readonly issuer: string;
+    /** Index of the log entry that replaced this key */
+    readonly until: number;
+  }[] | undefined;
+  readonly events: readonly CustodyEntry[];
+}
+
+/** What was done to an object, by whom, when and why; further members depend on the action */
+export interface CustodyEntry {
+  readonly action: "stored" | "read" | "exported" | "held" | "released" | "reclassified" | "erased";
+  /** An id of 26 letters and digits */
+  readonly objectId: string;
+  readonly who: string;
+  readonly purpose: string;
+  /** ISO 8601 */
+  readonly time: string;
+  /** The log's entry with the SHA-256 of `event` */
+  readonly entryIndex: number;
+  /** False if the event was edited: the log has a different hash */
+  readonly inLog: boolean;
+  /** The event's bytes (docs/format/custody.md), base64 */
+  readonly event: string;
+  readonly order?: string;
+  readonly recordClass?: string;
+}
+
+/** A code that enrolls one device, once */
+export interface DeviceCode {
+  /** 1 to 64 letters, digits, dots, dashes, underscores and inner spaces */
+  readonly name: string;
+  readonly code: string;
+  /** ISO 8601, e.g. 2026-11-22T10:00:00Z */
+  readonly expiresAt: string;
+}
+
+/** What a device says of itself, with the time by its own clock */
+export interface DeviceReport {
+  /** ISO 8601, e.g. 2026-11-22T10:00:00Z */
+  readonly time: string;
+  readonly problems: readonly string[];
+  readonly sources: number;
+  /** How many of the sources record */
+  readonly recording: number;
+  /** Segments that are not registered yet */
+  readonly waiting: number;
+  /** Seconds for which the oldest of them has waited */
+  readonly waitedFor: number;
+  /** Recordings that are not in the vault yet */
+  readonly uploads: number;
+  readonly uploadBytes: number;
+  /** Bytes */
+  readonly diskFree: number;
+  /** Bytes */
+  readonly diskSize: number;
+}
+
+/** A device, with its last report since the notary started */
+export interface DeviceState {
+  /** 1 to 64 letters, digits, dots, dashes, underscores and inner spaces */
+  readonly name: string;
+  /** ISO 8601, e.g. 2026-11-22T10:00:00Z */
+  readonly enrolledAt: string;
+  /** ISO 8601, e.g. 2026-11-22T10:00:00Z */
+  readonly lastSeen?: string;
+  /** ISO 8601, e.g. 2026-11-22T10:00:00Z */
+  readonly revokedAt?: string;
+  readonly report?: DeviceReport;
+  /** Seconds by which its clock was ahead of the notary's; negative if behind */
+  readonly clockAhead?: number;
+}
+
+/** The token lets the device store recordings and send reports */
+export interface EnrolledDevice {
+  /** 1 to 64 letters, digits, dots, dashes, underscores and inner spaces */
+  readonly name: string;
+  readonly token: string;
+}
+
+/** A key or root that may sign statements */
+export interface EnrolledIssuer {
+  readonly id: string;
+  /** Absent for a root whose certificates may use any of their names */
+  readonly issuer?: string;
+  readonly kind: "key" | "root";
+  readonly thumbprint: string;
+  /** ISO 8601, e.g. 2026-11-22T10:00:00Z */
+  readonly enrolledAt: string;
+  /** True for the notary's own key, which cannot be revoked */
+  readonly isNotary?: boolean;
+  /** ISO 8601, e.g. 2026-11-22T10:00:00Z */
+  readonly revokedAt?: string;
+  readonly reason?: string;
+}
+
+/** A page of entries */
+export interface EntryPage {
+  readonly entries: readonly EntrySummary[];
+  readonly next?: string;
+}
+
+/** An entry of the log */
+export interface EntrySummary {
+  readonly index: number;
+  /** 32 bytes, lower-case hexadecimal */
+  readonly leafHash: string;
+  /** 32 bytes, lower-case hexadecimal */
+  readonly hash: string;
+  readonly issuer: string;
+  readonly subject: string;
+  /** ISO 8601, by the issuer's clock */
+  readonly issuedAt?: string;
+  /** ISO 8601, by the log's clock */
+  readonly registeredAt: string;
+  readonly contentType?: string;
+  readonly relation?: {
+    readonly kind: "supersedes" | "revokes";
+    /** 32 bytes, lower-case hexadecimal */
+    readonly target: string;
+    readonly reason: string;
+  };
+  /** The checkpoint that the statement quotes: it was signed after that */
+  readonly after?: {
+    readonly origin: string;
+    readonly size: number;
+    /** 32 bytes, lower-case hexadecimal */
+    readonly rootHash: string;
+  };
+}
+
+/** How many values were erased, and the log's entry that says so */
+export interface ErasureAnswer {
+  readonly erased: number;
+  readonly entryIndex: number;
+}
+
+/** What to erase; without `fields` and `holders`, all that the register knows of the record */
+export interface ErasureRequest {
+  /** SHA-256 of the order that requires the erasure */
+  readonly order: string;
+  /** For the record of administrative actions, so without personal data */
+  readonly reason: string;
+  readonly fields?: readonly string[] | undefined;
+  readonly holders?: readonly string[] | undefined;
+}
+
+/** Records in the order of their numbers; the last page has no `next` */
+export interface ExportPage {
+  readonly records: readonly OldRecord[];
+  readonly next?: string;
+}
+
+/** Whether an extract is still current; an outdated one was right when it was issued */
+export interface ExtractStatus {
+  readonly register: string;
+  readonly number: string;
+  readonly version: number;
+  readonly standing: "current" | "outdated" | "revoked";
+  /** ISO 8601 */
+  readonly issuedAt: string;
+  readonly entryIndex: number;
+  readonly since: readonly {
+    readonly version: number;
+    readonly name: string;
+    /** ISO 8601 */
+    readonly registeredAt: string;
+  }[];
+}
+
+/** A record that a search found */
+export interface FoundRecord {
+  readonly number: string;
+  readonly state: string;
+  readonly parcels: readonly RegisterParcel[];
+}
+
+/** What became of imported records */
+export interface ImportAnswer {
+  readonly imported: number;
+  /** In the register already, and the same */
+  readonly unchanged: number;
+  readonly refused: readonly {
+    /** Its index among those that were sent */
+    readonly at: number;
+    readonly number: string;
+    readonly reason: string;
+    readonly why: string;
+  }[];
+}
+
+/** A new subscription to events */
+export interface NewFollow {
+  readonly id: string;
+  /** The secret that signs the messages (Standard Webhooks 1.0) */
+  readonly secret: string;
+}
+
+/** Which events to list; `after` and `before` are ids of events */
+export interface NewsQuery {
+  /** A record's number: 1 to 128 characters, without NUL */
+  readonly record?: string;
+  readonly after?: number;
+  readonly before?: number;
+}
+
+/** What tells objects apart in a list; it is private, and nothing of it is signed */
+export interface ObjectLabel {
+  readonly file?: {
+    readonly name: string;
+    /** ISO 8601, in UTC */
+    readonly modifiedAt?: string | undefined;
+  } | undefined;
+  readonly preview?: {
+    readonly seconds?: number | undefined;
+    /** A JPEG picture, base64 */
+    readonly thumbnail?: string | undefined;
+  } | undefined;
+}
+
+/** An entry in the import and export format */
+export interface OldEntry {
+  /** mortgage, easement, …: charges in order of rank */
+  readonly kind: string;
+  /** 1 to 512 characters, without NUL */
+  readonly name?: string;
+  /** Thumbprint of the person's key; for an erased name, the party */
+  readonly key?: string;
+  /** In the smallest unit of the currency */
+  readonly amount?: number;
+  /** ISO 4217 */
+  readonly currency?: string;
+  /** ISO 8601 */
+  readonly until?: string;
+  readonly text?: string;
+}
+
+/** A holder in the import and export format */
+export interface OldHolder {
+  /** 1 to 512 characters, without NUL */
+  readonly name?: string;
+  /** Thumbprint of the person's key; for an erased name, the party */
+  readonly key?: string;
+  readonly share: readonly [number, number];
+  /** Joint holders have the same number */
+  readonly joint?: number;
+}
+
+/** A record in the import and export format */
+export interface OldRecord {
+  /** A record's number: 1 to 128 characters, without NUL */
+  readonly number: string;
+  /** Only records in force are imported */
+  readonly state?: string;
+  readonly holders: readonly OldHolder[];
+  readonly parcels?: readonly RegisterParcel[];
+  readonly entries?: readonly OldEntry[];
+  readonly fields?: Readonly<Record<string, string>>;
+}
+
+/** A user who is signed in at the portal */
+export interface PortalSession {
+  /** Identifies the session; not a credential */
+  readonly id: string;
+  readonly name: string;
+  readonly roles: readonly string[];
+  /** Id of the OpenID provider; absent for the one-time link */
+  readonly provider?: string;
+  /** True for the session that makes the request */
+  readonly isOwn?: boolean;
+  /** ISO 8601, e.g. 2026-11-22T10:00:00Z */
+  readonly startedAt: string;
+  /** ISO 8601, e.g. 2026-11-22T10:00:00Z */
+  readonly seenAt: string;
+}
+
+/** A class of records, with its least retention */
+export interface RecordClass {
+  readonly name: string;
+  /** Seconds */
+  readonly retention: number | "forever";
+}
+
+/** A related record */
+export interface RecordLink {
+  readonly kind: string;
+  readonly record: string;
+  /** Orders only: whether the freeze is in effect on that record */
+  readonly frozen?: boolean;
+  /** The application in that record's register to freeze or unfreeze it, which awaits a court of that register */
+  readonly application?: number;
+}
+
+/** The contract that must accept each step, and whether its copy of the record is current */
+export interface RecordOnLedger {
+  readonly chainId: number;
+  readonly contract: string;
+  /** absent: the record gets there with its next step or extract */
+  readonly state: "in force" | "absent" | "different" | "unreachable";
+  /** In which the contract took this version, if the node still knows */
+  readonly block?: number;
+  /** The ledger's step that approvals of the next step build on */
+  readonly made?: string;
+}
+
+/** A charge, restriction or notice; charges come in order of rank */
+export interface RegisterEntry {
+  readonly id: string;
+  readonly kind: string;
+  /** 32 bytes, lower-case hexadecimal */
+  readonly party?: string | undefined;
+  readonly name?: string;
+  readonly rank?: number | undefined;
+  /** Number of the underlying court order */
+  readonly order?: string;
+  /** In the smallest unit of the currency */
+  readonly amount?: number | undefined;
+  /** ISO 4217 */
+  readonly currency?: string | undefined;
+  /** ISO 8601 */
+  readonly until?: string;
+}
+
+/** A holder of a record */
+export interface RegisterHolder {
+  /** For readers with a role that allows it */
+  readonly name?: string;
+  /** 1/2 */
+  readonly share: string;
+  /** 32 bytes, lower-case hexadecimal */
+  readonly party: string;
+  readonly joint?: number;
+}
+
+/** What has become of an application; ids count up */
+export interface RegisterNews {
+  readonly id: number;
+  readonly type: "lodged" | "registered" | "refused";
+  readonly register: string;
+  readonly record: string;
+  readonly application: number;
+  readonly step: string;
+  readonly reason?: string;
+  /** ISO 8601 */
+  readonly time: string;
+  readonly link: string;
+}
+
+/** A parcel, with its area in square metres */
+export interface RegisterParcel {
+  /** A record's number: 1 to 128 characters, without NUL */
+  readonly number: string;
+  readonly area?: number | undefined;
+}
+
+/** A record as it is now; names and values are there for those who may see them */
+export interface RegisterRecord {
+  readonly register: string;
+  readonly number: string;
+  readonly version: number;
+  /** Extracts of this version or later are still current */
+  readonly since: number;
+  readonly state: string;
+  readonly holders: readonly RegisterHolder[];
+  readonly entries: readonly RegisterEntry[];
+  readonly parcels: readonly RegisterParcel[];
+  readonly fields: readonly {
+    readonly name: string;
+    /** 32 bytes, lower-case hexadecimal */
+    readonly digest: string;
+    readonly value?: string;
+  }[];
+  /** Related records: its predecessors, or those that an order freezes (land/4711) */
+  readonly links?: readonly RecordLink[];
+  /** The land's boundary: a GeoJSON geometry */
+  readonly outline?: unknown;
+  /** Pending applications, oldest first */
+  readonly applications: readonly ApplicationSummary[];
+  readonly steps: readonly RegisterStep[];
+  /** 32 bytes, lower-case hexadecimal */
+  readonly rules: string;
+  readonly decidedBy: string;
+  readonly ledger?: RecordOnLedger;
+}
+
+/** The rule file in force */
+export interface RegisterRules {
+  readonly register: string;
+  readonly version: number;
+  /** 32 bytes, lower-case hexadecimal */
+  readonly hash: string;
+  /** The rule file (JSON); its SHA-256 is the hash */
+  readonly text: string;
+}
+
+/** A registered step of a record, with the version that it made */
+export interface RegisterStep {
+  readonly version: number;
+  readonly name: string;
+  readonly application: number;
+  /** ISO 8601 */
+  readonly lodgedAt: string;
+  /** ISO 8601 */
+  readonly registeredAt: string;
+  readonly entryIndex: number;
+  /** SHA-256 of the supporting documents */
+  readonly instruments: readonly string[];
+  /** Other records that it closed */
+  readonly closed?: readonly string[];
+  /** Successors of the closed records */
+  readonly opened?: readonly string[];
+}
+
+/** A register */
+export interface RegisterSummary {
+  readonly name: string;
+  readonly title: string;
+  readonly records: number;
+  /** SHA-256 of the rule file in force, which new steps must name */
+  readonly rules: string;
+  readonly steps: readonly string[];
+  readonly offices: readonly string[];
+  readonly decidedBy: string;
+}
+
+/** A value that a hash in a step stands for; `salt` has 16 bytes, base64url */
+export interface RegisterValue {
+  readonly salt: string;
+  readonly field: string;
+  readonly value: string;
+}
+
+/** Has no proposal when what was asked for is in force already */
+export interface RulesChange {
+  readonly inForce: RegisterRules;
+  readonly proposal?: RulesProposal;
+}
+
+/** The next version of a rule file; the office holders sign its `id` before `until` */
+export interface RulesProposal {
+  /** 32 bytes, lower-case hexadecimal */
+  readonly id: string;
+  readonly version: number;
+  readonly text: string;
+  readonly changes: readonly string[];
+  readonly approvedBy: readonly string[];
+  readonly missing: readonly {
+    readonly as: string;
+  }[];
+  /** ISO 8601 */
+  readonly proposedAt: string;
+  /** ISO 8601 */
+  readonly until: string;
+}
+
+/** The log's keys, size and health */
+export interface StatusAnswer {
+  readonly origin: string;
+  readonly version: string;
+  readonly verifierKeys: readonly string[];
+  /** RFC 9679 thumbprint URI */
+  readonly receiptKey: string;
+  /** The signed changes of the log's keys, oldest first, base64 */
+  readonly keyChanges?: readonly string[];
+  readonly treeSize: number;
+  /** 32 bytes, lower-case hexadecimal */
+  readonly rootHash: string;
+  /** ISO 8601, e.g. 2026-11-22T10:00:00Z */
+  readonly checkpointTime: string;
+  readonly witnesses: readonly WitnessSummary[];
+  /** Statements that wait to be registered */
+  readonly queue: {
+    readonly entries: number;
+    readonly bytes: number;
+  };
+  readonly anchoring: {
+    /** Why no ledger or authority is listed although some are configured */
+    readonly problem?: string;
+    readonly places: readonly AnchorTargetSummary[];
+  };
+}
+
+/** How the log did over time; a list has null for a step in which nothing happened */
+export interface StatusHistory {
+  readonly span: "hour" | "day" | "month";
+  /** Seconds */
+  readonly step: number;
+  /** Start of the first step, ISO 8601; the last step is not over yet */
+  readonly from: string;
+  /** Tree size at the start of each step, and now */
+  readonly sizes: readonly number[];
+  /** How long registrations took, in milliseconds; nineteen of twenty were faster than `slow` */
+  readonly latency: {
+    readonly count: readonly number[];
+    readonly median: readonly (number | null)[];
+    readonly slow: readonly (number | null)[];
+  };
+  /** Seconds from the registration of each step's last entry to the anchor that covers it */
+  readonly anchors: readonly {
+    readonly place: string;
+    readonly kind: "ledger" | "authority";
+    readonly delay: readonly (number | null)[];
+  }[];
+}
+
+/** The vault's keys */
+export interface VaultKeys {
+  /** The current key-encryption key */
+  readonly key: string;
+  /** Data keys that are still wrapped with another key: a rotation is unfinished */
+  readonly pending: number;
+  readonly rotation: {
+    readonly state: "none" | "running" | "done" | "failed";
+    readonly done: number;
+    readonly total: number;
+    /** A code of the error catalogue */
+    readonly problem?: string;
+  };
+}
+
+/** An object in the vault; `holds` names the orders that hold it */
+export interface VaultObject {
+  /** An id of 26 letters and digits */
+  readonly id: string;
+  /** whole, or erased: content and key are deleted, the rest remains */
+  readonly state: "whole" | "erased";
+  /** SHA-256, lower-case hexadecimal */
+  readonly hash: string;
+  readonly size: number;
+  readonly subject: string;
+  readonly contentType?: string;
+  readonly recordClass: string;
+  /** The statement that it was stored with */
+  readonly entryIndex: number;
+  /** ISO 8601 */
+  readonly storedAt: string;
+  /** ISO 8601 */
+  readonly retainUntil?: string;
+  readonly holds: readonly string[];
+  /** ISO 8601 */
+  readonly erasedAt?: string;
+  /** After an erasure: the storage keeps the ciphertext until its own policy ends */
+  readonly keptByStorage?: true;
+}
+
+/** A witness that the notary asks to cosign */
+export interface WitnessSummary {
+  readonly name: string;
+  readonly url: string;
+  readonly verifierKeys: readonly string[];
+  /** Size of the last tree that it cosigned; 0 for none */
+  readonly lastSize: number;
+  /** ISO 8601, e.g. 2026-11-22T10:00:00Z */
+  readonly lastTime?: string;
+  readonly healthy: boolean;
+  /** Why it is not healthy; VERIFY_CONSISTENCY: it has seen a different history of this log */
+  readonly code?: string;
+}

@@ -1,0 +1,23 @@
+/**
+ * Schemas that the client has a type for. After changing one, run `npm run api-types`: it writes those types into
+ * `core/src/client/api-types.ts`, with the descriptions as their comments.
+ */
+import { type TObjectOptions, type TProperties, type TSchema, Type } from "typebox";
+
+const known = new Map<string, TSchema>();
+
+/** An object of the API. @param title the name of its type in `@attestry/core/client` */
+export function resource(
+  title: string,
+  description: string,
+  properties: TProperties,
+  options: TObjectOptions = {},
+): TSchema {
+  if (known.has(title)) throw new Error(`Two schemas are named ${title}.`);
+  const schema = Type.Object(properties, { title, description, ...options });
+  known.set(title, schema);
+  return schema;
+}
+
+/** Those of the modules that are loaded, by name. */
+export const resources: ReadonlyMap<string, TSchema> = known;

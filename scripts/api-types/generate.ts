@@ -1,0 +1,95 @@
+/** The client's types, from the server's schemas: a TypeScript interface for each `resource`. */
+import { globSync, readFileSync } from "node:fs";
+import { join } from "node:path";
+import { pathToFileURL } from "node:url";
+import { resources } from "../../packages/server/src/http/resource.ts";
+
+const packages = join(import.meta.dirname, "../../packages");
+
+export const apiTypesFile: string = join(packages, "core/src/client/api-types.ts");
+
+/** What the server's schemas use of JSON Schema. */
+interface Schema {
+  readonly title?: string;
+  readonly description?: string;
+  readonly type?: string;
+  readonly const?: unknown;
+  readonly enum?: readonly unknown[];
+  readonly anyOf?: readonly Schema[];
+  readonly items?: Schema;
+  readonly minItems?: number;
+  readonly maxItems?: number;
+  readonly properties?: Readonly<Record<string, Schema>>;
+  readonly patternProperties?: Readonly<Record<string, Schema>>;
+  readonly required?: readonly string[];
+}
+
+/** Optional members of released types that may also be given as `undefined`. JSON knows no difference. */
+const takeUndefined: Readonly<Record<string, readonly string[]>> = {
+  ApplicationNeed: ["party", "entry"],
+  CredentialRequest: ["before", "holderKey"],
+  Custody: ["earlier"],
+  ErasureRequest: ["fields", "holders"],
+  ObjectLabel: ["file", "modifiedAt", "preview", "seconds", "thumbnail"],
+  RegisterEntry: ["party", "rank", "amount", "currency"],
+  RegisterParcel: ["area"],
+};
+
+const header = `// biome-ignore-all format: generated
+/**
+ * What a notary's HTTP API answers and takes in JSON (docs/http.md).
+ * Do not edit: \`npm run api-types\` writes this file from the server's schemas.
+ */
+`;
+
+/** The text of `apiTypesFile`. */
+export async function generateApiTypes(): Promise<string> {
+  for (const file of globSync(join(packages, "server/src/**/*.ts"), { exclude: ["**/*.test.ts"] }))
+    if (/^import .*\/resource\.ts";$/m.test(readFileSync(file, "utf8"))) await import(pathToFileURL(file).href);
+  const interfaces = [...resources.keys()].sort().map((name) => {
+    const schema = resources.get(name) as Schema;
+    return `${commentOf(schema, "")}export interface ${name} ${membersOf(schema, "", takeUndefined[name] ?? [])}\n`;
+  });
+  return [header, ...interfaces].join("\n");
+}
+
+/** @param loose the members that also take `undefined` */
+function membersOf({ properties = {}, required = [] }: Schema, indent: string, loose: readonly string[]): string {
+  const inner = `${indent}  `;
+  const members = Object.entries(properties).map(([name, schema]) => {
+    const isOptional = !required.includes(name);
+    // Released as any text, since a newer notary may have more roles.
+    const own = name === "roles" ? "readonly string[]" : typeOf(schema, inner, loose);
+    const type = own + (loose.includes(name) ? " | undefined" : "");
+    const comment = schema.title === undefined ? commentOf(schema, inner) : "";
+    return `${comment}${inner}readonly ${name}${isOptional ? "?" : ""}: ${type};\n`;
+  });
+  return `{\n${members.join("")}${indent}}`;
+}
+
+function typeOf(schema: Schema, indent: string, loose: readonly string[]): string {
+  const of = (part: Schema = {}): string => typeOf(part, indent, loose);
+  if (schema.title !== undefined) return schema.title;
+  if (schema.anyOf !== undefined) return schema.anyOf.map(of).join(" | ");
+  const values = "const" in schema ? [schema.const] : schema.enum;
+  if (values !== undefined) return values.map((value) => JSON.stringify(value)).join(" | ");
+  switch (schema.type) {
+    case "array": {
+      const { items = {}, minItems, maxItems } = schema;
+      if (minItems === 2 && maxItems === 2) return `readonly [${of(items)}, ${of(items)}]`;
+      const needsParentheses = items.anyOf !== undefined || items.enum !== undefined || items.type === "array";
+      return needsParentheses ? `readonly (${of(items)})[]` : `readonly ${of(items)}[]`;
+    }
+    case "object":
+      if (schema.patternProperties === undefined) return membersOf(schema, indent, loose);
+      return `Readonly<Record<string, ${Object.values(schema.patternProperties).map(of).join(" | ")}>>`;
+    case "integer":
+      return "number";
+    default:
+      return schema.type ?? "unknown";
+  }
+}
+
+function commentOf({ description }: Schema, indent: string): string {
+  return description === undefined ? "" : `${indent}/** ${description.replaceAll("*/", "*\\/")} */\n`;
+}
