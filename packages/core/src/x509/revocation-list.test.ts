@@ -23,6 +23,8 @@ test("a revocation list counts while it is valid, when its issuer signed it and 
   assert.equal(await check(leaf.der, from + 1), "VERIFY_CERTIFICATE");
   const other = await issue({ subject: "CN=CA", ca: {}, usage: 0x60 });
   assert.equal(await check(other.der, from + 1), "VERIFY_CERTIFICATE", "the same name and another key");
+  const renamed = await issue({ subject: "CN=Another CA", ca: {}, usage: 0x60, keys: ca.keys });
+  assert.equal(await check(renamed.der, from + 1), "VERIFY_CERTIFICATE", "the same key and another name");
   const unable = await issue({ subject: "CN=CA", ca: {}, keys: ca.keys });
   assert.equal(await check(unable.der, from + 1), "VERIFY_CERTIFICATE", "its key may sign certificates only");
   for (let offset = 0; offset < der.length; offset += 3) {
