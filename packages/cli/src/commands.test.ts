@@ -1,0 +1,69 @@
+/** Every command works at least once in `npm test`. This file has those whose detailed tests are all in the full tier. */
+import assert from "node:assert/strict";
+import { globSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { test } from "node:test";
+import { anvilAccountKey, startAnvil } from "@attestry/ledger";
+import { awaitLedger, sellTitle } from "../../server/test-kit/register-sale.ts";
+import { type Json, run, runEach, runJson, startNotary, temporaryHome } from "../test-kit/program.ts";
+import { commands } from "./program.ts";
+
+test("a quick test runs each command, except the one that needs npm's registry", () => {
+  const sources = globSync("**/*.test.ts", { cwd: import.meta.dirname, exclude: ["**/*.full.test.ts"] })
+    .map((file) => readFileSync(join(import.meta.dirname, file), "utf8"))
+    .filter((source) => source.includes("test-kit/program.ts"));
+  const isRun = (name: string): boolean =>
+    sources.some((source) => new RegExp(`(\\[|\\(|\\(\\d, )\\s*"${name}[" ]`).test(source));
+  const untested = commands.map(({ name }) => name).filter((name) => !isRun(name));
+  assert.equal(untested.join(), "install");
+});
+
+test("every command loads and explains itself", async (t) => {
+  const helps = await runEach(
+    commands.map(({ name }) => [name, "--help"]),
+    { home: temporaryHome(t) },
+  );
+  for (const [at, { name }] of commands.entries())
+    assert.ok(helps[at]?.stdout.startsWith(`Usage: attestry ${name}`), name);
+});
+
+test("a watched folder's file is notarized, and still verifies after the log's keys were replaced", async (t) => {
+  const home = temporaryHome(t);
+  mkdirSync(join(home, "in"));
+  writeFileSync(join(home, "in/deed.txt"), "a deed");
+  const first = await startNotary(t, home, ["--no-ledger"]);
+  const at = (url: string): string[] => ["--server", url, "--data", first.data];
+  const watched = await runJson(["watch", "in", "--once", "--settle", "1", ...at(first.url)], { home });
+  assert.deepEqual([watched.code, watched.values[0].status], [0, "notarized"]);
+  const examined = await runJson(["doctor", ...at(first.url)], { home });
+  assert.equal(examined.values[0].checks.find(({ check }: Json) => check === "witnesses").result, "warn");
+  await first.stop();
+  const replaced = await run(["key", "replace", "log", "--data", first.data], { home });
+  assert.equal(replaced.code, 0, replaced.stderr);
+  const second = await startNotary(t, home, ["--no-ledger"]);
+  assert.notDeepEqual(second.verifierKeys, first.verifierKeys);
+  const verified = await runJson(["verify", "in/deed.txt", ...at(second.url)], { home });
+  assert.equal(verified.values[0].verdict, "verified");
+});
+
+test("a title is sold in a register on the local ledger", async (t) => {
+  const home = temporaryHome(t);
+  const { url, data } = await startNotary(t, home, ["--ledger-registers", "land"]);
+  await awaitLedger(url);
+  const sale = await sellTitle({ url, token: readFileSync(join(data, "admin.token"), "utf8").trim() });
+  assert.equal(sale.state, "registered");
+  const shown = await runJson(["register", "show", "land", "4711", "--server", url, "--data", data], { home });
+  assert.deepEqual([shown.code, shown.values[0].version], [0, 3], shown.stdout);
+});
+
+test("the ledger's contract is deployed, and shows its member", async (t) => {
+  const home = temporaryHome(t);
+  const node = await startAnvil();
+  t.after(() => node.close());
+  writeFileSync(join(home, "member.key"), `0x${Buffer.from(anvilAccountKey).toString("hex")}`, { mode: 0o600 });
+  const member = (await run(["ledger", "account", "--key", "member.key"], { home })).stdout.trim();
+  const deploy = ["ledger", "deploy", "--ledger", node.url, "--member", member, "--key", "member.key"];
+  const [{ contract }] = (await runJson(deploy, { home })).values;
+  const { stdout } = await run(["ledger", "status", "--ledger", node.url, "--contract", contract], { home });
+  assert.match(stdout, new RegExp(`^member +${member}$`, "m"));
+});
