@@ -8,11 +8,20 @@ import { existsSync, globSync, mkdirSync, readFileSync, renameSync, rmSync, writ
 import { join } from "node:path";
 import { promisify } from "node:util";
 import { brotliCompress, constants, gzip } from "node:zlib";
+import type { InlineConfig } from "vite";
 
 const root: string = join(import.meta.dirname, "../..");
 /** What the notary serves. */
 export const distFolder: string = join(import.meta.dirname, "dist");
 const stampFile = ".stamp";
+
+/** What the builds and `npm run dev` share. */
+export const viteConfig: InlineConfig & { readonly root: string } = {
+  configFile: false,
+  root: import.meta.dirname,
+  logLevel: "warn",
+  oxc: { jsx: { runtime: "automatic", importSource: "preact" } },
+};
 
 /** Hash of everything that `dist/` is built from. */
 function sourcesStamp(): string {
@@ -72,14 +81,8 @@ async function bundle(outDir: string): Promise<void> {
   const { styleSheets } = await import("./style-sheets.ts");
   const { ownCopies } = await import("./own-copies.ts");
   const frontPage = { name: "front-page", test: /pages[\\/]verify[\\/]index\.tsx$/ };
-  const common = {
-    configFile: false,
-    root: import.meta.dirname,
-    logLevel: "warn",
-    oxc: { jsx: { runtime: "automatic", importSource: "preact" } },
-  } as const;
   await viteBuild({
-    ...common,
+    ...viteConfig,
     build: {
       outDir,
       emptyOutDir: true,
@@ -109,7 +112,7 @@ async function bundle(outDir: string): Promise<void> {
     .digest("hex")
     .slice(0, 12);
   await viteBuild({
-    ...common,
+    ...viteConfig,
     publicDir: false,
     define: { __ASSETS__: JSON.stringify(["/", ...assets]), __VERSION__: JSON.stringify(version) },
     build: {

@@ -9,10 +9,29 @@ const designSystem = join(import.meta.dirname, "../../node_modules/@uswds/uswds/
 const separator = "/* next sheet */";
 
 export function styleSheets(): Plugin {
+  let sheets: ReadonlyMap<string, string | undefined> | undefined;
+  return {
+    name: "style-sheets",
+    load: {
+      filter: { id: /\.scss$/ },
+      handler(id) {
+        // The development server loads every sheet again when a partial changes.
+        for (const name of globSync("_*.scss", { cwd: folder })) this.addWatchFile(join(folder, name));
+        sheets ??= compileAll();
+        return sheets.get(normalize(id));
+      },
+    },
+    watchChange(id) {
+      if (id.endsWith(".scss")) sheets = undefined;
+    },
+  };
+}
+
+/** The CSS of each sheet, by its path. */
+function compileAll(): Map<string, string | undefined> {
   const names = globSync("[!_]*.scss", { cwd: folder });
   const source = `@use "sass:meta";\n${names.map((name) => `${separator}\n@include meta.load-css("${name}");\n`).join("")}`;
   const { css } = compileString(source, { loadPaths: [folder, designSystem], quietDeps: true });
   const [, ...sheets] = css.split(separator);
-  const byPath = new Map(names.map((name, at) => [join(folder, name), sheets[at]]));
-  return { name: "style-sheets", load: { filter: { id: /\.scss$/ }, handler: (id) => byPath.get(normalize(id)) } };
+  return new Map(names.map((name, at) => [join(folder, name), sheets[at]]));
 }

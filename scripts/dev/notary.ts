@@ -1,0 +1,57 @@
+/** A notary from its sources, in a process that can be replaced. */
+import { type ChildProcess, spawn } from "node:child_process";
+import { once } from "node:events";
+import { join } from "node:path";
+import { createInterface } from "node:readline";
+import { createLock } from "../../packages/core/src/async/lock.ts";
+
+/** What `attestry up --json` prints once it listens. */
+export interface Started {
+  readonly url: string;
+  readonly portalLink?: string;
+}
+
+export interface DevNotary {
+  /** Stops the running process, if any, and starts another. Resolves with undefined if that one fails to start. */
+  restart(): Promise<Started | undefined>;
+  /** The result of the latest restart; waits for one that is under way. */
+  current(): Promise<Started | undefined>;
+  stop(): Promise<void>;
+}
+
+const cli = join(import.meta.dirname, "../../packages/cli");
+
+/** @param options of `attestry up` */
+export function createDevNotary(options: readonly string[]): DevNotary {
+  const lock = createLock();
+  let child: ChildProcess | undefined;
+  let current = Promise.resolve<Started | undefined>(undefined);
+
+  async function stop(): Promise<void> {
+    if (child === undefined || child.exitCode !== null || child.signalCode !== null) return;
+    const exited = once(child, "exit");
+    child.kill("SIGTERM");
+    await exited;
+  }
+
+  async function restart(): Promise<Started | undefined> {
+    await stop();
+    const program = ["--require", join(cli, "bin/imports.cjs"), join(cli, "src/main.ts"), "up", "--json", ...options];
+    // The notary stops when its IPC channel closes, so it never outlives this process.
+    child = spawn(process.execPath, program, { stdio: ["ignore", "pipe", "inherit", "ipc"] });
+    const lines = createInterface(child.stdout as NodeJS.ReadableStream);
+    return new Promise((resolve) => {
+      lines.on("line", (line) => (line.startsWith('{"url":') ? resolve(JSON.parse(line) as Started) : console.log(line)));
+      lines.on("close", () => resolve(undefined));
+    });
+  }
+
+  return {
+    restart() {
+      current = lock.run(restart);
+      return current;
+    },
+    current: () => current,
+    stop: () => lock.run(stop),
+  };
+}
