@@ -41,7 +41,9 @@ export function createDevNotary(options: readonly string[]): DevNotary {
     child = spawn(process.execPath, program, { stdio: ["ignore", "pipe", "inherit", "ipc"] });
     const lines = createInterface(child.stdout as NodeJS.ReadableStream);
     return new Promise((resolve) => {
-      lines.on("line", (line) => (line.startsWith('{"url":') ? resolve(JSON.parse(line) as Started) : console.log(line)));
+      lines.on("line", (line) =>
+        line.startsWith('{"url":') ? resolve(JSON.parse(line) as Started) : console.log(line),
+      );
       lines.on("close", () => resolve(undefined));
     });
   }
