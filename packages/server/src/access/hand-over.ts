@@ -3,16 +3,16 @@
  * (docs/format/custody.md).
  */
 import {
+  custodyContentType,
   encodeCoseKey,
+  equalBytes,
   handOverKind,
   keyThumbprint,
-  type PublicKey,
-  parseThumbprintUri,
   thumbprintUri,
 } from "@attestry/core";
 import type { Logger } from "pino";
 import type { DataFolder } from "../folder/data-folder.ts";
-import { hasKeptKeys, keepOwnKeys, namesOf, readOwnKeys } from "../keys/own-keys.ts";
+import { hasKeptKeys, keepOwnKeys, readOwnKeys } from "../keys/own-keys.ts";
 import type { Notary } from "../notary/notary.ts";
 import type { NotaryIssuer } from "./notary-issuer.ts";
 
@@ -24,11 +24,26 @@ export interface EarlierIssuer {
 
 export interface HandOverParts {
   readonly folder: DataFolder;
-  readonly notary: Pick<Notary, "issuers" | "find">;
+  readonly notary: Pick<Notary, "issuers">;
   readonly issuer: NotaryIssuer;
-  /** The key that signed the first event: if no keys were stored yet, it may have been an earlier one. */
-  readonly findFirstSigner: () => Promise<string | undefined>;
-  readonly logger: Logger;
+}
+
+/**
+ * Stores the notary's keys. The first release did not, so there the key of the first custody event may be an earlier one
+ * whose file is gone.
+ * @param findFirst the entry of that event
+ */
+export async function adoptFirstSigner(
+  { folder, notary, issuer }: HandOverParts,
+  findFirst: () => Promise<number | undefined>,
+): Promise<void> {
+  const own = await readOwnKeys(folder);
+  const index = (await hasKeptKeys(folder)) ? undefined : await findFirst();
+  const first = index === undefined ? undefined : (await issuer.state.log.entry(index)).statement;
+  const signer = first?.contentType === custodyContentType ? first.key.thumbprint : undefined;
+  const lost = signer === undefined || issuer.state.isOwnKey(signer) ? undefined : notary.issuers.findKey(signer)?.key;
+  await keepOwnKeys(folder, lost === undefined ? own : [lost, ...own]);
+  if (lost !== undefined) await issuer.reloadKeys();
 }
 
 /**
@@ -39,48 +54,26 @@ export async function handOver({
   folder,
   notary,
   issuer,
-  findFirstSigner,
   logger,
-}: HandOverParts): Promise<EarlierIssuer[]> {
-  const own = await readOwnKeys(folder);
-  if (!(await hasKeptKeys(folder))) {
-    const first = parseThumbprintUri((await findFirstSigner()) ?? "");
-    const enrolled = first && notary.issuers.findKey(first);
-    if (enrolled !== undefined && !namesOf(own).includes(enrolled.issuer)) own.unshift(enrolled.key);
-  }
-  await keepOwnKeys(folder, own);
+}: HandOverParts & { logger: Logger }): Promise<EarlierIssuer[]> {
   const earlier: EarlierIssuer[] = [];
-  for (const key of own) {
-    const name = thumbprintUri(keyThumbprint(key));
-    const hasSigned = notary.issuers.findKey(keyThumbprint(key)) !== undefined; // enrolled with its first statement
-    if (name === issuer.name || !hasSigned) continue;
+  for (const key of await readOwnKeys(folder)) {
+    const thumbprint = keyThumbprint(key);
+    const name = thumbprintUri(thumbprint);
+    if (name === issuer.name) continue;
     try {
-      const until =
-        (await findHandOver(notary, key, namesOf(own))) ??
-        (await issuer.register(encodeCoseKey(key), handOverKind)).index;
-      earlier.push({ issuer: name, until });
+      const logged = (await issuer.state.eventsOf(handOverKind.contentType, handOverKind.subject)).find(
+        ({ statement }) =>
+          equalBytes(statement.digest, thumbprint) && !equalBytes(statement.key.thumbprint, thumbprint),
+      );
+      if (logged === undefined && notary.issuers.findKey(thumbprint) === undefined) continue; // it never signed
+      earlier.push({
+        issuer: name,
+        until: (logged ?? (await issuer.register(encodeCoseKey(key), handOverKind))).index,
+      });
     } catch (error) {
       logger.error({ err: error, issuer: name }, "the replacement of the notary's own key is not in the log yet");
     }
   }
   return earlier;
-}
-
-/** The first entry in which another of the notary's own keys replaced this one. */
-async function findHandOver(
-  { find }: Pick<Notary, "find">,
-  key: PublicKey,
-  own: readonly string[],
-): Promise<number | undefined> {
-  const digest = keyThumbprint(key);
-  let first: number | undefined;
-  for (let below: number | undefined; ; ) {
-    const { entries, next } = await find({ digest, subject: handOverKind.subject, limit: 100, below });
-    for (const { index, statement } of entries) {
-      const isMeant = statement.contentType === handOverKind.contentType && statement.issuer !== thumbprintUri(digest);
-      if (isMeant && own.includes(statement.issuer)) first = index;
-    }
-    if (next === undefined) return first;
-    below = next;
-  }
 }

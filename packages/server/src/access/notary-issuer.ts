@@ -27,6 +27,8 @@ export interface NotaryIssuer {
   readonly signer: Signer;
   /** What the log has by this key and the notary's earlier ones. */
   readonly state: OwnState;
+  /** Reads the list of its earlier keys again. */
+  reloadKeys(): Promise<void>;
   /**
    * Signs a statement about an event and registers it; durable in the log when it resolves. Repeated for the same
    * event, it creates another entry.
@@ -74,7 +76,8 @@ export async function openNotaryIssuer(parts: NotaryIssuerParts): Promise<Notary
   const { notary, path, passphrase, now } = parts;
   const signer = await openOrCreateSigner(path, { passphrase });
   const { publicKey } = signer;
-  const state = createOwnState(notary.state, await readOwnKeys({ keys: dirname(path) }), publicKey);
+  const readKeys = (): Promise<PublicKey[]> => readOwnKeys({ keys: dirname(path) });
+  let state = createOwnState(notary.state, await readKeys(), publicKey);
   const name = thumbprintUri(keyThumbprint(publicKey));
   const sign = (event: Uint8Array, about: EventKind): Promise<Uint8Array> =>
     signStatement({ issuer: name, issuedAt: now(), digest: sha256(event), ...about }, signer);
@@ -94,5 +97,19 @@ export async function openNotaryIssuer(parts: NotaryIssuerParts): Promise<Notary
 
   const register = async (event: Uint8Array, about: EventKind): Promise<RegisteredEvent> =>
     submit(await sign(event, about));
-  return { name, publicKey, signer, state, sign, submit, submitAll, register };
+  return {
+    name,
+    publicKey,
+    signer,
+    get state() {
+      return state;
+    },
+    async reloadKeys() {
+      state = createOwnState(notary.state, await readKeys(), publicKey);
+    },
+    sign,
+    submit,
+    submitAll,
+    register,
+  };
 }

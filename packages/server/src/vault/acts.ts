@@ -3,11 +3,12 @@
  * record.
  */
 import { AttestryError, type CustodyAct, checkCustodyText } from "@attestry/core";
-import type { Catalogue, ObjectFacts } from "./catalogue/catalogue.ts";
+import type { Catalogue } from "./catalogue/catalogue.ts";
 import { type LookUp, toVaultObject } from "./lookup.ts";
 import { discard, type ObjectStore } from "./objects/object-store.ts";
 import { checkActor, type Recorder } from "./recording.ts";
 import { keptUntil, type RecordClasses, retainUntil } from "./retention.ts";
+import type { ProvedObject } from "./state/reader.ts";
 import type { Actor, Vault, VaultObject } from "./vault.ts";
 
 export interface ActParts {
@@ -27,7 +28,7 @@ export function createActs(parts: ActParts): Pick<Vault, "hold" | "release" | "e
   async function act(
     ref: string,
     actor: Actor,
-    decide: (object: ObjectFacts) => CustodyAct | undefined,
+    decide: (object: ProvedObject) => CustodyAct | undefined,
   ): Promise<VaultObject> {
     checkActor(actor);
     const { id } = await lookUp.only(ref);
@@ -80,12 +81,12 @@ export function createActs(parts: ActParts): Pick<Vault, "hold" | "release" | "e
   };
 }
 
-function checkWhole({ state }: ObjectFacts): void {
+function checkWhole({ state }: ProvedObject): void {
   if (state === "erased") throw new AttestryError("POLICY_ERASED");
 }
 
 /** @throws POLICY_RETAINED; `data` names the orders, or the class and the end of its retention */
-function checkErasable({ holds, recordClass, retainUntil: until }: ObjectFacts, now: number): void {
+function checkErasable({ holds, recordClass, retainUntil: until }: ProvedObject, now: number): void {
   if (holds.length > 0) {
     const data = { holds: [...holds] };
     throw new AttestryError(

@@ -9,6 +9,8 @@ import { createReading } from "./reading.ts";
 import { createRecorder } from "./recording.ts";
 import { defaultRecordClasses } from "./retention.ts";
 import { createRotation } from "./rotation.ts";
+import { guardObjects } from "./state/guarded-objects.ts";
+import { createReader } from "./state/reader.ts";
 import { createUploads } from "./uploads.ts";
 import type { Vault, VaultOptions } from "./vault.ts";
 
@@ -20,14 +22,26 @@ const defaultUploadLife = 7 * 24 * 3_600_000;
  * @throws UNAVAILABLE_STORAGE, FATAL_CORRUPT
  */
 export async function createVault(options: VaultOptions): Promise<Vault> {
-  const { catalogue, objects, notary, issuer, keepRecordClass = async () => {} } = options;
+  const { catalogue, objects, issuer, keepRecordClass = async () => {} } = options;
   const recordClasses = new Map(options.recordClasses ?? defaultRecordClasses);
   const classChanges = createLock();
   const { clock = Date.now, uploadLife = defaultUploadLife, logger = pino({ level: "silent" }) } = options;
   const now = (): number => Math.floor(clock() / 1000);
-  const recorder = createRecorder({ catalogue, issuer, now, logger });
-  const lookUp = createLookUp(catalogue, notary);
-  const parts = { ...options, recorder, lookUp, recordClasses, clock, now, uploadLife, logger };
+  const reader = createReader({ catalogue, issuer });
+  const recorder = createRecorder({ catalogue, reader, issuer, now, logger });
+  const lookUp = createLookUp(reader);
+  const parts = {
+    ...options,
+    objects: guardObjects(objects, reader),
+    reader,
+    recorder,
+    lookUp,
+    recordClasses,
+    clock,
+    now,
+    uploadLife,
+    logger,
+  };
   const { abandon, wipe, ...uploads } = createUploads(parts);
   const { recover, ...housekeeping } = createHousekeeping({ ...parts, abandon });
   const rotation = createRotation({ ...parts, rewrap: housekeeping.rewrap });

@@ -127,7 +127,7 @@ test("an action waits for an unreachable log, and is completed later", async (t)
   for (const [round, when] of (["before", "after"] as const).entries()) {
     away(when);
     await assert.rejects(vault.hold(id, `case ${round}`, access), { code: "UNAVAILABLE_STOPPING" });
-    assert.deepEqual((await vault.object(id)).holds, round === 0 ? [] : ["case 0"]);
+    assert.deepEqual((await vault.catalogue.readObject(id))?.holds, round === 0 ? [] : ["case 0"]);
     assert.equal((await vault.catalogue.listPending(10)).length, 1);
     assert.deepEqual(await problems(vault), [], "an act under way is no finding");
     (vault.issuer as { submit: typeof submit }).submit = submit;
@@ -174,7 +174,7 @@ test("interrupted actions are completed at the next start", async (t) => {
     throw new AttestryError("UNAVAILABLE_STOPPING");
   };
   await assert.rejects(first.erase(id, "order 99", access), { code: "UNAVAILABLE_STOPPING" });
-  assert.equal((await first.object(id)).state, "whole");
+  assert.equal((await first.catalogue.readObject(id))?.state, "whole");
   const second = await first.reopen();
   assert.equal((await second.object(id)).state, "erased");
   assert.equal(await second.objects.stat(id), undefined);

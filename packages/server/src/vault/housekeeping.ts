@@ -5,10 +5,12 @@ import type { WrappedKey } from "./catalogue/catalogue.ts";
 import { wrapperIdOf } from "./keys/key-wrapper.ts";
 import { discard } from "./objects/object-store.ts";
 import type { Recorder } from "./recording.ts";
+import type { CatalogueWriter } from "./state/reader.ts";
 import type { Uploads } from "./uploads.ts";
 import type { SweepSummary, Vault, VaultOptions } from "./vault.ts";
 
-export interface HousekeepingParts extends Pick<VaultOptions, "catalogue" | "objects" | "keys"> {
+export interface HousekeepingParts extends Pick<VaultOptions, "objects" | "keys"> {
+  readonly catalogue: CatalogueWriter;
   readonly recorder: Recorder;
   readonly abandon: Uploads["abandon"];
   readonly clock: () => number;
@@ -26,9 +28,8 @@ export function createHousekeeping(
 
   /** Events that a crash left between two steps, and their consequences. */
   async function recover(): Promise<void> {
-    for (const { id, state } of await recorder.recover()) {
-      const object = state === "erased" ? await catalogue.readObject(id) : undefined;
-      if (object !== undefined) await discard(objects, object.storageId);
+    for (const { storageId, state } of await recorder.recover()) {
+      if (state === "erased") await discard(objects, storageId).catch(unlessInUse);
     }
   }
 
@@ -45,7 +46,7 @@ export function createHousekeeping(
     const ids = pages(async (after) => (await objects.list(after, pageSize)).map((id) => ({ id })));
     for await (const { id } of ids) {
       if (await catalogue.usesStorageId(id)) continue;
-      if (await discard(objects, id)) count += 1;
+      if (await discard(objects, id).catch(unlessInUse)) count += 1;
     }
     return count;
   }
@@ -73,9 +74,10 @@ async function* pages<T extends { readonly id: string }>(
   }
 }
 
-/** The upload is in use, or was just completed. */
+/** The upload is in use, or was just completed; or the log says that what was to be removed is needed. */
 function unlessInUse(error: unknown): false {
-  if (isAttestryError(error) && (error.code === "CONFLICT_LOCKED" || error.code === "NOT_FOUND")) return false;
+  if (isAttestryError(error) && ["CONFLICT_LOCKED", "NOT_FOUND", "UNAVAILABLE_MISMATCH"].includes(error.code))
+    return false;
   throw error;
 }
 

@@ -4,9 +4,11 @@
  */
 import { AttestryError, decodeUtf8, encodeUtf8, isAttestryError } from "@attestry/core";
 import type { ObjectLabel } from "@attestry/core/client";
-import type { Catalogue, WrappedKey } from "./catalogue/catalogue.ts";
+import type { WrappedKey } from "./catalogue/catalogue.ts";
 import { openLabel, sealLabel } from "./format/label.ts";
 import type { KeyWrapper } from "./keys/key-wrapper.ts";
+import { unlessDamaged } from "./state/history.ts";
+import type { CatalogueWriter, Reader } from "./state/reader.ts";
 
 export interface Labels {
   /** Labels an upload or object. Its file and its preview are each set once: repeating changes nothing. */
@@ -15,9 +17,15 @@ export interface Labels {
   label(id: string): Promise<ObjectLabel>;
 }
 
-export function createLabels({ catalogue, keys }: { catalogue: Catalogue; keys: KeyWrapper }): Labels {
+export interface LabelParts {
+  readonly catalogue: CatalogueWriter;
+  readonly reader: Reader;
+  readonly keys: KeyWrapper;
+}
+
+export function createLabels({ catalogue, reader, keys }: LabelParts): Labels {
   async function keyOf(id: string): Promise<WrappedKey> {
-    const key = (await catalogue.readUpload(id)) ?? (await catalogue.readObject(id));
+    const key = (await reader.object(id)) ?? (await catalogue.readUpload(id)) ?? (await reader.object(id));
     if (key === undefined) throw new AttestryError("NOT_FOUND", "The vault has no such object.");
     if (key.wrappedKey.length === 0) throw new AttestryError("POLICY_ERASED");
     return key;
@@ -48,7 +56,9 @@ export function createLabels({ catalogue, keys }: { catalogue: Catalogue; keys: 
       const key = await keyOf(id);
       const parts = await catalogue.readLabel(id);
       if (parts.length === 0) return {};
-      const opened = await withKey(key, (dataKey) => parts.map((part) => openLabel(dataKey, id, part)));
+      const open = (dataKey: Uint8Array): Uint8Array[] => parts.map((part) => openLabel(dataKey, id, part));
+      const opened = await withKey(key, open).catch(unlessDamaged);
+      if (opened === undefined) throw reader.mismatch(id, "label");
       return Object.assign({}, ...opened.map((part) => JSON.parse(decodeUtf8(part))));
     },
   };

@@ -5,10 +5,11 @@
 
 import { equalBytes, isAttestryError } from "@attestry/core";
 import { retry } from "@attestry/core/retry";
-import type { Catalogue, Lock, LockedUpload, Tail, UploadRow } from "./catalogue/catalogue.ts";
+import type { Lock, LockedUpload, Tail, UploadRow } from "./catalogue/catalogue.ts";
 import { newObjectId } from "./objects/object-store.ts";
 import { type Opening, openSession } from "./open-session.ts";
 import { beginSession, endedAt, type Session, type SessionParts } from "./session.ts";
+import type { CatalogueWriter } from "./state/reader.ts";
 
 /** Milliseconds without activity after which another writer may take over. */
 const lockTime = 60_000;
@@ -43,7 +44,7 @@ export interface Locks {
 }
 
 export interface LockParts extends SessionParts {
-  readonly catalogue: Catalogue;
+  readonly catalogue: CatalogueWriter;
   readonly clock: () => number;
 }
 

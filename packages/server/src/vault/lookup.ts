@@ -1,8 +1,8 @@
 /** Finds objects and their custody events by id, or by the hash of the content. */
-import { AttestryError, decodeHex, equalBytes, parseCustodyEvent, sha256 } from "@attestry/core";
-import type { Notary } from "../notary/notary.ts";
-import type { Catalogue, ObjectQuery, StoredObject } from "./catalogue/catalogue.ts";
+import { AttestryError, decodeHex } from "@attestry/core";
+import type { ObjectQuery } from "./catalogue/catalogue.ts";
 import { isObjectId } from "./objects/object-store.ts";
+import type { ProvedObject, Reader } from "./state/reader.ts";
 import type { CustodyRecord, FoundObjects, Vault, VaultObject } from "./vault.ts";
 
 /** Far more than anybody stores the same content. */
@@ -13,43 +13,37 @@ export interface LookUp extends Pick<Vault, "object" | "find" | "custodyOf"> {
   /**
    * The object with its key: if several have that hash, the latest that is whole. @throws NOT_FOUND, MALFORMED_REQUEST
    */
-  latest(ref: string): Promise<StoredObject>;
+  latest(ref: string): Promise<ProvedObject>;
   /**
    * The one object with that id or hash. @throws as `latest`; CONFLICT_EXISTS when several have that hash and are whole
    */
-  only(ref: string): Promise<StoredObject>;
+  only(ref: string): Promise<ProvedObject>;
 }
 
-export function createLookUp(catalogue: Catalogue, notary: Pick<Notary, "entry">): LookUp {
+export function createLookUp(reader: Reader): LookUp {
   /** Whole ones first, newest first. */
-  async function named(ref: string): Promise<StoredObject[]> {
+  async function named(ref: string): Promise<ProvedObject[]> {
     if (isObjectId(ref)) {
-      const object = await catalogue.readObject(ref);
+      const object = await reader.object(ref);
       return object === undefined ? [] : [object];
     }
     if (!/^[0-9a-f]{64}$/.test(ref))
       throw new AttestryError("MALFORMED_REQUEST", "This is neither an object's id nor a hash.");
-    const found = await catalogue.findObjects({ contentHash: decodeHex(ref), limit: maxSame });
+    const { objects: found, refusals } = await reader.find({ contentHash: decodeHex(ref), limit: maxSame });
+    if (refusals.length > 0) throw refusals[0]; // it may be the one that is meant
     return [...found.filter(({ state }) => state === "whole"), ...found.filter(({ state }) => state !== "whole")];
   }
 
-  async function latest(ref: string): Promise<StoredObject> {
+  async function latest(ref: string): Promise<ProvedObject> {
     const [object] = await named(ref);
     if (object === undefined) throw new AttestryError("NOT_FOUND", "The vault has no such object.");
     return object;
   }
 
-  /** An event as it is stored, and whether the log has its hash. @throws FATAL_CORRUPT when it cannot be parsed */
-  async function recordOf(bytes: Uint8Array, entryIndex: number): Promise<CustodyRecord> {
-    const { statement } = await notary.entry(entryIndex);
-    const isInLog = equalBytes(statement.digest, sha256(bytes));
-    return { event: parseCustodyEvent(bytes), bytes, entryIndex, isInLog };
-  }
-
   return {
     latest,
 
-    async only(ref: string): Promise<StoredObject> {
+    async only(ref: string): Promise<ProvedObject> {
       const whole = (await named(ref)).filter(({ state }) => state === "whole");
       const [object] = whole;
       if (whole.length > 1) {
@@ -62,27 +56,22 @@ export function createLookUp(catalogue: Catalogue, notary: Pick<Notary, "entry">
     object: async (ref) => toVaultObject(await latest(ref)),
 
     async find(query: ObjectQuery): Promise<FoundObjects> {
-      const limit = Math.min(query.limit, maxPage);
-      const objects = (await catalogue.findObjects({ ...query, limit })).map(toVaultObject);
-      return { objects, next: objects.length < limit ? undefined : objects.at(-1)?.storedIndex };
+      const { objects, next } = await reader.find({ ...query, limit: Math.min(query.limit, maxPage) });
+      return { objects: objects.map(toVaultObject), next };
     },
 
     async custodyOf(ref: string): Promise<CustodyRecord[]> {
       const objects = await named(ref);
       if (objects.length === 0) throw new AttestryError("NOT_FOUND", "The vault has no such object.");
       const records: CustodyRecord[] = [];
-      for (const { id } of objects) {
-        for (const { event, entryIndex } of await catalogue.readEvents(id)) {
-          if (entryIndex !== undefined) records.push(await recordOf(event, entryIndex));
-        }
-      }
+      for (const object of objects) records.push(...(await reader.events(object)));
       return records.sort((a, b) => a.entryIndex - b.entryIndex);
     },
   };
 }
 
 /** Everything except the key and the storage id. */
-export function toVaultObject(object: VaultObject & Partial<StoredObject>): VaultObject {
+export function toVaultObject(object: ProvedObject): VaultObject {
   const { wrappedKey, wrapperId, header, storageId, ...facts } = object;
   return facts;
 }

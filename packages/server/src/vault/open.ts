@@ -1,7 +1,7 @@
 /** Opens a notary's vault over its data folder or its database. */
 
 import type { Logger } from "pino";
-import { handOver } from "../access/hand-over.ts";
+import { adoptFirstSigner, handOver } from "../access/hand-over.ts";
 import type { NotaryIssuer } from "../access/notary-issuer.ts";
 import type { Storage } from "../db/storage.ts";
 import { openStorage } from "../db/storage.ts";
@@ -26,7 +26,7 @@ export interface VaultLocation {
 export interface OpenVaultOptions extends VaultLocation {
   /** Address of a database for catalogue and objects; default: the data folder. */
   readonly database?: string | undefined;
-  readonly notary: Pick<Notary, "register" | "entry" | "issuers" | "find">;
+  readonly notary: Pick<Notary, "register" | "entry" | "issuers" | "state">;
   readonly issuer: NotaryIssuer;
   readonly clock?: (() => number) | undefined;
   readonly logger: Logger;
@@ -63,12 +63,12 @@ export async function openVault({
   };
   const keepRecordClass = (name: string, retention: Retention): Promise<void> =>
     writeRecordClass(location.folder.vaultConfig, name, retention);
-  const vault = await createVault({ ...parts, keepRecordClass, ...(clock && { clock }) });
-  const findFirstSigner = async (): Promise<string | undefined> => {
+  await adoptFirstSigner({ folder: location.folder, notary, issuer }, async () => {
     const [first] = await catalogue.scanEvents(-1, 1);
-    return first && (await notary.entry(first.entryIndex)).statement.issuer;
-  };
-  const earlierIssuers = await handOver({ folder: location.folder, notary, issuer, findFirstSigner, logger });
+    return first?.entryIndex;
+  });
+  const vault = await createVault({ ...parts, keepRecordClass, ...(clock && { clock }) });
+  const earlierIssuers = await handOver({ folder: location.folder, notary, issuer, logger });
   opening.move(); // the vault closes them from here on
   const stopSweeping = sweepDaily(vault, logger);
   return {

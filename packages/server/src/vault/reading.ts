@@ -2,16 +2,18 @@
  * Reads content: the access is recorded before the first byte is returned, and only the requested segments are
  * decrypted.
  */
+import { createHash } from "node:crypto";
 import { AttestryError, isAttestryError } from "@attestry/core";
-import type { StoredObject } from "./catalogue/catalogue.ts";
 import { type SegmentSlice, segmentsOfRange } from "./format/geometry.ts";
 import { createStream } from "./format/stream.ts";
 import type { LookUp } from "./lookup.ts";
 import { toVaultObject } from "./lookup.ts";
 import { checkActor, type Recorder } from "./recording.ts";
+import type { ProvedObject, Reader } from "./state/reader.ts";
 import type { Actor, Reading, Vault, VaultOptions } from "./vault.ts";
 
-export interface ReadingParts extends Pick<VaultOptions, "catalogue" | "objects" | "keys"> {
+export interface ReadingParts extends Pick<VaultOptions, "objects" | "keys"> {
+  readonly reader: Reader;
   readonly recorder: Recorder;
   readonly lookUp: LookUp;
   /** Milliseconds of Unix time. */
@@ -46,7 +48,7 @@ export function createReading(parts: ReadingParts): Pick<Vault, "read" | "export
     }
   }
 
-  async function open(object: StoredObject, start: number, end: number): Promise<Reading> {
+  async function open(object: ProvedObject, start: number, end: number): Promise<Reading> {
     const content = start < end ? readContent(parts, object, start, end) : nothing();
     return { object: toVaultObject(object), start, end, content };
   }
@@ -73,17 +75,35 @@ export function createReading(parts: ReadingParts): Pick<Vault, "read" | "export
         if (state === "erased") throw new AttestryError("POLICY_ERASED");
         return { action: "exported" };
       });
-      return open(object, 0, object.size);
+      const reading = await open(object, 0, object.size);
+      return { ...reading, content: withHashChecked(reading.content, object, parts.reader) };
     },
   };
 }
 
 async function* nothing(): AsyncGenerator<Uint8Array> {}
 
+/** Holds back the last part until the whole content is known to be the notarized one. */
+async function* withHashChecked(
+  content: AsyncIterable<Uint8Array>,
+  { id, contentHash }: ProvedObject,
+  reader: Reader,
+): AsyncGenerator<Uint8Array> {
+  const hash = createHash("sha256");
+  let last: Uint8Array | undefined;
+  for await (const part of content) {
+    if (last !== undefined) yield last;
+    hash.update(part);
+    last = part;
+  }
+  if (!hash.digest().equals(contentHash)) throw reader.mismatch(id);
+  if (last !== undefined) yield last;
+}
+
 /** The next segment is fetched while the current one is decrypted. */
 async function* readContent(
-  { catalogue, objects, keys }: ReadingParts,
-  object: StoredObject,
+  { reader, objects, keys }: ReadingParts,
+  object: ProvedObject,
   start: number,
   end: number,
 ): AsyncGenerator<Uint8Array> {
@@ -102,7 +122,7 @@ async function* readContent(
     const { slice, segment } = next;
     const stored = await segment;
     next = fetch(slices.next().value ?? undefined);
-    if (stored === undefined) throw await missing(catalogue, id, slice.index);
+    if (stored === undefined) throw await missing(reader, id, slice.index);
     try {
       yield stream.openSegment(slice.index, stored, slice.index === segments - 1).subarray(slice.from, slice.to);
     } catch (error) {
@@ -112,8 +132,8 @@ async function* readContent(
   }
 }
 
-async function missing(catalogue: ReadingParts["catalogue"], id: string, segment: number): Promise<AttestryError> {
-  const object = await catalogue.readObject(id);
+async function missing(reader: Reader, id: string, segment: number): Promise<AttestryError> {
+  const object = await reader.object(id);
   if (object?.state === "erased") return new AttestryError("POLICY_ERASED");
   return new AttestryError("FATAL_CORRUPT", `Segment ${segment} of the object is missing.`, {
     data: { objectId: id, segment },

@@ -15,10 +15,13 @@ import {
   isAttestryError,
   parseCustodyEvent,
 } from "@attestry/core";
+import { createKeyedLock } from "@attestry/core/lock";
 import type { Logger } from "pino";
 import type { NotaryIssuer } from "../access/notary-issuer.ts";
-import type { Catalogue, CustodyRow, ObjectFacts } from "./catalogue/catalogue.ts";
-import { factsAfter } from "./facts.ts";
+import type { CustodyRow } from "./catalogue/catalogue.ts";
+import { isOwnEvent } from "./state/pending.ts";
+import type { CatalogueWriter, ProvedObject, Reader } from "./state/reader.ts";
+import { type Ciphertext, stateEvent } from "./state/stated.ts";
 import type { Actor } from "./vault.ts";
 
 export interface Recorder {
@@ -26,72 +29,88 @@ export interface Recorder {
    * Records the event that `decide` returns for the object's current state; nothing if it returns undefined. When it
    * resolves, the event is in the log, and the catalogue has the returned state.
    */
-  record(objectId: string, actor: Actor, decide: (object: ObjectFacts) => CustodyAct | undefined): Promise<ObjectFacts>;
+  record(
+    objectId: string,
+    actor: Actor,
+    decide: (object: ProvedObject) => CustodyAct | undefined,
+  ): Promise<ProvedObject>;
   /** Records the first event of an object, which turns its upload into the object. `actAt` gets the event's time. */
   recordFirst(
     of: Pick<CustodyFacts, "objectId" | "contentHash" | "subject">,
+    ciphertext: Ciphertext,
     actor: Actor,
     actAt: (time: number) => CustodyAct,
-  ): Promise<ObjectFacts>;
+  ): Promise<ProvedObject>;
   /** Continues events that a crash left between two steps. Returns the objects' new states. */
-  recover(): Promise<ObjectFacts[]>;
+  recover(): Promise<ProvedObject[]>;
 }
 
 export interface RecorderParts {
-  readonly catalogue: Catalogue;
+  readonly catalogue: CatalogueWriter;
+  readonly reader: Reader;
   readonly issuer: NotaryIssuer;
   /** Whole seconds of Unix time. */
   readonly now: () => number;
   readonly logger: Logger;
 }
 
-export function createRecorder({ catalogue, issuer, now, logger }: RecorderParts): Recorder {
-  const oneAtATime = createQueues();
+export function createRecorder({ catalogue, reader, issuer, now, logger }: RecorderParts): Recorder {
+  const lock = createKeyedLock();
 
-  /** Registers a stored event and saves its consequences in the catalogue. */
-  async function settle(row: Omit<CustodyRow, "entryIndex">, isNew: boolean): Promise<ObjectFacts> {
+  async function existing(objectId: string): Promise<ProvedObject> {
+    const object = await reader.object(objectId);
+    if (object === undefined) throw new AttestryError("NOT_FOUND");
+    return object;
+  }
+
+  /** Registers a stored event, and saves in the catalogue what the log then says about its object. */
+  async function settle(row: Omit<CustodyRow, "entryIndex">, isNew: boolean): Promise<ProvedObject> {
     const { objectId, sequence } = row;
+    if (!isNew && !isOwnEvent(row, issuer.state.isOwnKey)) throw reader.mismatch(objectId);
     const { index } = await issuer.submit(row.statement).catch(async (error: unknown) => {
       // An earlier attempt may have been registered before the refusal: deleting the event would hide what happened.
       if (isNew && isRefusal(error)) await catalogue.withdrawEvent(objectId, sequence);
       throw error;
     });
-    const before = await catalogue.readObject(objectId);
-    if (before !== undefined && before.events > sequence) return before; // another process was first
-    const after = factsAfter(before, parseCustodyEvent(row.event), index);
-    await catalogue.settleEvent(objectId, sequence, index, after);
-    return after;
+    await issuer.state.log.refresh(); // another notary may have registered it
+    const history = (await reader.histories.of(parseCustodyEvent(row.event).subject, row.event)).get(objectId);
+    if (history?.entries[sequence] !== index) throw reader.mismatch(objectId); // the log has another event there
+    if (history.facts.events === sequence + 1) await catalogue.settleEvent(objectId, sequence, index, history.facts);
+    return existing(objectId);
   }
 
   /** Stores the event and settles it. Undefined when another event has the same sequence, which is then settled. */
-  async function add(event: CustodyEvent): Promise<ObjectFacts | undefined> {
+  async function add(event: CustodyEvent, ciphertext?: Ciphertext): Promise<ProvedObject | undefined> {
     const { objectId, sequence, subject } = event;
     const bytes = encodeCustodyEvent(event);
-    const statement = await issuer.sign(bytes, { contentType: custodyContentType, subject });
+    const facts = stateEvent(issuer.state, objectId, sequence, ciphertext);
+    const statement = await issuer.sign(bytes, { contentType: custodyContentType, subject, facts });
     const row = { objectId, sequence, event: bytes, statement };
     try {
       await catalogue.addEvent(row);
     } catch (error) {
       if (!isAttestryError(error) || error.code !== "CONFLICT_EXISTS") throw error;
-      await settlePending(objectId);
+      await settleOther(objectId, sequence);
       return undefined;
     }
     return settle(row, true);
   }
 
-  async function settlePending(objectId: string): Promise<void> {
-    const rows = await catalogue.readEvents(objectId);
-    for (const row of rows) if (row.entryIndex === undefined) await settle(row, false);
+  async function settleOther(objectId: string, sequence: number): Promise<void> {
+    const other = (await catalogue.readEvents(objectId)).find((row) => row.sequence === sequence);
+    if (other === undefined) return; // it was withdrawn
+    const object = other.entryIndex === undefined ? await settle(other, false) : await reader.object(objectId);
+    if ((object?.events ?? 0) <= sequence) throw reader.mismatch(objectId); // the log does not know that event
   }
 
   const common = ({ who, purpose }: Actor) => ({ who, purpose, time: now(), salt: new Uint8Array(randomBytes(16)) });
 
   return {
     record: (objectId, actor, decide) =>
-      oneAtATime(objectId, async () => {
+      lock.run([objectId], async () => {
         for (;;) {
-          const object = await catalogue.readObject(objectId);
-          if (object === undefined) throw new AttestryError("NOT_FOUND");
+          await issuer.state.log.refresh();
+          const object = await existing(objectId);
           const act = decide(object);
           if (act === undefined) return object;
           const { contentHash, subject, events: sequence } = object;
@@ -100,24 +119,25 @@ export function createRecorder({ catalogue, issuer, now, logger }: RecorderParts
         }
       }),
 
-    recordFirst: (of, actor, actAt) =>
-      oneAtATime(of.objectId, async () => {
+    recordFirst: (of, ciphertext, actor, actAt) =>
+      lock.run([of.objectId], async () => {
+        await reader.histories.of(of.subject); // an object that could not be served is not stored
         const event = common(actor);
-        const after = await add({ ...of, sequence: 0, ...event, ...actAt(event.time) });
-        const object = after ?? (await catalogue.readObject(of.objectId));
-        if (object === undefined) throw new AttestryError("FATAL_CORRUPT", "An object has events but no row.");
-        return object;
+        return (await add({ ...of, sequence: 0, ...event, ...actAt(event.time) }, ciphertext)) ?? existing(of.objectId);
       }),
 
-    async recover(): Promise<ObjectFacts[]> {
-      const recovered: ObjectFacts[] = [];
+    async recover(): Promise<ProvedObject[]> {
+      const recovered: ProvedObject[] = [];
       const stuck = new Set<string>();
       for (;;) {
         const pending = (await catalogue.listPending(stuck.size + 100)).filter(({ objectId }) => !stuck.has(objectId));
         if (pending.length === 0) return recovered;
         for (const row of pending) {
           try {
-            recovered.push(await oneAtATime(row.objectId, () => settle(row, false)));
+            const object = await lock.run([row.objectId], () => settle(row, false));
+            // A row that stays pending after later events was put back; it would be listed for ever.
+            if (object.events > row.sequence + 1) stuck.add(row.objectId);
+            recovered.push(object);
           } catch (error) {
             stuck.add(row.objectId);
             logger.error({ err: error, objectId: row.objectId }, "a custody event could not be completed");
@@ -139,19 +159,4 @@ function isRefusal(error: unknown): boolean {
   if (!isAttestryError(error)) return false;
   if (error.code === "UNAVAILABLE_LOG" || error.code === "FATAL_CLOCK") return true;
   return /^(MALFORMED|POLICY|VERIFY)_/.test(error.code) && !error.facts.retry;
-}
-
-/** Runs the operations on one object in the order of the calls. */
-function createQueues(): <T>(id: string, run: () => Promise<T>) => Promise<T> {
-  const last = new Map<string, Promise<unknown>>();
-  return async (id, run) => {
-    const before = last.get(id);
-    const turn = (before ?? Promise.resolve()).catch(() => {}).then(run);
-    last.set(id, turn);
-    try {
-      return await turn;
-    } finally {
-      if (last.get(id) === turn) last.delete(id);
-    }
-  };
 }

@@ -2,8 +2,15 @@
  * Uploads: content arrives in parts, is hashed, encrypted and stored in one pass, and stays invisible until its
  * statement is registered. An upload can be resumed after a lost connection, and after a crash of either side.
  */
-import { AttestryError, checkCustodyText, equalBytes, isAttestryError, parseStatement } from "@attestry/core";
-import type { ObjectFacts, UploadRow } from "./catalogue/catalogue.ts";
+import {
+  AttestryError,
+  checkCustodyText,
+  equalBytes,
+  isAttestryError,
+  parseStatement,
+  type Statement,
+} from "@attestry/core";
+import type { UploadRow } from "./catalogue/catalogue.ts";
 import { maxObjectSize } from "./format/geometry.ts";
 import { createStream, newDataKey } from "./format/stream.ts";
 import { wrapperIdOf } from "./keys/key-wrapper.ts";
@@ -14,10 +21,13 @@ import { refuseOutdatedKeyring } from "./outdated-keyring.ts";
 import { checkActor, type Recorder } from "./recording.ts";
 import { defaultRecordClass, type RecordClasses, retainUntil } from "./retention.ts";
 import { endedAt } from "./session.ts";
+import type { CatalogueWriter, ProvedObject, Reader } from "./state/reader.ts";
 import type { Actor, BeginOptions, CompleteUpload, Upload, Vault, VaultObject, VaultOptions } from "./vault.ts";
 import { createSegmentMemory } from "./window.ts";
 
-export interface UploadParts extends Pick<VaultOptions, "catalogue" | "objects" | "keys" | "isShared" | "notary"> {
+export interface UploadParts extends Pick<VaultOptions, "objects" | "keys" | "isShared" | "notary"> {
+  readonly catalogue: CatalogueWriter;
+  readonly reader: Reader;
   readonly recorder: Recorder;
   readonly recordClasses: RecordClasses;
   /** Milliseconds of Unix time. */
@@ -196,24 +206,24 @@ async function commit(
   id: string,
   statement: Uint8Array | { readonly entryIndex: number },
   actor: Actor,
-): Promise<ObjectFacts> {
+): Promise<ProvedObject> {
   checkObjectId(id);
   checkActor(actor);
-  const { catalogue, locks, recorder, recordClasses } = parts;
-  const known = async (): Promise<ObjectFacts | undefined> => {
-    const object = await catalogue.readObject(id);
+  const { reader, locks, recorder, recordClasses } = parts;
+  const known = async (): Promise<ProvedObject | undefined> => {
+    const object = await reader.object(id);
     if (object !== undefined) await bind(parts, statement, object.contentHash);
     return object;
   };
   try {
     return (
       (await known()) ??
-      (await locks.lock(id, async ({ content, recordClass, contentType }) => {
+      (await locks.lock(id, async ({ content, recordClass, contentType, storageId, header }) => {
         if (content === undefined) throw new AttestryError("CONFLICT_UPLOAD", "The upload is not complete yet.");
         retainUntil(recordClasses, recordClass, 0); // a class that is gone is refused before anything is registered
         const { index: entryIndex, subject } = await bind(parts, statement, content.hash);
         const { hash: contentHash, size, segments } = content;
-        return recorder.recordFirst({ objectId: id, contentHash, subject }, actor, (time) => {
+        return recorder.recordFirst({ objectId: id, contentHash, subject }, { storageId, header }, actor, (time) => {
           const until = retainUntil(recordClasses, recordClass, time);
           return { action: "stored", size, segments, recordClass, contentType, retainUntil: until, entryIndex };
         });
@@ -233,15 +243,19 @@ async function bind(
   hash: Uint8Array,
 ): Promise<{ readonly index: number; readonly subject: string }> {
   const isSigned = statement instanceof Uint8Array;
-  const { digest, subject } = isSigned
-    ? parseStatement(statement)
-    : (await notary.entry(statement.entryIndex)).statement;
+  const { digest, subject } = isSigned ? parseStatement(statement) : await statementAt(notary, statement.entryIndex);
   if (!equalBytes(digest, hash)) throw new AttestryError("VERIFY_DIGEST");
   if (!isSigned) return { index: statement.entryIndex, subject };
   const [outcome] = (await notary.register([statement])).outcomes;
   if (outcome === undefined) throw new AttestryError("FATAL_INTERNAL");
   if ("error" in outcome) throw outcome.error;
   return { index: outcome.index, subject };
+}
+
+async function statementAt(notary: UploadParts["notary"], index: number): Promise<Statement> {
+  await notary.entry(index); // NOT_FOUND beyond the log's end
+  await notary.state.refresh();
+  return (await notary.state.entry(index)).statement;
 }
 
 function toUpload({ uploadLife }: UploadParts, row: UploadRow, offset: number): Upload {

@@ -75,7 +75,7 @@ export interface CustodyRecord {
   /** The event's bytes: their SHA-256 is the digest of the entry. */
   readonly bytes: Uint8Array;
   readonly entryIndex: number;
-  /** False if the event was edited: the log has another hash. */
+  /** Always true: an event that was edited is refused. */
   readonly isInLog: boolean;
 }
 
@@ -98,7 +98,7 @@ export interface SweepSummary {
  * several objects have: CONFLICT_EXISTS, with `data.ids`.
  *
  * Errors of every method: NOT_FOUND, MALFORMED_REQUEST, POLICY_ERASED, UNAVAILABLE_STORAGE, UNAVAILABLE_KEYS,
- * FATAL_CORRUPT; and of those that record an event also PUSHBACK and UNAVAILABLE_* of the log. None of them contains
+ * UNAVAILABLE_MISMATCH, FATAL_CORRUPT; and of those that record an event also PUSHBACK and UNAVAILABLE_* of the log. None of them contains
  * content or a key.
  */
 export interface Vault extends Labels {
@@ -217,7 +217,7 @@ export interface VaultOptions {
   readonly keys: KeyWrapper;
   /** Whether other notaries use the catalogue too, and may rotate the key. */
   readonly isShared?: boolean;
-  readonly notary: Pick<Notary, "register" | "entry">;
+  readonly notary: Pick<Notary, "register" | "entry" | "state">;
   /** Signs the custody events. */
   readonly issuer: NotaryIssuer;
   /** Default: only "general", without retention. */

@@ -1,8 +1,8 @@
 /** Audits an object's row: its events are complete, and the row follows from them. */
-import { encodeHex, equalBytes } from "@attestry/core";
+import { encodeHex } from "@attestry/core";
 import type { CustodyRow, ObjectFacts, StoredObject } from "../catalogue/catalogue.ts";
-import { factsAfter } from "../facts.ts";
 import { wrapperIdOf } from "../keys/key-wrapper.ts";
+import { differences, factsAfter, fieldText } from "../state/facts.ts";
 import { nameOf, reasonOf, type VaultAudit } from "./context.ts";
 import { checkEvent } from "./events.ts";
 
@@ -115,7 +115,7 @@ function compare(audit: VaultAudit, row: StoredObject, facts: ObjectFacts, state
       `The row of object ${row.id} (${facts.subject}) is an older version, from before custody event ${row.events}; ` +
       `the object has ${facts.events} events.`;
     audit.found.push({ record: "row", problem: "older", at: nameOf(facts), message });
-  } else for (const field of differing) nameField(audit, facts, field, text(facts[field]), text(row[field]));
+  } else for (const field of differing) nameField(audit, facts, field, fieldText(facts[field]), fieldText(row[field]));
   if (facts.state === "erased" && row.wrappedKey.length > 0) {
     const message = `Object ${row.id} (${facts.subject}) was erased, but its row has a key again.`;
     audit.found.push({ record: "row", problem: "older", at: { ...nameOf(facts), field: "wrappedKey" }, message });
@@ -136,16 +136,4 @@ function checkWrapper(audit: VaultAudit, { wrappedKey, wrapperId }: StoredObject
 export function nameField(audit: VaultAudit, facts: ObjectFacts, field: string, expected: string, found: string): void {
   const message = `The row of object ${facts.id} (${facts.subject}) was edited: ${field} is ${found}, not ${expected}.`;
   audit.found.push({ record: "row", problem: "changed", at: { ...nameOf(facts), field }, expected, found, message });
-}
-
-function differences(row: ObjectFacts, facts: ObjectFacts): (keyof ObjectFacts)[] {
-  const fields = Object.keys(facts) as (keyof ObjectFacts)[];
-  return fields.filter((field) => {
-    const [a, b] = [row[field], facts[field]];
-    return a instanceof Uint8Array && b instanceof Uint8Array ? !equalBytes(a, b) : text(a) !== text(b);
-  });
-}
-
-function text(value: ObjectFacts[keyof ObjectFacts]): string {
-  return value instanceof Uint8Array ? encodeHex(value) : (JSON.stringify(value) ?? "none");
 }

@@ -1,0 +1,12 @@
+/** Rows name the ciphertext that is to be removed, and rows are not trusted: every removal asks the log first. */
+import type { ObjectStore } from "../objects/object-store.ts";
+import type { Reader } from "./reader.ts";
+
+/** The store, whose `remove` throws UNAVAILABLE_MISMATCH for the ciphertext of an object that is not erased. */
+export function guardObjects(objects: ObjectStore, reader: Pick<Reader, "isNeeded" | "mismatch">): ObjectStore {
+  const remove: ObjectStore["remove"] = async (id) => {
+    if (await reader.isNeeded(id)) throw reader.mismatch(id);
+    return objects.remove(id);
+  };
+  return Object.assign(Object.create(objects) as ObjectStore, { remove });
+}

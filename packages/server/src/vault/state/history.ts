@@ -1,0 +1,123 @@
+/**
+ * The objects of a record number according to the log. The map lists all its custody statements; the catalogue only
+ * supplies the bytes that they are the hashes of. A statement does not name its object, so one event that is lost
+ * leaves every object of that record number unknown.
+ */
+import { custodyContentType, equalBytes, isAttestryError, parseCustodyEvent, sha256 } from "@attestry/core";
+import { createKeyedLock } from "@attestry/core/lock";
+import type { StatedFact } from "@attestry/core/map";
+import type { OwnState, Proved } from "../../log/map/own-state.ts";
+import type { Catalogue, ObjectFacts } from "../catalogue/catalogue.ts";
+import { factsAfter } from "./facts.ts";
+
+export interface ObjectHistory {
+  readonly facts: Proved<ObjectFacts>;
+  /** The entry of each event, by its sequence. Grows with later events. */
+  readonly entries: readonly number[];
+  /** What its first statement says about the ciphertext; undefined for objects of the first releases. */
+  readonly stated: readonly StatedFact[] | undefined;
+}
+
+export interface Histories {
+  /**
+   * By the objects' ids.
+   * @param known the bytes of an event that may be among the newest, which spares looking for it
+   * @throws UNAVAILABLE_MISMATCH when an event is missing or changed; as `LogState.read`
+   */
+  of(subject: string, known?: Uint8Array): Promise<ReadonlyMap<string, ObjectHistory>>;
+}
+
+export interface HistoryParts {
+  readonly catalogue: Pick<Catalogue, "scanEvents" | "listPending">;
+  readonly issuer: { readonly state: OwnState };
+}
+
+interface Folded {
+  /** How many of the record number's statements are folded, and the entry of the last. */
+  count: number;
+  last: number | undefined;
+  readonly objects: Map<string, ObjectHistory & { readonly entries: number[] }>;
+}
+
+/** Objects that stay in memory, some 2 kB each. */
+const maxKept = 20_000;
+/** Far more than are ever recorded at once. */
+const maxPending = 10_000;
+
+export function createHistories({ catalogue, issuer }: HistoryParts): Histories {
+  const kept = new Map<string, Folded>(); // in the order of their last use
+  let keptObjects = 0;
+  const lock = createKeyedLock();
+
+  function take(subject: string): Folded | undefined {
+    const folded = kept.get(subject);
+    if (folded !== undefined && kept.delete(subject)) keptObjects -= folded.objects.size + 1;
+    return folded;
+  }
+
+  function keep(subject: string, folded: Folded): void {
+    for (const oldest of kept.keys()) {
+      if (keptObjects < maxKept) break;
+      take(oldest);
+    }
+    kept.set(subject, folded);
+    keptObjects += folded.objects.size + 1;
+  }
+
+  async function findEvent(index: number, digest: Uint8Array): Promise<Uint8Array | undefined> {
+    const settled = () => catalogue.scanEvents(index - 1, 1);
+    // Settled ones are asked for twice: the event may stop being pending between the two queries.
+    for (const list of [settled, () => catalogue.listPending(maxPending), settled]) {
+      const row = (await list().catch(unlessDamaged))?.find(({ event }) => equalBytes(sha256(event), digest));
+      if (row !== undefined) return row.event;
+    }
+    return undefined;
+  }
+
+  /** False when the event's bytes are lost, or it does not follow from the earlier ones. */
+  async function add({ objects }: Folded, index: number, known: Uint8Array | undefined): Promise<boolean> {
+    const { digest, facts: stated } = (await issuer.state.log.entry(index)).statement;
+    const bytes = known !== undefined && equalBytes(sha256(known), digest) ? known : await findEvent(index, digest);
+    if (bytes === undefined) return false;
+    const event = parseCustodyEvent(bytes);
+    const before = objects.get(event.objectId);
+    try {
+      const facts = factsAfter(before?.facts, event, index) as Proved<ObjectFacts>;
+      const history = { entries: [] as number[], stated, ...before, facts };
+      history.entries.push(index);
+      objects.set(event.objectId, history);
+      return true;
+    } catch (error) {
+      return unlessDamaged(error) ?? false;
+    }
+  }
+
+  return {
+    of: (subject, known) =>
+      lock.run([subject], async () => {
+        const { mismatches } = issuer.state.log;
+        const what = `the custody events of ${JSON.stringify(subject)}`;
+        const indexes = await issuer.state.indexesOf(custodyContentType, subject);
+        let folded = take(subject);
+        if (folded === undefined || indexes[folded.count - 1] !== folded.last)
+          folded = { count: 0, last: undefined, objects: new Map() };
+        try {
+          for (const index of indexes.slice(folded.count)) {
+            if (!(await add(folded, index, known))) throw mismatches.report("vault", what);
+            folded.count += 1;
+            folded.last = index;
+          }
+        } finally {
+          keep(subject, folded);
+        }
+        mismatches.clear("vault", what);
+        return folded.objects;
+      }),
+  };
+}
+
+/** Undefined for stored data that cannot be read; other errors are thrown again. */
+export function unlessDamaged(error: unknown): undefined {
+  if (isAttestryError(error) && error.code === "FATAL_CORRUPT") return undefined;
+  throw error;
+}

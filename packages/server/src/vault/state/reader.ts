@@ -1,0 +1,170 @@
+/**
+ * The only way from the catalogue's rows to the rest of the vault. An object is handed on when its row is what its
+ * events in the log say; otherwise that object alone is refused with UNAVAILABLE_MISMATCH.
+ */
+import { type AttestryError, equalBytes, isAttestryError, parseCustodyEvent, sha256 } from "@attestry/core";
+import type { OwnState, Proved } from "../../log/map/own-state.ts";
+import type { Catalogue, CustodyRow, ObjectQuery, StoredObject } from "../catalogue/catalogue.ts";
+import type { CustodyRecord } from "../vault.ts";
+import { differences } from "./facts.ts";
+import { createHistories, type Histories, type ObjectHistory, unlessDamaged } from "./history.ts";
+import { findStated, stateEvent } from "./stated.ts";
+
+export type ProvedObject = Proved<StoredObject>;
+
+/** The catalogue as the rest of the vault has it: without the methods that return unchecked objects. */
+export type CatalogueWriter = Omit<Catalogue, "readObject" | "findObjects" | "listObjects" | "scanEvents">;
+
+export interface FoundPage {
+  /** Newest first. */
+  readonly objects: readonly ProvedObject[];
+  /** Why other rows of the page are left out. */
+  readonly refusals: readonly AttestryError[];
+  /** `below` for the next page, if there may be one. */
+  readonly next: number | undefined;
+}
+
+export interface Reader {
+  readonly histories: Histories;
+  /** Undefined when there is none. An event that is in the log but not yet in the row is completed first. */
+  object(id: string): Promise<ProvedObject | undefined>;
+  find(query: ObjectQuery): Promise<FoundPage>;
+  /** All of them, oldest first. */
+  events(object: ProvedObject): Promise<CustodyRecord[]>;
+  /** Whether the ciphertext under that id is that of an object which is not erased. */
+  isNeeded(storageId: string): Promise<boolean>;
+  /** Reports an object whose stored data is not what the log says, and returns the error to refuse it with. */
+  mismatch(id: string, part?: "label" | "upload"): AttestryError;
+}
+
+export interface ReaderParts {
+  readonly catalogue: Catalogue;
+  readonly issuer: { readonly state: OwnState };
+}
+
+export function createReader(parts: ReaderParts): Reader {
+  const { catalogue, issuer } = parts;
+  const histories = createHistories(parts);
+  const nameOf = (id: string, part = "stored record"): string => `the ${part} ${id}`;
+  const mismatch: Reader["mismatch"] = (id, part) => issuer.state.log.mismatches.report("vault", nameOf(id, part));
+  const subjectAt = async (index: number): Promise<string> => (await issuer.state.log.entry(index)).statement.subject;
+
+  /** Undefined when the row is not the current one. */
+  async function prove(row: StoredObject): Promise<ProvedObject | undefined> {
+    const history = (await histories.of(row.subject)).get(row.id);
+    if (history === undefined || !isCurrent(issuer.state, row, history)) return undefined;
+    issuer.state.log.mismatches.clear("vault", nameOf(row.id));
+    return row as ProvedObject;
+  }
+
+  /** Without believing the object's row. */
+  async function historyOf(id: string, events: readonly CustodyRow[]): Promise<ObjectHistory | undefined> {
+    const { object: index } = await findStated(issuer.state, id);
+    const subject = index === undefined ? subjectOf(events) : await subjectAt(index);
+    return subject === undefined ? undefined : (await histories.of(subject)).get(id);
+  }
+
+  /** Tells an edit from a write that is under way or was interrupted: only an edit looks the same twice. */
+  async function examine(id: string): Promise<ProvedObject | undefined> {
+    for (let seen = ""; ; ) {
+      const row = await catalogue.readObject(id).catch((error: unknown) => unlessDamaged(error) ?? "damaged");
+      const events = await catalogue.readEvents(id);
+      await issuer.state.log.refresh();
+      const proved = typeof row === "object" ? await prove(row) : undefined;
+      if (proved !== undefined) return proved;
+      const history = await historyOf(id, events);
+      const isPending = ({ entryIndex }: CustodyRow): boolean => entryIndex === undefined;
+      if (row === undefined && history === undefined && events.every(isPending)) return undefined;
+      const state = String([typeof row === "object" && row.events, history?.facts.events]);
+      if (state === seen) throw mismatch(id);
+      seen = state;
+      if (history !== undefined) await complete(history, events.filter(isPending));
+    }
+  }
+
+  async function complete({ facts, entries }: ObjectHistory, pending: readonly CustodyRow[]): Promise<void> {
+    const sequence = facts.events - 1;
+    if (!pending.some((event) => event.sequence === sequence)) return;
+    await catalogue.settleEvent(facts.id, sequence, entries[sequence] as number, facts).catch(unlessDamaged);
+  }
+
+  async function object(id: string): Promise<ProvedObject | undefined> {
+    const row = await catalogue.readObject(id).catch(unlessDamaged);
+    return (row && (await prove(row))) ?? examine(id);
+  }
+
+  return {
+    histories,
+    object,
+    mismatch,
+
+    async find(query) {
+      const rows = await catalogue.findObjects(query);
+      const objects: ProvedObject[] = [];
+      const refusals: AttestryError[] = [];
+      for (const row of rows) {
+        try {
+          const proved = (await prove(row)) ?? (await examine(row.id));
+          if (proved !== undefined && matches(proved, query)) objects.push(proved);
+        } catch (error) {
+          if (!isAttestryError(error) || error.code !== "UNAVAILABLE_MISMATCH") throw error;
+          refusals.push(error);
+        }
+      }
+      return { objects, refusals, next: rows.length < query.limit ? undefined : rows.at(-1)?.storedIndex };
+    },
+
+    async events({ id, subject, events: count }) {
+      const entries = (await histories.of(subject)).get(id)?.entries.slice(0, count) ?? [];
+      const rows = new Map((await catalogue.readEvents(id)).map(({ sequence, event }) => [sequence, event]));
+      const records: CustodyRecord[] = [];
+      for (const [sequence, entryIndex] of entries.entries()) {
+        const bytes = rows.get(sequence);
+        const { statement } = await issuer.state.log.entry(entryIndex);
+        if (bytes === undefined || !equalBytes(sha256(bytes), statement.digest)) throw mismatch(id);
+        records.push({ event: parseCustodyEvent(bytes), bytes, entryIndex, isInLog: true });
+      }
+      return records;
+    },
+
+    async isNeeded(storageId) {
+      await issuer.state.log.refresh();
+      const stated = await findStated(issuer.state, storageId);
+      if (stated.storage === undefined)
+        return stated.object === undefined && (await object(storageId))?.state === "whole";
+      const objects = [...(await histories.of(await subjectAt(stated.storage))).values()];
+      return objects.some(({ facts }) => facts.storedIndex === stated.storage && facts.state === "whole");
+    },
+  };
+}
+
+/** Whether a row is what the object's events say, and names the ciphertext that it was stored with. */
+export function isCurrent(own: OwnState, row: StoredObject, { facts, stated }: ObjectHistory): boolean {
+  if (differences(row, facts).length > 0 || (facts.state === "erased" && row.wrappedKey.length > 0)) return false;
+  const expected = stated === undefined ? [] : stateEvent(own, row.id, 0, row);
+  return expected.every(({ name, value }) =>
+    stated?.some((fact) => equalBytes(fact.name, name) && equalBytes(fact.value, value)),
+  );
+}
+
+/** The record number that the first readable event names. */
+function subjectOf(events: readonly CustodyRow[]): string | undefined {
+  for (const { event } of events) {
+    try {
+      return parseCustodyEvent(event).subject;
+    } catch (error) {
+      if (!isAttestryError(error)) throw error;
+    }
+  }
+  return undefined;
+}
+
+/** An index of the database may be false too. */
+function matches(object: StoredObject, { contentHash, subject, recordClass, state }: ObjectQuery): boolean {
+  return (
+    equalBytes(contentHash ?? object.contentHash, object.contentHash) &&
+    (subject ?? object.subject) === object.subject &&
+    (recordClass ?? object.recordClass) === object.recordClass &&
+    (state ?? object.state) === object.state
+  );
+}

@@ -1,0 +1,30 @@
+/**
+ * The facts that custody statements add to the map of current state (docs/format/custody.md). They lead from an id to
+ * its record number without a row, and let only one event count at each position. Events of the first releases have none.
+ */
+import { sha256 } from "@attestry/core";
+import type { StatedFact } from "@attestry/core/map";
+import type { Fact, OwnState } from "../../log/map/own-state.ts";
+import type { StoredObject } from "../catalogue/catalogue.ts";
+
+/** Where an object's ciphertext is, and which one it is. */
+export type Ciphertext = Pick<StoredObject, "storageId" | "header">;
+
+/** Ids are random, so the facts need no secret. */
+const factsOf = (own: OwnState) => own.facts(new Uint8Array());
+const objectName = (id: string): string => `vault object ${id}`;
+const storageName = (storageId: string): string => `vault storage ${storageId}`;
+
+/** @param ciphertext for the first event */
+export function stateEvent(own: OwnState, id: string, sequence: number, ciphertext?: Ciphertext): StatedFact[] {
+  const { next } = factsOf(own);
+  const position = next({ name: objectName(id), version: sequence }, new Uint8Array(32));
+  if (ciphertext === undefined) return [position];
+  return [position, next({ name: storageName(ciphertext.storageId), version: 0 }, sha256(ciphertext.header))];
+}
+
+/** The entries of the newest event of the object with that id, and of the first of the one that is stored under it. */
+export async function findStated(own: OwnState, id: string): Promise<Record<"object" | "storage", Fact["index"]>> {
+  const [object, storage] = await factsOf(own).read([objectName(id), storageName(id)]);
+  return { object: object?.index, storage: storage?.index };
+}
