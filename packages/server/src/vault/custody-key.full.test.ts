@@ -86,7 +86,7 @@ test("neither an earlier nor a new key can replace an old event", async (t) => {
       (await auditOf(data)).some((message) => reason.test(message)),
       (await auditOf(data)).join("\n"),
     );
-    assert.notDeepEqual(await custodyOf(server, id), ["holds", "holds"]);
+    await assert.rejects(custodyOf(server, id), { code: "UNAVAILABLE_MISMATCH" });
   }
 });
 

@@ -34,7 +34,7 @@ test("a label is its uploader's, private, set once, and gone with its object", a
 
   using db = new DatabaseSync(join(server.data, "vault.db"));
   db.prepare("update vault_label set object_id = ? where part = 'preview'").run(unlabelled.id);
-  await assert.rejects(reader.label(unlabelled.id), { code: "FATAL_CORRUPT" });
+  await assert.rejects(reader.label(unlabelled.id), { code: "UNAVAILABLE_MISMATCH" });
 
   const given = await creator.beginUpload({ size: 1 });
   await creator.labelUpload(given, { file });

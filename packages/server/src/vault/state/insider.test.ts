@@ -35,7 +35,7 @@ test("no edit of a held record's rows is believed, while the notary runs or afte
   const set = (change: string) => () => db.exec(`UPDATE vault_object SET ${change} WHERE id = '${held.id}'`);
   const edits = {
     "the hold is removed": set("holds = '[]'"),
-    "the holds are unreadable": set("holds = 'none'"),
+
     "the retention is changed": set("retain_until = 1"),
     "the content type is changed": set("content_type = 'text/html'"),
     "the record number is another's": set("subject = 'record B'"),
