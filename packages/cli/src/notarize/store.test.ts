@@ -223,9 +223,9 @@ describe("the vault from the command line", { concurrency: 1 }, () => {
     edited.write("gift", edited.indexOf("suit"));
     const update = database.prepare("UPDATE vault_custody SET event = ? WHERE object_id = ? AND sequence = ?");
     update.run(edited, row["object_id"] ?? "", row["sequence"] ?? 0);
-    const { code, stdout } = await run(["custody", "case.txt", ...notaryArgs], { home });
-    assert.equal(code, 1);
-    assert.match(stdout, /✗ \S+ {2}held .*gift.*\n\s+It was edited:/);
+    const { code, stderr } = await run(["custody", "case.txt", ...notaryArgs], { home });
+    assert.equal(code, 3);
+    assert.match(stderr, /differs from its log/);
     const audited = await run(["audit", "--data", notary.data], { home });
     assert.equal(audited.code, 1, audited.stdout);
     update.run(row["event"] ?? null, row["object_id"] ?? "", row["sequence"] ?? 0);

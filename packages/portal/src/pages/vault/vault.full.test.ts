@@ -3,7 +3,6 @@ import assert from "node:assert/strict";
 import { randomBytes } from "node:crypto";
 import { globSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { DatabaseSync } from "node:sqlite";
 import { type TestContext, test } from "node:test";
 import type { Page, Request } from "playwright-core";
 import type { Role } from "../../../../server/src/access/roles.ts";
@@ -366,25 +365,29 @@ test("a custodian holds, releases, reclassifies and erases by order; erasing nee
   await panel("erase").getByText("This record class is kept forever.").waitFor();
 });
 
-test("the browser reports events that were edited in the database or removed from it", async (t) => {
+test("the browser reports events that a notary edited or left out", async (t) => {
   const server = await startVault(t);
   if (server === undefined) return;
   const { id } = await server.store(randomBytes(50), { subject: "Case 9" });
   await server.ask("POST", `/v1/objects/${id}/hold`, { body: { order: "case 7", purpose: "suit" } });
   await server.ask("POST", `/v1/objects/${id}/release`, { body: { order: "case 7", purpose: "done" } });
-  const database = new DatabaseSync(join(server.data, "vault.db"));
-  t.after(() => database.close());
-  const rows = database.prepare("SELECT sequence, event FROM vault_custody WHERE object_id = ?").all(id);
-  const edited = Buffer.from(rows.find(({ sequence }) => sequence === 1)?.["event"] as Uint8Array);
-  edited.write("gift", edited.indexOf("suit"));
-  database.prepare("UPDATE vault_custody SET event = ? WHERE object_id = ? AND sequence = 1").run(edited, id);
   const page = await enter(t, server, ["auditor"], `/vault/${id}`);
+  const custody = (await (await server.ask("GET", `/v1/objects/${id}/custody`)).json()) as {
+    events: { event: string }[];
+  };
+  const [, held] = custody.events;
+  assert.ok(held);
+  const edited = Buffer.from(held.event, "base64");
+  edited.write("gift", edited.indexOf("suit"));
+  held.event = edited.toString("base64");
+  await page.route(/\/v1\/objects\/\w+\/custody/, (route) => route.fulfill({ json: custody }));
+  await page.reload();
   await agreement(page, "broken").getByText("1 action below does not match the log.").waitFor();
   await act(page, "held").getByText("It was edited: the log has something else.").waitFor();
   await page.locator(".timeline__one[data-status=holds]").nth(1).waitFor();
   await checkAccessibility(page);
   await screenshot(page, "vault-edited-desktop");
-  database.prepare("DELETE FROM vault_custody WHERE object_id = ? AND sequence = 1").run(id);
+  custody.events.splice(1, 1);
   await page.reload();
   await act(page, "released").getByText("Earlier actions are missing.").waitFor();
 });

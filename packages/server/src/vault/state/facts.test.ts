@@ -1,8 +1,8 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { type CustodyEvent, isAttestryError } from "@attestry/core";
+import { newObjectId } from "../objects/object-store.ts";
 import { factsAfter } from "./facts.ts";
-import { newObjectId } from "./objects/object-store.ts";
 
 const isCorrupt = (error: unknown): boolean => isAttestryError(error) && error.code === "FATAL_CORRUPT";
 
