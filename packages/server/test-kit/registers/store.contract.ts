@@ -68,6 +68,7 @@ function sampleApplication(
     step,
     approvals: [],
     reason: "Signatures are missing.",
+    reasonCode: "APPROVALS",
   };
   return { ...about, state: "waiting", ...changes };
 }

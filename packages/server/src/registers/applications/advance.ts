@@ -15,7 +15,6 @@ import {
 import type { Asked, Taken } from "../ledger/ledgers.ts";
 import { type Application, hashOf, isDecided, isPending, type Status, transition } from "../state/application.ts";
 import { lockKeysOf, type ReadContext, type Transaction } from "../state/context.ts";
-import { submittedMessage } from "../state/reader.ts";
 import type { Secret } from "../store.ts";
 import { signedBy } from "./approvals.ts";
 import { followCourt } from "./court-steps.ts";
@@ -74,7 +73,7 @@ export async function advanceAlone(tx: Transaction, application: Application): P
   const submitted = await tx.putApplication(approved, {
     state: "submitted",
     code: "ALLOWED",
-    message: submittedMessage,
+    message: "The ledger has not taken the step yet.",
   });
   tx.ledgers.wake(register, number); // nothing is sent before the approvals are stored
   return { application: submitted };

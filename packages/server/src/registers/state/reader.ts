@@ -1,7 +1,7 @@
 /** The one way to read the state of registers. Everything that decides or shows something reads through it. */
 import { parseRegisteredStep, parseStep, type RegisteredStep, type Step } from "@attestry/core/register";
 import type { KeptStep, RegisterStore, Application as StoredApplication } from "../store.ts";
-import type { Application } from "./application.ts";
+import type { Application, ReasonCode } from "./application.ts";
 
 /** Rows that hold state. */
 type StateReads =
@@ -65,12 +65,13 @@ export function createReader(store: RegisterStore): RegisterReader {
   };
 }
 
-/** The stores have no state `submitted` and no reason code yet; they store this sentence for it. */
-export const submittedMessage = "The ledger has not taken the step yet.";
-
-function parseApplication({ step: bytes, reason: message, ...row }: StoredApplication): Application {
-  const state = row.state === "waiting" && message === submittedMessage ? "submitted" : row.state;
-  return { ...row, step: parseStep(bytes), bytes, state, code: "UNKNOWN", message };
+function parseApplication({
+  step: bytes,
+  reason: message,
+  reasonCode = "UNKNOWN",
+  ...row
+}: StoredApplication): Application {
+  return { ...row, step: parseStep(bytes), bytes, code: reasonCode as ReasonCode, message };
 }
 
 /** A step of a record's history. */

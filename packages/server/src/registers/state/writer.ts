@@ -84,7 +84,6 @@ export function createWriter(
 }
 
 function encodeApplication(application: Application): StoredApplication {
-  const { register, number, record, time, bytes, approvals, state, message } = application;
-  const stored = state === "submitted" ? "waiting" : state;
-  return { register, number, record, time, step: bytes, approvals, state: stored, reason: message };
+  const { register, number, record, time, bytes, approvals, state, code, message } = application;
+  return { register, number, record, time, step: bytes, approvals, state, reason: message, reasonCode: code };
 }

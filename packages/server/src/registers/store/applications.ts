@@ -8,6 +8,9 @@ import type { RegisterTables } from "./schema.ts";
 import { toSecretRow } from "./secret-rows.ts";
 import type { Application, Secret } from "./values.ts";
 
+/** The states of applications that hold a place in line. */
+const pending = ["waiting", "submitted"];
+
 export async function readApplication(
   { db }: RegisterSql,
   register: string,
@@ -26,15 +29,25 @@ export function putApplication(
   application: Application,
   secrets: readonly Secret[] = [],
 ): Promise<void> {
-  const { register, number, record, time, step, approvals, state, reason } = application;
-  const row = { register, number, record, time, step, approvals: JSON.stringify(approvals), state, reason };
+  const { register, number, record, time, step, approvals, state, reason, reasonCode = "UNKNOWN" } = application;
+  const row = {
+    register,
+    number,
+    record,
+    time,
+    step,
+    approvals: JSON.stringify(approvals),
+    state,
+    reason,
+    reason_code: reasonCode,
+  };
   return write(async (on) => {
     await putRows(on, "applications", ["register", "number"], [row]);
     const applied = secrets.map((secret) => ({ register, number, ...toSecretRow(on, secret) }));
     if (state !== "refused") await insertRows(on, "applied_secrets", applied);
     else
       await on.db.deleteFrom("applied_secrets").where("register", "=", register).where("number", "=", number).execute();
-    if (state !== "received") return addNews(on, state, application);
+    if (state !== "received") return addNews(on, state === "submitted" ? "waiting" : state, application);
     const others = othersOf(step).map((other) => ({ register, record: other, number }));
     await addMissingRows(on, "also_about", ["register", "record", "number"], others);
   });
@@ -46,7 +59,7 @@ export interface ApplicationFilter {
   readonly before?: number | undefined;
 }
 
-/** Newest first, without those that no party has signed. */
+/** Newest first, without those that no party has signed. `waiting` includes `submitted`. */
 export async function listApplications(
   { db, dialect }: RegisterSql,
   register: string,
@@ -60,17 +73,17 @@ export async function listApplications(
     .where("number", "<", before)
     .where("state", "<>", "received");
   if (record !== undefined) query = query.where("record", "=", record);
-  if (state !== undefined) query = query.where("state", "=", state);
+  if (state !== undefined) query = query.where("state", "in", state === "waiting" ? pending : [state]);
   return (await take(dialect, query.orderBy("number", "desc"), limit).execute()).map(fromRow);
 }
 
-/** Waiting applications, oldest first: those that touch any of these records, or all of the register. */
+/** Pending applications, oldest first: those that touch any of these records, or all of the register. */
 export async function listWaiting(
   { db, dialect }: RegisterSql,
   register: string,
   records?: readonly string[],
 ): Promise<Application[]> {
-  const own = db.selectFrom("applications").selectAll().where("state", "=", "waiting").where("register", "=", register);
+  const own = db.selectFrom("applications").selectAll().where("state", "in", pending).where("register", "=", register);
   const others = db
     .selectFrom("also_about")
     .crossJoin("applications") // makes SQLite read the tables in this order
@@ -78,7 +91,7 @@ export async function listWaiting(
     .whereRef("applications.register", "=", "also_about.register")
     .whereRef("applications.number", "=", "also_about.number")
     .where("also_about.register", "=", register)
-    .where("state", "=", "waiting");
+    .where("state", "in", pending);
   const queries =
     records === undefined
       ? [own]
@@ -102,6 +115,6 @@ export async function dropReceived(store: StoreContext, before: number): Promise
   });
 }
 
-function fromRow({ approvals, ...row }: RegisterTables["applications"]): Application {
-  return { ...row, approvals: fromJson(approvals) } as Application;
+function fromRow({ approvals, reason_code: reasonCode, ...row }: RegisterTables["applications"]): Application {
+  return { ...row, approvals: fromJson(approvals), reasonCode } as Application;
 }

@@ -61,7 +61,7 @@ async function closeApplications(on: RegisterSql, register: string, numbers: rea
     .orderBy("number")
     .execute();
   if (closed.length === 0) return;
-  const update = db.updateTable("applications").set({ state: "registered", reason: "" });
+  const update = db.updateTable("applications").set({ state: "registered", reason: "", reason_code: "ALLOWED" });
   await update.where("register", "=", register).where("number", "in", numbers).execute();
   const applied = db.selectFrom("applied_secrets").select(["digest", "sealed", "look_up"]);
   await putSecrets(on, await applied.where("register", "=", register).where("number", "in", numbers).execute());

@@ -185,4 +185,15 @@ async function makeAlike({ db, dialect, createIndex, run }: Migrator): Promise<v
   await createIndex("deliveries", ["follow", "id"]);
 }
 
-export const migrations: readonly Migration[] = [{ up: createTables }, { up: makeAlike, isOptionalForReaders: true }];
+/** An application on its way to a ledger was `waiting`, with a certain sentence as its reason. */
+async function addReasonCodes({ db, addColumn }: Migrator): Promise<void> {
+  await addColumn("applications", "reason_code", "name", "UNKNOWN");
+  const update = db.updateTable("applications").set({ state: "submitted", reason_code: "ALLOWED" });
+  await update.where("state", "=", "waiting").where("reason", "=", "The ledger has not taken the step yet.").execute();
+}
+
+export const migrations: readonly Migration[] = [
+  { up: createTables },
+  { up: makeAlike, isOptionalForReaders: true },
+  { up: addReasonCodes, isOptionalForReaders: true },
+];

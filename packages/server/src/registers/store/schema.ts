@@ -29,6 +29,7 @@ export interface RegisterTables {
     approvals: string;
     state: string;
     reason: string;
+    reason_code: string;
   };
   /** The other records that an application touches, which is rare. */
   also_about: { register: string; record: string; number: number };

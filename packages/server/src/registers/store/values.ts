@@ -72,10 +72,12 @@ export interface Application {
   /** From `encodeStep`. */
   readonly step: Uint8Array;
   readonly approvals: readonly KeptApproval[];
-  /** `received`: no required approver has signed, so it blocks nothing. */
-  readonly state: "received" | "waiting" | "registered" | "refused";
-  /** Why it waits or was refused. */
+  /** As in `state/application.ts`. */
+  readonly state: "received" | "waiting" | "submitted" | "registered" | "refused";
+  /** Why it waits or was refused, for people. */
   readonly reason: string;
+  /** The same for programs; default: `UNKNOWN`. */
+  readonly reasonCode?: string;
 }
 
 export type KeptApproval = WrittenApproval;
