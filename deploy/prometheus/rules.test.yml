@@ -44,6 +44,22 @@ tests:
         exp_samples: [{ labels: '{instance="bad"}', value: 1 }]
   - interval: 5m
     input_series:
+      - { series: 'attestry_repair_needed{instance="bad"}', values: "1x36" }
+      - { series: 'attestry_repair_needed{instance="good"}', values: "0x36" }
+    promql_expr_test:
+      - expr: count by (instance) (ALERTS{alertname="AttestryRepairNeeded",alertstate="firing"})
+        eval_time: 3h
+        exp_samples: [{ labels: '{instance="bad"}', value: 1 }]
+  - interval: 5m
+    input_series:
+      - { series: 'attestry_notices_failing{instance="bad"}', values: "1x36" }
+      - { series: 'attestry_notices_failing{instance="good"}', values: "0x36" }
+    promql_expr_test:
+      - expr: count by (instance) (ALERTS{alertname="AttestryNoticesFailing",alertstate="firing"})
+        eval_time: 3h
+        exp_samples: [{ labels: '{instance="bad"}', value: 1 }]
+  - interval: 5m
+    input_series:
       - { series: 'attestry_audit_ended_seconds{result="fails",instance="bad"}', values: "1x36" }
       - { series: 'attestry_audit_ended_seconds{result="holds",instance="good"}', values: "1x36" }
     promql_expr_test:

@@ -31,6 +31,15 @@ groups:
         expr: attestry_audit_ended_seconds{result!="holds"}
         labels: { severity: critical }
         annotations: { summary: "The last audit found something, or did not finish. Run attestry audit." }
+      - alert: AttestryRepairNeeded
+        expr: attestry_repair_needed == 1
+        labels: { severity: critical }
+        annotations: { summary: "Stored data differs from the log. See attestry status, and run attestry repair." }
+      - alert: AttestryNoticesFailing
+        expr: attestry_notices_failing == 1
+        for: 10m
+        labels: { severity: warning }
+        annotations: { summary: "The people on duty cannot be reached. Run attestry notices test." }
       - alert: AttestryAuditOverdue
         expr: attestry_ready unless on (job, instance) (time() - attestry_audit_ended_seconds < 2 * 86400)
         for: 2h

@@ -42,6 +42,7 @@ export const commands: readonly Entry[] = [
   { name: "renew", summary: "renew proofs before their algorithms weaken", load: () => import("./commands/renew.ts") },
   { name: "status", summary: "show a notary's status", load: () => import("./commands/status.ts") },
   { name: "doctor", summary: "examine a notary, and suggest fixes", load: () => import("./commands/doctor.ts") },
+  { name: "notices", summary: "test how the people on duty are told", load: () => import("./commands/notices.ts") },
   { name: "anchors", summary: "show where the log was anchored", load: () => import("./commands/anchors.ts") },
   { name: "ledger", summary: "deploy and manage the ledger contract", load: () => import("./commands/ledger.ts") },
   { name: "network", summary: "run a ledger network of several members", load: () => import("./commands/network.ts") },

@@ -1,5 +1,6 @@
 /** The signed-in user, according to the notary. */
 import { AttestryError } from "@attestry/core";
+import type { NotaryStatus } from "@attestry/core/client";
 
 export interface Session {
   readonly signedIn: boolean;
@@ -13,6 +14,11 @@ export interface Session {
 /** @throws UNAVAILABLE_SERVER */
 export async function fetchSession(): Promise<Session> {
   return (await exchange("/v1/session")) as Session;
+}
+
+/** The notary's status as the signed-in user may see it. @throws UNAVAILABLE_SERVER */
+export async function fetchStatus(): Promise<NotaryStatus> {
+  return (await exchange("/v1/status")) as NotaryStatus;
 }
 
 /** Sends a change with the user's session. @throws UNAVAILABLE_SERVER, POLICY_FORBIDDEN, MALFORMED_REQUEST */

@@ -28,6 +28,7 @@ export {
   timeStampAuthority,
   timeStampAuthority as authorityPlace,
 } from "./anchoring/time-stamps.ts";
+export { noteAuditResult } from "./app/alarms/stored.ts";
 export { type AppOptions, createApp } from "./app/app.ts";
 export { type AuditDataOptions, auditData, type DataAuditSummary } from "./app/audit/data-folder.ts";
 export type { NetworkAdvice, NetworkNode, NetworkRequest, Networks } from "./app/networks.ts";

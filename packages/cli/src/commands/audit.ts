@@ -23,7 +23,7 @@ export function configure(command: Command): void {
       "Checks a notary's stored data. Derives every leaf hash, tile, root, checkpoint and index row from the entries again, " +
         "then every custody event, row and stored segment of the vault; replays registers by their rules; compares issuers, " +
         "tokens and record classes with the administrative actions in the log; and detects missing anchors and cosignatures. " +
-        "Each inconsistency is reported with the expected value. Nothing is changed, and the notary may be running. A passphrase " +
+        "Each inconsistency is reported with the expected value. No data is changed, and the notary may be running. A passphrase " +
         "is only needed to decrypt the vault's content. In a witness's folder it checks the cosigned checkpoints.",
     )
     .option("--data <dir>", "the data folder of a notary or a witness (default: $ATTESTRY_DATA or ~/.attestry)")
@@ -45,7 +45,7 @@ async function audit({ output }: Context, options: Options): Promise<ExitCode> {
   const data = dataFolder(options.data);
   const progress = createProgress("Auditing", !output.json, "entries");
   let done = 0;
-  const { auditData } = await import("@attestry/server");
+  const { auditData, noteAuditResult } = await import("@attestry/server");
   const database = databaseUrl(options.database);
   const findings = auditData({
     data,
@@ -68,6 +68,7 @@ async function audit({ output }: Context, options: Options): Promise<ExitCode> {
     if (step.done) {
       progress.end();
       report.end(step.value, found);
+      noteAuditResult(data, found > 0);
       return found === 0 ? 0 : 1;
     }
     found++;

@@ -72,7 +72,7 @@ async function backup({ output }: Context, options: Options): Promise<ExitCode> 
   output.value({ ok, ...snapshotJson(snapshot), bytesWritten, repaired, protected: isProtected });
   output.line(plain(`${ok ? "✓" : "✗"} Wrote ${describeSnapshot(snapshot)}; ${size(bytesWritten)} new.`));
   for (const problem of snapshot.problems) output.line(plain(`  ${problem}`));
-  if (!ok) output.line("  Run attestry audit. No earlier snapshot was removed.");
+  if (!ok) output.line("  Run attestry audit, and attestry repair. No earlier snapshot was removed.");
   if (repaired > 0) output.line(`  Damaged files in the backup: ${count(repaired)}. Check its storage.`);
   if (snapshot.isFinal) output.line("  This folder registers nothing from now on. Next: attestry restore.");
   if (!isProtected) {

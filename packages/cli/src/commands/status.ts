@@ -1,6 +1,7 @@
 /** `attestry status`: a notary's log, its witnesses, and its anchors. */
 import { isAttestryError } from "@attestry/core";
 import {
+  type Alarm,
   type AnchorTargetSummary,
   createNotaryClient,
   type NotaryStatus,
@@ -9,17 +10,18 @@ import {
 import type { Command } from "commander";
 import { action, type Context, type ExitCode } from "../command.ts";
 import { examples } from "../help.ts";
-import { serverUrl } from "../settings/settings.ts";
+import { type AdministratorOptions, addAdministratorOptions, administratorToken } from "../settings/administrator.ts";
+import { isLoopback, serverUrl } from "../settings/settings.ts";
 import { type Output, plain } from "../terminal/output.ts";
 import { count } from "../terminal/progress.ts";
 
-interface Options {
+interface Options extends AdministratorOptions {
   readonly server?: string;
 }
 
 export function configure(command: Command): void {
-  command
-    .description("Shows a notary's log, its queue, its witnesses, and where its log is anchored.")
+  addAdministratorOptions(command)
+    .description("Shows a notary's log, its queue, its witnesses, where its log is anchored, and what needs repair.")
     .option("--server <url>", "the notary (default: $ATTESTRY_SERVER or http://127.0.0.1:8080)")
     .option("--json", "print the notary's status as one JSON object")
     .addHelpText("after", examples(["attestry status", "of the notary on this machine"]));
@@ -27,14 +29,44 @@ export function configure(command: Command): void {
 }
 
 async function showStatus({ output }: Context, options: Options): Promise<ExitCode> {
-  const notary = createNotaryClient({ url: serverUrl(options.server) });
-  const status = await notary.status();
+  const url = serverUrl(options.server);
+  const notary = createNotaryClient({ url });
+  const open = await notary.status();
+  const token = open.repairNeeded ? tokenFor(url, options) : undefined;
+  const status = token === undefined ? open : await createNotaryClient({ url, token }).status();
   const problem = await notary.checkReady().then(() => undefined, messageOf);
   output.value({ ...status, problem });
   for (const [name, text] of linesOf(status, output)) output.line(`${name.padEnd(10)}${text}`);
   if (problem !== undefined)
     output.line(`${output.style(["red", "bold"], "Registration is unavailable.")} ${plain(problem)}`);
+  if (status.repairNeeded) showAlarms(status, output);
   return 0;
+}
+
+/** Anybody's notary can be asked for its status, so another machine gets a token only when an option names one. */
+function tokenFor(url: string, options: Options): string | undefined {
+  if (options.tokenFile !== undefined) return administratorToken(options);
+  try {
+    return options.data !== undefined || isLoopback(url) ? administratorToken(options) : undefined;
+  } catch (error) {
+    if (!isAttestryError(error)) throw error;
+    return undefined;
+  }
+}
+
+const alarmsShown = 20;
+const alarmKinds: Readonly<Record<Alarm["kind"], string>> = {
+  mismatch: "differs from the log",
+  "audit-failed": "the audit found inconsistencies",
+  "audit-stopped": "the audit did not finish",
+};
+
+function showAlarms({ alarms = [] }: NotaryStatus, output: Output): void {
+  output.line(`${output.style(["red", "bold"], "Stored data needs repair.")} Its operator runs attestry repair.`);
+  if (alarms.length === 0) output.line("  Administrators and auditors see what it concerns: --token-file FILE.");
+  for (const { time, kind, what } of alarms.slice(0, alarmsShown))
+    output.line(plain(`  ${time}  ${alarmKinds[kind] ?? kind}: ${what}`));
+  if (alarms.length > alarmsShown) output.line(`  And ${count(alarms.length - alarmsShown)} more: --json lists all.`);
 }
 
 function messageOf(error: unknown): string {

@@ -29,6 +29,8 @@ export interface AccessClient {
   audit(): Promise<AuditState>;
   /** Starts an audit, unless one is running. */
   startAudit(): Promise<AuditState>;
+  /** Sends a test notice to the people on duty. One result for each channel; without a problem it was accepted. */
+  sendTestNotice(): Promise<readonly { readonly channel: string; readonly problem?: string }[]>;
   /** The newest first, before the given sequence number. */
   listActions(limit?: number, before?: number): Promise<readonly AdministrativeAction[]>;
   /** Path of a one-time link that opens the portal. Only with the token of the notary's data folder. */
@@ -55,6 +57,8 @@ export function createAccessClient(options: HttpOptions): AccessClient {
     },
     audit: () => getJson(send, "/v1/audit", []),
     startAudit: () => postJson(send, "/v1/audit", {}),
+    sendTestNotice: async () =>
+      (await postJson<{ results: { channel: string }[] }>(send, "/v1/notices/test", {})).results,
     async listActions(limit = 100, before?: number): Promise<readonly AdministrativeAction[]> {
       const query = `limit=${limit}${before === undefined ? "" : `&before=${before}`}`;
       return (await getJson<{ actions: AdministrativeAction[] }>(send, `/v1/actions?${query}`, ["actions"])).actions;

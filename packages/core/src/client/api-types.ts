@@ -35,6 +35,18 @@ export interface AdministrativeAction {
   readonly event: string;
 }
 
+/** Something that is wrong with the notary's stored data */
+export interface Alarm {
+  readonly kind: "mismatch" | "audit-failed" | "audit-stopped";
+  /** The feature that stores the item, or audit */
+  readonly part: string;
+  /** In English: the item, or a sentence about the audit */
+  readonly what: string;
+  readonly findings?: number;
+  /** ISO 8601, e.g. 2026-11-22T10:00:00Z */
+  readonly time: string;
+}
+
 /** An anchor or time stamp of the log */
 export interface AnchorSummary {
   readonly place: string;
@@ -732,6 +744,10 @@ export interface StatusAnswer {
     readonly problem?: string;
     readonly places: readonly AnchorTargetSummary[];
   };
+  /** Present while stored data differs from the log, or the last audit has failed */
+  readonly repairNeeded?: boolean;
+  /** What needs repair; only for administrators and auditors */
+  readonly alarms?: readonly Alarm[];
 }
 
 /** How the log did over time; a list has null for a step in which nothing happened */

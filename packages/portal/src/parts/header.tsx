@@ -8,6 +8,7 @@ import { type CommonWords, useShell } from "../shell.ts";
 import { Contact } from "./contact.tsx";
 import { Icon } from "./icons.tsx";
 import { Person } from "./person.tsx";
+import { RepairNotice } from "./repair-notice.tsx";
 import { UnderWay } from "./under-way.tsx";
 
 interface Link {
@@ -66,6 +67,7 @@ export function Header(): VNode {
         {session?.signedIn === true && <Person session={session} />}
       </div>
       <UnderWay />
+      {(session?.signedIn === true || page === "status") && <RepairNotice />}
     </header>
   );
 }

@@ -22,6 +22,8 @@ import { logRoutes } from "../notary/routes/log.ts";
 import { batchRoutes, statementRoutes } from "../notary/routes/registration.ts";
 import { searchRoutes } from "../notary/routes/search.ts";
 import { statusRoutes } from "../notary/routes/status.ts";
+import type { Notices } from "../notices/notices.ts";
+import { noticeRoutes } from "../notices/routes.ts";
 import type { Registers } from "../registers/registers.ts";
 import { registerRoutes } from "../registers/routes/routes.ts";
 import type { OpenedAuthority } from "../tsa/open.ts";
@@ -32,6 +34,7 @@ import { uploadRoutes } from "../vault/routes/uploads.ts";
 import { vaultRoutes } from "../vault/routes/vault.ts";
 import type { Vault } from "../vault/vault.ts";
 import type { Agency } from "./agency.ts";
+import { type Alarms, showAlarms } from "./alarms/alarms.ts";
 import type { Auditing } from "./audit/schedule.ts";
 import type { Networks } from "./networks.ts";
 import { auditRoutes } from "./routes/audits.ts";
@@ -57,6 +60,10 @@ export interface AppOptions extends HttpOptions {
   readonly noRegisters?: string | undefined;
   /** Audits on request; without it their route does not exist. */
   readonly auditing?: Auditing;
+  /** What is wrong with the stored data; the status shows it. */
+  readonly alarms?: Alarms;
+  /** Mail and webhook; without it the test notice's route does not exist. */
+  readonly notices?: Notices;
   /** A token that allows everything; for an application without `access`. */
   readonly adminToken?: string;
   /** Limits for each client: registered statements, and read requests. Default: none. */
@@ -94,6 +101,7 @@ const groups = [
   vaultRoutes,
   registerRoutes,
   auditRoutes,
+  noticeRoutes,
   statusRoutes,
   historyRoutes,
   scrapiRoutes,
@@ -127,6 +135,8 @@ export async function createApp(options: AppOptions): Promise<FastifyInstance> {
     registers: options.registers,
     noRegisters: options.noRegisters,
     auditing: options.auditing,
+    notices: options.notices,
+    alarmsFor: ({ principal }) => showAlarms(options.alarms?.list() ?? [], principal),
     networks: options.networks,
   };
   addAccessHook(app, options.access?.identify ?? createIdentify({ adminToken: options.adminToken }));

@@ -16,11 +16,14 @@ import { checkFipsProvider } from "../keys/fips.ts";
 import { localUserName } from "../log/issuers/issuers.ts";
 import { createNotary } from "../notary/create-notary.ts";
 import type { Notary, NotaryOptions } from "../notary/notary.ts";
+import { openNotices } from "../notices/notices.ts";
+import type { OutboxTimes } from "../notices/outbox.ts";
 import { openRegisters } from "../registers/open.ts";
 import { isLoopback } from "../system/loopback.ts";
 import { openTimeStampAuthority } from "../tsa/open.ts";
 import { openVault } from "../vault/open.ts";
 import { readAgency } from "./agency.ts";
+import { openAlarms } from "./alarms/alarms.ts";
 import { type AppOptions, createApp } from "./app.ts";
 import { addAuditMetrics } from "./audit/metrics.ts";
 import { openAuditing } from "./audit/schedule.ts";
@@ -38,6 +41,8 @@ export interface ServerOptions
       | "registers"
       | "noRegisters"
       | "auditing"
+      | "alarms"
+      | "notices"
       | "securityLog"
     > {
   /** Default 127.0.0.1. */
@@ -50,6 +55,8 @@ export interface ServerOptions
   readonly securityLog?: string | undefined;
   /** Seconds between automatic audits; without it, audits run only on request. */
   readonly auditEvery?: number;
+  /** How long notices are bundled, and how soon they are sent again. */
+  readonly noticeTimes?: OutboxTimes;
   /** Private networks whose addresses may get alerts of registers, besides the internet: IP addresses or CIDR ranges. */
   readonly alertNetworks?: readonly string[];
   /** Registers whose steps have to be taken by the first of the ledgers, too: "land". */
@@ -96,6 +103,11 @@ export async function startServer(options: ServerOptions): Promise<RunningServer
   await using opening = new AsyncDisposableStack();
   await adjustReserve(folder.folder);
   const notary = opening.adopt(await createNotary(options), (one) => one.close());
+  const notices = await openNotices({ folder, origin: notary.origin, logger, times: options.noticeTimes });
+  opening.defer(notices.close);
+  const { mismatches } = notary.state;
+  const alarms = openAlarms({ folder, mismatches, notices, registry: notary.metrics.registry, logger });
+  opening.defer(alarms.close);
   const adminToken = await openAdminToken(folder.adminToken);
   const isProxied = options.trustProxy !== undefined && options.trustProxy !== false;
   const rateLimits = options.rateLimits ?? (loopback && !isProxied ? undefined : defaultRateLimits);
@@ -138,6 +150,7 @@ export async function startServer(options: ServerOptions): Promise<RunningServer
     now,
     logger,
     every: options.auditEvery,
+    onEnded: alarms.auditEnded,
   });
   opening.defer(auditing.close);
   addAuditMetrics(notary.metrics.registry, () => auditing.state().last);
@@ -156,6 +169,8 @@ export async function startServer(options: ServerOptions): Promise<RunningServer
     registers,
     noRegisters,
     auditing,
+    alarms,
+    notices,
     logger,
     ...(rateLimits && { rateLimits }),
   });

@@ -38,6 +38,14 @@ export interface DataFolder {
   readonly mark: string;
   /** The result of the last audit that the notary ran. */
   readonly lastAudit: string;
+  /** Exists while the last `attestry audit` has failed. */
+  readonly failedAudit: string;
+  /** The mismatches that are not mended yet. */
+  readonly alarms: string;
+  /** How the people on duty are reached; written by the operator. */
+  readonly notices: string;
+  /** Notices that are not delivered yet. */
+  readonly outbox: string;
   /** Retention periods, and where the vault's keys are; written by the operator. */
   readonly vaultConfig: string;
   readonly vaultKeyring: string;
@@ -70,6 +78,10 @@ export function dataFolder(folder: string): DataFolder {
     latency: join(folder, "latency.json"),
     mark: join(folder, "notary.mark"),
     lastAudit: join(folder, "audit.json"),
+    failedAudit: join(folder, "audit.failed"),
+    alarms: join(folder, "alarms.json"),
+    notices: join(folder, "notices.json"),
+    outbox: join(folder, "outbox.json"),
     vaultConfig: join(folder, "vault.json"),
     vaultKeyring: join(folder, "keys", "vault.keyring"),
     vaultPassphrase: join(folder, "keys", "vault.passphrase"),

@@ -260,4 +260,19 @@ export const statusSchema: TSchema = resource("StatusAnswer", "The log's keys, s
     ),
     places: Type.Array(anchorTargetSchema),
   }),
+  repairNeeded: Type.Optional(
+    Type.Boolean({ description: "Present while stored data differs from the log, or the last audit has failed" }),
+  ),
+  alarms: Type.Optional(
+    Type.Array(
+      resource("Alarm", "Something that is wrong with the notary's stored data", {
+        kind: Type.Enum(["mismatch", "audit-failed", "audit-stopped"]),
+        part: Type.String({ description: "The feature that stores the item, or audit" }),
+        what: Type.String({ description: "In English: the item, or a sentence about the audit" }),
+        findings: Type.Optional(uint),
+        time,
+      }),
+      { description: "What needs repair; only for administrators and auditors" },
+    ),
+  ),
 });

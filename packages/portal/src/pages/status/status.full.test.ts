@@ -165,3 +165,19 @@ test("an empty log shows no charts", async (t) => {
   await page.getByText("This log is not anchored.").waitFor();
   await checkAccessibility(page);
 });
+
+test("anybody sees that data needs repair, and an administrator what it concerns, in both languages", async (t) => {
+  if ((await openBrowser(t)) === undefined) return;
+  const server = await startPortal(t);
+  server.notary.state.mismatches.report("registers", 'record <b>4711</b> of the register "land"');
+  const page = await openPage(t, `${server.url}/status`);
+  assert.ok(page);
+  await page.getByText("Stored data needs repair.").waitFor();
+  assert.equal(await page.getByText("record <b>4711</b>").count(), 0);
+  await page.goto(server.makePortalLink());
+  await page.getByText("Differs from the log: record <b>4711</b>").waitFor();
+  await checkAccessibility(page);
+  await screenshot(page, "repair-notice");
+  await page.getByRole("button", { name: "Español" }).click();
+  await page.getByText("No concuerda con la bitácora: record <b>4711</b>").waitFor();
+});

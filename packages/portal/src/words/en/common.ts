@@ -33,6 +33,18 @@ export const words = {
     refused: "The notary could not answer this.",
     shown: "What you see is as of",
   },
+  repair: {
+    heading: "Stored data needs repair.",
+    text: "What differs from the log is neither shown nor acted on. The notary’s operator can mend it.",
+    concerns: (count: number): string => `What it concerns (${count})`,
+    kinds: {
+      mismatch: "Differs from the log:",
+      "audit-failed": "An audit found inconsistencies:",
+      "audit-stopped": "An audit did not finish:",
+    },
+    cure: "On the notary’s machine, run:",
+    audit: "Then run an audit.",
+  },
   footer: {
     about:
       "This notary keeps signed digital fingerprints of files in a log that can only grow. The files themselves stay with their owners.",

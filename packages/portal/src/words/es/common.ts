@@ -35,6 +35,18 @@ export const words: typeof en = {
     refused: "El servicio no pudo responder a esto.",
     shown: "Lo que ve es del",
   },
+  repair: {
+    heading: "Hay datos guardados que necesitan reparación.",
+    text: "Lo que no concuerda con la bitácora no se muestra ni se tramita. Quien opera el servicio puede repararlo.",
+    concerns: (count) => `A qué afecta (${count})`,
+    kinds: {
+      mismatch: "No concuerda con la bitácora:",
+      "audit-failed": "Una auditoría encontró discrepancias:",
+      "audit-stopped": "Una auditoría no terminó:",
+    },
+    cure: "En la máquina del servicio, ejecute:",
+    audit: "Después haga una auditoría.",
+  },
   footer: {
     about:
       "Este servicio de certificación guarda huellas digitales firmadas de archivos en una bitácora que solo puede crecer. Los archivos mismos quedan con sus dueños.",

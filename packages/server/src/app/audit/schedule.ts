@@ -39,6 +39,8 @@ export interface AuditingParts {
   readonly logger: Logger;
   /** Seconds between the end of one audit and the next scheduled one; undefined: no schedule. */
   readonly every?: number | undefined;
+  /** Called with each report. It must not throw. */
+  readonly onEnded?: (report: AuditReport) => void;
 }
 
 /** The principal of scheduled audits. No token can have this name. */
@@ -48,7 +50,7 @@ const patience = 600;
 /** Milliseconds: a timer cannot wait longer than 24 days, and the clock may be changed. */
 const longestWait = 3_600_000;
 
-export function openAuditing({ task, path, actions, now, logger, every }: AuditingParts): Auditing {
+export function openAuditing({ task, path, actions, now, logger, every, onEnded }: AuditingParts): Auditing {
   let last = readReport(path);
   let running: AuditState["running"];
   let child: ChildProcess | undefined;
@@ -132,6 +134,7 @@ export function openAuditing({ task, path, actions, now, logger, every }: Auditi
     const content = JSON.stringify(report);
     const { findings, problem } = report;
     last = report;
+    onEnded?.(report);
     if (every !== undefined) due = now() + every;
     clearTimeout(timer);
     wait();

@@ -10,6 +10,7 @@ import { createFileSigner, listKeyFiles } from "../../keys/file-signer.ts";
 import { version } from "../../system/version.ts";
 import { fitOfKeyring, lackedByVault, lacksKey, vaultLacksKey } from "../../vault/keyring-fit.ts";
 import { openKeysToRead } from "../../vault/open-keys.ts";
+import { readAlarms } from "../alarms/stored.ts";
 import { copyFolder } from "./copy-folder.ts";
 import { diskError } from "./disk-error.ts";
 import { listErasures } from "./erasures.ts";
@@ -49,10 +50,11 @@ export interface BackupResult {
   readonly isProtected: boolean;
 }
 
+const needsRepair = "An audit failed, or stored data differed from the log, and that was not mended yet.";
 const moved = "This notary was moved";
 
 /**
- * Damaged entries and records do not prevent it: the snapshot lists them, and no earlier snapshot is removed.
+ * Damaged entries and records, and alarms, do not prevent it: the snapshot lists them, and no earlier snapshot is removed.
  * @throws CONFLICT_EXISTS when the location has another log's backup; VERIFY_CONSISTENCY when it has entries that this log
  * lacks; CONFLICT_LOCKED, USAGE_*, UNAVAILABLE_*, FATAL_*
  */
@@ -79,6 +81,7 @@ export async function backUp(options: BackupOptions): Promise<BackupResult> {
   const files = await storeFiles(copy, writer);
   await using log = await openKeptLog(copy);
   const problems = [...(await checkCopy(copy, log)), ...(await findLostFiles(repository, files)), ...damaged];
+  if (readAlarms(dataFolder(data)).length > 0) problems.push(needsRepair);
   const last = (await live.store.readHead()) ?? log.head;
   if (isFinal && last.size > live.head.size)
     throw new AttestryError("CONFLICT_LOCKED", "Another notary of the database is registering. Stop all of them.");

@@ -13,7 +13,17 @@ import { chunkName, type Writer } from "./repository/writer.ts";
 import { together } from "./together.ts";
 
 /** Stored records are copied from the catalogue's list, and the map follows from the log. The others are specific to this machine or this run. */
-const leftOut = new Set(["objects", "lock", "reserve", "clock.json", "lost+found", "map.db", lastBackupName]);
+const leftOut = new Set([
+  "objects",
+  "lock",
+  "reserve",
+  "clock.json",
+  "lost+found",
+  "map.db",
+  "outbox.json",
+  "audit.failed",
+  lastBackupName,
+]);
 const temporary = /(\.(tmp|keeper)|^lock-journal|\.(db|sqlite)-(wal|shm|journal))$/;
 
 /** Everything else, known or not: paths with "/", in order. Symbolic links are followed. */

@@ -40,6 +40,7 @@ test("the doctor names each thing that is wrong, and nothing else", async (t) =>
     "keys warn",
     "backup warn",
     "audit warn",
+    "notices warn",
     "witnesses warn",
     "anchors warn",
   ]);

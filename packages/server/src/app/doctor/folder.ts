@@ -14,12 +14,16 @@ import { readLastBackup } from "../../folder/last-backup.ts";
 import { networkShareOf } from "../../folder/network-share.ts";
 import { listKeyFiles } from "../../keys/file-signer.ts";
 import { openIssuerStore } from "../../log/issuers/sql-store.ts";
+import { channelsOf } from "../../notices/channels.ts";
+import { readNoticeConfig } from "../../notices/config.ts";
+import { readOutbox } from "../../notices/outbox.ts";
 import { openRegisterStore } from "../../registers/store.ts";
 import { isoTime } from "../../system/iso-time.ts";
 import { openCatalogue } from "../../vault/catalogue/sql-catalogue.ts";
 import { readVaultConfig } from "../../vault/config.ts";
 import { fitOfKeyring, lackedByVault, lacksKey, vaultLacksKey } from "../../vault/keyring-fit.ts";
 import { readAgency } from "../agency.ts";
+import { describeAlarm, readAlarms, cure as repairCure } from "../alarms/stored.ts";
 import { readReport } from "../audit/report.ts";
 import { type Checks, checkExpiry, daysUntil, fail, pass, type Result, warn } from "./diagnosis.ts";
 
@@ -68,11 +72,12 @@ export const folderChecks: Checks<DataFolder> = {
     return results;
   },
 
-  async settings({ vaultConfig, portal, agency }) {
+  async settings({ vaultConfig, portal, agency, notices }) {
     try {
       readVaultConfig(vaultConfig);
       readAgency(agency);
       await readSignInConfig(portal);
+      await readNoticeConfig(notices);
       return pass("The configuration files are valid.");
     } catch (error) {
       return fail((error as Error).message, "Fix this, or the next start will fail.");
@@ -120,6 +125,22 @@ export const folderChecks: Checks<DataFolder> = {
     if (problem !== undefined) return fail(`The last audit did not finish: ${problem.message}`, "Run attestry audit.");
     const message = `The last audit ended at ${endedAt} without findings.`;
     return daysUntil(Date.parse(endedAt) / 1000) < -2 ? warn(message, cure) : pass(message);
+  },
+
+  repair(folder) {
+    const own = readReport(folder.lastAudit)?.endedAt; // it has the check above
+    const alarms = readAlarms(folder).filter(({ part, time }) => part !== "audit" || time !== own);
+    const more = alarms.length > 10 ? [fail(`And ${alarms.length - 10} more.`, "See attestry status.")] : [];
+    return [...alarms.slice(0, 10).map((alarm) => fail(describeAlarm(alarm), repairCure)), ...more];
+  },
+
+  async notices({ notices, outbox }) {
+    const channels = channelsOf(await readNoticeConfig(notices));
+    if (channels.length === 0)
+      return warn("Nobody is told when stored data is tampered with.", "Write notices.json (docs/notices.md).");
+    const problem = readOutbox(outbox).find((one) => one.problem !== undefined && one.to === undefined)?.problem;
+    if (problem !== undefined) return fail(`A notice is waiting. ${problem}`, "Run attestry notices test.");
+    return pass(`The people on duty are told by ${channels.join(" and ")}.`);
   },
 
   async tokens({ access }) {

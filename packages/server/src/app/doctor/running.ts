@@ -37,6 +37,11 @@ export const runningChecks: Checks<RunningNotary> = {
         fail(`Nothing is registered: ${message}`, 'See "When something is wrong" in docs/operate.md.'),
     ),
 
+  integrity: ({ status }) =>
+    status.repairNeeded === true
+      ? fail("The notary says that its stored data needs repair.", "attestry status lists it. Run attestry repair.")
+      : [],
+
   version: ({ status }) =>
     status.version === version
       ? []

@@ -1,11 +1,13 @@
 /** What all groups of routes get together. */
+import type { StatusRouteContext } from "../../notary/routes/status.ts";
+import type { NoticeRouteContext } from "../../notices/routes.ts";
 import type { RegisterRouteContext } from "../../registers/routes/context.ts";
 import type { OpenedAuthority } from "../../tsa/open.ts";
 import type { VaultRouteContext } from "../../vault/routes/context.ts";
 import type { Auditing } from "../audit/schedule.ts";
 import type { Networks } from "../networks.ts";
 
-export interface RouteContext extends VaultRouteContext, RegisterRouteContext {
+export interface RouteContext extends VaultRouteContext, RegisterRouteContext, StatusRouteContext, NoticeRouteContext {
   /** The notary's own time stamp authority. */
   readonly authority: OpenedAuthority | undefined;
   /** Audits of the notary's own data. */

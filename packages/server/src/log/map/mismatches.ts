@@ -18,15 +18,18 @@ export interface Mismatches {
   clear(part: string, what: string): void;
   /** Oldest first; the newest thousand. */
   list(): Mismatch[];
-  /** Calls back for each mismatch that is not listed yet. The listener must not throw. */
-  watch(listener: (mismatch: Mismatch) => void): void;
+  /** Calls back for each mismatch that is not listed yet, and for each that is forgotten. Listeners must not throw. */
+  watch(listener: (mismatch: Mismatch) => void, onCleared?: () => void): void;
+  /** Lists again what an earlier run found. No listener is called. */
+  restore(earlier: readonly Mismatch[]): void;
 }
 
 const maxListed = 1000;
 
 export function createMismatches(now: () => number, logger: Pick<Logger, "error">): Mismatches {
-  const open = new Map<string, Mismatch>();
+  let open = new Map<string, Mismatch>();
   const listeners: ((mismatch: Mismatch) => void)[] = [];
+  const clearListeners: (() => void)[] = [];
   return {
     report(part, what) {
       if (!open.has(`${part} ${what}`)) {
@@ -40,9 +43,15 @@ export function createMismatches(now: () => number, logger: Pick<Logger, "error"
       return new AttestryError("UNAVAILABLE_MISMATCH", message);
     },
     clear(part, what) {
-      if (open.size > 0) open.delete(`${part} ${what}`);
+      if (open.size > 0 && open.delete(`${part} ${what}`)) for (const listener of clearListeners) listener();
     },
     list: () => [...open.values()],
-    watch: (listener) => void listeners.push(listener),
+    watch(listener, onCleared) {
+      listeners.push(listener);
+      if (onCleared !== undefined) clearListeners.push(onCleared);
+    },
+    restore(earlier) {
+      open = new Map([...earlier, ...open.values()].slice(-maxListed).map((one) => [`${one.part} ${one.what}`, one]));
+    },
   };
 }

@@ -1,17 +1,29 @@
 /** The notary's status: for people and programs, for load balancers, for Prometheus. */
 import { AttestryError, encodeBase64, encodeHex, isAttestryError } from "@attestry/core";
 import type { NotaryStatus } from "@attestry/core/client";
-import type { FastifyInstance } from "fastify";
+import type { FastifyInstance, FastifyRequest } from "fastify";
 import { statusSchema } from "../../http/schemas.ts";
 import { isoTime } from "../../system/iso-time.ts";
 import { version } from "../../system/version.ts";
 import { toLedgerJson } from "./anchors.ts";
 import type { NotaryRouteContext } from "./context.ts";
 
-export async function statusRoutes(app: FastifyInstance, { notary, isStopping }: NotaryRouteContext): Promise<void> {
+export interface StatusRouteContext extends NotaryRouteContext {
+  /** What the sender of this request may know about damage to the stored data. */
+  alarmsFor(request: FastifyRequest): Pick<NotaryStatus, "repairNeeded" | "alarms">;
+}
+
+export async function statusRoutes(app: FastifyInstance, context: StatusRouteContext): Promise<void> {
+  const { notary, isStopping, alarmsFor } = context;
   app.get("/v1/status", {
-    schema: { tags: ["status"], summary: "The log's name, keys, size and health", response: { 200: statusSchema } },
-    async handler(): Promise<NotaryStatus> {
+    schema: {
+      tags: ["status"],
+      summary: "The log's name, keys, size and health",
+      security: [{ administrator: [] }],
+      response: { 200: statusSchema },
+    },
+    async handler(request, reply): Promise<NotaryStatus> {
+      reply.header("cache-control", "no-store");
       const { head, queued, witnesses, anchoring } = notary.status;
       return {
         origin: notary.origin,
@@ -36,6 +48,7 @@ export async function statusRoutes(app: FastifyInstance, { notary, isStopping }:
           ...(anchoring.problem === undefined ? {} : { problem: anchoring.problem }),
           places: anchoring.places.map(toLedgerJson),
         },
+        ...alarmsFor(request),
       };
     },
   });

@@ -1,0 +1,40 @@
+/** In the header, for staff and on the status page: stored data needs repair. The notary decides who sees the list. */
+import type { VNode } from "preact";
+import { useRemote } from "../remote.ts";
+import { fetchStatus } from "../session.ts";
+import { useShell } from "../shell.ts";
+
+const alarmsShown = 20;
+
+export function RepairNotice(): VNode | null {
+  const { words, page } = useShell();
+  const { value: status } = useRemote(fetchStatus, page); // not on a timer, which would keep an idle session alive
+  if (status?.repairNeeded !== true) return null;
+  const { repair } = words;
+  const { alarms } = status;
+  return (
+    <div class="usa-alert usa-alert--error usa-alert--slim" role="alert">
+      <div class="usa-alert__body">
+        <p class="usa-alert__text">
+          <strong>{repair.heading}</strong> {repair.text}
+        </p>
+        {alarms && (
+          <details open={alarms.length <= 3}>
+            <summary>{repair.concerns(alarms.length)}</summary>
+            <ul>
+              {alarms.slice(0, alarmsShown).map(({ kind, part, what }) => (
+                <li key={`${part} ${what}`}>
+                  {repair.kinds[kind]} <span lang="en">{what}</span>
+                </li>
+              ))}
+              {alarms.length > alarmsShown && <li>…</li>}
+            </ul>
+            <p>
+              {repair.cure} <code>attestry repair</code>. <a href="/admin/audit">{repair.audit}</a>
+            </p>
+          </details>
+        )}
+      </div>
+    </div>
+  );
+}

@@ -1,0 +1,120 @@
+/** Keeps mismatches and failed audits until they are mended, tells the people on duty, and counts them for Prometheus. */
+import type { Alarm, NotaryStatus } from "@attestry/core/client";
+import type { Logger } from "pino";
+import { Gauge, type Registry } from "prom-client";
+import { can, type Principal } from "../../access/roles.ts";
+import type { DataFolder } from "../../folder/data-folder.ts";
+import type { Mismatch, Mismatches } from "../../log/map/mismatches.ts";
+import type { Notices } from "../../notices/notices.ts";
+import { createSaver } from "../../notices/saved-file.ts";
+import { type AuditReport, readReport } from "../audit/report.ts";
+import { auditAlarms, cure, describeAlarm, noteAuditResult, readSavedAlarms, toAlarm } from "./stored.ts";
+
+export interface Alarms {
+  /** Failed audits, then mismatches, oldest first. */
+  list(): Alarm[];
+  /** An audit without findings ends the alarms from before its start. */
+  auditEnded(report: AuditReport): void;
+  close(): Promise<void>;
+}
+
+export interface AlarmParts {
+  readonly folder: DataFolder;
+  readonly mismatches: Mismatches;
+  readonly notices: Notices;
+  readonly registry: Registry;
+  readonly logger: Pick<Logger, "error">;
+}
+
+/** Milliseconds between looks for the result of an `attestry audit`, which runs in another process. */
+const lookEvery = 10_000;
+
+/** Open it before the features that check their data, so that what they find mended is forgotten. */
+export function openAlarms({ folder, mismatches, notices, registry, logger }: AlarmParts): Alarms {
+  const saved = readSavedAlarms(folder);
+  let { toldAudits } = saved;
+  let last = readReport(folder.lastAudit);
+  let told: Promise<unknown> = Promise.resolve();
+  let written: Promise<void> = Promise.resolve();
+  // An alarm is saved after its notice, or a crash in between would leave it untold for good.
+  const write = createSaver(
+    folder.alarms,
+    async () => {
+      const value = { mismatches: mismatches.list(), toldAudits };
+      await told;
+      return value;
+    },
+    logger,
+  );
+  const save = (): void => {
+    written = write();
+  };
+
+  function tell(alarm: Alarm): void {
+    const subject = alarm.kind === "mismatch" ? "stored data differs from the log" : "an audit failed";
+    const line = `${alarm.time} ${describeAlarm(alarm)}`;
+    told = notices.send({ subject: `Attestry: ${subject}`, line, advice: cure });
+    save();
+  }
+
+  function lookAtAudits(): Alarm[] {
+    const alarms = auditAlarms(folder, last);
+    const untold = alarms.filter(({ time }) => !toldAudits.includes(time));
+    toldAudits = alarms.map(({ time }) => time);
+    for (const alarm of untold) tell(alarm);
+    return alarms;
+  }
+
+  const isSaved = ({ part, what }: Mismatch): boolean =>
+    saved.mismatches.some((one) => one.part === part && one.what === what);
+  for (const mismatch of mismatches.list()) if (!isSaved(mismatch)) tell(toAlarm(mismatch));
+  mismatches.restore(saved.mismatches);
+  mismatches.watch((mismatch) => tell(toAlarm(mismatch)), save);
+  lookAtAudits();
+  const timer = setInterval(lookAtAudits, lookEvery).unref();
+  const list = (): Alarm[] => [...lookAtAudits(), ...mismatches.list().map(toAlarm)];
+  addMetrics(registry, list, notices);
+  return {
+    list,
+    auditEnded(report) {
+      last = report;
+      if (report.findings === 0 && report.problem === undefined) {
+        const isOlder = (time: string): boolean => Date.parse(time) <= Date.parse(report.startedAt);
+        if (auditAlarms(folder, undefined).every(({ time }) => isOlder(time))) noteAuditResult(folder.folder, false);
+        for (const { part, what, time } of mismatches.list().map(toAlarm))
+          if (isOlder(time)) mismatches.clear(part, what);
+      }
+      lookAtAudits();
+    },
+    async close() {
+      clearInterval(timer);
+      await written;
+    },
+  };
+}
+
+/** Administrators and auditors see the list. Others learn only that there is one, never what it concerns. */
+export function showAlarms(alarms: Alarm[], who: Principal | undefined): Pick<NotaryStatus, "repairNeeded" | "alarms"> {
+  if (alarms.length === 0) return {};
+  return { repairNeeded: true, ...(who !== undefined && can(who, "audit:run") && { alarms }) };
+}
+
+/** Anybody can read the metrics, so they say only whether there is an alarm. */
+function addMetrics(registry: Registry, list: () => Alarm[], notices: Notices): void {
+  const gauge = (name: string, help: string, read: () => number): void => {
+    new Gauge({
+      name,
+      help,
+      registers: [registry],
+      collect(): void {
+        this.set(read());
+      },
+    });
+  };
+  gauge("attestry_repair_needed", "Whether stored data differs from the log, or an audit failed.", () =>
+    Math.sign(list().length),
+  );
+  gauge("attestry_notices_failing", "Whether a notice to the people on duty could not be delivered.", () =>
+    Number(notices.waiting().some(({ problem, to }) => problem !== undefined && to === undefined)),
+  );
+}

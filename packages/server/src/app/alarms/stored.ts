@@ -1,0 +1,77 @@
+/** What a data folder says is wrong with the notary's data: mismatches with the log, and failed audits. */
+import { rmSync, statSync, writeFileSync } from "node:fs";
+import type { Alarm } from "@attestry/core/client";
+import { type TSchema, Type } from "typebox";
+import { type DataFolder, dataFolder, isWitnessFolder } from "../../folder/data-folder.ts";
+import type { Mismatch } from "../../log/map/mismatches.ts";
+import { readSaved } from "../../notices/saved-file.ts";
+import { isoTime } from "../../system/iso-time.ts";
+import { type AuditReport, readReport } from "../audit/report.ts";
+
+export interface SavedAlarms {
+  readonly mismatches: readonly Mismatch[];
+  /** The times of the failed audits that the people on duty were told of. */
+  readonly toldAudits: readonly string[];
+}
+
+const schema: TSchema = Type.Object({
+  mismatches: Type.Array(
+    Type.Object({ part: Type.String(), what: Type.String(), time: Type.Integer({ minimum: 0, maximum: 2 ** 40 }) }),
+  ),
+  toldAudits: Type.Array(Type.String()),
+});
+
+export const readSavedAlarms = ({ alarms }: DataFolder): SavedAlarms =>
+  readSaved<SavedAlarms>(alarms, schema) ?? { mismatches: [], toldAudits: [] };
+
+/** All alarms of a folder, whether or not its notary runs. */
+export function readAlarms(folder: DataFolder): Alarm[] {
+  return [...auditAlarms(folder, readReport(folder.lastAudit)), ...readSavedAlarms(folder).mismatches.map(toAlarm)];
+}
+
+export const toAlarm = ({ part, what, time }: Mismatch): Alarm => ({
+  kind: "mismatch",
+  part,
+  what,
+  time: isoTime(time),
+});
+
+/** @param last the notary's own last audit */
+export function auditAlarms(folder: DataFolder, last: AuditReport | undefined): Alarm[] {
+  const alarms: Alarm[] = [];
+  if (last !== undefined && (last.findings > 0 || last.problem !== undefined)) {
+    const kind = last.findings > 0 ? "audit-failed" : "audit-stopped";
+    const what = last.named[0]?.message ?? last.problem?.message ?? "";
+    alarms.push({ kind, part: "audit", what, findings: last.findings, time: last.endedAt });
+  }
+  const noted = statSync(folder.failedAudit, { throwIfNoEntry: false });
+  if (noted !== undefined) {
+    const time = isoTime(Math.floor(noted.mtimeMs / 1000));
+    alarms.push({ kind: "audit-failed", part: "audit", what: "Run attestry audit again to list them.", time });
+  }
+  return alarms;
+}
+
+/**
+ * Leaves the result of an audit where the notary and its backup see it: an empty file while the last one failed. Where
+ * the folder cannot be written, as in a snapshot, nothing is left.
+ */
+export function noteAuditResult(data: string, hasFailed: boolean): void {
+  const folder = dataFolder(data);
+  try {
+    if (!hasFailed) rmSync(folder.failedAudit, { force: true });
+    else if (!isWitnessFolder(folder)) writeFileSync(folder.failedAudit, ""); // readable, whoever runs the audit
+  } catch {
+    // the exit code still tells whoever ran it
+  }
+}
+
+/** A sentence for operators. */
+export function describeAlarm({ kind, what, findings }: Alarm): string {
+  if (kind === "mismatch") return `The stored copy of ${what} differs from the log, and is refused.`;
+  if (kind === "audit-stopped") return `The last audit did not finish. ${what}`;
+  return `An audit found inconsistencies${findings === undefined ? "." : `: ${findings}. The first:`} ${what}`;
+}
+
+export const cure: string =
+  "Keep a copy of the data as evidence, and run attestry repair. Then start an audit at /admin/audit (docs/notices.md).";

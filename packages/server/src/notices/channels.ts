@@ -1,0 +1,93 @@
+/** The ways a message leaves the notary: mail over SMTP with TLS, and a webhook. No error repeats a secret. */
+import { AttestryError } from "@attestry/core";
+import type { MailConfig, NoticeConfig } from "./config.ts";
+
+export type Channel = "mail" | "webhook";
+
+export interface Message {
+  /** The product's own words, and the log's name. */
+  readonly subject: string;
+  /** What happened. These may quote users. */
+  readonly lines: readonly string[];
+  /** How many further lines were left out. */
+  readonly more: number;
+  /** What to do about it. */
+  readonly advice: string;
+  /** A mail address in place of the people on duty. */
+  readonly to?: string | undefined;
+}
+
+/** Milliseconds for each phase of a delivery. */
+const timeout = 15_000;
+
+export function channelsOf({ mail, webhook }: NoticeConfig): Channel[] {
+  return [...(mail ? (["mail"] as const) : []), ...(webhook ? (["webhook"] as const) : [])];
+}
+
+/** Resolves when the receiver has accepted the message. @throws UNAVAILABLE_SERVER; USAGE without such a channel */
+export async function deliver(config: NoticeConfig, channel: Channel, message: Message): Promise<void> {
+  if (channel === "mail" && config.mail) return sendMail(config.mail, message);
+  if (channel === "webhook" && config.webhook) return postWebhook(config.webhook, message);
+  throw new AttestryError("USAGE", `notices.json has no ${channel}.`);
+}
+
+/** Without line breaks, and without characters that reorder or hide text. */
+const oneLine = (text: string): string => text.replace(/[\p{Cc}\p{Cf}\p{Zl}\p{Zp}]+/gu, " ");
+
+async function sendMail(config: MailConfig, { subject, lines, more, advice, to }: Message): Promise<void> {
+  const { createTransport } = await import("nodemailer");
+  const { host, port, login, ca } = config;
+  const transport = createTransport({
+    host,
+    port,
+    secure: config.isImplicitTls,
+    requireTLS: true,
+    tls: { minVersion: "TLSv1.2", ...(ca !== undefined && { ca }) },
+    ...(login && { auth: { user: login.user, pass: login.password } }),
+    connectionTimeout: timeout,
+    greetingTimeout: timeout,
+    socketTimeout: timeout,
+    disableFileAccess: true,
+    disableUrlAccess: true,
+  });
+  const list = [...lines.map((line) => `- ${oneLine(line)}`), ...(more > 0 ? [`- and ${more} more`] : [])];
+  try {
+    await transport.sendMail({
+      from: config.from,
+      to: (to === undefined ? config.to : [to]).map((address) => ({ name: "", address })),
+      subject: oneLine(subject),
+      text: `${list.join("\n")}\n\n${advice}\n`,
+      headers: { "Auto-Submitted": "auto-generated" }, // RFC 3834: no out-of-office replies
+    });
+  } catch (error) {
+    throw new AttestryError("UNAVAILABLE_SERVER", `The mail server ${host}:${port} ${whyNotSent(error)}`);
+  } finally {
+    transport.close();
+  }
+}
+
+/** The server's own words are left out, since they may repeat the login. */
+function whyNotSent(error: unknown): string {
+  const { code, responseCode, message } = error as Error & { code?: string; responseCode?: number };
+  if (code === "EAUTH") return 'refused the login. Check "user" and "passwordFile".';
+  if (code === "ETLS" && responseCode !== undefined) return "does not offer TLS, and nothing is sent without it.";
+  if (responseCode !== undefined) return `refused the mail with status ${responseCode}. Check "from" and "to".`;
+  if (/certificate/i.test(message)) return 'has a certificate that is not trusted. Check "server", or set "caFile".';
+  return `cannot be reached (${code ?? "no answer"}).`;
+}
+
+async function postWebhook(url: URL, { subject, lines, more, advice }: Message): Promise<void> {
+  // Chat programs show `text` with markup, so it has nothing that a user wrote.
+  const text = `${oneLine(subject)} (${lines.length + more}). ${advice}`;
+  const response = await fetch(url, {
+    method: "POST",
+    headers: { "content-type": "application/json" },
+    body: JSON.stringify({ text, subject, lines, more }),
+    redirect: "manual",
+    signal: AbortSignal.timeout(timeout),
+  }).catch(() => undefined);
+  await response?.body?.cancel().catch(() => {});
+  if (response?.ok) return;
+  const why = response === undefined ? "cannot be reached" : `answered with status ${response.status}`;
+  throw new AttestryError("UNAVAILABLE_SERVER", `The webhook at ${url.host} ${why}.`); // its path is often its secret
+}

@@ -1,0 +1,87 @@
+/** Tells people what happened, by mail or webhook (docs/notices.md). Any feature may use it. */
+import { AttestryError } from "@attestry/core";
+import type { Logger } from "pino";
+import type { DataFolder } from "../folder/data-folder.ts";
+import { type Channel, channelsOf, deliver } from "./channels.ts";
+import { isMailAddress, readNoticeConfig } from "./config.ts";
+import { type Bundle, type OutboxTimes, openOutbox } from "./outbox.ts";
+
+export interface Notice {
+  /** The product's own words, and no user's. Notices with one subject and recipient are bundled into one message. */
+  readonly subject: string;
+  /** What happened, in one line. */
+  readonly line: string;
+  /** What to do about it, in the product's own words. */
+  readonly advice: string;
+  /** A mail address. Default: the people on duty. */
+  readonly to?: string;
+}
+
+export interface TestResult {
+  readonly channel: Channel;
+  /** Absent when the receiver accepted it. */
+  readonly problem?: string;
+}
+
+export interface Notices {
+  /** The channels that were configured at the start, or at the last test. */
+  channels(): Channel[];
+  /**
+   * Resolves when the notice is on the disk; it is sent later. Without a channel for it nothing happens.
+   * @throws MALFORMED_REQUEST when `to` is not a mail address
+   */
+  send(notice: Notice): Promise<void>;
+  /** Reads the configuration again, and sends a notice through each channel at once. @throws USAGE, USAGE_FILE */
+  test(by: string): Promise<TestResult[]>;
+  /** The messages that are not delivered yet. */
+  waiting(): Bundle[];
+  close(): Promise<void>;
+}
+
+export interface NoticeParts {
+  readonly folder: Pick<DataFolder, "notices" | "outbox">;
+  /** The log's name, which each subject ends with. */
+  readonly origin: string;
+  readonly logger: Pick<Logger, "error">;
+  readonly times?: OutboxTimes | undefined;
+}
+
+/** @throws USAGE, USAGE_FILE when the configuration is not valid */
+export async function openNotices({ folder, origin, logger, times }: NoticeParts): Promise<Notices> {
+  let config = await readNoticeConfig(folder.notices);
+  const outbox = openOutbox({
+    path: folder.outbox,
+    times,
+    logger,
+    // What waits for a channel that the operator has removed is dropped.
+    deliver: async (channel, message) => config[channel] && deliver(config, channel, message),
+  });
+  const messageOf = ({ subject, line, ...rest }: Notice) => ({
+    ...rest,
+    subject: `${subject} (${origin})`,
+    lines: [line],
+    more: 0,
+  });
+  return {
+    channels: () => channelsOf(config),
+    async send(notice) {
+      if (notice.to !== undefined && !isMailAddress(notice.to))
+        throw new AttestryError("MALFORMED_REQUEST", "That is not a mail address such as name@example.org.");
+      const channels = channelsOf(config).filter((channel) => notice.to === undefined || channel === "mail");
+      await Promise.all(channels.map((channel) => outbox.add(channel, messageOf(notice))));
+    },
+    async test(by) {
+      config = await readNoticeConfig(folder.notices);
+      const advice = "Nothing is wrong. The notary's notices will reach you this way.";
+      const message = messageOf({ subject: "Attestry: a test notice", line: `Requested by ${by}.`, advice });
+      const attempt = (channel: Channel): Promise<TestResult> =>
+        deliver(config, channel, message).then(
+          () => ({ channel }),
+          (error: Error) => ({ channel, problem: error.message }),
+        );
+      return Promise.all(channelsOf(config).map(attempt));
+    },
+    waiting: outbox.waiting,
+    close: outbox.close,
+  };
+}

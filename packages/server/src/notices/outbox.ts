@@ -1,0 +1,142 @@
+/**
+ * Notices on their way: those with one subject and recipient are bundled into one message, kept on the disk, and sent
+ * again until the receiver accepts them. A crash can repeat a message; it does not lose one.
+ */
+import { backOff } from "@attestry/core/retry";
+import type { Logger } from "pino";
+import { type TSchema, Type } from "typebox";
+import type { Channel, Message } from "./channels.ts";
+import { createSaver, readSaved } from "./saved-file.ts";
+
+/** Milliseconds. */
+export interface OutboxTimes {
+  /** From a bundle's first notice to its sending. */
+  readonly gather: number;
+  /** From a sent bundle to the next with its subject and recipient; also the longest wait between attempts. */
+  readonly quiet: number;
+  /** From the first failure to the next attempt; it doubles with each further one. */
+  readonly retry: number;
+}
+
+export interface Bundle extends Message {
+  readonly channel: Channel;
+  /** When its first notice came, milliseconds of Unix time. */
+  readonly since: number;
+  /** Why the last attempt failed. */
+  readonly problem?: string;
+}
+
+export interface Outbox {
+  /** Resolves when it is on the disk. Never rejects. */
+  add(channel: Channel, message: Message): Promise<void>;
+  waiting(): Bundle[];
+  /** Does not wait for a delivery that is under way: it is repeated after the next start. */
+  close(): Promise<void>;
+}
+
+export interface OutboxParts {
+  readonly path: string;
+  readonly times?: OutboxTimes | undefined;
+  readonly logger: Pick<Logger, "error">;
+  deliver(channel: Channel, message: Message): Promise<void>;
+}
+
+const usualTimes: OutboxTimes = { gather: 10_000, quiet: 600_000, retry: 5000 };
+const maxLines = 100;
+const maxLineLength = 500;
+/** Bundles to others than the people on duty are bounded in number and age. */
+const others = { most: 1000, longest: 3 * 86_400_000 };
+
+const text = Type.String();
+const schema: TSchema = Type.Array(
+  Type.Object({
+    channel: Type.Enum(["mail", "webhook"]),
+    subject: text,
+    lines: Type.Array(text),
+    more: Type.Integer(),
+    advice: text,
+    to: Type.Optional(text),
+    since: Type.Number(),
+    problem: Type.Optional(text),
+  }),
+);
+
+/** What waits in an outbox's file. */
+export const readOutbox = (path: string): Bundle[] => readSaved<Bundle[]>(path, schema) ?? [];
+
+const keyOf = ({ channel, subject, to }: Bundle): string => JSON.stringify([channel, subject, to]);
+
+function merge(first: Bundle, next: Bundle | undefined): Bundle {
+  const all = [...first.lines, ...(next?.lines ?? [])];
+  const more = first.more + (next?.more ?? 0) + Math.max(0, all.length - maxLines);
+  return { ...first, lines: all.slice(0, maxLines), more };
+}
+
+/** The bundles of one key: at most one that is being sent, and one that gathers. */
+interface Queue {
+  sending?: Bundle | undefined;
+  gathering?: Bundle | undefined;
+  failures: number;
+  timer?: NodeJS.Timeout;
+}
+
+export function openOutbox({ path, times = usualTimes, logger, deliver }: OutboxParts): Outbox {
+  const queues = new Map<string, Queue>();
+  const waiting = (): Bundle[] =>
+    [...queues.values()].flatMap(({ sending, gathering }) => (sending ? merge(sending, gathering) : (gathering ?? [])));
+  const save = createSaver(path, waiting, logger);
+  let saved: Promise<void> = Promise.resolve();
+  let isClosed = false;
+
+  function enqueue(bundle: Bundle): void {
+    const key = keyOf(bundle);
+    const queue = queues.get(key) ?? { failures: 0 };
+    if (!queues.has(key)) sendAfter(times.gather, key, queue);
+    queues.set(key, queue);
+    queue.gathering = queue.gathering ? merge(queue.gathering, bundle) : merge(bundle, undefined);
+  }
+
+  function sendAfter(wait: number, key: string, queue: Queue): void {
+    queue.timer = setTimeout(() => void send(key, queue), wait).unref();
+  }
+
+  async function send(key: string, queue: Queue): Promise<void> {
+    const bundle = queue.gathering;
+    if (bundle === undefined) return void queues.delete(key);
+    [queue.sending, queue.gathering] = [bundle, undefined];
+    const problem = await deliver(bundle.channel, bundle).then(
+      () => undefined,
+      ({ message }: Error) => message,
+    );
+    if (isClosed) return;
+    queue.sending = undefined;
+    queue.failures = problem === undefined ? 0 : queue.failures + 1;
+    if (problem !== undefined) {
+      const isGivenUp = bundle.to !== undefined && Date.now() - bundle.since > others.longest;
+      logger.error({ channel: bundle.channel, problem, isGivenUp }, "a notice could not be sent");
+      if (!isGivenUp) queue.gathering = merge({ ...bundle, problem }, queue.gathering);
+    }
+    sendAfter(problem === undefined ? times.quiet : backOff(queue.failures, times.retry, times.quiet), key, queue);
+    saved = save();
+  }
+
+  for (const bundle of readOutbox(path)) enqueue(bundle);
+  return {
+    async add(channel, message) {
+      const lines = message.lines.map((line) => line.slice(0, maxLineLength));
+      const bundle = { ...message, lines, channel, since: Date.now() };
+      if (isClosed) return;
+      if (message.to !== undefined && queues.size >= others.most && !queues.has(keyOf(bundle)))
+        return logger.error({ channel }, "a notice was dropped: too many are waiting");
+      enqueue(bundle);
+      saved = save();
+      return saved;
+    },
+    waiting,
+    async close() {
+      isClosed = true;
+      for (const { timer } of queues.values()) clearTimeout(timer);
+      await saved;
+    },
+  };
+}

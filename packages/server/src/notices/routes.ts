@@ -1,0 +1,36 @@
+/** Sends a test notice to the people on duty. */
+import { AttestryError, isAttestryError } from "@attestry/core";
+import type { FastifyInstance } from "fastify";
+import { Type } from "typebox";
+import { principalOf } from "../access/hook.ts";
+import { failures } from "../http/schemas.ts";
+import type { Notices } from "./notices.ts";
+
+export interface NoticeRouteContext {
+  readonly notices: Notices | undefined;
+}
+
+const result = Type.Object({
+  channel: Type.String({ description: "mail or webhook" }),
+  problem: Type.Optional(Type.String({ description: "Absent when the receiver accepted the notice" })),
+});
+
+export async function noticeRoutes(app: FastifyInstance, { notices }: NoticeRouteContext): Promise<void> {
+  if (notices === undefined) return;
+  app.post("/v1/notices/test", {
+    config: { permission: "access:manage" },
+    schema: {
+      tags: ["status"],
+      summary: "Send a test notice to the people on duty",
+      description: "Reads `notices.json` again, and uses it from then on. Without a channel the list is empty.",
+      security: [{ administrator: [] }],
+      response: { 200: Type.Object({ results: Type.Array(result) }), ...failures },
+    },
+    handler: async (request) => ({ results: await notices.test(principalOf(request).name).catch(tellAdministrator) }),
+  });
+}
+
+/** Clients do not usually see the message of a configuration error. */
+function tellAdministrator(error: unknown): never {
+  throw isAttestryError(error) ? new AttestryError("MALFORMED_REQUEST", error.message, { cause: error }) : error;
+}

@@ -1,0 +1,34 @@
+/** A small JSON file that follows a value in memory. */
+import { readFileSync } from "node:fs";
+import type { Logger } from "pino";
+import type { TSchema } from "typebox";
+import { Check } from "typebox/schema";
+import { replacePrivateFile } from "../system/private-file.ts";
+
+/** Undefined when the file is missing, unreadable, or not of this schema. */
+export function readSaved<T>(path: string, schema: TSchema): T | undefined {
+  try {
+    const value: unknown = JSON.parse(readFileSync(path, "utf8"));
+    return Check(schema, value) ? (value as T) : undefined;
+  } catch {
+    return undefined;
+  }
+}
+
+/**
+ * Returns a function that resolves when the current value is on the disk. All calls made while one write runs share
+ * the next. It never rejects: on a full disk the value still serves from memory.
+ */
+export function createSaver(path: string, value: () => unknown, logger: Pick<Logger, "error">): () => Promise<void> {
+  let last: Promise<void> = Promise.resolve();
+  let isQueued = false;
+  const write = async (): Promise<void> => {
+    isQueued = false;
+    await replacePrivateFile(path, JSON.stringify(await value()));
+  };
+  return () => {
+    if (!isQueued) last = last.then(write).catch((err: unknown) => logger.error({ err }, "a file could not be saved"));
+    isQueued = true;
+    return last;
+  };
+}

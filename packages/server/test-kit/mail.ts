@@ -1,0 +1,92 @@
+/** A real SMTP server on loopback, with TLS and a login, and a data folder's settings for it. */
+import { execFileSync } from "node:child_process";
+import { EventEmitter, once } from "node:events";
+import { readFileSync, writeFileSync } from "node:fs";
+import type { AddressInfo } from "node:net";
+import { join } from "node:path";
+import { text } from "node:stream/consumers";
+import type { TestContext } from "node:test";
+import { SMTPServer, type SMTPServerOptions } from "smtp-server";
+import { temporaryFolder } from "./notary.ts";
+
+export interface Mail {
+  readonly to: readonly string[];
+  /** With folded lines joined. */
+  readonly headers: readonly string[];
+  readonly body: string;
+}
+
+export interface MailServer {
+  readonly received: readonly Mail[];
+  /** The passwords that clients sent. */
+  readonly passwords: readonly string[];
+  /** While true, it turns every connection away. */
+  isDown: boolean;
+  /** Resolves with the mail of that number, from 1. */
+  mail(number: number): Promise<Mail>;
+  /** Resolves when the next connection has been turned away. */
+  refusal(): Promise<unknown>;
+  /** Writes `notices.json` and the password's file. @param change members of `mail` */
+  configure(data: string, change?: object): void;
+}
+
+export const mailPassword = "correct horse battery";
+
+export async function startMailServer(t: TestContext, options: SMTPServerOptions = {}): Promise<MailServer> {
+  const folder = temporaryFolder(t);
+  const key = "-newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -keyout key.pem";
+  const request = `req -x509 ${key} -out cert.pem -days 2 -subj /CN=mail -addext subjectAltName=IP:127.0.0.1`;
+  execFileSync("openssl", request.split(" "), { cwd: folder, stdio: "ignore" });
+  const events = new EventEmitter();
+  const [received, passwords]: [Mail[], string[]] = [[], []];
+  const smtp = new SMTPServer({
+    key: readFileSync(join(folder, "key.pem")),
+    cert: readFileSync(join(folder, "cert.pem")),
+    disableReverseLookup: true,
+    closeTimeout: 1,
+    onConnect(_session, done) {
+      done(server.isDown ? Object.assign(new Error("Not now"), { responseCode: 421 }) : undefined);
+      if (server.isDown) events.emit("refusal");
+    },
+    onAuth({ password }, _session, done) {
+      passwords.push(String(password));
+      done(password === mailPassword ? undefined : new Error(`${password} is wrong`), { user: "notary" });
+    },
+    async onData(stream, { envelope }, done) {
+      const [head = "", ...rest] = (await text(stream)).split("\r\n\r\n");
+      const headers = head.replace(/\r\n\s+/g, " ").split("\r\n");
+      const body = rest.join("\n\n").replaceAll("=\r\n", "").replaceAll("\r\n", "\n");
+      received.push({ to: envelope.rcptTo.map(({ address }) => address), headers, body });
+      done();
+      events.emit("mail");
+    },
+    ...options,
+  });
+  smtp.on("error", () => {}); // a client that distrusts the certificate hangs up
+  await once(smtp.listen(0, "127.0.0.1"), "listening");
+  t.after(() => new Promise<void>((resolve) => smtp.close(resolve)));
+  const server: MailServer = {
+    received,
+    passwords,
+    isDown: false,
+    async mail(number) {
+      while (received.length < number) await once(events, "mail");
+      return received[number - 1] as Mail;
+    },
+    refusal: () => once(events, "refusal"),
+    configure(data, change) {
+      const mail = {
+        server: `${options.secure ? "smtps" : "smtp"}://127.0.0.1:${(smtp.server.address() as AddressInfo).port}`,
+        user: "notary",
+        passwordFile: "mail.secret",
+        caFile: join(folder, "cert.pem"),
+        from: "notary@example.gov",
+        to: ["duty@example.gov"],
+        ...change,
+      };
+      writeFileSync(join(data, "mail.secret"), `${mailPassword}\n`, { mode: 0o600 });
+      writeFileSync(join(data, "notices.json"), JSON.stringify({ mail }));
+    },
+  };
+  return server;
+}
