@@ -2,7 +2,7 @@
 import { AttestryError, encodeHex, equalBytes, sha256 } from "@attestry/core";
 import type { Finding } from "../../log/audit/finding.ts";
 import type { AuditedLog } from "../../log/audit/read-log.ts";
-import { parseAction, type RecordedAction } from "../action-event.ts";
+import { actionContentType, actionSubject, parseAction, type RecordedAction } from "../action-event.ts";
 import type { AccessStore, Action } from "../store.ts";
 
 export interface Acts {
@@ -43,7 +43,7 @@ export async function checkActs(
   }
   const list: RecordedAction[] = [];
   let [isWhole, elsewhere, foreign] = [true, 0, 0];
-  for await (const { index, statement } of log.acts(own)) {
+  for await (const { index, statement } of log.ofKind(own, actionSubject, actionContentType)) {
     const row = rows.get(index);
     rows.delete(index);
     const act = row && equalBytes(sha256(row.event), statement.digest) ? readAct(row) : undefined;

@@ -9,6 +9,7 @@ import { basename } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { encodeBase64Url, keyThumbprint } from "@attestry/core";
 import type { RecordedAction } from "../../access/action-event.ts";
+import { actionContentType, actionSubject } from "../../access/action-event.ts";
 import { checkActs } from "../../access/audit/acts.ts";
 import { expectedAfter } from "../../access/audit/expected.ts";
 import { checkIssuers } from "../../access/audit/issuers.ts";
@@ -118,7 +119,7 @@ async function openAccessStore(
 ): Promise<AccessStore | undefined> {
   if (existsSync(folder.access)) return openSqliteAccessStore(folder.access, { readOnly: true });
   let count = 0;
-  for await (const _act of log.acts(own)) count += 1;
+  for await (const _act of log.ofKind(own, actionSubject, actionContentType)) count += 1;
   if (count === 0) return undefined;
   const message = `access.db is missing, and the log has ${count} administrative actions that belong in it. Restore it from a backup.`;
   found.push({ record: "storage", problem: "missing", at: {}, expected: `${count} acts`, message });

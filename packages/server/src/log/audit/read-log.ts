@@ -8,7 +8,6 @@ import {
   thumbprintUri,
 } from "@attestry/core";
 import { erasureContentType, rulesContentType, stepContentType } from "@attestry/core/register";
-import { actionContentType, actionSubject } from "../../access/action-event.ts";
 import { issuerKey, subjectKey } from "../look-up-keys.ts";
 import type { LogStore } from "../store/log-store.ts";
 
@@ -22,8 +21,8 @@ export interface AuditedLog {
   custody(issuers: readonly string[]): AsyncIterable<LoggedStatement>;
   /** Their statements of steps, rule files and erasures of registers, in order. */
   registered(issuers: readonly string[]): AsyncIterable<LoggedStatement>;
-  /** Their statements of administrative actions, in order. */
-  acts(issuers: readonly string[]): AsyncIterable<LoggedStatement>;
+  /** Their statements with that subject and content type, in order. */
+  ofKind(issuers: readonly string[], subject: string, contentType: string): AsyncIterable<LoggedStatement>;
   /** Which of those keys were replaced by another of them, and in which entry: their later signatures do not count. */
   replaced(issuers: readonly string[]): Promise<ReadonlyMap<string, number>>;
 }
@@ -87,9 +86,9 @@ export function auditedLog(store: LogStore): AuditedLog {
         if (registerTypes.includes(one.statement.contentType)) yield one;
       }
     },
-    async *acts(issuers) {
-      for await (const one of statements([subjectKey(actionSubject)], issuers)) {
-        if (one.statement.contentType === actionContentType) yield one;
+    async *ofKind(issuers, subject, contentType) {
+      for await (const one of statements([subjectKey(subject)], issuers)) {
+        if (one.statement.contentType === contentType) yield one;
       }
     },
   };
