@@ -86,11 +86,7 @@ function processorTime(pid = 0): number {
 }
 
 /** A sale of the whole title from the first signer to the second, with everybody's approval. */
-export async function sell(
-  rules: Rules,
-  number: string,
-  signers: readonly [Signer, Signer, ...Signer[]],
-): Promise<SentStep> {
+async function sell(rules: Rules, number: string, signers: readonly [Signer, Signer, ...Signer[]]): Promise<SentStep> {
   const [seller, buyer] = signers.map(({ publicKey }) => partyOf(publicKey)) as [string, string];
   const now = Math.floor(Date.now() / 1000);
   const about = { register: "land", rules: rules.hash, record: number, instruments: ["1".repeat(64)] };

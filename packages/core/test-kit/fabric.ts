@@ -158,7 +158,7 @@ export async function callTransaction(call: TestCall): Promise<Uint8Array> {
 }
 
 /** The key and value that the chaincode stores for an anchor. */
-export function storedAnchor({ origin, size, rootHash }: AnchoredCheckpoint, time: number): Record<string, string> {
+function storedAnchor({ origin, size, rootHash }: AnchoredCheckpoint, time: number): Record<string, string> {
   const parts = ["anchor", origin, "ab".repeat(32), String(Number.MAX_SAFE_INTEGER - size).padStart(16, "0")];
   const key = `\u0000${[...parts, encodeHex(rootHash)].join("\u0000")}\u0000`;
   return { [key]: JSON.stringify({ time }) };

@@ -18,7 +18,7 @@ export function addressOf(secretKey: Uint8Array): Uint8Array {
 }
 
 /** A committed seal: r ‖ s ‖ recovery bit. */
-export function signSeal(hash: Uint8Array, secretKey: Uint8Array): Uint8Array {
+function signSeal(hash: Uint8Array, secretKey: Uint8Array): Uint8Array {
   const signature = secp256k1.sign(hash, secretKey, { prehash: false, format: "recovered" });
   return concatBytes(signature.subarray(1), signature.subarray(0, 1));
 }

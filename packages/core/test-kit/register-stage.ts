@@ -229,7 +229,7 @@ export async function playHistory({ events }: History, stage: Stage): Promise<vo
 }
 
 /** What the history says of the answer: "waits: APPROVALS". */
-export function inWords(decision: Decision): string {
+function inWords(decision: Decision): string {
   if (decision.decision === "register") return "registered";
   return `${decision.decision === "wait" ? "waits" : "refused"}: ${decision.reason}`;
 }

@@ -34,7 +34,7 @@ const origin = "log.example.gov/vectors";
 const content = "A deed of land, lot 4711.\n";
 
 /** A signer whose private key is the SHA-256 of a word. */
-export function signerOf(algorithm: Algorithm, word: string): Signer {
+function signerOf(algorithm: Algorithm, word: string): Signer {
   const seed = sha256(encodeUtf8(`attestry vectors: ${word}`));
   switch (algorithm) {
     case "ES256":
@@ -112,7 +112,7 @@ const changed = (bytes: Uint8Array, at: number): Uint8Array => {
   return copy;
 };
 
-export async function makeStatementVectors(): Promise<StatementVector[]> {
+async function makeStatementVectors(): Promise<StatementVector[]> {
   const vectors: StatementVector[] = [];
   for (const algorithm of ["ES256", "ES384", "EdDSA"] as const) {
     const signer = signerOf(algorithm, `issuer ${algorithm}`);
@@ -151,7 +151,7 @@ export function readStatement(bytes: Uint8Array): StatementVector["expect"] {
   }
 }
 
-export async function makeProofVectors(): Promise<ProofVector[]> {
+async function makeProofVectors(): Promise<ProofVector[]> {
   const log = testLog(origin, time, (algorithm) => signerOf(algorithm, `log ${algorithm}`));
   const issuer = signerOf("ES256", "issuer ES256");
   for (let at = 0; at < 6; at++) log.append(await signStatement(claims(issuer, `deed-${at}`), issuer));

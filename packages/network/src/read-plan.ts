@@ -31,7 +31,7 @@ export interface PlanOptions {
   readonly settings?: Settings | undefined;
 }
 
-export const planLimits = { nodes: 50, regions: 10, members: 50 } as const;
+const planLimits = { nodes: 50, regions: 10, members: 50 } as const;
 
 /** Nodes are spread evenly: one after the other, region by region. @throws USAGE */
 export function makePlan(options: PlanOptions): Plan {

@@ -50,7 +50,7 @@ const recordPath = /^\/registers\/(?<register>[^/]+)\/records\/(?<number>[^/]+)$
 const applicationPath = /^\/registers\/(?<register>[^/]+)\/applications\/(?<number>[1-9]\d{0,15})$/;
 const extractPath = /^\/registers\/(?<register>[^/]+)\/extracts\/(?<number>[^/]+)$/;
 
-export const pages: readonly PageEntry[] = [
+const pages: readonly PageEntry[] = [
   page("verify", /^\/$/, () => import("./pages/verify/index.tsx"), {
     en: () => import("./words/en/verify.ts"),
     es: () => import("./words/es/verify.ts"),

@@ -39,7 +39,7 @@ export async function register(server: TestServer, options: RecordOptions = {}):
   return { index, file: testFile(name, content), proof, leaf };
 }
 
-export async function proofOf(server: TestServer, index: number, name: string): Promise<TestFile> {
+async function proofOf(server: TestServer, index: number, name: string): Promise<TestFile> {
   return testFile(`${name}.proof`, await bytesOf(await server.fetch(`/v1/entries/${index}/proof`)));
 }
 

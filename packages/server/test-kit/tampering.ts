@@ -13,7 +13,7 @@ export type Tampering = readonly [change: string | ((path: string) => void), say
 export const deleted = (path: string): void => rmSync(path);
 export const emptied = (path: string): void => truncateSync(path);
 export const cutShort = (path: string): void => truncateSync(path, statSync(path).size - 4096);
-export const headerOverwritten = (path: string): void => writeFileSync(path, readFileSync(path).fill(7, 0, 100));
+const headerOverwritten = (path: string): void => writeFileSync(path, readFileSync(path).fill(7, 0, 100));
 export const pageOverwritten = (path: string): void => writeFileSync(path, readFileSync(path).fill(7, 4096, 8192));
 
 export function trigger(file: string, table: string): Tampering {

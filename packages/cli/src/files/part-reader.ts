@@ -8,7 +8,7 @@ import { fault, fileChanged, notAFile } from "../file-fault.ts";
 import { checkUnchanged } from "./read-and-hash.ts";
 
 /** Length of a part. */
-export const partLength: number = 8 * 1024 * 1024;
+const partLength: number = 8 * 1024 * 1024;
 
 export interface PartReader {
   readonly size: number;

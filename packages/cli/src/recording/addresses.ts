@@ -53,8 +53,3 @@ async function recordStream(address: string, recording: Recording): Promise<void
     await pause(backOff(failures + 1, firstWait, longestWait), { signal: stop });
   }
 }
-
-/** An address as it may be shown: without a password. */
-export function withoutPassword(address: string): string {
-  return address.replace(/^([a-z][a-z0-9+.-]*:\/\/)[^/@]*@/i, "$1");
-}

@@ -23,7 +23,7 @@ export function decimalMarkOf(texts: Iterable<string>): DecimalMark | undefined 
 }
 
 /** Undefined when it is not a number. */
-export function parseNumber(text: string, mark: DecimalMark): number | undefined {
+function parseNumber(text: string, mark: DecimalMark): number | undefined {
   const grouping = mark === "." ? /[,'’\s]/g : /[.'’\s]/g;
   const plain = text.trim().replace(grouping, "").replace(",", ".");
   return /^-?\d+(\.\d+)?(E[+-]?\d{1,2})?$/i.test(plain) ? Number(plain) : undefined;

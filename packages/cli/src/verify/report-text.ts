@@ -146,7 +146,7 @@ function sourceJson({ verdict, vouchedBy, statement, entry, notAfter, notBefore,
   };
 }
 
-export function statementJson(statement: NonNullable<Report["statement"]>): object {
+function statementJson(statement: NonNullable<Report["statement"]>): object {
   const { digest, keyThumbprint, relation, after, issuedAt, ...rest } = statement;
   return {
     ...rest,

@@ -4,7 +4,7 @@ import { encodeBase64 } from "../bytes.ts";
 import { AttestryError } from "../errors.ts";
 import { type Algorithm, type Hasher, type PublicKey, publicKeyLength } from "./port.ts";
 
-export type { Algorithm, CryptoProvider, Hasher, PublicKey, Signer } from "./port.ts";
+export type { Algorithm, Hasher, PublicKey, Signer } from "./port.ts";
 
 export function sha256(data: Uint8Array): Uint8Array {
   return provider.sha256(data);

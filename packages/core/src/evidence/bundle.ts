@@ -19,7 +19,7 @@ export interface EvidenceBundle {
 }
 
 /** Bytes; evidence with its collateral takes about 20 to 40 KiB. */
-export const maxEvidenceLength: number = 256 * 1024;
+const maxEvidenceLength: number = 256 * 1024;
 
 const code = "MALFORMED_EVIDENCE";
 

@@ -7,7 +7,7 @@ export type Share = readonly [numerator: number, denominator: number];
 /** An intermediate result: any size, any sign, not reduced. */
 export type Fraction = readonly [bigint, bigint];
 
-export const none: Fraction = [0n, 1n];
+const none: Fraction = [0n, 1n];
 
 export function fraction([numerator, denominator]: Share): Fraction {
   return [BigInt(numerator), BigInt(denominator)];

@@ -30,7 +30,7 @@ export function findReservation(signing: Signing): Entry | undefined {
 }
 
 /** Whether the reservation is for those who gain by this step. */
-export function isFor({ step, takers }: Signing, { party }: Entry): boolean {
+function isFor({ step, takers }: Signing, { party }: Entry): boolean {
   if (party === undefined) return false;
   const isLender = step.change.some((change) => change.verb === "add" && change.party === party);
   return party === step.applicant || takers.has(party) || isLender;

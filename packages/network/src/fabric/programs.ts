@@ -8,7 +8,7 @@ import { type FabricCard, keyPath } from "./members.ts";
 import { mspFiles, ordererSettings, peerSettings } from "./settings.ts";
 
 /** Of the newest Fabric 3.1: those before 3.1.4 have a deadlock in BFT ordering, or a broken image. */
-export const fabricVersion = "3.1.5";
+const fabricVersion = "3.1.5";
 
 export interface Setting {
   readonly members: readonly FabricCard[];

@@ -9,7 +9,7 @@ import { deriveSecret, hashSecret, newSecret } from "./secrets.ts";
 import type { AccessStore, Session } from "./store.ts";
 
 /** Seconds without a request, and in all. */
-export const sessionLimits: { readonly idle: number; readonly absolute: number } = {
+const sessionLimits: { readonly idle: number; readonly absolute: number } = {
   idle: 30 * 60,
   absolute: 12 * 60 * 60,
 };

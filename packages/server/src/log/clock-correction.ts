@@ -17,7 +17,7 @@ import { checkStatement, createKnownKeys } from "./signatures/check.ts";
 import type { AdmittedEntry, Head } from "./store/log-store.ts";
 
 /** The `sub` of such statements. */
-export const correctionSubject = "clock";
+const correctionSubject = "clock";
 
 type Log = Pick<HeadVerifier, "origin" | "receiptKey" | "receiptKeyThumbprint">;
 

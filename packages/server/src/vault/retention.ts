@@ -15,7 +15,7 @@ export const defaultRecordClass = "general";
 export const defaultRecordClasses: RecordClasses = new Map([[defaultRecordClass, 0]]);
 
 /** The last second that a date can have: retention until then means forever. */
-export const forever = 8_640_000_000_000;
+const forever = 8_640_000_000_000;
 
 /** The end of the retention, as text. */
 export function keptUntil(seconds: number): string {

@@ -93,7 +93,7 @@ function checkIndexRows({ entries, seen, lookUps }: Rows): void {
 }
 
 /** RFC 9162 §2.1.1: MTH, as it is written there. */
-export function naiveRoot(leaves: readonly Buffer[]): Buffer {
+function naiveRoot(leaves: readonly Buffer[]): Buffer {
   if (leaves.length === 0) return sha256();
   if (leaves.length === 1) return leaves[0] as Buffer;
   let k = 1;

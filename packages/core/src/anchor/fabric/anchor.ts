@@ -27,7 +27,7 @@ export interface FabricAnchor {
 const code = "MALFORMED_ANCHOR";
 
 /** So that a proof file, which may hold several, stays below its own limit. */
-export const maxFabricAnchorLength: number = 1024 * 1024;
+const maxFabricAnchorLength: number = 1024 * 1024;
 
 const members = [
   "kind",

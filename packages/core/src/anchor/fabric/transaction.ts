@@ -97,7 +97,7 @@ function findTime({ chaincode, origin, size, rootHash }: FabricAnchor, result: P
 }
 
 /** The key of an anchor in the chaincode's state: see `packages/ledger/chaincode`. */
-export function parseAnchorKey(key: string): Pick<FabricAnchor, "origin" | "size" | "rootHash"> | undefined {
+function parseAnchorKey(key: string): Pick<FabricAnchor, "origin" | "size" | "rootHash"> | undefined {
   // A composite key of `fabric-shim`: U+0000 before it and after each part.
   const [first, type, origin = "", , descending = "", root = "", last, ...more] = key.split("\u0000");
   const isAnchor = first === "" && type === "anchor" && last === "" && more.length === 0;

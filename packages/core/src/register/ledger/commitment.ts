@@ -53,6 +53,6 @@ export function checkCommitment(context: {
 }
 
 /** A ledger imports an older register's records as the notary has them, before their first step on the ledger. */
-export function isTakingOver({ from, needs }: StepRule): boolean {
+function isTakingOver({ from, needs }: StepRule): boolean {
   return from.includes("none") && needs.every((need) => need.join() === "keeper");
 }

@@ -51,7 +51,7 @@ export function azureFiles(deployment: Deployment, plan: Plan, { withNotary = fa
 }
 
 /** A name that Azure gives a public address, known before there is one. @throws USAGE for an unknown region */
-export function nameOnAzure({ id }: Pick<Deployment, "id">, { name, region }: PlannedNode): string {
+function nameOnAzure({ id }: Pick<Deployment, "id">, { name, region }: PlannedNode): string {
   if (!/^[a-z]+[0-9]?$/.test(region) || region === "local") {
     const message = `"${region}" is not an Azure region. Write one like usgovvirginia for ${name} in network.yaml.`;
     throw new AttestryError("USAGE", message);

@@ -19,7 +19,7 @@ export interface AuditSummary {
   readonly limits: readonly string[];
 }
 
-export const auditLimits: readonly string[] = [
+const auditLimits: readonly string[] = [
   "An older copy of the whole data folder is consistent with itself. Compare with witnesses, anchors or receipts.",
   "Statements' own signatures are checked at registration and when a proof is verified, not by this audit.",
 ];

@@ -62,10 +62,6 @@ export interface ClassBody extends ExportBody {
 }
 export const classBody: TSchema = Type.Object({ recordClass: text, purpose: text }, strict);
 
-export interface CommitBody {
-  readonly index: number;
-}
-
 export interface ObjectQueryParams {
   readonly hash?: string;
   readonly subject?: string;

@@ -1,0 +1,76 @@
+/**
+ * Where `npm run unused` starts to look for unused files, exports and dependencies. A package's `exports` and the threads
+ * that are named by `new URL("./…", import.meta.url)` are found without being listed. What an entry point exports is
+ * released, so it counts as used.
+ */
+import type { KnipConfig } from "knip";
+import manifest from "./package.json" with { type: "json" };
+
+/** The programs of `npm run`, in a folder and relative to it. knip does not see through scripts/run.mjs. */
+function programsIn(folder: string): string[] {
+  const programs = Object.values(manifest.scripts).flatMap((line) => /run\.mjs (\S+\.ts)/.exec(line)?.[1] ?? []);
+  return programs.filter((path) => path.startsWith(folder)).map((path) => path.replace(/^packages\/\w+\//, ""));
+}
+
+const tests = "src/**/*.test.ts";
+
+const config: KnipConfig = {
+  // Programs of the operating system, such as openssl and ffmpeg, are no packages. Tests skip themselves without them.
+  exclude: ["binaries"],
+  // With isolatedDeclarations, a type in an exported signature is part of the module's contract.
+  ignoreExportsUsedInFile: { interface: true, type: true },
+  workspaces: {
+    ".": {
+      entry: [
+        ...programsIn("scripts/"),
+        ...programsIn("bench/"),
+        "scripts/**/*.test.ts",
+        "scripts/{kill-recorder,restore-drill,upgrade-drill}.ts", // run by hand, as CONTRIBUTING.md says
+        "scripts/enclave/recorder.ts", // bundled into the enclave
+        "scripts/pack/{consumer,core-manifest}.ts", // copied into a test's project; run by npm pack
+      ],
+      ignoreDependencies: [
+        "@biomejs/biome", // run by its path
+        /^@attestry\//, // npm links the workspaces here
+        "preact", // tsconfig.json names it for the portal's JSX
+      ],
+    },
+    "packages/*": { entry: [tests] },
+    // Tests start the listed files of test-kit/ as processes.
+    "packages/agent": { entry: [tests, "test-kit/kill-child.ts"] },
+    "packages/azure": {
+      entry: [tests, ...programsIn("packages/azure/")],
+      ignoreDependencies: [/^@azure\//, "tedious"], // an add-on, locked in sdk/
+    },
+    "packages/cli": {
+      entry: [tests, "src/main.ts", "bin/imports.cjs", "installed/start.js", "test-kit/command-host.ts"],
+      ignoreUnresolved: ["./main.js"], // the bundle, beside installed/start.js once it is packed
+    },
+    "packages/ledger": {
+      entry: [tests, "test-kit/{anvil-parent,doomed-notary}.ts"],
+      ignoreDependencies: [
+        "@openzeppelin/contracts", // imported by Solidity
+        "@foundry-rs/anvil", // brings the binary of the platform, which is found by a computed name
+        "fabric-contract-api", // locked in chaincode/
+        "@hyperledger/fabric-gateway", // these two are an add-on, locked in packages/server/add-ons/fabric
+        "@grpc/grpc-js",
+      ],
+    },
+    "packages/portal": {
+      entry: [tests, ...programsIn("packages/portal/"), "src/service-worker.ts"],
+      ignoreDependencies: ["@uswds/uswds"], // imported by Sass
+    },
+    "packages/server": {
+      entry: [
+        tests,
+        ...programsIn("packages/server/"),
+        "test-kit/**/*-child.ts",
+        "test-kit/{doomed-key,log/hold-log,vault/own-nonces}.ts",
+      ],
+      ignore: ["interop/typescript/**"], // a project of its own, whose client is generated
+      ignoreDependencies: ["@attestry/azure"], // loaded on demand; it depends on the server, not the reverse
+    },
+  },
+};
+
+export default config;
