@@ -3,6 +3,7 @@
  * record.
  */
 import { AttestryError, type CustodyAct, checkCustodyText } from "@attestry/core";
+import type { Logger } from "pino";
 import type { Catalogue } from "./catalogue/catalogue.ts";
 import { type LookUp, toVaultObject } from "./lookup.ts";
 import { discard, type ObjectStore } from "./objects/object-store.ts";
@@ -16,6 +17,7 @@ export interface ActParts {
   readonly lookUp: LookUp;
   readonly catalogue: Pick<Catalogue, "removeLabel">;
   readonly objects: ObjectStore;
+  readonly logger: Pick<Logger, "warn">;
   readonly recordClasses: RecordClasses;
   /** Whole seconds of Unix time. */
   readonly now: () => number;
@@ -75,7 +77,10 @@ export function createActs(parts: ActParts): Pick<Vault, "hold" | "release" | "e
         return { action: "erased", order };
       });
       const isGone = await discard(objects, (await lookUp.latest(object.id)).storageId); // ciphertext whose key is destroyed
-      await parts.catalogue.removeLabel(object.id);
+      // The erasure has happened, and the label's key is gone with it. Erasing again removes a label that stays.
+      await parts.catalogue
+        .removeLabel(object.id)
+        .catch((err: unknown) => parts.logger.warn({ err, id: object.id }, "an erased object's label was not removed"));
       return isGone ? object : { ...object, keptByStorage: true };
     },
   };

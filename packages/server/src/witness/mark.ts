@@ -122,7 +122,7 @@ export async function openWitnessMark(
           set(origin, { keys: [...new Set([...keys, next])] });
           await write();
         }
-        state.putKeys(history);
+        await state.putKeys(history);
         set(origin, { keys: [next] });
         writeSoon();
         return true;

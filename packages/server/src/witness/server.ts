@@ -45,11 +45,11 @@ export async function startWitness(options: WitnessServerOptions): Promise<Runni
   warnOfNetworkShare(folder.folder, options.logger);
   checkNoNotary(folder);
   checkMemory(folder);
-  const state = openWitnessState(folder.witness);
+  const state = await openWitnessState(folder.witness);
   try {
     return await startWith(state, options, folder);
   } catch (error) {
-    state.close();
+    await state.close();
     throw error;
   }
 }

@@ -1,8 +1,11 @@
 /** The witness's state: the latest checkpoint that it cosigned of each log. One SQLite file, every write synced. */
-import { dirname } from "node:path";
-import { DatabaseSync } from "node:sqlite";
-import { AttestryError, type KeyHistory } from "@attestry/core";
-import { cannotBeUsed, folderInUse } from "../db/sqlite/database.ts";
+
+import type { KeyHistory } from "@attestry/core";
+import { equalBytes } from "@attestry/core";
+import { createLock } from "@attestry/core/lock";
+import { putRows } from "../db/sql/rows.ts";
+import { openSqliteTables } from "../db/sqlite/tables.ts";
+import { witnessSchema } from "./schema.ts";
 
 export interface WitnessedHead {
   readonly size: number;
@@ -19,85 +22,55 @@ export interface WitnessState {
    * Replaces the log's head atomically if the stored size is `oldSize` (0: none yet). True: the new head is durable.
    * False: the stored size differs, and nothing was changed.
    */
-  advance(origin: string, oldSize: number, head: WitnessedHead): boolean;
+  advance(origin: string, oldSize: number, head: WitnessedHead): Promise<boolean>;
   /** The log's keys according to the last key changes that the witness took. */
   readKeys(origin: string): KeyHistory | undefined;
-  /** Durable when it returns. */
-  putKeys(history: KeyHistory): void;
-  close(): void;
+  /** Durable when it resolves. */
+  putKeys(history: KeyHistory): Promise<void>;
+  close(): Promise<void>;
 }
 
 /**
  * Opens the file, or creates it. @throws CONFLICT_LOCKED when another process has it open, FATAL_CORRUPT,
  * UNAVAILABLE_STORAGE
  */
-export function openWitnessState(path: string): WitnessState {
-  const database = guarded(() => open(path), path);
-  const statements = guarded(() => ({
-    read: database.prepare("SELECT size, root_hash, note FROM heads WHERE origin = ?"),
-    origins: database.prepare("SELECT origin FROM heads UNION SELECT origin FROM log_keys"),
-    readKeys: database.prepare("SELECT history FROM log_keys WHERE origin = ?"),
-    putKeys: database.prepare("INSERT OR REPLACE INTO log_keys (origin, history) VALUES (?, ?)"),
-    // One statement is one transaction, so comparison and write are atomic.
-    advance: database.prepare(`
-      INSERT INTO heads (origin, size, root_hash, note) SELECT :origin, :size, :root, :note
-      WHERE coalesce((SELECT size FROM heads WHERE origin = :origin), 0) = :old
-        AND coalesce((SELECT size <> :size OR root_hash = :root FROM heads WHERE origin = :origin), 1)
-      ON CONFLICT (origin) DO UPDATE SET size = excluded.size, root_hash = excluded.root_hash, note = excluded.note`),
-  }));
+export async function openWitnessState(path: string): Promise<WitnessState> {
+  await using opening = new AsyncDisposableStack();
+  const tables = opening.adopt(await openSqliteTables(path, witnessSchema), (one) => one.close());
+  // Nobody else can write the file, so reads come from memory.
+  const headRows = await tables.db.selectFrom("heads").select(["origin", "size", "root_hash", "note"]).execute();
+  const heads = new Map(
+    headRows.map(({ origin, size, root_hash: rootHash, note }) => [origin, { size, rootHash, note }]),
+  );
+  const keyRows = await tables.db.selectFrom("log_keys").select(["origin", "history"]).execute();
+  const keys = new Map(keyRows.map(({ origin, history }) => [origin, history]));
+  const lock = createLock();
+  opening.move();
   return {
-    origins: () => guarded(() => statements.origins.all()).map((row) => row["origin"] as string),
+    origins: () => [...new Set([...heads.keys(), ...keys.keys()])],
+    read: (origin) => heads.get(origin),
 
-    read(origin: string): WitnessedHead | undefined {
-      const row = guarded(() => statements.read.get(origin));
-      if (row === undefined) return undefined;
-      return {
-        size: row["size"] as number,
-        rootHash: row["root_hash"] as Uint8Array,
-        note: row["note"] as string,
-      };
+    advance: (origin, oldSize, head) =>
+      lock.run(async () => {
+        const [known, { size, rootHash, note }] = [heads.get(origin), head];
+        if ((known?.size ?? 0) !== oldSize) return false;
+        if (known?.size === size && !equalBytes(known.rootHash, rootHash)) return false;
+        await putRows(tables, "heads", ["origin"], [{ origin, size, root_hash: rootHash, note }]);
+        heads.set(origin, head);
+        return true;
+      }),
+
+    readKeys(origin) {
+      const history = keys.get(origin);
+      return history === undefined ? undefined : (JSON.parse(history) as KeyHistory);
     },
 
-    advance(origin: string, oldSize: number, { size, rootHash, note }: WitnessedHead): boolean {
-      const values = { origin, old: oldSize, size, root: rootHash, note };
-      return guarded(() => statements.advance.run(values)).changes === 1;
+    async putKeys(given) {
+      const [{ origin }, history] = [given, JSON.stringify(given)];
+      await putRows(tables, "log_keys", ["origin"], [{ origin, history }]);
+      keys.set(origin, history);
     },
 
-    readKeys(origin: string): KeyHistory | undefined {
-      const row = guarded(() => statements.readKeys.get(origin));
-      return row && (JSON.parse(row["history"] as string) as KeyHistory);
-    },
-
-    putKeys: (history) => void guarded(() => statements.putKeys.run(history.origin, JSON.stringify(history))),
-
-    close: () => database.close(),
+    close: tables.close,
   };
-}
-
-function open(path: string): DatabaseSync {
-  const database = new DatabaseSync(path, { timeout: 0 });
-  // Exclusive: two witnesses on one file would each trust their own cache.
-  database.exec("PRAGMA locking_mode = EXCLUSIVE; PRAGMA journal_mode = WAL; PRAGMA synchronous = FULL;");
-  database.exec(`BEGIN EXCLUSIVE;
-    CREATE TABLE IF NOT EXISTS heads (
-      origin TEXT PRIMARY KEY, size INTEGER NOT NULL, root_hash BLOB NOT NULL, note TEXT NOT NULL
-    ) STRICT;
-    CREATE TABLE IF NOT EXISTS log_keys (origin TEXT PRIMARY KEY, history TEXT NOT NULL) STRICT;
-    COMMIT;`);
-  return database;
-}
-
-/** @param path named in the error, at the start */
-function guarded<T>(action: () => T, path?: string): T {
-  try {
-    return action();
-  } catch (cause) {
-    const code = Number((cause as { errcode?: number }).errcode) & 0xff; // https://sqlite.org/rescode.html
-    if ((code === 5 || code === 6) && path !== undefined) throw folderInUse(dirname(path), cause);
-    if (code === 5 || code === 6) throw new AttestryError("CONFLICT_LOCKED", undefined, { cause });
-    if (code === 11 || code === 26) {
-      throw new AttestryError("FATAL_CORRUPT", "The witness's state is damaged. Restore it from a backup.", { cause });
-    }
-    throw new AttestryError("UNAVAILABLE_STORAGE", path && cannotBeUsed(path), { cause });
-  }
 }

@@ -196,18 +196,18 @@ test("a witness's data is locked by one process, and damage is reported", async 
   });
   await witness.close();
   const path = join(witness.data, "witness.db");
-  const state = openWitnessState(path);
-  assert.equal(state.advance(origin, 0, { size: 3, rootHash: randomDigest(), note: "" }), true);
-  assert.equal(state.advance(origin, 0, { size: 4, rootHash: randomDigest(), note: "" }), false);
+  const state = await openWitnessState(path);
+  assert.equal(await state.advance(origin, 0, { size: 3, rootHash: randomDigest(), note: "" }), true);
+  assert.equal(await state.advance(origin, 0, { size: 4, rootHash: randomDigest(), note: "" }), false);
   assert.equal(
-    state.advance(origin, 3, { size: 3, rootHash: randomDigest(), note: "" }),
+    await state.advance(origin, 3, { size: 3, rootHash: randomDigest(), note: "" }),
     false,
     "another root of that size",
   );
   assert.equal(state.read(origin)?.size, 3);
-  state.close();
+  await state.close();
   writeFileSync(path, readFileSync(path).fill(0xa5, 100, 4096));
-  assert.throws(() => openWitnessState(path).read(origin), refusal("FATAL_CORRUPT"));
+  await assert.rejects(openWitnessState(path), refusal("FATAL_CORRUPT"));
 });
 
 test("a witness without its data does not start with its old keys", async (t) => {

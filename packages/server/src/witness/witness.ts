@@ -115,7 +115,7 @@ export function createWitness(options: WitnessOptions): Witness {
       const { signatures } = await signNote(note.text, signers);
       const ownLines = note.signatures.filter((line) => logKeys.some((key) => isBy(line, key)));
       const cosigned = encodeNote({ text: note.text, signatures: [...ownLines, ...signatures] });
-      if (!state.advance(origin, oldSize, { size, rootHash, note: cosigned }))
+      if (!(await state.advance(origin, oldSize, { size, rootHash, note: cosigned })))
         return { status: 409, size: state.read(origin)?.size ?? 0 };
       mark.cosigned(origin, size);
       return { status: 200, signatures };

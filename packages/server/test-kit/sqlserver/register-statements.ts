@@ -51,7 +51,8 @@ export async function registerStatements(made: Map<string, NamedStatement>): Pro
   }
 }
 
-async function callAll(store: StoreMethods, isFound: boolean): Promise<void> {
+/** @param isFound whether every read finds rows, so that no call may fail */
+export async function callAll(store: StoreMethods, isFound: boolean): Promise<void> {
   const step = encodeStep({
     ...{
       register,

@@ -91,7 +91,14 @@ test("the documented privileges are sufficient for a notary and an audit, and al
     statement: new Uint8Array(1),
   });
   await catalogue.withdrawEvent(stored.id, 1);
+  await catalogue.addLabel(stored.id, "file", new Uint8Array(1));
+  await catalogue.removeLabel(stored.id);
   await useRegisters(registers);
+  const key = { wrapped: new Uint8Array(2), added: [] };
+  await registers.inTurn(
+    () => registers.replaceKey({ ...key, reseal: (digest, sealed) => ({ digest, sealed, lookUp: undefined }) }),
+    async () => {},
+  );
   for (const forbidden of [
     "DELETE FROM register_step",
     "UPDATE register_rules SET content = ''",

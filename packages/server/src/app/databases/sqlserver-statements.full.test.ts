@@ -33,7 +33,7 @@ const foreign =
 test("every statement names its tables with their schema, and its parameters in order", () => {
   assert.ok(statements.length > 80);
   for (const { name, text, values } of statements) {
-    assert.doesNotMatch(text, foreign, name);
+    assert.doesNotMatch(text.replaceAll(/ as "\w+"/g, ""), foreign, name); // a quoted alias may be any word
     for (const [, table] of text.matchAll(/\b(?:from|join|into|update|table)\s+(?!\(|@|stored\b|sys\.)("?[\w."]+)/gi)) {
       assert.match(table ?? "", /^"?attestry"?\."?\w/, `${name}: ${table}`);
     }

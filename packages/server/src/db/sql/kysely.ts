@@ -28,9 +28,7 @@ export function createKysely<DB>(schema: Schema, { name }: Dialect, driver: Driv
       createDriver: () => driver,
       createQueryCompiler() {
         if (name === "sqlite") return new SqliteQueryCompiler();
-        // PostgreSQL's connections have the schema in their search path.
-        if (name === "postgres") return sharedCompiler(PostgresQueryCompiler, schema, "");
-        return sharedCompiler(MssqlQueryCompiler, schema, '"attestry".');
+        return sharedCompiler(name === "postgres" ? PostgresQueryCompiler : MssqlQueryCompiler, schema);
       },
       createIntrospector() {
         throw new TypeError("tables are known from their schema");
@@ -39,7 +37,7 @@ export function createKysely<DB>(schema: Schema, { name }: Dialect, driver: Driv
   });
 }
 
-function sharedCompiler(Base: typeof DefaultQueryCompiler, { tables }: Schema, prefix: string): QueryCompiler {
+function sharedCompiler(Base: typeof DefaultQueryCompiler, { tables }: Schema): QueryCompiler {
   const facts = Object.entries(tables);
   const names = new Map(facts.map(([table, { sharedName = table }]) => [table, sharedName]));
   names.set(versionsTable, versionsTable);
@@ -48,7 +46,7 @@ function sharedCompiler(Base: typeof DefaultQueryCompiler, { tables }: Schema, p
     protected override visitSchemableIdentifier(node: SchemableIdentifierNode): void {
       const name = names.get(node.identifier.name);
       if (name === undefined) super.visitSchemableIdentifier(node);
-      else this.append(`${prefix}"${name}"`);
+      else this.append(`"attestry"."${name}"`);
     }
 
     protected override visitColumn(node: ColumnNode): void {

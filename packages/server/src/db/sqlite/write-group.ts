@@ -46,7 +46,7 @@ export function groupedTransactions(database: DatabaseSync, translate: (error: u
       group = undefined;
     } catch (error) {
       lose(error);
-      if (database.isTransaction) database.exec("ROLLBACK");
+      if (database.isOpen && database.isTransaction) database.exec("ROLLBACK");
     }
   }
 

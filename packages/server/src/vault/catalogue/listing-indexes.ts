@@ -2,12 +2,7 @@
  * The indexes that list objects by class and state, newest first. They are not part of the schema's version: a
  * catalogue gives the same answers without them, and an earlier program can use one that has them.
  */
-import type { CatalogueDatabase } from "./schema.ts";
-
-const listingIndexes = [["record_class"], ["state"], ["record_class", "state"]].map((columns) => ({
-  name: `vault_object_by_${columns.join("_")}`,
-  columns: [...columns, "stored_index"],
-}));
+import { type CatalogueDatabase, listingIndexes } from "./schema.ts";
 
 export async function missingIndexes({
   db,

@@ -125,9 +125,17 @@ export const labelTable: TableShape = {
   key: ["object_id", "part"],
 };
 
-async function createTables({ createTable }: Migrator): Promise<void> {
+/** May be missing: see `listing-indexes.ts`. */
+export const listingIndexes: readonly { readonly name: string; readonly columns: string[] }[] = [
+  ["record_class"],
+  ["state"],
+  ["record_class", "state"],
+].map((columns) => ({ name: `vault_object_by_${columns.join("_")}`, columns: [...columns, "stored_index"] }));
+
+async function createTables({ createTable, createIndex }: Migrator): Promise<void> {
   for (const [table, shape] of Object.entries(firstTables)) await createTable(table, shape);
   await createTable("vault_label", labelTable);
+  for (const { name, columns } of listingIndexes) await createIndex("vault_object", columns, { name });
 }
 
 async function addStorageIds({ addColumn }: Migrator): Promise<void> {

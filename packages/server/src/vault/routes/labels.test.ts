@@ -39,6 +39,9 @@ test("a label is its uploader's, private, set once, and gone with its object", a
   const given = await creator.beginUpload({ size: 1 });
   await creator.labelUpload(given, { file });
   await creator.cancelUpload(given);
+  db.exec("create trigger refuse before delete on vault_label begin select raise(abort, 'no privilege'); end");
+  assert.equal((await custodian.erase(id, "order 7", "expunged")).state, "erased", "though its label stays");
+  db.exec("drop trigger refuse");
   for (const one of [id, unlabelled.id]) await custodian.erase(one, "order 7", "expunged");
   await assert.rejects(reader.label(id), { code: "POLICY_ERASED" });
   assert.deepEqual(db.prepare("select * from vault_label").all(), []);

@@ -56,7 +56,7 @@ export async function auditWitness({ folder, keys, witness }: DataFolder): Promi
     found.push({ record: "storage", problem: "missing", at: { file }, message: `${file} is missing. ${cure}` });
     return result;
   }
-  using held = new DisposableStack();
+  await using held = new AsyncDisposableStack();
   const copy = held.adopt(mkdtempSync(join(tmpdir(), "attestry-audit-")), (path) => rmSync(path, { recursive: true }));
   copyDatabase(witness, join(copy, file));
   const later = marks && (await readWitnessMark(folder, own[0]));
@@ -64,7 +64,7 @@ export async function auditWitness({ folder, keys, witness }: DataFolder): Promi
   found.push(...damage);
   if (damage.some(({ problem }) => problem !== "extra")) return result;
   try {
-    const state = held.adopt(openWitnessState(join(copy, file)), (one) => one.close());
+    const state = held.adopt(await openWitnessState(join(copy, file)), (one) => one.close());
     const origins = [...new Set([...state.origins(), ...(marks?.keys() ?? [])])].sort();
     for (const origin of origins) found.push(...(await checkLog(origin, state, own, [marks, later])));
     return { ...result, logs: origins.map((origin) => ({ origin, treeSize: state.read(origin)?.size ?? 0 })) };

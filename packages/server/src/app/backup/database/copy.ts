@@ -12,7 +12,6 @@ import { openSqliteTables } from "../../../db/sqlite/tables.ts";
 import { openSharedDatabase, storageOf } from "../../../db/storage.ts";
 import { dataFolder } from "../../../folder/data-folder.ts";
 import { hasLog } from "../../../log/store/open.ts";
-import { openCatalogue } from "../../../vault/catalogue/sql-catalogue.ts";
 import { sharedSchemas } from "../../schemas.ts";
 import { openSession, type Session } from "./session.ts";
 import { insertRows, mostRows, quoted, selectPage } from "./statements.ts";
@@ -22,11 +21,9 @@ import { moved, movedFiles, type Table, tablesOf, unknownTable } from "./tables.
 export async function prepareDatabase(folder: string, url: string): Promise<void> {
   await using opened = new AsyncDisposableStack();
   const database = opened.adopt(await openSharedDatabase(url), (one) => one.close());
-  const storage = storageOf(dataFolder(folder), database);
-  if (await hasLog(storage))
+  if (await hasLog(storageOf(dataFolder(folder), database)))
     throw new AttestryError("CONFLICT_EXISTS", "The database has a log already. Restore into an empty one.");
   for (const [, schema] of moved) await prepareTables(database, schema);
-  await (await openCatalogue(storage)).close(); // adds the indexes that no version requires
 }
 
 /**

@@ -1,0 +1,64 @@
+/** The list of tables is complete, and the manual's grants follow from it. */
+import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { DatabaseSync } from "node:sqlite";
+import { test } from "node:test";
+import { allStatements } from "../../test-kit/sqlserver/statements.ts";
+import { migrate } from "../db/sql/migrate.ts";
+import type { Schema } from "../db/sql/schema.ts";
+import { sqliteTables } from "../db/sqlite/tables.ts";
+import { schemas, sharedSchemas } from "./schemas.ts";
+
+/** By each table's name in a shared database, what the notary may do besides SELECT and INSERT. */
+function rightsIn(some: readonly Schema[]): Map<string, readonly string[]> {
+  return new Map(
+    some.flatMap(({ tables }) => Object.entries(tables).map(([name, one]) => [one.sharedName ?? name, one.may])),
+  );
+}
+
+const statements = (await allStatements()).map(({ name, text }) => ({ name, text: text.replaceAll('"', "") }));
+
+test("the migrations create the tables that the list declares, and no others", async () => {
+  const created = statements.flatMap(({ text }) => /^create table attestry\.(\w+)/i.exec(text)?.[1] ?? []);
+  assert.deepEqual(created.sort(), [...rightsIn(sharedSchemas).keys(), "part"].sort());
+  for (const schema of schemas.filter(({ file }) => file !== undefined)) {
+    using database = new DatabaseSync(":memory:");
+    const tables = sqliteTables(database, schema);
+    await tables.durably(() => migrate(schema, tables));
+    const rows = database
+      .prepare("SELECT name FROM sqlite_schema WHERE type = 'table' AND name NOT GLOB 'sqlite_*'")
+      .all();
+    const found = rows.map(({ name }) => String(name));
+    const copied = Object.keys(schema.tables).filter(
+      (name) => found.includes(name) || !schema.tables[name]?.isNotCopied,
+    );
+    assert.deepEqual(found.sort(), copied.sort(), schema.name);
+  }
+});
+
+test("no statement of a running notary needs a privilege that the list lacks", () => {
+  const rights = rightsIn(sharedSchemas);
+  const changes = statements
+    .filter(({ name }) => !name.includes("migration"))
+    .flatMap(({ text }) => [...text.matchAll(/\b(update|delete)(?: top \(@\d\))?(?: from)? attestry\.(\w+)/gi)]);
+  assert.ok(changes.length > 50);
+  const lacking = changes.filter(([, verb = "", table = ""]) => !rights.get(table)?.includes(verb.toUpperCase()));
+  assert.deepEqual(lacking.map(([text]) => text), []); // biome-ignore format: one line
+});
+
+test("the manual grants exactly what the list declares, on PostgreSQL and on SQL Server", () => {
+  const page = readFileSync(join(import.meta.dirname, "../../../../docs/databases.md"), "utf8");
+  const wanted = [...rightsIn(sharedSchemas)].flatMap(([table, may]) => may.map((verb) => `${verb} ON ${table}`));
+  const sections = page.split(/^## /m).filter((section) => section.includes("GRANT "));
+  assert.equal(sections.length, 2);
+  for (const section of sections) {
+    const granted = [...section.matchAll(/^GRANT ([A-Z, ]+) ON (attestry\.[^;]+) TO attestry;/gm)].flatMap(
+      ([, verbs = "", tables = ""]) =>
+        tables
+          .split(/,\s+/)
+          .flatMap((table) => verbs.split(", ").map((verb) => `${verb} ON ${table.replace("attestry.", "")}`)),
+    );
+    assert.deepEqual(granted.sort(), wanted.sort(), section.slice(0, section.indexOf("\n")));
+  }
+});

@@ -1,0 +1,29 @@
+/** The tables of `witness.db`. */
+import type { Migrator, Schema } from "../db/sql/schema.ts";
+
+export interface WitnessTables {
+  heads: { origin: string; size: number; root_hash: Uint8Array; note: string };
+  log_keys: { origin: string; history: string };
+}
+
+/** Earlier programs created one or both of them, and wrote no version. */
+async function createTables({ hasTable, createTable }: Migrator): Promise<void> {
+  const key = ["origin"];
+  if (!(await hasTable("heads")))
+    await createTable("heads", {
+      columns: { origin: "text", size: "integer", root_hash: "digest", note: "long" },
+      key,
+    });
+  if (!(await hasTable("log_keys")))
+    await createTable("log_keys", { columns: { origin: "text", history: "long" }, key });
+}
+
+export const witnessSchema: Schema<WitnessTables> = {
+  name: "witness",
+  title: "The witness's state",
+  // Two witnesses on one file would each trust their own cache.
+  file: { name: "witness.db", isExclusive: true },
+  isLocal: true,
+  tables: { heads: { may: ["UPDATE"] }, log_keys: { may: ["UPDATE"] } },
+  migrations: [{ up: createTables }],
+};
