@@ -1,7 +1,9 @@
 /** Stores each recording's evidence on disk until its proof is complete, as the spool does for segments. */
-import { closeSync, fsyncSync, mkdirSync, openSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+
+import { mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { AttestryError, nameEvidence, type PublicKey, parseMark, type QuotedCheckpoint } from "@attestry/core";
+import { syncFolderSync } from "@attestry/files";
 import type { Attester } from "../attester.ts";
 
 export interface EvidenceKeeper {
@@ -32,7 +34,7 @@ export function keepEvidence(
       try {
         mkdirSync(folder, { recursive: true });
         writeFileSync(pathOf(name), evidence, { flush: true });
-        syncFolder(folder);
+        syncFolderSync(folder);
         return name;
       } catch (cause) {
         const message = "The hardware evidence cannot be written to the disk, so this recording has none.";
@@ -53,12 +55,4 @@ export function keepEvidence(
       if (path !== undefined) rmSync(path, { force: true });
     },
   };
-}
-
-/** Makes a new file's name durable. */
-function syncFolder(folder: string): void {
-  if (process.platform === "win32") return;
-  const file = openSync(folder, "r");
-  fsyncSync(file);
-  closeSync(file);
 }

@@ -125,7 +125,7 @@ function prove(top: Top, read: (bucket: number) => Uint8Array, key: Uint8Array):
   return { leaf, branches: [...branches, ...above] };
 }
 
-export function createMemoryBuckets(): BucketStore {
+function createMemoryBuckets(): BucketStore {
   const buckets = new Map<number, Uint8Array>();
   const hashes = new Map<number, Uint8Array>();
   return {

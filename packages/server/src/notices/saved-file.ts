@@ -1,5 +1,7 @@
 /** A small JSON file that follows a value in memory. */
+
 import { readFileSync } from "node:fs";
+import { createLock } from "@attestry/core/lock";
 import type { Logger } from "pino";
 import type { TSchema } from "typebox";
 import { Check } from "typebox/schema";
@@ -20,15 +22,15 @@ export function readSaved<T>(path: string, schema: TSchema): T | undefined {
  * the next. It never rejects: on a full disk the value still serves from memory.
  */
 export function createSaver(path: string, value: () => unknown, logger: Pick<Logger, "error">): () => Promise<void> {
-  let last: Promise<void> = Promise.resolve();
+  const lock = createLock();
   let isQueued = false;
   const write = async (): Promise<void> => {
     isQueued = false;
     await replacePrivateFile(path, JSON.stringify(await value()));
   };
   return () => {
-    if (!isQueued) last = last.then(write).catch((err: unknown) => logger.error({ err }, "a file could not be saved"));
+    if (!isQueued) lock.run(write).catch((err: unknown) => logger.error({ err }, "a file could not be saved"));
     isQueued = true;
-    return last;
+    return lock.idle();
   };
 }

@@ -1,9 +1,11 @@
 /** Finds objects and their custody events by id, or by the hash of the content. */
+
 import { AttestryError, decodeHex } from "@attestry/core";
 import type { ObjectQuery } from "./catalogue/catalogue.ts";
+import type { CustodyRecord } from "./custody-record.ts";
 import { isObjectId } from "./objects/object-store.ts";
 import type { ProvedObject, Reader } from "./state/reader.ts";
-import type { CustodyRecord, FoundObjects, Vault, VaultObject } from "./vault.ts";
+import type { FoundObjects, Vault, VaultObject } from "./vault.ts";
 
 /** Far more than anybody stores the same content. */
 const maxSame = 1000;

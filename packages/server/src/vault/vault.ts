@@ -3,12 +3,12 @@
  * that is in the log before the action is carried out; the object's state in the catalogue follows from those events.
  */
 
-import type { CustodyEvent } from "@attestry/core";
 import type { Logger } from "pino";
 import type { EarlierIssuer } from "../access/hand-over.ts";
 import type { NotaryIssuer } from "../access/notary-issuer.ts";
 import type { Notary } from "../notary/notary.ts";
 import type { Catalogue, Content, ObjectFacts, ObjectQuery } from "./catalogue/catalogue.ts";
+import type { CustodyRecord } from "./custody-record.ts";
 import type { KeyWrapper } from "./keys/key-wrapper.ts";
 import type { Labels } from "./labels.ts";
 import type { ObjectStore } from "./objects/object-store.ts";
@@ -67,16 +67,6 @@ export interface Reading {
   readonly end: number;
   /** The bytes from `start` to `end`. Rejects with FATAL_CORRUPT at the first damaged segment. */
   readonly content: AsyncIterable<Uint8Array>;
-}
-
-/** A custody event and its entry in the log. */
-export interface CustodyRecord {
-  readonly event: CustodyEvent;
-  /** The event's bytes: their SHA-256 is the digest of the entry. */
-  readonly bytes: Uint8Array;
-  readonly entryIndex: number;
-  /** Always true: an event that was edited is refused. */
-  readonly isInLog: boolean;
 }
 
 export interface FoundObjects {

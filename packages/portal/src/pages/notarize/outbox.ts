@@ -2,6 +2,7 @@
  * Signed, unanswered statements: sent many at a time, with retries, and recorded with the answer. One whose
  * content the log has already is held back until the user decides.
  */
+
 import {
   AttestryError,
   type ErrorCode,
@@ -13,6 +14,7 @@ import {
   verify,
 } from "@attestry/core";
 import type { NotaryClient, Registration } from "@attestry/core/client";
+import { backOff } from "@attestry/core/retry";
 import { findEarlier } from "./earlier.ts";
 import type { Item, SendBlocker } from "./item.ts";
 import type { Journal, Refused, Registered, Signed } from "./journal.ts";
@@ -63,7 +65,7 @@ export function createOutbox({ notary, journal, trust, keeper, onItem, onTrouble
       // Thousands of files reach the notary's rate limit, which only sets the pace.
       failures = code === "POLICY_RATE" ? 1 : failures + 1;
       if (code !== "POLICY_RATE") onTrouble(code.startsWith("VERIFY_") ? "keys" : "away");
-      if (!closed) timer = setTimeout(sendAll, Math.min(longestPause, 500 * 2 ** failures));
+      if (!closed) timer = setTimeout(sendAll, backOff(failures, 1000, longestPause));
     }
     sending = false;
   }

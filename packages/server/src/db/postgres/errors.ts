@@ -63,7 +63,7 @@ export function isDeadConnection(error: unknown): boolean {
   );
 }
 
-export function sqlStateOf(error: unknown): string | undefined {
+function sqlStateOf(error: unknown): string | undefined {
   const code = isAttestryError(error) ? error.data["sqlState"] : (error as { code?: unknown } | null)?.code;
   return typeof code === "string" && /^[0-9A-Z]{5}$/.test(code) && !/^E[A-Z]{4}$/.test(code) ? code : undefined;
 }

@@ -52,7 +52,7 @@ export async function openDatabase(url: string, connect?: ConnectSqlServer): Pro
  * A statement that fails rolls back its transaction. Lock time-outs are shorter than the client's. `run` keeps no
  * state: only these settings of a session are ever changed.
  */
-export const sessionSettings: string = `SET XACT_ABORT ON; SET LOCK_TIMEOUT ${lockTimeout}; SET TRANSACTION ISOLATION LEVEL READ COMMITTED`;
+const sessionSettings: string = `SET XACT_ABORT ON; SET LOCK_TIMEOUT ${lockTimeout}; SET TRANSACTION ISOLATION LEVEL READ COMMITTED`;
 
 async function prepare(connection: SqlServerConnection): Promise<SqlServerConnection> {
   try {
@@ -96,8 +96,8 @@ async function readFirst(pool: Pool): Promise<Row | undefined> {
   }
 }
 
-export const begin = "BEGIN TRANSACTION";
-export const commit = "COMMIT TRANSACTION";
+const begin = "BEGIN TRANSACTION";
+const commit = "COMMIT TRANSACTION";
 export const rollback = "IF @@TRANCOUNT > 0 ROLLBACK TRANSACTION";
 
 /** How often a transaction is tried when the server rolls it back as a deadlock victim. */

@@ -93,7 +93,7 @@ export function isUndone(error: unknown): boolean {
 }
 
 /** Whether an error says that a row exists already. */
-export function isDuplicate(error: unknown): boolean {
+function isDuplicate(error: unknown): boolean {
   return [2627, 2601].includes(numberOf(error) ?? 0);
 }
 

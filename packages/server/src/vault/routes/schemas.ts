@@ -1,10 +1,12 @@
 /** JSON schemas of the vault: objects, custody, and requests. */
+
 import { encodeBase64, encodeHex } from "@attestry/core";
 import { type TSchema, Type } from "typebox";
 import { resource } from "../../http/resource.ts";
 import { isoTime } from "../../system/iso-time.ts";
+import type { CustodyRecord } from "../custody-record.ts";
 import type { RecordClasses, Retention } from "../retention.ts";
-import type { CustodyRecord, Upload, VaultObject } from "../vault.ts";
+import type { Upload, VaultObject } from "../vault.ts";
 
 const uint = Type.Integer({ minimum: 0, maximum: Number.MAX_SAFE_INTEGER });
 const hash = Type.String({ pattern: "^[0-9a-f]{64}$", description: "SHA-256, lower-case hexadecimal" });

@@ -5,7 +5,7 @@
 import { type AttestryError, equalBytes, isAttestryError, parseCustodyEvent, sha256 } from "@attestry/core";
 import type { OwnState, Proved } from "../../log/map/own-state.ts";
 import type { Catalogue, CustodyRow, ObjectQuery, StoredObject } from "../catalogue/catalogue.ts";
-import type { CustodyRecord } from "../vault.ts";
+import type { CustodyRecord } from "../custody-record.ts";
 import { differences } from "./facts.ts";
 import { createHistories, type Histories, type ObjectHistory, unlessDamaged } from "./history.ts";
 import { findStated, stateEvent } from "./stated.ts";
