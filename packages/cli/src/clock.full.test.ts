@@ -74,7 +74,7 @@ describe("a clock that is ahead", { concurrency: 1 }, () => {
     assert.equal((await notarize(home, corrected, "b.txt")).code, 0);
     assert.ok((await checkpointAhead(corrected.url)) <= 1);
     const notaryArgs = ["--server", corrected.url, "--data", corrected.data];
-    const refreshed = await run(["proof", "refresh", "a.txt", "quoting.txt", ...notaryArgs], { home });
+    const refreshed = await run(["proof", "refresh", "a.txt", "quoting.txt", "--no-status", ...notaryArgs], { home });
     assert.equal(refreshed.code, 0, refreshed.stderr);
     const verified = await run(["verify", "a.txt", "quoting.txt", "b.txt", ...notaryArgs], { home });
     assert.equal(verified.code, 0, verified.stdout);

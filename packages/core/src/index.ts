@@ -188,6 +188,7 @@ export {
   type ProofFile,
   type ProofFileParts,
   parseProofFile,
+  withStatusProof,
 } from "./statement/proof-file.ts";
 export {
   encodeReceipt,
@@ -224,8 +225,17 @@ export {
   type TrustedLog,
 } from "./trust.ts";
 export { spellingsOf, tidyText } from "./typed-text.ts";
-export type { Check, CheckName, LaterStatement, Report, TimeBound, Verdict, VouchedBy } from "./verify/report.ts";
-export { type VerifyOptions, verify } from "./verify/verify.ts";
+export type {
+  Check,
+  CheckName,
+  LaterStatement,
+  RecordStatusReport,
+  Report,
+  TimeBound,
+  Verdict,
+  VouchedBy,
+} from "./verify/report.ts";
+export { type RecordStatusOptions, type VerifyOptions, verify, verifyRecordStatus } from "./verify/verify.ts";
 export { encodePemCertificates, parseCertificateFile } from "./x509/certificate-file.ts";
 // Only types: chain.ts is loaded when a proof has certificates.
 export type { Certificate, ChainFault, CheckChainOptions, CheckedChain } from "./x509/chain.ts";

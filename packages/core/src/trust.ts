@@ -66,6 +66,8 @@ export interface Trust extends WitnessRule {
   readonly evidence?: readonly TrustedCode[] | undefined;
   /** What has become weak, and whose renewals make up for it. */
   readonly renewals?: readonly RenewalRule[] | undefined;
+  /** Seconds. With it, `verified` needs a status proof that is no older. */
+  readonly maxStatusAge?: number | undefined;
 }
 
 /** Trust in nothing: the starting point of a verifier without a trust file, which then adds the logs that it has pinned. */
@@ -107,6 +109,7 @@ export function parseTrustFile(text: string): Trust {
     "cameraRoots",
     "evidence",
     "renewals",
+    "maxStatusAge",
   ]);
   const logs = asList(file["logs"], "logs").map(parseLog);
   const witnesses = asTexts(file["witnesses"], "witnesses").map((vkey, at) => parseKey(vkey, `witnesses[${at}]`));
@@ -133,6 +136,7 @@ export function parseTrustFile(text: string): Trust {
     timeStampRoots: parseRoots(file["timeStampRoots"], "timeStampRoots"),
     ...(file["cameraRoots"] !== undefined && { cameraRoots: parseRoots(file["cameraRoots"], "cameraRoots") }),
     ...(file["renewals"] !== undefined && { renewals: asList(file["renewals"], "renewals").map(parseRenewalRule) }),
+    ...(file["maxStatusAge"] !== undefined && { maxStatusAge: asCount(file["maxStatusAge"], "maxStatusAge") }),
     ...(file["evidence"] !== undefined && { evidence: asList(file["evidence"], "evidence").map(parseTrustedCode) }),
   };
 }

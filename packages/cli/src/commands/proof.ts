@@ -19,7 +19,7 @@ import {
   pinnedLog,
   withinRate,
 } from "@attestry/core/client";
-import type { Command } from "commander";
+import { type Command, Option } from "commander";
 import { action, type Context, type ExitCode } from "../command.ts";
 import { asAttestryError } from "../errors.ts";
 import { parseProofAt, proofPath, readProofBytes } from "../files/proof.ts";
@@ -28,27 +28,35 @@ import { writeFileWhole } from "../files/write-file.ts";
 import { examples } from "../help.ts";
 import { hasMore, hasNewerKeys, mergeProofs } from "../notarize/merge-proofs.ts";
 import { openPins } from "../settings/pins.ts";
-import { dataFolder, serverUrl } from "../settings/settings.ts";
+import { dataFolder, serverUrl, wholeNumber } from "../settings/settings.ts";
 import { plain, printError } from "../terminal/output.ts";
+import { type AbsenceOptions, proveAbsence } from "../verify/absence.ts";
+import { addStatus, type WithStatus } from "../verify/add-status.ts";
+import { iso, when } from "../verify/report-text.ts";
 import { asTlogProof, type CheckOptions, checkProof, type ExportOptions, exportProof } from "../verify/tlog-proof.ts";
 
 interface Options {
   readonly server?: string;
   readonly data?: string;
+  readonly maxAge: string;
+  readonly status: boolean;
 }
 
 export function configure(command: Command): void {
   command.description("Updates proof files, and exchanges them with the tools of other transparency logs.");
   const refresh = command
     .command("refresh")
-    .summary("Adds what is new: cosignatures, anchors, time stamps, later statements.")
+    .summary("Adds what is new: cosignatures, anchors, time stamps, later statements, a status proof.")
     .description(
       "Fetches each proof again, checks that it proves the same entry, and replaces the old file. The notary " +
-        "cannot make a proof worse: an invalid one is refused, and evidence that only the old one has is kept.",
+        "cannot make a proof worse: an invalid one is refused, and evidence that only the old one has is kept. A status proof shows " +
+        "offline as of when nothing had superseded or revoked the entry.",
     )
     .argument("<proof...>", "proof files, the files beside them, or folders")
     .option("--server <url>", "the notary (default: $ATTESTRY_SERVER or http://127.0.0.1:8080)")
     .option("--data <dir>", "folder with the pinned keys of known logs (default: $ATTESTRY_DATA or ~/.attestry)")
+    .option("--max-age <seconds>", "the greatest age of the status proof; the notary reuses one that young", "10")
+    .option("--no-status", "fetch no status proof")
     .option("--json", "print one JSON object per proof, each on its own line")
     .addHelpText(
       "after",
@@ -58,6 +66,28 @@ export function configure(command: Command): void {
       ),
     );
   action<Options>(refresh, (context, options, paths) => refreshAll(context, options, paths as readonly string[]));
+
+  const absence = command
+    .command("absence")
+    .description("Proves that a register has no record of that number, or checks such a proof without a network.")
+    .argument("<register>", "the register's name")
+    .argument("<record>", "the number, exactly as the register would write it")
+    .option("--out <file>", "save the proof")
+    .addOption(new Option("--proof <file>", "check this saved proof, and ask no notary").conflicts(["out", "server"]))
+    .option("--trust <file>", "trust file (default: the pinned keys of known logs)")
+    .option("--server <url>", "the notary (default: $ATTESTRY_SERVER or http://127.0.0.1:8080)")
+    .option("--data <dir>", "folder with the pinned keys of known logs (default: $ATTESTRY_DATA or ~/.attestry)")
+    .option("--json", "print the result as JSON")
+    .addHelpText(
+      "after",
+      `${examples(
+        ["attestry proof absence land 9999 --out none.status", "asks the notary, and saves its proof"],
+        ["attestry proof absence land 9999 --proof none.status --trust court.json", "without a network"],
+      )}\nExit codes: 0 there is no such record · 1 there is one, or the proof is not valid · 3 cannot tell\n`,
+    );
+  action<AbsenceOptions>(absence, ({ output }, options, register, record) =>
+    proveAbsence({ register: register as string, record: record as string }, options, output),
+  );
 
   const convert = command
     .command("export")
@@ -98,6 +128,7 @@ async function proofsAt(path: string, onProblem: (path: string, error: AttestryE
 
 async function refreshAll({ output }: Context, options: Options, paths: readonly string[]): Promise<ExitCode> {
   const notary = createNotaryClient({ url: serverUrl(options.server) });
+  const maxAge = options.status ? wholeNumber(options.maxAge, "--max-age", 10, 31_536_000) : undefined;
   const exits: ExitCode[] = [0];
   const fail = (path: string, error: AttestryError): void => {
     exits.push(error.facts.exit);
@@ -106,10 +137,15 @@ async function refreshAll({ output }: Context, options: Options, paths: readonly
   };
   for (const path of (await Promise.all(paths.map((given) => proofsAt(given, fail)))).flat()) {
     try {
-      const { changed, anchors, timeStamps } = await refreshOne(path, notary, options);
-      output.value({ proof: path, changed, anchors, timeStamps });
+      const { changed, anchors, timeStamps, asOf, why } = await refreshOne(path, notary, options, maxAge);
+      const currentAsOf = asOf === undefined ? undefined : iso(asOf);
+      output.value({ proof: path, changed, anchors, timeStamps, currentAsOf, noStatus: why });
+      const status = asOf === undefined ? "" : `, current as of ${when(asOf)}`;
       const holds = `${plural(anchors, "ledger anchor")}, ${plural(timeStamps, "time stamp")}`;
-      output.line(plain(`${changed ? "✓" : "="} ${path}: ${changed ? "refreshed" : "nothing new"} (${holds})`));
+      output.line(
+        plain(`${changed ? "✓" : "="} ${path}: ${changed ? "refreshed" : "nothing new"} (${holds})${status}`),
+      );
+      if (why !== undefined) output.line(plain(`  No new status proof. ${why}`));
     } catch (thrown) {
       fail(path, asAttestryError(thrown));
     }
@@ -121,13 +157,19 @@ function plural(number: number, what: string): string {
   return `${number} ${what}${number === 1 ? "" : "s"}`;
 }
 
-interface Refreshed {
+interface Refreshed extends Omit<WithStatus, "proof"> {
   readonly changed: boolean;
   readonly anchors: number;
   readonly timeStamps: number;
 }
 
-async function refreshOne(path: string, notary: NotaryClient, options: Options): Promise<Refreshed> {
+/** @param maxAge of the status proof; undefined for none */
+async function refreshOne(
+  path: string,
+  notary: NotaryClient,
+  options: Options,
+  maxAge: number | undefined,
+): Promise<Refreshed> {
   const bytes = readProofBytes(path);
   const before = parseProofAt(path, bytes);
   const report = await verify({ proof: bytes, trust: trustIn([before], options).trust });
@@ -148,13 +190,16 @@ async function refreshOne(path: string, notary: NotaryClient, options: Options):
   // and so does one of an earlier log: nobody else may have those.
   const isOutdated = hasNewerKeys(fresh, before) || before.receipts.some(({ claims }) => !isOfLog(fresh, claims.iss));
   const held = (await faultOf(bytes)) === undefined || (report.verdict !== "invalid" && isOutdated);
-  const changed = !held || hasMore(fresh, before);
-  const after = !changed ? bytes : held ? mergeProofs(before, fresh) : fetched;
+  const merged = !held ? fetched : hasMore(fresh, before) ? mergeProofs(before, fresh) : bytes;
+  const { trust } = trustIn([before, fresh], options);
+  const { proof: after, ...status } =
+    maxAge === undefined ? { proof: merged } : await addStatus(merged, fresh, { notary, trust, maxAge });
+  const changed = after !== bytes;
   if (changed) writeFileWhole(path, path.endsWith(".tlog-proof") ? asTlogProof(after) : after, { durable: true });
   const { receipts } = parseProofFile(after);
   const sum = (list: "anchors" | "timeStamps"): number =>
     receipts.reduce((total, { evidence }) => total + (evidence[list]?.length ?? 0), 0);
-  return { changed, anchors: sum("anchors"), timeStamps: sum("timeStamps") };
+  return { ...status, changed, anchors: sum("anchors"), timeStamps: sum("timeStamps") };
 }
 
 function isOfLog({ receipts }: ProofFile, origin: string | undefined): boolean {

@@ -27,7 +27,7 @@ export function mergeProofs(old: ProofFile, fresh: ProofFile): Uint8Array {
   const later = old.later.filter((proof) => !said.has(entryOf(proof)));
   return encodeProofFile({
     statement: fresh.statement,
-    evidence: { ...old.evidence, ...fresh.evidence, renewals: mergeRenewals(old, fresh) },
+    evidence: { ...old.evidence, ...fresh.evidence, renewals: mergeRenewals(old, fresh), laterUnknown: undefined },
     receipts: [...fresh.receipts, ...kept].slice(0, room).map((receipt) => withTreeEvidence(receipt, {})),
     later: [...fresh.later, ...later].slice(0, room),
     recording: old.recording, // the notary has only the statement

@@ -44,7 +44,7 @@ test("the notary and the holder of files both renew, and proofs keep both renewa
   await attestry(0, "renew", "log", "--key", "renewal.pem", "--vault", ...secret, ...at);
   await verify(0, "by-key.json", ...at);
   for (const changed of [true, false])
-    assert.equal((await attestry(0, "proof", "refresh", "deeds/a.txt", ...at)).changed, changed);
+    assert.equal((await attestry(0, "proof", "refresh", "deeds/a.txt", "--no-status", ...at)).changed, changed);
   for (const file of ["by-key.json", "by-tsa.json"]) await verify(0, file, "--offline");
   const { renewals } = await attestry(0, "inspect", "deeds/a.txt");
   assert.deepEqual([renewals[0].keys, renewals[1].hash], [[key], "SHA-512"]);

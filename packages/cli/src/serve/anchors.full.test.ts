@@ -40,7 +40,7 @@ describe("anchors on the command line", { concurrency: 2 }, () => {
     const [list, status, refreshed] = await Promise.all([
       run(["anchors", ...at], { home }),
       run(["status", ...at], { home }),
-      run(["proof", "refresh", "a.txt", ...at], { home }),
+      run(["proof", "refresh", "a.txt", "--no-status", ...at], { home }),
     ]);
     assert.match(list.stdout, /^final {5}the first 1 entry: local, block \d+, 20\d\d-/);
     assert.match(status.stdout, /^entries {3}1, the last at /m);
@@ -121,7 +121,7 @@ describe("anchors on the command line", { concurrency: 2 }, () => {
     const find = "or get its proof again: attestry find b.txt --save b.txt.proof";
     assert.equal(noProof.stderr, `attestry: ${what}, ${find}\n`);
     const refresh = async (url: string): Promise<string> =>
-      (await run(["proof", "refresh", "a.txt", "--server", url], { home })).stdout;
+      (await run(["proof", "refresh", "a.txt", "--no-status", "--server", url], { home })).stdout;
     assert.match(await refresh(anchored.url), /refreshed \(1 ledger anchor/);
     const before = readFileSync(join(home, "a.txt.proof"));
     await anchored.stop();

@@ -72,7 +72,8 @@ async function dossier(t: TestContext): Promise<{ home: string; proof: Buffer; b
   );
   await ask(node.url, "anvil_mine", "0x64"); // the chain finalises, and forgets the state of the anchor's own block
   await Promise.all([covered(notary.url, 2, 0), covered(notary.url, 2, 1)]);
-  const refresh = (file: string): Promise<Ran> => run(["proof", "refresh", file, "--server", notary.url], { home });
+  const refresh = (file: string): Promise<Ran> =>
+    run(["proof", "refresh", file, "--no-status", "--server", notary.url], { home });
   const refreshed = await refresh("deed.pdf");
   const done = /^✓ deed\.pdf\.proof: refreshed \(1 ledger anchor, 1 time stamp\)\n$/;
   assert.match(refreshed.stdout, done, refreshed.stderr);

@@ -43,12 +43,13 @@ function wordsFor({ verdict, ownEntry, ownProof, unanswered }: FileReport): stri
 
 /** The verdict, its sentence and its basis, in one line. */
 export function verdictLine(file: string, report: FileReport, output: Output): string {
-  const { verdict, vouchedBy, unanswered } = report;
+  const { verdict, vouchedBy, unanswered, currentAsOf } = report;
   const isOpen = verdict === "incomplete" || (verdict === "verified" && (unanswered || vouchedBy?.signer === "nobody"));
   const colour = isOpen ? "yellow" : verdict === "verified" ? "green" : "red";
   const symbol = verdict === "verified" ? "✓" : verdict === "incomplete" ? "?" : "✗";
   const grade = verdict === "verified" && vouchedBy !== undefined ? ` ${gradeText(vouchedBy)}` : "";
-  return `${output.style([colour, "bold"], `${symbol} ${plain(file)}: ${wordsFor(report)}`)}. ${plain(report.summary)}${grade}`;
+  const asOf = verdict === "verified" && currentAsOf !== undefined ? `, current as of ${when(currentAsOf)}` : "";
+  return `${output.style([colour, "bold"], `${symbol} ${plain(file)}: ${wordsFor(report)}`)}${asOf}. ${plain(report.summary)}${grade}`;
 }
 
 /** Who, when, where, and every check with its basis. */
@@ -115,6 +116,7 @@ export function reportJson(file: string, report: FileReport): object {
     summary,
     unanswered: report.unanswered,
     vouchedBy,
+    currentAsOf: report.currentAsOf === undefined ? undefined : iso(report.currentAsOf),
     ended,
     ownEntry,
     ownProof,

@@ -44,10 +44,11 @@ export function createSummary(hasTrustFile: boolean): Summary {
   };
 }
 
-function* caveatsOf({ vouchedBy, checks }: FileReport, hasTrustFile: boolean): Generator<string> {
+function* caveatsOf({ vouchedBy, checks, currentAsOf }: FileReport, hasTrustFile: boolean): Generator<string> {
   if (vouchedBy?.signer === "nobody")
     yield "the log's keys came from the proofs themselves, and anybody can make both. Use the agency's trust file (--trust).";
   else if (!hasTrustFile) yield "the log's keys are those pinned at first contact; no trust file confirms them.";
-  if (checks.some(({ name, status }) => name === "later" && status === "unknown"))
-    yield "no notary said whether they were superseded or revoked since.";
+  if (!checks.some(({ name, status }) => name === "later" && status === "unknown")) return;
+  const since = currentAsOf === undefined ? "since" : "since their status proofs";
+  yield `no notary said whether they were superseded or revoked ${since}.`;
 }

@@ -111,7 +111,9 @@ async function reportOn(
     const treeSize = reached !== undefined && "status" in reached ? reached.status.treeSize : 0;
     return { ...withoutProof(answer, who, treeSize, sought), warnings };
   }
-  const checks = report.checks.map((check) => (check.name === "later" ? explainLater(check, answer.why) : check));
+  const checks = report.checks.map((check) =>
+    check.name === "later" || check.name === "status" ? explainLater(check, answer.why) : check,
+  );
   const verdict: FileVerdict = answer.outcome === "issuer_revoked" ? "issuer_revoked" : report.verdict;
   const { segments } = question;
   const summary = withSegments(summaryOf(answer, report, who), verdict, segments, report);
@@ -175,6 +177,10 @@ function withoutProof(
       return open(`${missing}, and no notary was asked (--offline).`);
     case "other_keys":
       return open(`${missing}, and ${who} shows other keys than the trusted ones. ${saysNothing}`);
+    case "behind":
+      return open(
+        `${missing}, and ${who} has no such entry, but its copy of the log may be old. ${why} ${saysNothing}`,
+      );
     case "too_many": {
       const many = `${who} has more than ${maxLookedUp} entries of this content, too many to search for the first`;
       return open(`${many}. Verify it with a proof file.`, who);

@@ -733,6 +733,8 @@ export interface StatusAnswer {
   readonly rootHash: string;
   /** ISO 8601, e.g. 2026-11-22T10:00:00Z */
   readonly checkpointTime: string;
+  /** Why this copy may lack entries of its log */
+  readonly behind?: string;
   readonly witnesses: readonly WitnessSummary[];
   /** Statements that wait to be registered */
   readonly queue: {

@@ -1,7 +1,7 @@
 /** Asks a notary for later statements about an entry, once its proof is verified. */
 
 import { equalBytes } from "../bytes.ts";
-import { type AttestryError, isAttestryError } from "../errors.ts";
+import { AttestryError, isAttestryError } from "../errors.ts";
 import { followKeys, namesKeys } from "../log-keys/follow.ts";
 import type { KeyHistory } from "../log-keys/history.ts";
 import { isInUse } from "../log-keys/pins.ts";
@@ -42,11 +42,36 @@ export async function askLater(notary: NotaryClient, status: NotaryStatus, verif
     if (current === undefined && isSuccessor) return { kind: "absent" };
     if (current === undefined)
       return { kind: "absent", ...(isInLog(report) && report.entry && { proven: report.entry.index }) };
-    const { later } = parseProofFile(current);
-    const { statements, gap } = await askRevokers(notary, proof, trust.revokers);
+    const { later, evidence } = parseProofFile(current);
+    const { statements, gap: unanswered } = await askRevokers(notary, proof, trust.revokers);
+    const { laterUnknown } = evidence;
+    const gap = laterUnknown === undefined ? unanswered : new AttestryError("UNAVAILABLE_LOG", laterUnknown);
     return { kind: "told", proof: current, later: [...later, ...statements], ...(gap && { gap }) };
   } catch (error) {
     if (isAttestryError(error)) return { kind: "failed", error };
+    throw error;
+  }
+}
+
+/**
+ * Sends the notary the checkpoints in a proof that are newer than its own. If it lacks one, it knows from then on that
+ * it is behind.
+ */
+export async function showNewer(notary: NotaryClient, status: NotaryStatus, proof: ProofFile): Promise<void> {
+  const receipts = [...proof.receipts, ...(await statusReceipts(proof))];
+  const [newest] = receipts
+    .filter(({ claims, size }) => claims.iss === status.origin && size > status.treeSize)
+    .toSorted((a, b) => b.size - a.size);
+  if (newest?.evidence.checkpoint !== undefined) await showCheckpoint(notary, newest.evidence.checkpoint);
+}
+
+async function statusReceipts({ evidence }: ProofFile): Promise<ProofFile["receipts"]> {
+  if (evidence.status === undefined) return [];
+  const { parseStatusProof } = await import("../map/status-proof.ts");
+  try {
+    return parseProofFile(parseStatusProof(evidence.status).root).receipts;
+  } catch (error) {
+    if (isAttestryError(error)) return []; // `verify` says what is wrong with it
     throw error;
   }
 }

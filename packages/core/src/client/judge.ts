@@ -51,6 +51,8 @@ export interface JudgeContext {
   readonly ledgers?: readonly LedgerNode[] | undefined;
   /** Whether a proof may name the keys of a log that nothing else is known of. Its verdict says that nobody vouches for them. */
   readonly takesKeysOfProofs?: boolean | undefined;
+  /** Fetches a status proof, for `currentAsOf`, even if the trust file does not ask for one. */
+  readonly wantsStatus?: boolean | undefined;
 }
 
 /**
@@ -64,10 +66,10 @@ export interface JudgeContext {
 export type Outcome = Verdict | "registered" | "other_file" | "issuer_revoked" | "unreachable";
 
 /**
- * Why there is no verdict without a proof file: no notary was asked, or the notary shows untrusted keys, has too many
- * entries of the content to check, or returns a damaged proof.
+ * Why there is no verdict without a proof file: no notary was asked, or the notary shows untrusted keys, may lack the
+ * entry, has too many entries of the content to check, or returns a damaged proof.
  */
-export type Obstacle = "not_asked" | "other_keys" | "too_many" | "damaged_copy";
+export type Obstacle = "not_asked" | "other_keys" | "behind" | "too_many" | "damaged_copy";
 
 export interface Answer {
   readonly outcome: Outcome;
@@ -112,9 +114,12 @@ async function judgeRecord(question: Question, context: JudgeContext, notary: Ch
   if ("error" in reached) return unreachable(reached.error.message);
   const judgeFound = (proof: Uint8Array): Promise<Answer> => judgeProof(proof, "notary", question, context, notary);
   // "Not found" counts only from a notary whose keys are trusted.
-  const absent: Answer = isTrusted
-    ? { outcome: "not_found", contact: "reached", ...nothingBeside }
-    : obstructed("other_keys", "other_keys");
+  const { behind } = reached.status;
+  const absent: Answer = !isTrusted
+    ? obstructed("other_keys", "other_keys")
+    : behind !== undefined
+      ? obstructed("behind", "behind", String(behind))
+      : { outcome: "not_found", contact: "reached", ...nothingBeside };
   try {
     if (typeof record === "number") return await judgeFound(await reached.notary.proofFile(record));
     const sought = record ?? digest;
@@ -165,6 +170,7 @@ async function judgeProof(
   const { contact, why, ended, lost, ...news } = await askRecordStatus(
     proof && { proof, report: alone, trust },
     notary,
+    context.wantsStatus,
   );
   const about = { ...given, ...news.later, source: await askSource(proof, alone, trust, notary) };
   let report =

@@ -10,7 +10,7 @@ export {
   showsTrustedKeys,
   type Verified,
 } from "./ask-later.ts";
-export { type Reached, type ReachedNotary, reachNotary, type Warning } from "./check-notary.ts";
+export { checkNotary, type Reached, type ReachedNotary, reachNotary, type Warning } from "./check-notary.ts";
 export { findInherited } from "./find-inherited.ts";
 export { type Answer, type JudgeContext, judge, type Obstacle, type Outcome, type Question } from "./judge.ts";
 export {

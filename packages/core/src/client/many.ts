@@ -38,6 +38,7 @@ export async function reachNotaryForMany(options: NotaryClientOptions): Promise<
     notary: {
       ...notary,
       proofFile: (index) => inTurn(() => notary.proofFile(index)),
+      statusProof: (index, maxAge) => inTurn(() => notary.statusProof(index, maxAge)),
       find: (query) => inTurn(() => notary.find(query)),
     },
     async isUnchanged({ index, leafHash }) {

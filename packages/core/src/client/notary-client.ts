@@ -8,6 +8,7 @@ import { encodeCbor } from "../cose/cbor.ts";
 import { encodeCoseKey, keyThumbprint, parseKeySet, thumbprintUri } from "../cose/key.ts";
 import type { PublicKey } from "../crypto/index.ts";
 import { AttestryError, isAttestryError } from "../errors.ts";
+import type { RecordName } from "../map/status-proof.ts";
 import { maxNoteLength } from "../statement/evidence.ts";
 import { maxProofFileLength } from "../statement/proof-file.ts";
 import type { QuotedCheckpoint } from "../statement/statement.ts";
@@ -78,6 +79,15 @@ export interface NotaryClient {
   entry(index: number): Promise<EntrySummary>;
   /** The entry's current proof file, with everything added since it was registered. */
   proofFile(index: number): Promise<Uint8Array>;
+  /**
+   * Proves as of when nothing had superseded or revoked the entry, or who had; for `verify`. The notary may register an
+   * entry for it.
+   * @param maxAge seconds; the default and the least is 10
+   * @throws UNAVAILABLE_LOG from a notary that is behind; NOT_FOUND, also from an older version
+   */
+  statusProof(index: number, maxAge?: number): Promise<Uint8Array>;
+  /** The same for the steps of a record, of which there may be none; for `verifyRecordStatus`. */
+  recordStatusProof(name: RecordName, maxAge?: number): Promise<Uint8Array>;
   /** Anchors and time stamps, the newest first. */
   anchors(limit?: number): Promise<readonly AnchorSummary[]>;
   /** The notary's figures over time. */
@@ -140,10 +150,17 @@ export function createNotaryClient(options: NotaryClientOptions): NotaryClient {
     find: (query) => findEntries(send, query),
     entry: (index) => getJson<EntrySummary>(send, `/v1/entries/${index}`, ["index", "leafHash", "hash"]),
     proofFile: (index) => send({ path: `/v1/entries/${index}/proof`, limit: maxProofFileLength }),
+    statusProof: (index, maxAge = 10) =>
+      send({ path: `/v1/entries/${index}/status?maxAge=${maxAge}`, limit: maxProofFileLength }),
+    recordStatusProof: ({ register, record }, maxAge = 10) =>
+      send({
+        path: `/v1/record-status?${new URLSearchParams({ register, record, maxAge: String(maxAge) })}`,
+        limit: maxProofFileLength,
+      }),
     anchors: async (limit = 100) =>
       (await getJson<{ anchors: AnchorSummary[] }>(send, `/v1/anchors?limit=${limit}`, ["anchors"])).anchors,
     history: (span) => getJson<StatusHistory>(send, `/v1/history?span=${span}`, ["sizes", "latency", "anchors"]),
-    listIssuers: async () => (await getJson<{ issuers: EnrolledIssuer[] }>(send, "/v1/issuers", ["issuers"])).issuers,
+    listIssuers: () => fetchIssuers(send),
     addIssuer: (issuer) =>
       postJson<EnrolledIssuer>(
         send,
@@ -177,6 +194,16 @@ async function findEntries(send: Send, query: EntryQuery): Promise<EntryPage> {
     cursor = page.next;
   }
   throw new AttestryError("UNAVAILABLE_SERVER", "The notary did not finish the search.");
+}
+
+/** A notary that is behind lists them only for clients that know what it means. */
+async function fetchIssuers(send: Send): Promise<readonly EnrolledIssuer[]> {
+  const get = async (path: string): Promise<readonly EnrolledIssuer[]> =>
+    (await getJson<{ issuers: EnrolledIssuer[] }>(send, path, ["issuers"])).issuers;
+  return get("/v1/issuers").catch((error: unknown) => {
+    if (isAttestryError(error) && error.code === "UNAVAILABLE_LOG") return get("/v1/issuers?behind=accepted");
+    throw error;
+  });
 }
 
 async function fetchLogKeys(send: Send): Promise<ShownKeys> {

@@ -6,14 +6,17 @@ import { encodeBase64Url } from "../bytes.ts";
 import { sha256 } from "../crypto/index.ts";
 import { type AttestryError, isAttestryError } from "../errors.ts";
 import { type ProofFile, parseProofFile } from "../statement/proof-file.ts";
-import type { VerifyOptions } from "../verify/verify.ts";
+import type { Since, VerifyOptions } from "../verify/verify.ts";
 import type { EnrolledIssuer } from "./api-types.ts";
-import { askLater, showsTrustedKeys, type Verified } from "./ask-later.ts";
+import { askLater, showNewer, showsTrustedKeys, type Verified } from "./ask-later.ts";
 import type { CheckedNotary, ReachedNotary } from "./check-notary.ts";
 import { findInherited } from "./find-inherited.ts";
 
-/** The state of the contact. `another_log`: the proof is of a log that the notary does not serve. */
-export type NotaryContact = "reached" | "unreachable" | "another_log" | "other_keys" | "not_asked";
+/**
+ * The state of the contact. `another_log`: the proof is of a log that the notary does not serve. `behind`: it may lack
+ * entries that concern the answer.
+ */
+export type NotaryContact = "reached" | "unreachable" | "behind" | "another_log" | "other_keys" | "not_asked";
 
 /** Since when (ISO 8601) and why the notary accepts an issuer no longer; the reason is the administrator's. */
 export interface Withdrawal {
@@ -28,7 +31,7 @@ export interface RecordStatus {
   /** The notary's current proof of the entry. */
   readonly proof?: Uint8Array | undefined;
   /** For `verify`. */
-  readonly later?: Pick<VerifyOptions, "later" | "laterElsewhere" | "askedForLater"> | undefined;
+  readonly later?: Pick<VerifyOptions, Since> | undefined;
   /** Another log's proof of the same statement. */
   readonly inherited?: Uint8Array | undefined;
   /** Index of the proven entry, when the notary has none or another there. */
@@ -36,10 +39,14 @@ export interface RecordStatus {
   readonly ended?: Withdrawal | undefined;
 }
 
-/** Asks the notary of the proof's log. Never throws for its answers. */
+/**
+ * Asks the notary of the proof's log. Never throws for its answers.
+ * @param wantsStatus fetches a status proof even if the trust does not ask for one
+ */
 export async function askRecordStatus(
   verified: Verified | undefined,
   { reached, isTrusted }: CheckedNotary,
+  wantsStatus = false,
 ): Promise<RecordStatus> {
   if (reached === undefined) return { contact: "not_asked" };
   if ("error" in reached) return { contact: "unreachable", why: reached.error.message };
@@ -52,6 +59,7 @@ export async function askRecordStatus(
   if (verified === undefined) return { contact: "another_log" };
   if (verified.proof.receipts.length === 0) return { contact: "not_asked", why: "The proof names no log to ask." };
   const { notary, status } = reached;
+  await showNewer(notary, status, verified.proof);
   const [news, enrolment] = await Promise.all([
     isUnchanged(verified, reached).then(async (is) => (is ? nothingNew : askLater(notary, status, verified))),
     askEnrolment(verified.proof, reached),
@@ -61,9 +69,13 @@ export async function askRecordStatus(
     case "told": {
       const { proof, later } = news;
       const gap = news.gap ?? enrolment.gap;
-      if (gap !== undefined) return { contact: "unreachable", why: gap.message, proof, later: { later }, ended };
+      const contact = gap?.code === "UNAVAILABLE_LOG" ? "behind" : "unreachable";
+      if (gap !== undefined) return { contact, why: gap.message, proof, later: { later }, ended };
       const askedForLater = `the notary at ${reached.url}, at tree size ${status.treeSize}`;
-      return { contact: "reached", proof, later: { later, askedForLater }, ended };
+      const { maxStatusAge } = verified.trust;
+      const isWanted = proof !== undefined && (wantsStatus || maxStatusAge !== undefined);
+      const { why, ...proved } = isWanted ? await askStatus(reached, proof, maxStatusAge) : {};
+      return { contact: "reached", why, proof, later: { later, askedForLater, ...proved }, ended };
     }
     case "absent":
       return { contact: "reached", why: `${who} does not have this entry.`, lost: news.proven, ended };
@@ -77,6 +89,22 @@ export async function askRecordStatus(
       return otherKeys;
     default:
       return { contact: "unreachable", why: news.error.message, ended };
+  }
+}
+
+/** @param current the notary's proof of the entry */
+async function askStatus(
+  { notary }: ReachedNotary,
+  current: Uint8Array,
+  maxStatusAge = 0,
+): Promise<{ readonly status?: Uint8Array; readonly why?: string }> {
+  try {
+    // Half the age leaves room for the way here, and for clocks that differ.
+    const maxAge = Math.max(10, Math.floor(maxStatusAge / 2));
+    return { status: await notary.statusProof(parseProofFile(current).receipts[0]?.index ?? 0, maxAge) };
+  } catch (error) {
+    if (isAttestryError(error)) return { why: `The notary gave no status proof: ${error.message}` };
+    throw error;
   }
 }
 

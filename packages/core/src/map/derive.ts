@@ -57,7 +57,7 @@ function isWildcard(subject: string): boolean {
   return subject.endsWith(":*");
 }
 
-function parseIfStatement(entry: Uint8Array): Statement | undefined {
+export function parseIfStatement(entry: Uint8Array): Statement | undefined {
   try {
     return parseStatement(entry);
   } catch (error) {
@@ -66,7 +66,7 @@ function parseIfStatement(entry: Uint8Array): Statement | undefined {
   }
 }
 
-function contains(bytes: Uint8Array, part: Uint8Array): boolean {
+export function contains(bytes: Uint8Array, part: Uint8Array): boolean {
   const first = part[0] as number;
   for (let at = bytes.indexOf(first); at >= 0; at = bytes.indexOf(first, at + 1)) {
     let same = 1;

@@ -1,5 +1,6 @@
 /** `@attestry/core/map`: the map of current state, which follows from a log's entries (docs/format/map.md). */
 export type { StatedFact } from "../statement/facts.ts";
+export type { Loss } from "../statement/map-root.ts";
 export { bucketCount } from "./bucket.ts";
 export { addEntry } from "./derive.ts";
 export {
@@ -15,5 +16,15 @@ export {
   parseIssuerList,
   parseLoggedFact,
 } from "./keys.ts";
+export { addAndCompare, type ComparedRoot } from "./rebuild.ts";
+export { mapRootKind, precedesLoss, readStatedRoot, type StatedRoot } from "./root-statement.ts";
 export { type BucketStore, createStateMap, type MapReader, type MapSnapshot, type StateMap } from "./state-map.ts";
-export { checkMapPath, encodeMapPath, type MapPath, parseMapPath } from "./tree.ts";
+export {
+  encodeStatusProof,
+  keysOfEntry,
+  keysOfRecord,
+  parseStatusProof,
+  type RecordName,
+  type StatusProof,
+} from "./status-proof.ts";
+export { checkMapPath, emptyMapRoot, encodeMapPath, type MapPath, parseMapPath } from "./tree.ts";

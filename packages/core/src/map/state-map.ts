@@ -35,6 +35,7 @@ export interface StateMap extends MapReader {
   set(key: Uint8Array, value: Uint8Array): void;
   /** Hashes up to that many changed buckets ahead of `snapshot`, for callers that must not block. True when none is left. */
   hashAhead(limit: number): boolean;
+  root(): Uint8Array;
   snapshot(): MapSnapshot;
 }
 
@@ -52,6 +53,21 @@ export function createStateMap(store: BucketStore = createMemoryBuckets()): Stat
     return hash;
   }
 
+  let top: Top | undefined; // made when a root is first wanted
+  const changed = new Set<number>();
+
+  function currentTop(): Top {
+    const buckets =
+      top === undefined
+        ? Array.from({ length: bucketCount }, (_, bucket) => bucket).filter((bucket) => store.has(bucket))
+        : [...changed];
+    const hashes = buckets.map(hashOf); // first, since it may throw
+    top ??= { hashes: new Uint8Array(2 * bucketCount * keyLength), isUsed: new Uint8Array(2 * bucketCount) };
+    updateTop(top, buckets, hashes);
+    changed.clear();
+    return top;
+  }
+
   return {
     get: (key) => findValue(store.read(bucketOf(key)), key),
     set(key, value) {
@@ -63,6 +79,7 @@ export function createStateMap(store: BucketStore = createMemoryBuckets()): Stat
         changes.push({ key: key.slice(), value: findValue(bucket, key)?.slice() });
       }
       store.write(number, withValue(bucket, key, value));
+      changed.add(number);
     },
     hashAhead(limit) {
       for (let bucket = 0, left = limit; bucket < bucketCount; bucket++) {
@@ -72,8 +89,10 @@ export function createStateMap(store: BucketStore = createMemoryBuckets()): Stat
       }
       return true;
     },
+    root: () => rootOf(currentTop()),
     snapshot() {
-      const top = hashTop((bucket) => (store.has(bucket) ? hashOf(bucket) : undefined));
+      const { hashes, isUsed } = currentTop();
+      const taken = { hashes: hashes.slice(), isUsed: isUsed.slice() };
       const undo: Undo = new Map();
       undos.add(undo);
       const read = (bucket: number): Uint8Array =>
@@ -82,43 +101,53 @@ export function createStateMap(store: BucketStore = createMemoryBuckets()): Stat
           store.read(bucket),
         );
       return {
-        root: top(1)?.slice() ?? emptyMapRoot,
+        root: rootOf(taken),
         get: (key) => findValue(read(bucketOf(key)), key),
-        prove: (key) => prove(top, read, key),
+        prove: (key) => prove(taken, read, key),
         release: () => void undos.delete(undo),
       };
     },
   };
 }
 
-/** The hashes above the buckets, in heap order: 1 is the root, 2 and 3 are its children. Undefined without leaves. */
-type Top = (node: number) => Uint8Array | undefined;
+/** The hashes of the buckets and above them, in heap order: 1 is the root, 2 and 3 are its children. */
+interface Top {
+  readonly hashes: Uint8Array;
+  readonly isUsed: Uint8Array;
+}
 
-function hashTop(hashOf: (bucket: number) => Uint8Array | undefined): Top {
-  const hashes = new Uint8Array(2 * bucketCount * keyLength);
-  const isUsed = new Uint8Array(2 * bucketCount);
-  const top: Top = (node) => (isUsed[node] ? hashes.subarray(node * keyLength, (node + 1) * keyLength) : undefined);
-  const join = (node: number): Uint8Array | undefined => {
-    const [left, right] = [top(2 * node), top(2 * node + 1)];
-    return left && right ? hashMapNode(31 - Math.clz32(node), left, right) : (left ?? right);
+/** Undefined without leaves. */
+function nodeOf({ hashes, isUsed }: Top, node: number): Uint8Array | undefined {
+  return isUsed[node] ? hashes.subarray(node * keyLength, (node + 1) * keyLength) : undefined;
+}
+
+function rootOf(top: Top): Uint8Array {
+  return nodeOf(top, 1)?.slice() ?? emptyMapRoot;
+}
+
+/** Sets these buckets' hashes, and computes the nodes above them again. */
+function updateTop(top: Top, buckets: readonly number[], hashes: readonly Uint8Array[]): void {
+  const put = (node: number, hash: Uint8Array): number => {
+    top.hashes.set(hash, node * keyLength);
+    top.isUsed[node] = 1;
+    return node >> 1;
   };
-  for (let node = 2 * bucketCount - 1; node > 0; node--) {
-    const hash = node >= bucketCount ? hashOf(node - bucketCount) : join(node);
-    if (hash === undefined) continue;
-    hashes.set(hash, node * keyLength);
-    isUsed[node] = 1;
-  }
-  return top;
+  let parents = buckets.map((bucket, at) => put(bucketCount + bucket, hashes[at] as Uint8Array));
+  for (let position = bucketBits - 1; position >= 0; position--)
+    parents = [...new Set(parents)].map((node) => {
+      const [left, right] = [nodeOf(top, 2 * node), nodeOf(top, 2 * node + 1)];
+      return put(node, left && right ? hashMapNode(position, left, right) : ((left ?? right) as Uint8Array));
+    });
 }
 
 function prove(top: Top, read: (bucket: number) => Uint8Array, key: Uint8Array): MapPath {
-  if (top(1) === undefined) return { leaf: undefined, branches: [] };
+  if (nodeOf(top, 1) === undefined) return { leaf: undefined, branches: [] };
   const above: Branch[] = [];
   let node = 1;
   for (let position = 0; position < bucketBits; position++) {
     const wanted = 2 * node + bitAt(key, position);
-    node = top(wanted) === undefined ? wanted ^ 1 : wanted;
-    const sibling = top(node ^ 1);
+    node = nodeOf(top, wanted) === undefined ? wanted ^ 1 : wanted;
+    const sibling = nodeOf(top, node ^ 1);
     if (sibling !== undefined) above.unshift({ position, sibling });
   }
   const { leaf, branches } = pathInBucket(read(node - bucketCount), key);

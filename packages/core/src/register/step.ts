@@ -92,8 +92,7 @@ export interface LedgerCommitment extends LedgerAddress {
   readonly change: Hash;
 }
 
-/** The content type of the log's statements about registered steps. */
-export const stepContentType = "application/vnd.attestry.register-step+cbor";
+export { recordSubject, stepContentType } from "./subject.ts";
 
 export const maxStepLength: number = 256 * 1024;
 
@@ -203,9 +202,4 @@ export function stepHash(value: Step): Hash {
 /** What a court's order names when it says what is to be done: SHA-256 of the change alone. @throws MALFORMED_STEP */
 export function changeHash(value: readonly Change[]): Hash {
   return encodeHex(sha256(encodeCbor(list(change).write(value) as CborValue)));
-}
-
-/** The log's subject for all that happens to a record. */
-export function recordSubject(register: string, record: string): string {
-  return `register:${register}/${record}`;
 }

@@ -1,6 +1,13 @@
 /** Which subject the public log has for a record's steps and erasures. */
-import { recordSubject } from "./step.ts";
 import { isPublicRegister, type Visibility } from "./visibility.ts";
+
+/** The content type of the log's statements about registered steps. */
+export const stepContentType = "application/vnd.attestry.register-step+cbor";
+
+/** The log's subject for all that happens to a record. */
+export function recordSubject(register: string, record: string): string {
+  return `register:${register}/${record}`;
+}
 
 /** The one subject of all registers that are not public. No register has that name. */
 export const closedSubject = "register:*";

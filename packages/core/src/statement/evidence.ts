@@ -2,7 +2,7 @@
  * What comes with a signed statement in its unprotected header, and shows whose key signed it. The log does not keep it:
  * proof files do.
  */
-import { asArray, asBytes, type CborMap } from "../cose/cbor.ts";
+import { asArray, asBytes, asText, type CborMap } from "../cose/cbor.ts";
 import type { PublicKey } from "../crypto/index.ts";
 import { AttestryError } from "../errors.ts";
 import { encodeKccs, parseKccs } from "./kccs.ts";
@@ -22,6 +22,10 @@ export interface Evidence {
   readonly hardware?: Uint8Array;
   /** Each has the proof as it was, under newer algorithms (docs/format/renewal.md). */
   readonly renewals?: readonly Uint8Array[];
+  /** Proves as of when nothing came later (docs/format/map.md). */
+  readonly status?: Uint8Array | undefined;
+  /** In a notary's answer: why it may not know all later statements, as a sentence. It means nothing in a saved proof. */
+  readonly laterUnknown?: string | undefined;
 }
 
 /** Room for some ten cosignatures with ML-DSA-44. */
@@ -37,6 +41,8 @@ export function encodeEvidence(evidence: Evidence): CborMap {
   if (evidence.history !== undefined) unprotected.set(label.history, evidence.history);
   if (evidence.hardware !== undefined) unprotected.set(label.hardware, evidence.hardware);
   if (evidence.renewals?.length) unprotected.set(label.renewals, [...evidence.renewals]);
+  if (evidence.status !== undefined) unprotected.set(label.status, evidence.status);
+  if (evidence.laterUnknown !== undefined) unprotected.set(label.laterUnknown, evidence.laterUnknown);
   return unprotected;
 }
 
@@ -64,5 +70,9 @@ export function parseEvidence(unprotected: CborMap): Evidence {
   const renewals = unprotected.get(label.renewals);
   if (renewals !== undefined)
     evidence.renewals = asArray(renewals, "The renewals", code).map((one) => asBytes(one, "A renewal", code));
+  const status = unprotected.get(label.status);
+  if (status !== undefined) evidence.status = asBytes(status, "The status proof", code);
+  const laterUnknown = unprotected.get(label.laterUnknown);
+  if (laterUnknown !== undefined) evidence.laterUnknown = asText(laterUnknown, "The notary's reservation", code);
   return evidence;
 }

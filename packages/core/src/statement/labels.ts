@@ -28,6 +28,12 @@ export const label = {
   /** Of an event: names and values for the map of current state, and further subjects; see docs/format/map.md. */
   facts: "attestry/facts",
   also: "attestry/also",
+  /** Of the statement of a map's root: [the notary's own keys, public registers, lost entries]; see docs/format/map.md. */
+  mapRoot: "attestry/map-root",
+  /** Beside the statement: a status proof. An integer, since versions that do not know it conclude no more than before. */
+  status: -65_630,
+  /** Beside the statement, in a notary's answer: why it cannot tell that there are no further later statements. */
+  laterUnknown: -65_631,
   /**
    * Beside an extract's statement: the record's history, which proves that every step obeyed the rules. Of COSE's
    * labels for private use, since older versions ignore unknown integers, and refuse unknown names.

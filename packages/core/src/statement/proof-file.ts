@@ -78,6 +78,12 @@ export function encodeProofFile(parts: ProofFileParts): Uint8Array {
   return withUnprotected(parts.statement, unprotected);
 }
 
+/** The proof file with that status proof in place of any that it has. @throws MALFORMED_PROOF_FILE */
+export function withStatusProof(proof: Uint8Array, status: Uint8Array): Uint8Array {
+  const sign1 = parseEnvelope(proof, code);
+  return withUnprotected(statementFromSign1(sign1), new Map(sign1.unprotected).set(label.status, status));
+}
+
 /** Writes one proof file of one receipt, as `encodeProofFile` gives it; `writeReceipt` writes the receipt as a byte string. */
 export type WriteProofFile = (writer: CborWriter, statement: Sign1, writeReceipt: (writer: CborWriter) => void) => void;
 

@@ -15,6 +15,7 @@ import { isAllSeen } from "../unseen.ts";
 import { type Evidence, encodeEvidence } from "./evidence.ts";
 import { encodeFacts, parseFacts, parseFurtherSubjects, type StatedFact } from "./facts.ts";
 import { claim, label, sha256Algorithm } from "./labels.ts";
+import { encodeMapRootClaim, type MapRootClaim, parseMapRootClaim } from "./map-root.ts";
 import {
   type KeyName,
   parseContentType,
@@ -50,6 +51,8 @@ export interface StatementClaims {
   readonly facts?: readonly StatedFact[];
   /** For an event: further subjects that the map lists it under. */
   readonly also?: readonly string[];
+  /** For the log's own statement of its map's root. */
+  readonly mapRoot?: MapRootClaim;
 }
 
 /** A record as an extract has it; the history beside the statement must lead to it. */
@@ -142,6 +145,7 @@ export async function signStatement(
   if (claims.recording !== undefined) header.set(label.recording, [claims.recording.size, claims.recording.rootHash]);
   if (claims.facts !== undefined) header.set(label.facts, encodeFacts(claims.facts));
   if (claims.also !== undefined) header.set(label.also, [...claims.also]);
+  if (claims.mapRoot !== undefined) header.set(label.mapRoot, encodeMapRootClaim(claims.mapRoot));
   const protectedBytes = encodeCbor(header);
   const signature = await signer.sign(sigStructure(protectedBytes, claims.digest));
   const evidence: Evidence = options.chain === undefined ? { coseKey: signer.publicKey } : { chain: options.chain };
@@ -187,6 +191,7 @@ export function statementFromSign1(sign1: Sign1): Statement {
   const recording = header.get(label.recording);
   const facts = parseFacts(header.get(label.facts));
   const also = parseFurtherSubjects(header.get(label.also));
+  const mapRoot = parseMapRootClaim(header.get(label.mapRoot));
   const issuedAt = parseIssuedAt(cwt.get(claim.iat));
   if (issuedAt === undefined && (relation ?? extract ?? recording) !== undefined)
     throw new AttestryError(code, "A replacement, revocation, extract or recording needs a time (iat).");
@@ -202,6 +207,7 @@ export function statementFromSign1(sign1: Sign1): Statement {
     ...(recording === undefined ? {} : { recording: recordingHeadFromCbor(recording, code) }),
     ...(facts === undefined ? {} : { facts }),
     ...(also === undefined ? {} : { also }),
+    ...(mapRoot === undefined ? {} : { mapRoot }),
   };
   checkClaims(claims);
   const signedChain = parseSignedChain(header);

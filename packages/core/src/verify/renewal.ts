@@ -112,8 +112,8 @@ async function coveredState(proof: ProofFile, met: readonly Dated[], context: Re
   // What was renewed before a log's keys were stolen is not the thief's.
   const logs = trust.logs.map((log) => (time < (log.stolenSince ?? 0) ? { ...log, stolenSince: undefined } : log));
   // A later statement counts whenever it was made. Segments and hardware evidence are bound to the statement by hashes.
-  const { hardware } = proof.evidence;
-  const evidence = { ...covered.evidence, ...(hardware && { hardware }) };
+  const { hardware, status } = proof.evidence;
+  const evidence = { ...covered.evidence, ...(hardware && { hardware }), status };
   return {
     proof: {
       ...covered,

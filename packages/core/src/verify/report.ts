@@ -39,6 +39,7 @@ export type CheckName =
   | "register"
   | "evidence"
   | "source"
+  | "status"
   | "later";
 
 /** One step. `unknown` never counts as a pass. */
@@ -125,7 +126,12 @@ export interface Report {
   readonly notAfter?: TimeBound;
   /** It was signed after then: the time of the checkpoint that the statement quotes. */
   readonly notBefore?: TimeBound;
+  /** A status proof shows that nothing had superseded or revoked it by then: whole seconds since 1970. */
+  readonly currentAsOf?: number;
   /** Of a redacted file: what is proven of the recording that its original parts are from. Its `statement` names who recorded it. */
   readonly source?: Report;
   readonly later: readonly LaterStatement[];
 }
+
+/** The report on a record's status proof. `superseded`: the record has a step that the question did not know. */
+export type RecordStatusReport = Pick<Report, "verdict" | "summary" | "checks" | "currentAsOf">;

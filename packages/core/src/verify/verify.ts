@@ -15,8 +15,9 @@ import { examineIssuer, examineSignature } from "./issuer.ts";
 import { examineLater, type LaterStatus } from "./later.ts";
 import { clocksDiffer, examineNotBefore } from "./not-before.ts";
 import type { ProofState, RenewalContext } from "./renewal.ts";
-import type { Check, CheckName, LaterStatement, Report, TimeBound, Verdict } from "./report.ts";
+import type { Check, CheckName, LaterStatement, RecordStatusReport, Report, TimeBound, Verdict } from "./report.ts";
 import { type Source, sourceCheck } from "./source.ts";
+import type { RecordQuestion } from "./status.ts";
 import { isoTime, mathematics, step } from "./step.ts";
 import { summarise, summariseUnreadable } from "./summary.ts";
 import { examineTree, missing, type TreeFinding } from "./tree.ts";
@@ -41,8 +42,20 @@ export interface VerifyOptions {
   readonly laterElsewhere?: readonly Uint8Array[] | undefined;
   /** Who was asked for later statements: "the notary at https://… , at tree size 12". Left out when nobody was. */
   readonly askedForLater?: string | undefined;
+  /** A status proof of the entry, in addition to one in the proof. */
+  readonly status?: Uint8Array | undefined;
+  /** Whole seconds since 1970, for the age of status proofs. Default: this machine's clock. */
+  readonly now?: number | undefined;
   /** Of a redacted file: the same about the recording that it was made from. */
-  readonly source?: Pick<VerifyOptions, "later" | "laterElsewhere" | "askedForLater"> | undefined;
+  readonly source?: Pick<VerifyOptions, Since> | undefined;
+}
+
+/** The options that tell what happened after the registration. */
+export type Since = "later" | "laterElsewhere" | "askedForLater" | "status";
+
+export interface RecordStatusOptions extends RecordQuestion, Pick<VerifyOptions, "trust" | "now"> {
+  /** The status proof's bytes. */
+  readonly proof: Uint8Array;
 }
 
 /** Steps whose failure makes the proof invalid, whatever is trusted. */
@@ -60,6 +73,7 @@ const hard: readonly CheckName[] = [
   "time_stamps",
   "register",
   "source",
+  "status",
 ];
 /** Codes of such steps that say no more than that nobody trusted vouches for it: a key may have changed since. */
 const unvouched: readonly string[] = [
@@ -98,6 +112,22 @@ export async function verify(options: VerifyOptions): Promise<Report> {
   return [...renewed, present].find(isDecided) ?? renewed[0] ?? present;
 }
 
+/**
+ * Verifies that a register has no such record, or no step of it after `lastEntry`, with no network. Bad input is a
+ * verdict, never an exception.
+ */
+export async function verifyRecordStatus(options: RecordStatusOptions): Promise<RecordStatusReport> {
+  const { asOf, examineRecord } = await import("./status.ts");
+  const check = await examineRecord(options.proof, options, withAllThefts(options.trust), options.now ?? clock());
+  const verdict = check.name === "later" ? "superseded" : verdictOf([check], [], false, undefined);
+  const currentAsOf = asOf(check);
+  return { verdict, summary: check.detail, checks: [check], ...(currentAsOf !== undefined && { currentAsOf }) };
+}
+
+function clock(): number {
+  return Math.floor(Date.now() / 1000);
+}
+
 /** The proof as it is, then as renewals cover it; each with the trust after the key changes that it carries. */
 async function statesOf(proof: ProofFile, options: VerifyOptions): Promise<ProofState[]> {
   const isPlain = proof.evidence.renewals === undefined && !options.trust.renewals?.length;
@@ -119,7 +149,7 @@ async function verifyState({ proof, trust, checks: renewals }: ProofState, given
   // What is the recording's is told from the file, so only of the one that was signed.
   const isSame = content.status === "pass";
   const kept = isSame ? await step("content", mathematics, () => checkKept(options.segments)) : content;
-  const source = await conclude(proof.source.proof, kept, { ...options.source, trust: options.trust });
+  const source = await conclude(proof.source.proof, kept, { ...options.source, trust, now: options.now });
   return conclude(proof, content, options, { report: source, isSame });
 }
 
@@ -127,7 +157,7 @@ async function verifyState({ proof, trust, checks: renewals }: ProofState, given
 async function conclude(
   proof: ProofFile,
   content: Check,
-  options: Pick<VerifyOptions, "trust" | "later" | "laterElsewhere" | "askedForLater"> & {
+  options: Pick<VerifyOptions, "trust" | "now" | Since> & {
     readonly renewals?: readonly Check[];
   },
   source?: Source,
@@ -149,12 +179,24 @@ async function conclude(
     proof.statement.extract === undefined
       ? []
       : await (await import("./register.ts")).examineRegister(proof, core.tree?.origin, standing, trust.registers);
+  const proofs = { carried: proof.evidence.status, given: options.status };
+  const status =
+    later.length > 0 || (proofs.carried ?? proofs.given ?? trust.maxStatusAge) === undefined
+      ? []
+      : [
+          await (await import("./status.ts")).examineStatus(
+            { ...earlier, trust: withAllThefts(trust) },
+            proofs,
+            options.now ?? clock(),
+          ),
+        ];
   const checks = [
     content,
     ...core.checks,
     ...(options.renewals ?? []),
     ...register,
     ...(source ? sourceCheck(source, problemOf(source.report)) : []),
+    ...status,
     ...since,
   ];
   const verdict = verdictOf(checks, later, isOpen, proof.statement.relation);
@@ -165,8 +207,18 @@ async function conclude(
     vouchedBy: gradeOf(core.checks, core.notAfter),
     checks,
     later,
+    ...(["verified", "incomplete"].includes(verdict) &&
+      !isOpen &&
+      proof.statement.relation?.kind !== "revokes" &&
+      currencyOf(status, source)),
     ...(source && { source: source.report }),
   };
+}
+
+/** A redacted file is no more current than the recording that it was made from. */
+function currencyOf([status]: readonly Check[], source: Source | undefined): Pick<Report, "currentAsOf"> {
+  const times = [status?.facts?.["asOf"], ...(source ? [source.report.currentAsOf] : [])];
+  return times.every((time) => typeof time === "number") ? { currentAsOf: Math.min(...times) } : {};
 }
 
 /** The first check that prevents a better verdict. */
@@ -299,8 +351,8 @@ function isUnvouched(check: Check): boolean {
 
 /** Whether the verdict needs this check, and its result is unknown. */
 export function isOpen({ name, status, facts }: Check): boolean {
-  // Hardware has to vouch for a recording, and a proof to be renewed, only where the trust file asks for it.
-  const isUnasked = (name === "evidence" || name === "renewal") && facts?.["wanted"] === 0;
+  // Hardware evidence, renewals and status proofs are needed only where the trust file asks for them.
+  const isUnasked = ["evidence", "renewal", "status"].includes(name) && facts?.["wanted"] === 0;
   return status === "unknown" && !optional.includes(name) && !isUnasked;
 }
 

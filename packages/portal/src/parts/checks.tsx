@@ -119,6 +119,7 @@ function restsOn({ name, status, facts }: Check, basis: TrustBasis): keyof Verdi
       return status !== "pass" ? "none" : facts?.["by"] === "enrolment" ? "log" : "trust_file";
     case "time":
       return status !== "pass" ? "none" : facts?.["source"] === "log" ? "log" : "trust_file";
+    case "status":
     case "not_before":
       return status === "pass" ? "log" : "none";
     case "renewal":

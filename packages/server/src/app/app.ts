@@ -22,6 +22,7 @@ import { logRoutes } from "../notary/routes/log.ts";
 import { batchRoutes, statementRoutes } from "../notary/routes/registration.ts";
 import { searchRoutes } from "../notary/routes/search.ts";
 import { statusRoutes } from "../notary/routes/status.ts";
+import { addBehindHook, statusProofRoutes } from "../notary/routes/status-proofs.ts";
 import type { Notices } from "../notices/notices.ts";
 import { noticeRoutes } from "../notices/routes.ts";
 import type { Registers } from "../registers/registers.ts";
@@ -90,6 +91,7 @@ const groups = [
   entryRoutes,
   searchRoutes,
   entryStateRoutes,
+  statusProofRoutes,
   certificateRoutes,
   issuerRoutes,
   accessRoutes,
@@ -141,6 +143,7 @@ export async function createApp(options: AppOptions): Promise<FastifyInstance> {
   };
   addAccessHook(app, options.access?.identify ?? createIdentify({ adminToken: options.adminToken }));
   if (options.securityLog !== undefined) addSecurityHook(app, options.securityLog);
+  addBehindHook(app, notary);
   await openApi(app);
   for (const routes of groups) await app.register(routes, context);
   if (hasPortal(options.portal)) addPortal(app, options.portal, options.agency);

@@ -238,6 +238,7 @@ export const statusSchema: TSchema = resource("StatusAnswer", "The log's keys, s
   treeSize: uint,
   rootHash: hash,
   checkpointTime: time,
+  behind: Type.Optional(Type.String({ description: "Why this copy may lack entries of its log" })),
   witnesses: Type.Array(
     resource("WitnessSummary", "A witness that the notary asks to cosign", {
       name: Type.String(),

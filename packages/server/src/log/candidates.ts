@@ -65,3 +65,14 @@ export function findCandidates(
     },
   };
 }
+
+/** @param indexes newest first */
+export function candidatesAmong(indexes: readonly number[], { from, to }: CandidateRange): Candidates {
+  const left = indexes.filter((index) => index >= from && index < to).reverse();
+  return {
+    get before(): number {
+      return (left.at(-1) ?? from - 1) + 1;
+    },
+    next: async () => left.pop(),
+  };
+}

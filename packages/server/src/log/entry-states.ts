@@ -1,25 +1,24 @@
 /** Tells of many entries whether later statements may be about them, without building their proofs. */
-import { encodeHex, entryHashes } from "@attestry/core";
+import { encodeHex } from "@attestry/core";
 import type { EntryState } from "@attestry/core/client";
-import { targetKey } from "./look-up-keys.ts";
-import { readEntry } from "./search.ts";
-import type { LogStore } from "./store/log-store.ts";
+import type { Currency } from "./currency.ts";
+import type { Entries } from "./entries.ts";
 
 /** Few, so that one request leaves a database's other connections to registrations. */
 const atOnce = 4;
 
-/** In the given order; indexes from `size` on are left out. @throws UNAVAILABLE_STORAGE, FATAL_CORRUPT */
+/** In the given order; indexes from `size()` on are left out. @throws UNAVAILABLE_STORAGE, FATAL_CORRUPT */
 export async function readEntryStates(
-  store: LogStore,
+  { entries, currency, size }: { entries: Entries; currency: Currency; size(): number },
   indexes: readonly number[],
-  size: number,
 ): Promise<EntryState[]> {
-  const range = { from: 0, to: size, limit: 1, order: "descending" } as const;
+  const behind = await currency.check();
   const stateOf = async (index: number): Promise<EntryState[]> => {
-    const entry = index < size ? await readEntry(store, index) : undefined;
-    if (entry === undefined) return [];
-    const later = await Promise.all(entryHashes(entry.statement).map((hash) => store.lookUp(targetKey(hash), range)));
-    return [{ index, leafHash: encodeHex(entry.leafHash), hasLater: later.flat().length > 0 }];
+    if (index >= size()) return [];
+    const entry = await entries.read(index);
+    const isUnknown = (behind ?? (await currency.whyLost(entry))) !== undefined;
+    const hasLater = isUnknown || (await entries.later(entry.statement)).length > 0;
+    return [{ index, leafHash: encodeHex(entry.leafHash), hasLater }];
   };
   const states: EntryState[] = [];
   for (let at = 0; at < indexes.length; at += atOnce)

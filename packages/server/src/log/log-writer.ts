@@ -6,7 +6,9 @@
 
 import { AttestryError, encodeHex, equalBytes, isAttestryError } from "@attestry/core";
 import { retry } from "@attestry/core/retry";
+import { findMisplaced } from "./misplaced.ts";
 import { createNewestHead } from "./newest-head.ts";
+import { createLogReader } from "./reader.ts";
 import type { AdmittedEntry, Batch, CurrentHead, Head, LogStore } from "./store/log-store.ts";
 import { growTree, type LoadedTree, loadTree, type Tree } from "./tree.ts";
 
@@ -44,7 +46,10 @@ export interface LogWriterOptions {
 
 export interface LogWriter {
   readonly head: CurrentHead;
-  write(entries: readonly AdmittedEntry[]): Promise<Sequenced[]>;
+  /** An entry whose stored index is wrong gets FATAL_CORRUPT; the others are written. */
+  write(entries: readonly AdmittedEntry[]): Promise<(Sequenced | AttestryError)[]>;
+  /** Writes a new entry that depends on all before it. `make` is called again if another process writes first. */
+  writeNext(make: () => Promise<AdmittedEntry>): Promise<Sequenced>;
   /** Resolves when a batch could be written now. */
   tryWrite(): Promise<void>;
   /** Reads the head that other processes have written by now. */
@@ -65,6 +70,7 @@ export async function createLogWriter({
 }: LogWriterOptions): Promise<LogWriter> {
   const newest = createNewestHead({ store, ...options });
   let loaded: LoadedTree | undefined; // undefined while the stored state is uncertain
+  const reader = createLogReader(store, 16);
   let isStopped = false;
 
   async function current(): Promise<LoadedTree> {
@@ -103,16 +109,24 @@ export async function createLogWriter({
     }
   }
 
-  async function write(entries: readonly AdmittedEntry[]): Promise<Sequenced[]> {
+  async function write(entries: readonly AdmittedEntry[]): ReturnType<LogWriter["write"]> {
     const seen = await store.findSeen(entries);
     const covered = newest.value?.size ?? 0;
     if (seen.some((index) => index !== undefined && index >= covered)) loaded = undefined; // another process wrote first
-    const { fresh, assigned } = assignIndexes(entries, seen, (await current()).tree.size);
+    const { tree } = await current();
+    const misplaced = await findMisplaced(reader, entries, seen, tree);
+    const { fresh, assigned } = assignIndexes(entries, seen, tree.size);
     const head = fresh.length > 0 ? await publish(fresh) : (newest.value as CurrentHead);
     return entries.map(({ leafHash }, at) => {
       const { index, isNew } = assigned[at] as Assigned;
-      return { leafHash, index, isNew, head };
+      return misplaced.get(at) ?? { leafHash, index, isNew, head };
     });
+  }
+
+  async function writeNext(make: () => Promise<AdmittedEntry>): Promise<Sequenced> {
+    const { tree } = await current();
+    const entry = await make();
+    return { leafHash: entry.leafHash, index: tree.size, isNew: true, head: await publish([entry]) };
   }
 
   async function begin(): Promise<void> {
@@ -133,17 +147,19 @@ export async function createLogWriter({
     if (!isStopped && size !== newest.value?.size) await refresh();
   });
   const inTurn = store.shared?.inTurn ?? (<T>(act: (size?: number) => Promise<T>) => act());
+  const takeTurn = <T>(act: () => Promise<T>): Promise<T> =>
+    inTurn((size) => {
+      // Also when the head was only followed: no batch may extend a store that was restored to the same size.
+      const isCurrent = size === loaded?.tree.size && size === newest.value?.size;
+      if (size !== undefined && !isCurrent) loaded = undefined;
+      return untilNoConflict(act);
+    });
   return {
     get head(): CurrentHead {
       return newest.value as CurrentHead; // there is a head from the start
     },
-    write: (entries) =>
-      inTurn((size) => {
-        // Also when the head was only followed: no batch may extend a store that was restored to the same size.
-        const isCurrent = size === loaded?.tree.size && size === newest.value?.size;
-        if (size !== undefined && !isCurrent) loaded = undefined;
-        return untilNoConflict(() => write(entries));
-      }),
+    write: (entries) => takeTurn(() => write(entries)),
+    writeNext: (make) => takeTurn(() => writeNext(make)),
     async tryWrite(): Promise<void> {
       timeAfter(newest.value, clock());
       await options.checkClock?.();

@@ -7,7 +7,6 @@ import {
   type Evidence,
   encodeProofFile,
   encodeReceipt,
-  entryHashes,
   equalBytes,
   type KeyChange,
   keyThumbprint,
@@ -23,13 +22,14 @@ import type { EntryState } from "@attestry/core/client";
 import type { Logger } from "pino";
 import type { AnchoredHead } from "./anchored-head.ts";
 import { createKeptNotes } from "./cosigned.ts";
+import type { Currency } from "./currency.ts";
 import { createEarlierHeads } from "./earlier-heads.ts";
+import type { Entries } from "./entries.ts";
 import { readEntryStates } from "./entry-states.ts";
 import type { HeadSigner } from "./heads.ts";
 import type { Issuers } from "./issuers/issuers.ts";
-import { targetByKey, targetKey } from "./look-up-keys.ts";
 import type { LogReader } from "./reader.ts";
-import { type FoundEntry, readEntry } from "./search.ts";
+import type { FoundEntry } from "./search.ts";
 import type { CurrentHead, LogStore } from "./store/log-store.ts";
 
 /** Writes the receipt of one entry of a list, as a byte string. */
@@ -46,7 +46,7 @@ export interface Prover {
   /** As `receipt`, for a given head that was just signed and need not be checked again. */
   receiptOf(index: number, head: CurrentHead): Promise<Uint8Array>;
   /**
-   * An entry's proof file, with later statements about it. @throws NOT_FOUND, FATAL_CORRUPT instead of returning an
+   * An entry's proof file, with later statements about it, and why there may be more. @throws NOT_FOUND, FATAL_CORRUPT instead of returning an
    * invalid one
    */
   proofFile(index: number): Promise<Uint8Array>;
@@ -57,6 +57,8 @@ export interface Prover {
 export interface ProverOptions {
   readonly store: LogStore;
   readonly reader: LogReader;
+  readonly entries: Entries;
+  readonly currency: Currency;
   readonly signer: HeadSigner;
   readonly issuers: Issuers;
   /** Key changes of the log's predecessors. */
@@ -76,7 +78,7 @@ export interface ProverOptions {
 const maxLater = 16;
 
 export function createProver(options: ProverOptions): Prover {
-  const { store, reader, signer, issuers, size, cosigned, anchored, logger } = options;
+  const { store, reader, entries, currency, signer, issuers, size, cosigned, anchored, logger } = options;
   const verifierKeys = signer.verifierKeys.map(({ text }) => text);
   const keyChanges = signer.keyChanges.map(({ bytes }) => bytes);
   const receiptKeys = [signer.receiptKey, ...signer.keyChanges.map(({ from }) => from.es256)];
@@ -126,8 +128,8 @@ export function createProver(options: ProverOptions): Prover {
     const path = await inclusionPath(index, head.size);
     try {
       checkInclusion({ index, size: head.size, leafHash: entry.leafHash, path, root: head.rootHash });
-      if (!earlier.has(head)) await signer.check(head); // else it was checked before it was signed again
     } catch (cause) {
+      reader.forget();
       const message = `The stored data of entry ${index} and of the head of size ${head.size} is damaged. Run attestry audit.`;
       throw new AttestryError("FATAL_CORRUPT", message, { cause });
     }
@@ -148,15 +150,14 @@ export function createProver(options: ProverOptions): Prover {
    */
   async function headFor(index: number): Promise<CurrentHead> {
     const kept = await store.readCosigned(index);
-    if (kept !== undefined && kept.size <= size()) return headOf(kept.size - 1);
+    if (kept !== undefined && kept.size > index && kept.size <= size()) return headOf(kept.size - 1);
     const recent = cosigned();
     return recent !== undefined && recent.size > index ? recent : headOf(index);
   }
 
   /** The head of the entry's own batch, with its cosigned note if there is one. @throws NOT_FOUND */
   async function headOf(index: number): Promise<CurrentHead> {
-    const [head, kept] = await Promise.all([store.readHeadOf(index), store.readCosigned(index)]);
-    if (head === undefined) throw new AttestryError("NOT_FOUND", `The log has no entry ${index}.`);
+    const [head, kept] = await Promise.all([entries.headOf(index), store.readCosigned(index)]);
     if (earlier.has(head)) {
       const again = await earlier.signAgain(head);
       if (kept?.size !== head.size) return again;
@@ -207,9 +208,10 @@ export function createProver(options: ProverOptions): Prover {
 
   /** The checkpoint that the statement quotes, when it is one of this log. */
   async function quotedBy({ after }: Statement): Promise<Uint8Array | undefined> {
-    if (after === undefined || after.origin !== signer.origin || after.size > size()) return undefined;
-    const head = await store.readHeadOf(after.size - 1);
-    if (head?.size !== after.size || !equalBytes(head.rootHash, after.rootHash)) return undefined;
+    if (after === undefined || after.origin !== signer.origin || after.size < 1 || after.size > size())
+      return undefined;
+    const head = await entries.headOf(after.size - 1);
+    if (head.size !== after.size || !equalBytes(head.rootHash, after.rootHash)) return undefined;
     return earlier.has(head) ? (await earlier.signAgain(head)).note : signer.noteOf(head);
   }
 
@@ -227,48 +229,28 @@ export function createProver(options: ProverOptions): Prover {
     return chain === undefined ? {} : { chain };
   }
 
-  /**
-   * Statements of the same issuer come first, and are searched separately: many statements by others must not displace
-   * the one that counts.
-   */
-  async function findLater(entry: FoundEntry): Promise<FoundEntry[]> {
-    const targets = entryHashes(entry.statement);
-    const found = await Promise.all([
-      ...targets.map((target) => findAbout(target, targetByKey(target, entry.statement.issuer))),
-      ...targets.map((target) => findAbout(target, targetKey(target))),
-    ]).then((lists) => lists.flat());
-    const byIndex = new Map(found.map((later) => [later.index, later]));
-    return [...byIndex.values()].slice(0, maxLater);
-  }
-
-  /** The newest statements about that leaf hash under a search key. */
-  async function findAbout(target: Uint8Array, key: Uint8Array): Promise<FoundEntry[]> {
-    const indexes = await store.lookUp(key, { from: 0, to: size(), limit: maxLater, order: "descending" });
-    const candidates = await Promise.all(indexes.map((index) => readEntry(store, index)));
-    return candidates.filter((found): found is FoundEntry => isAbout(found, target));
-  }
-
-  async function assemble(entry: FoundEntry, later: readonly Uint8Array[]): Promise<Uint8Array> {
+  async function assemble(
+    entry: FoundEntry,
+    later: readonly Uint8Array[] = [],
+    laterUnknown?: string,
+  ): Promise<Uint8Array> {
     const [evidence, receipts] = await Promise.all([evidenceOf(entry), receiptsFor(entry)]);
-    return encodeProofFile({ statement: entry.statement, evidence, receipts, later });
-  }
-
-  async function entryAt(index: number): Promise<FoundEntry> {
-    const entry = await readEntry(store, index);
-    if (entry === undefined) throw new AttestryError("NOT_FOUND", `The log has no entry ${index}.`);
-    return entry;
+    return encodeProofFile({ statement: entry.statement, evidence: { ...evidence, laterUnknown }, receipts, later });
   }
 
   return {
     receipts,
     receiptOf,
-    entryStates: (indexes) => readEntryStates(store, indexes, size()),
-    receipt: async (index) => checkedReceipt(await entryAt(index), await headFor(index), undefined, { keyChanges }),
+    entryStates: (indexes) => readEntryStates(options, indexes),
+    receipt: async (index) =>
+      checkedReceipt(await entries.read(index), await headFor(index), undefined, { keyChanges }),
 
     async proofFile(index: number): Promise<Uint8Array> {
-      const entry = await entryAt(index);
-      const later = await Promise.all((await findLater(entry)).map((statement) => assemble(statement, [])));
-      return assemble(entry, later);
+      const behind = await currency.check();
+      const entry = await entries.read(index);
+      const indexes = (await entries.later(entry.statement)).slice(0, maxLater);
+      const later = await Promise.all(indexes.map(async (one) => assemble(await entries.read(one))));
+      return assemble(entry, later, behind ?? (await currency.whyLost(entry)));
     },
   };
 }
@@ -280,11 +262,6 @@ interface VouchedHead {
 
 function isSameTree({ head, vouched }: VouchedHead): boolean {
   return head.size === vouched.size && equalBytes(head.rootHash, vouched.rootHash);
-}
-
-function isAbout(candidate: FoundEntry | undefined, target: Uint8Array): boolean {
-  const relation = candidate?.statement.relation;
-  return relation !== undefined && equalBytes(relation.target, target);
 }
 
 /**

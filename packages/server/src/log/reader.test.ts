@@ -1,23 +1,27 @@
 import assert from "node:assert/strict";
-import { randomBytes } from "node:crypto";
 import { test } from "node:test";
 import {
   checkConsistency,
   checkInclusion,
   emptyRoot,
   encodeHex,
+  leafHash,
   parseEntryBundle,
   proveConsistency,
   proveInclusion,
+  type TileAddress,
   tileReader,
   treeRoot,
 } from "@attestry/core";
 import fc from "fast-check";
 import { runs } from "../../../core/test-kit/runs.ts";
+import { readProvedTile } from "./proved-tiles.ts";
 import { createLogReader, type TileSource } from "./reader.ts";
 import { growTree, type Tree } from "./tree.ts";
 
 const emptyTree: Tree = { size: 0, rootHash: emptyRoot, nodes: [], unfinished: [] };
+
+const entryAt = (index: number) => Uint8Array.of(index, index >> 8, index >> 16);
 
 /** Tiles in memory, grown batch by batch as the sequencer does; counts how often one is read. */
 function createTiles(batches: readonly number[]) {
@@ -25,7 +29,7 @@ function createTiles(batches: readonly number[]) {
   const leaves: Uint8Array[] = [];
   let tree = emptyTree;
   const grow = (width: number) => {
-    const added = Array.from({ length: width }, () => new Uint8Array(randomBytes(32)));
+    const added = Array.from({ length: width }, (_, at) => leafHash(entryAt(leaves.length + at)));
     leaves.push(...added);
     const grown = growTree(tree, added);
     tree = grown.tree;
@@ -38,11 +42,10 @@ function createTiles(batches: readonly number[]) {
       source.reads += 1;
       return tiles.get(`${level}/${index}`);
     },
-    readEntries: async (from: number, to: number) =>
-      Array.from({ length: to - from }, (_, i) => Uint8Array.of(from + i)),
+    readEntries: async (from: number, to: number) => Array.from({ length: to - from }, (_, i) => entryAt(from + i)),
   } satisfies TileSource & { reads: number };
   const read = tileReader((level, index) => tiles.get(`${level}/${index}`) as Uint8Array);
-  return { source, tiles, leaves, read, grow, size: () => tree.size };
+  return { source, tiles, leaves, read, grow, size: () => tree.size, head: () => ({ ...tree, time: 0 }) };
 }
 
 const hexes = (hashes: readonly Uint8Array[]) => hashes.map(encodeHex);
@@ -106,12 +109,13 @@ test("a tile is cached until the tree outgrows it", async () => {
 });
 
 test("tiles and bundles are served in the requested width, within the tree", async () => {
-  const { source, tiles } = createTiles([600]);
-  const reader = createLogReader(source);
+  const { source, tiles, head } = createTiles([600]);
+  const proved = { store: source, reader: createLogReader(source) };
+  const read = (address: TileAddress, size: number) => readProvedTile(proved, address, { ...head(), size });
   const whole = tiles.get("0/2") as Uint8Array;
   const address = { kind: "tile" as const, level: 0, index: 2, width: 88 };
-  assert.deepEqual(await reader.readAddress(address, 600), whole);
-  assert.deepEqual(await reader.readAddress({ ...address, width: 3 }, 600), whole.subarray(0, 96));
+  assert.deepEqual(await read(address, 600), whole);
+  assert.deepEqual(await read({ ...address, width: 3 }, 600), whole.subarray(0, 96));
   for (const beyond of [
     { ...address, width: 89 },
     { ...address, width: 256 },
@@ -119,10 +123,10 @@ test("tiles and bundles are served in the requested width, within the tree", asy
     { ...address, level: 2, index: 0, width: 1 },
     { ...address, kind: "entries" as const, width: 89 },
   ]) {
-    assert.equal(await reader.readAddress(beyond, 600), undefined);
+    assert.equal(await read(beyond, 600), undefined);
   }
-  assert.equal(await reader.readAddress(address, 599), undefined);
-  const bundle = await reader.readAddress({ kind: "entries", level: 0, index: 2, width: 5 }, 600);
+  assert.equal(await read(address, 599), undefined);
+  const bundle = await read({ kind: "entries", level: 0, index: 2, width: 5 }, 600);
   assert.deepEqual(
     parseEntryBundle(bundle ?? new Uint8Array(), 5).map(([byte]) => byte),
     [0, 1, 2, 3, 4],
@@ -161,4 +165,22 @@ test("a missing or too short tile is named in the error", async () => {
     code: "FATAL_CORRUPT",
     data: { level: 0, index: 2 },
   });
+});
+
+test("no tile is served with any of its hashes changed, and it is served again once that is mended", async () => {
+  for (const size of [1, 256, 257, 600, 65_536 + 300]) {
+    const { source, tiles, head } = createTiles([size]);
+    const proved = { store: source, reader: createLogReader(source) };
+    for (const [name, hashes] of [...tiles].filter(([name]) => /\/[012]$/.test(name))) {
+      const [level = 0, index = 0] = name.split("/").map(Number);
+      const read = () => readProvedTile(proved, { kind: "tile", level, index, width: hashes.length / 32 }, head());
+      for (const at of [0, hashes.length >> 1, hashes.length - 1]) {
+        proved.reader.forget();
+        tiles.set(name, hashes.with(at, (hashes[at] as number) ^ 1));
+        await assert.rejects(read(), { code: "FATAL_CORRUPT" }, `${name} of ${size}, byte ${at}`);
+        tiles.set(name, hashes);
+        assert.deepEqual(await read(), hashes);
+      }
+    }
+  }
 });

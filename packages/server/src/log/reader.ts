@@ -4,13 +4,11 @@
  */
 import {
   AttestryError,
-  encodeEntryBundle,
   fullWidth,
   hashLength,
   nodeHash,
   proveConsistency,
   type ReadNode,
-  type TileAddress,
   tileWidth,
 } from "@attestry/core";
 import type { LogStore } from "./store/log-store.ts";
@@ -21,10 +19,10 @@ export interface LogReader {
   /** The same for many entries of one tree. */
   inclusionPaths(indexes: readonly number[], size: number): Promise<Uint8Array[][]>;
   consistencyPath(size1: number, size2: number): Promise<Uint8Array[]>;
-  /** The tile at an address, in a tree of `size` leaves; undefined when the tree is too small for it. */
-  readAddress(address: TileAddress, size: number): Promise<Uint8Array | undefined>;
   /** The siblings along the paths of these leaves, and the tree's right edge. */
   readNodes(indexes: readonly number[], size: number): Promise<ReadNode>;
+  /** Empties the cache. */
+  forget(): void;
 }
 
 /** The part of a store that proofs need. */
@@ -90,13 +88,8 @@ export function createLogReader(store: TileSource, cacheSize = 256): LogReader {
       if (size1 === 0 || size1 === size2) return [];
       return proveConsistency(size1, size2, await readNodes([size1 - 1], size2));
     },
-    async readAddress({ kind, level, index, width }: TileAddress, size: number): Promise<Uint8Array | undefined> {
-      if (width > tileWidth(level, index, size)) return undefined;
-      if (kind === "tile") return (await loadTile(level, index, width)).hashes.subarray(0, width * hashLength);
-      const from = index * fullWidth;
-      return encodeEntryBundle(await store.readEntries(from, from + width));
-    },
     readNodes,
+    forget: () => cache.clear(),
   };
 }
 

@@ -2,7 +2,7 @@
  * Searches entries by file hash, issuer, subject, relation and time of registration. Newest first, a page at a time.
  */
 import { AttestryError, equalBytes, leafHash, parseStatement, type Statement } from "@attestry/core";
-import { findCandidates } from "./candidates.ts";
+import { candidatesAmong, findCandidates } from "./candidates.ts";
 import { digestKey, issuerKey, subjectKey, targetByKey, targetKey } from "./look-up-keys.ts";
 import { sizeBefore } from "./size-before.ts";
 import type { LogStore } from "./store/log-store.ts";
@@ -39,16 +39,30 @@ export interface FoundPage {
 /** The most entries that one page reads, so that many entries under colliding keys do not delay others. */
 const maxExamined = 1000;
 
-export async function findEntries(store: LogStore, size: number, query: EntryQuery): Promise<FoundPage> {
+/** Where a search reads entries and relations when the store is not believed (`Entries`). */
+export interface ProvedSearch {
+  read(index: number): Promise<FoundEntry>;
+  about(target: Uint8Array, issuer?: string): Promise<number[]>;
+}
+
+/** @param proved with it, a search never shows a false entry, and one by `relatesTo` misses none; without it, it shows the rows */
+export async function findEntries(
+  store: LogStore,
+  size: number,
+  query: EntryQuery,
+  proved?: ProvedSearch,
+): Promise<FoundPage> {
   const from = query.from === undefined ? 0 : await sizeBefore(store, query.from);
   const to = Math.min(size, query.below ?? size, query.to === undefined ? size : await sizeBefore(store, query.to));
   const entries: FoundEntry[] = [];
-  const candidates = findCandidates(store, keysOf(query), { from, to, limit: query.limit });
+  const range = { from, to, limit: query.limit };
+  const related = query.relatesTo && (await proved?.about(query.relatesTo, query.issuer));
+  const candidates = related ? candidatesAmong(related, range) : findCandidates(store, keysOf(query), range);
   for (let examined = 0; entries.length < query.limit && examined < maxExamined; examined++) {
     const index = await candidates.next();
     if (index === undefined) break;
-    const entry = await readEntry(store, index);
-    if (entry !== undefined && matches(entry.statement, query)) entries.push(entry);
+    const entry = await (proved?.read(index) ?? readEntry(store, index));
+    if (entry !== undefined && matches(entry, query)) entries.push(entry);
   }
   return { entries, next: candidates.before > from ? candidates.before : undefined };
 }
@@ -68,7 +82,7 @@ export async function findNewest(
 }
 
 /** One entry, or undefined when the log is shorter. @throws FATAL_CORRUPT when the stored entry is damaged */
-export async function readEntry(store: LogStore, index: number): Promise<FoundEntry | undefined> {
+async function readEntry(store: LogStore, index: number): Promise<FoundEntry | undefined> {
   const head = await store.readHeadOf(index);
   if (head === undefined) return undefined;
   const [entry] = await store.readEntries(index, index + 1);
@@ -76,7 +90,8 @@ export async function readEntry(store: LogStore, index: number): Promise<FoundEn
   return { index, leafHash: leafHash(entry), statement: parseKept(entry, index), registeredAt: head.time };
 }
 
-function parseKept(entry: Uint8Array, index: number): Statement {
+/** @throws FATAL_CORRUPT */
+export function parseKept(entry: Uint8Array, index: number): Statement {
   try {
     return parseStatement(entry);
   } catch (cause) {
@@ -94,9 +109,12 @@ function keysOf({ digest, relatesTo, subject, issuer }: EntryQuery): Uint8Array[
   return keys;
 }
 
-function matches(statement: Statement, { digest, issuer, subject, relatesTo }: EntryQuery): boolean {
+function matches({ statement, registeredAt }: FoundEntry, query: EntryQuery): boolean {
+  const { digest, issuer, subject, relatesTo, from = registeredAt, to = Number.POSITIVE_INFINITY } = query;
   const { relation } = statement;
   return (
+    registeredAt >= from &&
+    registeredAt < to &&
     (digest === undefined || equalBytes(statement.digest, digest)) &&
     (issuer === undefined || statement.issuer === issuer) &&
     (subject === undefined || statement.subject === subject) &&

@@ -3,6 +3,7 @@
  * one gathers; each batch needs one signed head.
  */
 import { AttestryError, isAttestryError } from "@attestry/core";
+import { createLock } from "@attestry/core/lock";
 import { createGathering } from "./gathering.ts";
 import { createLogWriter, type LogWriterOptions, type Sequenced } from "./log-writer.ts";
 import type { AdmittedEntry, CurrentHead } from "./store/log-store.ts";
@@ -37,6 +38,8 @@ export interface Sequencer {
    *   FATAL_INTERNAL (all of them: try again); FATAL_CLOCK; FATAL_CORRUPT; the reason for a stop
    */
   submit(entries: readonly AdmittedEntry[] | Promise<readonly AdmittedEntry[]>): Promise<Sequenced[]>;
+  /** Registers an entry that `make` derives from all before it; other entries wait meanwhile. @throws as `submit` */
+  submitNext(make: () => Promise<AdmittedEntry>): Promise<Sequenced>;
   /** Resolves when a batch could be written now. @throws as `submit` */
   tryWrite(): Promise<void>;
   /** Reads the head that other processes have written by now. @throws UNAVAILABLE_STORAGE, FATAL_CORRUPT */
@@ -55,6 +58,7 @@ export async function createSequencer(options: SequencerOptions): Promise<Sequen
   const queue: Waiting[] = [];
   const queued = { entries: 0, bytes: 0 };
   const requests = createGathering(options.maxGathering ?? 10);
+  const writing = createLock();
   let draining: Promise<void> | undefined;
   let closed = false;
   let failed: { readonly error: AttestryError; readonly at: number } | undefined;
@@ -65,10 +69,12 @@ export async function createSequencer(options: SequencerOptions): Promise<Sequen
       if (queue.length < maxBatch) await requests.gathered();
       const waiting = queue.splice(0, maxBatch);
       try {
-        const sequenced = await writer.write(waiting.map(({ entry }) => entry));
+        const sequenced = await writing.run(() => writer.write(waiting.map(({ entry }) => entry)));
         failed = undefined;
         waiting.forEach(({ submission, at }, i) => {
-          submission.settle(at, sequenced[i] as Sequenced);
+          const result = sequenced[i] as Sequenced | AttestryError;
+          if (result instanceof AttestryError) submission.reject(result);
+          else submission.settle(at, result);
         });
       } catch (cause) {
         const error = foreseen(cause);
@@ -113,12 +119,16 @@ export async function createSequencer(options: SequencerOptions): Promise<Sequen
         draining ??= drain();
       });
     },
+    async submitNext(make) {
+      if (closed) throw new AttestryError("UNAVAILABLE_STOPPING");
+      return writing.run(() => writer.writeNext(make));
+    },
     tryWrite: () => writer.tryWrite(),
     refresh: () => writer.refresh(),
     async close(): Promise<void> {
       closed = true;
       await draining;
-      await writer.stop();
+      await writing.run(async () => writer.stop());
     },
   };
 }

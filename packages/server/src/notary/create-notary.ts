@@ -1,13 +1,6 @@
 /** Builds the notary over one data folder: admission, sequencer, store, proofs and witnesses. */
 
-import {
-  AttestryError,
-  emptyTrust,
-  parseVerifierKey,
-  type Trust,
-  thumbprintUri,
-  type VerifierKey,
-} from "@attestry/core";
+import { emptyTrust, parseVerifierKey, type Trust, thumbprintUri, type VerifierKey } from "@attestry/core";
 import { type Logger, pino } from "pino";
 import { createAnchoring } from "../anchoring/anchoring.ts";
 import { writeAheadFiles } from "../db/sqlite/write-ahead.ts";
@@ -15,10 +8,13 @@ import { createPrinter } from "../documents/printer.ts";
 import { createDataFolder, type DataFolder } from "../folder/data-folder.ts";
 import { whyRetired } from "../folder/folder-state.ts";
 import { warnOfNetworkShare } from "../folder/network-share.ts";
+import { readOwnKeys } from "../keys/own-keys.ts";
 import { createAdmission } from "../log/admission.ts";
 import { type ClockCheck, createClockCheck, httpClock } from "../log/clock.ts";
 import { makeCorrection } from "../log/clock-correction.ts";
 import { type Continuity, createContinuity } from "../log/continuity.ts";
+import { createCurrency } from "../log/currency.ts";
+import { createEntries } from "../log/entries.ts";
 import { checkOrigin, type HeadSigner } from "../log/heads.ts";
 import { createIssuers, localUserName } from "../log/issuers/issuers.ts";
 import { readInheritedChanges } from "../log/key-changes.ts";
@@ -26,11 +22,14 @@ import { type OpenLogState, openLogState } from "../log/map/log-state.ts";
 import { createMismatches } from "../log/map/mismatches.ts";
 import { type OpenedLog, openLog } from "../log/open.ts";
 import { createProver } from "../log/proofs.ts";
+import { readProvedTile } from "../log/proved-tiles.ts";
 import { createLogReader } from "../log/reader.ts";
 import { createReadiness } from "../log/readiness.ts";
-import { type FoundEntry, findEntries, readEntry } from "../log/search.ts";
+import { findEntries } from "../log/search.ts";
 import { createSequencer } from "../log/sequencer.ts";
 import { createCheckPool } from "../log/signatures/pool.ts";
+import { createRoots } from "../log/status/roots.ts";
+import { createStatusProofs } from "../log/status/status-proofs.ts";
 import type { CurrentHead, LogStore } from "../log/store/log-store.ts";
 import { createHistory } from "../metrics/history.ts";
 import { openLatency } from "../metrics/latency.ts";
@@ -89,18 +88,6 @@ async function compose(
     consistencyPath: reader.consistencyPath,
   });
   if (witnesses !== undefined) opening.defer(() => witnesses.client.close());
-  const prover = createProver({
-    store,
-    reader,
-    signer,
-    issuers,
-    inheritedChanges: () => readInheritedChanges(folder.folder),
-    size,
-    cosigned: () => witnesses?.client.cosigned,
-    anchored: anchoring.firstCovering,
-    witnessKeys: witnessKeysOf(options),
-    logger,
-  });
   const metrics = createMetrics(() => ({ ...gaugesOf(status()), writeAhead: writeAheadFiles(folder.folder) }));
   let published = 0;
   let state: OpenLogState | undefined; // opened with the first head
@@ -145,6 +132,29 @@ async function compose(
     mismatches: createMismatches(now, logger),
     logger,
   });
+  const entries = createEntries({ store, reader, signer, state, head: () => sequencer.head });
+  const { awaitAsked } = anchoring;
+  const currency = createCurrency({ continuity, state, awaitAsked, readOwnKeys: () => readOwnKeys(folder) });
+  const cosigned = async (head: CurrentHead): Promise<CurrentHead> =>
+    (await witnesses?.client.awaitCosigned(head.size, witnessWait)) ?? head;
+  let listRegisters = async (): Promise<readonly string[]> => [];
+  const registers = (): Promise<readonly string[]> => listRegisters();
+  const roots = createRoots({ signer, sequencer, state, currency, registers, cosigned, now, logger });
+  opening.defer(() => roots.close());
+  const prover = createProver({
+    store,
+    reader,
+    entries,
+    currency,
+    signer,
+    issuers,
+    inheritedChanges: () => readInheritedChanges(folder.folder),
+    size,
+    cosigned: () => witnesses?.client.cosigned,
+    anchored: anchoring.firstCovering,
+    witnessKeys: witnessKeysOf(options),
+    logger,
+  });
   published = sequencer.head.size;
   await witnesses?.greet(sequencer.head);
   const status = (): NotaryStatus => ({
@@ -167,16 +177,16 @@ async function compose(
     witnesses: witnesses?.client,
     witnessWait,
   });
-  const entry = async (index: number): Promise<FoundEntry> => {
-    const found = await readEntry(store, index);
-    if (found === undefined) throw new AttestryError("NOT_FOUND", `The log has no entry ${index}.`);
-    return found;
-  };
   const printer = createPrinter();
   opening.defer(() => printer.close());
   const opened = opening.move();
   return {
     ...prover,
+    ...createStatusProofs({ roots, entries, state, reader, currency, signer }),
+    nameRegisters(list) {
+      listRegisters = list;
+    },
+    registerRoot: roots.registerIfChanged,
     origin: signer.origin,
     signForLedger: signer.receiptSigner,
     verifierKeys: signer.verifierKeys.map(({ text }) => text),
@@ -186,8 +196,9 @@ async function compose(
     issuers,
     state,
     get behind(): string | undefined {
-      return continuity.behind;
+      return currency.behind;
     },
+    checkBehind: currency.check,
     metrics,
     get status(): NotaryStatus {
       return status();
@@ -207,10 +218,10 @@ async function compose(
     awaitAsked: anchoring.awaitAsked,
     compareCheckpoint: (note) => continuity.checkNote(note, "A client"),
     withRenewal: createRenewer(folder.folder, logger),
-    find: (query) => findEntries(store, sequencer.head.size, query),
-    entry,
+    find: (query) => findEntries(store, sequencer.head.size, query, entries),
+    entry: entries.read,
     certificate: async (index, wanted) => {
-      const [proof, { registeredAt }] = await Promise.all([prover.proofFile(index), entry(index)]);
+      const [proof, { registeredAt }] = await Promise.all([prover.proofFile(index), entries.read(index)]);
       return printer.print({ ...wanted, proof, registeredAt, trust: ownTrust(signer, options), now: now() });
     },
     extract: printer.print,
@@ -218,7 +229,7 @@ async function compose(
     anchors: anchoring.list,
     newestCosigned: async () => (await store.readLatestCosigned())?.size ?? 0,
     history: createHistory({ store, latency, covering: anchoring.covering, now: clock }),
-    readTile: (address) => reader.readAddress(address, sequencer.head.size),
+    readTile: (address) => readProvedTile({ store, reader }, address, sequencer.head),
     close: () => opened.disposeAsync(),
   };
 }

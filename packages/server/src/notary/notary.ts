@@ -11,6 +11,7 @@ import type { Issuers } from "../log/issuers/issuers.ts";
 import type { LogState } from "../log/map/log-state.ts";
 import type { Prover } from "../log/proofs.ts";
 import type { EntryQuery, FoundEntry, FoundPage } from "../log/search.ts";
+import type { StatusProofs } from "../log/status/status-proofs.ts";
 import type { CurrentHead } from "../log/store/log-store.ts";
 import type { StatusHistory } from "../metrics/history.ts";
 import type { Metrics } from "../metrics/metrics.ts";
@@ -73,7 +74,9 @@ export interface NotaryStatus {
   readonly anchoring: AnchoringStatus;
 }
 
-export interface Notary extends Pick<Prover, "receipts" | "receipt" | "receiptOf" | "proofFile" | "entryStates"> {
+export interface Notary
+  extends Pick<Prover, "receipts" | "receipt" | "receiptOf" | "proofFile" | "entryStates">,
+    StatusProofs {
   /** The log's ES256 key, where a ledger checks it. */
   readonly signForLedger: Signer;
   readonly origin: string;
@@ -92,6 +95,12 @@ export interface Notary extends Pick<Prover, "receipts" | "receipt" | "receiptOf
    * notary says of nothing that it is current.
    */
   readonly behind: string | undefined;
+  /** The same after the ledgers were asked, and a shared database's newest head was read. Never rejects. */
+  checkBehind(): Promise<string | undefined>;
+  /** Sets where the map's roots get the registers of which every step names its records in the log. Default: none. */
+  nameRegisters(list: () => Promise<readonly string[]>): void;
+  /** Registers the map's root if it has changed, as the notary does every ten minutes. */
+  registerRoot(): Promise<void>;
   readonly metrics: Metrics;
   readonly status: NotaryStatus;
   /**

@@ -1,7 +1,7 @@
 /** Opens a notary's registers, in its data folder or its database, and the keys that names in them are encrypted with. */
 
 import { AttestryError, isAttestryError } from "@attestry/core";
-import { partyOf, rulesSubject, shippedRules } from "@attestry/core/register";
+import { closedSubject, logSubjectOf, partyOf, type Rules, rulesSubject, shippedRules } from "@attestry/core/register";
 import type { Logger } from "pino";
 import type { EarlierIssuer } from "../access/hand-over.ts";
 import type { NotaryIssuer } from "../access/notary-issuer.ts";
@@ -139,6 +139,11 @@ export async function openRegisters({
   if (store.isShared) opening.defer(poll(rulesInterval, () => rules.refresh().then(key.checkCurrent)));
   // Whoever runs another notary copies `keys/`, so the keyring is there from the start.
   if (store.isShared && (await store.readKey()) === undefined) await context.secrets();
+  notary.nameRegisters(async () => {
+    await rules.refresh();
+    const isNamed = (file: { rules: Rules }): boolean => logSubjectOf(file.rules, "") !== closedSubject;
+    return rules.registers.filter((name) => [rules.current(name), ...rules.all(name)].every(isNamed));
+  });
   const opened = opening.move();
   return {
     ...createRegisters(context, notary, alerts),

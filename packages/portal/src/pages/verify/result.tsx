@@ -102,6 +102,11 @@ function Beside({ words, answer }: Pick<ResultProps, "words" | "answer">): VNode
         <p class="verdict__reason">{words.verdicts.checks[reason.status][reason.name]}</p>
       )}
       {obstacle !== undefined && obstacle !== "not_asked" && <p class="verdict__reason">{words.obstacles[obstacle]}</p>}
+      {report?.currentAsOf !== undefined && (outcome === "verified" || outcome === "registered") && (
+        <p>
+          {words.currentAsOf} <Time at={report.currentAsOf} />.
+        </p>
+      )}
       {ended !== undefined && (
         <p>
           {words.ended} <Time at={ended.at} />. {words.verdicts.facts.reason}: {ended.reason}

@@ -108,6 +108,7 @@ export const verdicts = {
       register: "Its register’s rules were obeyed",
       evidence: "Hardware evidence of the recorder",
       source: "The recording that it was made from",
+      status: "Status proof",
       later: "Not replaced or revoked since",
     },
     pass: {
@@ -131,6 +132,7 @@ export const verdicts = {
       evidence:
         "Hardware evidence shows which code signed the recording, and your trust file names that code. A physical attack on the machine is not excluded.",
       source: "What is original in this redacted file is as its device signed it.",
+      status: "The log proves that nothing had replaced or revoked it by the time of the status proof.",
       later: "The notary knows of no later statement that replaces or revokes it.",
     },
     fail: {
@@ -152,6 +154,7 @@ export const verdicts = {
       register: "A step of the record broke the register’s rules, or its history does not lead to this extract.",
       evidence: "The recorder’s hardware evidence is not valid, or your trust file does not accept it.",
       source: "The proof of the recording that this redacted file was made from is invalid.",
+      status: "The status proof in this proof file is invalid.",
       later: "A later statement replaces or revokes it.",
     },
     unknown: {
@@ -173,6 +176,7 @@ export const verdicts = {
       register: "The record’s history is missing or not proven yet.",
       evidence: "The recorder has no hardware evidence, or your trust file does not name its code.",
       source: "It cannot be shown yet what is original in this redacted file.",
+      status: "No status proof shows that it was current recently enough.",
       later: "It could not be checked whether it was replaced or revoked since.",
     },
     trust: {

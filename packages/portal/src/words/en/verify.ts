@@ -54,6 +54,8 @@ export const words = {
   proofFile: "Proof",
   proofFromNotary: "from this notary",
   cautions: {
+    behind:
+      "This notary may lack some entries of its log, so it cannot tell whether the record was replaced or revoked. Ask the agency.",
     unreachable:
       "The notary cannot be reached. The proof was checked anyway; only whether it was replaced or revoked recently is not known.",
     another_log:
@@ -68,6 +70,8 @@ export const words = {
       "The keys of this notary are not the ones that this browser saved at first contact. Somebody may be impersonating it. Ask its operator before you continue.",
   },
   obstacles: {
+    behind:
+      "This notary has no record of this content, but its copy of the log may be old. That says nothing about the file. Ask the agency.",
     other_keys:
       "This notary shows keys that you do not trust, so its answer does not count. Add the proof file to check the file without it.",
     too_many: "This notary has too many records of this content to find the first. Add the file’s proof file.",
@@ -75,6 +79,7 @@ export const words = {
       "This notary has the content, but its copy of the proof is damaged. That says nothing about the file. Add the file’s proof file, or ask the agency for it.",
   },
   ended: "The notary has not accepted this signer since",
+  currentAsOf: "Current as of",
   registeredBefore: "This record was registered before, and stays good.",
   others: (names: string): string =>
     `Others also registered the same content, and their records are valid; the verdict is about the first record. They are: ${names}`,

@@ -111,6 +111,7 @@ export const verdicts: typeof en = {
       register: "Se cumplieron las reglas de su registro",
       evidence: "Evidencia de hardware de la grabadora",
       source: "La grabación de la que se hizo",
+      status: "Prueba de vigencia",
       later: "Ni sustituido ni revocado después",
     },
     pass: {
@@ -134,6 +135,7 @@ export const verdicts: typeof en = {
       evidence:
         "La evidencia de hardware muestra qué código firmó la grabación, y su archivo de confianza nombra ese código. No se excluye un ataque físico a la máquina.",
       source: "Lo que es original en este archivo censurado está como lo firmó su dispositivo.",
+      status: "La bitácora demuestra que nada lo había sustituido ni revocado a la hora de la prueba de vigencia.",
       later: "El servicio no conoce ninguna declaración posterior que lo sustituya o revoque.",
     },
     fail: {
@@ -155,6 +157,7 @@ export const verdicts: typeof en = {
       register: "Un paso de la inscripción incumplió las reglas del registro, o su historial no lleva a este extracto.",
       evidence: "La evidencia de hardware de la grabadora no es válida, o su archivo de confianza no la acepta.",
       source: "La prueba de la grabación de la que se hizo este archivo censurado no es válida.",
+      status: "La prueba de vigencia de este archivo de prueba no es válida.",
       later: "Una declaración posterior lo sustituye o revoca.",
     },
     unknown: {
@@ -178,6 +181,7 @@ export const verdicts: typeof en = {
       register: "Falta el historial de la inscripción, o aún no está probado.",
       evidence: "La grabadora no tiene evidencia de hardware, o su archivo de confianza no nombra su código.",
       source: "Todavía no se puede mostrar qué es original en este archivo censurado.",
+      status: "Ninguna prueba de vigencia lo bastante reciente muestra que siga vigente.",
       later: "No se pudo preguntar a nadie si se sustituyó o revocó después.",
     },
     trust: {

@@ -53,6 +53,8 @@ export const words: typeof en = {
   proofFile: "Prueba",
   proofFromNotary: "de este servicio",
   cautions: {
+    behind:
+      "A este servicio pueden faltarle asientos de su bitácora, así que no puede saber si se sustituyó o revocó. Pregunte a la agencia.",
     unreachable:
       "El servicio no responde. La prueba se comprobó de todos modos; solo no se sabe si últimamente se sustituyó o revocó.",
     another_log:
@@ -67,6 +69,8 @@ export const words: typeof en = {
       "Las claves de este servicio no son las que este navegador anotó en el primer contacto. Alguien puede estar haciéndose pasar por él. Pregunte a su operador antes de seguir.",
   },
   obstacles: {
+    behind:
+      "Este servicio no tiene ningún asiento de este contenido, pero su copia de la bitácora puede ser antigua. Eso no dice nada sobre el archivo. Pregunte a la agencia.",
     other_keys:
       "Este servicio muestra otras claves que aquellas en las que usted confía, así que su respuesta no cuenta. Añada el archivo de prueba para comprobar el archivo sin él.",
     too_many:
@@ -75,6 +79,7 @@ export const words: typeof en = {
       "Este servicio tiene el contenido, y su copia de la prueba está dañada. Eso no dice nada sobre el archivo. Añada su archivo de prueba, o pídalo a la agencia.",
   },
   ended: "El servicio no acepta a este firmante desde el",
+  currentAsOf: "Vigente a fecha de",
   registeredBefore: "Este asiento es anterior y sigue valiendo.",
   others: (names: string): string =>
     `Otros también registraron el mismo contenido, y eso sigue vigente; el veredicto es sobre su primer asiento. Son: ${names}`,

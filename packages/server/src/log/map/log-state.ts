@@ -28,6 +28,8 @@ export interface LogState {
   entry(index: number): Promise<ProvedEntry>;
   /** All entries from an index on, a run at a time. */
   scan(from: number): AsyncIterable<EntryRun>;
+  /** Does most of the next snapshot's work, without blocking. */
+  hashAhead(): Promise<void>;
   /** The map as of the newest head, with its root and paths. Release it when it is no longer needed. */
   snapshot(): Promise<MapSnapshot & { readonly covered: Covered }>;
 }
@@ -139,9 +141,13 @@ export async function openLogState(options: LogStateOptions): Promise<OpenLogSta
     return use();
   }
 
-  async function snapshot(): ReturnType<LogState["snapshot"]> {
+  async function hashAhead(): Promise<void> {
     await catchUp();
     while (!map.hashAhead(hashedAtOnce)) await nextTurn();
+  }
+
+  async function snapshot(): ReturnType<LogState["snapshot"]> {
+    await hashAhead();
     const [taken, from] = [map.snapshot(), file];
     const checked =
       <T>(use: (key: Uint8Array) => T) =>
@@ -173,6 +179,7 @@ export async function openLogState(options: LogStateOptions): Promise<OpenLogSta
       return { index, leafHash: leafHash(entry), statement: parseStatement(entry) };
     },
     scan: (from) => readProvedRuns(options, from, head()),
+    hashAhead: () => change(hashAhead),
     snapshot: () => change(snapshot),
     appended(run) {
       if (waiting.length >= maxWaiting) return;

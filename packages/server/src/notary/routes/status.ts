@@ -31,6 +31,7 @@ export async function statusRoutes(app: FastifyInstance, context: StatusRouteCon
         verifierKeys: [...notary.verifierKeys],
         receiptKey: notary.receiptKeyUri,
         ...(notary.keyChanges.length > 0 && { keyChanges: notary.keyChanges.map(({ bytes }) => encodeBase64(bytes)) }),
+        ...(notary.behind !== undefined && { behind: notary.behind }),
         treeSize: head.size,
         rootHash: encodeHex(head.rootHash),
         checkpointTime: isoTime(head.time),

@@ -1,0 +1,37 @@
+/** Puts the notary's status proof into a proof file. */
+import { equalBytes, isAttestryError, type ProofFile, type Trust, verify, withStatusProof } from "@attestry/core";
+import { type NotaryClient, withinRate } from "@attestry/core/client";
+
+export interface WithStatus {
+  /** The given bytes themselves when nothing was added. */
+  readonly proof: Uint8Array;
+  /** Whole seconds since 1970; undefined also when the log's keys are not pinned. */
+  readonly asOf?: number | undefined;
+  /** Why the notary gave none that is valid. */
+  readonly why?: string | undefined;
+}
+
+export interface StatusSource {
+  readonly notary: NotaryClient;
+  readonly trust: Trust;
+  /** Seconds. */
+  readonly maxAge: number;
+}
+
+/** An earlier status proof stays if there is no new one. @param fresh the notary's own proof of the entry */
+export async function addStatus(proof: Uint8Array, fresh: ProofFile, source: StatusSource): Promise<WithStatus> {
+  const { notary, trust, maxAge } = source;
+  if (fresh.evidence.laterUnknown !== undefined) return { proof, why: fresh.evidence.laterUnknown };
+  let status: Uint8Array;
+  try {
+    status = await withinRate(() => notary.statusProof(fresh.receipts[0]?.index ?? 0, maxAge));
+  } catch (error) {
+    if (!isAttestryError(error)) throw error;
+    return { proof, why: error.code === "NOT_FOUND" ? "The notary gives none for this entry." : error.message };
+  }
+  const withNew = withStatusProof(proof, status);
+  const added = equalBytes(withNew, proof) ? proof : withNew;
+  const { checks, currentAsOf } = await verify({ proof: added, trust });
+  const failed = checks.find((check) => check.name === "status" && check.status === "fail");
+  return failed === undefined ? { proof: added, asOf: currentAsOf } : { proof, why: "The notary's is not valid." };
+}

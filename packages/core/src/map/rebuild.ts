@@ -1,0 +1,39 @@
+/** Builds a log's map again from its entries, and compares it with each root that the log has stated. */
+import { encodeUtf8, equalBytes } from "../bytes.ts";
+import { addEntry, contains, parseIfStatement } from "./derive.ts";
+import { mapRootKind, readStatedRoot, type StatedRoot } from "./root-statement.ts";
+import type { StateMap } from "./state-map.ts";
+
+export interface ComparedRoot {
+  readonly index: number;
+  readonly stated: StatedRoot;
+  /** The root that follows from the entries. */
+  readonly derived: Uint8Array;
+  readonly isSame: boolean;
+}
+
+const mark = encodeUtf8(mapRootKind.contentType);
+
+/**
+ * Adds the log's next entries to the map.
+ * @param logKeys thumbprints of the log's receipt keys, also earlier ones
+ */
+export function addAndCompare(
+  map: StateMap,
+  from: number,
+  entries: readonly Uint8Array[],
+  logKeys: readonly Uint8Array[],
+): ComparedRoot[] {
+  const compared: ComparedRoot[] = [];
+  for (const [at, entry] of entries.entries()) {
+    const index = from + at;
+    const statement = contains(entry, mark) ? parseIfStatement(entry) : undefined;
+    const stated = statement && readStatedRoot(statement, index, logKeys);
+    if (stated !== undefined) {
+      const derived = map.root();
+      compared.push({ index, stated, derived, isSame: equalBytes(derived, stated.root) });
+    }
+    addEntry(map, index, entry);
+  }
+  return compared;
+}

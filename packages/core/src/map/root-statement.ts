@@ -1,0 +1,36 @@
+/** The statement by which a log names the root of its map, for all entries before that statement (docs/format/map.md). */
+import { equalBytes } from "../bytes.ts";
+import type { QuotedCheckpoint } from "../note/quoted.ts";
+import type { Loss, MapRootClaim } from "../statement/map-root.ts";
+import type { Statement } from "../statement/statement.ts";
+
+/** The content type is not that of an event, so such a statement does not change the map. */
+export const mapRootKind = { subject: "current-state", contentType: "application/vnd.attestry-map-root" } as const;
+
+export interface StatedRoot extends MapRootClaim {
+  readonly root: Uint8Array;
+  /** The tree of all entries before the statement. */
+  readonly covered: QuotedCheckpoint;
+  /** Whole seconds since 1970. */
+  readonly time: number;
+}
+
+/**
+ * What the entry says of the map; undefined when it is no root statement of the log. Checks no signature.
+ * @param logKeys thumbprints of the log's receipt keys
+ */
+export function readStatedRoot(
+  { contentType, mapRoot, after, issuedAt, digest, key }: Statement,
+  index: number,
+  logKeys: readonly Uint8Array[],
+): StatedRoot | undefined {
+  if (contentType !== mapRootKind.contentType || mapRoot === undefined || issuedAt === undefined) return undefined;
+  if (after?.size !== index || key.kind !== "kid" || !logKeys.some((one) => equalBytes(one, key.thumbprint)))
+    return undefined;
+  return { ...mapRoot, root: digest, covered: after, time: issuedAt };
+}
+
+/** Whether lost entries may have been about this one: it was inherited, or signed before and handed in again. */
+export function precedesLoss(loss: Loss | undefined, index: number, { issuedAt = 0 }: Statement): boolean {
+  return loss !== undefined && (index < loss.index || issuedAt < loss.time);
+}

@@ -1,0 +1,90 @@
+/** A status proof: what the map held under some keys when the log stated its root (docs/format/map.md). */
+import { concatBytes, equalBytes } from "../bytes.ts";
+import { asArray, asBytes, asInteger, type CborValue, decodeCbor, encodeCbor } from "../cose/cbor.ts";
+import { sha256 } from "../crypto/index.ts";
+import { AttestryError } from "../errors.ts";
+import { recordSubject, stepContentType } from "../register/subject.ts";
+import type { Statement } from "../statement/statement.ts";
+import { entryHashes } from "../statement/twin.ts";
+import { alsoKind, eventsKey, laterIssuersKey } from "./keys.ts";
+import { checkMapPath, encodeMapPath, keyLength, type MapPath, parseMapPath } from "./tree.ts";
+
+const code = "MALFORMED_PROOF_FILE";
+
+export interface StatusProof {
+  /** The proof file of the root statement, with one receipt. */
+  readonly root: Uint8Array;
+  /** Where the entry in question is in the tree of that receipt; undefined for a question about a record. */
+  readonly entry: { readonly index: number; readonly path: readonly Uint8Array[] } | undefined;
+  /** One for each key of the question, in order. */
+  readonly answers: readonly { readonly value: Uint8Array | undefined; readonly path: MapPath }[];
+}
+
+/** A record of a register. */
+export interface RecordName {
+  readonly register: string;
+  readonly record: string;
+}
+
+/** The keys that list who has superseded or revoked a statement. */
+export function keysOfEntry(statement: Statement): Uint8Array[] {
+  return entryHashes(statement).map(laterIssuersKey);
+}
+
+/** The keys that list the notary's steps about a record. */
+export function keysOfRecord(ownKeys: readonly Uint8Array[], { register, record }: RecordName): Uint8Array[] {
+  const subject = recordSubject(register, record);
+  return ownKeys.flatMap((key) => [stepContentType, alsoKind].map((kind) => eventsKey(key, kind, subject)));
+}
+
+export function encodeStatusProof({ root, entry, answers }: StatusProof): Uint8Array {
+  return encodeCbor([
+    root,
+    entry === undefined ? null : [entry.index, concatBytes(...entry.path)],
+    answers.map(({ value, path }) => [value ?? null, encodeMapPath(path)]),
+  ]);
+}
+
+/** @throws MALFORMED_* */
+export function parseStatusProof(bytes: Uint8Array): StatusProof {
+  const [root, entry, answers] = asTuple(decodeCbor(bytes), "A status proof", 3);
+  const [index, path] = entry === null ? [] : asTuple(entry, "The entry's place", 2);
+  return {
+    root: asBytes(root, "The root's proof", code),
+    entry:
+      entry === null
+        ? undefined
+        : { index: asInteger(index, "The index", code), path: splitHashes(asBytes(path, "The entry's path", code)) },
+    answers: asArray(answers, "The answers", code).map((answer) => {
+      const [value, mapPath] = asTuple(answer, "An answer", 2);
+      return {
+        value: value === null ? undefined : asBytes(value, "A value", code),
+        path: parseMapPath(asBytes(mapPath, "A path", code)),
+      };
+    }),
+  };
+}
+
+function asTuple(value: CborValue | undefined, what: string, length: number): CborValue[] {
+  if (Array.isArray(value) && value.length === length) return value;
+  throw new AttestryError(code, `${what} is not an array of ${length} items.`);
+}
+
+function splitHashes(bytes: Uint8Array): Uint8Array[] {
+  if (bytes.length % keyLength !== 0) throw new AttestryError(code, "The entry's path has a wrong length.");
+  return Array.from({ length: bytes.length / keyLength }, (_, at) => bytes.slice(at * keyLength, (at + 1) * keyLength));
+}
+
+/** The keys' values in the map with that root. @throws VERIFY_INCLUSION when the answers do not prove them */
+export function checkAnswers(
+  root: Uint8Array,
+  keys: readonly Uint8Array[],
+  { answers }: StatusProof,
+): (Uint8Array | undefined)[] {
+  if (answers.length !== keys.length) throw new AttestryError("VERIFY_INCLUSION", "It answers another question.");
+  return answers.map(({ value, path }, at) => {
+    const hash = checkMapPath(root, keys[at] as Uint8Array, path);
+    if (hash === undefined ? value === undefined : value !== undefined && equalBytes(sha256(value), hash)) return value;
+    throw new AttestryError("VERIFY_INCLUSION", "It shows another value than the map of current state has.");
+  });
+}

@@ -1,0 +1,33 @@
+/** The claim of a statement by which a log names the root of its map of current state (docs/format/map.md). */
+import type { CborValue } from "../cose/cbor.ts";
+
+export interface MapRootClaim {
+  /** Thumbprints of the keys that the notary signs its own events with, or did: 32 bytes each. */
+  readonly ownKeys: readonly Uint8Array[];
+  /** The registers of which every step names its records in the log. */
+  readonly registers: readonly string[];
+  readonly loss?: Loss | undefined;
+}
+
+/** The newest entry by which this log succeeded another that had more entries than it handed on. */
+export interface Loss {
+  readonly index: number;
+  /** Whole seconds since 1970. */
+  readonly time: number;
+}
+
+export function encodeMapRootClaim({ ownKeys, registers, loss }: MapRootClaim): CborValue {
+  return [[...ownKeys], [...registers], loss === undefined ? null : [loss.index, loss.time]];
+}
+
+/** Undefined for anything else: logs have accepted any unknown header, and their entries stay readable. */
+export function parseMapRootClaim(value: CborValue | undefined): MapRootClaim | undefined {
+  if (!Array.isArray(value) || value.length !== 3) return undefined;
+  const [ownKeys, registers, loss] = value;
+  const isKey = (key: unknown): key is Uint8Array => key instanceof Uint8Array && key.length === 32;
+  if (!Array.isArray(ownKeys) || !ownKeys.every(isKey)) return undefined;
+  if (!Array.isArray(registers) || !registers.every((name) => typeof name === "string")) return undefined;
+  if (loss === null) return { ownKeys, registers };
+  if (!Array.isArray(loss) || loss.length !== 2 || !loss.every(Number.isSafeInteger)) return undefined;
+  return { ownKeys, registers, loss: { index: loss[0] as number, time: loss[1] as number } };
+}

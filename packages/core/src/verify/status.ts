@@ -1,0 +1,174 @@
+/** As of when is it proven that nothing came later, about a statement or a record? (docs/format/map.md) */
+import { equalBytes } from "../bytes.ts";
+import { keyThumbprint } from "../cose/key.ts";
+import { AttestryError } from "../errors.ts";
+import { shareKeys } from "../log-keys/successor.ts";
+import { issuerId, parseEntryList, parseIssuerList } from "../map/keys.ts";
+import { precedesLoss, readStatedRoot, type StatedRoot } from "../map/root-statement.ts";
+import {
+  checkAnswers,
+  keysOfEntry,
+  keysOfRecord,
+  parseStatusProof,
+  type RecordName,
+  type StatusProof,
+} from "../map/status-proof.ts";
+import { leafHash } from "../merkle/hash.ts";
+import { checkInclusion } from "../merkle/proof.ts";
+import { parseProofFile } from "../statement/proof-file.ts";
+import { receiptRoot } from "../statement/receipt.ts";
+import type { Trust } from "../trust.ts";
+import { examineSignature } from "./issuer.ts";
+import type { Earlier } from "./later.ts";
+import { clocksDiffer } from "./not-before.ts";
+import type { Check } from "./report.ts";
+import { type Finding, isoTime, mathematics, step } from "./step.ts";
+import { examineTree, missing } from "./tree.ts";
+
+export interface StatusProofs {
+  /** From the proof file, which an invalid one makes invalid as a whole. */
+  readonly carried: Uint8Array | undefined;
+  /** From the notary. */
+  readonly given: Uint8Array | undefined;
+}
+
+/**
+ * The check `status` of a statement that no later one is known to supersede or revoke. Its facts: `asOf` in seconds,
+ * and `wanted: 0` where the verdict does not depend on it.
+ * @param now whole seconds since 1970
+ */
+export async function examineStatus(earlier: Earlier, { carried, given }: StatusProofs, now: number): Promise<Check> {
+  const { trust } = earlier;
+  const examine = (bytes: Uint8Array): Promise<Check> => step("status", mathematics, () => checkEntry(bytes, earlier));
+  const [own, fetched] = await Promise.all([carried && examine(carried), given && examine(given)]);
+  if (own?.status === "fail") return { ...own, detail: `Its status proof is not valid. ${own.detail} ${cure}` };
+  const checks = [fetched, own].flatMap((check) => check ?? []);
+  const withheld = checks.find(({ facts }) => facts?.["by"] !== undefined);
+  if (withheld !== undefined) return withheld;
+  const [best] = checks.toSorted((a, b) => (asOf(b) ?? 0) - (asOf(a) ?? 0));
+  if (best?.status === "pass") return checkAge(best, trust, now);
+  const detail = best?.detail ?? `The trust file asks for a status proof, and there is none. ${cure}`;
+  return {
+    name: "status",
+    ...missing(detail),
+    status: "unknown",
+    facts: { wanted: Number(trust.maxStatusAge !== undefined) },
+  };
+}
+
+/** A record, and its newest step as the asker knows it. */
+export interface RecordQuestion extends RecordName {
+  /** Index of that step's entry. Left out: the record is to have none, and so not to exist. */
+  readonly lastEntry?: number | undefined;
+}
+
+/** The check `status` of a record; the failed check `later` when the proof shows a later step. */
+export async function examineRecord(
+  bytes: Uint8Array,
+  question: RecordQuestion,
+  trust: Trust,
+  now: number,
+): Promise<Check> {
+  const { register, record, lastEntry } = question;
+  const what = `record ${record} in the register ${register}`;
+  const check = await step("status", mathematics, async () => {
+    const proof = parseStatusProof(bytes);
+    const { stated, lacking, finding } = await examineRoot(proof, trust);
+    const steps = checkAnswers(stated.root, keysOfRecord(stated.ownKeys, question), proof).flatMap(parseEntryList);
+    if (lacking?.status === "fail") throw new AttestryError("VERIFY_UNTRUSTED", lacking.detail);
+    if (lacking !== undefined) return missing(lacking.detail);
+    if (!stated.registers.includes(register))
+      return missing(`The notary has no register ${register}, or its log does not name the records of that register.`);
+    const later = steps.find((index) => index > (lastEntry ?? -1));
+    if (later !== undefined) return { ...missing(`Entry ${later} is a step of the ${what}.`), facts: { later } };
+    if (lastEntry !== undefined && !steps.includes(lastEntry))
+      return missing(`The proof does not list entry ${lastEntry} as a step of the ${what}.`);
+    if (stated.loss !== undefined && (lastEntry ?? -1) < stated.loss.index)
+      return missing(`This log has no further step of the ${what}, but ${lost} may have had one.`);
+    return finding(
+      lastEntry === undefined ? `There was no ${what}` : `Entry ${lastEntry} was the last step of the ${what}`,
+    );
+  });
+  if (check.facts?.["later"] !== undefined)
+    return { ...check, name: "later", status: "fail", trust: "the status proof" };
+  return check.status === "pass" ? checkAge(check, trust, now) : check;
+}
+
+/** Whole seconds since 1970. */
+export function asOf({ facts }: Check): number | undefined {
+  return facts?.["asOf"] as number | undefined;
+}
+
+const cure = "Get a new one: attestry proof refresh.";
+const lost = "the entries that were lost with its predecessor";
+
+async function checkEntry(bytes: Uint8Array, { statement, origin, trust }: Earlier): Promise<Finding> {
+  const proof = parseStatusProof(bytes);
+  const { stated, tree, lacking, finding } = await examineRoot(proof, trust);
+  const { entry } = proof;
+  if (entry === undefined || entry.index >= stated.covered.size)
+    throw new AttestryError("VERIFY_INCLUSION", "It is from before the entry.");
+  checkInclusion({ ...entry, ...tree, leafHash: leafHash(statement.entry) });
+  const listed = checkAnswers(stated.root, keysOfEntry(statement), proof).flatMap(parseIssuerList);
+  if (lacking !== undefined) return missing(`Its status proof does not count. ${lacking.detail}`);
+  const log = stated.covered.origin;
+  if (log !== origin && !shareKeys(trust, log, origin)) return missing(`Its status proof is of another log, ${log}.`);
+  const by = [statement.issuer, ...trust.revokers].find((name) => listed.some((id) => equalBytes(id, issuerId(name))));
+  if (by !== undefined) {
+    const detail = `The log has a later statement about it by ${by}, which this proof does not show. ${cure}`;
+    return { ...missing(detail), facts: { by } };
+  }
+  if (precedesLoss(stated.loss, entry.index, statement))
+    return missing(`Nothing in this log replaces or revokes it, but ${lost} may have done so.`);
+  return finding("Nothing had replaced or revoked it");
+}
+
+interface ExaminedRoot {
+  readonly stated: StatedRoot;
+  /** The tree of the statement's receipt. */
+  readonly tree: { readonly size: number; readonly root: Uint8Array };
+  /** What the trust asks for, and the receipt lacks. */
+  readonly lacking: Check | undefined;
+  /** The passed check that says so, as of the root's time. */
+  finding(what: string): Finding;
+}
+
+/** @throws when it is not valid, whatever is trusted */
+async function examineRoot({ root }: StatusProof, trust: Trust): Promise<ExaminedRoot> {
+  const proof = parseProofFile(root);
+  const [receipt] = proof.receipts;
+  const coseKey = receipt?.evidence.receiptKey;
+  const stated = receipt && coseKey && readStatedRoot(proof.statement, receipt.index, [keyThumbprint(coseKey)]);
+  if (!receipt || !coseKey || !stated || stated.covered.origin !== receipt.claims.iss)
+    throw new AttestryError("MALFORMED_PROOF_FILE", "It has no statement of the map's root by the log.");
+  const hash = leafHash(proof.statement.entry);
+  const [{ signature }, { checks, times, ownClock }] = await Promise.all([
+    examineSignature({ ...proof, evidence: { coseKey } }),
+    examineTree(receipt, hash, trust),
+  ]);
+  const open = [signature, ...checks].filter(({ status }) => status !== "pass");
+  const broken = open.find(({ status, code }) => status === "fail" && code !== "VERIFY_UNTRUSTED");
+  if (broken !== undefined) throw new AttestryError("VERIFY_INCLUSION", broken.detail);
+  // The log cannot date its word later than others saw it.
+  const time = Math.min(stated.time, ...[...times, ownClock ?? stated].map((bound) => bound.time));
+  return {
+    stated,
+    tree: { size: receipt.size, root: receiptRoot(receipt, hash) },
+    lacking: open.find(({ status }) => status === "fail") ?? open[0],
+    finding: (what) => ({
+      detail: `${what} as of ${isoTime(time)}.`,
+      trust: `the map of current state, as the log ${receipt.claims.iss} signed it in entry ${receipt.index}`,
+      facts: { asOf: time },
+    }),
+  };
+}
+
+function checkAge(check: Check, { maxStatusAge }: Trust, now: number): Check {
+  const age = now - (asOf(check) as number);
+  if (maxStatusAge === undefined || (age <= maxStatusAge && age >= -clocksDiffer)) return check;
+  const why =
+    age < 0
+      ? "By this machine's clock that is in the future."
+      : `That was ${age} seconds ago, and the trust file allows ${maxStatusAge}.`;
+  return { ...check, status: "unknown", detail: `${check.detail} ${why}` };
+}

@@ -1,0 +1,76 @@
+/** Whether the notary may say that nothing came later: only if it has every entry that could say otherwise. */
+import { isAttestryError, keyThumbprint, type PublicKey } from "@attestry/core";
+import { eventsKey, type Loss, parseEntryList, precedesLoss } from "@attestry/core/map";
+import type { Continuity } from "./continuity.ts";
+import type { LogState } from "./map/log-state.ts";
+import type { FoundEntry } from "./search.ts";
+import { successionKind } from "./succession.ts";
+
+export interface Currency {
+  /** As `Notary.behind`. */
+  readonly behind: string | undefined;
+  /** The same after the ledgers were asked, and the database's newest head was read. Never rejects. */
+  check(): Promise<string | undefined>;
+  /** Thumbprints of the keys that the notary signs its own events with, or did. */
+  ownKeys(): Promise<Uint8Array[]>;
+  /** What this log lacks of its predecessors. @throws as `LogState.read` */
+  loss(): Promise<Loss | undefined>;
+  /** Why a statement about that entry may be among those lost; undefined when none can be. */
+  whyLost(entry: FoundEntry): Promise<string | undefined>;
+}
+
+export interface CurrencyOptions {
+  readonly continuity: Pick<Continuity, "behind">;
+  readonly state: LogState;
+  awaitAsked(): Promise<unknown>;
+  readOwnKeys(): Promise<readonly PublicKey[]>;
+}
+
+export function createCurrency({ continuity, state, awaitAsked, readOwnKeys }: CurrencyOptions): Currency {
+  let unread: string | undefined; // until the database answers again
+  let knownLoss: Promise<Loss | undefined> | undefined;
+  const ownKeys = async (): Promise<Uint8Array[]> => (await readOwnKeys()).map(keyThumbprint);
+
+  async function findLoss(): Promise<Loss | undefined> {
+    const { contentType, subject } = successionKind;
+    const keys = (await ownKeys()).map((key) => eventsKey(key, contentType, subject));
+    const indexes = await state.read((map) => keys.flatMap((key) => parseEntryList(map.get(key))));
+    for (const index of indexes.sort((a, b) => b - a)) {
+      const { after, issuedAt = 0 } = (await state.entry(index)).statement;
+      if (after !== undefined && after.size > index) return { index, time: issuedAt };
+    }
+    return undefined;
+  }
+
+  /** A succession is registered before a notary serves, so it is looked for once. */
+  function loss(): Promise<Loss | undefined> {
+    knownLoss ??= findLoss().catch((error: unknown) => {
+      knownLoss = undefined;
+      throw error;
+    });
+    return knownLoss;
+  }
+
+  return {
+    get behind(): string | undefined {
+      return continuity.behind ?? unread;
+    },
+    async check() {
+      await awaitAsked();
+      unread = await state.refresh().then(() => undefined, describe);
+      return continuity.behind ?? unread;
+    },
+    ownKeys,
+    loss,
+    whyLost: async ({ index, statement }) => (precedesLoss(await loss(), index, statement) ? lost : undefined),
+  };
+}
+
+const lost =
+  "The notary's log succeeds one whose last entries were lost, and a revocation may have been among them. Ask the issuer.";
+
+function describe(error: unknown): string {
+  return isAttestryError(error) && error.code === "FATAL_CORRUPT"
+    ? "The notary's database is not the newest copy of its log."
+    : "The notary cannot read the newest entries from its database.";
+}

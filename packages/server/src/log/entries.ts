@@ -1,0 +1,118 @@
+/**
+ * The entries and times that the notary serves. Each is proved against the head that this process trusts, so an edited
+ * row is refused, and never shown.
+ */
+import { AttestryError, checkInclusion, entryHashes, isAttestryError, leafHash, type Statement } from "@attestry/core";
+import { issuerId, laterEntriesKey, laterIssuersKey, parseEntryList, parseIssuerList } from "@attestry/core/map";
+import type { HeadVerifier } from "./heads.ts";
+import type { LogState } from "./map/log-state.ts";
+import { isPrefix } from "./map/proved-entries.ts";
+import type { LogReader } from "./reader.ts";
+import { type FoundEntry, parseKept } from "./search.ts";
+import type { Head, LogStore, SignedHead } from "./store/log-store.ts";
+
+/** All methods throw FATAL_CORRUPT for what is missing or differs from the log, and UNAVAILABLE_STORAGE. */
+export interface Entries {
+  /** Whether the log has that many entries, also by other notaries of its database. */
+  hasSize(size: number): Promise<boolean>;
+  /** @throws NOT_FOUND */
+  read(index: number): Promise<FoundEntry>;
+  /** The head of the entry's own batch. @throws NOT_FOUND */
+  headOf(index: number): Promise<SignedHead>;
+  /** The entries that supersede or revoke the one with that leaf hash, by one issuer or by any; newest first. */
+  about(target: Uint8Array, issuer?: string): Promise<number[]>;
+  /** The same for a statement and its twin. Those of its own issuer come first: others must not displace them. */
+  later(statement: Statement): Promise<number[]>;
+}
+
+export interface EntriesOptions {
+  readonly store: LogStore;
+  readonly reader: LogReader;
+  readonly signer: Pick<HeadVerifier, "check">;
+  readonly state: LogState;
+  readonly head: () => Head;
+}
+
+/** Heads that stay in memory once they are checked; a check takes two signatures. */
+const maxChecked = 4096;
+
+export function createEntries(options: EntriesOptions): Entries {
+  const { store, reader, signer, state, head } = options;
+  const checked = new Map<number, SignedHead>(); // by size
+
+  async function hasSize(size: number): Promise<boolean> {
+    if (size > head().size) await state.refresh();
+    return size <= head().size;
+  }
+
+  /** Turns a failed check into the notary's own fault, so that nobody blames a file. */
+  async function proved<T>(what: string, prove: () => Promise<T | undefined>): Promise<T> {
+    let cause: unknown;
+    const value = await prove().catch((error: unknown) => {
+      if (!isAttestryError(error) || error.code.startsWith("UNAVAILABLE")) throw error;
+      cause = error;
+      return undefined;
+    });
+    if (value !== undefined) {
+      state.mismatches.clear("log", what);
+      return value;
+    }
+    reader.forget(); // a damaged tile must not outlast its repair
+    state.mismatches.report("log", what);
+    throw new AttestryError("FATAL_CORRUPT", `The stored data of ${what} is damaged. Run attestry audit.`, { cause });
+  }
+
+  async function checkedHead(index: number): Promise<SignedHead | undefined> {
+    const stored = await store.readHeadOf(index);
+    if (stored === undefined || stored.size <= index) return undefined;
+    const known = checked.get(stored.size);
+    if (known !== undefined && isSameRow(known, stored)) return known;
+    await signer.check(stored);
+    if (!(await hasSize(stored.size)) || !(await isPrefix(options, stored, head()))) return undefined;
+    if (checked.size >= maxChecked) checked.clear();
+    checked.set(stored.size, stored);
+    return stored;
+  }
+
+  async function ofEntry<T>(index: number, prove: () => Promise<T | undefined>): Promise<T> {
+    if (!(await hasSize(index + 1))) throw new AttestryError("NOT_FOUND", `The log has no entry ${index}.`);
+    return proved(`entry ${index}`, prove);
+  }
+
+  async function readChecked(index: number): Promise<FoundEntry | undefined> {
+    const [own, [entry]] = await Promise.all([checkedHead(index), store.readEntries(index, index + 1)]);
+    if (own === undefined || entry === undefined) return undefined;
+    const [hash, path] = [leafHash(entry), await reader.inclusionPath(index, own.size)];
+    checkInclusion({ index, size: own.size, leafHash: hash, path, root: own.rootHash });
+    return { index, leafHash: hash, statement: parseKept(entry, index), registeredAt: own.time };
+  }
+
+  function listed(targets: readonly Uint8Array[], issuer?: string): Promise<number[]> {
+    return state.read((map) =>
+      targets
+        .flatMap((target) =>
+          (issuer === undefined ? parseIssuerList(map.get(laterIssuersKey(target))) : [issuerId(issuer)]).flatMap(
+            (id) => parseEntryList(map.get(laterEntriesKey(target, id))),
+          ),
+        )
+        .sort((a, b) => b - a),
+    );
+  }
+
+  return {
+    hasSize,
+    read: (index) => ofEntry(index, () => readChecked(index)),
+    headOf: (index) => ofEntry(index, () => checkedHead(index)),
+    about: (target, issuer) => listed([target], issuer),
+    async later(statement) {
+      const targets = entryHashes(statement);
+      const all = await listed(targets);
+      return all.length === 0 ? all : [...new Set([...(await listed(targets, statement.issuer)), ...all])];
+    },
+  };
+}
+
+function isSameRow(a: SignedHead, b: SignedHead): boolean {
+  const parts = ["rootHash", "noteSignature", "receiptSignature"] as const;
+  return a.time === b.time && parts.every((part) => Buffer.compare(a[part], b[part]) === 0);
+}

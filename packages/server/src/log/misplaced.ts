@@ -1,0 +1,30 @@
+/** Checks the stored indexes of statements that are registered again, so that no receipt is for another entry. */
+import { AttestryError, equalBytes, rootFromInclusion } from "@attestry/core";
+import type { LogReader } from "./reader.ts";
+import type { AdmittedEntry, Head } from "./store/log-store.ts";
+
+/**
+ * @param seen what `LogStore.findSeen` says of the entries
+ * @returns an error for each position in `entries` whose statement the tree does not have at that index
+ */
+export async function findMisplaced(
+  reader: LogReader,
+  entries: readonly AdmittedEntry[],
+  seen: readonly (number | undefined)[],
+  { size, rootHash }: Pick<Head, "size" | "rootHash">,
+): Promise<Map<number, AttestryError>> {
+  const misplaced = new Map<number, AttestryError>();
+  if (seen.every((index) => index === undefined)) return misplaced;
+  const inTree = seen.filter((index): index is number => index !== undefined && index >= 0 && index < size);
+  const found = inTree.length === 0 ? [] : await reader.inclusionPaths(inTree, size);
+  const paths = new Map(inTree.map((index, at) => [index, found[at]]));
+  for (const [at, index] of seen.entries()) {
+    if (index === undefined) continue;
+    const [path, { leafHash }] = [paths.get(index), entries[at] as AdmittedEntry];
+    if (path !== undefined && equalBytes(rootFromInclusion({ index, size, leafHash, path }), rootHash)) continue;
+    const message = `The notary's storage has this statement as entry ${index}, and its log does not. Run attestry audit.`;
+    misplaced.set(at, new AttestryError("FATAL_CORRUPT", message));
+    reader.forget();
+  }
+  return misplaced;
+}

@@ -1,0 +1,62 @@
+/** Tiles and entry bundles (C2SP tlog-tiles), proved against a head before they are served. */
+import {
+  AttestryError,
+  concatBytes,
+  encodeEntryBundle,
+  equalBytes,
+  expandTile,
+  fullWidth,
+  hashLength,
+  leafHash,
+  nodeFromTile,
+  proveInclusion,
+  type ReadNode,
+  rootFromInclusion,
+  type TileAddress,
+  tileWidth,
+} from "@attestry/core";
+import type { ProvedSource } from "./map/proved-entries.ts";
+import type { Head } from "./store/log-store.ts";
+
+const tileHeight = 8;
+
+/** Undefined when the tree is too small for the address. @throws FATAL_CORRUPT, UNAVAILABLE_STORAGE */
+export async function readProvedTile(
+  source: ProvedSource,
+  { kind, level, index, width }: TileAddress,
+  head: Head,
+): Promise<Uint8Array | undefined> {
+  if (width > tileWidth(level, index, head.size)) return undefined;
+  const hashes = (await readHashes(source, level, index, head)).subarray(0, width * hashLength);
+  if (kind === "tile") return hashes;
+  const entries = await source.store.readEntries(index * fullWidth, index * fullWidth + width);
+  if (equalBytes(concatBytes(...entries.map(leafHash)), hashes)) return encodeEntryBundle(entries);
+  throw damaged(`An entry of bundle ${index}`);
+}
+
+/** The path from the tile's first hash to the root depends on all its other hashes. */
+async function readHashes(
+  { reader }: ProvedSource,
+  level: number,
+  index: number,
+  { size, rootHash }: Head,
+): Promise<Uint8Array> {
+  const [height, first, below] = [level * tileHeight, index * fullWidth, fullWidth ** level];
+  const stored = await reader.readNodes([first * below], size);
+  const row = Array.from({ length: tileWidth(level, index, size) }, (_, at) => stored(height, first + at));
+  const hashes = concatBytes(...row);
+  const tile = expandTile(hashes);
+  const read: ReadNode = (up, at) =>
+    up >= height && up < height + tileHeight && Math.floor(at / 2 ** (height + tileHeight - up)) === index
+      ? nodeFromTile(tile, up, at)
+      : stored(up, at);
+  const path = proveInclusion(first * below, size, read).slice(height);
+  const proof = { index: first, size: Math.ceil(size / below), leafHash: hashes.subarray(0, hashLength), path };
+  if (equalBytes(rootFromInclusion(proof), rootHash)) return hashes;
+  reader.forget();
+  throw damaged(`The tile at level ${level}, index ${index}`);
+}
+
+function damaged(what: string): AttestryError {
+  return new AttestryError("FATAL_CORRUPT", `${what} is not what the log signed. Run attestry audit.`);
+}

@@ -1,0 +1,143 @@
+/**
+ * Registers statements of the map's root (docs/format/map.md), and keeps the map as it was at the newest. That is done
+ * for whoever asks, and otherwise rarely: an idle log does not grow.
+ */
+import { setTimeout as pause } from "node:timers/promises";
+import { equalBytes, parseStatement, type Statement, signStatement, thumbprintUri } from "@attestry/core";
+import { createLock } from "@attestry/core/lock";
+import { emptyMapRoot, type MapSnapshot, mapRootKind } from "@attestry/core/map";
+import type { Logger } from "pino";
+import type { Currency } from "../currency.ts";
+import type { HeadSigner } from "../heads.ts";
+import type { LogState } from "../map/log-state.ts";
+import type { Sequencer } from "../sequencer.ts";
+import { checkStatement, createKnownKeys } from "../signatures/check.ts";
+import type { CurrentHead } from "../store/log-store.ts";
+
+export interface RegisteredRoot {
+  /** The statement's entry; the map is that of all entries before it. */
+  readonly index: number;
+  readonly statement: Statement;
+  /** The statement's own head, or a later one that witnesses cosigned. */
+  readonly head: CurrentHead;
+  readonly map: MapSnapshot;
+}
+
+export interface Roots {
+  /**
+   * Calls `use` with a root of at most that age that `fits`, and registers one if there is none. The map can be read
+   * only during that call.
+   * @param maxAge seconds; below `leastAge` counts as that
+   * @param fits must be false only because of an entry that is newer than the root, and is no root itself
+   * @throws as `Sequencer.submit`
+   */
+  use<T>(
+    maxAge: number,
+    fits: (root: RegisteredRoot) => Promise<boolean>,
+    use: (root: RegisteredRoot) => T,
+  ): Promise<T>;
+  /** Registers the root if the map has changed since the last one. */
+  registerIfChanged(): Promise<void>;
+  close(): Promise<void>;
+}
+
+export interface RootsOptions {
+  readonly signer: Pick<HeadSigner, "origin" | "receiptSigner" | "receiptKeyThumbprint">;
+  readonly sequencer: Pick<Sequencer, "head" | "submitNext">;
+  readonly state: LogState;
+  readonly currency: Currency;
+  /** As `MapRootClaim.registers`. */
+  registers(): Promise<readonly string[]>;
+  /** The head with its cosignatures, if they come in time. */
+  cosigned(head: CurrentHead): Promise<CurrentHead>;
+  /** Whole seconds of Unix time. */
+  readonly now: () => number;
+  readonly logger: Pick<Logger, "warn">;
+}
+
+/** Seconds for which a root serves everybody, so strangers can add no more than one entry in that time. */
+export const leastAge = 10;
+/** Seconds between looks for a changed map. */
+export const rootInterval = 600;
+/** The fewest milliseconds between two roots, however busy the log. */
+const leastPause = 1000;
+/** A root's map remembers every later change, so it is dropped after so many milliseconds. */
+const longestKept = 60_000;
+
+export function createRoots(options: RootsOptions): Roots {
+  const { signer, sequencer, state, currency, now, logger } = options;
+  const lock = createLock();
+  let newest: RegisteredRoot | undefined;
+  let stated: Uint8Array | undefined;
+  let registeredAt = Number.NEGATIVE_INFINITY;
+  let sizeSeen = sequencer.head.size;
+  let expiry: NodeJS.Timeout | undefined;
+
+  function drop(): void {
+    clearTimeout(expiry);
+    newest?.map.release();
+    newest = undefined;
+  }
+
+  async function register(): Promise<RegisteredRoot> {
+    const wait = registeredAt + leastPause - performance.now();
+    if (wait > 0) await pause(wait);
+    drop();
+    await state.hashAhead(); // other entries wait while the statement is made
+    const mapRoot = {
+      ownKeys: await currency.ownKeys(),
+      registers: await options.registers(),
+      loss: await currency.loss(),
+    };
+    const made: Pick<RegisteredRoot, "map" | "statement">[] = []; // several if another notary writes first
+    try {
+      const { index, head } = await sequencer.submitNext(async () => {
+        const issuedAt = now();
+        const map = await state.snapshot();
+        const after = { origin: signer.origin, size: map.covered.size, rootHash: map.covered.rootHash };
+        const issuer = thumbprintUri(signer.receiptKeyThumbprint);
+        const claims = { ...mapRootKind, issuer, issuedAt, digest: map.root, after, mapRoot };
+        const bytes = await signStatement(claims, signer.receiptSigner).catch((error: unknown) => {
+          map.release();
+          throw error;
+        });
+        made.push({ map, statement: parseStatement(bytes) });
+        return checkStatement(bytes, createKnownKeys());
+      });
+      registeredAt = performance.now();
+      newest = { index, head: await options.cosigned(head), ...(made.pop() as (typeof made)[number]) };
+      stated = newest.map.root;
+      expiry = setTimeout(() => void lock.run(async () => drop()), longestKept).unref();
+      return newest;
+    } finally {
+      for (const { map } of made) map.release();
+    }
+  }
+
+  async function registerIfChanged(): Promise<void> {
+    const { size } = sequencer.head;
+    if (size === sizeSeen || currency.behind !== undefined) return;
+    const map = await state.snapshot();
+    map.release();
+    if (!equalBytes(map.root, stated ?? emptyMapRoot)) await register();
+    sizeSeen = size;
+  }
+
+  const timer = setInterval(() => {
+    lock.run(registerIfChanged).catch((err: unknown) => logger.warn({ err }, "the map's root was not registered"));
+  }, rootInterval * 1000).unref();
+
+  return {
+    use: (maxAge, fits, use) =>
+      lock.run(async () => {
+        const age = now() - (newest?.statement.issuedAt ?? 0);
+        const isFresh = age >= 0 && age < Math.max(maxAge, leastAge);
+        return use(newest !== undefined && isFresh && (await fits(newest)) ? newest : await register());
+      }),
+    registerIfChanged: () => lock.run(registerIfChanged),
+    close() {
+      clearInterval(timer);
+      return lock.run(async () => drop());
+    },
+  };
+}

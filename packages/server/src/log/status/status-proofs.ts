@@ -1,0 +1,107 @@
+/** Status proofs (docs/format/map.md): as of when nothing came later, or a register had no such record. */
+import {
+  AttestryError,
+  encodeNote,
+  encodeProofFile,
+  encodeReceipt,
+  encodeUtf8,
+  equalBytes,
+  parseNote,
+} from "@attestry/core";
+import { encodeStatusProof, keysOfEntry, keysOfRecord, mapRootKind, type RecordName } from "@attestry/core/map";
+import type { Currency } from "../currency.ts";
+import type { Entries } from "../entries.ts";
+import type { HeadSigner } from "../heads.ts";
+import type { LogState } from "../map/log-state.ts";
+import type { LogReader } from "../reader.ts";
+import type { RegisteredRoot, Roots } from "./roots.ts";
+
+/** Both may register an entry. They throw UNAVAILABLE_LOG when the notary is behind, and as `Notary.register`. */
+export interface StatusProofs {
+  /** @param maxAge seconds @throws NOT_FOUND */
+  statusProof(index: number, maxAge: number): Promise<Uint8Array>;
+  /** Lists the steps of a record, and so proves which is the newest, or that there is no such record. */
+  recordStatusProof(name: RecordName, maxAge: number): Promise<Uint8Array>;
+}
+
+export interface StatusProofsOptions {
+  readonly roots: Roots;
+  readonly entries: Entries;
+  readonly state: LogState;
+  readonly reader: LogReader;
+  readonly currency: Currency;
+  readonly signer: Pick<HeadSigner, "origin" | "receiptHeader" | "receiptKey">;
+}
+
+export function createStatusProofs(options: StatusProofsOptions): StatusProofs {
+  const { roots, entries, state, reader, currency, signer } = options;
+
+  async function checkCurrent(): Promise<void> {
+    const behind = await currency.check();
+    if (behind !== undefined) throw new AttestryError("UNAVAILABLE_LOG", `${behind} It cannot tell what is current.`);
+  }
+
+  /** The root's own receipt has no more than a verifier needs who knows the log. */
+  async function encodeRoot({ index, statement, head }: RegisteredRoot): Promise<Uint8Array> {
+    const receipt = encodeReceipt({
+      protectedBytes: signer.receiptHeader(head),
+      signature: head.receiptSignature,
+      size: head.size,
+      index,
+      path: await reader.inclusionPath(index, head.size),
+      checkpoint: shortened(head.note, signer.origin),
+      receiptKey: signer.receiptKey,
+    });
+    return encodeProofFile({ statement, evidence: {}, receipts: [receipt] });
+  }
+
+  async function prove(
+    keysOf: (root: RegisteredRoot) => Uint8Array[],
+    maxAge: number,
+    index?: number,
+  ): Promise<Uint8Array> {
+    // What the notary knows by now is never left out, however young the last root is.
+    const fits = async (root: RegisteredRoot): Promise<boolean> =>
+      (index ?? -1) < root.index &&
+      (await state.read((map) => keysOf(root).every((key) => isSame(map.get(key), root.map.get(key)))));
+    const { root, answers } = await roots.use(maxAge, fits, (root) => ({
+      root,
+      answers: keysOf(root).map((key) => ({ value: root.map.get(key), path: root.map.prove(key) })),
+    }));
+    const entry = index === undefined ? undefined : { index, path: await reader.inclusionPath(index, root.head.size) };
+    return encodeStatusProof({ root: await encodeRoot(root), entry, answers });
+  }
+
+  return {
+    async statusProof(index, maxAge) {
+      await checkCurrent();
+      const { statement } = await entries.read(index);
+      // Each would need a newer root, so a stranger could make the log grow without end.
+      if (statement.contentType === mapRootKind.contentType)
+        throw new AttestryError("NOT_FOUND", `Entry ${index} states a root of the map, and has no status itself.`);
+      return prove(() => keysOfEntry(statement), maxAge, index);
+    },
+    async recordStatusProof(name, maxAge) {
+      await checkCurrent();
+      return prove(({ statement }) => keysOfRecord(statement.mapRoot?.ownKeys ?? [], name), maxAge);
+    },
+  };
+}
+
+function isSame(a: Uint8Array | undefined, b: Uint8Array | undefined): boolean {
+  return a === undefined || b === undefined ? a === b : equalBytes(a, b);
+}
+
+/** The longest note that keeps all its lines: the log's own two signatures, and one with ML-DSA-44 by a witness. */
+const longestNote = 7200;
+
+/** A long note keeps each witness's shortest line. A status proof is short-lived, so Ed25519 is enough for it. */
+function shortened(note: Uint8Array, origin: string): Uint8Array {
+  if (note.length <= longestNote) return note;
+  const { text, signatures } = parseNote(note);
+  const kept = signatures.filter(
+    ({ name, signature }) =>
+      name === origin || !signatures.some((other) => other.name === name && other.signature.length < signature.length),
+  );
+  return encodeUtf8(encodeNote({ text, signatures: kept }));
+}

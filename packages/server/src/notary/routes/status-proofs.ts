@@ -1,0 +1,69 @@
+/** Status proofs (docs/format/map.md), and what keeps earlier clients from believing a notary that is behind. */
+import { AttestryError } from "@attestry/core";
+import type { FastifyInstance } from "fastify";
+import { Type } from "typebox";
+import { failures, type IndexParams, indexParams } from "../../http/schemas.ts";
+import { leastAge } from "../../log/status/roots.ts";
+import type { Notary } from "../notary.ts";
+import type { NotaryRouteContext } from "./context.ts";
+
+const maxAge = Type.Optional(
+  Type.Integer({ minimum: 0, description: `The greatest age in seconds; the default and the least is ${leastAge}` }),
+);
+const name = Type.String({ minLength: 1, maxLength: 512 });
+
+interface Age {
+  readonly maxAge?: number;
+}
+
+export async function statusProofRoutes(app: FastifyInstance, { notary }: NotaryRouteContext): Promise<void> {
+  const common = { tags: ["entries"], produces: ["application/cbor"], response: failures };
+
+  app.get<{ Params: IndexParams; Querystring: Age }>("/v1/entries/:index/status", {
+    schema: {
+      ...common,
+      operationId: "getStatusProof",
+      summary: "An entry's status proof",
+      description:
+        "Proves as of when nothing had superseded or revoked the entry, or who had. The notary may register an entry for it. 503 from a notary that is behind.",
+      params: indexParams,
+      querystring: Type.Object({ maxAge }, { additionalProperties: false }),
+    },
+    async handler({ params, query }, reply) {
+      const proof = await notary.statusProof(params.index, query.maxAge ?? leastAge);
+      reply.type("application/cbor").header("cache-control", "no-store");
+      return proof;
+    },
+  });
+
+  app.get<{ Querystring: Age & { readonly register: string; readonly record: string } }>("/v1/record-status", {
+    schema: {
+      ...common,
+      operationId: "getRecordStatusProof",
+      summary: "A record's status proof",
+      description:
+        "Proves which entries are steps of the record with exactly that number; with none, that there is no such record.",
+      querystring: Type.Object({ register: name, record: name, maxAge }, { additionalProperties: false }),
+    },
+    async handler({ query: { register, record, maxAge: age = leastAge } }, reply) {
+      const proof = await notary.recordStatusProof({ register, record }, age);
+      reply.type("application/cbor").header("cache-control", "no-store");
+      return proof;
+    },
+  });
+}
+
+/**
+ * Verifiers of earlier versions ask for the list of issuers without credentials. If that fails, they tell the
+ * revocations that they got, and report that the others were not checked: the one way to make them say so.
+ */
+export function addBehindHook(app: FastifyInstance, notary: Pick<Notary, "checkBehind">): void {
+  app.addHook("onRequest", (request, _reply, done) => {
+    if (request.url !== "/v1/issuers" || request.method !== "GET" || request.headers.authorization !== undefined)
+      return done();
+    notary.checkBehind().then((behind) => {
+      const message = `${behind} It cannot tell what is current. For its list of issuers add ?behind=accepted.`;
+      done(behind === undefined ? undefined : new AttestryError("UNAVAILABLE_LOG", message));
+    }, done);
+  });
+}
