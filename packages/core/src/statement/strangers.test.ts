@@ -9,6 +9,7 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { Sign1 } from "@auth0/cose";
 import { testLog, testSigner } from "../../test-kit/log.ts";
+import { noOpenssl } from "../../test-kit/openssl.ts";
 import { asArray, asMap, decodeCbor } from "../cose/cbor.ts";
 import {
   encodeSign1,
@@ -50,7 +51,7 @@ test("statements verify under @auth0/cose, for every algorithm", async () => {
   }
 });
 
-test("openssl verifies the raw signature over the statement's to-be-signed bytes", async () => {
+test("openssl verifies the raw signature over the statement's to-be-signed bytes", { skip: noOpenssl }, async () => {
   const folder = mkdtempSync(join(tmpdir(), "attestry-"));
   try {
     const signer = testSigner("ES256");

@@ -6,6 +6,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { type TestContext, test } from "node:test";
 import { type ErrorCode, encodeUtf8, equalBytes, isAttestryError, verifySignature } from "@attestry/core";
+import { noOpenssl } from "../../../core/test-kit/openssl.ts";
 import {
   createFileSigner,
   createKeyFile,
@@ -46,7 +47,7 @@ for (const algorithm of ["ES256", "ES384", "EdDSA", "ML-DSA-44"] as const) {
   }
 }
 
-test("openssl opens our encrypted keys", async (t) => {
+test("openssl opens our encrypted keys", { skip: noOpenssl }, async (t) => {
   const path = join(await temporaryFolder(t), "a.pem");
   await createKeyFile(path, { passphrase: "secret" });
   const found = execFileSync("openssl", ["pkey", "-in", path, "-passin", "pass:secret", "-pubout"], {
