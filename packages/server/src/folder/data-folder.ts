@@ -53,6 +53,8 @@ export interface DataFolder {
   readonly vaultPassphrase: string;
   /** Registers of land, births and court orders. */
   readonly registers: string;
+  /** A second copy of the secret that hides their facts from readers of the log. */
+  readonly registersBlinding: string;
   /** The passphrase for the names in them; as the vault's. */
   readonly registersKeyring: string;
   readonly registersPassphrase: string;
@@ -86,6 +88,7 @@ export function dataFolder(folder: string): DataFolder {
     vaultKeyring: join(folder, "keys", "vault.keyring"),
     vaultPassphrase: join(folder, "keys", "vault.passphrase"),
     registers: join(folder, "registers.db"),
+    registersBlinding: join(folder, "keys", "registers.blinding"),
     registersKeyring: join(folder, "keys", "registers.keyring"),
     registersPassphrase: join(folder, "keys", "registers.passphrase"),
   };

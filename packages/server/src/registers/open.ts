@@ -1,31 +1,24 @@
 /** Opens a notary's registers, in its data folder or its database, and the keys that names in them are encrypted with. */
 
-import { AttestryError, isAttestryError } from "@attestry/core";
-import { closedSubject, logSubjectOf, partyOf, type Rules, rulesSubject, shippedRules } from "@attestry/core/register";
+import { closedSubject, logSubjectOf, partyOf, type Rules } from "@attestry/core/register";
 import type { Logger } from "pino";
 import type { EarlierIssuer } from "../access/hand-over.ts";
 import type { NotaryIssuer } from "../access/notary-issuer.ts";
 import { poll } from "../db/shared/poll.ts";
 import { openStorage } from "../db/storage.ts";
-import { findNewest } from "../log/search.ts";
 import type { Notary } from "../notary/notary.ts";
 import { isLoopback } from "../system/loopback.ts";
 import { createAlerts } from "./alerts/webhooks.ts";
 import { advance, reconsider } from "./applications/advance.ts";
+import { startRegisters } from "./derive/start.ts";
 import { createRegisterLedgers } from "./ledger/ledgers.ts";
 import { createRegisters, type Registers } from "./registers.ts";
 import { connectLedger } from "./rules/ledger-connection.ts";
 import { createRuleRenewals } from "./rules/ledger-renewal.ts";
 import { createSecretsKey, type RegistersLocation } from "./secrets/key.ts";
 import { isPending } from "./state/application.ts";
-import { lockKeysOf, type ReadContext, type RegisterContext, type Transaction } from "./state/context.ts";
-import { createRecordLocks } from "./state/locks.ts";
-import { createRegisterLogWriter } from "./state/log-writer.ts";
-import { createReader } from "./state/reader.ts";
-import { deriveRecords } from "./state/rebuild.ts";
-import { openRuleBook } from "./state/rule-book.ts";
-import { createWriter } from "./state/writer.ts";
-import type { RegisterStore } from "./store.ts";
+import type { ReadContext, RegisterContext, Transaction } from "./state/context.ts";
+import { openRegisterState } from "./state/open.ts";
 import { openRegisterStore } from "./store.ts";
 
 export interface OpenRegistersOptions extends RegistersLocation {
@@ -69,14 +62,21 @@ export async function openRegisters({
   await using opening = new AsyncDisposableStack();
   const store = await openRegisterStore(storage).finally(() => storage.close());
   opening.defer(() => store.close());
-  const logWriter = createRegisterLogWriter({ store, issuer, notary, onRules: () => rules.refresh() });
   const notaryParty = partyOf(issuer.publicKey);
-  const rules = await openRuleBook({ store, logWriter }, notaryParty, passkeyPage(publicUrl));
-  const names = [issuer.name, ...earlierIssuers.map((one) => one.issuer)];
-  await checkStorageIsComplete(store, notary, names);
   const key = createSecretsKey(location, store);
-  const locks = createRecordLocks();
-  const reader = createReader(store);
+  const blindingPath = location.folder.registersBlinding;
+  const state = await openRegisterState({
+    store,
+    issuer,
+    key,
+    blindingPath,
+    keeper: notaryParty,
+    page: passkeyPage(publicUrl),
+    now,
+  });
+  opening.defer(state.idle);
+  await startRegisters(state, { store, issuer, logger });
+  const { reader, rules, secrets } = state;
   const ledgers = createRegisterLedgers({
     issuer,
     notary,
@@ -90,37 +90,24 @@ export async function openRegisters({
       if (step === undefined) return;
       await context.transact(async () => {}, step); // waits until the application's earlier writes are durable
       await context.transact(async (tx) => {
-        const application = await reader.readApplication(register, number);
+        const application = await tx.reader.readApplication(register, number);
         if (application !== undefined && isPending(application)) await advance(tx, application);
       }, step);
     },
   });
-  const reads: ReadContext = { reader, ledgers, rules, issuer, earlierIssuers, notaryParty, now, secrets: key.secrets };
-  const transaction: Transaction = { ...reads, ...createWriter(store, logWriter, rules) };
+  const reads: ReadContext = { reader, ledgers, rules, issuer, earlierIssuers, notaryParty, now, secrets };
   const context: RegisterContext = {
     ...reads,
     renewRules: (register) => renewals.renew(register),
-    transact(change, about) {
-      const run = async (): ReturnType<typeof change> => {
-        await logWriter.settle();
-        return change(transaction);
-      };
-      return store
-        .durably(() => locks.run(() => store.inTurn(run, catchUp), about && lockKeysOf(about)))
-        .finally(() => alerts.wake());
-    },
+    transact: (change, about) =>
+      state.transact((handle) => change({ ...reads, ...handle }), about).finally(() => alerts.wake()),
   };
   const renewals = createRuleRenewals(context, logger);
-  /** After another notary has written. */
-  async function catchUp(): Promise<void> {
-    logWriter.lookAgain();
-    await Promise.all([rules.refresh(), key.checkCurrent()]);
-  }
   let base = publicUrl ?? "";
   const alerts = createAlerts({ context, store, own: alertNetworks, base: () => base, logger });
-  // Closed from the last to the first: what starts locks, the turns, then the alerts that a turn wakes.
+  // Closed from the last to the first: what starts transactions, the transactions, then the alerts that they wake.
   opening.defer(() => alerts.close());
-  opening.defer(() => locks.idle());
+  opening.defer(() => state.idle());
   opening.defer(() => ledgers.close());
   opening.defer(() => renewals.close());
   const reconsiderAll = (): Promise<void> =>
@@ -129,11 +116,6 @@ export async function openRegisters({
         for (const register of context.rules.registers) await reconsider(tx, register);
       })
       .catch((error: unknown) => logger.error({ err: error }, "register applications could not be processed"));
-  await store.durably(() => store.inTurn(() => derive(store, logger), catchUp));
-  // A log that currently refuses entries must not keep the notary from starting.
-  await context.transact(logWriter.recover).catch((error: unknown) => {
-    logger.error({ err: error }, "register steps are not yet in the log");
-  });
   await reconsiderAll();
   opening.adopt(setInterval(reconsiderAll, interval).unref(), clearInterval);
   if (store.isShared) opening.defer(poll(rulesInterval, () => rules.refresh().then(key.checkCurrent)));
@@ -164,33 +146,6 @@ export async function openRegisters({
     },
     close: () => opened.disposeAsync(),
   };
-}
-
-/**
- * The log has only the hashes of register data. Starting again without that data would issue every number and title a
- * second time.
- * @throws USAGE when the log has registers that the storage lacks
- */
-async function checkStorageIsComplete(store: RegisterStore, notary: Notary, issuers: readonly string[]): Promise<void> {
-  if ((await store.listRules()).length > 0 || (await store.listPending()).length > 0) return;
-  for (const register of shippedRules.keys())
-    for (const issuer of issuers) {
-      const found = await findNewest(notary, { subject: rulesSubject(register), issuer });
-      if (found === undefined) continue;
-      const message = `The log has had a register "${register}" since before entry ${found.index + 1}, and nothing of it is in ${store.location}. Restore that from a backup: the log has only its hashes.`;
-      throw new AttestryError("USAGE", message, { data: { register } });
-    }
-}
-
-/** @throws USAGE when the steps do not follow from each other */
-async function derive(store: RegisterStore, logger: Logger): Promise<void> {
-  try {
-    await deriveRecords(store, logger);
-  } catch (error) {
-    if (!isAttestryError(error) || !/^(VERIFY|MALFORMED)_/.test(error.code)) throw error;
-    const message = `Records are missing in ${store.location}, and cannot be rebuilt from their steps. ${error.message} Restore it from a backup.`;
-    throw new AttestryError("USAGE", message, { cause: error });
-  }
 }
 
 /** Browsers allow passkeys only on pages served over TLS, or from "localhost". */

@@ -10,6 +10,7 @@ import { openTables } from "../db/tables.ts";
 import * as applications from "./store/applications.ts";
 import type { StoreContext } from "./store/context.ts";
 import * as extracts from "./store/extracts.ts";
+import { readItems } from "./store/items.ts";
 import * as news from "./store/news.ts";
 import * as objections from "./store/objections.ts";
 import * as orders from "./store/orders.ts";
@@ -20,6 +21,7 @@ import { type RegisterTables, registersSchema } from "./store/schema.ts";
 import * as secrets from "./store/secrets.ts";
 import * as steps from "./store/steps.ts";
 import { checkMayChange, createSharedTurns } from "./store/turns.ts";
+import type { ItemKind, ItemValues } from "./store/values.ts";
 
 export * from "./store/values.ts";
 
@@ -40,7 +42,11 @@ const functions: Functions = {
 };
 
 /** Each function without its first parameter. */
-export type StoreMethods = {
+export type StoreMethods = BoundFunctions & {
+  readItems<K extends ItemKind>(kind: K, register: string, ids: readonly string[]): Promise<Map<string, ItemValues[K]>>;
+};
+
+type BoundFunctions = {
   readonly [Name in keyof Functions]: Functions[Name] extends (store: StoreContext, ...rest: infer A) => infer R
     ? (...rest: A) => R
     : never;
@@ -101,5 +107,5 @@ function sharedStore(tables: Tables<RegisterTables>, database: Database): Regist
 export function storeMethods(store: StoreContext): StoreMethods {
   const entries = Object.entries<(store: StoreContext, ...rest: never[]) => unknown>(functions);
   const bound = entries.map(([name, run]) => [name, async (...rest: never[]) => run(store, ...rest)]);
-  return Object.fromEntries(bound) as StoreMethods;
+  return { ...(Object.fromEntries(bound) as BoundFunctions), readItems: (...query) => readItems(store, ...query) };
 }

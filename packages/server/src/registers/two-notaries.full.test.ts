@@ -2,6 +2,7 @@
 
 import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
+import { createLock } from "@attestry/core/lock";
 import { newVersion, parseRules } from "@attestry/core/register";
 import type { RegisterLedger } from "@attestry/ledger";
 import { pino } from "pino";
@@ -9,15 +10,15 @@ import { createMemoryRegisterLedger } from "../../../ledger/test-kit/memory-regi
 import { temporaryFolder } from "../../test-kit/notary.ts";
 import { person } from "../../test-kit/register.ts";
 import { filesIn } from "../../test-kit/storage.ts";
+import { openNotaryIssuer } from "../access/notary-issuer.ts";
+import { dataFolder } from "../folder/data-folder.ts";
+import { createNotary } from "../notary/create-notary.ts";
 import { connectLedger } from "./rules/ledger-connection.ts";
 import { createRuleRenewals } from "./rules/ledger-renewal.ts";
 import { proposeRenewal } from "./rules/proposals.ts";
+import { createSecretsKey } from "./secrets/key.ts";
 import type { RegisterContext, Transaction } from "./state/context.ts";
-import { createRecordLocks } from "./state/locks.ts";
-import type { RegisterLogWriter } from "./state/log-writer.ts";
-import { createReader } from "./state/reader.ts";
-import { openRuleBook } from "./state/rule-book.ts";
-import { createWriter } from "./state/writer.ts";
+import { openRegisterState } from "./state/open.ts";
 import type { RegisterStore } from "./store.ts";
 import { openRegisterStore } from "./store.ts";
 
@@ -38,21 +39,20 @@ function meeting(): () => Promise<void> {
 async function openContexts(
   t: TestContext,
 ): Promise<{ store: RegisterStore; contexts: readonly [RegisterContext, RegisterContext] }> {
-  const store = await openRegisterStore(filesIn(temporaryFolder(t)));
+  const folder = dataFolder(temporaryFolder(t));
+  const now = (): number => Math.floor(Date.now() / 1000);
+  const notary = await createNotary({ data: folder.folder });
+  t.after(() => notary.close());
+  const issuer = await openNotaryIssuer({ notary, path: folder.custodyKey, now });
+  const store = await openRegisterStore(filesIn(folder.folder));
   t.after(() => store.close());
-  const [locks, keeper] = [createRecordLocks(), person().party];
-  let entry = 0;
+  const [lock, keeper] = [createLock(), person().party];
   const open = async (): Promise<RegisterContext> => {
-    const record: RegisterLogWriter["record"] = async (events) => {
-      const pending = events.map((event) => ({ ...event, statement: new Uint8Array(1) }));
-      const added = await store.addPending(pending, []);
-      await store.settle(added, added.map(() => entry++)); // biome-ignore format: one line
-      await rules.refresh();
-    };
-    const rules = await openRuleBook({ store, logWriter: { record } as RegisterLogWriter }, keeper);
-    const reads = { reader: createReader(store), rules, now: () => 1_800_000_000 };
-    const tx = { ...reads, ...createWriter(store, { record } as RegisterLogWriter, rules) } as unknown as Transaction;
-    const transact: RegisterContext["transact"] = (change) => locks.run(() => rules.refresh().then(() => change(tx)));
+    const parts = { store, issuer, key: createSecretsKey({ folder }, store), blindingPath: folder.registersBlinding };
+    const { reader, rules, transact: run } = await openRegisterState({ ...parts, keeper, page: undefined, now });
+    const reads = { reader, rules, now };
+    const transact: RegisterContext["transact"] = (change) =>
+      lock.run(() => rules.refresh().then(() => run((handle) => change({ ...reads, ...handle } as Transaction))));
     return { ...reads, transact } as unknown as RegisterContext;
   };
   return { store, contexts: [await open(), await open()] };

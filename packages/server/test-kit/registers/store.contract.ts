@@ -2,8 +2,17 @@
 import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
 import { AttestryError, encodeHex, encodeUtf8, sha256 } from "@attestry/core";
-import { encodeErasure, encodeStep, type Hash, type RecordState } from "@attestry/core/register";
-import type { Application, NewPending, Pending, RegisterStore, Secret } from "../../src/registers/store.ts";
+import { encodeErasure, encodeOrder, encodeStep, type Hash, type RecordState } from "@attestry/core/register";
+import type {
+  Application,
+  ItemChange,
+  ItemKind,
+  ItemValues,
+  NewPending,
+  Pending,
+  RegisterStore,
+  Secret,
+} from "../../src/registers/store.ts";
 
 /** Where a test's registers are kept: `open` opens the same storage each time. */
 export interface RegisterFixture {
@@ -38,7 +47,15 @@ function sampleSecret(text: string, lookUp?: string): Secret {
 }
 
 function pendingStep(number: number, ...after: RecordState[]): NewPending {
-  return { kind: "step", register, number, statement: new Uint8Array(3), body: encodeUtf8(`step ${number}`), after };
+  return {
+    kind: "step",
+    register,
+    number,
+    statement: new Uint8Array(3),
+    body: encodeUtf8(`step ${number}`),
+    after,
+    changes: [],
+  };
 }
 
 /** @param also a record besides its own that it touches */
@@ -69,33 +86,72 @@ function sampleApplication(
     approvals: [],
     reason: "Signatures are missing.",
     reasonCode: "APPROVALS",
+    supplied: [],
+    signedAt: changes.state === "received" || changes.state === "refused" ? undefined : 1_800_000_001,
+    decidedAt: undefined,
   };
   return { ...about, state: "waiting", ...changes };
+}
+
+/** As the registers store it: a new one under a seal, any other as an item. */
+async function putApplication(
+  store: RegisterStore,
+  value: Application,
+  secrets: readonly Secret[] = [],
+): Promise<void> {
+  if (value.state === "received" || secrets.length > 0) await store.putReceived(value, "c2VhbA==", secrets);
+  if (value.state !== "received") await put(store, "application", String(value.number), value);
+}
+
+function put<K extends ItemKind>(store: RegisterStore, kind: K, id: string, value: ItemValues[K]): Promise<void> {
+  return store.putItems([{ kind, register, id, value } as ItemChange]);
+}
+
+const orderBody = encodeOrder({
+  register,
+  number: "17/26",
+  records: ["1", "2"],
+  changes: [],
+  lifts: [],
+});
+
+/** The step of an application, which is then registered. */
+function registering(application: Application, ...after: RecordState[]): NewPending {
+  const value = { ...application, state: "registered" } as const;
+  return {
+    ...pendingStep(value.number, ...after),
+    changes: [{ kind: "application", register, id: String(value.number), value }],
+  };
 }
 
 /** Changes rows of every table that ever changes; leaves one step. */
 export async function useRegisters(store: RegisterStore): Promise<void> {
   const change = async (): Promise<void> => {
     const about = { register, approvals: [], time: 1 };
-    await store.putApplication(sampleApplication(1, "1", { state: "received" }, "2"), [sampleSecret("a")]);
-    await store.putApplication(sampleApplication(1, "1", {}, "2"));
-    await store.putApplication(sampleApplication(2, "1", { state: "received" }, "2"));
+    await putApplication(store, sampleApplication(1, "1", { state: "received" }, "2"), [sampleSecret("a")]);
+    await putApplication(store, sampleApplication(1, "1", {}, "2"));
+    await putApplication(store, sampleApplication(2, "1", { state: "received" }, "2"));
     await store.dropReceived(1_900_000_000);
     const pending = await store.addPending([pendingStep(1, sampleRecord("1", { version: 2 })), pendingStep(2)], []);
-    await store.signAnew(pending[0] as Pending, new Uint8Array(1));
     await store.settle(pending.slice(0, 1), [0]);
     await store.withdraw(pending.slice(1));
     await store.putDerived(register, [{ number: 1, after: [sampleRecord("1", { version: 2 })] }]);
-    await store.addExtract({ entry: 0, leafHash: new Uint8Array(32), register, record: "1", version: 1 });
-    const outdated = await store.addPending([{ ...pendingStep(0), kind: "outdated" }], []);
-    await store.settle(outdated, [1]);
+    await put(store, "extracts", "1", [{ entry: 0, leafHash: new Uint8Array(32), register, record: "1", version: 1 }]);
+    await put(store, "extracts", "1", []);
+    await store.addBlinding(new Uint8Array(32));
     const objection = { register, application: 1, party, reason: "", time: 1, signed: {} as never, settled: undefined };
-    await store.putObjection(objection);
-    await store.putOrder({ ...about, number: "1", body: new Uint8Array(1), ended: undefined, applications: [] }, ["1"]);
-    await store.putProposal({ ...about, id: hash("a"), text: "" });
-    await store.dropProposals(register);
+    await put(store, "objections", "1", [objection]);
+    await put(store, "order", "17/26", {
+      ...about,
+      number: "17/26",
+      body: orderBody,
+      ended: undefined,
+      applications: [],
+    });
+    await put(store, "proposals", "", [{ ...about, id: hash("a"), text: "" }]);
+    await put(store, "proposals", "", []);
     await store.addFollow({ id: "f", url: "", time: 1 }, register);
-    await store.putApplication(sampleApplication(3, "1"));
+    await putApplication(store, sampleApplication(3, "1"));
     for (const one of await store.listDue(1, 9)) {
       await store.take(one, 2);
       await store.delay(one.id, 3);
@@ -143,7 +199,7 @@ export function testRegisterStore(
       );
       const pending = await store.addPending(first, [sampleSecret("a"), sampleSecret("a")]);
       assert.deepEqual(await store.listPending(), pending);
-      assert.deepEqual([await store.readRecord(register, "4711"), await store.lastNumber(register)], [undefined, 5]);
+      assert.deepEqual(await store.readRecord(register, "4711"), undefined);
       await store.settle(pending, [10, 11, 12, 13, 14]);
       assert.deepEqual([await store.listPending(), await store.countRecords(register)], [[], 5]);
       assert.deepEqual(await store.readRecord(register, "4711"), sampleRecord("4711"));
@@ -215,8 +271,6 @@ export function testRegisterStore(
     );
     const [erasure] = await store.listPending();
     assert.equal(erasure?.place, place);
-    await store.signAnew(erasure as Pending, new Uint8Array(9));
-    assert.equal((await store.listPending())[0]?.statement.length, 9);
     await store.withdraw([other as Pending]);
     await store.settle([erasure as Pending], [8]);
     const entries = await store.scanEntries(4, 10);
@@ -247,7 +301,7 @@ export function testRegisterStore(
     const [old, wrapped] = [await store.putKey(new Uint8Array(40)), new Uint8Array(40).fill(1)];
     const [of, follow] = [{ register, number: 1 }, { id: "f", url: "", time: 1 }]; // biome-ignore format: one line
     await store.addPending([], names.map((name) => sampleSecret(name, "old"))); // biome-ignore format: one line
-    await store.putApplication(sampleApplication(1, "1"), [sampleSecret("applied")]);
+    await putApplication(store, sampleApplication(1, "1"), [sampleSecret("applied")]);
     await store.addFollow(follow, register);
     assert.deepEqual(await store.listFollows(), ["f"]);
     const stored = async (): Promise<unknown[]> => {
@@ -275,31 +329,31 @@ export function testRegisterStore(
     "applications wait in their order, also for others' records, and what came with them is kept or forgotten",
     async (store) => {
       const [name, gone] = [sampleSecret("name"), sampleSecret("gone")];
-      await store.putApplication(sampleApplication(1, "1", { state: "received" }, "2"), [name]);
-      await store.putApplication(sampleApplication(2, "2", { state: "received" }), [gone]);
+      await putApplication(store, sampleApplication(1, "1", { state: "received" }, "2"), [name]);
+      await putApplication(store, sampleApplication(2, "2", { state: "received" }), [gone]);
       assert.deepEqual([await store.listWaiting(register), await store.listApplications(register, {}, 9)], [[], []]);
-      await store.putApplication(sampleApplication(2, "2"));
-      await store.putApplication(sampleApplication(1, "1", {}, "2"));
+      await putApplication(store, sampleApplication(2, "2"));
+      await putApplication(store, sampleApplication(1, "1", {}, "2"));
       const numbersOf = (found: readonly Application[]): number[] => found.map(({ number }) => number);
       assert.deepEqual(numbersOf(await store.listWaiting(register)), [1, 2]);
       assert.deepEqual(numbersOf(await store.listWaiting(register, ["2"])), [1, 2]);
       assert.deepEqual(numbersOf(await store.listWaiting(register, ["1", "3"])), [1]);
       assert.deepEqual(numbersOf(await store.listApplications(register, { record: "2" }, 9)), [2]);
       assert.deepEqual(numbersOf(await store.listApplications(register, { before: 2, state: "waiting" }, 9)), [1]);
-      assert.deepEqual(await store.readApplication(register, 1), sampleApplication(1, "1", {}, "2"));
+      assert.deepEqual((await store.readApplications(register, [1]))[0], sampleApplication(1, "1", {}, "2"));
 
       const known = async (one: Secret, number?: number): Promise<number> =>
         (await store.readSecrets([encodeHex(one.digest)], number === undefined ? undefined : { register, number }))
           .size;
       assert.deepEqual([await known(name), await known(name, 1), await known(gone, 2)], [0, 1, 1]);
-      await settle(store, 0, pendingStep(1, sampleRecord("1")));
-      await store.putApplication(sampleApplication(2, "2", { state: "refused", reason: "no" }));
+      await settle(store, 0, registering(sampleApplication(1, "1", {}, "2"), sampleRecord("1")));
+      await putApplication(store, sampleApplication(2, "2", { state: "refused", reason: "no" }));
       assert.deepEqual([await known(name), await known(gone, 2)], [1, 0]);
-      assert.deepEqual((await store.readApplication(register, 1))?.state, "registered");
-      await store.putApplication(sampleApplication(7, "1", { state: "received" }));
-      assert.equal(await store.lastNumber(register), 7);
+      assert.deepEqual((await store.readApplications(register, [1]))[0]?.state, "registered");
+      await putApplication(store, sampleApplication(7, "1", { state: "received" }));
+      assert.equal(await store.lastReceived(register), 7);
       await store.dropReceived(1_900_000_000);
-      assert.equal(await store.readApplication(register, 7), undefined);
+      assert.equal((await store.readApplications(register, [7]))[0], undefined);
     },
   );
 
@@ -307,11 +361,11 @@ export function testRegisterStore(
     const follow = { id: "f", url: "https://bank.example", time: 1 };
     await store.addFollow(follow, register, "2");
     await store.addFollow({ ...follow, id: "all" }, register);
-    await store.putApplication(sampleApplication(1, "1", { state: "received" }, "2"));
-    await store.putApplication(sampleApplication(1, "1", {}, "2"));
-    await store.putApplication(sampleApplication(1, "1", { reason: "still" }, "2"));
-    await store.putApplication(sampleApplication(2, "3", { state: "refused" }));
-    await settle(store, 0, pendingStep(1, sampleRecord("1")));
+    await putApplication(store, sampleApplication(1, "1", { state: "received" }, "2"));
+    await putApplication(store, sampleApplication(1, "1", {}, "2"));
+    await putApplication(store, sampleApplication(1, "1", { reason: "still" }, "2"));
+    await putApplication(store, sampleApplication(2, "3", { state: "refused" }));
+    await settle(store, 0, registering(sampleApplication(1, "1", {}, "2"), sampleRecord("1")));
     const news = await store.listNews(register, {}, 9);
     assert.deepEqual(
       news.map(({ application, state }) => [application, state]),
@@ -337,56 +391,37 @@ export function testRegisterStore(
     await store.passOnFollows(register, ["2"], ["4", "5"]);
     await store.removeFollow("all");
     assert.deepEqual([await store.countFollows(), { ...(await store.readFollow("f")) }], [1, follow]);
-    await store.putApplication(sampleApplication(3, "5"));
+    await putApplication(store, sampleApplication(3, "5"));
     assert.equal((await store.listDue(60, 9)).length, 1);
   });
 
   promise("objections, orders, proposals and extracts are kept until they are settled", async (store) => {
     const signed = { kind: "key", key: "a", signature: "b" } as unknown as Application["approvals"][number];
     const objection = { register, application: 1, party, reason: "mine", time: 1, signed, settled: undefined };
-    await store.putObjection(objection);
-    assert.deepEqual(await store.listOpenObjections(register), [objection]);
-    await store.putObjection({ ...objection, settled: "withdrawn" });
-    assert.deepEqual(
-      [await store.listOpenObjections(register), (await store.listObjections(register, 1)).length],
-      [[], 1],
-    );
-
     const order = {
       register,
       number: "17/26",
-      body: new Uint8Array(5),
+      body: orderBody,
       approvals: [signed],
       time: 2,
       ended: undefined,
       applications: [],
     };
-    await store.putOrder(order, ["1", "2"]);
-    await store.putOrder({ ...order, ended: "lifted", applications: [4] }, []);
-    assert.deepEqual(await store.readOrder(register, "17/26"), { ...order, ended: "lifted", applications: [4] });
-    assert.deepEqual(
-      [(await store.listOrders(register, "2")).length, (await store.listOrders(register, "3")).length],
-      [1, 0],
-    );
-
     const proposal = { register, id: hash("p"), text: "{}", approvals: [], time: 3 };
-    await store.putProposal({ ...proposal, text: "before" });
-    await store.putProposal(proposal);
-    assert.deepEqual(await store.listProposals(register), [proposal]);
-    await store.dropProposals(register);
-    assert.deepEqual(await store.listProposals(register), []);
-
-    await settle(store, 0, pendingStep(1, sampleRecord("1"), sampleRecord("2")));
     const extract = { entry: 3, leafHash: new Uint8Array(32), register, record: "1", version: 1 };
-    await store.addExtract(extract);
-    assert.deepEqual(await store.listOutdated(), []);
-    await settle(store, 5, pendingStep(2, sampleRecord("1", { version: 2, since: 2 })));
-    assert.deepEqual(
-      [await store.listOutdated(), await store.listOutdated({ register, record: "2" })],
-      [[extract], []],
-    );
-    await settle(store, 6, { ...pendingStep(3), kind: "outdated" });
-    assert.deepEqual(await store.listOutdated({ register, record: "1" }), []);
+    const roundTrip = async <K extends ItemKind>(kind: K, id: string, ...values: ItemValues[K][]): Promise<void> => {
+      for (const value of values) {
+        const change = { kind, register, id, value } as ItemChange;
+        await store.addPending([{ ...pendingStep(0), kind: "state", changes: [change] }], []);
+        await store.settle(await store.listPending(), [0]);
+        assert.deepEqual((await store.readItems(kind, register, [id])).get(id), value);
+      }
+    };
+    await roundTrip("objections", "1", [objection], [{ ...objection, settled: "withdrawn" }], []);
+    await roundTrip("order", "17/26", order, { ...order, ended: "lifted", applications: [4] });
+    assert.deepEqual([...(await store.readItems("orders", register, ["2", "3"])).values()], [["17/26"], []]);
+    await roundTrip("proposals", "", [{ ...proposal, text: "before" }], [proposal], []);
+    await roundTrip("extracts", "1", [extract], [extract, { ...extract, entry: 4 }], [{ ...extract, entry: 4 }], []);
   });
 
   promise("records that share two values look alike, and twins and namesakes do not", async (store) => {
@@ -405,7 +440,7 @@ export function testRegisterStore(
     await store.settle(pending, [0, 1, 2]);
     assert.deepEqual(await store.findAlike(register, "1", 99), ["2"]);
     assert.deepEqual(await store.findAlike(register, "3", 99), []);
-    await store.putApplication(sampleApplication(9, "4", { state: "received" }), [
+    await putApplication(store, sampleApplication(9, "4", { state: "received" }), [
       sampleSecret("x", "Ida"),
       sampleSecret("y", "2024"),
     ]);

@@ -1,6 +1,6 @@
 /** What kysely makes of every call to the registers' store, with rows found and with none. */
 import { encodeUtf8 } from "@attestry/core";
-import { encodeErasure, encodeStep, type RecordState } from "@attestry/core/register";
+import { encodeErasure, encodeOrder, encodeStep, type RecordState } from "@attestry/core/register";
 import { storageOf } from "../../src/db/storage.ts";
 import { dataFolder } from "../../src/folder/data-folder.ts";
 import { registersSchema } from "../../src/registers/store/schema.ts";
@@ -28,6 +28,8 @@ const row = (look_up: Uint8Array): Record<string, unknown> => ({
   ...{
     state: JSON.stringify(state),
     after: "[]",
+    supplied: "[]",
+    statement: bytes,
     approvals: "[]",
     applications: "[]",
     signed: "{}",
@@ -75,11 +77,24 @@ export async function callAll(store: StoreMethods, isFound: boolean): Promise<vo
     approvals: [],
     state: "waiting",
     reason: "",
+    reasonCode: "APPROVALS",
+    supplied: [],
+    signedAt: time,
   };
   const body = encodeErasure({ register, record, digests: [hash], order: hash, time });
-  const pending: Pending = { place: 1, kind: "step", register, number, statement: bytes, body, after: [state, child] };
+  const pending: Pending = {
+    place: 1,
+    kind: "step",
+    register,
+    number,
+    statement: bytes,
+    body,
+    after: [state, child],
+    changes: [],
+  };
   const secret = { digest: bytes, sealed: bytes, lookUp: undefined };
-  const order = { register, number: record, body: bytes, approvals: [], time, ended: undefined, applications: [] };
+  const orderBody = encodeOrder({ register, number: record, records: [record], changes: [], lifts: [] });
+  const order = { register, number: record, body: orderBody, approvals: [], time, ended: undefined, applications: [] };
   const objection = {
     register,
     application: 1,
@@ -106,10 +121,9 @@ export async function callAll(store: StoreMethods, isFound: boolean): Promise<vo
     newestStep: () => store.newestStep(),
     putDerived: () => store.putDerived(register, [pending]),
     keysOf: () => store.keysOf(register, record),
-    lastNumber: () => store.lastNumber(register),
     addPending: () => store.addPending([pending], [secret]),
     listPending: () => store.listPending(),
-    signAnew: () => store.signAnew(pending, bytes),
+    listPendingIds: () => store.listPendingIds(),
     settle: () => store.settle((["step", "rules", "erasure", "outdated"] as const).map((kind) => ({ ...pending, kind })), [1, 2, 3, 4]), // biome-ignore format: one line
     withdraw: () => store.withdraw([pending]),
     readSecrets: () => store.readSecrets([hash], { register, number }),
@@ -118,11 +132,26 @@ export async function callAll(store: StoreMethods, isFound: boolean): Promise<vo
     putKey: () => store.putKey(encodeUtf8("key")),
     replaceKey: () => store.replaceKey({ wrapped: bytes, reseal: () => secret, added: [secret] }),
     listErasures: () => store.listErasures(register, record),
-    readApplication: () => store.readApplication(register, number),
-    async putApplication() {
-      for (const one of ["received", "waiting", "refused"] as const)
-        await store.putApplication({ ...application, state: one }, [secret]);
-    },
+    readApplications: () => store.readApplications(register, [number, 2]),
+    scanApplications: () => store.scanApplications(register, 0, 5),
+    readReceived: () => store.readReceived(register, number),
+    lastReceived: () => store.lastReceived(register),
+    listSupplied: () => store.listSupplied(register, number),
+    putReceived: () => store.putReceived(application, "", [secret]),
+    putItems: () =>
+      store.putItems([
+        { kind: "application", register, id: "1", value: { ...application, state: "registered" } },
+        { kind: "objections", register, id: "1", value: [objection] },
+        { kind: "order", register, id: record, value: order },
+        { kind: "proposals", register, id: "", value: [{ register, id: hash, text: "", approvals: [], time }] },
+        {
+          kind: "extracts",
+          register,
+          id: record,
+          value: [{ entry: 1, leafHash: bytes, register, record, version: 1 }],
+        },
+      ]),
+    readItems: () => store.readItems("titles", register, ["P", "Q"]),
     async listApplications() {
       await store.listApplications(register, {}, 5);
       await store.listApplications(register, { record, state: "waiting", before: 9 }, 5);
@@ -132,20 +161,14 @@ export async function callAll(store: StoreMethods, isFound: boolean): Promise<vo
       await store.listWaiting(register, [record, "2"]);
     },
     dropReceived: () => store.dropReceived(time),
-    addExtract: () => store.addExtract({ entry: 1, leafHash: bytes, register, record, version: 1 }),
-    async listOutdated() {
-      await store.listOutdated();
-      await store.listOutdated({ register, record });
-    },
-    putObjection: () => store.putObjection(objection),
-    listOpenObjections: () => store.listOpenObjections(register),
+    listOpenExtracts: () => store.listOpenExtracts(register, record),
     listObjections: () => store.listObjections(register, 1),
-    putOrder: () => store.putOrder(order, [record]),
     readOrder: () => store.readOrder(register, record),
-    listOrders: () => store.listOrders(register, record),
-    putProposal: () => store.putProposal({ register, id: hash, text: "", approvals: [], time }),
+    listOrderNumbers: () => Promise.all([store.listOrderNumbers(register), store.listOrderNumbers(register, record)]),
     listProposals: () => store.listProposals(register),
-    dropProposals: () => store.dropProposals(register),
+    readNewsTimes: () => store.readNewsTimes(register, number),
+    listBlindings: () => store.listBlindings(),
+    addBlinding: () => store.addBlinding(bytes),
     async listNews() {
       await store.listNews(register, {}, 5);
       await store.listNews(register, { record, after: 1, before: 9 }, 5);

@@ -1,4 +1,5 @@
 /** Decides an application by the rules, and acts on the decision: it waits, is refused, goes to the ledger, or is registered. */
+import { isAttestryError } from "@attestry/core";
 import {
   type Decision,
   encodeRegisteredStep,
@@ -33,10 +34,21 @@ export interface Outcome {
  * may have been decided.
  */
 export async function reconsider(tx: Transaction, register: string, records?: readonly string[]): Promise<void> {
-  for (const { number } of await tx.reader.listWaiting(register, records)) {
-    const application = await tx.reader.readApplication(register, number); // an earlier one may have changed it
-    if (application !== undefined && isPending(application)) await advance(tx, application);
+  for (const { number } of await tx.reader.listWaiting(register, records).catch(skipMismatch([]))) {
+    const reconsiderOne = async (): Promise<void> => {
+      const application = await tx.reader.readApplication(register, number); // an earlier one may have changed it
+      if (application !== undefined && isPending(application)) await advance(tx, application);
+    };
+    await reconsiderOne().catch(skipMismatch(undefined));
   }
+}
+
+/** What differs from the log is reported, and waits for its repair. It must not hold up anything else. */
+function skipMismatch<T>(instead: T): (error: unknown) => T {
+  return (error) => {
+    if (isAttestryError(error) && error.code === "UNAVAILABLE_MISMATCH") return instead;
+    throw error;
+  };
 }
 
 /** Others may have waited for a step that is decided now. */
@@ -86,26 +98,17 @@ function statusOf(decision: Exclude<Decision, { decision: "register" }>): Status
 
 /** Registers the step in the log, with any steps that a court's step entails. */
 async function registerStep(tx: Transaction, rules: Rules, application: Application, taken: Taken): Promise<Outcome> {
-  const { register, number, step, bytes, state, message } = application;
+  const { register, number, step, bytes } = application;
   const { decision, approvals, entered } = taken;
   const after = [decision.record, ...decision.others];
   const body = encodeRegisteredStep({ step: bytes, approvals, orders: await ordersBehind(tx.reader, step), entered });
-  // The approvals are stored first, so that the step is registered after a crash too.
-  const allowed = await tx.putApplication(application, {
-    state: state === "submitted" ? state : "waiting",
-    code: "ALLOWED",
-    message,
-  });
   if (decision.others.length > 0) await passOnFollows(tx, step, decision.others);
   const followed = await followCourt(tx, { application, approvals, after: decision.record });
-  const steps = [
-    { kind: "step" as const, register, number, body, after },
-    ...followed.flatMap(({ event }) => event ?? []),
-  ];
+  const steps = [{ register, number, body, after, application }, ...followed.flatMap(({ event }) => event ?? [])];
   await tx.registerSteps(steps, await carryNames(tx, rules, step));
   for (const one of followed) await reconsider(tx, one.register, [one.number]);
   const effects = followed.map((one) => one.message).join(" ");
-  return { application: transition(allowed, { state: "registered", code: "ALLOWED", message: effects }) };
+  return { application: transition(application, { state: "registered", code: "ALLOWED", message: effects }) };
 }
 
 /**

@@ -24,8 +24,8 @@ import {
   writeApproval,
 } from "@attestry/core/register";
 import { type Application, createApplication, hashOf, type Status } from "../state/application.ts";
+import type { NewStep } from "../state/changes.ts";
 import { noRecord, type ReadContext, type Transaction } from "../state/context.ts";
-import type { NewEvent } from "../state/log-writer.ts";
 import { createEvaluator } from "./evaluator.ts";
 
 /** A step of the court's register that is about to be registered. */
@@ -41,7 +41,7 @@ export interface Followed {
   readonly register: string;
   readonly number: string;
   /** To be registered with the court's step; undefined when the rules do not allow it, or not yet. */
-  readonly event: NewEvent | undefined;
+  readonly event: NewStep | undefined;
   /** For the signer of the order. */
   readonly message: string;
 }
@@ -105,11 +105,11 @@ async function follow(
   { register, number, version }: RecordState,
   { name, change, order }: OrderedStep,
 ): Promise<Followed> {
-  const { reader, issuer, notaryParty } = tx;
+  const { issuer, notaryParty } = tx;
   const { rules } = await tx.beginRegister(register);
   const evaluator = createEvaluator(tx, rules);
   const made = await findMade(tx, register, number, change);
-  const at = made ?? { number: (await reader.lastNumber(register)) + 1, time: tx.now() };
+  const at = made ?? { number: await tx.nextNumber(register), time: tx.now() };
   const instruments = [hashOf(court.application), ...court.application.step.instruments.slice(0, 255)];
   const draft = {
     register,
@@ -134,7 +134,7 @@ async function follow(
     decision.decision === "register"
       ? { state: "waiting", code: "ALLOWED", message: "" }
       : { state: isOver ? "refused" : "waiting", code: decision.reason, message: decision.message };
-  await tx.putApplication({ ...application, approvals: [writeApproval(approval)] }, status);
+  const stored = await tx.putApplication({ ...application, approvals: [writeApproval(approval)] }, status);
   const title = `${register} ${number}`;
   const done = name === "freeze" ? "frozen" : "free again";
   if (decision.decision !== "register") {
@@ -143,7 +143,7 @@ async function follow(
   }
   const orders = [{ order, approvals: court.approvals, by: court.application.bytes }];
   const body = encodeRegisteredStep({ step: bytes, approvals: [approval], orders, entered: question.now });
-  const event: NewEvent = { kind: "step", register, number: at.number, body, after: [decision.record] };
+  const event: NewStep = { register, number: at.number, body, after: [decision.record], application: stored };
   return { register, number, event, message: `${title} is ${done}.` };
 }
 

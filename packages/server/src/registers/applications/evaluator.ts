@@ -1,6 +1,5 @@
 /** Gathers the context of steps and submits them to the rules engine. */
 import {
-  type Change,
   type Decision,
   deadline,
   decide,
@@ -16,7 +15,7 @@ import {
 } from "@attestry/core/register";
 import type { Application } from "../state/application.ts";
 import type { ReadContext } from "../state/context.ts";
-import type { Objection } from "../store.ts";
+import { parcelsOpenedBy } from "../store.ts";
 import { type Signed, signersOf } from "./approvals.ts";
 import { ordersOn } from "./orders-in-force.ts";
 
@@ -39,9 +38,6 @@ export interface Evaluator {
   decide(step: Step, approvals: readonly Party[]): Promise<Decision>;
 }
 
-/** A parcel has one open title, which may sort after any number of closed ones: all are read. */
-const allTitles = 2 ** 31 - 1;
-
 /** @param inForce the register's rules */
 export function createEvaluator(
   { reader, rules: book, now }: Pick<ReadContext, "reader" | "rules" | "now">,
@@ -51,7 +47,6 @@ export function createEvaluator(
   const records = new Map<string, RecordState | undefined>();
   const titles = new Map<string, Set<string>>(); // by parcel
   const waiting = new Map<string, Application[]>(); // by record
-  let objections: Promise<Objection[]> | undefined;
 
   async function load(numbers: readonly string[]): Promise<void> {
     const wanted = [...new Set(numbers)].filter((number) => !records.has(number));
@@ -63,8 +58,7 @@ export function createEvaluator(
   async function loadTitles(parcels: readonly string[]): Promise<void> {
     const wanted = [...new Set(parcels)].filter((parcel) => !titles.has(parcel));
     if (wanted.length === 0) return;
-    const keys = wanted.map((parcel) => `parcel:${parcel}`);
-    const found = await reader.findRecords(register, keys, allTitles);
+    const found = await reader.listTitles(register, wanted);
     await load(found);
     for (const parcel of wanted) titles.set(parcel, new Set());
     for (const number of found) noteParcels(records.get(number));
@@ -106,12 +100,12 @@ export function createEvaluator(
   }
 
   async function objectorsTo({ at }: Step): Promise<Party[]> {
-    objections ??= reader.listOpenObjections(register);
-    return (await objections).filter(({ application }) => application === at.number).map(({ party }) => party);
+    const objections = await reader.listObjections(register, at.number);
+    return objections.filter(({ settled }) => settled === undefined).map(({ party }) => party);
   }
 
   const question: Evaluator["question"] = async (step, signed, wasAllowed = false) => {
-    const parcels = parcelsOf(step.change);
+    const parcels = parcelsOpenedBy(step);
     await loadTitles(parcels);
     const numbers = new Set([...recordsOf(step), ...parcels.flatMap((parcel) => [...(titles.get(parcel) ?? [])])]);
     await load([...numbers]);
@@ -127,15 +121,10 @@ export function createEvaluator(
   /**
    * A step being sent to the ledger that opens a title for the same land. Only the ledger knows whether it is accepted.
    */
-  async function findRival({ change, at }: Step): Promise<Application | undefined> {
-    const parcels = parcelsOf(change);
+  async function findRival({ change, at }: Step): Promise<number | undefined> {
+    const parcels = parcelsOpenedBy({ change });
     if (inForce.ledger === undefined || parcels.length === 0) return undefined;
-    return (await reader.listWaiting(register)).find(
-      ({ number, state, step }) =>
-        number !== at.number &&
-        state === "submitted" &&
-        parcelsOf(step.change).some((parcel) => parcels.includes(parcel)),
-    );
+    return (await reader.listClaims(register, parcels)).find((number) => number !== at.number);
   }
 
   const ask: Evaluator["ask"] = async (...about) => {
@@ -143,7 +132,7 @@ export function createEvaluator(
     const decision = decide(asked);
     const rival = decision.decision === "register" ? await findRival(asked.step) : undefined;
     if (rival !== undefined) {
-      const message = `Application ${rival.number} on the same land is on its way to the ledger, and goes first.`;
+      const message = `Application ${rival} on the same land is on its way to the ledger, and goes first.`;
       return { decision: "wait", reason: "EARLIER", message, missing: [], until: undefined };
     }
     return isUnsigned(decision) ? (waitingForOthers(asked) ?? decision) : decision;
@@ -169,10 +158,6 @@ export function createEvaluator(
       return decision;
     },
   };
-}
-
-function parcelsOf(changes: readonly Change[]): string[] {
-  return changes.flatMap((one) => (one.verb === "open" ? (one.parcels ?? []).map(({ number }) => number) : []));
 }
 
 /** Whether it is refused only because no required approver has signed yet. */

@@ -4,6 +4,7 @@ import { isAttestryError } from "@attestry/core";
 import { createReplay, parseRules, type Rules } from "@attestry/core/register";
 import type { Finding } from "../../log/audit/finding.ts";
 import { relatedSteps } from "../records/related-steps.ts";
+import { type HistoryStep, parseHistoryStep } from "../state/history.ts";
 import { keysOf, type RegisterStore } from "../store.ts";
 
 /** Records of a register by their numbers: those after `after`, up to `to`; left out, to the end. */
@@ -99,8 +100,10 @@ async function checkRecord(
 ): Promise<Pick<Finding, "problem" | "message"> | undefined> {
   const name = `Record ${of.number} of the register "${of.register}"`;
   const replay = createReplay(files);
+  const readSteps = async (register: string, record: string): Promise<HistoryStep[]> =>
+    (await store.readSteps(register, record)).map(parseHistoryStep);
   try {
-    for (const { registered, parsed, entry } of await relatedSteps(store, of)) {
+    for (const { registered, parsed, entry } of await relatedSteps({ readSteps }, of)) {
       const inForce = files[begins.findLastIndex((begin) => begin < entry)];
       if (inForce === undefined)
         return { problem: "changed", message: `${name} has a step from before the register had rules.` };

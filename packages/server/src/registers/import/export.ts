@@ -1,6 +1,6 @@
 /** Exports all records of a register, page by page, in the import format. */
 import type { ExportPage } from "@attestry/core/client";
-import { current, type RecordState } from "@attestry/core/register";
+import { current } from "@attestry/core/register";
 import { openNames } from "../records/describe.ts";
 import type { ReadContext } from "../state/context.ts";
 import { oldRecordOf } from "./table-record.ts";
@@ -14,9 +14,9 @@ const pageLength = 500;
 export async function exportRecords(context: ReadContext, register: string, after = ""): Promise<ExportPage> {
   context.rules.current(register);
   const page = await context.reader.scanRecords(register, after, pageLength);
-  const states = page.map(({ state }) => current(JSON.parse(state) as RecordState, context.now()));
+  const states = page.map((state) => current(state, context.now()));
   const names = await openNames(await context.secrets(), states);
   const records = states.map((state) => oldRecordOf(state, names(state)));
-  const next = page.length < pageLength ? undefined : page.at(-1)?.record;
+  const next = page.length < pageLength ? undefined : page.at(-1)?.number;
   return { records, ...(next === undefined ? {} : { next }) };
 }

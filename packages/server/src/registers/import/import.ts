@@ -24,8 +24,8 @@ import {
 import { createEvaluator, type Evaluator } from "../applications/evaluator.ts";
 import { openNames } from "../records/describe.ts";
 import type { Secrets } from "../secrets/secrets.ts";
+import type { NewStep } from "../state/changes.ts";
 import type { ReadContext, RegisterContext, Transaction } from "../state/context.ts";
-import type { NewEvent } from "../state/log-writer.ts";
 import type { Secret } from "../store.ts";
 import { isSameRecord, oldRecordOf, parseEnd } from "./table-record.ts";
 
@@ -79,7 +79,7 @@ export function importRecords(context: RegisterContext, register: string, option
       throw new AttestryError("NOT_FOUND", `The register "${register}" does not import records from older registers.`);
     const secrets = await tx.secrets();
     const evaluator = createEvaluator(tx, rules);
-    const last = await tx.reader.lastNumber(register);
+    const last = (await tx.nextNumber(register)) - 1;
     const open = createOpener(tx, { rules, evaluator, secrets, source: options.source, last });
     const [opened, refused]: [Opened[], RefusedRecord[]] = [[], []];
     let unchanged = 0;
@@ -231,10 +231,10 @@ async function approve(
   { issuer, now }: ReadContext,
   register: string,
   { step, number, after }: Opened,
-): Promise<NewEvent> {
+): Promise<NewStep> {
   const approval = await signApproval(encodeHex(sha256(step)), issuer.signer);
   const body = encodeRegisteredStep({ step, approvals: [approval], orders: [], entered: now() });
-  return { kind: "step", register, number, body, after };
+  return { register, number, body, after };
 }
 
 function existing({ number, version }: RecordState): Refusal {

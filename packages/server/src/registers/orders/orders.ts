@@ -56,10 +56,10 @@ export function takeOrder(context: RegisterContext, register: string, given: New
     const known = await reader.readOrder(register, order.number);
     if (known !== undefined && encodeHex(sha256(known.body)) !== encodeHex(sha256(given.order)))
       throw new AttestryError("CONFLICT_EXISTS", `There is another order with the number ${order.number}.`);
-    const { number, records } = order;
+    const { number } = order;
     const about = { register, number, body: given.order, approvals: given.approvals };
     let stored: KeptOrder = known ?? { ...about, time: now(), ended: undefined, applications: [] };
-    await tx.putOrder(stored, records);
+    await tx.putOrder(stored);
     const applications: ApplicationState[] = [];
     for (const { step, values } of drafts) {
       const before = await findApplication(tx, stored, step);
@@ -70,7 +70,7 @@ export function takeOrder(context: RegisterContext, register: string, given: New
       const version = (await reader.readRecord(register, step.record))?.version ?? 0;
       const state = describeOutcome(await applyAsNotary(tx, { ...step, rules: rules.hash, version }, values));
       stored = { ...stored, applications: [...stored.applications, state.application] };
-      await tx.putOrder(stored, []);
+      await tx.putOrder(stored);
       applications.push(state);
     }
     return { ...(await describeOrder(tx, stored)), applications };
@@ -114,7 +114,7 @@ export function endOrder(
       signed,
     ]);
     const ended: KeptOrder = { ...stored, ended: stored.ended ?? reason };
-    await tx.putOrder(ended, []);
+    await tx.putOrder(ended);
     await reconsider(tx, register);
     return describeOrder(tx, ended);
   });

@@ -6,7 +6,7 @@ import { pendingOn } from "../applications/list.ts";
 import { placesOf } from "../fields/places.ts";
 import type { Secrets } from "../secrets/secrets.ts";
 import { noRecord, type ReadContext } from "../state/context.ts";
-import { type HistoryStep, parseHistoryStep } from "../state/reader.ts";
+import type { HistoryStep } from "../state/history.ts";
 import { describeFreezes } from "./freezes.ts";
 import { describeLedgerStatus } from "./ledger-status.ts";
 
@@ -29,7 +29,7 @@ export async function describeRecord(
   ]);
   const { nameOf, openValue } = names?.(record) ?? nobody;
   const outline = findOutline(open, record);
-  const steps = history.map((step, at) => describeStep(parseHistoryStep(step), at, number));
+  const steps = history.map((step, at) => describeStep(step, at, number));
   const links = record.links.flatMap(({ kind, record: other, digest }) => {
     const linked = other ?? openValue(digest);
     return linked === undefined ? [] : [{ kind, record: linked }];
@@ -79,7 +79,11 @@ async function openPublic(context: ReadContext, record: RecordState): Promise<Op
   const outline = outlineOf(record);
   const fields = [...placesOf(record), ...(outline === undefined ? [] : [outline])];
   if (fields.length === 0) return nobody.openValue;
-  const opened = await (await context.secrets()).open(fields.map(({ digest }) => digest));
+  const opened = await (await context.secrets()).open(
+    fields.map(({ digest }) => digest),
+    undefined,
+    [record],
+  );
   return (digest) => (digest === undefined ? undefined : opened(digest)?.value);
 }
 
@@ -116,7 +120,11 @@ export async function openNames(
     ...entries.flatMap(({ party, digest }) => [party, digest]),
     ...[...fields, ...links].map(({ digest }) => digest),
   ]);
-  const opened = await secrets.open(hashes.filter((hash) => hash !== undefined));
+  const opened = await secrets.open(
+    hashes.filter((hash) => hash !== undefined),
+    undefined,
+    records,
+  );
   const openValue: Open = (digest) => (digest === undefined ? undefined : opened(digest)?.value);
   return ({ fields }) => ({
     openValue,

@@ -8,7 +8,6 @@ import type { ErasureAnswer, ErasureRequest } from "@attestry/core/client";
 import { encodeErasure, type Hash, hashesIn, isNameField } from "@attestry/core/register";
 import type { Secrets } from "../secrets/secrets.ts";
 import { noRecord, type ReadContext, type RegisterContext } from "../state/context.ts";
-import { parseHistoryStep } from "../state/reader.ts";
 
 /** @param announce called first; the erasure happens only after it resolves */
 export type Erase = ErasureRequest & { readonly announce: () => Promise<void> };
@@ -30,7 +29,7 @@ export function eraseValues(
       );
     await request.announce();
     const body = encodeErasure({ register, record: number, digests, order: request.order, time: tx.now() });
-    const entryIndex = await tx.erase({ register, record: number, body });
+    const entryIndex = await tx.erase(body);
     return { erased: digests.length, entryIndex };
   });
 }
@@ -47,7 +46,7 @@ async function findDigests(
   const wanted = new Set(holders?.map(plain));
   const isElsewhere = async (party: Hash): Promise<boolean> =>
     (await reader.findRecords(register, [`party:${party}`], 2)).some((record) => record !== number);
-  const steps = (await reader.readSteps(register, number)).map(parseHistoryStep);
+  const steps = await reader.readSteps(register, number);
   const hashes = hashesIn(steps.flatMap(({ parsed }) => parsed.change));
   const opened = await secrets.open(hashes);
   const found: Hash[] = [];

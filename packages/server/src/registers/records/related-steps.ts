@@ -1,7 +1,7 @@
 /** The steps that determine a record's state: its own and those of its predecessors. */
 import { AttestryError } from "@attestry/core";
 import { recordsOf } from "@attestry/core/register";
-import { type HistoryStep, parseHistoryStep, type RegisterReader } from "../state/reader.ts";
+import type { HistoryStep } from "../state/history.ts";
 
 /**
  * In the order of the log.
@@ -9,7 +9,7 @@ import { type HistoryStep, parseHistoryStep, type RegisterReader } from "../stat
  * @throws POLICY_TOO_LARGE
  */
 export async function relatedSteps(
-  reader: Pick<RegisterReader, "readSteps">,
+  reader: { readSteps(register: string, record: string): Promise<readonly HistoryStep[]> },
   { register, number }: { readonly register: string; readonly number: string },
   most: number = Number.POSITIVE_INFINITY,
 ): Promise<HistoryStep[]> {
@@ -20,12 +20,11 @@ export async function relatedSteps(
     const [record, until] = next;
     if (until <= (seen.get(record) ?? -1)) continue;
     seen.set(record, until);
-    for (const stored of await reader.readSteps(register, record)) {
-      if (stored.entry > until) break;
-      if (found.has(stored.entry)) continue;
-      const step = parseHistoryStep(stored);
-      found.set(stored.entry, step);
-      open.push(...recordsOf(step.parsed).map((other): [string, number] => [other, stored.entry]));
+    for (const step of await reader.readSteps(register, record)) {
+      if (step.entry > until) break;
+      if (found.has(step.entry)) continue;
+      found.set(step.entry, step);
+      open.push(...recordsOf(step.parsed).map((other): [string, number] => [other, step.entry]));
     }
     if (found.size <= most) continue;
     const message = `The history of ${number} has more than ${most} steps, too many for a proof file.`;

@@ -2,14 +2,13 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { type Change, newVersion, parseRules } from "@attestry/core/register";
+import { type Change, newVersion, parseRules, rulesContentType, rulesSubject } from "@attestry/core/register";
 import { person, startRegister } from "../../../test-kit/register.ts";
 import { filesIn } from "../../../test-kit/storage.ts";
 import { openNotaryIssuer } from "../../access/notary-issuer.ts";
 import { auditData } from "../../app/audit/data-folder.ts";
 import { dataFolder } from "../../folder/data-folder.ts";
 import { createNotary } from "../../notary/create-notary.ts";
-import { createRegisterLogWriter } from "../state/log-writer.ts";
 import { openRegisterStore } from "../store.ts";
 
 test("a sale under way goes on when an officer is replaced, and only who is in office then can enter it", async (t) => {
@@ -70,8 +69,18 @@ test("rules that the notary has changed without those in office are told by the 
   const store = await openRegisterStore(filesIn(folder.folder));
   const forged = newVersion(text, version + 1, { officer: [person().party] });
   const body = new TextEncoder().encode(forged);
-  const { record } = createRegisterLogWriter({ store, issuer, notary });
-  await record([{ kind: "rules", register: "land", number: parseRules(forged).version, body, after: [] }]);
+  const about = { contentType: rulesContentType, subject: rulesSubject("land") };
+  const statement = await issuer.sign(body, about);
+  const pending = {
+    kind: "rules",
+    register: "land",
+    number: version + 1,
+    statement,
+    body,
+    after: [],
+    changes: [],
+  } as const;
+  await store.settle(await store.addPending([pending], []), [(await issuer.submit(statement)).index]);
   await store.close();
   await notary.close();
   const found = await Array.fromAsync(auditData({ data }));

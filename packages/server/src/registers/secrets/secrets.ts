@@ -14,7 +14,7 @@ import {
   encodeUtf8,
   sha256,
 } from "@attestry/core";
-import { type Hash, hashOfValue, isNameField } from "@attestry/core/register";
+import { type Hash, hashOfValue, isNameField, type RecordState } from "@attestry/core/register";
 import { isLikenessField } from "../fields/likeness.ts";
 import { isPlaceField } from "../fields/places.ts";
 import type { Application, RegisterStore, Secret } from "../store.ts";
@@ -37,8 +37,16 @@ export interface Secrets {
   keep(opening: Opening): { readonly digest: Hash; readonly secret: Secret };
   /** The name of a party that is known by its key. */
   sealName(party: Hash, name: string): Secret;
-  /** Looks up what is known of these hashes. @param of an application whose values can be opened as well */
-  open(digests: Iterable<Hash>, of?: Pick<Application, "register" | "number">): Promise<Openings>;
+  /**
+   * Looks up what is known of these hashes.
+   * @param of an application whose values can be opened as well
+   * @param records those that the hashes are from; a value that they should have must then not be missing
+   */
+  open(
+    digests: Iterable<Hash>,
+    of?: Pick<Application, "register" | "number">,
+    records?: readonly RecordState[],
+  ): Promise<Openings>;
   /** 24 bytes that sign the alerts to a follower. Derived from the key, and stored only once that was replaced. */
   followSecret(id: string): Promise<Uint8Array>;
   /** The search key of a name or place, independent of case, accents and punctuation. */

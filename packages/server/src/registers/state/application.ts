@@ -1,6 +1,14 @@
 /** An application as a state machine: its states, the transitions between them, and the reasons for them. */
 import { AttestryError, encodeHex, sha256 } from "@attestry/core";
-import type { Hash, RefusalReason, Step, WaitReason, WrittenApproval } from "@attestry/core/register";
+import {
+  type Hash,
+  parseStep,
+  type RefusalReason,
+  type Step,
+  type WaitReason,
+  type WrittenApproval,
+} from "@attestry/core/register";
+import type { Application as StoredApplication } from "../store.ts";
 
 export type ApplicationPhase = "received" | "waiting" | "submitted" | "registered" | "refused";
 
@@ -10,7 +18,7 @@ export type ApplicationPhase = "received" | "waiting" | "submitted" | "registere
  */
 const transitions: Readonly<Record<ApplicationPhase, readonly ApplicationPhase[]>> = {
   /** No party that the step concerns has signed. It blocks nothing, and is deleted after a day. */
-  received: ["received", "waiting", "submitted", "refused"],
+  received: ["received", "waiting", "submitted", "registered", "refused"],
   /** It holds its place in line, and waits for approvals, a deadline, another application or the log. */
   waiting: ["received", "waiting", "submitted", "registered", "refused"],
   /** The rules allow it, and it is on its way to the register's ledger, which may already have accepted it. */
@@ -32,6 +40,8 @@ type OwnReason =
   | "REFUSED_BY_OFFICER"
   | "REFUSED_BY_PARTY"
   | "WITHDRAWN"
+  /** Its row was changed before the log had facts about applications. */
+  | "ALTERED"
   /** It was stored before reasons had codes. */
   | "UNKNOWN";
 
@@ -44,7 +54,7 @@ export interface Status {
   readonly message: string;
 }
 
-export interface Application extends Status {
+export interface Application extends Status, Pick<StoredApplication, "supplied" | "signedAt" | "decidedAt"> {
   readonly register: string;
   readonly number: number;
   readonly record: string;
@@ -60,7 +70,7 @@ export interface Application extends Status {
 export function createApplication(step: Step, bytes: Uint8Array): Application {
   const { register, record, at } = step;
   const status: Status = { state: "received", code: "UNSIGNED", message: "Nobody has signed it yet." };
-  return { register, record, ...at, step, bytes, approvals: [], ...status };
+  return { register, record, ...at, step, bytes, approvals: [], supplied: [], ...status };
 }
 
 /** The application in its next state. @throws CONFLICT_EXISTS when that state cannot follow the present one */
@@ -82,4 +92,28 @@ export function isPending({ state }: Pick<Status, "state">): boolean {
 /** What approvers sign. */
 export function hashOf({ bytes }: Pick<Application, "bytes">): Hash {
   return encodeHex(sha256(bytes));
+}
+
+/** @throws MALFORMED_STEP */
+export function parseApplication({ step: bytes, reason: message, reasonCode, ...row }: StoredApplication): Application {
+  return { ...row, step: parseStep(bytes), bytes, code: reasonCode as ReasonCode, message };
+}
+
+export function encodeApplication(application: Application): StoredApplication {
+  const { register, number, record, time, bytes, approvals, state, code, supplied, signedAt, decidedAt } = application;
+  const reason = application.message.replaceAll("\0", ""); // PostgreSQL's texts cannot hold it
+  return {
+    register,
+    number,
+    record,
+    time,
+    step: bytes,
+    approvals,
+    state,
+    reason,
+    reasonCode: code,
+    supplied,
+    signedAt,
+    decidedAt,
+  };
 }

@@ -46,8 +46,8 @@ for (const heard of [false, true]) {
     });
     await assert.rejects(
       registers.record("land", "2", true),
-      { code: "NOT_FOUND" },
-      "what is not in the log does not count",
+      { code: heard ? "UNAVAILABLE_STORAGE" : "NOT_FOUND" },
+      "what is not in the log does not count, and what is there is not denied",
     );
     await registers.close();
 

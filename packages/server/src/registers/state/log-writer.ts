@@ -1,231 +1,255 @@
 /**
- * Writes register steps and rule files to the log in batches. They are first stored as pending, then registered in the
- * log, and only then take effect. Anything found pending after a crash or a log outage is resumed: registering the same
- * statement again returns the same entry.
+ * Writes the registers' entries to the log in batches. They are first stored as pending, then registered in the log, and
+ * only then get their rows. What is found pending after a crash is submitted again, which returns the same entry; it
+ * is never signed again, since anybody who can write the database could have put it there.
  */
-import { isAttestryError, parseStatement } from "@attestry/core";
-import {
-  closedSubject,
-  erasureContentType,
-  recordSubject,
-  rulesContentType,
-  rulesSubject,
-  stepContentType,
-} from "@attestry/core/register";
-import type { EventKind, NotaryIssuer } from "../../access/notary-issuer.ts";
-import { findNewest } from "../../log/search.ts";
-import type { Notary } from "../../notary/notary.ts";
+import { AttestryError, isAttestryError, parseStatement, type Statement, sha256 } from "@attestry/core";
+import { createLock } from "@attestry/core/lock";
+import type { StatedFact } from "@attestry/core/map";
+import { pause } from "@attestry/core/retry";
+import type { NotaryIssuer } from "../../access/notary-issuer.ts";
+import type { Fact } from "../../log/map/own-state.ts";
 import type { NewPending, Pending, RegisterStore, Secret } from "../store.ts";
-
-/** The content type of statements that mark an extract as outdated; they are about its entry's leaf hash. */
-export const outdatedContentType = "application/vnd.attestry.register-outdated";
-
-/** What is to be registered. */
-export type NewEvent = Omit<NewPending, "statement" | "kind"> & {
-  readonly kind: "rules" | "step";
-  /** A step's subject in the log (`logSubjectOf`); default: `closedSubject`. */
-  readonly subject?: string;
-};
+import type { Blinding } from "./blinding.ts";
+import { type NewEntry, signEntries } from "./entries.ts";
+import { encodeTally, parseTally, tallyName } from "./facts.ts";
 
 export interface RegisterLogWriter {
   /**
-   * When it resolves, all are in the log and in effect. Concurrent calls share a batch, so wait for this before
-   * changing the same record again.
+   * When it resolves, all are in the log and have their rows; it returns the last one's index. Concurrent calls share a
+   * batch, so wait for this before changing the same item again.
    * @throws PUSHBACK, UNAVAILABLE_*, FATAL_*, after which the next `settle` resumes what is pending;
-   * POLICY_ISSUER_REVOKED
+   *   POLICY_ISSUER_REVOKED; CONFLICT_EXISTS when something else changed one of the items first
    */
-  record(events: readonly NewEvent[], secrets?: readonly Secret[]): Promise<void>;
-  /**
-   * Registers the hash of the erasure (`encodeErasure`), then deletes its values. Returns the log entry. If
-   * interrupted, the next `settle` finishes it.
-   * @throws as `record`
-   */
-  erase(erasure: {
-    readonly register: string;
-    readonly record: string;
-    readonly body: Uint8Array;
-    readonly subject?: string;
-  }): Promise<number>;
-  /** Finishes what was left pending, so that the next decision sees it. @throws as `record` */
+  write(entries: readonly NewEntry[], secrets?: readonly Secret[]): Promise<number | undefined>;
+  /** Finishes what was left pending, so that the next decision sees it. @throws as `write` */
   settle(): Promise<void>;
   /** Another notary may have left something pending, or finished what this one left. */
   lookAgain(): void;
-  /** At start-up: as `settle`, and marks the outdated extracts that a crash left unmarked. @throws as `record` */
-  recover(): Promise<void>;
+  /** Resolves when everything that is in the log by now has its rows. @throws UNAVAILABLE_STORAGE when that takes long */
+  settled(): Promise<void>;
 }
 
 export interface RegisterLogWriterParts {
   readonly store: RegisterStore;
   readonly issuer: NotaryIssuer;
-  readonly notary: Pick<Notary, "find">;
+  readonly blinding: Blinding;
   /** Called when there are new rule files, before anything depends on them. */
-  readonly onRules?: (() => Promise<void>) | undefined;
+  readonly onRules: () => Promise<void>;
+  /** Called when pending items need a transaction that finishes them. */
+  readonly onLeftOver: () => void;
 }
 
 /** Statements that go into the log together. */
 const batchLength = 2048;
+/** Milliseconds that a reader waits for another notary to write its rows, and between two looks. */
+const [longestWait, lookInterval] = [3000, 10];
 
-/** A pending item and its waiting caller. */
+/** A pending item, its facts, and its waiting caller. */
 interface Waiting {
   readonly pending: Pending;
-  /** Called once, with its log entry or the error. */
-  ended(entry: number | undefined, reason?: unknown): void;
+  readonly facts: readonly StatedFact[];
+  readonly done: PromiseWithResolvers<number>;
 }
 
-export function createRegisterLogWriter({ store, issuer, notary, onRules }: RegisterLogWriterParts): RegisterLogWriter {
+export function createRegisterLogWriter(parts: RegisterLogWriterParts): RegisterLogWriter {
+  const { store, issuer, blinding } = parts;
   /** What is pending in the store, the oldest first. */
   const queue: Waiting[] = [];
+  /** By register: the newest tally, which may still be on its way to the log. */
+  const tallies = new Map<string, Fact>();
+  const tallying = createLock();
   let working: Promise<void> | undefined;
   let settling: Promise<void> | undefined;
   /** Whether the log failed to accept a batch, or the previous run's pending items have not been checked yet. */
   let isStuck = true;
   let isRead = false;
 
-  /** Writes the whole queue to the log. @throws when the log is not accepting entries */
-  function work(): Promise<void> {
-    working ??= settleQueue().finally(() => {
-      working = undefined;
-    });
-    return working;
+  function enqueue(pending: Pending, facts: readonly StatedFact[]): Promise<number> {
+    const done = Promise.withResolvers<number>();
+    done.promise.catch(() => {}); // an item that was left over has no caller
+    queue.push({ pending, facts, done });
+    return done.promise;
   }
 
-  async function settleQueue(): Promise<void> {
-    try {
-      while (queue.length > 0) await settleBatch(queue.slice(0, batchLength));
-      isStuck = false;
-    } catch (error) {
-      isStuck = true;
-      for (const { ended } of queue) ended(undefined, error);
-      throw error;
-    }
+  /** Writes the whole queue to the log. @throws when the log is not accepting entries */
+  function work(): Promise<void> {
+    working ??= (async () => {
+      try {
+        await undefined; // `working` is set before it is cleared
+        while (queue.length > 0) await settleBatch(queue.slice(0, batchLength));
+        isStuck = false;
+      } catch (error) {
+        isStuck = true;
+        for (const { done } of queue) done.reject(error);
+        throw error;
+      } finally {
+        working = undefined;
+      }
+    })();
+    return working;
   }
 
   async function settleBatch(batch: readonly Waiting[]): Promise<void> {
     const outcomes = await issuer.submitAll(batch.map(({ pending }) => pending.statement));
-    const taken: [Waiting, number][] = [];
-    const refused: [Waiting, unknown][] = [];
+    const results: (number | AttestryError)[] = [];
     for (const [at, one] of batch.entries()) {
-      const outcome = outcomes[at];
-      const entry = outcome !== undefined && "index" in outcome ? outcome.index : await findEntry(one.pending);
-      if (entry !== undefined) taken.push([one, entry]);
+      const outcome = outcomes[at] as (typeof outcomes)[number];
+      results.push(
+        "index" in outcome ? await unlessOvertaken(one, outcome.index) : await findOrRefuse(one, outcome.error),
+      );
+    }
+    const taken = batch.filter((_, at) => typeof results[at] === "number").map(({ pending }) => pending);
+    const refused = batch.filter((_, at) => typeof results[at] !== "number").map(({ pending }) => pending);
+    await apply(taken, results.filter((result) => typeof result === "number")); // biome-ignore format: one line
+    if (refused.length > 0) {
+      tallies.clear();
+      await store.withdraw(refused);
+    }
+    if (taken.some(({ kind }) => kind === "rules")) await parts.onRules();
+    queue.splice(0, batch.length);
+    for (const [at, { done }] of batch.entries()) {
+      const result = results[at];
+      typeof result === "number" ? done.resolve(result) : done.reject(result);
+    }
+  }
+
+  /** An item whose rows cannot be written at all is given up, and fails its checks. It must not hold up the others. */
+  async function apply(taken: readonly Pending[], indexes: readonly number[]): Promise<void> {
+    try {
+      await store.settle(taken, indexes);
+    } catch (error) {
+      if (isAttestryError(error) && (error.code.startsWith("UNAVAILABLE_") || error.code === "FATAL_CORRUPT"))
+        throw error;
+      if (taken.length > 1) for (const [at, one] of taken.entries()) await apply([one], indexes.slice(at, at + 1));
       else {
-        const reason = (outcome as { error: unknown }).error;
-        if (!isRefusal(reason)) throw reason;
-        refused.push([one, reason]);
+        issuer.state.log.mismatches.report("registers", `the rows of entry ${indexes[0]}`);
+        await store.withdraw(taken);
       }
     }
-    await store.settle(
-      taken.map(([{ pending }]) => pending),
-      taken.map(([, entry]) => entry),
-    );
-    if (refused.length > 0) await store.withdraw(refused.map(([{ pending }]) => pending));
-    if (taken.some(([{ pending }]) => pending.kind === "rules")) await onRules?.();
-    queue.splice(0, batch.length);
-    for (const [{ ended }, entry] of taken) ended(entry);
-    for (const [{ ended }, reason] of refused) ended(undefined, reason);
+  }
+
+  async function unlessOvertaken({ facts }: Waiting, index: number): Promise<number | AttestryError> {
+    if ((await issuer.state.hasStated(facts)) === "all") return index;
+    return new AttestryError("CONFLICT_EXISTS", "Another change came first, so this one was not made. Try again.");
   }
 
   /** The log may have accepted earlier what it refuses now, if the response was lost. */
-  async function findEntry({ statement }: Pending): Promise<number | undefined> {
-    const { digest, subject, issuedAt, issuer: name } = parseStatement(statement);
-    const found = await findNewest(notary, { digest, subject, issuer: name });
-    return found?.statement.issuedAt === issuedAt ? found?.index : undefined;
+  async function findOrRefuse({ pending }: Waiting, error: unknown): Promise<number | AttestryError> {
+    if (!isAttestryError(error) || !/^(MALFORMED|POLICY|VERIFY)_/.test(error.code) || error.facts.retry) throw error;
+    return (await issuer.state.findEvent(parseStatement(pending.statement))) ?? error;
   }
 
-  /** Stores them as pending, then writes them to the log. Returns the last entry. */
-  async function take(pending: readonly NewPending[], secrets: readonly Secret[]): Promise<number | undefined> {
-    if (pending.length === 0) return undefined;
-    const kept = await store.durably(() => store.addPending(pending, secrets));
-    const { promise, resolve, reject } = Promise.withResolvers<number | undefined>();
-    let left = kept.length;
-    let why: unknown;
-    const ended: Waiting["ended"] = (entry, reason) => {
-      why ??= reason;
-      left -= 1;
-      if (left === 0) why === undefined ? resolve(entry) : reject(why);
-    };
-    queue.push(...kept.map((one) => ({ pending: one, ended })));
-    work().catch(() => {}); // each that waits is told
-    return promise;
-  }
-
-  /** Re-signs pending statements of an earlier key that are not in the log: its new entries no longer count. */
-  async function renew(): Promise<void> {
+  /** Queues what an earlier run or another notary left, and discards what is not this notary's or came too late. */
+  async function readLeftOver(): Promise<void> {
+    const discarded: Pending[] = [];
     for (const pending of await store.listPending()) {
-      const { issuer: name, subject, contentType = "", relation } = parseStatement(pending.statement);
-      if (name === issuer.name || (await findEntry(pending)) !== undefined) continue;
-      const about = { subject, contentType, ...(relation && { relation }) };
-      await store.signAnew(pending, await issuer.sign(relation?.target ?? pending.body, about));
+      const statement = parseOwn(pending);
+      if (statement !== undefined && (await canCount(statement))) void enqueue(pending, statement.facts ?? []);
+      else discarded.push(pending);
+    }
+    if (discarded.length > 0) await store.withdraw(discarded);
+  }
+
+  /** An earlier key's new entries do not count, and neither do those whose facts were stated by another since. */
+  async function canCount(statement: Statement): Promise<boolean> {
+    if ((await issuer.state.findEvent(statement)) !== undefined) return true;
+    return statement.issuer === issuer.name && (await issuer.state.hasStated(statement.facts ?? [])) !== "others";
+  }
+
+  function parseOwn({ statement: bytes, body }: Pending): Statement | undefined {
+    try {
+      const statement = parseStatement(bytes);
+      const isOfBody = Buffer.compare(statement.digest, sha256(statement.relation?.target ?? body)) === 0;
+      return isOfBody && issuer.state.isOwnKey(statement.key.thumbprint) ? statement : undefined;
+    } catch (error) {
+      if (isAttestryError(error)) return undefined;
+      throw error;
     }
   }
 
-  /** Marks outdated extracts in the log. */
-  async function outdate(of?: { readonly register: string; readonly record: string }): Promise<void> {
-    const pending = (await store.listOutdated(of)).map(
-      async ({ register, record, entry, leafHash }): Promise<NewPending> => {
-        const relation = { kind: "supersedes", target: leafHash, reason: "the record has changed since" } as const;
-        const about = { contentType: outdatedContentType, subject: recordSubject(register, record), relation };
-        const statement = await issuer.sign(leafHash, about);
-        return { kind: "outdated", register, number: entry, statement, body: new Uint8Array(), after: [] };
-      },
-    );
-    await take(await Promise.all(pending), []);
-  }
-
-  async function settleLeft(): Promise<void> {
-    if (!isRead) {
-      await renew();
-      queue.push(...(await store.listPending()).map((pending) => ({ pending, ended: () => {} })));
-      isRead = true;
+  /** Adds each register's next tally to the first of its entries, if the entries change it. */
+  async function withTallies(entries: readonly NewEntry[], next: Map<string, Fact>): Promise<NewEntry[]> {
+    const facts = await blinding.open(issuer);
+    const all = [...entries];
+    for (const [register, own] of Map.groupBy(entries, (one) => one.register)) {
+      const [logged] = (await facts.read([tallyName(register)])) as [Fact];
+      const known = tallies.get(register);
+      const fact = known !== undefined && known.version > logged.version ? known : logged;
+      const before = parseTally(fact);
+      const records = own.reduce((sum, { opened = 0 }) => sum + opened, before.records);
+      const lastNumber = own.reduce((last, { application = 0 }) => Math.max(last, application), before.lastNumber);
+      if (records === before.records && lastNumber === before.lastNumber) continue;
+      const value = encodeTally({ records, lastNumber });
+      const first = own.find(({ application }) => application !== undefined) as NewEntry;
+      all[all.indexOf(first)] = { ...first, facts: [...first.facts, facts.next(fact, value)] };
+      next.set(register, { ...fact, version: fact.version + 1, value });
     }
-    await work();
+    return all;
   }
 
-  async function settle(): Promise<void> {
-    if (!isStuck) return;
-    settling ??= settleLeft().finally(() => {
-      settling = undefined;
+  /** Tallies are stored in the order of their versions, so that a crash leaves no gap among them. */
+  function addPending(entries: readonly NewEntry[], secrets: readonly Secret[]): Promise<readonly Stored[]> {
+    return tallying.run(async () => {
+      const next = new Map<string, Fact>();
+      const signed = await signEntries(issuer, await withTallies(entries, next));
+      const adding = store.addPending(signed.map(({ pending }): NewPending => pending), secrets); // biome-ignore format: one line
+      const added = await adding;
+      for (const [register, fact] of next) tallies.set(register, fact);
+      return added.map((pending, at) => ({ pending, facts: signed[at]?.facts ?? [] }));
     });
-    await settling;
   }
 
   return {
-    async record(events, secrets = []) {
-      const signed = events.map(async (event): Promise<NewPending> => {
-        const statement = await issuer.sign(event.body, aboutOf(event));
-        return { ...event, statement };
+    async write(entries, secrets = []) {
+      if (entries.length === 0) return undefined;
+      const stored = await store
+        .durably(() => addPending(entries, secrets))
+        .catch((error: unknown) => {
+          tallies.clear();
+          throw error;
+        });
+      const indexes = stored.map(({ pending, facts }) => enqueue(pending, facts));
+      work().catch(() => {}); // each that waits is told
+      const failure = (await Promise.allSettled(indexes)).find(({ status }) => status === "rejected");
+      if (failure !== undefined) throw (failure as PromiseRejectedResult).reason;
+      return indexes.at(-1);
+    },
+    async settle() {
+      if (!isStuck) return;
+      settling ??= (async () => {
+        if (!isRead) await readLeftOver();
+        isRead = true;
+        await work();
+      })().finally(() => {
+        settling = undefined;
       });
-      await take(await Promise.all(signed), secrets);
-      const changed = events.flatMap(({ after }) => after).filter(({ version }) => version > 1);
-      for (const { register, number: record } of changed) await outdate({ register, record });
+      await settling;
     },
-    async erase({ register, body, subject = closedSubject }) {
-      const about = { contentType: erasureContentType, subject };
-      const statement = await issuer.sign(body, about);
-      const erased = { kind: "erasure", register, number: 0, statement, body, after: [] } as const;
-      const entry = await store.durably(() => take([erased], []));
-      await store.purge();
-      return entry as number;
-    },
-    settle,
     lookAgain() {
       queue.length = 0; // whoever waited has been told
+      tallies.clear();
       isStuck = true;
       isRead = false;
     },
-    async recover() {
-      await settle();
-      await outdate();
+    async settled() {
+      await queue.at(-1)?.done.promise.catch(() => {});
+      if (store.isShared ? await othersSettle(store) : !isStuck) return;
+      parts.onLeftOver();
+      throw new AttestryError("UNAVAILABLE_STORAGE", "A change of the registers is still being stored. Try again.");
     },
   };
 }
 
-function aboutOf({ kind, register, after: [own], subject = closedSubject }: NewEvent): EventKind {
-  if (kind === "rules" || own === undefined) return { contentType: rulesContentType, subject: rulesSubject(register) };
-  return { contentType: stepContentType, subject };
-}
+type Stored = Pick<Waiting, "pending" | "facts">;
 
-/** Whether the log's refusal is permanent. */
-function isRefusal(error: unknown): boolean {
-  return isAttestryError(error) && /^(MALFORMED|POLICY|VERIFY)_/.test(error.code) && !error.facts.retry;
+/** Whether all that is pending now is settled within some seconds. */
+async function othersSettle(store: RegisterStore): Promise<boolean> {
+  let awaited = await store.listPendingIds();
+  for (const end = performance.now() + longestWait; awaited.size > 0; ) {
+    if (performance.now() > end) return false;
+    await pause(lookInterval);
+    awaited = awaited.intersection(await store.listPendingIds());
+  }
+  return true;
 }

@@ -1,86 +1,229 @@
-/** The one way to read the state of registers. Everything that decides or shows something reads through it. */
-import { parseRegisteredStep, parseStep, type RegisteredStep, type Step } from "@attestry/core/register";
-import type { KeptStep, RegisterStore, Application as StoredApplication } from "../store.ts";
-import type { Application, ReasonCode } from "./application.ts";
+/**
+ * The one way to read the state of registers. Everything that decides or shows something reads through it, and gets only
+ * what the log vouches for. Indexes merely lead to candidates, so a search may miss a record, but shows no false one.
+ */
+import { encodeHex, equalBytes } from "@attestry/core";
+import { type RecordState, recordsOf } from "@attestry/core/register";
+import type { Fact, Proved } from "../../log/map/own-state.ts";
+import type { Secrets } from "../secrets/secrets.ts";
+import {
+  type ItemKind,
+  type ItemValues,
+  type KeptOrder,
+  keysOf,
+  type NewsItem,
+  type Objection,
+  type Proposal,
+  type RegisterStore,
+} from "../store.ts";
+import { type Application, parseApplication } from "./application.ts";
+import { describeItem, parseTally, type Tally, tallyName } from "./facts.ts";
+import { type HistoryStep, type LoggedErasure, proveErasures, proveSteps } from "./history.ts";
+import type { Prover } from "./prover.ts";
+import { isSealed, longestUnsigned } from "./seal.ts";
 
-/** Rows that hold state. */
-type StateReads =
-  | "readRecord"
-  | "readRecords"
-  | "scanRecords"
-  | "readSteps"
-  | "listErasures"
-  | "listObjections"
-  | "listOpenObjections"
-  | "readOrder"
-  | "listOrders"
-  | "listProposals"
-  | "lastNumber";
+/** Methods that name their items throw UNAVAILABLE_MISMATCH; searches and lists of a whole register leave such items out. */
+export interface RegisterReader extends Pick<RegisterStore, Searches> {
+  readRecord(register: string, record: string): Promise<Proved<RecordState> | undefined>;
+  /** Those that exist. */
+  readRecords(register: string, records: readonly string[]): Promise<Proved<RecordState>[]>;
+  /** The next records by number. None is left out unless it is deleted while the pages are read. */
+  scanRecords(register: string, after: string, limit: number): Promise<Proved<RecordState>[]>;
+  /** The numbers of all titles, open or closed, that have one of these parcels. */
+  listTitles(register: string, parcels: readonly string[]): Promise<string[]>;
+  countRecords(register: string): Promise<number>;
+  /** The highest application number that the log knows; 0 for none. */
+  lastNumber(register: string): Promise<number>;
+  /** In log order; none for an unknown record. */
+  readSteps(register: string, record: string): Promise<Proved<HistoryStep>[]>;
+  listErasures(register: string, record: string): Promise<LoggedErasure[]>;
 
-/** Indexes, which lead to records or count them, and the events that applications caused. */
-type IndexReads =
-  | "countRecords"
-  | "findRecords"
-  | "searchRecords"
-  | "findPlaces"
-  | "findSecrets"
-  | "findAlike"
-  | "listNews";
-
-export interface RegisterReader extends Pick<RegisterStore, StateReads | IndexReads> {
-  readApplication(register: string, number: number): Promise<Application | undefined>;
+  readApplication(register: string, number: number): Promise<Proved<Application> | undefined>;
+  /** Whether an unsigned application has that number, even one that has expired. */
+  isReceived(register: string, number: number): Promise<boolean>;
   /** Newest first, without those that no party has signed. `waiting` includes those submitted to a ledger. */
-  listApplications(...query: Parameters<RegisterStore["listApplications"]>): Promise<Application[]>;
-  /** Pending applications, oldest first: those that touch any of these records, or all of the register. */
-  listWaiting(register: string, records?: readonly string[]): Promise<Application[]>;
+  listApplications(...query: Parameters<RegisterStore["listApplications"]>): Promise<Proved<Application>[]>;
+  /** Pending applications, oldest first: those that touch any of these records, or those of the whole register. */
+  listWaiting(register: string, records?: readonly string[]): Promise<Proved<Application>[]>;
+  /** The numbers of applications on their way to the ledger that open a title for one of these parcels. */
+  listClaims(register: string, parcels: readonly string[]): Promise<number[]>;
+  /** Oldest first. */
+  listObjections(register: string, application: number): Promise<readonly Objection[]>;
+  readOrder(register: string, number: string): Promise<Proved<KeptOrder> | undefined>;
+  /** All that name the record. */
+  listOrders(register: string, record: string): Promise<Proved<KeptOrder>[]>;
+  /** The earliest first. */
+  listProposals(register: string): Promise<readonly Proposal[]>;
 }
 
-export function createReader(store: RegisterStore): RegisterReader {
-  return {
-    readRecord: (...key) => store.readRecord(...key),
-    readRecords: (...keys) => store.readRecords(...keys),
-    scanRecords: (...range) => store.scanRecords(...range),
-    readSteps: (...key) => store.readSteps(...key),
-    listErasures: (...key) => store.listErasures(...key),
-    listObjections: (...key) => store.listObjections(...key),
-    listOpenObjections: (register) => store.listOpenObjections(register),
-    readOrder: (...key) => store.readOrder(...key),
-    listOrders: (...key) => store.listOrders(...key),
-    listProposals: (register) => store.listProposals(register),
-    lastNumber: (register) => store.lastNumber(register),
-    async readApplication(register, number) {
-      const row = await store.readApplication(register, number);
-      return row && parseApplication(row);
-    },
-    listApplications: async (...query) => (await store.listApplications(...query)).map(parseApplication),
-    listWaiting: async (...query) => (await store.listWaiting(...query)).map(parseApplication),
+type Searches = "findRecords" | "searchRecords" | "findPlaces" | "findSecrets" | "findAlike" | "listNews";
 
-    countRecords: (register) => store.countRecords(register),
-    findRecords: (...query) => store.findRecords(...query),
-    searchRecords: (...query) => store.searchRecords(...query),
-    findPlaces: (...query) => store.findPlaces(...query),
-    findSecrets: (lookUps) => store.findSecrets(lookUps),
-    findAlike: (...query) => store.findAlike(...query),
-    listNews: (...query) => store.listNews(...query),
+export interface ReaderParts {
+  readonly store: RegisterStore;
+  readonly secrets: () => Promise<Secrets>;
+  /** Whole seconds of Unix time. */
+  readonly now: () => number;
+}
+
+export function createReader({ store, secrets, now }: ReaderParts, prover: Prover): RegisterReader {
+  async function all<K extends ItemKind>(kind: K, register: string, ids: readonly (string | number)[]) {
+    const items = await prover.items(kind, register, [...new Set(ids.map(String))]);
+    return items.flatMap(({ value }): Proved<ItemValues[K]>[] => (value === undefined ? [] : [value]));
+  }
+
+  const one = async <K extends ItemKind>(kind: K, register: string, id: string | number) =>
+    (await all(kind, register, [id]))[0];
+  const parsed = (rows: readonly Proved<ItemValues["application"]>[]) =>
+    rows.map(parseApplication) as Proved<Application>[];
+  const fitting = async (register: string, numbers: readonly number[]) =>
+    parsed(await prover.fitting("application", register, [...new Set(numbers)].map(String)));
+
+  async function tally(register: string): Promise<Tally> {
+    return parseTally((await prover.facts([tallyName(register)]))[0] as Fact);
+  }
+
+  /** The row is read first: if it was signed meanwhile, the log has it. */
+  async function readApplication(register: string, number: number): Promise<Proved<Application> | undefined> {
+    const received = await store.readReceived(register, number);
+    const logged = await one("application", register, number);
+    if (logged !== undefined || received === undefined) return parsed(logged ? [logged] : [])[0];
+    const { application, seal } = received;
+    if (!(await isSealed(application, seal, prover.state.keys)))
+      throw prover.refusal(describeItem({ kind: "application", register, id: String(number) }));
+    return application.time < now() - longestUnsigned
+      ? undefined
+      : (parseApplication(application) as Proved<Application>);
+  }
+
+  /** The candidates that exist and are what was asked for, in their order. */
+  async function matching(
+    register: string,
+    candidates: Promise<string[]>,
+    isMeant: (record: RecordState) => boolean = () => true,
+  ): Promise<string[]> {
+    const records = await prover.fitting("record", register, await candidates);
+    return records.filter(isMeant).map(({ number }) => number);
+  }
+
+  /** A row that was deleted would hide its record from every page. */
+  async function checkNoneMissing(register: string): Promise<void> {
+    for (let before: number | undefined; ; ) {
+      const [stored, { records }] = [await store.countRecords(register), await tally(register)];
+      if (stored >= records) return;
+      if (records === before) throw prover.refusal(`the list of records of the register "${register}"`);
+      before = records;
+      await prover.settled();
+    }
+  }
+
+  return {
+    readRecord: (register, record) => one("record", register, record),
+    readRecords: (register, records) => all("record", register, records),
+    async scanRecords(register, after, limit) {
+      if (after === "") await checkNoneMissing(register);
+      const numbers = (await store.scanRecords(register, after, limit)).map(({ record }) => record);
+      const records = await all("record", register, numbers);
+      const stray = numbers.find((number, at) => records[at]?.number !== number);
+      if (stray === undefined) return records;
+      throw prover.refusal(describeItem({ kind: "record", register, id: stray }));
+    },
+    listTitles: async (register, parcels) => [...new Set((await all("titles", register, parcels)).flat())],
+    countRecords: async (register) => (await tally(register)).records,
+    lastNumber: async (register) => (await tally(register)).lastNumber,
+    async readSteps(register, number) {
+      const record = await one("record", register, number);
+      return record === undefined ? [] : proveSteps(prover, store, record);
+    },
+    listErasures: (register, record) => proveErasures(prover, store, register, record),
+
+    readApplication,
+    async isReceived(register, number) {
+      const received = await store.readReceived(register, number);
+      return received !== undefined && isSealed(received.application, received.seal, prover.state.keys);
+    },
+    async listApplications(register, filter, limit) {
+      const { record, state } = filter;
+      const found: Proved<Application>[] = [];
+      for (let { before } = filter; found.length < limit; ) {
+        const numbers = (await store.listApplications(register, { ...filter, before }, limit)).map((row) => row.number);
+        const isMeant = (one: Application): boolean =>
+          one.state !== "received" &&
+          (record ?? one.record) === one.record &&
+          (state ?? listedAs(one)) === listedAs(one);
+        found.push(...(await fitting(register, numbers)).filter(isMeant));
+        if (numbers.length < limit) break;
+        before = numbers.at(-1);
+      }
+      return found.slice(0, limit);
+    },
+    async listWaiting(register, records) {
+      const applications =
+        records === undefined
+          ? await fitting(register, (await store.listWaiting(register)).map(({ number }) => number)) // biome-ignore format: one line
+          : parsed(await all("application", register, (await all("line", register, records)).flat()));
+      return applications.filter((one) => listedAs(one) === "waiting").sort((a, b) => a.number - b.number);
+    },
+    listClaims: async (register, parcels) => (await all("claims", register, parcels)).flat(),
+    listObjections: async (register, application) => (await one("objections", register, application)) ?? [],
+    readOrder: (register, number) => one("order", register, number),
+    listOrders: async (register, record) => all("order", register, (await one("orders", register, record)) ?? []),
+    listProposals: async (register) => (await one("proposals", register, "")) ?? [],
+
+    findRecords: (register, keys, limit) =>
+      matching(register, store.findRecords(register, keys, limit), (record) =>
+        keysOf(record).some((key) => keys.includes(key)),
+      ),
+    searchRecords: (register, begins, limit) =>
+      matching(register, store.searchRecords(register, begins, limit), (record) =>
+        [record, ...record.parcels].some(({ number }) => number.startsWith(begins)),
+      ),
+    findPlaces: (register, digests) =>
+      matching(
+        register,
+        store.findPlaces(register, digests).then((found) => found.slice(0, maxPlaces)),
+      ),
+    findAlike: (register, ...query) => matching(register, store.findAlike(register, ...query)),
+    async findSecrets(lookUps) {
+      const [digests, opener] = await Promise.all([store.findSecrets(lookUps), secrets()]);
+      const opened = await opener.open(digests.map(encodeHex));
+      return digests.filter((digest) => {
+        const value = opened(encodeHex(digest))?.value;
+        return (
+          value !== undefined && opener.lookUpsOf(value).some((own) => lookUps.some((one) => equalBytes(one, own)))
+        );
+      });
+    },
+    async listNews(register, which, limit) {
+      const rows = await store.listNews(register, which, limit);
+      const applications = await fitting(register, rows.map(({ application }) => application)); // biome-ignore format: one line
+      return rows.flatMap(
+        (row) =>
+          newsOf(
+            row,
+            applications.find(({ number }) => number === row.application),
+            which.record,
+          ) ?? [],
+      );
+    },
   };
 }
 
-function parseApplication({
-  step: bytes,
-  reason: message,
-  reasonCode = "UNKNOWN",
-  ...row
-}: StoredApplication): Application {
-  return { ...row, step: parseStep(bytes), bytes, code: reasonCode as ReasonCode, message };
+/** Candidates of a search by place that are checked. */
+const maxPlaces = 2000;
+
+function listedAs({ state }: Application): Application["state"] {
+  return state === "submitted" ? "waiting" : state;
 }
 
-/** A step of a record's history. */
-export interface HistoryStep extends KeptStep {
-  readonly registered: RegisteredStep;
-  readonly parsed: Step;
-}
-
-export function parseHistoryStep(stored: KeptStep): HistoryStep {
-  const registered = parseRegisteredStep(stored.step);
-  return { ...stored, registered, parsed: parseStep(registered.step) };
+/** The event that a row of news points to, told by the application itself; undefined if it had no such event. */
+export function newsOf(
+  { id, state }: Pick<NewsItem, "id" | "state">,
+  application: Application | undefined,
+  about?: string,
+): NewsItem | undefined {
+  if (application?.signedAt === undefined || (state !== "waiting" && state !== application.state)) return undefined;
+  const { register, record, number, step, signedAt, decidedAt = signedAt, message } = application;
+  if (about !== undefined && !recordsOf(step).includes(about)) return undefined;
+  const time = state === "waiting" ? signedAt : decidedAt;
+  return { id, register, record, application: number, state, reason: state === "refused" ? message : "", time };
 }

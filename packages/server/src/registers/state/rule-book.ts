@@ -2,7 +2,8 @@
  * Which rule file is in force in each register. A register begins with the one that Attestry ships, or that somebody wrote, and with the
  * notary as its keeper.
  */
-import { AttestryError, encodeUtf8 } from "@attestry/core";
+import { AttestryError } from "@attestry/core";
+import { createLock } from "@attestry/core/lock";
 import {
   appoint,
   type Hash,
@@ -15,8 +16,7 @@ import {
   rulesFor,
   shippedRules,
 } from "@attestry/core/register";
-import type { RegisterStore } from "../store.ts";
-import type { RegisterLogWriter } from "./log-writer.ts";
+import type { RuleFiles } from "./rule-files.ts";
 
 export interface RuleFile {
   readonly rules: Rules;
@@ -28,7 +28,7 @@ export interface RuleFile {
 export interface RuleBook {
   /** The names of the existing registers. */
   readonly registers: readonly string[];
-  /** @throws NOT_FOUND when there is no such register */
+  /** @throws NOT_FOUND when there is no such register; UNAVAILABLE_MISMATCH when its rules are not those of the log */
   current(register: string): RuleFile;
   /** All that were ever in force, the oldest first. */
   all(register: string): readonly RuleFile[];
@@ -54,14 +54,24 @@ export interface RuleBook {
   setLedger(register: string, ledger: LedgerAddress): void;
 }
 
+export interface RuleBookParts {
+  /** @param more names of registers to look for, besides those that the log lists */
+  readonly readFiles: (more?: readonly string[]) => Promise<RuleFiles>;
+  readonly refusal: (what: string) => AttestryError;
+  readonly isShared: boolean;
+}
+
+/** Registers a rule file in the log. */
+export type WriteRules = (register: string, text: string) => Promise<void>;
+
 export interface RuleWriter {
   /**
    * The rule file in force, with the notary as keeper, registered before any step follows it. On a ledger new rules are in force there first,
-   * so there the notary's own changes wait (`renewal`). @throws as `current`, `RegisterLogWriter.record`
+   * so there the notary's own changes wait (`renewal`). @throws as `current`, `RegisterLogWriter.write`
    */
-  begin(register: string): Promise<RuleFile>;
-  /** Puts it in force. @throws as `RegisterLogWriter.record` */
-  put(register: string, text: string): Promise<RuleFile>;
+  begin(register: string, write: WriteRules): Promise<RuleFile>;
+  /** Puts it in force. @throws as `RegisterLogWriter.write` */
+  put(register: string, text: string, write: WriteRules): Promise<RuleFile>;
 }
 
 /**
@@ -69,30 +79,26 @@ export interface RuleWriter {
  * @param page origin of the page where passkeys approve; undefined where the notary has no address of its own
  */
 export async function openRuleBook(
-  { store, logWriter }: { readonly store: RegisterStore; readonly logWriter: RegisterLogWriter },
+  { readFiles, refusal, isShared }: RuleBookParts,
   keeper: Party,
   page?: string | undefined,
 ): Promise<RuleBook & RuleWriter> {
   const shipped = new Map<string, RuleFile>();
   const ledgers = new Map<string, LedgerAddress>();
   let isLocal = false; // whether the page is on this very machine
-  let files: ReadonlyMap<string, readonly RuleFile[]> = new Map();
-  const all = (register: string): readonly RuleFile[] => files.get(register) ?? [];
+  let files = await readFiles();
+  const reading = createLock(); // so that an older result never replaces a newer one
 
-  async function refresh(): Promise<void> {
-    const known = [...files.values()].flat();
-    const added = await store.listRules(Math.max(-1, ...known.map(({ entry = -1 }) => entry)));
-    if (added.length === 0) return;
-    const read = added.map(({ entry, text }): RuleFile => ({ rules: parseRules(text), text, entry }));
-    const byEntry = new Map(
-      [...files.values()]
-        .flat()
-        .concat(read)
-        .map((file) => [file.entry, file]),
-    );
-    files = Map.groupBy(byEntry.values(), ({ rules }) => rules.register);
+  const refresh = (more?: readonly string[]): Promise<void> =>
+    reading.run(async () => {
+      files = await readFiles(more);
+    });
+
+  function all(register: string): readonly RuleFile[] {
+    const found = files.get(register) ?? [];
+    if (found === "damaged") throw refusal(`the rules of the register "${register}"`);
+    return found;
   }
-  await refresh();
 
   function current(register: string): RuleFile {
     const found = all(register).at(-1) ?? shipped.get(register);
@@ -114,15 +120,21 @@ export async function openRuleBook(
 
   const names = (): string[] => [...new Set([...shippedRules.keys(), ...files.keys()])];
 
-  async function put(register: string, text: string): Promise<RuleFile> {
-    const { version } = parseRules(text);
-    await logWriter.record([{ kind: "rules", register, number: version, body: encodeUtf8(text), after: [] }]);
+  async function put(register: string, text: string, write: WriteRules): Promise<RuleFile> {
+    const known = all(register).length;
+    await refresh([register]);
+    if (all(register).length > known)
+      throw new AttestryError(
+        "CONFLICT_EXISTS",
+        `The rules of the register "${register}" have just changed. Try again.`,
+      );
+    await write(register, text);
     return current(register);
   }
 
   /** Passkeys sign on one origin. If notaries share registers and have no public address, the first one's is kept. */
   function pageFor(rules: Rules): string | undefined {
-    return isLocal && store.isShared ? (rules.page ?? page) : (page ?? rules.page);
+    return isLocal && isShared ? (rules.page ?? page) : (page ?? rules.page);
   }
 
   /** Whether the rules have the notary's current key and address. */
@@ -134,7 +146,7 @@ export async function openRuleBook(
 
   return {
     get registers() {
-      return names();
+      return names().filter((register) => files.get(register) !== "damaged");
     },
     current,
     all,
@@ -147,11 +159,11 @@ export async function openRuleBook(
       const named = rules.hash === hash ? rules : all(register).find((file) => file.rules.hash === hash)?.rules;
       return (named && rulesFor(named, rules)) ?? rules;
     },
-    async begin(register) {
+    async begin(register, write) {
       const file = current(register);
-      if (file.entry === undefined) return put(register, file.text);
+      if (file.entry === undefined) return put(register, file.text, write);
       const next = file.rules.ledger === undefined ? renewal(register) : undefined;
-      return next === undefined ? file : put(register, next);
+      return next === undefined ? file : put(register, next, write);
     },
     renewal,
     prepare(register, text) {

@@ -1,25 +1,53 @@
-/** The one way to change the state of registers. Only a transaction has these methods (`RegisterContext.transact`). */
-import { logSubjectOf } from "@attestry/core/register";
-import type {
-  Extract,
-  KeptOrder,
-  Objection,
-  Proposal,
-  RegisterStore,
-  Secret,
-  Application as StoredApplication,
+/**
+ * The one way to change the state of registers. Only a transaction has these methods (`RegisterContext.transact`). Each
+ * change is in the log, with the facts about its rows, before the rows are written.
+ */
+import { encodeBase64, encodeUtf8, sha256 } from "@attestry/core";
+import type { KeyedLock } from "@attestry/core/lock";
+import {
+  erasureContentType,
+  logSubjectOf,
+  parseErasure,
+  parseOrder,
+  parseRules,
+  rulesContentType,
+  rulesSubject,
+} from "@attestry/core/register";
+import type { NotaryIssuer } from "../../access/notary-issuer.ts";
+import type { Fact } from "../../log/map/own-state.ts";
+import {
+  byTime,
+  type Extract,
+  type ItemKind,
+  type ItemValues,
+  type KeptOrder,
+  type Objection,
+  type Proposal,
+  type RegisterStore,
+  type Secret,
 } from "../store.ts";
-import { type Application, type Status, transition } from "./application.ts";
-import { createRecordLocks } from "./locks.ts";
-import type { NewEvent, RegisterLogWriter } from "./log-writer.ts";
+import { type Application, encodeApplication, isDecided, isPending, type Status, transition } from "./application.ts";
+import type { Blinding } from "./blinding.ts";
+import { draftApplication, draftSteps, type NewStep } from "./changes.ts";
+import { createDraft, type Draft } from "./draft.ts";
+import { type NewEntry, stateEntry } from "./entries.ts";
+import { type ItemId, registersSubject, rulesName } from "./facts.ts";
+import type { RegisterLogWriter } from "./log-writer.ts";
+import type { Prover, ReadSet } from "./prover.ts";
+import type { RegisterReader } from "./reader.ts";
 import type { RuleBook, RuleFile, RuleWriter } from "./rule-book.ts";
+import { sealApplication } from "./seal.ts";
+import { hashesOf, markValues } from "./values.ts";
 
+/** All methods throw as `RegisterLogWriter.write`, and UNAVAILABLE_MISMATCH for an item that they would have to change. */
 export interface RegisterWriter {
-  /** Calls `use` with the register's next application number. Nobody else gets one until it has resolved. */
+  /** The register's next application number. It is used up only by an application or step that has it. */
+  nextNumber(register: string): Promise<number>;
+  /** Calls `use` with `nextNumber`. Nobody else gets one until it has resolved. */
   withNextNumber<T>(register: string, use: (number: number) => Promise<T>): Promise<T>;
   /**
    * Stores the application, new or not, in its next state, and returns it.
-   * @param secrets the values behind its step's hashes: permanent once it is registered, deleted if it is refused
+   * @param secrets of a new one, the values behind its step's hashes: permanent once it is registered, deleted if it is refused
    * @throws as `transition`
    */
   putApplication(application: Application, status: Status, secrets?: readonly Secret[]): Promise<Application>;
@@ -27,14 +55,12 @@ export interface RegisterWriter {
   dropUnsigned(before: number): Promise<void>;
   /** Adds it, or replaces that party's earlier objection. */
   putObjection(objection: Objection): Promise<void>;
-  /** Inserts or replaces it. @param records the records that it names */
-  putOrder(order: KeptOrder, records: readonly string[]): Promise<void>;
-  /**
-   * Registers steps in the log. They change their records, and their applications become `registered`.
-   * @throws as `RegisterLogWriter.record`
-   */
-  registerSteps(steps: readonly NewEvent[], secrets?: readonly Secret[]): Promise<void>;
-  erase: RegisterLogWriter["erase"];
+  /** Inserts or replaces it. */
+  putOrder(order: KeptOrder): Promise<void>;
+  /** Registers steps in the log. They change their records, and their applications become `registered`. */
+  registerSteps(steps: readonly NewStep[], secrets?: readonly Secret[]): Promise<void>;
+  /** Registers the hash of the erasure (`encodeErasure`), then deletes its values. Returns the log entry. */
+  erase(body: Uint8Array): Promise<number>;
 
   /** As `RuleWriter.begin`. */
   beginRegister(register: string): Promise<RuleFile>;
@@ -43,47 +69,174 @@ export interface RegisterWriter {
   putProposal(proposal: Proposal): Promise<void>;
   dropProposals(register: string): Promise<void>;
 
+  /** Notes it, so that it is marked as outdated when its record changes. Hand it out only after this. */
   addExtract(extract: Extract): Promise<void>;
   /** Subscribes the followers of titles to their successors. */
   passOnFollows(register: string, from: readonly string[], to: readonly string[]): Promise<void>;
 }
 
-export function createWriter(
-  store: RegisterStore,
-  logWriter: RegisterLogWriter,
-  rules: RuleBook & RuleWriter,
-): RegisterWriter {
-  const numbering = createRecordLocks();
-  const subjectOf = (register: string, record = ""): string => logSubjectOf(rules.current(register).rules, record);
+/** What all transactions of a notary share. */
+export interface WriterParts {
+  readonly store: RegisterStore;
+  readonly logWriter: RegisterLogWriter;
+  readonly blinding: Blinding;
+  readonly issuer: NotaryIssuer;
+  readonly rules: RuleBook & RuleWriter;
+  /** By register. */
+  readonly numbering: KeyedLock<string>;
+  /** Whole seconds of Unix time. */
+  readonly now: () => number;
+}
+
+/** What one transaction reads with. */
+export interface Reading {
+  readonly prover: Prover;
+  readonly seen: ReadSet;
+  readonly reader: RegisterReader;
+}
+
+export function createWriter(parts: WriterParts, { prover, seen, reader }: Reading): RegisterWriter {
+  const { store, logWriter, blinding, issuer, rules, numbering, now } = parts;
+  const subjectOf = (register: string, record: string): string => logSubjectOf(rules.current(register).rules, record);
+
+  async function write(
+    make: (draft: Draft) => Promise<readonly NewEntry[]>,
+    secrets?: readonly Secret[],
+  ): Promise<number | undefined> {
+    const draft = createDraft(prover, seen, await blinding.open(issuer));
+    const index = await logWriter.write(await make(draft), secrets);
+    draft.commit();
+    return index;
+  }
+
+  /** A change without a document of its own. One that changes nothing gets no entry. */
+  async function writeState(
+    register: string,
+    change: (draft: Draft) => Promise<void>,
+    application?: number,
+  ): Promise<void> {
+    await write(async (draft) => {
+      await change(draft);
+      const drafted = draft.take();
+      return drafted.facts.length === 0 ? [] : [stateEntry(register, drafted, application)];
+    });
+  }
+
+  async function update<K extends ItemKind>(
+    draft: Draft,
+    item: ItemId<K>,
+    next: (value: ItemValues[K] | undefined) => ItemValues[K],
+  ): Promise<void> {
+    await draft.load(item.kind, item.register, [item.id]);
+    draft.set(item, next(draft.get(item)));
+  }
+
+  function withTimes(application: Application): Application {
+    const isSigned = isPending(application) || application.state === "registered";
+    const { signedAt = isSigned ? now() : undefined, decidedAt = isDecided(application) ? now() : undefined } =
+      application;
+    return { ...application, signedAt, decidedAt };
+  }
+
+  /** Numbers above the log's belong to unsigned applications. A forged row must not use up all numbers. */
+  async function nextNumber(register: string): Promise<number> {
+    const stored = await store.lastReceived(register);
+    for (let number = (await reader.isReceived(register, stored)) ? stored + 1 : 1; ; ) {
+      const isReceived = await reader.isReceived(register, number); // first: it may be entering the log
+      const logged = await reader.lastNumber(register);
+      if (!isReceived && number > logged) return number;
+      number = Math.max(number, logged) + 1;
+    }
+  }
+
+  async function writeRules(register: string, text: string): Promise<void> {
+    const body = encodeUtf8(text);
+    const about = { contentType: rulesContentType, subject: rulesSubject(register), also: [registersSubject] };
+    const entry = {
+      kind: "rules",
+      register,
+      number: parseRules(text).version,
+      body,
+      after: [],
+      about,
+      isPlain: true,
+    } as const;
+    await write(async (draft) => {
+      draft.state((await prover.facts([rulesName(register)]))[0] as Fact, sha256(body));
+      return [{ ...entry, ...draft.take() }];
+    });
+  }
+
+  const putProposals = (register: string, next: (all: readonly Proposal[]) => Proposal[]): Promise<void> =>
+    writeState(register, (draft) => update(draft, { kind: "proposals", register, id: "" }, (all = []) => next(all)));
+
   return {
-    withNextNumber: (register, use) =>
-      numbering.run(async () => use((await store.lastNumber(register)) + 1), [register]),
-    async putApplication(application, status, secrets) {
-      const next = transition(application, status);
-      await store.putApplication(encodeApplication(next), secrets);
+    nextNumber,
+    withNextNumber: (register, use) => numbering.run([register], async () => use(await nextNumber(register))),
+    async putApplication(application, status, secrets = []) {
+      const { register, number, supplied } = application;
+      const next = withTimes({ ...transition(application, status), supplied: [...supplied, ...hashesOf(secrets)] });
+      const [logged] = await prover.items("application", register, [String(number)]);
+      if (next.state === "received" && logged?.value === undefined) {
+        const row = encodeApplication(next);
+        await store.putReceived(row, encodeBase64(await sealApplication(row, issuer.signer)), secrets);
+      } else await writeState(register, (draft) => draftApplication(draft, next), number);
       return next;
     },
     dropUnsigned: (before) => store.dropReceived(before),
-    putObjection: (objection) => store.putObjection(objection),
-    putOrder: (order, records) => store.putOrder(order, records),
-    registerSteps: (steps, secrets) =>
-      logWriter.record(
-        steps.map((step) => ({ ...step, subject: subjectOf(step.register, step.after[0]?.number) })),
+    putObjection(objection) {
+      const { register, application, party } = objection;
+      const next = (all: readonly Objection[] = []): Objection[] =>
+        [...all.filter((one) => one.party !== party), objection].sort(byTime((one) => one.party));
+      const item = { kind: "objections", register, id: String(application) } as const;
+      return writeState(register, (draft) => update(draft, item, next), application);
+    },
+    putOrder: (order) =>
+      writeState(order.register, async (draft) => {
+        const { register, number } = order;
+        await update(draft, { kind: "order", register, id: number }, () => order);
+        for (const id of parseOrder(order.body).records)
+          await update(draft, { kind: "orders", register, id }, (all = []) => [...new Set([...all, number])].sort());
+      }),
+    async registerSteps(steps, secrets = []) {
+      const status = { state: "registered", code: "ALLOWED", message: "" } as const;
+      const closed = steps.map(({ application, ...step }) => ({
+        ...step,
+        application: application && withTimes(transition(application, status)),
+      }));
+      await write(
+        (draft) => draftSteps({ draft, prover, subjectOf, findStored: store.readSecrets }, closed, secrets),
         secrets,
+      );
+    },
+    async erase(body) {
+      const { register, record, digests } = parseErasure(body);
+      const about = { contentType: erasureContentType, subject: subjectOf(register, record) };
+      const erase = async (draft: Draft): Promise<NewEntry[]> => {
+        await markValues(prover, draft, digests, () => "erased");
+        await update(draft, { kind: "erasures", register, id: record }, (all = []) => [...all, body]);
+        return [{ kind: "erasure", register, number: 0, body, after: [], about, ...draft.take() }];
+      };
+      const index = await store.durably(() => write(erase));
+      await store.purge();
+      return index as number;
+    },
+
+    beginRegister: (register) => rules.begin(register, writeRules),
+    putRules: (register, text) => rules.put(register, text, writeRules),
+    putProposal: (proposal) =>
+      putProposals(proposal.register, (all) =>
+        [...all.filter(({ id }) => id !== proposal.id), proposal].sort(byTime(({ id }) => id)),
       ),
-    erase: (erasure) => logWriter.erase({ ...erasure, subject: subjectOf(erasure.register, erasure.record) }),
+    dropProposals: (register) => putProposals(register, () => []),
 
-    beginRegister: (register) => rules.begin(register),
-    putRules: (register, text) => rules.put(register, text),
-    putProposal: (proposal) => store.putProposal(proposal),
-    dropProposals: (register) => store.dropProposals(register),
-
-    addExtract: (extract) => store.addExtract(extract),
+    addExtract(extract) {
+      const item = { kind: "extracts", register: extract.register, id: extract.record } as const;
+      const others = (all: readonly Extract[]): Extract[] => all.filter(({ entry }) => entry !== extract.entry);
+      return writeState(item.register, (draft) =>
+        update(draft, item, (all = []) => [...others(all), extract].sort((a, b) => a.entry - b.entry)),
+      );
+    },
     passOnFollows: (...records) => store.passOnFollows(...records),
   };
-}
-
-function encodeApplication(application: Application): StoredApplication {
-  const { register, number, record, time, bytes, approvals, state, code, message } = application;
-  return { register, number, record, time, step: bytes, approvals, state, reason: message, reasonCode: code };
 }

@@ -1,9 +1,10 @@
 /** Applications, with the values that came with them. */
+import { encodeHex } from "@attestry/core";
+import type { Hash } from "@attestry/core/register";
 import { take } from "../../db/sql/dialect.ts";
-import { addMissingRows, inPieces, insertRows, putRows } from "../../db/sql/rows.ts";
-import { othersOf } from "../fields/other-records.ts";
+import { inPieces, putRows } from "../../db/sql/rows.ts";
 import { fromJson, type RegisterSql, type StoreContext } from "./context.ts";
-import { addNews } from "./news-rows.ts";
+import { writeApplication } from "./item-rows.ts";
 import type { RegisterTables } from "./schema.ts";
 import { toSecretRow } from "./secret-rows.ts";
 import type { Application, Secret } from "./values.ts";
@@ -11,46 +12,64 @@ import type { Application, Secret } from "./values.ts";
 /** The states of applications that hold a place in line. */
 const pending = ["waiting", "submitted"];
 
-export async function readApplication(
+/** Those that exist, in any order. */
+export async function readApplications(
+  { db, dialect }: RegisterSql,
+  register: string,
+  numbers: readonly number[],
+): Promise<Application[]> {
+  const query = db.selectFrom("applications").selectAll().where("register", "=", register);
+  const pages = inPieces(dialect, numbers).map((some) => query.where("number", "in", some).execute());
+  return (await Promise.all(pages)).flat().map(fromRow);
+}
+
+/** All applications, by number. */
+export async function scanApplications(
+  { db, dialect }: RegisterSql,
+  register: string,
+  after: number,
+  limit: number,
+): Promise<Application[]> {
+  const query = db.selectFrom("applications").selectAll().where("register", "=", register).where("number", ">", after);
+  return (await take(dialect, query.orderBy("number"), limit).execute()).map(fromRow);
+}
+
+/** An application that is not in the log, with the notary's signature over it in base64. */
+export async function readReceived(
   { db }: RegisterSql,
   register: string,
   number: number,
-): Promise<Application | undefined> {
+): Promise<{ readonly application: Application; readonly seal: string } | undefined> {
   const query = db.selectFrom("applications").selectAll().where("register", "=", register).where("number", "=", number);
-  return (await query.execute()).map(fromRow)[0];
+  const row = await query.where("seal", "<>", "").executeTakeFirst();
+  return row && { application: fromRow(row), seal: row.seal };
 }
 
-/**
- * Inserts or replaces it, and stores the event of its new state.
- * @param secrets the values behind its step's hashes: permanent once it is registered, deleted if it is refused
- */
-export function putApplication(
+/** The highest number among the register's applications; 0 for none. */
+export async function lastReceived({ db }: RegisterSql, register: string): Promise<number> {
+  const query = db.selectFrom("applications").select(({ fn }) => fn.max("number").as("last"));
+  return (await query.where("register", "=", register).executeTakeFirst())?.last ?? 0;
+}
+
+/** Inserts or replaces an application that is not in the log. @param secrets the values behind its step's hashes */
+export function putReceived(
   { write }: StoreContext,
   application: Application,
-  secrets: readonly Secret[] = [],
+  seal: string,
+  secrets: readonly Secret[],
 ): Promise<void> {
-  const { register, number, record, time, step, approvals, state, reason, reasonCode = "UNKNOWN" } = application;
-  const row = {
-    register,
-    number,
-    record,
-    time,
-    step,
-    approvals: JSON.stringify(approvals),
-    state,
-    reason,
-    reason_code: reasonCode,
-  };
+  const { register, number } = application;
   return write(async (on) => {
-    await putRows(on, "applications", ["register", "number"], [row]);
+    await writeApplication(on, application, seal);
     const applied = secrets.map((secret) => ({ register, number, ...toSecretRow(on, secret) }));
-    if (state !== "refused") await insertRows(on, "applied_secrets", applied);
-    else
-      await on.db.deleteFrom("applied_secrets").where("register", "=", register).where("number", "=", number).execute();
-    if (state !== "received") return addNews(on, state === "submitted" ? "waiting" : state, application);
-    const others = othersOf(step).map((other) => ({ register, record: other, number }));
-    await addMissingRows(on, "also_about", ["register", "record", "number"], others);
+    await putRows(on, "applied_secrets", ["register", "number", "digest"], applied);
   });
+}
+
+/** The hashes of the values that are stored with an open application. */
+export async function listSupplied({ db }: RegisterSql, register: string, number: number): Promise<Hash[]> {
+  const query = db.selectFrom("applied_secrets").select("digest").where("register", "=", register);
+  return (await query.where("number", "=", number).execute()).map(({ digest }) => encodeHex(digest)).sort();
 }
 
 export interface ApplicationFilter {
@@ -109,12 +128,16 @@ export async function dropReceived(store: StoreContext, before: number): Promise
   store.droppedUntil = before;
   await store.write(async ({ db }) => {
     const old = db.selectFrom("applications").select(["register", "number"]).where("state", "=", "received");
-    for (const { register, number } of await old.where("time", "<", before).execute())
+    for (const { register, number } of await old.where("time", "<", before).where("seal", "<>", "").execute())
       for (const table of ["applications", "applied_secrets", "also_about"] as const)
         await db.deleteFrom(table).where("register", "=", register).where("number", "=", number).execute();
   });
 }
 
-function fromRow({ approvals, reason_code: reasonCode, ...row }: RegisterTables["applications"]): Application {
-  return { ...row, approvals: fromJson(approvals), reasonCode } as Application;
+function fromRow(row: RegisterTables["applications"]): Application {
+  const { register, number, record, time, step, reason, reason_code: reasonCode } = row;
+  const lists = { approvals: fromJson<never>(row.approvals), supplied: fromJson<never>(row.supplied) };
+  const times = { signedAt: row.signed_at || undefined, decidedAt: row.decided_at || undefined };
+  const state = row.state as Application["state"];
+  return { register, number, record, time, step, state, reason, reasonCode, ...lists, ...times };
 }

@@ -1,5 +1,4 @@
 /** What each function of the store works with. */
-import { AttestryError } from "@attestry/core";
 import type { Write } from "../../db/shared/write-group.ts";
 import type { Sql, Tables } from "../../db/sql/schema.ts";
 import type { RegisterTables } from "./schema.ts";
@@ -16,11 +15,11 @@ export interface StoreContext extends RegisterSql, Pick<Tables<RegisterTables>, 
   droppedUntil: number;
 }
 
-/** A column of JSON. @throws FATAL_CORRUPT */
+/** A column of JSON. A damaged one reads as null, which fits no fact: so it costs its own item, and not the whole query. */
 export function fromJson<T>(text: string): T {
   try {
     return JSON.parse(text) as T;
-  } catch (cause) {
-    throw new AttestryError("FATAL_CORRUPT", "A row of the registers is damaged. Run attestry audit.", { cause });
+  } catch {
+    return null as T;
   }
 }

@@ -1,35 +1,35 @@
 /** What is written when an item is in the log. All of it runs within a transaction. */
 import { decodeHex } from "@attestry/core";
 import { parseErasure, type RecordState } from "@attestry/core/register";
-import { addMissingRows, inPieces, insertRows, putRows } from "../../db/sql/rows.ts";
+import { addMissingRows, inPieces, putRows } from "../../db/sql/rows.ts";
 import { likenessOf } from "../fields/likeness.ts";
 import { soughtFieldsOf } from "../fields/places.ts";
 import type { RegisterSql } from "./context.ts";
-import { addNews } from "./news-rows.ts";
-import { putSecrets } from "./secret-rows.ts";
+import { writeItem } from "./items.ts";
 import { type DerivedStep, keysOf, type Pending } from "./values.ts";
 
 interface Logged extends Pending {
   readonly entry: number;
 }
 
-/** Applies them in order. Consecutive steps of one register are written together. */
+/**
+ * Applies them in order. Consecutive steps of one register are written together. A row that somebody has put in the place
+ * of a new one stays, and fails its check: it must not stop all registers.
+ */
 export async function applyLogged(on: RegisterSql, logged: readonly Logged[]): Promise<void> {
   let steps: Logged[] = [];
   for (const [at, one] of logged.entries()) {
-    const { kind, register, number, body, entry } = one;
-    if (kind === "outdated")
-      await on.db.updateTable("extracts").set({ is_outdated: 1 }).where("entry", "=", number).execute();
-    else if (kind === "rules")
-      await insertRows(on, "rules", [{ entry, register, text: new TextDecoder().decode(body) }]);
-    else if (kind === "erasure") await erase(on, one);
-    else {
-      steps.push(one);
-      const next = logged[at + 1];
-      if (next?.kind === "step" && next.register === register) continue;
-      await addSteps(on, register, steps);
-      steps = [];
-    }
+    const { kind, register, body, entry } = one;
+    if (kind === "rules")
+      await addMissingRows(on, "rules", ["entry"], [{ entry, register, text: new TextDecoder().decode(body) }]);
+    if (kind === "erasure") await erase(on, one);
+    for (const change of one.changes) await writeItem(on, change);
+    if (kind !== "step") continue;
+    steps.push(one);
+    const next = logged[at + 1];
+    if (next?.kind === "step" && next.register === register) continue;
+    await addSteps(on, register, steps);
+    steps = [];
   }
 }
 
@@ -40,33 +40,13 @@ async function erase(on: RegisterSql, { body, entry }: Logged): Promise<void> {
     digests.map((digest) => decodeHex(digest)),
   ))
     await on.db.deleteFrom("secrets").where("digest", "in", some).execute();
-  await insertRows(on, "erasures", [{ entry, register, record, body }]);
+  await addMissingRows(on, "erasures", ["entry"], [{ entry, register, record, body }]);
 }
 
 async function addSteps(on: RegisterSql, register: string, steps: readonly Logged[]): Promise<void> {
   const rows = steps.map(({ number, body, entry }) => ({ register, number, step: body, entry }));
-  await insertRows(on, "steps", rows);
+  await addMissingRows(on, "steps", ["register", "number"], rows);
   await writeDerived(on, register, steps, { mayExist: false });
-  const numbers = steps.map(({ number }) => number);
-  for (const some of inPieces(on.dialect, numbers)) await closeApplications(on, register, some);
-}
-
-/** Marks those that exist as registered. Their secrets become permanent. */
-async function closeApplications(on: RegisterSql, register: string, numbers: readonly number[]): Promise<void> {
-  const { db } = on;
-  const query = db.selectFrom("applications").select(["register", "record", "number", "reason"]);
-  const closed = await query
-    .where("register", "=", register)
-    .where("number", "in", numbers)
-    .orderBy("number")
-    .execute();
-  if (closed.length === 0) return;
-  const update = db.updateTable("applications").set({ state: "registered", reason: "", reason_code: "ALLOWED" });
-  await update.where("register", "=", register).where("number", "in", numbers).execute();
-  const applied = db.selectFrom("applied_secrets").select(["digest", "sealed", "look_up"]);
-  await putSecrets(on, await applied.where("register", "=", register).where("number", "in", numbers).execute());
-  await db.deleteFrom("applied_secrets").where("register", "=", register).where("number", "in", numbers).execute();
-  for (const application of closed) await addNews(on, "registered", application);
 }
 
 /**

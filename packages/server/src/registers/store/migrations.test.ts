@@ -8,9 +8,8 @@ import { openRegisterStore } from "../store.ts";
 
 test("an application that was on its way to the ledger at the upgrade becomes submitted, and stays in line", async (t) => {
   const data = temporaryFolder(t);
-  await (await openRegisterStore(filesIn(data))).close();
+  await (await openRegisterStore(filesIn(data), { version: 2 })).close();
   const old = new DatabaseSync(join(data, "registers.db"));
-  old.exec("ALTER TABLE applications DROP COLUMN reason_code; PRAGMA user_version = 2");
   const insert = old.prepare("INSERT INTO applications VALUES ('land', ?, '1', 0, x'00', '[]', ?, ?)");
   const sentence = "The ledger has not taken the step yet.";
   insert.run(1, "waiting", sentence);

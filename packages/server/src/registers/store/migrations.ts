@@ -192,8 +192,18 @@ async function addReasonCodes({ db, addColumn }: Migrator): Promise<void> {
   await update.where("state", "=", "waiting").where("reason", "=", "The ledger has not taken the step yet.").execute();
 }
 
+/** What the check against the log needs. The first start fills it in (`derive/adopt.ts`). */
+async function addProofs({ addColumn, createTable }: Migrator): Promise<void> {
+  await addColumn("applications", "supplied", "long", "[]");
+  await addColumn("applications", "signed_at", "integer", 0);
+  await addColumn("applications", "decided_at", "integer", 0);
+  await addColumn("applications", "seal", "long", "");
+  await createTable("blinding", { columns: { secret: "digest" }, key: ["secret"] });
+}
+
 export const migrations: readonly Migration[] = [
   { up: createTables },
   { up: makeAlike, isOptionalForReaders: true },
   { up: addReasonCodes, isOptionalForReaders: true },
+  { up: addProofs, isOptionalForReaders: true },
 ];

@@ -7,14 +7,14 @@ import type { Application, NewsItem } from "./values.ts";
 export async function addNews(
   on: RegisterSql,
   state: NewsItem["state"],
-  { register, record, number, reason }: Pick<Application, "register" | "record" | "number" | "reason">,
+  { register, record, number, reason, signedAt = 0, decidedAt = 0 }: Application,
 ): Promise<void> {
   const { db } = on;
   const earlier = db.selectFrom("news").select("state").where("register", "=", register);
   const told = await earlier.where("application", "=", number).execute();
   if (told.some((one) => one.state === state) || (state === "refused" && told.length === 0)) return;
   const id = await nextId(on, "news");
-  const time = Math.floor(Date.now() / 1000);
+  const time = state === "waiting" ? signedAt : decidedAt;
   const news = { id, register, record, application: number, state, reason: state === "refused" ? reason : "", time };
   await insertRows(on, "news", [news]);
 

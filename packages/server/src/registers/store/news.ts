@@ -125,3 +125,15 @@ export function delay({ writeAnytime }: StoreContext, delivery: number, until: n
 export async function delivered({ writeAnytime }: StoreContext, delivery: number): Promise<void> {
   await writeAnytime(({ db }) => db.deleteFrom("deliveries").where("id", "=", delivery).execute());
 }
+
+/** When an application had each of its events. */
+export async function readNewsTimes(
+  { db }: RegisterSql,
+  register: string,
+  application: number,
+): Promise<Map<string, number>> {
+  const query = db.selectFrom("news").select(["state", "time"]).where("register", "=", register);
+  return new Map(
+    (await query.where("application", "=", application).execute()).map(({ state, time }) => [state, time]),
+  );
+}

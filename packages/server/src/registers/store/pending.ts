@@ -1,20 +1,11 @@
 /** Items on their way into the log, and the moment at which they take effect. */
-import { sql } from "kysely";
+import { decodeBase64, encodeBase64 } from "@attestry/core";
 import { inPieces, insertRows } from "../../db/sql/rows.ts";
-import { fromJson, type RegisterSql, type StoreContext } from "./context.ts";
+import type { RegisterSql, StoreContext } from "./context.ts";
 import { applyLogged, writeDerived } from "./effects.ts";
+import { writeItem } from "./items.ts";
 import { putSecrets, toSecretRow } from "./secret-rows.ts";
-import type { DerivedStep, NewPending, Pending, Secret } from "./values.ts";
-
-/** The register's highest application number; 0 for none. */
-export async function lastNumber({ db }: RegisterSql, register: string): Promise<number> {
-  const lastOf = (table: "steps" | "applications" | "pending") =>
-    db.selectFrom(table).select(sql<number | null>`max(number)`.as("last")).where("register", "=", register);
-  const lasts = lastOf("steps")
-    .unionAll(lastOf("applications"))
-    .unionAll(lastOf("pending").where("kind", "=", "step"));
-  return Math.max(...(await lasts.execute()).map(({ last }) => last ?? 0));
-}
+import type { DerivedStep, ItemChange, NewPending, Pending, Secret } from "./values.ts";
 
 /** Stores items as pending, with the values behind their hashes. */
 export function addPending(
@@ -27,8 +18,8 @@ export function addPending(
     const query = on.db.selectFrom("pending").select(({ fn }) => fn.max("place").as("last"));
     const last = (await query.executeTakeFirst())?.last ?? 0;
     const added = pending.map((one, at): Pending => ({ ...one, place: last + 1 + at }));
-    const rows = added.map(({ place, kind, register, number, statement, body, after }) => {
-      return { place, kind, register, number, statement, body, after: JSON.stringify(after) };
+    const rows = added.map(({ place, kind, register, number, statement, body, ...effects }) => {
+      return { place, kind, register, number, statement, body, after: encodeEffects(effects) };
     });
     await insertRows(on, "pending", rows);
     return added;
@@ -37,18 +28,13 @@ export function addPending(
 
 export async function listPending({ db }: RegisterSql): Promise<Pending[]> {
   const rows = await db.selectFrom("pending").selectAll().orderBy("place").execute();
-  return rows.map(({ after, ...row }) => ({ ...row, after: fromJson(after) }) as Pending);
+  return rows.map(({ after, ...row }) => ({ ...row, ...parseEffects(after) }) as Pending);
 }
 
-/** Replaces a pending item's signed statement. Durable when it resolves, since the log may get the statement next. */
-export async function signAnew(
-  { write, durably }: StoreContext,
-  { place }: Pending,
-  statement: Uint8Array,
-): Promise<void> {
-  await durably(() =>
-    write(({ db }) => db.updateTable("pending").set({ statement }).where("place", "=", place).execute()),
-  );
+/** Something that tells each pending item from all others, past and future. */
+export async function listPendingIds({ db }: RegisterSql): Promise<Set<string>> {
+  const rows = await db.selectFrom("pending").select("statement").execute();
+  return new Set(rows.map(({ statement }) => encodeBase64(Uint8Array.from(statement).subarray(-32))));
 }
 
 /** Marks them as registered at those log entries: they take effect, and erasures are carried out. */
@@ -74,7 +60,38 @@ export function putDerived({ write }: StoreContext, register: string, steps: rea
   return write((on) => writeDerived(on, register, steps, { mayExist: true }));
 }
 
+/** Replaces the rows of items by values that the log already vouches for. */
+export function putItems({ write }: StoreContext, changes: readonly ItemChange[]): Promise<void> {
+  return write(async (on) => {
+    for (const change of changes) await writeItem(on, change);
+  });
+}
+
 async function remove({ db, dialect }: RegisterSql, pending: readonly Pending[]): Promise<void> {
   const places = pending.map(({ place }) => place);
   for (const some of inPieces(dialect, places)) await db.deleteFrom("pending").where("place", "in", some).execute();
+}
+
+type Effects = Pick<Pending, "after" | "changes">;
+
+/** JSON, in which bytes are `{"bytes": BASE64}`. An entry that changes only records is just their list. */
+function encodeEffects({ after, changes }: Effects): string {
+  if (changes.length === 0) return JSON.stringify(after);
+  return JSON.stringify({ after, changes }, function (this: Record<string, unknown>, key, value: unknown) {
+    const own = this[key]; // as it is before a Buffer's toJSON
+    return own instanceof Uint8Array ? { bytes: encodeBase64(own) } : value;
+  });
+}
+
+/** Nothing, if the text is damaged: the items then fail their checks. */
+function parseEffects(text: string): Effects {
+  try {
+    const parsed = JSON.parse(text, (_, value) =>
+      typeof value?.bytes === "string" ? decodeBase64(value.bytes) : value,
+    );
+    const { after, changes } = Array.isArray(parsed) ? { after: parsed, changes: [] } : parsed;
+    return { after: [...after], changes: [...changes] };
+  } catch {
+    return { after: [], changes: [] };
+  }
 }

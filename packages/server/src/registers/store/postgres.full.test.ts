@@ -40,13 +40,17 @@ test("notaries take turns, and one whose turn was lost writes nothing", { skip: 
       order.push(name);
     }, caughtUp(name));
   const proposal = { register: "land", id: "a", text: "", approvals: [], time: 1 };
+  const propose = async (store: typeof one, next: typeof proposal): Promise<void> => {
+    const value = [...(await store.listProposals("land")), next];
+    await store.putItems([{ kind: "proposals", register: "land", id: "", value }]);
+  };
   const begun = Promise.withResolvers<void>();
   const first = turn(one, "one", async () => {
     begun.resolve();
     await gate.promise;
   });
   await begun.promise;
-  const second = turn(two, "two", () => two.putProposal(proposal));
+  const second = turn(two, "two", () => propose(two, proposal));
   assert.deepEqual(order, ["one catches up"]);
   gate.resolve();
   await Promise.all([first, second]);
@@ -56,13 +60,13 @@ test("notaries take turns, and one whose turn was lost writes nothing", { skip: 
   const lost = turn(one, "lost", async () => {
     await server.sql(url, "SELECT pg_terminate_backend(pid) FROM pg_locks WHERE locktype = 'advisory' AND granted");
     await turn(two, "two goes on", async () => {});
-    await one.putProposal({ ...proposal, id: "b" });
+    await propose(one, { ...proposal, id: "b" });
   });
   await assert.rejects(lost, {
     code: "UNAVAILABLE_STORAGE",
     message: /another notary has changed the registers since/,
   });
-  await turn(one, "one", () => one.putProposal({ ...proposal, id: "c" }));
+  await turn(one, "one", () => propose(one, { ...proposal, id: "c" }));
   assert.deepEqual(
     (await two.listProposals("land")).map(({ id }) => id),
     ["a", "c"],

@@ -18,7 +18,7 @@ export async function readRecords(
 ): Promise<RecordState[]> {
   const query = db.selectFrom("records").select("state").where("register", "=", register);
   const pages = inPieces(dialect, records).map((some) => query.where("record", "in", some).execute());
-  return (await Promise.all(pages)).flat().map(({ state }) => fromJson(state));
+  return (await Promise.all(pages)).flat().flatMap(({ state }) => fromJson<RecordState | null>(state) ?? []);
 }
 
 export async function countRecords({ db }: RegisterSql, register: string): Promise<number> {

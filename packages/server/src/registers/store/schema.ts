@@ -19,6 +19,7 @@ export interface RegisterTables {
     after: string;
   };
   secrets: { digest: Uint8Array; sealed: Uint8Array; look_up: Uint8Array | null };
+  blinding: { secret: Uint8Array };
   secrets_key: { id: number; wrapped: Uint8Array };
   applications: {
     register: string;
@@ -30,6 +31,12 @@ export interface RegisterTables {
     state: string;
     reason: string;
     reason_code: string;
+    supplied: string;
+    /** 0 for never. */
+    signed_at: number;
+    decided_at: number;
+    /** Empty once it is in the log. */
+    seal: string;
   };
   /** The other records that an application touches, which is rare. */
   also_about: { register: string; record: string; number: number };
@@ -108,6 +115,7 @@ export const registersSchema: Schema<RegisterTables> = {
     found_by: { sharedName: "register_found_by", may },
     pending: { sharedName: "register_pending", may },
     secrets: { sharedName: "register_secret", may, emptyForNull },
+    blinding: { sharedName: "register_blinding", may: [] },
     secrets_key: { sharedName: "register_secrets_key", may: ["UPDATE"] },
     applications: { sharedName: "register_application", may },
     also_about: { sharedName: "register_also_about", may },

@@ -2,7 +2,7 @@
 import { decodeHex, encodeHex } from "@attestry/core";
 import type { Hash } from "@attestry/core/register";
 import { take } from "../../db/sql/dialect.ts";
-import { inPieces, putRows } from "../../db/sql/rows.ts";
+import { addMissingRows, inPieces, putRows } from "../../db/sql/rows.ts";
 import type { RegisterSql, StoreContext } from "./context.ts";
 import { putSecrets, toSecretRow } from "./secret-rows.ts";
 import type { NewKey } from "./values.ts";
@@ -96,4 +96,14 @@ async function resealApplied(on: RegisterSql, { reseal }: NewKey): Promise<numbe
     count += rows.length;
   }
   return count;
+}
+
+/** Every secret that was made to hide the registers' facts; the log says which one counts. */
+export async function listBlindings({ db }: RegisterSql): Promise<Uint8Array[]> {
+  const rows = await db.selectFrom("blinding").select("secret").execute();
+  return rows.map(({ secret }) => secret).filter((secret) => secret instanceof Uint8Array);
+}
+
+export function addBlinding({ writeAnytime }: StoreContext, secret: Uint8Array): Promise<void> {
+  return writeAnytime((on) => addMissingRows(on, "blinding", ["secret"], [{ secret }]));
 }

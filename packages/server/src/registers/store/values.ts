@@ -1,5 +1,5 @@
 /** What the store of registers takes and returns. */
-import type { Hash, Party, RecordState, WrittenApproval } from "@attestry/core/register";
+import type { Hash, Party, RecordState, Step, WrittenApproval } from "@attestry/core/register";
 
 /** A stored record. */
 export interface KeptRecord {
@@ -16,16 +16,18 @@ export interface KeptEntry {
 
 /** An item waiting to enter the log, with its signed statement. */
 export interface NewPending {
-  /** `outdated`: marks an extract as no longer current. */
-  readonly kind: "rules" | "step" | "outdated" | "erasure";
+  /** `outdated`: marks an extract as no longer current. `state`: has only facts. */
+  readonly kind: "rules" | "step" | "outdated" | "erasure" | "state";
   readonly register: string;
-  /** The step's number; for an outdated extract, its log entry; for an erasure, 0. */
+  /** The step's number; for an outdated extract, its log entry; otherwise 0. */
   readonly number: number;
   readonly statement: Uint8Array;
   /** The rule file, the registered step, or the erasure; empty for an extract. */
   readonly body: Uint8Array;
   /** The records as they are after the step, its own first. */
   readonly after: readonly RecordState[];
+  /** The other items as they are after it. */
+  readonly changes: readonly ItemChange[];
 }
 
 export interface Pending extends NewPending {
@@ -76,8 +78,13 @@ export interface Application {
   readonly state: "received" | "waiting" | "submitted" | "registered" | "refused";
   /** Why it waits or was refused, for people. */
   readonly reason: string;
-  /** The same for programs; default: `UNKNOWN`. */
-  readonly reasonCode?: string;
+  /** The same for programs. */
+  readonly reasonCode: string;
+  /** The hashes in its step whose values came with it. */
+  readonly supplied: readonly Hash[];
+  /** When it first held a place in line, and when it was decided: seconds of Unix time. */
+  readonly signedAt?: number | undefined;
+  readonly decidedAt?: number | undefined;
 }
 
 export type KeptApproval = WrittenApproval;
@@ -183,4 +190,51 @@ export interface Delivery {
   readonly attempts: number;
   /** Seconds of Unix time. */
   readonly due: number;
+}
+
+/** The units of a register's state that the log has a fact about, by their kinds. Each has an id within its register. */
+export interface ItemValues {
+  /** By its number. */
+  record: RecordState;
+  /** By parcel: the records that have it, open or closed; sorted. */
+  titles: readonly string[];
+  /** By its number. Not one that no concerned party ever signed. */
+  application: Application;
+  /** By application. */
+  objections: readonly Objection[];
+  /** By record: the numbers of the pending applications that touch it, ascending. */
+  line: readonly number[];
+  /** By parcel: the numbers of the submitted applications that open a title for it, ascending. */
+  claims: readonly number[];
+  /** By its number. */
+  order: KeptOrder;
+  /** By record: the numbers of the orders that name it; sorted. */
+  orders: readonly string[];
+  /** One for the register, with an empty id. */
+  proposals: readonly Proposal[];
+  /** By record: each from `encodeErasure`, oldest first. */
+  erasures: readonly Uint8Array[];
+  /** By record: those that are not outdated, oldest first. */
+  extracts: readonly Extract[];
+}
+
+export type ItemKind = keyof ItemValues;
+
+/** An item's next value. */
+export type ItemChange<K extends ItemKind = ItemKind> = {
+  [Kind in K]: {
+    readonly kind: Kind;
+    readonly register: string;
+    readonly id: string;
+    readonly value: ItemValues[Kind];
+  };
+}[K];
+
+/** Orders by time, and within a second by a key, so that every database gives one order. */
+export function byTime<T extends { readonly time: number }>(keyOf: (one: T) => string): (a: T, b: T) => number {
+  return (a, b) => a.time - b.time || (keyOf(a) < keyOf(b) ? -1 : 1);
+}
+
+export function parcelsOpenedBy({ change }: Pick<Step, "change">): string[] {
+  return change.flatMap((one) => (one.verb === "open" ? (one.parcels ?? []).map(({ number }) => number) : []));
 }

@@ -1,0 +1,174 @@
+/**
+ * States the facts of registers that an earlier version stored, once. Records, parcels, erasures and extracts are derived
+ * from the log and not read from their rows, so an edit made before the upgrade is refused like any other. A run that is
+ * interrupted starts again, and leaves out what is stated already.
+ */
+import { encodeUtf8 } from "@attestry/core";
+import { recordSubject, rulesContentType, rulesSubject } from "@attestry/core/register";
+import type { Logger } from "pino";
+import type { NotaryIssuer } from "../../access/notary-issuer.ts";
+import type { OwnState } from "../../log/map/own-state.ts";
+import { type Blinding, blindingSubject } from "../state/blinding.ts";
+import { outdatedEntry } from "../state/changes.ts";
+import { stateEntry } from "../state/entries.ts";
+import {
+  describeItem,
+  digestOf,
+  encodeTally,
+  encodeValueMark,
+  hashesWithValues,
+  nameOf,
+  registersSubject,
+  stateContentType,
+  tallyName,
+  unknown,
+  valueName,
+} from "../state/facts.ts";
+import type { RegisterLogWriter } from "../state/log-writer.ts";
+import type { LoggedRules, RuleFiles } from "../state/rule-files.ts";
+import { hasOwnRows } from "../store/items.ts";
+import type { ItemChange, RegisterStore } from "../store.ts";
+import { checkCasework } from "./casework.ts";
+import { type Derived, deriveRegisters } from "./replay.ts";
+import type { DerivedRecord } from "./scratch.ts";
+
+export interface AdoptParts {
+  readonly store: RegisterStore;
+  readonly issuer: NotaryIssuer;
+  readonly blinding: Blinding;
+  readonly logWriter: RegisterLogWriter;
+  readonly logger: Logger;
+}
+
+/** A fact's first value, and the rows that go with it. */
+interface First {
+  readonly name: string;
+  readonly value: Uint8Array;
+  readonly change?: ItemChange;
+}
+
+const doneSubject = "registers adopted";
+/** Milliseconds between progress messages. */
+const progressInterval = 5000;
+
+/** Whether the log has registers from before it had facts about them. */
+export async function needsAdoption(state: OwnState, rules: RuleFiles): Promise<boolean> {
+  if ((await state.indexesOf(stateContentType, doneSubject)).length > 0) return false;
+  const [blinded = Number.POSITIVE_INFINITY] = await state.indexesOf(stateContentType, blindingSubject);
+  const begun = await Promise.all(
+    [...rules.keys()].map((name) => state.indexesOf(rulesContentType, rulesSubject(name))),
+  );
+  return begun.some(([first = blinded]) => first < blinded);
+}
+
+/** Within a turn, with nothing pending. @param rules none damaged @throws as `RegisterLogWriter.write`, `deriveRegisters` */
+export async function adoptRegisters(
+  parts: AdoptParts,
+  rules: ReadonlyMap<string, readonly LoggedRules[]>,
+): Promise<void> {
+  const { store, issuer, logger } = parts;
+  await parts.blinding.open(issuer);
+  logger.warn("the registers are being derived from the log; this happens once");
+  let told = performance.now();
+  const onProgress = (entry: number): void => {
+    if (performance.now() < told + progressInterval) return;
+    told = performance.now();
+    logger.warn({ entry }, "the registers are being derived from the log");
+  };
+  using derived = await deriveRegisters({ state: issuer.state, rules, stores: [store], onProgress });
+  for (const { entry, why } of derived.broken)
+    logger.error({ entry, why }, "a step of a register does not follow from the log");
+  for (const [register, files] of rules) await adoptRegister(parts, derived, register, files);
+  await issuer.register(encodeUtf8(doneSubject), { contentType: stateContentType, subject: doneSubject });
+  logger.warn("the registers now rest on the log");
+}
+
+async function adoptRegister(
+  parts: AdoptParts,
+  derived: Derived,
+  register: string,
+  files: readonly LoggedRules[],
+): Promise<void> {
+  const { store, issuer } = parts;
+  const { scratch } = derived;
+  const state = (firsts: readonly First[]): Promise<void> => stateFirst(parts, register, firsts);
+  const erasures = derived.erasures.filter(({ erasure }) => erasure.register === register);
+  await state(
+    erasures.flatMap(({ erasure }) =>
+      erasure.digests.map((hash) => ({ name: valueName(hash), value: encodeValueMark("erased") })),
+    ),
+  );
+  const byRecord = [...Map.groupBy(erasures, ({ erasure }) => erasure.record)];
+  await state(
+    byRecord.map(([id, own]) => firstOf({ kind: "erasures", register, id, value: own.map(({ body }) => body) })),
+  );
+  for (const records of scratch.listRecords(register)) await adoptRecords(parts, derived, register, records);
+  for (const parcels of scratch.listParcels(register))
+    await state(parcels.map(([id, value]) => firstOf({ kind: "titles", register, id, value })));
+  const tally = derived.tallies.get(register) ?? { records: 0, lastNumber: 0 };
+  let { lastNumber } = tally;
+  for await (const changes of checkCasework({ store, issuer, scratch, register, files })) {
+    await state(changes.map(firstOf));
+    for (const { kind, id } of changes) if (kind === "application") lastNumber = Math.max(lastNumber, Number(id));
+  }
+  await state([{ name: tallyName(register), value: encodeTally({ ...tally, lastNumber }) }]);
+  const about = { contentType: stateContentType, subject: rulesSubject(register), also: [registersSubject] };
+  await issuer.register(encodeUtf8(register), about);
+}
+
+async function adoptRecords(
+  parts: AdoptParts,
+  { scratch }: Derived,
+  register: string,
+  records: readonly DerivedRecord[],
+): Promise<void> {
+  const { store, issuer, logWriter } = parts;
+  const firsts: First[] = [];
+  const outdated = [];
+  for (const { number: id, state } of records) {
+    const item = { kind: "record", register, id } as const;
+    firsts.push({ name: nameOf(item), value: state === undefined ? unknown : digestOf(state) });
+    if (state === undefined) issuer.state.log.mismatches.report("registers", describeItem(item));
+    const extracts = scratch.listExtracts(register, id);
+    const value = extracts.filter(({ version }) => version >= (state?.since ?? 0));
+    if (value.length > 0) firsts.push(firstOf({ kind: "extracts", register, id, value }));
+    outdated.push(...extracts.filter((extract) => !value.includes(extract)).map(outdatedEntry));
+  }
+  // The log has never had which values were supplied, so one that is missing now counts as withheld.
+  const hashes = records.flatMap(({ state }) => (state === undefined ? [] : hashesWithValues(state)));
+  const stored = await store.readSecrets(hashes);
+  for (const hash of hashes)
+    if (!stored.has(hash)) firsts.push({ name: valueName(hash), value: encodeValueMark("withheld") });
+  await logWriter.write(outdated);
+  await stateFirst(parts, register, firsts);
+  // Otherwise the log would prove that a record does not exist which only a split has opened.
+  const unnamed = records.filter(({ isNamed }) => !isNamed).map(({ number }) => recordSubject(register, number));
+  const entries = Array.from({ length: Math.ceil(unnamed.length / namedAtOnce) }, (_, at) => {
+    const entry = stateEntry(register, { changes: [], facts: [] });
+    return { ...entry, about: { ...entry.about, also: unnamed.slice(at * namedAtOnce, (at + 1) * namedAtOnce) } };
+  });
+  await logWriter.write(entries);
+}
+
+/** A subject has up to 2 kB, and an entry 64. */
+const namedAtOnce = 25;
+
+function firstOf(change: ItemChange): First {
+  return { name: nameOf(change), value: digestOf(change.value), ...(hasOwnRows(change) && { change }) };
+}
+
+/** States those that have no value yet. Of several with one name, the first counts. */
+async function stateFirst(
+  { issuer, blinding, logWriter }: AdoptParts,
+  register: string,
+  given: readonly First[],
+): Promise<void> {
+  const firsts = [...new Map(given.toReversed().map((first) => [first.name, first])).values()];
+  const facts = await blinding.open(issuer);
+  const known = await facts.read(firsts.map(({ name }) => name));
+  const unstated = firsts.filter((_, at) => known[at]?.version === 0);
+  if (unstated.length === 0) return;
+  const changes = unstated.flatMap(({ change }) => change ?? []);
+  const stated = unstated.map(({ name, value }) => facts.next({ name, version: 0 }, value));
+  await logWriter.write([stateEntry(register, { changes, facts: stated })]);
+}

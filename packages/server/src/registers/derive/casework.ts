@@ -1,0 +1,189 @@
+/**
+ * The casework that an earlier version stored: applications, objections, orders and proposed rules. The log never had it,
+ * so it is checked as far as it can be: by its signatures, and against the steps that the log does have.
+ */
+import { encodeBase64, encodeHex, isAttestryError, sha256 } from "@attestry/core";
+import {
+  answerHash,
+  checkApprovals,
+  type Hash,
+  hashesIn,
+  missingForAmendment,
+  parseOrder,
+  parseRules,
+  readApproval,
+  recordsOf,
+  type WrittenApproval,
+} from "@attestry/core/register";
+import type { NotaryIssuer } from "../../access/notary-issuer.ts";
+import {
+  type Application,
+  encodeApplication,
+  hashOf,
+  isDecided,
+  isPending,
+  parseApplication,
+} from "../state/application.ts";
+import { describeItem, type ItemId } from "../state/facts.ts";
+import type { LoggedRules } from "../state/rule-files.ts";
+import { sealApplication } from "../state/seal.ts";
+import {
+  type ItemChange,
+  parcelsOpenedBy,
+  type RegisterStore,
+  type Application as StoredApplication,
+} from "../store.ts";
+import type { Scratch } from "./scratch.ts";
+
+export interface CaseworkParts {
+  readonly store: RegisterStore;
+  readonly issuer: NotaryIssuer;
+  readonly scratch: Scratch;
+  readonly register: string;
+  readonly files: readonly LoggedRules[];
+}
+
+const pageLength = 200;
+
+/** Yields the items to state, some at a time. What fails its check is reported; an open application is then refused. */
+export async function* checkCasework(parts: CaseworkParts): AsyncGenerator<ItemChange[]> {
+  const { store, issuer, register } = parts;
+  const lists = { line: new Map<string, number[]>(), claims: new Map<string, number[]>() };
+  for (let after = -1; ; ) {
+    const rows = await store.scanApplications(register, after, pageLength);
+    if (rows.length === 0) break;
+    after = (rows.at(-1) as StoredApplication).number;
+    const changes: ItemChange[] = [];
+    for (const row of rows) {
+      const application = await checkApplication(parts, row);
+      if (application === undefined) continue;
+      const { number, step, state } = application;
+      const [id, value] = [String(number), encodeApplication(application)];
+      if (state === "received")
+        await store.putReceived(value, encodeBase64(await sealApplication(value, issuer.signer)), []);
+      else changes.push({ kind: "application", register, id, value });
+      const objections = await checkObjections(parts, application);
+      if (objections.length > 0) changes.push({ kind: "objections", register, id, value: objections });
+      if (isPending(application)) addTo(lists.line, recordsOf(step), number);
+      if (state === "submitted") addTo(lists.claims, parcelsOpenedBy(step), number);
+    }
+    yield changes;
+  }
+  for (const kind of ["line", "claims"] as const)
+    yield [...lists[kind]].map(([id, value]) => ({ kind, register, id, value }));
+  yield await checkOrders(parts);
+  yield await checkProposals(parts);
+}
+
+function addTo<T>(lists: Map<string, T[]>, ids: readonly string[], member: T): void {
+  for (const id of new Set(ids)) lists.set(id, [...(lists.get(id) ?? []), member]);
+}
+
+async function checkApplication(parts: CaseworkParts, row: StoredApplication): Promise<Application | undefined> {
+  const { store, scratch, register } = parts;
+  const item = { kind: "application", register, id: String(row.number) } as const;
+  const stored = await orReport(parts, item, async () => {
+    const parsed = parseApplication(row);
+    const { at, record, register: own } = parsed.step;
+    return at.number === row.number && at.time === row.time && record === row.record && own === register && parsed;
+  });
+  if (stored === undefined) return undefined;
+  const times = await store.readNewsTimes(register, row.number);
+  const hashes = [...hashesIn(stored.step.change)];
+  const supplied = isDecided(stored)
+    ? []
+    : (await store.listSupplied(register, row.number)).filter((hash) => hashes.includes(hash));
+  const signedAt = times.get("waiting") ?? (isPending(stored) ? row.time : undefined);
+  const application = { ...stored, supplied, signedAt, decidedAt: times.get(stored.state) };
+  const logged = scratch.readStep(register, row.number);
+  if (logged === hashOf(stored)) {
+    const times = { signedAt: signedAt ?? row.time, decidedAt: application.decidedAt ?? row.time };
+    return { ...application, ...times, state: "registered", code: "ALLOWED", message: "" };
+  }
+  if (logged !== undefined) return void report(parts, item);
+  if (stored.state === "refused") return application;
+  const isIntact = stored.state !== "registered" && (await areValid(parts, hashOf(stored), stored.approvals));
+  if (isIntact) return { ...application, decidedAt: undefined };
+  report(parts, item);
+  const message = "It was changed in the database: its signatures or the log do not fit it. Make it again.";
+  return { ...application, approvals: [], state: "refused", code: "ALTERED", message, decidedAt: signedAt ?? row.time };
+}
+
+async function checkObjections(parts: CaseworkParts, application: Application) {
+  const { register, number } = application;
+  const valid = [];
+  for (const objection of await parts.store.listObjections(register, number)) {
+    const hash = (): Hash => answerHash({ kind: "objection", about: hashOf(application), reason: objection.reason });
+    const item = { kind: "objections", register, id: String(number) } as const;
+    if (await orReport(parts, item, () => areValid(parts, hash(), [objection.signed]))) valid.push(objection);
+  }
+  return valid;
+}
+
+async function checkOrders(parts: CaseworkParts): Promise<ItemChange[]> {
+  const { store, register } = parts;
+  const changes: ItemChange[] = [];
+  const byRecord = new Map<string, string[]>();
+  for (const id of await store.listOrderNumbers(register)) {
+    const value = await store.readOrder(register, id);
+    const order = await orReport(parts, { kind: "order", register, id }, async () => {
+      if (value === undefined) return false;
+      const parsed = parseOrder(value.body);
+      const isOwn = parsed.number === id && parsed.register === register;
+      return isOwn && (await areValid(parts, encodeHex(sha256(value.body)), value.approvals)) && parsed;
+    });
+    if (value === undefined || order === undefined) continue;
+    changes.push({ kind: "order", register, id, value });
+    addTo(byRecord, order.records, id);
+  }
+  return [...changes, ...[...byRecord].map(([id, value]): ItemChange => ({ kind: "orders", register, id, value }))];
+}
+
+/** One that needs nobody's approval is the notary's own, which it makes again; a stored one could be anybody's. */
+async function checkProposals(parts: CaseworkParts): Promise<ItemChange[]> {
+  const { store, register, files } = parts;
+  const item = { kind: "proposals", register, id: "" } as const;
+  const stored = await store.listProposals(register);
+  const value = [];
+  for (const proposal of stored) {
+    const { id, text, approvals } = proposal;
+    const next = await orReport(
+      parts,
+      item,
+      async () => parseRules(text).draft === id && (await areValid(parts, id, approvals)) && parseRules(text),
+    );
+    const before = (files.at(-1) as LoggedRules).rules;
+    if (next !== undefined && missingForAmendment(before, next, []).length > 0) value.push(proposal);
+  }
+  return stored.length === 0 ? [] : [{ ...item, value }];
+}
+
+/** A passkey signs on the page of the rules that were in force then. */
+async function areValid({ files }: CaseworkParts, hash: Hash, approvals: readonly WrittenApproval[]): Promise<boolean> {
+  if (!Array.isArray(approvals)) return false;
+  const pages = [...new Set(files.map(({ rules }) => rules.page))];
+  for (const approval of approvals) {
+    const checks = pages.map(async (page) => checkApprovals(hash, [readApproval(approval)], page));
+    if (!(await Promise.allSettled(checks)).some(({ status }) => status === "fulfilled")) return false;
+  }
+  return true;
+}
+
+/** The check's result; undefined if it is false or finds the row malformed, which is reported. */
+async function orReport<T>(
+  parts: CaseworkParts,
+  item: ItemId,
+  check: () => Promise<T | false>,
+): Promise<T | undefined> {
+  const result = await check().catch((error: unknown) => {
+    if (isAttestryError(error) && error.code.startsWith("MALFORMED_")) return false as const;
+    throw error;
+  });
+  if (result !== false) return result;
+  report(parts, item);
+  return undefined;
+}
+
+function report({ issuer }: CaseworkParts, item: ItemId): void {
+  issuer.state.log.mismatches.report("registers", describeItem(item));
+}

@@ -1,0 +1,185 @@
+/**
+ * Derives the registers from the log. It goes through the notary's own entries, takes each step's bytes from a store if
+ * they have the entry's hash, and replays them under the rules then in force, with every signature checked.
+ */
+import {
+  encodeHex,
+  equalBytes,
+  isAttestryError,
+  leafHash,
+  parseStatement,
+  type Statement,
+  sha256,
+} from "@attestry/core";
+import { credentialContentType } from "@attestry/core/credential";
+import {
+  createReplay,
+  type Erasure,
+  erasureContentType,
+  parseErasure,
+  type RecordState,
+  recordSubject,
+  recordsOf,
+  stepContentType,
+} from "@attestry/core/register";
+import type { OwnState } from "../../log/map/own-state.ts";
+import { outdatedContentType } from "../state/changes.ts";
+import type { Tally } from "../state/facts.ts";
+import { parseHistoryStep } from "../state/history.ts";
+import type { RuleFiles } from "../state/rule-files.ts";
+import { type LoggedStep, parcelsOpenedBy, type RegisterStore } from "../store.ts";
+import { createScratch, type Scratch } from "./scratch.ts";
+
+export interface Derived extends Disposable {
+  readonly scratch: Scratch;
+  readonly tallies: ReadonlyMap<string, Tally>;
+  /** Oldest first. */
+  readonly erasures: readonly { readonly erasure: Erasure; readonly body: Uint8Array; readonly entry: number }[];
+  /** Entries whose step or erasure no store has, or whose step the rules did not allow. */
+  readonly broken: readonly { readonly entry: number; readonly subject: string; readonly why: string }[];
+}
+
+export interface ReplayParts {
+  readonly state: OwnState;
+  readonly rules: RuleFiles;
+  /** Where to look for the bytes, in this order. */
+  readonly stores: readonly Pick<RegisterStore, "scanEntries">[];
+  /** Called for each step that the rules allowed, with the records after it. */
+  readonly onStep?: (step: LoggedStep, after: readonly RecordState[]) => Promise<void>;
+  /** Called after each run of entries, with the index of the next one. */
+  readonly onProgress?: (index: number) => void;
+}
+
+/** @throws FATAL_CORRUPT when the log itself is damaged; UNAVAILABLE_STORAGE */
+export async function deriveRegisters({ state, rules, stores, onStep, onProgress }: ReplayParts): Promise<Derived> {
+  using opening = new DisposableStack();
+  const scratch = opening.use(createScratch());
+  const tallies = new Map<string, Tally>();
+  const [erasures, broken]: [Derived["erasures"][number][], Derived["broken"][number][]] = [[], []];
+
+  function put(register: string, number: string, derived: RecordState | undefined, named: readonly string[]): void {
+    const before = scratch.readRecord(register, number);
+    const isNamed = before?.isNamed === true || named.includes(recordSubject(register, number));
+    scratch.putRecord(register, { number, state: derived, isNamed });
+    count(register, { records: before === undefined ? 1 : 0, lastNumber: 0 });
+  }
+
+  function count(register: string, { records, lastNumber }: Tally): void {
+    const before = tallies.get(register) ?? { records: 0, lastNumber: 0 };
+    tallies.set(register, { records: before.records + records, lastNumber: Math.max(before.lastNumber, lastNumber) });
+  }
+
+  async function addStep(
+    entry: number,
+    { subject, also = [] }: Statement,
+    bytes: Uint8Array | undefined,
+  ): Promise<void> {
+    const named = [subject, ...also];
+    if (bytes === undefined) {
+      broken.push({ entry, subject, why: "Its step is missing." });
+      for (const { register, record } of named.flatMap((one) => parseSubject(one) ?? []))
+        put(register, record, undefined, named);
+      return;
+    }
+    const { registered, parsed } = parseHistoryStep({ number: 0, step: bytes, entry });
+    const { register, at } = parsed;
+    count(register, { records: 0, lastNumber: at.number });
+    const touched = [...new Set(recordsOf(parsed))];
+    const sharing = parcelsOpenedBy(parsed).flatMap((parcel) => scratch.listTitles(register, parcel));
+    const known = [...new Set([...touched, ...sharing])].flatMap(
+      (number) => scratch.readRecord(register, number) ?? [],
+    );
+    const files = rules.get(register);
+    const inForce = files === "damaged" ? undefined : files?.findLast((file) => file.entry < entry);
+    let after: RecordState[] = [];
+    try {
+      if (inForce === undefined) throw new Unfounded("Its rules are missing.");
+      if (known.some((one) => one.state === undefined && touched.includes(one.number)))
+        throw new Unfounded("An earlier step of its records is broken.");
+      if (scratch.readStep(register, at.number) !== undefined) throw new Unfounded("Another step has its number.");
+      const states = known.flatMap((one) => one.state ?? []).sort((a, b) => a.changed.number - b.changed.number);
+      const replay = createReplay(
+        (files as Exclude<typeof files, "damaged" | undefined>).map((file) => file.rules),
+        states,
+      );
+      await replay.addParsed(registered, parsed, inForce.rules);
+      after = touched
+        .flatMap((number) => replay.records.get(number) ?? [])
+        .filter(({ changed }) => changed.number === at.number);
+    } catch (error) {
+      if (!(error instanceof Unfounded) && !isAttestryError(error)) throw error;
+      broken.push({ entry, subject, why: error.message });
+      for (const number of touched) put(register, number, undefined, named);
+      return;
+    }
+    scratch.putStep(register, at.number, encodeHex(sha256(registered.step)));
+    for (const record of after) put(register, record.number, record, named);
+    await onStep?.({ register, number: at.number, step: bytes, entry }, after);
+  }
+
+  function addExtract(entry: number, statement: Statement): void {
+    const { register, record } = statement.extract ?? parseSubject(statement.subject) ?? {};
+    if (register === undefined || record === undefined) return;
+    const version = statement.extract?.version ?? scratch.readRecord(register, record)?.state?.version ?? 0;
+    scratch.addExtract({ entry, leafHash: leafHash(statement.entry), register, record, version });
+  }
+
+  for await (const { from, entries } of state.log.scan(0)) {
+    const bytesOf = createBytesFinder(stores, from, entries.length);
+    for (const [at, bytes] of entries.entries()) {
+      const [index, statement] = [from + at, parseOwn(state, bytes)];
+      if (statement === undefined) continue;
+      const { contentType, relation, subject } = statement;
+      if (statement.extract !== undefined || contentType === credentialContentType) addExtract(index, statement);
+      else if (contentType === outdatedContentType && relation !== undefined) scratch.removeExtract(relation.target);
+      else if (
+        (contentType !== stepContentType && contentType !== erasureContentType) ||
+        !(await state.counts({ index, statement }))
+      )
+        continue;
+      else if (contentType === stepContentType) await addStep(index, statement, await bytesOf(index, statement));
+      else {
+        const body = await bytesOf(index, statement);
+        if (body === undefined) broken.push({ entry: index, subject, why: "Its erasure is missing." });
+        else erasures.push({ erasure: parseErasure(body), body, entry: index });
+      }
+    }
+    onProgress?.(from + entries.length);
+  }
+  const opened = opening.move();
+  return { scratch, tallies, erasures, broken, [Symbol.dispose]: () => opened.dispose() };
+}
+
+class Unfounded extends Error {}
+
+/** The inverse of `recordSubject`. */
+export function parseSubject(subject: string): { readonly register: string; readonly record: string } | undefined {
+  const [, register, record] = /^register:([^/]+)\/(.+)$/s.exec(subject) ?? [];
+  return register === undefined || record === undefined ? undefined : { register, record };
+}
+
+const mark = Buffer.from("register:");
+
+/** Most entries of a log are of files, and need not be parsed. */
+function parseOwn(state: OwnState, entry: Uint8Array): Statement | undefined {
+  if (!Buffer.from(entry.buffer, entry.byteOffset, entry.length).includes(mark)) return undefined;
+  const statement = parseStatement(entry);
+  return state.isOwnKey(statement.key.thumbprint) ? statement : undefined;
+}
+
+/** Reads each store's rows for a run of entries once, when they are first needed. */
+function createBytesFinder(
+  stores: ReplayParts["stores"],
+  from: number,
+  length: number,
+): (index: number, statement: Statement) => Promise<Uint8Array | undefined> {
+  const pages: Map<number, Uint8Array>[] = [];
+  return async (index, { digest }) => {
+    for (const [at, store] of stores.entries()) {
+      pages[at] ??= new Map((await store.scanEntries(from - 1, length)).map(({ entry, bytes }) => [entry, bytes]));
+      const bytes = pages[at].get(index);
+      if (bytes instanceof Uint8Array && equalBytes(sha256(bytes), digest)) return bytes;
+    }
+    return undefined;
+  };
+}

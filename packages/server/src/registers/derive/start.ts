@@ -1,0 +1,45 @@
+/** What happens before registers answer: what a crash left is finished, and those of an earlier version are adopted. */
+import { AttestryError, isAttestryError } from "@attestry/core";
+import type { RegisterState } from "../state/open.ts";
+import type { LoggedRules } from "../state/rule-files.ts";
+import { type AdoptParts, adoptRegisters, needsAdoption } from "./adopt.ts";
+import { deriveRecords } from "./rebuild.ts";
+
+type Parts = Pick<AdoptParts, "store" | "issuer" | "logger">;
+
+/** @throws USAGE, with the reason, when the notary cannot keep registers; FATAL_CORRUPT, UNAVAILABLE_STORAGE */
+export async function startRegisters(state: RegisterState, parts: Parts): Promise<void> {
+  const { store, issuer, logger } = parts;
+  const damaged = [...state.ruleFiles].flatMap(([register, files]) => (files === "damaged" ? [register] : []));
+  for (const register of damaged)
+    issuer.state.log.mismatches.report("registers", `the rules of the register "${register}"`);
+  const mustAdopt = await needsAdoption(issuer.state, state.ruleFiles);
+  const [register] = damaged;
+  if (register !== undefined && (mustAdopt || (await store.listRules()).length === 0)) {
+    const message = `The log has had a register "${register}" for some time, and its rules are not in ${store.location}. Restore that from a backup: the log has only its hashes.`;
+    throw new AttestryError("USAGE", message, { data: { register } });
+  }
+  // A log that currently refuses entries must not keep the notary from starting.
+  await state
+    .transact(() => deriveRecords(store, logger))
+    .catch((error: unknown) => {
+      logger.error({ err: error }, "the registers could not be brought up to date with the log");
+    });
+  if (mustAdopt) await adopt(state, parts);
+}
+
+/** Until it is done, the log would say that no record exists. */
+async function adopt(state: RegisterState, parts: Parts): Promise<void> {
+  const { rules, blinding, logWriter, ruleFiles } = state;
+  try {
+    await state.transact(async () => {
+      if (!(await needsAdoption(parts.issuer.state, ruleFiles))) return; // another notary has done it meanwhile
+      const files = [...ruleFiles.keys()].map((name) => [name, rules.all(name) as readonly LoggedRules[]] as const);
+      await adoptRegisters({ ...parts, blinding, logWriter }, new Map(files));
+    });
+  } catch (error) {
+    if (!isAttestryError(error)) throw error;
+    const message = `The registers are from an earlier version, and could not be derived from the log. ${error.message} The next start tries again.`;
+    throw new AttestryError("USAGE", message, { cause: error });
+  }
+}

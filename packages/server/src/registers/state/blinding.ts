@@ -1,0 +1,69 @@
+/**
+ * The secret that hides the registers' facts from readers of the log. It is made with the first change, and the log has
+ * its hash. It protects no integrity, so it is stored in the clear: in the database, and again beside the keys.
+ */
+import { randomBytes } from "node:crypto";
+import { readFile } from "node:fs/promises";
+import { equalBytes, sha256 } from "@attestry/core";
+import type { NotaryIssuer } from "../../access/notary-issuer.ts";
+import type { Facts, OwnState } from "../../log/map/own-state.ts";
+import { replacePrivateFile } from "../../system/private-file.ts";
+import type { RegisterStore } from "../store.ts";
+import { stateContentType } from "./facts.ts";
+
+export const blindingSubject = "registers' secret";
+
+export interface Blinding {
+  /** Undefined while no register has facts. @throws UNAVAILABLE_MISMATCH when the secret is lost */
+  find(): Promise<Facts | undefined>;
+  /** Makes the secret if there is none. For a notary that may change the registers. @throws as `NotaryIssuer.register` */
+  open(issuer: Pick<NotaryIssuer, "register">): Promise<Facts>;
+}
+
+export interface BlindingParts {
+  readonly store: Pick<RegisterStore, "listBlindings" | "addBlinding">;
+  readonly state: OwnState;
+  /** The file of the second copy. */
+  readonly path: string;
+  /** Writes nothing. */
+  readonly readOnly?: boolean;
+}
+
+export function createBlinding({ store, state, path, readOnly = false }: BlindingParts): Blinding {
+  let known: Facts | undefined;
+  let making: Promise<void> | undefined;
+
+  async function find(): Promise<typeof known> {
+    if (known !== undefined) return known;
+    const [index] = await state.indexesOf(stateContentType, blindingSubject);
+    if (index === undefined) return undefined;
+    const { digest } = (await state.log.entry(index)).statement;
+    const filed = Uint8Array.from(Buffer.from(await readFile(path, "utf8").catch(() => ""), "hex"));
+    const secret = [filed, ...(await store.listBlindings())].find((one) => equalBytes(sha256(one), digest));
+    if (secret === undefined) throw state.log.mismatches.report("registers", "the secret of the registers' facts");
+    // A second copy is a precaution: the registers work without it.
+    if (secret !== filed && !readOnly)
+      await replacePrivateFile(path, `${Buffer.from(secret).toString("hex")}\n`).catch(() => {});
+    known ??= state.facts(secret);
+    return known;
+  }
+
+  async function make(issuer: Pick<NotaryIssuer, "register">): Promise<void> {
+    const secret = new Uint8Array(randomBytes(32));
+    await store.addBlinding(secret);
+    await issuer.register(secret, { contentType: stateContentType, subject: blindingSubject });
+  }
+
+  return {
+    find,
+    async open(issuer) {
+      if ((await find()) === undefined) {
+        making ??= make(issuer).finally(() => {
+          making = undefined;
+        });
+        await making;
+      }
+      return (await find()) as Facts;
+    },
+  };
+}

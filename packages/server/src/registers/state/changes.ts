@@ -1,0 +1,135 @@
+/** What a change of an application, or a step, does to the items of a register. */
+import { type RecordState, recordSubject, recordsOf, stepContentType } from "@attestry/core/register";
+import { type Extract, parcelsOpenedBy, type Secret } from "../store.ts";
+import { type Application, encodeApplication, isPending } from "./application.ts";
+import type { Draft } from "./draft.ts";
+import type { NewEntry } from "./entries.ts";
+import { describeItem, type ItemId } from "./facts.ts";
+import type { Prover } from "./prover.ts";
+import { hashesOf, markValues, newHashes } from "./values.ts";
+
+/** The content type of statements that mark an extract as outdated; they are about its entry's leaf hash. */
+export const outdatedContentType = "application/vnd.attestry.register-outdated";
+
+/** A step that the rules allow. */
+export interface NewStep {
+  readonly register: string;
+  readonly number: number;
+  /** From `encodeRegisteredStep`. */
+  readonly body: Uint8Array;
+  /** The records as they are after the step, its own first. */
+  readonly after: readonly RecordState[];
+  /** With its last approvals; undefined for an imported record, which has none. */
+  readonly application?: Application | undefined;
+}
+
+export interface Drafting {
+  readonly draft: Draft;
+  readonly prover: Prover;
+  /** Which of these hashes have a stored value. */
+  readonly findStored: (hashes: readonly string[], of: Application) => Promise<ReadonlyMap<string, unknown>>;
+  /** The subject under which the log has a record's steps. */
+  readonly subjectOf: (register: string, record: string) => string;
+}
+
+/** Sets the application, its place in the line of each of its records, and its claims on parcels. */
+export async function draftApplication(draft: Draft, application: Application): Promise<void> {
+  const { register, number, step, state } = application;
+  const item = { kind: "application", register, id: String(number) } as const;
+  await draft.load("application", register, [item.id]);
+  draft.set(item, encodeApplication(application));
+  const lists = [
+    ["line", recordsOf(step), isPending(application)],
+    ["claims", step.ledger === undefined ? [] : parcelsOpenedBy(step), state === "submitted"],
+  ] as const;
+  for (const [kind, ids, isListed] of lists) {
+    await draft.load(kind, register, ids);
+    for (const id of ids) {
+      const others = (draft.get({ kind, register, id }) ?? []).filter((other) => other !== number);
+      draft.set({ kind, register, id }, isListed ? [...others, number].sort((a, b) => a - b) : others);
+    }
+  }
+}
+
+/** The entries of steps. Before each come those that mark extracts as outdated, so that no crash leaves one current. */
+export async function draftSteps(
+  drafting: Drafting,
+  steps: readonly NewStep[],
+  secrets: readonly Secret[],
+): Promise<NewEntry[]> {
+  const { draft } = drafting;
+  for (const [register, own] of Map.groupBy(steps, (step) => step.register)) {
+    const after = own.flatMap((step) => step.after);
+    await draft.load("record", register, after.map(({ number }) => number)); // biome-ignore format: one line
+    await draft.load("titles", register, after.filter(isNew).flatMap(parcelsOf)); // only a new record gets parcels
+    await draft.load("extracts", register, after.flatMap((one) => (isNew(one) ? [] : one.number))); // biome-ignore format: one line
+  }
+  const given = new Set(hashesOf(secrets));
+  const entries: NewEntry[] = [];
+  for (const step of steps) {
+    const { register, number, body, after, application } = step;
+    const before = after.flatMap(({ number: id }) => draft.get({ kind: "record", register, id }) ?? []);
+    for (const record of after) entries.push(...draftRecord(draft, record));
+    if (application !== undefined) await draftApplication(draft, application);
+    await draftValues(drafting, step, before, given);
+    const [subject = "", ...others] = after.map((record) => drafting.subjectOf(register, record.number));
+    const also = others.filter((other) => other !== subject);
+    const about = { contentType: stepContentType, subject, ...(also.length > 0 && { also }) };
+    const counted = { application: number, opened: after.filter(isNew).length, isPlain: application === undefined };
+    entries.push({ kind: "step", register, number, body, after, about, ...counted, ...draft.take() });
+  }
+  return entries;
+}
+
+const isNew = ({ version }: RecordState): boolean => version === 1;
+const parcelsOf = ({ parcels }: RecordState): string[] => parcels.map(({ number }) => number);
+
+/** Sets the record and what follows from it, and returns the entries that outdate its extracts. */
+function draftRecord(draft: Draft, record: RecordState): NewEntry[] {
+  const { register, number: id, since } = record;
+  draft.set({ kind: "record", register, id }, record);
+  if (isNew(record)) {
+    for (const parcel of new Set(parcelsOf(record))) {
+      const item: ItemId<"titles"> = { kind: "titles", register, id: parcel };
+      draft.set(item, [...(draft.get(item) ?? []), id].sort());
+    }
+    return [];
+  }
+  const item: ItemId<"extracts"> = { kind: "extracts", register, id };
+  const { outdated = [], current = [] } = Object.groupBy(draft.get(item) ?? [], ({ version }) =>
+    version < since ? "outdated" : "current",
+  );
+  draft.set(item, current);
+  return outdated.map(outdatedEntry);
+}
+
+export function outdatedEntry({ register, record, entry, leafHash }: Extract): NewEntry {
+  const relation = { kind: "supersedes", target: leafHash, reason: "the record has changed since" } as const;
+  const about = { contentType: outdatedContentType, subject: recordSubject(register, record), relation };
+  const nothing = { body: new Uint8Array(), after: [], changes: [], facts: [] };
+  return { kind: "outdated", register, number: entry, about, isPlain: true, ...nothing };
+}
+
+/** Marks the values that the step brings, and those that it names without bringing them. */
+async function draftValues(
+  { draft, prover, findStored }: Drafting,
+  { register, after, application }: NewStep,
+  before: readonly RecordState[],
+  given: ReadonlySet<string>,
+): Promise<void> {
+  const parties = after.flatMap(({ holders, entries }) => [...holders, ...entries].flatMap(({ party }) => party ?? []));
+  const added = new Set(newHashes(before, after));
+  const names = parties.filter((party) => given.has(party) && !added.has(party)); // of parties with keys
+  if (application === undefined)
+    return markValues(prover, draft, names, (_, mark) => (mark === "erased" ? "usual" : mark));
+  const { supplied, number } = application;
+  const stored = await findStored([...supplied, ...added], application);
+  if (supplied.some((hash) => !stored.has(hash)))
+    throw prover.refusal(`a name or value of ${describeItem({ kind: "application", register, id: String(number) })}`);
+  const withheld = [...added].filter((hash) => !stored.has(hash));
+  await markValues(prover, draft, [...names, ...supplied, ...withheld], (hash, mark) => {
+    if (names.includes(hash)) return "stored";
+    if (supplied.includes(hash)) return mark === "stored" ? mark : "usual";
+    return mark === "usual" ? "withheld" : mark;
+  });
+}

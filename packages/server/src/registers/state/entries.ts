@@ -1,0 +1,53 @@
+/** The entries that registers add to the log, and how they are signed. */
+import { randomBytes } from "node:crypto";
+import type { StatedFact } from "@attestry/core/map";
+import type { EventKind, NotaryIssuer } from "../../access/notary-issuer.ts";
+import { padFacts } from "../../log/map/own-state.ts";
+import type { NewPending } from "../store.ts";
+import type { Drafted } from "./draft.ts";
+import { stateContentType, stateSubject } from "./facts.ts";
+
+export interface NewEntry extends Omit<NewPending, "statement">, Pick<Drafted, "facts"> {
+  readonly about: Omit<EventKind, "facts">;
+  /** The number of the application that it concerns, and how many records it opens: both go into the tally. */
+  readonly application?: number | undefined;
+  readonly opened?: number;
+  /** Its facts are the same for every record, so their number need not be hidden. */
+  readonly isPlain?: boolean;
+}
+
+/** Facts come in multiples of this, so that an entry's size does not tell one change from another. */
+const padding = 16;
+/** An entry has at most 65,535 bytes, and a fact 64. */
+const maxFacts = 800;
+
+/** An entry that says only that something has changed. */
+export function stateEntry(register: string, { changes, facts }: Drafted, application?: number): NewEntry {
+  const about = { contentType: stateContentType, subject: stateSubject };
+  const body = new Uint8Array(randomBytes(16));
+  return { kind: "state", register, number: 0, body, after: [], changes, facts, about, application };
+}
+
+/** Facts that do not fit into their entry go before it, in entries of their own. */
+export function signEntries(
+  issuer: Pick<NotaryIssuer, "sign">,
+  entries: readonly NewEntry[],
+): Promise<{ readonly pending: NewPending; readonly facts: readonly StatedFact[] }[]> {
+  const fitting = entries.flatMap((entry) => {
+    const pieces: NewEntry[] = [];
+    let rest = entry.facts;
+    for (; rest.length > maxFacts; rest = rest.slice(maxFacts))
+      pieces.push(stateEntry(entry.register, { changes: [], facts: rest.slice(0, maxFacts) }));
+    return [...pieces, { ...entry, facts: rest }];
+  });
+  return Promise.all(
+    fitting.map(async ({ kind, register, number, body, after, changes, about, isPlain, ...entry }) => {
+      const facts = isPlain ? entry.facts : padFacts(entry.facts, padding);
+      const statement = await issuer.sign(about.relation?.target ?? body, {
+        ...about,
+        ...(facts.length > 0 && { facts }),
+      });
+      return { pending: { kind, register, number, statement, body, after, changes }, facts };
+    }),
+  );
+}

@@ -1,0 +1,133 @@
+/**
+ * The facts that the log holds about registers (docs/format/map.md): their names, and their values. An item's fact is
+ * the hash of its value, so a row that was edited, deleted or set back no longer fits.
+ */
+import { encodeHex, encodeUtf8, equalBytes, sha256 } from "@attestry/core";
+import { type Hash, isByName, type RecordState } from "@attestry/core/register";
+import type { Fact } from "../../log/map/own-state.ts";
+import type { ItemKind, ItemValues } from "../store.ts";
+
+/** The content type of entries that only state facts. They all have one subject, so they do not say what changed. */
+export const stateContentType = "application/vnd.attestry.register-state";
+export const stateSubject = "register:*";
+
+/** The further subject of every rule file's entry, which makes the list of registers provable. */
+export const registersSubject = "register names";
+
+export interface ItemId<K extends ItemKind = ItemKind> {
+  readonly kind: K;
+  readonly register: string;
+  readonly id: string;
+}
+
+export function nameOf({ kind, register, id }: ItemId): string {
+  return `${kind} ${register}/${id}`;
+}
+
+const descriptions: Readonly<Record<ItemKind, (id: string) => string>> = {
+  record: (id) => `record ${id}`,
+  titles: (id) => `the titles of parcel ${id}`,
+  application: (id) => `application ${id}`,
+  objections: (id) => `the objections to application ${id}`,
+  line: (id) => `the applications on record ${id}`,
+  claims: (id) => `the applications for parcel ${id}`,
+  order: (id) => `order ${id}`,
+  orders: (id) => `the orders on record ${id}`,
+  proposals: () => "the proposed rules",
+  erasures: (id) => `the erasures of record ${id}`,
+  extracts: (id) => `the extracts of record ${id}`,
+};
+
+/** For people: `record 4711 of the register "land"`. */
+export function describeItem({ kind, register, id }: ItemId): string {
+  return `${descriptions[kind](id)} of the register "${register}"`;
+}
+
+/** The value of an item that does not exist, or of an empty list. */
+const nothing = new Uint8Array(32);
+
+/** The value of an item that could not be derived from the log. No row fits it. */
+export const unknown: Uint8Array = new Uint8Array(32).fill(255);
+
+export function digestOf(value: ItemValues[ItemKind] | undefined): Uint8Array {
+  const isEmpty = value === undefined || (Array.isArray(value) && value.length === 0);
+  return isEmpty ? nothing : sha256(encodeUtf8(canonical(value)));
+}
+
+export function isNothing({ value = nothing }: Pick<Fact, "value">): boolean {
+  return equalBytes(value, nothing);
+}
+
+export function fits({ value = nothing }: Pick<Fact, "value">, stored: ItemValues[ItemKind] | undefined): boolean {
+  return equalBytes(value, digestOf(stored));
+}
+
+/** JSON with sorted members and none that is undefined; bytes as `x` and hexadecimal. */
+function canonical(value: unknown): string {
+  if (typeof value === "string") return JSON.stringify(value.toWellFormed()); // as a database stores it
+  if (typeof value !== "object" || value === null) return JSON.stringify(value) ?? "null";
+  if (value instanceof Uint8Array) return `x${encodeHex(value)}`;
+  if (Array.isArray(value)) return `[${value.map(canonical).join()}]`;
+  let members = "";
+  for (const name of Object.keys(value).sort()) {
+    const member = (value as Record<string, unknown>)[name];
+    if (member !== undefined) members += `${members && ","}${JSON.stringify(name)}:${canonical(member)}`;
+  }
+  return `{${members}}`;
+}
+
+/** How far a register has come. */
+export interface Tally {
+  readonly records: number;
+  /** The highest application number that the log knows. */
+  readonly lastNumber: number;
+}
+
+export function tallyName(register: string): string {
+  return `tally ${register}`;
+}
+
+export function encodeTally({ records, lastNumber }: Tally): Uint8Array {
+  const view = new DataView(new ArrayBuffer(32));
+  view.setBigUint64(0, BigInt(records));
+  view.setBigUint64(8, BigInt(lastNumber));
+  return new Uint8Array(view.buffer);
+}
+
+export function parseTally({ value = nothing }: Pick<Fact, "value">): Tally {
+  const view = new DataView(value.buffer, value.byteOffset);
+  return { records: Number(view.getBigUint64(0)), lastNumber: Number(view.getBigUint64(8)) };
+}
+
+/** The fact that each new rule file states, so that an older one cannot be registered late. */
+export function rulesName(register: string): string {
+  return `rules ${register}`;
+}
+
+/**
+ * What the log says of the value behind a hash. `usual`: there is one if a record has the hash in `hashesWithValues`;
+ * `stored`: there is one in any case; `withheld`: nobody supplied it; `erased`: it must not be shown.
+ */
+export type ValueMark = "usual" | "stored" | "withheld" | "erased";
+
+const marks: readonly ValueMark[] = ["usual", "stored", "withheld", "erased"];
+
+export function valueName(hash: Hash): string {
+  return `value ${hash}`;
+}
+
+export function encodeValueMark(mark: ValueMark): Uint8Array {
+  return nothing.with(0, marks.indexOf(mark));
+}
+
+export function parseValueMark({ value = nothing }: Pick<Fact, "value">): ValueMark {
+  return marks[value[0] as number] ?? "erased";
+}
+
+/** The hashes in a record that stand for a name or value. A party with a key need not have a name. */
+export function hashesWithValues({ holders, entries, fields, links }: RecordState): Hash[] {
+  const parties = [...holders, ...entries].flatMap(({ party }) =>
+    party !== undefined && isByName(party) ? party : [],
+  );
+  return [...parties, ...[...entries, ...fields, ...links].flatMap(({ digest }) => digest ?? [])];
+}

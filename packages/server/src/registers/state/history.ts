@@ -1,0 +1,96 @@
+/** The documents behind entries of the log, checked against those entries: a record's steps and its erasures. */
+import { equalBytes, isAttestryError, sha256 } from "@attestry/core";
+import {
+  erasureContentType,
+  parseRegisteredStep,
+  parseStep,
+  type RecordState,
+  type RegisteredStep,
+  recordsOf,
+  type Step,
+  stepContentType,
+} from "@attestry/core/register";
+import type { OwnState, Proved } from "../../log/map/own-state.ts";
+import type { KeptStep, RegisterStore } from "../store.ts";
+import { describeItem } from "./facts.ts";
+import type { Prover } from "./prover.ts";
+
+/** A step of a record's history. */
+export interface HistoryStep extends KeptStep {
+  readonly registered: RegisteredStep;
+  readonly parsed: Step;
+}
+
+export function parseHistoryStep(stored: KeptStep): HistoryStep {
+  const registered = parseRegisteredStep(stored.step);
+  return { ...stored, registered, parsed: parseStep(registered.step) };
+}
+
+/**
+ * All steps of a record, in log order. Each made one version, so as many different steps of the log that touch the record
+ * are all of them.
+ */
+export function proveSteps(
+  prover: Prover,
+  store: RegisterStore,
+  record: Proved<RecordState>,
+): Promise<Proved<HistoryStep>[]> {
+  const { register, number, version, changed } = record;
+  return prover.confirm(`the history of ${describeItem({ kind: "record", register, id: number })}`, async () => {
+    const stored = (await store.readSteps(register, number)).slice(0, version); // it may have more by now
+    const steps: HistoryStep[] = [];
+    for (const row of stored) {
+      if (row.entry === steps.at(-1)?.entry || !(await isLogged(prover.state, row.entry, stepContentType, row.step)))
+        return;
+      const step = parseHistoryStep(row);
+      const { parsed } = step;
+      if (parsed.register !== register || parsed.at.number !== row.number || !recordsOf(parsed).includes(number))
+        return;
+      steps.push(step);
+    }
+    return steps.length === version && steps.at(-1)?.number === changed.number
+      ? (steps as Proved<HistoryStep>[])
+      : undefined;
+  });
+}
+
+export interface LoggedErasure {
+  /** From `encodeErasure`. */
+  readonly body: Uint8Array;
+  readonly entry: number;
+}
+
+/** A record's erasures, oldest first. */
+export async function proveErasures(
+  prover: Prover,
+  store: RegisterStore,
+  register: string,
+  record: string,
+): Promise<LoggedErasure[]> {
+  const [item] = await prover.items("erasures", register, [record]);
+  const bodies = item?.value ?? [];
+  if (bodies.length === 0) return [];
+  return prover.confirm(describeItem({ kind: "erasures", register, id: record }), async () => {
+    const rows = await store.listErasures(register, record);
+    const erasures = bodies.map((body, at) => ({ body, entry: rows[at]?.entry ?? -1 }));
+    const logged = erasures.map(({ body, entry }) => isLogged(prover.state, entry, erasureContentType, body));
+    return (await Promise.all(logged)).includes(false) ? undefined : erasures;
+  });
+}
+
+/** Whether that entry is the notary's event about these bytes. @throws FATAL_CORRUPT when the entry itself is damaged */
+export async function isLogged(
+  state: OwnState,
+  index: number,
+  contentType: string,
+  bytes: Uint8Array,
+): Promise<boolean> {
+  try {
+    const entry = await state.log.entry(index);
+    const isOfBytes = bytes instanceof Uint8Array && equalBytes(entry.statement.digest, sha256(bytes));
+    return entry.statement.contentType === contentType && isOfBytes && (await state.counts(entry));
+  } catch (error) {
+    if (isAttestryError(error) && error.code === "MALFORMED_REQUEST") return false; // the log has no such entry
+    throw error;
+  }
+}

@@ -1,0 +1,105 @@
+/** Puts the state of registers together: their store, its check against the log, and transactions. */
+import type { AttestryError } from "@attestry/core";
+import { createKeyedLock } from "@attestry/core/lock";
+import type { Step } from "@attestry/core/register";
+import type { NotaryIssuer } from "../../access/notary-issuer.ts";
+import type { SecretsKey } from "../secrets/key.ts";
+import type { Secrets } from "../secrets/secrets.ts";
+import type { RegisterStore } from "../store.ts";
+import { type Blinding, createBlinding } from "./blinding.ts";
+import { lockKeysOf, type ReadContext } from "./context.ts";
+import { createRegisterLogWriter, type RegisterLogWriter } from "./log-writer.ts";
+import { createProver, type ReadSet } from "./prover.ts";
+import { createReader } from "./reader.ts";
+import { openRuleBook, type RuleBook } from "./rule-book.ts";
+import { createRuleFiles, type RuleFiles } from "./rule-files.ts";
+import { checkSecrets } from "./values.ts";
+import { createWriter, type Reading, type RegisterWriter } from "./writer.ts";
+
+export interface RegisterStateParts {
+  readonly store: RegisterStore;
+  readonly issuer: NotaryIssuer;
+  readonly key: SecretsKey;
+  /** The file of `Blinding`'s second copy. */
+  readonly blindingPath: string;
+  /** The notary as a party, and the origin of the page where passkeys approve. */
+  readonly keeper: string;
+  readonly page: string | undefined;
+  /** Whole seconds of Unix time. */
+  readonly now: () => number;
+}
+
+type Reads = Pick<ReadContext, "reader" | "secrets">;
+
+export interface RegisterState extends Reads {
+  readonly rules: RuleBook;
+  /** As the log had them when this was opened. */
+  readonly ruleFiles: RuleFiles;
+  readonly blinding: Blinding;
+  readonly logWriter: RegisterLogWriter;
+  /** As `RegisterContext.transact`. */
+  transact<T>(change: (handle: Reads & RegisterWriter) => Promise<T>, about?: Step): Promise<T>;
+  /** Resolves once all transactions so far have ended. */
+  idle(): Promise<void>;
+}
+
+/** @throws FATAL_CORRUPT, UNAVAILABLE_STORAGE */
+export async function openRegisterState(parts: RegisterStateParts): Promise<RegisterState> {
+  const { store, issuer, key, now } = parts;
+  const { state } = issuer;
+  const blinding = createBlinding({ store, state, path: parts.blindingPath });
+  const readFiles = createRuleFiles(state, [store]);
+  const ruleFiles = await readFiles((await store.listRules()).map(({ register }) => String(register)));
+  const refusal = (what: string): AttestryError => state.log.mismatches.report("registers", what);
+  const rules = await openRuleBook({ readFiles, refusal, isShared: store.isShared }, parts.keeper, parts.page);
+  const locks = createKeyedLock();
+  let isFinishing = false;
+  const logWriter = createRegisterLogWriter({
+    store,
+    issuer,
+    blinding,
+    onRules: () => rules.refresh(),
+    onLeftOver() {
+      const finish = async (): Promise<void> => {
+        logWriter.lookAgain();
+        await logWriter.settle();
+      };
+      if (isFinishing) return;
+      isFinishing = true;
+      const done = (): void => {
+        isFinishing = false; // the next reader tries again if it failed
+      };
+      transact(finish).then(done, done);
+    },
+  });
+  const writing = { store, logWriter, blinding, issuer, rules, numbering: createKeyedLock(), now };
+
+  function startReading(seen?: ReadSet): Reads & Pick<Reading, "prover"> {
+    const prover = createProver({ store, state, blinding, settled: logWriter.settled }, seen);
+    const secrets = async (): Promise<Secrets> => checkSecrets(await key.secrets(), prover, reader);
+    const reader = createReader({ store, secrets, now }, prover);
+    return { prover, reader, secrets };
+  }
+
+  /** After another notary has written. */
+  async function catchUp(): Promise<void> {
+    logWriter.lookAgain();
+    await state.log.refresh();
+    await Promise.all([rules.refresh(), key.checkCurrent()]);
+  }
+
+  const transact: RegisterState["transact"] = (change, about) => {
+    const run = async (): ReturnType<typeof change> => {
+      await logWriter.settle();
+      const seen: ReadSet = new Map();
+      const { prover, reader, secrets } = startReading(seen);
+      return change({ reader, secrets, ...createWriter(writing, { prover, seen, reader }) });
+    };
+    const keys = about && lockKeysOf(about);
+    const inTurn = (): ReturnType<typeof change> => store.inTurn(run, catchUp);
+    return store.durably(() => (keys === undefined ? locks.runAlone(inTurn) : locks.run(keys, inTurn)));
+  };
+
+  const { reader, secrets } = startReading();
+  return { reader, secrets, rules, ruleFiles, blinding, logWriter, transact, idle: () => locks.runAlone(() => {}) };
+}

@@ -1,0 +1,118 @@
+/**
+ * The one place where rows of registers become state: an item is handed on only if it fits its fact in the log. A row is
+ * written after its entry, so a difference counts as a mismatch only when it outlasts the writes that are underway.
+ */
+import type { AttestryError } from "@attestry/core";
+import type { Fact, OwnState, Proved } from "../../log/map/own-state.ts";
+import type { ItemKind, ItemValues, RegisterStore } from "../store.ts";
+import type { Blinding } from "./blinding.ts";
+import { describeItem, fits, type ItemId, isNothing, nameOf } from "./facts.ts";
+
+/** An item as the log has it now. */
+export interface ProvedItem<K extends ItemKind = ItemKind> {
+  readonly fact: Fact;
+  /** Undefined if it does not exist, or is an empty list. */
+  readonly value: Proved<ItemValues[K]> | undefined;
+}
+
+/** All methods throw UNAVAILABLE_STORAGE, FATAL_CORRUPT. */
+export interface Prover {
+  readonly state: OwnState;
+  /** In the order of the ids. @throws UNAVAILABLE_MISMATCH */
+  items<K extends ItemKind>(kind: K, register: string, ids: readonly string[]): Promise<ProvedItem<K>[]>;
+  /** The values of those that exist and fit, for searches and lists. The others are reported, and left out. */
+  fitting<K extends ItemKind>(kind: K, register: string, ids: readonly string[]): Promise<Proved<ItemValues[K]>[]>;
+  facts(names: readonly string[]): Promise<Fact[]>;
+  /**
+   * Runs a check of rows against what was read from the log before; again after the writes underway, if it fails.
+   * @param check resolves to undefined if the rows do not fit
+   * @throws UNAVAILABLE_MISMATCH
+   */
+  confirm<T>(what: string, check: () => Promise<T | undefined>): Promise<T>;
+  /** Resolves when everything that is in the log by now has its rows. */
+  settled(): Promise<void>;
+  /** Reports a mismatch, and returns the error to refuse with. */
+  refusal(what: string): AttestryError;
+}
+
+export interface ProverParts {
+  readonly store: Pick<RegisterStore, "readItems">;
+  readonly state: OwnState;
+  readonly blinding: Pick<Blinding, "find">;
+  readonly settled: Prover["settled"];
+}
+
+/** What a transaction has read and written, by the facts' names. Its writes build on exactly these versions. */
+export type ReadSet = Map<string, ProvedItem>;
+
+const part = "registers";
+
+/** @param seen that of a transaction, during which no other notary writes; without it each read asks for the newest head */
+export function createProver({ store, state, blinding, settled }: ProverParts, seen?: ReadSet): Prover {
+  const { mismatches, refresh } = state.log;
+
+  async function facts(names: readonly string[]): Promise<Fact[]> {
+    if (names.length === 0) return [];
+    if (seen === undefined) await refresh();
+    const found = await blinding.find();
+    return found?.read(names) ?? names.map((name) => ({ name, version: 0, value: undefined, index: undefined }));
+  }
+
+  function accept<K extends ItemKind>(item: ItemId<K>, fact: Fact, stored: ItemValues[K] | undefined): ProvedItem<K> {
+    const proved = { fact, value: isNothing(fact) ? undefined : (stored as Proved<ItemValues[K]>) };
+    seen?.set(fact.name, proved as ProvedItem);
+    if (fact.version > 0) mismatches.clear(part, describeItem(item));
+    return proved;
+  }
+
+  /** The row is read before the fact, and after the fact's previous version was written: so they differ only if it changed. */
+  async function checkAgain<K extends ItemKind>(item: ItemId<K>, first: Fact): Promise<ProvedItem<K> | AttestryError> {
+    for (let before = first; ; ) {
+      await settled();
+      const stored = (await store.readItems(item.kind, item.register, [item.id])).get(item.id);
+      await refresh();
+      const [fact = before] = await facts([before.name]);
+      if (isNothing(fact) || fits(fact, stored)) return accept(item, fact, stored);
+      if (fact.version === before.version) return mismatches.report(part, describeItem(item));
+      before = fact;
+    }
+  }
+
+  /** Rows that the log knows nothing of are not even read. */
+  async function check<K extends ItemKind>(
+    kind: K,
+    register: string,
+    ids: readonly string[],
+  ): Promise<(ProvedItem<K> | AttestryError)[]> {
+    const items = ids.map((id) => ({ kind, register, id }));
+    const stated = await facts(items.map(nameOf));
+    const existing = ids.filter((_, at) => !isNothing(stated[at] as Fact));
+    const rows = await store.readItems(kind, register, existing);
+    const checked: (ProvedItem<K> | AttestryError)[] = [];
+    for (const [at, item] of items.entries()) {
+      const [fact, stored] = [stated[at] as Fact, rows.get(item.id)];
+      checked.push(fits(fact, stored) ? accept(item, fact, stored) : await checkAgain(item, fact));
+    }
+    return checked;
+  }
+
+  return {
+    state,
+    facts,
+    settled,
+    items: async (...query) =>
+      (await check(...query)).map((one) => {
+        if (one instanceof Error) throw one;
+        return one;
+      }),
+    fitting: async (...query) =>
+      (await check(...query)).flatMap((one) => (one instanceof Error || one.value === undefined ? [] : [one.value])),
+    async confirm(what, attempt) {
+      const found = (await attempt()) ?? (await settled().then(attempt));
+      if (found === undefined) throw mismatches.report(part, what);
+      mismatches.clear(part, what);
+      return found;
+    },
+    refusal: (what) => mismatches.report(part, what),
+  };
+}

@@ -1,0 +1,65 @@
+/** The rule files of all registers: the log lists them, and the store has their texts. */
+import { encodeHex, encodeUtf8, sha256 } from "@attestry/core";
+import { alsoKind } from "@attestry/core/map";
+import { parseRules, type Rules, rulesContentType, rulesSubject, shippedRules } from "@attestry/core/register";
+import type { OwnState } from "../../log/map/own-state.ts";
+import type { RegisterStore } from "../store.ts";
+import { registersSubject } from "./facts.ts";
+
+export interface LoggedRules {
+  readonly rules: Rules;
+  readonly text: string;
+  /** Its entry in the log. */
+  readonly entry: number;
+}
+
+/** By register, oldest first; `damaged` where the text of one is missing or changed. */
+export type RuleFiles = ReadonlyMap<string, readonly LoggedRules[] | "damaged">;
+
+type Texts = Pick<RegisterStore, "listRules" | "listPending">;
+
+/**
+ * Returns a function that reads what the log has now. Texts that were checked once are not read again.
+ * @param stores where to look for the texts
+ */
+export function createRuleFiles(
+  state: OwnState,
+  stores: readonly Texts[],
+): (more?: readonly string[]) => Promise<RuleFiles> {
+  const files = new Map<number, LoggedRules>();
+  const names = new Set(shippedRules.keys());
+  const named = new Set<number>();
+
+  /** Pending ones first: a text moves from there to its table, never back. */
+  async function readTexts(): Promise<Map<string, string>> {
+    const texts: string[] = [];
+    for (const store of stores) {
+      for (const { kind, body } of await store.listPending())
+        if (kind === "rules") texts.push(Buffer.from(body).toString());
+      for (const { text } of await store.listRules()) texts.push(String(text));
+    }
+    return new Map(texts.map((text) => [encodeHex(sha256(encodeUtf8(text))), text]));
+  }
+
+  return async (more = []) => {
+    for (const index of await state.indexesOf(alsoKind, registersSubject)) {
+      if (!named.has(index)) names.add((await state.log.entry(index)).statement.subject.slice(rulesSubject("").length));
+      named.add(index);
+    }
+    const found = new Map<string, readonly LoggedRules[] | "damaged">();
+    for (const register of new Set([...names, ...more])) {
+      const indexes = await state.indexesOf(rulesContentType, rulesSubject(register));
+      const unread = indexes.filter((index) => !files.has(index));
+      const texts = unread.length === 0 ? undefined : await readTexts();
+      for (const entry of unread) {
+        const text = texts?.get(encodeHex((await state.log.entry(entry)).statement.digest));
+        if (text !== undefined) files.set(entry, { rules: parseRules(text), text, entry });
+      }
+      if (indexes.length === 0) continue;
+      names.add(register);
+      const read = indexes.flatMap((index) => files.get(index) ?? []);
+      found.set(register, read.length === indexes.length ? read : "damaged");
+    }
+    return found;
+  };
+}

@@ -1,0 +1,96 @@
+/**
+ * Names and values, checked against the log. Their encryption binds each to its hash; the log adds which must exist and
+ * which were erased, so that neither a deleted row nor a restored one goes unnoticed.
+ */
+import { encodeHex, isAttestryError } from "@attestry/core";
+import type { Hash, RecordState } from "@attestry/core/register";
+import type { Openings, Secrets } from "../secrets/secrets.ts";
+import type { Secret } from "../store.ts";
+import type { Draft } from "./draft.ts";
+import { describeItem, encodeValueMark, hashesWithValues, parseValueMark, type ValueMark, valueName } from "./facts.ts";
+import type { Prover } from "./prover.ts";
+import type { RegisterReader } from "./reader.ts";
+
+type Open = Parameters<Secrets["open"]>;
+
+/** `open` throws UNAVAILABLE_MISMATCH for a value that is missing or damaged, and omits one that was erased. */
+export function checkSecrets(
+  secrets: Secrets,
+  prover: Prover,
+  reader: Pick<RegisterReader, "readApplication">,
+): Secrets {
+  /** For each hash that must have a value unless the log says otherwise: what it belongs to. */
+  async function findOwners([, of, records = []]: Open): Promise<Map<Hash, string>> {
+    const owners = new Map<Hash, string>();
+    for (const record of records) {
+      const owner = describeItem({ kind: "record", register: record.register, id: record.number });
+      for (const hash of hashesWithValues(record)) owners.set(hash, owner);
+    }
+    const application = of && (await reader.readApplication(of.register, of.number));
+    if (application === undefined || application.state === "refused") return owners;
+    const owner = describeItem({ kind: "application", register: application.register, id: String(application.number) });
+    for (const hash of application.supplied) owners.set(hash, owner);
+    return owners;
+  }
+
+  /** Rows first: a value is deleted only after the log has the reason. */
+  async function attempt(hashes: readonly Hash[], query: Open): Promise<Openings | string> {
+    const opened = await secrets.open(hashes, query[1]);
+    const [marks, owners] = await Promise.all([prover.facts(hashes.map(valueName)), findOwners(query)]);
+    const values = new Map<Hash, ReturnType<Openings>>();
+    for (const [at, hash] of hashes.entries()) {
+      const mark = parseValueMark(marks[at] ?? { value: undefined });
+      if (mark === "erased") continue;
+      const value = openOrDamaged(opened, hash);
+      const isExpected = mark === "stored" || (mark === "usual" && owners.has(hash));
+      if (value === "damaged" || (value === undefined && isExpected)) return owners.get(hash) ?? "a register";
+      values.set(hash, value);
+    }
+    return (hash) => values.get(hash);
+  }
+
+  return {
+    ...secrets,
+    async open(...query) {
+      const hashes = [...new Set(query[0])];
+      let found = await attempt(hashes, query);
+      if (typeof found === "string") found = await prover.settled().then(() => attempt(hashes, query));
+      if (typeof found === "string") throw prover.refusal(`a name or value of ${found}`);
+      return found;
+    },
+  };
+}
+
+function openOrDamaged(opened: Openings, hash: Hash): ReturnType<Openings> | "damaged" {
+  try {
+    return opened(hash);
+  } catch (error) {
+    if (isAttestryError(error) && error.code === "FATAL_CORRUPT") return "damaged";
+    throw error;
+  }
+}
+
+/** States the marks that differ from the log's. @param change gives a hash's next mark */
+export async function markValues(
+  prover: Prover,
+  draft: Draft,
+  hashes: readonly Hash[],
+  change: (hash: Hash, mark: ValueMark) => ValueMark,
+): Promise<void> {
+  const unique = [...new Set(hashes)];
+  for (const [at, fact] of (await prover.facts(unique.map(valueName))).entries()) {
+    const mark = parseValueMark(fact);
+    const next = change(unique[at] as Hash, mark);
+    if (next !== mark) draft.state(fact, encodeValueMark(next));
+  }
+}
+
+export function hashesOf(secrets: readonly Secret[]): Hash[] {
+  return secrets.map(({ digest }) => encodeHex(digest));
+}
+
+/** The hashes with values that records have after a step, and had not before it. */
+export function newHashes(before: readonly RecordState[], after: readonly RecordState[]): Hash[] {
+  const old = new Set(before.flatMap(hashesWithValues));
+  return after.flatMap(hashesWithValues).filter((hash) => !old.has(hash));
+}
