@@ -23,6 +23,7 @@ const parts: Readonly<Record<string, () => Promise<Bench>>> = {
   recordings: async () => (await import("./recordings.ts")).benchRecordings,
   postgres: async () => (await import("./postgres.ts")).benchPostgres,
   growth: async () => (await import("./growth.ts")).benchGrowth,
+  status: async () => (await import("./status.ts")).benchStatus,
   queries: async () => (await import("./queries.ts")).benchQueries,
   audit: async () => (await import("./queries.ts")).benchAudit,
   portal: async () => (await import("./portal.ts")).benchPortal,

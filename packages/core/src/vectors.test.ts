@@ -35,3 +35,13 @@ test("published statements and proofs read as they say, and both good and bad on
     "verified",
   ]);
 });
+
+test("the published map changes with the entries that count, and its status proofs have each outcome", () => {
+  const { entries, proofs, records } = JSON.parse(read("map.json"));
+  const roots: string[] = entries.map(({ rootAfter }: { rootAfter: string }) => rootAfter);
+  const changing = roots.flatMap((root, index) => (index > 0 && root !== roots[index - 1] ? [index] : []));
+  assert.deepEqual(changing, [2, 3, 6]);
+  const current = { verdict: "verified", currentAsOf: 1_790_000_000 };
+  const outcomes = [...proofs, ...records].map(({ expect }) => expect);
+  assert.deepEqual(outcomes, [current, { verdict: "incomplete" }, { verdict: "superseded" }, current]);
+});

@@ -28,6 +28,7 @@ import {
   verify,
 } from "../src/index.ts";
 import { testLog } from "./log.ts";
+import { makeMapVectors } from "./map-vectors.ts";
 
 const time = 1_790_000_000;
 const origin = "log.example.gov/vectors";
@@ -256,9 +257,10 @@ export async function readProof({
 
 /** Each published file with its content. */
 export async function makeVectorFiles(): Promise<ReadonlyMap<string, string>> {
-  const text = (vectors: readonly object[]): string => `${JSON.stringify(vectors, undefined, 2)}\n`;
+  const text = (vectors: object): string => `${JSON.stringify(vectors, undefined, 2)}\n`;
   return new Map([
     ["statements.json", text(await makeStatementVectors())],
     ["proofs.json", text(await makeProofVectors())],
+    ["map.json", text(await makeMapVectors(origin, time, signerOf))],
   ]);
 }

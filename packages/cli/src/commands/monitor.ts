@@ -7,6 +7,7 @@ import { action, type Context, type ExitCode } from "../command.ts";
 import { readProofBytes } from "../files/proof.ts";
 import { checkWritable } from "../files/writable.ts";
 import { examples } from "../help.ts";
+import { openSavedMap } from "../monitor/map.ts";
 import { webhookUrl } from "../monitor/notify.ts";
 import { openReportSigner, readNote, readSignedReport, reportIn, type SignerOptions } from "../monitor/report.ts";
 import { printReport } from "../monitor/report-text.ts";
@@ -35,7 +36,7 @@ export function configure(command: Command): void {
   command
     .description(
       "Follows a notary's log from the checkpoint that the last run saved. It checks that the log only grew, its cosignatures " +
-        "and anchors, and the signature of each new entry. A signed report says what was found, and what was not covered. " +
+        "and anchors, the signature of each new entry, and the roots of its map of current state. A signed report says what was found, and what was not covered. " +
         "Anybody can run it: it needs no account.",
     )
     .usage("<url> --state <file> [options]")
@@ -107,8 +108,11 @@ async function monitor(
     const issuers = options.issuer ?? saved.log?.watched.map(({ issuer }) => issuer);
     const stop = new AbortController();
     void untilInterrupted().then(() => stop.abort());
-    const pass = { url, from, trust, policy, ledgers, issuers, signal: stop.signal };
-    return await runMonitor({ monitor: pass, stateFile, reports, signer, webhook, every }, saved, output);
+    const map = await openSavedMap(`${stateFile}.map`, signer.key);
+    const pass = { url, from, trust, policy, ledgers, issuers, map, signal: stop.signal };
+    return await runMonitor({ monitor: pass, stateFile, reports, signer, webhook, every }, saved, output).finally(
+      map.close,
+    );
   } finally {
     lock.close();
   }

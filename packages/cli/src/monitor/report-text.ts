@@ -35,6 +35,9 @@ function factsOf(report: MonitorReport, path: string): Record<string, readonly s
     log: size === undefined ? [] : [`size ${count(size)}${grown}`],
     "new entries":
       read === undefined ? [] : [`${count(read.to - read.from)} read, ${count(read.signatures)} with a good signature`],
+    "current state": report.map?.roots
+      ? [`${count(report.map.roots)} of the map's roots compared with the entries`]
+      : [],
     cosigned: report.cosigned.map((one) => `by ${one.witness}, up to size ${count(one.size)}`),
     anchored: report.anchors.map(
       (one) => `on ${one.place}, up to size ${count(one.size)}${one.isTrusted ? "" : " (not confirmed)"}`,

@@ -10,6 +10,7 @@ import {
   type Note,
   type NoteSigner,
   parseNote,
+  type Signer,
   signatureType,
   signNote,
   type VerifierKey,
@@ -92,7 +93,7 @@ export interface SignerOptions {
 export async function openReportSigner(
   { name, key, passphraseFile }: SignerOptions,
   ownKey: string,
-): Promise<NoteSigner> {
+): Promise<NoteSigner & { readonly key: Signer }> {
   if (!isKeyName(name))
     throw new AttestryError("USAGE", `--name takes a name like auditor.example.org, without spaces and plus signs.`);
   if (key === undefined && !existsSync(ownKey))
@@ -103,5 +104,5 @@ export async function openReportSigner(
   );
   if (signer.publicKey.algorithm !== "EdDSA")
     throw new AttestryError("USAGE", `${path} is not an Ed25519 key. Without --key the monitor creates one.`);
-  return createNoteSigner(name, signer, signatureType.ed25519);
+  return { ...createNoteSigner(name, signer, signatureType.ed25519), key: signer };
 }

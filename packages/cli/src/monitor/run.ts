@@ -9,17 +9,18 @@ import { encodeHex, type NoteSigner, sha256 } from "@attestry/core";
 import { type MonitorOptions, type MonitorPass, monitorLog } from "@attestry/core/monitor";
 import { pause } from "@attestry/core/retry";
 import type { ExitCode } from "../command.ts";
-import { asAttestryError } from "../errors.ts";
+import { asAttestryError, fileError } from "../errors.ts";
 import { writeFileWhole } from "../files/write-file.ts";
 import { type Output, printError } from "../terminal/output.ts";
 import { count } from "../terminal/progress.ts";
+import type { SavedMap } from "./map.ts";
 import { postReport } from "./notify.ts";
 import { reportOf, signReport } from "./report.ts";
 import { printReport } from "./report-text.ts";
 import { type Saved, writeState } from "./state.ts";
 
 export interface RunOptions {
-  readonly monitor: MonitorOptions & { readonly signal: AbortSignal };
+  readonly monitor: MonitorOptions & { readonly signal: AbortSignal; readonly map: SavedMap };
   readonly stateFile: string;
   readonly reports: string;
   readonly signer: NoteSigner;
@@ -43,11 +44,21 @@ export async function runMonitor(options: RunOptions, start: Saved, output: Outp
   do {
     const pass = await monitorLog({ ...monitor, state: saved.log, onProgress: progressNotes(output) });
     const { size, findings, anchors, cosigned } = pass.observed;
-    const summary = JSON.stringify([size, pass.state?.next, findings.map(({ message }) => message), anchors, cosigned]);
+    const summary = JSON.stringify([
+      size,
+      pass.state?.next,
+      monitor.map.covered.size,
+      findings.map(({ message }) => message),
+      anchors,
+      cosigned,
+    ]);
     if (summary !== last.summary || performance.now() - last.at > longestSilence) {
       saved = await record(pass, saved, options, output);
       last = { summary, at: performance.now() };
     }
+    await monitor.map.save().catch((error: unknown) => {
+      throw fileError(error, `${options.stateFile}.map`, "written");
+    });
     saved = await deliver(saved, options, output);
     exits.add(exitOf[pass.verdict]);
     if (pass.hasMore) continue;

@@ -51,8 +51,6 @@ export interface JudgeContext {
   readonly ledgers?: readonly LedgerNode[] | undefined;
   /** Whether a proof may name the keys of a log that nothing else is known of. Its verdict says that nobody vouches for them. */
   readonly takesKeysOfProofs?: boolean | undefined;
-  /** Fetches a status proof, for `currentAsOf`, even if the trust file does not ask for one. */
-  readonly wantsStatus?: boolean | undefined;
 }
 
 /**
@@ -170,7 +168,6 @@ async function judgeProof(
   const { contact, why, ended, lost, ...news } = await askRecordStatus(
     proof && { proof, report: alone, trust },
     notary,
-    context.wantsStatus,
   );
   const about = { ...given, ...news.later, source: await askSource(proof, alone, trust, notary) };
   let report =

@@ -39,14 +39,10 @@ export interface RecordStatus {
   readonly ended?: Withdrawal | undefined;
 }
 
-/**
- * Asks the notary of the proof's log. Never throws for its answers.
- * @param wantsStatus fetches a status proof even if the trust does not ask for one
- */
+/** Asks the notary of the proof's log. Never throws for its answers. */
 export async function askRecordStatus(
   verified: Verified | undefined,
   { reached, isTrusted }: CheckedNotary,
-  wantsStatus = false,
 ): Promise<RecordStatus> {
   if (reached === undefined) return { contact: "not_asked" };
   if ("error" in reached) return { contact: "unreachable", why: reached.error.message };
@@ -73,7 +69,7 @@ export async function askRecordStatus(
       if (gap !== undefined) return { contact, why: gap.message, proof, later: { later }, ended };
       const askedForLater = `the notary at ${reached.url}, at tree size ${status.treeSize}`;
       const { maxStatusAge } = verified.trust;
-      const isWanted = proof !== undefined && (wantsStatus || maxStatusAge !== undefined);
+      const isWanted = proof !== undefined && maxStatusAge !== undefined;
       const { why, ...proved } = isWanted ? await askStatus(reached, proof, maxStatusAge) : {};
       return { contact: "reached", why, proof, later: { later, askedForLater, ...proved }, ended };
     }
@@ -96,7 +92,7 @@ export async function askRecordStatus(
 async function askStatus(
   { notary }: ReachedNotary,
   current: Uint8Array,
-  maxStatusAge = 0,
+  maxStatusAge: number,
 ): Promise<{ readonly status?: Uint8Array; readonly why?: string }> {
   try {
     // Half the age leaves room for the way here, and for clocks that differ.

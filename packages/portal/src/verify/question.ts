@@ -27,6 +27,13 @@ export interface Question {
   readonly trust: TrustInput;
 }
 
+/** Whether the step in that entry is the record's last. */
+export interface RecordQuestion extends Pick<Question, "notary" | "trust"> {
+  readonly register: string;
+  readonly record: string;
+  readonly lastEntry: number;
+}
+
 /** The basis of the trust in the log. */
 export type TrustBasis = "trust_file" | "noted" | "nothing";
 

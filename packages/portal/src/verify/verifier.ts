@@ -1,7 +1,7 @@
 /** The page's interface to the verifier: starts its worker and exchanges messages with it. */
 import { AttestryError } from "@attestry/core";
 import { scriptUrl } from "../trusted-url.ts";
-import type { Answer, Question } from "./question.ts";
+import type { Answer, Question, RecordQuestion } from "./question.ts";
 import type { ReadTrustFile, VerifyMessage, VerifyRequest } from "./worker.ts";
 import workerUrl from "./worker.ts?worker&url";
 
@@ -42,11 +42,18 @@ export async function readTrustFile(trustFile: Uint8Array): Promise<ReadTrustFil
   throw failure(message);
 }
 
+/** As `proveCurrent`, in the worker. */
+export async function askCurrent(record: RecordQuestion): Promise<number | undefined> {
+  const message = await send({ record });
+  if ("currentAsOf" in message) return message.currentAsOf;
+  throw failure(message);
+}
+
 function failure(message: VerifyMessage): AttestryError {
   return "failed" in message ? new AttestryError(message.failed, message.detail) : new AttestryError("FATAL_INTERNAL");
 }
 
-type Body = { readonly question: Question } | { readonly trustFile: Uint8Array };
+type Body = { readonly record: RecordQuestion } | { readonly question: Question } | { readonly trustFile: Uint8Array };
 
 function send(body: Body, { onBytes, signal }: AskOptions = {}): Promise<VerifyMessage> {
   requests += 1;

@@ -20,6 +20,7 @@ import {
   type SignedHead,
   type Source,
 } from "./log.ts";
+import { extendMap, type MonitorMap } from "./map.ts";
 import { Alarm, entryRange, type MonitorFinding, type MonitorState, type Observed, reasonOf } from "./result.ts";
 import { explainOtherLog } from "./succession.ts";
 import { checkWitnesses, gatherCosigned } from "./witnesses.ts";
@@ -35,6 +36,8 @@ export interface MonitorOptions extends Omit<HttpOptions, "token"> {
   readonly ledgers?: readonly LedgerNode[] | undefined;
   /** Names, or thumbprint URIs of keys, whose entries are listed. */
   readonly issuers?: readonly string[] | undefined;
+  /** With it, the roots of the map of current state are checked, unless monitoring began after the first entry. */
+  readonly map?: MonitorMap | undefined;
   /** The pass ends with the bundle in which it has listed so many entries and findings. Default 10,000. */
   readonly mostListed?: number | undefined;
   /** Ends the pass after the current bundle. */
@@ -68,7 +71,7 @@ export async function monitorLog(options: MonitorOptions): Promise<MonitorPass> 
   let hasMore = false;
   try {
     for await (const reached of examineLog(options, observed)) state = reached;
-    const isBehind = (state?.next ?? 0) < (observed.size ?? 0);
+    const isBehind = Math.min(state?.next ?? 0, mapOf(options, state)?.covered.size ?? Infinity) < (observed.size ?? 0);
     hasMore = isBehind && !options.signal?.aborted;
     if (isBehind && !hasMore)
       observed.findings.push({
@@ -80,7 +83,7 @@ export async function monitorLog(options: MonitorOptions): Promise<MonitorPass> 
     observed.findings.push(findingOf(error));
     observed.notCovered.unshift("Everything that this report does not list as checked: the pass ended early.");
   }
-  if (state !== undefined) observed.notCovered.push(...gapsOf(state, observed.size ?? 0));
+  if (state !== undefined) observed.notCovered.push(...gapsOf(state, observed.size ?? 0, mapOf(options, state)));
   observed.notCovered.push(
     "The files themselves, whether signers are who their names say, and anchors that the notary does not list.",
   );
@@ -130,12 +133,25 @@ async function* examineLog(options: MonitorOptions, observed: Observed): AsyncGe
   yield state;
 
   const readBundle = createEntryReader(log, trust, observed);
-  while (state.next < Math.min(head.size, next + mostRead) && !options.signal?.aborted) {
-    state = await readBundle(state);
-    yield state;
-    options.onProgress?.(state.next, head.size);
-    if (observed.entries.length + observed.findings.length >= mostListed) return;
+  const map = mapOf(options, state);
+  if (map !== undefined && !(await log.tree.startsWith(map.covered))) map.reset();
+  // The map is behind after an upgrade, or when its file was lost.
+  const done = (): number => Math.min(state.next, map?.covered.size ?? state.next);
+  const end = Math.min(head.size, done() + mostRead);
+  while (done() < end && !options.signal?.aborted) {
+    if (done() === state.next) {
+      state = await readBundle(state);
+      yield state;
+    }
+    if (map !== undefined && map.covered.size < state.next) await extendMap(log, map, observed);
+    options.onProgress?.(done(), head.size);
+    if (map?.isFull || observed.entries.length + observed.findings.length >= mostListed) return;
   }
+}
+
+/** The map needs every entry from the first. */
+function mapOf({ map }: MonitorOptions, state: MonitorState | undefined): MonitorMap | undefined {
+  return state?.first === 0 ? map : undefined;
 }
 
 async function readStart(note: string | undefined, { status }: Source): Promise<SignedHead | undefined> {
@@ -158,9 +174,15 @@ function findingOf(error: unknown): MonitorFinding {
   return { level: "unknown", kind: "unreachable", message };
 }
 
-function* gapsOf({ first, next, unchecked, watched }: MonitorState, size: number): Generator<string> {
+function* gapsOf(
+  { first, next, unchecked, watched }: MonitorState,
+  size: number,
+  map: MonitorMap | undefined,
+): Generator<string> {
   if (first > 0) yield `${entryRange(0, first)}: monitoring began after that.`;
   if (next < size) yield `${entryRange(next, size)}: not read yet.`;
+  if (map === undefined) yield "The roots of the map of current state: that needs a map built from the first entry.";
+  else if (map.covered.size < next) yield `${entryRange(map.covered.size, next)}: not in the monitor's map yet.`;
   if (unchecked > 0) yield `Signatures that could not be checked, in this pass or earlier ones: ${unchecked}.`;
   for (const { issuer, since, keys } of watched) {
     if (since > first) yield `${entryRange(first, since)}: not searched for ${issuer}.`;

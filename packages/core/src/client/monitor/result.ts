@@ -40,6 +40,7 @@ export interface MonitorFinding {
     | "tile"
     | "entry"
     | "issuer"
+    | "map"
     | "cosignature"
     | "anchor";
   readonly message: string;
@@ -83,6 +84,8 @@ export interface Observed {
   extends?: number | undefined;
   /** The entries with `from` ≤ index < `to` were read, and so many have a good signature. */
   read?: { readonly from: number; to: number; signatures: number } | undefined;
+  /** The map of current state was built up to that size, and so many stated roots were compared in this pass. */
+  map?: { readonly size: number; readonly roots: number } | undefined;
   /** For each witness, the largest tree that it cosigned. */
   readonly cosigned: { readonly witness: string; readonly size: number }[];
   /** The newest of each ledger and authority. */

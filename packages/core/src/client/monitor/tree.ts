@@ -27,6 +27,8 @@ export interface Tree {
   readonly size: number;
   /** Whether that tree is the beginning of this one. */
   startsWith(head: Head): Promise<boolean>;
+  /** The root hash of the tree of the first `size` entries. */
+  rootAt(size: number): Promise<Uint8Array>;
   /** The entries from `index` to the end of its bundle. */
   entriesFrom(index: number): Promise<Uint8Array[]>;
 }
@@ -64,24 +66,28 @@ export async function openTree(send: Send, { size, rootHash }: Head): Promise<Tr
     return tile;
   }
 
+  async function readBundle(bundle: number): Promise<Uint8Array[]> {
+    const width = tileWidth(0, bundle, size);
+    const [tile, bytes] = await Promise.all([tileAt(0, bundle), send({ path: `/log/${entriesPath(bundle, width)}` })]);
+    const entries = parseEntryBundle(bytes, width);
+    const wrong = entries.findIndex((entry, at) => !equalBytes(leafHash(entry), nodeFromTile(tile, 0, at)));
+    if (wrong < 0) return entries;
+    throw new Alarm(
+      "tile",
+      `The notary serves another entry ${bundle * fullWidth + wrong} than the one that its checkpoint covers.`,
+    );
+  }
+
+  const rootAt = async (part: number): Promise<Uint8Array> => rootOf(part, await readEdge(part, tileAt));
+  let last: { readonly bundle: number; readonly entries: Uint8Array[] } | undefined; // the map reads each bundle again
   return {
     size,
-    startsWith: async (head) =>
-      head.size <= size && equalBytes(rootOf(head.size, await readEdge(head.size, tileAt)), head.rootHash),
+    rootAt,
+    startsWith: async (head) => head.size <= size && equalBytes(await rootAt(head.size), head.rootHash),
     async entriesFrom(index) {
       const bundle = Math.floor(index / fullWidth);
-      const width = tileWidth(0, bundle, size);
-      const [tile, bytes] = await Promise.all([
-        tileAt(0, bundle),
-        send({ path: `/log/${entriesPath(bundle, width)}` }),
-      ]);
-      const entries = parseEntryBundle(bytes, width);
-      const wrong = entries.findIndex((entry, at) => !equalBytes(leafHash(entry), nodeFromTile(tile, 0, at)));
-      if (wrong < 0) return entries.slice(index % fullWidth);
-      throw new Alarm(
-        "tile",
-        `The notary serves another entry ${bundle * fullWidth + wrong} than the one that its checkpoint covers.`,
-      );
+      if (last?.bundle !== bundle) last = { bundle, entries: await readBundle(bundle) };
+      return last.entries.slice(index % fullWidth);
     },
   };
 }

@@ -8,6 +8,8 @@ export const words = {
   heading: (number: string): string => `Extract of record ${number}`,
   version: (version: number): string => `version ${version}`,
   asOf: "Status as of",
+  currentAsOf: "Current as of",
+  proved: "The notary’s log proves that, and this device has checked the proof.",
   holds: {
     heading: "This extract is still current",
     text: "Nothing has been registered since that changes what it says.",

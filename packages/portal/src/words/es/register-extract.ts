@@ -9,6 +9,8 @@ export const words: typeof en = {
   heading: (number) => `Extracto de la inscripción ${number}`,
   version: (version) => `versión ${version}`,
   asOf: "Así consta en el registro el",
+  currentAsOf: "Vigente a fecha de",
+  proved: "La bitácora del servicio lo demuestra, y este dispositivo ha comprobado la prueba.",
   holds: {
     heading: "Este extracto sigue vigente",
     text: "Desde entonces no se ha inscrito nada que cambie lo que dice.",

@@ -13,6 +13,7 @@ import { type AuditSummary, auditLog } from "../../log/audit/audit.ts";
 import { checkFiles } from "../../log/audit/files.ts";
 import type { Finding } from "../../log/audit/finding.ts";
 import { auditKeyChanges } from "../../log/audit/key-changes.ts";
+import { auditMapRoots } from "../../log/audit/map-roots.ts";
 import { createNoteChecker } from "../../log/audit/notes.ts";
 import { auditPredecessors } from "../../log/audit/predecessors.ts";
 import { auditedLog } from "../../log/audit/read-log.ts";
@@ -112,6 +113,7 @@ async function* auditAll(
     isCorrection: (entry, before, head) => isCorrection(verifier.keysAt(head.size), entry, before, head),
     ...(onProgress === undefined ? {} : { onProgress }),
   });
+  if (summary.findings === 0 && summary.head !== undefined) yield* auditMapRoots(store, verifier, summary.head);
   const renewed = yield* auditRenewals(folder.folder, store);
   const issuers = namesOf(await readOwnKeys(folder));
   const { isShared } = storage;

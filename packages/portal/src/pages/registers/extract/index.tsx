@@ -9,6 +9,8 @@ import type { PageProps } from "../../../page.ts";
 import { Failure } from "../../../parts/failure.tsx";
 import { Time } from "../../../parts/time.tsx";
 import { useRemote } from "../../../remote.ts";
+import { trustInput } from "../../../verify/trust-store.ts";
+import { askCurrent } from "../../../verify/verifier.ts";
 import type { words as en } from "../../../words/en/register-extract.ts";
 import { fetchRules, registers } from "../api.ts";
 import { readRoute, recordHref } from "../hrefs.ts";
@@ -71,6 +73,21 @@ interface StandingProps extends Loaded {
   readonly at: number;
 }
 
+/** The time of the log's status proof; until that is checked, and without one, the time of the notary's answer. */
+function Proved({ words, record, children }: { words: Words; record: RegisterRecord; children: VNode }): VNode {
+  const { register, number, steps } = record;
+  const lastEntry = steps.at(-1)?.entryIndex ?? 0;
+  const ask = (): Promise<number | undefined> =>
+    askCurrent({ notary: location.origin, trust: trustInput(), register, record: number, lastEntry });
+  const { value: time } = useRemote(ask, `${register} ${number} ${lastEntry}`);
+  if (time === undefined) return children;
+  return (
+    <p>
+      {words.currentAsOf} <Time at={time} />. {words.proved}
+    </p>
+  );
+}
+
 function Standing({ words, record, rules, version, at }: StandingProps): VNode {
   const asOf = (
     <p>
@@ -94,7 +111,9 @@ function Standing({ words, record, rules, version, at }: StandingProps): VNode {
     return (
       <Notice tone="good" heading={words.holds.heading}>
         <p>{words.holds.text}</p>
-        {asOf}
+        <Proved words={words} record={record}>
+          {asOf}
+        </Proved>
       </Notice>
     );
   return (

@@ -1,0 +1,49 @@
+/** Status proofs: what one adds to a proof file, and how much a notary grows while nobody uses it. */
+import { join } from "node:path";
+import { DatabaseSync } from "node:sqlite";
+import { keyThumbprint, sha256, signStatement, thumbprintUri, withStatusProof } from "@attestry/core";
+import { rootInterval } from "../packages/server/src/log/status/roots.ts";
+import { createNotary } from "../packages/server/src/notary/create-notary.ts";
+import type { Bench } from "./figure.ts";
+import { localSigner, startNotary } from "./notary.ts";
+
+export const benchStatus: Bench = async ({ folder, quick }) => {
+  const data = join(folder, "status");
+  await (await startNotary(data, ["--no-ledger"])).stop(); // creates the keys, and enrolls the issuer
+  const notary = await createNotary({ data });
+  try {
+    const signer = localSigner(data);
+    const common = { issuer: thumbprintUri(keyThumbprint(signer.publicKey)), issuedAt: Math.floor(Date.now() / 1000) };
+    const revocation = (serial: number): Promise<Uint8Array> => {
+      const target = sha256(Buffer.from(String(serial)));
+      const relation = { kind: "revokes", target, reason: "error" } as const;
+      return signStatement({ ...common, subject: "deed", digest: target, relation }, signer);
+    };
+    const count = quick ? 2000 : 100_000;
+    for (let from = 0; from < count; from += 2000)
+      await notary.register(await Promise.all(Array.from({ length: 2000 }, (_, at) => revocation(from + at))));
+    const before = logBytes(data);
+    for (let seconds = 0; seconds < 86_400; seconds += rootInterval) await notary.registerRoot();
+    const grown = logBytes(data) - before;
+    const proof = await notary.proofFile(0);
+    const added = withStatusProof(proof, await notary.statusProof(0, 10)).length - proof.length;
+    const name = `a status proof, with ${count.toLocaleString("en")} revocations in the log`;
+    return [
+      { name, value: added / 1000, unit: "kB", target: { of: "value", atMost: 10 } },
+      {
+        name: "growth of the log on the first idle day, by the notary's schedule",
+        value: grown / 1000,
+        unit: "kB",
+        target: { of: "value", atMost: 1000 },
+      },
+    ];
+  } finally {
+    await notary.close();
+  }
+};
+
+/** The bytes in use in the log's database. */
+function logBytes(data: string): number {
+  using db = new DatabaseSync(join(data, "log.db"), { readOnly: true });
+  return Number(db.prepare("SELECT sum(pgsize - unused) AS bytes FROM dbstat").get()?.["bytes"]);
+}

@@ -1,0 +1,46 @@
+/** Builds the log's map of current state again, and compares it with each root that the log states. */
+import { encodeHex } from "../../bytes.ts";
+import { parseThumbprintUri } from "../../cose/key.ts";
+import { generationsOf } from "../../log-keys/history.ts";
+import { addAndCompare } from "../../map/rebuild.ts";
+import { createStateMap, type StateMap } from "../../map/state-map.ts";
+import { emptyRoot } from "../../merkle/hash.ts";
+import type { ServedLog } from "./log.ts";
+import type { Observed } from "./result.ts";
+
+/** The monitor's own map. Save it only after the pass's report, or an alarm may be lost. */
+export interface MonitorMap {
+  readonly map: StateMap;
+  /** The tree of the entries that are in the map. The monitor advances it. */
+  covered: { readonly size: number; readonly rootHash: Uint8Array };
+  /** Whether it should be saved before more is added; the pass then ends. */
+  readonly isFull: boolean;
+  /** Empties it. */
+  reset(): void;
+}
+
+/** A map in memory, for one pass or for those of one process. */
+export function createMonitorMap(): MonitorMap {
+  const empty = (): Pick<MonitorMap, "map" | "covered"> => ({
+    map: createStateMap(),
+    covered: { size: 0, rootHash: emptyRoot },
+  });
+  const kept: MonitorMap = { ...empty(), isFull: false, reset: () => void Object.assign(kept, empty()) };
+  return kept;
+}
+
+/** Adds the entries up to the end of the next bundle. */
+export async function extendMap({ tree, status }: ServedLog, kept: MonitorMap, observed: Observed): Promise<void> {
+  const from = kept.covered.size;
+  const entries = await tree.entriesFrom(from);
+  const size = from + entries.length;
+  const rootHash = await tree.rootAt(size);
+  const logKeys = generationsOf(status).flatMap(({ receiptKey }) => parseThumbprintUri(receiptKey) ?? []);
+  const compared = addAndCompare(kept.map, from, entries, logKeys);
+  kept.covered = { size, rootHash };
+  observed.map = { size, roots: (observed.map?.roots ?? 0) + compared.length };
+  for (const { index, stated, derived } of compared.filter(({ isSame }) => !isSame)) {
+    const message = `Entry ${index} states the root ${encodeHex(stated.root)} for the map of current state, and the entries before it give ${encodeHex(derived)}. Status proofs under that root may hide a revocation.`;
+    observed.findings.push({ level: "alarm", kind: "map", message, index });
+  }
+}

@@ -1,0 +1,15 @@
+/** Has the notary prove that a record's last step is the one that a page shows. */
+import { parseTrustFile, verifyRecordStatus } from "@attestry/core";
+import { checkNotary, reachNotary } from "@attestry/core/client/judge";
+import type { RecordQuestion } from "./question.ts";
+
+/** As of when that is proved, in whole seconds of Unix time; undefined when it is not. @throws as `NotaryClient` */
+export async function proveCurrent({ notary, trust: input, ...record }: RecordQuestion): Promise<number | undefined> {
+  const reached = await reachNotary({ url: notary });
+  if ("error" in reached) throw reached.error;
+  const file = input.file === undefined ? undefined : parseTrustFile(input.file);
+  const { trust } = checkNotary(reached, { list: () => input.pins, add() {} }, file);
+  const proof = await reached.notary.recordStatusProof(record);
+  const { verdict, currentAsOf } = await verifyRecordStatus({ ...record, proof, trust });
+  return verdict === "verified" ? currentAsOf : undefined;
+}

@@ -1,0 +1,38 @@
+/** Builds the map of current state again in a temporary file, and compares it with each root that the log has stated. */
+import { encodeHex, keyThumbprint } from "@attestry/core";
+import { addAndCompare, createStateMap, mapRootKind } from "@attestry/core/map";
+import type { HeadVerifier } from "../heads.ts";
+import { subjectKey } from "../look-up-keys.ts";
+import { openMapFile } from "../map/map-file.ts";
+import type { Head, LogStore } from "../store/log-store.ts";
+import type { Finding } from "./finding.ts";
+
+const entriesAtOnce = 2048;
+
+/** Entries and look-up rows must have passed their own audit up to that head. */
+export async function* auditMapRoots(
+  store: Pick<LogStore, "lookUp" | "readEntries">,
+  { receiptKeyThumbprint, keyChanges }: Pick<HeadVerifier, "receiptKeyThumbprint" | "keyChanges">,
+  head: Head,
+): AsyncGenerator<Finding> {
+  const range = { from: 0, to: head.size, limit: 1, order: "descending" } as const;
+  const [newest] = await store.lookUp(subjectKey(mapRootKind.subject), range);
+  if (newest === undefined) return;
+  const logKeys = [receiptKeyThumbprint, ...keyChanges.map(({ from }) => keyThumbprint(from.es256))];
+  const file = await openMapFile("", undefined);
+  try {
+    const map = createStateMap(file);
+    for (let from = 0; from <= newest; from += entriesAtOnce) {
+      const entries = await store.readEntries(from, Math.min(newest + 1, from + entriesAtOnce));
+      for (const { index, stated, derived, isSame } of addAndCompare(map, from, entries, logKeys)) {
+        if (isSame) continue;
+        const message = `Entry ${index} states a root of the map of current state that does not follow from the entries before it. The log's key signed that: the program is faulty, or the key is stolen.`;
+        const [expected, found] = [encodeHex(derived), encodeHex(stated.root)];
+        yield { record: "entry", problem: "changed", at: { index }, expected, found, message };
+      }
+      if (file.isFull) await file.save(head); // only to free the memory
+    }
+  } finally {
+    file.close();
+  }
+}

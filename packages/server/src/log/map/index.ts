@@ -1,0 +1,2 @@
+/** `@attestry/server/map-file`: a map's buckets on the disk, for the monitor. */
+export { DamagedMapError, type MapFile, openMapFile, startMapFile } from "./map-file.ts";
