@@ -1,4 +1,7 @@
-/** A notary that is killed while it sends a sale to the ledger: `node doomed-register.ts DATA before|after`. */
+/**
+ * A notary that is killed while it sends a sale to the ledger, or together with its chain once the sale is answered:
+ * `node doomed-register.ts DATA before|after|answered`.
+ */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { localLedger } from "../src/anchoring/evm/local.ts";
@@ -15,7 +18,7 @@ const registers = place.registers?.then((host) => ({
       sent += 1;
       if (sent === 2 && moment === "before") process.kill(process.pid, "SIGKILL");
       await ledger.send(...steps);
-      if (sent === 2) process.kill(process.pid, "SIGKILL");
+      if (sent === 2 && moment === "after") process.kill(process.pid, "SIGKILL");
     };
     return { ...ledger, send };
   },
@@ -28,3 +31,6 @@ const server = await startServer({
 });
 await awaitLedger(server.url);
 await sellTitle({ url: server.url, token: readFileSync(join(data, "admin.token"), "utf8").trim() });
+// The chain's node is in the process group of its watchdog.
+process.kill(-Number(readFileSync(join(data, "ledger", "chain.json.keeper"), "utf8")), "SIGKILL");
+process.kill(process.pid, "SIGKILL");

@@ -1,9 +1,16 @@
 /** A title out of an older register is sold, over HTTP: for tests of registers that are on a ledger. */
+import { createECDH, createPrivateKey, type JsonWebKey } from "node:crypto";
 import { setTimeout } from "node:timers/promises";
-import { decodeBase64Url, encodeHex, type Signer, sha256 } from "@attestry/core";
-import { type ApplicationState, createRegisterClient } from "@attestry/core/client";
-import { type Change, encodeStep, partyOf, signApproval } from "@attestry/core/register";
-import { createIssuer } from "./notary.ts";
+import { encodeBase64Url, encodeUtf8, sha256 } from "@attestry/core";
+import {
+  type ApplicationState,
+  createRegisterClient,
+  type RegisterClient,
+  type RegisterRecord,
+} from "@attestry/core/client";
+import { type Change, encodeStep, type Party, partyOf, signApproval } from "@attestry/core/register";
+import { signerOf } from "./notary.ts";
+import { hashOf, type Person } from "./register.ts";
 
 export interface Sale {
   readonly url: string;
@@ -16,40 +23,64 @@ export async function awaitLedger(url: string): Promise<void> {
   while (!(await client.rules("land")).text.includes('"ledger"')) await setTimeout(50);
 }
 
+/** The record, once the notary reaches the register's ledger. */
+export async function awaitConnected(client: RegisterClient, number: string): Promise<RegisterRecord> {
+  for (;;) {
+    const record = await client.record("land", number);
+    if (record.ledger !== undefined && record.ledger.state !== "unreachable") return record;
+    await setTimeout(50);
+  }
+}
+
+/** Somebody whose key is the same in every process. */
+function named(name: string): Person {
+  const ecdh = createECDH("prime256v1");
+  ecdh.setPrivateKey(sha256(encodeUtf8(name)));
+  const point = ecdh.getPublicKey();
+  const [d, x, y] = [sha256(encodeUtf8(name)), point.subarray(1, 33), point.subarray(33)].map(encodeBase64Url);
+  const signer = signerOf(createPrivateKey({ format: "jwk", key: { kty: "EC", crv: "P-256", d, x, y } as JsonWebKey }));
+  return { party: partyOf(signer.publicKey), sign: (hash) => signApproval(hash, signer) };
+}
+
+export const partiesOfSale: Readonly<Record<"ana" | "ben" | "officer" | "senior", Person>> = {
+  ana: named("ana"),
+  ben: named("ben"),
+  officer: named("officer"),
+  senior: named("senior"),
+};
+
+/** Moves title 4711 to somebody, who applies and signs first. Gives what became of the application. */
+export async function moveTitle(
+  client: RegisterClient,
+  name: string,
+  from: Party,
+  to: Person,
+  ...others: readonly Person[]
+): Promise<ApplicationState> {
+  const change: Change[] = [{ verb: "move", from: { party: from }, to: { party: to.party }, share: [1, 1] }];
+  const { version } = await client.record("land", "4711");
+  const { hash: rules } = await client.rules("land");
+  const about = { register: "land", rules, record: "4711", version, name, change, instruments: ["1".repeat(64)] };
+  let state = await client.apply("land", encodeStep({ ...about, applicant: to.party, at: { number: 0, time: 0 } }), []);
+  const hash = hashOf(state);
+  for (const { sign } of [to, ...others]) state = await client.approve("land", state.application, await sign(hash));
+  while (state.state === "waiting") {
+    await setTimeout(50); // the ledger may take longer than an answer waits for it
+    state = await client.application("land", state.application);
+  }
+  return state;
+}
+
 /** Title 4711 of A. Moreau: she is identified by her key, and sells it to Ben. Gives what became of the sale. */
 export async function sellTitle({ url, token }: Sale): Promise<ApplicationState> {
   const client = createRegisterClient({ url, token });
-  const [ana, ben, officer, senior] = [0, 1, 2, 3].map(() => createIssuer().signer) as [Signer, Signer, Signer, Signer];
+  const { ana, ben, officer, senior } = partiesOfSale;
   await client.importRecords("land", {
     records: [{ number: "4711", holders: [{ name: "A. Moreau", share: [1, 1] }] }],
   });
-  await client.appoint("land", "officer", [partyOf(officer.publicKey)]);
-  await client.appoint("land", "senior", [partyOf(senior.publicKey)]);
-  const apply = async (
-    name: string,
-    from: string,
-    to: Signer,
-    signers: readonly Signer[],
-  ): Promise<ApplicationState> => {
-    const change: Change[] = [
-      { verb: "move", from: { party: from }, to: { party: partyOf(to.publicKey) }, share: [1, 1] },
-    ];
-    const { version } = await client.record("land", "4711");
-    const { hash: rules } = await client.rules("land");
-    const about = { register: "land", rules, record: "4711", version, name, change, instruments: ["1".repeat(64)] };
-    const step = encodeStep({ ...about, applicant: partyOf(to.publicKey), at: { number: 0, time: 0 } });
-    let state = await client.apply("land", step, []);
-    for (const signer of signers) {
-      const approval = await signApproval(encodeHex(sha256(decodeBase64Url(state.step))), signer);
-      state = await client.approve("land", state.application, approval);
-    }
-    while (state.state === "waiting") {
-      await setTimeout(50); // the ledger may take longer than an answer waits for it
-      state = await client.application("land", state.application);
-    }
-    return state;
-  };
+  await client.appoint("land", "officer", [officer.party]);
+  await client.appoint("land", "senior", [senior.party]);
   const [holder] = (await client.record("land", "4711")).holders;
-  await apply("identify", holder?.party ?? "", ana, [ana, officer, senior]);
-  return apply("transfer", partyOf(ana.publicKey), ben, [ana, ben, officer]);
+  await moveTitle(client, "identify", holder?.party ?? "", ana, officer, senior);
+  return moveTitle(client, "transfer", ana.party, ben, ana, officer);
 }

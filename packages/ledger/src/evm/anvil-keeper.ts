@@ -12,12 +12,23 @@ import { createInterface } from "node:readline";
 import { setTimeout as sleep } from "node:timers/promises";
 import { promisify } from "node:util";
 import { gunzip } from "node:zlib";
+import { createLock } from "@attestry/core/lock";
 import { writeAtomically } from "@attestry/files";
 
-/** The message on the channel. */
+/** The first message on the channel. */
 export interface Listening {
   readonly pid: number;
   readonly port: number;
+}
+
+/** The parent asks for the chain to be saved now. */
+export interface SaveRequest {
+  readonly id: number;
+}
+
+export interface SaveAnswer extends SaveRequest {
+  /** Why it is not saved. */
+  readonly failure?: string | undefined;
 }
 
 const [file = "", program = "", ...programArguments] = process.argv.slice(2);
@@ -47,43 +58,43 @@ async function ask(port: number, method: string, ...parameters: unknown[]): Prom
   return ((await response.json()) as { result?: unknown }).result;
 }
 
+const saving = createLock();
+let saved: { readonly hash?: string | undefined; readonly size: number } = { size: 0 };
+
 // anvil's own periodic saving rewrites the file in place, even without changes: a crash can truncate it, and it becomes
 // slower as the chain grows. This replaces the file atomically, and less often the larger it is.
 async function writeChain(port: number): Promise<number> {
   const dump = await ask(port, "anvil_dumpState");
-  if (typeof dump !== "string") return 0;
+  if (typeof dump !== "string") throw new Error("The node did not give its state.");
   const chain = await promisify(gunzip)(Buffer.from(dump.slice(2), "hex"));
-  await writeAtomically(file, chain, { mode: 0o600, sync: "content", soleWriter: true });
+  await writeAtomically(file, chain, { mode: 0o600, sync: "content-and-name", soleWriter: true });
   return chain.length;
 }
 
-const bytesPerSecond = 1_000_000;
-let writing: Promise<number> = Promise.resolve(0);
-let stopping = false;
+/** Resolves once every block so far is on disk. Callers that wait together share one write. */
+function save(port: number): Promise<void> {
+  return saving.run(async () => {
+    const { hash } = (await ask(port, "eth_getBlockByNumber", "latest", false)) as { hash: string };
+    if (hash !== saved.hash) saved = { hash, size: await writeChain(port) };
+  });
+}
 
-async function keepWriting(port: number): Promise<void> {
-  let written: unknown;
-  let size = 0;
-  for (;;) {
-    try {
-      const newest = (await ask(port, "eth_getBlockByNumber", "latest", false)) as { hash?: string } | undefined;
-      if (stopping) return; // concurrent writes would damage the file
-      if (newest?.hash !== written) {
-        writing = writeChain(port);
-        size = await writing;
-        written = newest?.hash;
-      }
-    } catch {
-      // the disk may be full: it is tried again at the next interval
-    }
-    await sleep(500 + (size / bytesPerSecond) * 1000);
+const bytesPerSecond = 1_000_000;
+
+async function keepSaving(port: number): Promise<void> {
+  while (process.connected) {
+    await save(port).catch(() => {}); // the disk may be full: it is tried again at the next interval
+    await sleep(500 + (saved.size / bytesPerSecond) * 1000);
   }
 }
 
+async function answer(port: number, { id }: SaveRequest): Promise<void> {
+  const failure = await save(port).then(() => undefined, String);
+  if (process.connected) process.send?.({ id, failure } satisfies SaveAnswer, () => {});
+}
+
 async function stop(port: number): Promise<void> {
-  stopping = true;
-  await writing.catch(() => {});
-  if (file !== "") await writeChain(port).catch(() => {});
+  if (file !== "") await saving.run(() => writeChain(port)).catch(() => {});
   child.kill("SIGTERM");
 }
 
@@ -101,5 +112,6 @@ void gone.then(async () => {
 
 const port = await listening;
 child.stdout.resume();
+process.on("message", (request) => void answer(port, request as SaveRequest));
 if (process.connected) process.send?.({ pid: child.pid, port });
-if (file !== "") void keepWriting(port);
+if (file !== "") void keepSaving(port);

@@ -58,6 +58,18 @@ test("the local chain survives a stop, and a crash at the same port", async (t) 
   assert.equal(await height(second), "0x7");
 });
 
+test("the local chain is on disk when save resolves, and save fails once the node has ended", async () => {
+  const kept = join(folder, "saved");
+  const node = await startAnvil({ folder: kept });
+  for (const block of [1, 2, 3]) {
+    await ask(node, "anvil_mine", "0x1");
+    await Promise.all([node.save(), node.save()]);
+    assert.equal(Number(JSON.parse(readFileSync(join(kept, "chain.json"), "utf8")).best_block_number), block);
+  }
+  await node.close();
+  await assert.rejects(node.save(), { code: "UNAVAILABLE_LEDGER" });
+});
+
 test("the local chain ends with its parent process, and the next start continues it", async () => {
   const kept = join(folder, "orphan");
   const parent = spawn(process.execPath, [join(import.meta.dirname, "../../test-kit/anvil-parent.ts"), kept], {

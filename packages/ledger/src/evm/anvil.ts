@@ -13,12 +13,12 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { fileURLToPath } from "node:url";
 import { AttestryError, decodeHex } from "@attestry/core";
 import { backOff, pause } from "@attestry/core/retry";
-import type { Listening } from "./anvil-keeper.ts";
+import type { Listening, SaveAnswer, SaveRequest } from "./anvil-keeper.ts";
 
 export interface AnvilOptions {
   /**
-   * Folder of `chain.json`; created if it does not exist. A crash of node or machine can lose the newest blocks, a
-   * regular stop loses nothing. Without a folder the chain is not saved.
+   * Folder of `chain.json`; created if it does not exist. A crash of node or machine can lose the blocks since
+   * the last `save`; a regular stop loses nothing. Without a folder the chain is not saved.
    */
   readonly folder?: string;
   /** On the loopback address. Default: a free one. */
@@ -32,6 +32,8 @@ export interface Anvil {
   readonly chainId: number;
   /** Process id of the running node; undefined while it restarts. */
   readonly pid: number | undefined;
+  /** Resolves once every block so far is on disk. @throws UNAVAILABLE_LEDGER */
+  save(): Promise<void>;
   /** Ends the node once its state is on disk. */
   close(): Promise<void>;
 }
@@ -85,6 +87,7 @@ export async function startAnvil(options: AnvilOptions = {}): Promise<Anvil> {
     get pid() {
       return hasEnded(node.keeper) ? undefined : node.pid;
     },
+    save: async () => (options.folder === undefined ? undefined : node.save()),
     close: async () => {
       closing = true;
       await stop(node);
@@ -92,7 +95,7 @@ export async function startAnvil(options: AnvilOptions = {}): Promise<Anvil> {
   };
 }
 
-interface RunningNode extends Listening {
+interface RunningNode extends Listening, Pick<Anvil, "save"> {
   readonly keeper: ChildProcess;
 }
 
@@ -122,7 +125,29 @@ async function runNode({ folder, port = 0, moreArguments = [] }: AnvilOptions): 
   ended.catch(() => {});
   keeper.unref();
   keeper.channel?.unref();
-  return { keeper, pid, port: found };
+  return { keeper, pid, port: found, save: createSaver(keeper) };
+}
+
+function createSaver(keeper: ChildProcess): Anvil["save"] {
+  const waiting = new Map<number, PromiseWithResolvers<void>>();
+  let nextId = 0;
+  function settle({ id, failure }: SaveAnswer): void {
+    const message = `The local ledger (anvil) cannot be saved. ${failure}`;
+    if (failure === undefined) waiting.get(id)?.resolve();
+    else waiting.get(id)?.reject(new AttestryError("UNAVAILABLE_LEDGER", message));
+    waiting.delete(id);
+    if (waiting.size === 0) keeper.channel?.unref();
+  }
+  const fail = (id: number): void => settle({ id, failure: "Its process has ended." });
+  keeper.on("message", (answer) => settle(answer as SaveAnswer));
+  keeper.once("disconnect", () => [...waiting.keys()].forEach(fail));
+  return () => {
+    const [id, saved] = [nextId++, Promise.withResolvers<void>()];
+    waiting.set(id, saved);
+    keeper.channel?.ref();
+    keeper.send({ id } satisfies SaveRequest, (error) => error && fail(id));
+    return saved.promise;
+  };
 }
 
 function hasEnded({ exitCode, signalCode }: ChildProcess): boolean {

@@ -9,12 +9,13 @@ import { writePrivateFile } from "../../system/private-file.ts";
 import type { AnchoredLog, LedgerConfig, OpenLedger, RegisterHost } from "../ledger-config.ts";
 import { defaultSchedule } from "../settings.ts";
 import { type Evm, loadEvm, registerHost } from "./contract.ts";
+import { savingHost } from "./saving-host.ts";
 
 export interface LocalLedgerSettings {
   /** Folder of the chain. */
   readonly folder: string;
   /**
-   * Default: 30,000. The first anchor is made at once; each later one takes some 3.5 kB of disk and memory permanently.
+   * Default: 30,000. The first anchor is made at once; each later one takes some 8 kB of disk and memory permanently.
    */
   readonly everyMs?: number;
 }
@@ -45,7 +46,8 @@ async function openLocal(folder: string, log: AnchoredLog, host: (host: Register
       await fundOnAnvil(anvil, fresh.address);
       return fresh;
     };
-    host(registerHost(evm, { url, chainId: anvilChainId, account, finality: 0 }, contract, deployer));
+    const registers = registerHost(evm, { url, chainId: anvilChainId, account, finality: 0 }, contract, deployer);
+    host(savingHost(registers, anvil.save));
     const ledger = evm.createEvmLedger({ name: "local", ...at, account, finality: 0 });
     return { ledger, about: { ...at, account: account.address }, close: () => anvil.close() };
   } catch (error) {

@@ -12,7 +12,7 @@ import type { RegisterLedger } from "@attestry/ledger";
 import { testSigner } from "../../../../core/test-kit/log.ts";
 import { startTestServer, type TestServer, temporaryFolder, trustIn } from "../../../test-kit/notary.ts";
 import { person, startRegister } from "../../../test-kit/register.ts";
-import { awaitLedger, sellTitle } from "../../../test-kit/register-sale.ts";
+import { awaitConnected, awaitLedger, moveTitle, partiesOfSale, sellTitle } from "../../../test-kit/register-sale.ts";
 import { localLedger } from "../../anchoring/evm/local.ts";
 import type { LedgerConfig } from "../../anchoring/ledger-config.ts";
 import { appliedContentType } from "./admissions.ts";
@@ -126,13 +126,30 @@ test("a sale that came too early by the ledger's clock is sent again", { timeout
   assert.equal((await sellTitle(server)).state, "registered");
 });
 
+async function sellAndDie(data: string, moment: string): Promise<void> {
+  const doomed = fileURLToPath(new URL("../../../test-kit/doomed-register.ts", import.meta.url));
+  const child = spawn(process.execPath, [doomed, data, moment], { stdio: ["ignore", "ignore", "inherit"] });
+  const [, signal] = await once(child, "exit");
+  assert.equal(signal, "SIGKILL");
+}
+
+test("an answered sale survives the local chain being killed with the notary", async (t) => {
+  const data = temporaryFolder(t);
+  await sellAndDie(data, "answered");
+  const server = await start(t, data);
+  const client = createRegisterClient({ url: server.url, token: server.token });
+  const { version, ledger } = await awaitConnected(client, "4711");
+  assert.deepEqual([version, ledger?.state], [3, "in force"]);
+  const { pdf, proof } = await client.extract("land", "4711");
+  assert.equal((await verify({ proof, digest: sha256(pdf), trust: trustIn(server.notary) })).verdict, "verified");
+  const { ben, officer } = partiesOfSale;
+  assert.equal((await moveTitle(client, "transfer", ben.party, person(), ben, officer)).state, "registered");
+});
+
 for (const moment of ["before", "after"])
   test(`a notary that is killed ${moment} the ledger takes a sale enters it once, after its restart`, async (t) => {
     const data = temporaryFolder(t);
-    const doomed = fileURLToPath(new URL("../../../test-kit/doomed-register.ts", import.meta.url));
-    const child = spawn(process.execPath, [doomed, data, moment], { stdio: ["ignore", "ignore", "inherit"] });
-    const [, signal] = await once(child, "exit");
-    assert.equal(signal, "SIGKILL");
+    await sellAndDie(data, moment);
     const server = await start(t, data);
     const client = createRegisterClient({ url: server.url, token: server.token });
     const until = Date.now() + 60_000;

@@ -1,0 +1,46 @@
+/**
+ * Registers on the local chain. Its one node holds new blocks in memory, so nothing of a register counts as being on the
+ * chain before the chain is on disk.
+ */
+import type { RegisterHost } from "../ledger-config.ts";
+
+/** @param save as `Anvil.save` */
+export function savingHost(host: RegisterHost, save: () => Promise<void>): RegisterHost {
+  let running = 0;
+  let hasFailed = false; // a call that failed may have left a block behind
+
+  async function saved<T>(call: () => Promise<T>): Promise<T> {
+    running += 1;
+    try {
+      const result = await call();
+      const saving = save();
+      hasFailed = false;
+      await saving;
+      return result;
+    } catch (error) {
+      hasFailed = true;
+      throw error;
+    } finally {
+      running -= 1;
+    }
+  }
+
+  return {
+    async openRegister(...where) {
+      const ledger = await saved(() => host.openRegister(...where));
+      return {
+        ...ledger,
+        follow: (rules) => saved(() => ledger.follow(rules)),
+        send: (...steps) => saved(() => ledger.send(...steps)),
+        adopt: (...records) => saved(() => ledger.adopt(...records)),
+        announce: (...step) => saved(() => ledger.announce(...step)),
+        prove: (...version) => saved(() => ledger.prove(...version)),
+        async read(...version) {
+          const found = await ledger.read(...version);
+          // Otherwise all that a register has sent is on disk, and readers need not wait for the newest anchor.
+          return found !== undefined && (running > 0 || hasFailed) ? saved(async () => found) : found;
+        },
+      };
+    },
+  };
+}
