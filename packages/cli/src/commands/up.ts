@@ -45,6 +45,7 @@ interface Options extends ServingOptions, AnchoringOptions {
   readonly auditEvery: string;
   readonly clockIsRight?: boolean;
   readonly serveOnly?: boolean;
+  readonly endPendingApplications?: boolean;
 }
 
 /** The folder that `npm run portal` writes to; without a build the notary has no portal. */
@@ -73,6 +74,7 @@ export function configure(command: Command): void {
     )
     .option("--serve-only", "serve an older copy of the log, and register nothing (docs/restore.md)")
     .option("--public-url <url>", "the notary's public address, behind a proxy")
+    .option("--end-pending-applications", "move registers to this address or ledger although that ends what is pending")
     .option(
       "--trust-proxy <addresses>",
       "trust the X-Forwarded-For header of these proxies: IP addresses or CIDR ranges, separated by commas",
@@ -141,6 +143,7 @@ async function up(context: Context, options: Options): Promise<ExitCode> {
     ...auditSchedule(options.auditEvery),
     ...(options.clockIsRight === true && { clockIsRight: true }),
     serveOnly: options.serveOnly,
+    endPendingApplications: options.endPendingApplications,
     securityLog: options.securityLog,
   };
   const interrupted = context.untilInterrupted();
@@ -192,7 +195,7 @@ function quorumOf(text: string, witnesses: number): number {
 }
 
 function welcome(
-  { url, notary, noRegisters, makePortalLink }: RunningServer,
+  { url, notary, noRegisters, warnings, makePortalLink }: RunningServer,
   targets: readonly LedgerConfig[],
   {
     data,
@@ -247,7 +250,7 @@ Notarize something, in another terminal:
   data      ${plain(data)}
   records   ${plain(recordsLine(data, database))}
 ${noRegisters === undefined ? "" : `  registers none: ${plain(noRegisters)}\n`}${targets.map((target) => `  ${plain(describeLedger(target))}\n`).join("")}
-${opening}
+${warnings.map((warning) => `${output.style(["yellow"], plain(warning))}\n\n`).join("")}${opening}
 ${nextStep}
 Ctrl-C stops it; starting it again continues.`);
 }

@@ -61,6 +61,8 @@ export interface ServerOptions
   readonly alertNetworks?: readonly string[];
   /** Registers whose steps have to be taken by the first of the ledgers, too: "land". */
   readonly ledgerRegisters?: readonly string[] | undefined;
+  /** Allows another address or a first ledger to end the pending applications of registers. */
+  readonly endPendingApplications?: boolean | undefined;
   /** Milliseconds that running requests have to finish when the server stops. Default 10,000. */
   readonly stopTimeout?: number;
 }
@@ -71,6 +73,8 @@ export interface RunningServer {
   readonly notary: Notary;
   /** Why it keeps no registers; undefined when it does. */
   readonly noRegisters: string | undefined;
+  /** What the operator must know about this start. */
+  readonly warnings: readonly string[];
   /** Creates a link that opens the portal as the local administrator; valid once, for ten minutes. */
   makePortalLink(): string;
   /** Uses another certificate for new connections. @throws USAGE, MALFORMED_CERTIFICATE; nothing changes then */
@@ -89,7 +93,7 @@ export const defaultRateLimits: NonNullable<AppOptions["rateLimits"]> = {
  * Starts a notary. On a loopback address it enrolls the local user's key (DIR/keys/issuer.pem, created if missing), and
  * limits no client's rate, unless configured to, or a proxy in front names the clients.
  * @throws as `createNotary`; USAGE_PASSPHRASE for unencrypted keys on an address that others can reach; USAGE when the
- *   address cannot be listened on
+ *   address cannot be listened on; USAGE_PENDING when the settings would end pending applications
  */
 export async function startServer(options: ServerOptions): Promise<RunningServer> {
   const { host = "127.0.0.1", port = 8080, logger = pino({ level: "silent" }), stopTimeout = 10_000 } = options;
@@ -129,6 +133,8 @@ export async function startServer(options: ServerOptions): Promise<RunningServer
     issuer: access.ownIssuer,
     earlierIssuers: vault.earlierIssuers,
     publicUrl,
+    ledgerRegisters: options.ledgerRegisters,
+    endPendingApplications: options.endPendingApplications === true || options.serveOnly === true, // that ends nothing
     alertNetworks: options.alertNetworks,
     passphrase,
     now,
@@ -175,7 +181,8 @@ export async function startServer(options: ServerOptions): Promise<RunningServer
     ...(rateLimits && { rateLimits }),
   });
   const url = await listen(app, host, port);
-  if (options.serveOnly !== true) await registers?.reachedAt(url);
+  const warnings = options.serveOnly === true ? [] : ((await registers?.reachedAt(url)) ?? []);
+  for (const warning of warnings) logger.warn(warning);
   logger.info({ url, origin: notary.origin, treeSize: notary.status.head.size }, "listening");
   const ledger = options.anchoring?.find((one) => one.registers !== undefined)?.registers;
   if (options.serveOnly !== true) registers?.connectLedger(options.ledgerRegisters ?? [], ledger);
@@ -191,6 +198,7 @@ export async function startServer(options: ServerOptions): Promise<RunningServer
     url,
     notary,
     noRegisters,
+    warnings,
     makePortalLink: () => `${publicUrl ?? url}/auth/local?code=${access.signIn.makeLocalCode()}`,
     replaceTls(next: Tls): void {
       replaceTls(app, next);

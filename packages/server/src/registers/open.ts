@@ -15,6 +15,7 @@ import { createRegisterLedgers } from "./ledger/ledgers.ts";
 import { createRegisters, type Registers } from "./registers.ts";
 import { connectLedger } from "./rules/ledger-connection.ts";
 import { createRuleRenewals } from "./rules/ledger-renewal.ts";
+import { checkSettings, keepPages } from "./rules/pending-work.ts";
 import { createSecretsKey, type RegistersLocation } from "./secrets/key.ts";
 import { isPending } from "./state/application.ts";
 import type { ReadContext, RegisterContext, Transaction } from "./state/context.ts";
@@ -29,6 +30,10 @@ export interface OpenRegistersOptions extends RegistersLocation {
   readonly earlierIssuers?: readonly EarlierIssuer[] | undefined;
   /** The notary's public address: the origin of its pages. */
   readonly publicUrl?: string | undefined;
+  /** Registers that `connectLedger` will be asked to put on a ledger. */
+  readonly ledgerRegisters?: readonly string[] | undefined;
+  /** Whether another address or a first ledger may end pending applications. */
+  readonly endPendingApplications?: boolean | undefined;
   /** Private networks that webhooks may be sent to, besides the internet. */
   readonly alertNetworks?: readonly string[] | undefined;
   /** Whole seconds of Unix time. */
@@ -44,8 +49,8 @@ const rulesInterval = 500;
 
 /**
  * Recovers from a crash between the writes to the log and to the registers.
- * @throws USAGE, with the reason, when the notary cannot keep registers; FATAL_CORRUPT, FATAL_VERSION,
- * UNAVAILABLE_STORAGE
+ * @throws USAGE, with the reason, when the notary cannot keep registers; USAGE_PENDING, FATAL_CORRUPT,
+ * FATAL_VERSION, UNAVAILABLE_STORAGE
  */
 export async function openRegisters({
   database,
@@ -53,6 +58,8 @@ export async function openRegisters({
   issuer,
   earlierIssuers = [],
   publicUrl,
+  ledgerRegisters = [],
+  endPendingApplications = false,
   alertNetworks = [],
   now,
   logger,
@@ -116,6 +123,7 @@ export async function openRegisters({
         for (const register of context.rules.registers) await reconsider(tx, register);
       })
       .catch((error: unknown) => logger.error({ err: error }, "register applications could not be processed"));
+  if (!endPendingApplications) await checkSettings(context, { page: passkeyPage(publicUrl), ledgerRegisters });
   await reconsiderAll();
   opening.adopt(setInterval(reconsiderAll, interval).unref(), clearInterval);
   if (store.isShared) opening.defer(poll(rulesInterval, () => rules.refresh().then(key.checkCurrent)));
@@ -134,15 +142,19 @@ export async function openRegisters({
     async reachedAt(url) {
       base = publicUrl ?? url;
       const own = publicUrl === undefined ? ownPage(url) : undefined;
-      if (own === undefined) return;
-      context.rules.setPage(own);
+      const warnings = own === undefined || endPendingApplications ? [] : await keepPages(context, own);
+      if (own !== undefined) context.rules.setPage(own);
       const renew = async (tx: Transaction): Promise<void> => {
-        for (const register of context.rules.registers)
-          if (context.rules.current(register).entry !== undefined) await tx.beginRegister(register);
+        for (const register of context.rules.registers) {
+          if (context.rules.current(register).entry === undefined || context.rules.isBegun(register)) continue;
+          await tx.beginRegister(register);
+          await reconsider(tx, register);
+        }
       };
       await context.transact(renew).catch((error: unknown) => {
         logger.error({ err: error }, "the register rules still name the notary's previous address");
       });
+      return store.isShared ? [] : warnings; // shared registers keep their first page anyway
     },
     close: () => opened.disposeAsync(),
   };

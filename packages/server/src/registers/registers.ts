@@ -124,8 +124,8 @@ export interface Registers {
   news(register: string, which: NewsQuery, base: string, forOfficers?: boolean): Promise<RegisterNews[]>;
   follow: Alerts["follow"];
   unfollow: Alerts["unfollow"];
-  /** Where the notary listens: passkeys approve there, unless it has a public address. */
-  reachedAt(url: string): Promise<void>;
+  /** Where the notary listens: passkeys approve there, unless it has a public address. @returns warnings */
+  reachedAt(url: string): Promise<string[]>;
   /**
    * Requires a ledger to accept these registers' steps too; runs in the background.
    * @param host undefined if there is no ledger

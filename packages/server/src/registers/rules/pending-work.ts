@@ -1,0 +1,75 @@
+/**
+ * Signatures are made for a register's terms, which include the page of its passkeys and its ledger. Verifiers accept a
+ * step only under the terms that it names, so a start that changes either would end all pending work.
+ */
+import { AttestryError } from "@attestry/core";
+import type { ReadContext } from "../state/context.ts";
+import { listProposals } from "./proposals.ts";
+
+export interface StartSettings {
+  /** The page of the notary's public address, if it has one. */
+  readonly page: string | undefined;
+  /** Registers that are to be on a ledger. */
+  readonly ledgerRegisters: readonly string[];
+}
+
+/** Applications named in a message. */
+const maxNamed = 20;
+const ending = "--end-pending-applications";
+
+/** @throws USAGE_PENDING if the settings would end pending applications or rule changes */
+export async function checkSettings(context: ReadContext, { page, ledgerRegisters }: StartSettings): Promise<void> {
+  const problems: string[] = [];
+  for (const register of context.rules.registers) {
+    const { rules } = context.rules.current(register);
+    const isNewPage = page !== undefined && page !== rules.page;
+    const isNewLedger = rules.ledger === undefined && ledgerRegisters.includes(register);
+    const work = isNewPage || isNewLedger ? await describePending(context, register) : undefined;
+    if (work === undefined) continue;
+    const before = rules.page === undefined ? "without --public-url" : `with --public-url ${rules.page}`;
+    if (isNewPage) problems.push(`The address ${page} would end ${work}. Start ${before} until that is decided.`);
+    else
+      problems.push(`A ledger would end ${work}. Leave the register out of --ledger-registers until that is decided.`);
+  }
+  if (problems.length === 0) return;
+  const message = `Nothing was changed. ${problems.join(" ")} Or add ${ending}: signatures and priority are then lost for good.`;
+  throw new AttestryError("USAGE_PENDING", message);
+}
+
+/**
+ * A port is chosen more lightly than a public address, so the notary starts on any. Registers with pending work keep
+ * their page until a later start.
+ * @returns a warning for each of them
+ */
+export async function keepPages(context: ReadContext, page: string): Promise<string[]> {
+  const warnings: string[] = [];
+  for (const register of context.rules.registers) {
+    const { rules } = context.rules.current(register);
+    if (rules.page === page) continue;
+    const work = await describePending(context, register).catch(
+      () => `what may be pending in the register "${register}"`,
+    );
+    if (work === undefined) continue;
+    context.rules.keepPage(register);
+    const passkeys = rules.page === undefined ? "no passkeys" : `passkeys only at ${rules.page}`;
+    warnings.push(
+      `Moving passkeys to ${page} would end ${work}. So it takes keys here, and ${passkeys}. Start again once that is decided, or with ${ending}.`,
+    );
+  }
+  return warnings;
+}
+
+/** Undefined if nothing is pending. */
+async function describePending(context: ReadContext, register: string): Promise<string | undefined> {
+  const applications = await context.reader.listWaiting(register);
+  const proposals = (await listProposals(context, register)).filter(
+    ({ approvedBy, missing }) => approvedBy.length > 0 && missing.every(({ as }) => as !== "ledger"),
+  );
+  const named = [
+    ...applications.slice(0, maxNamed).map(({ number }) => `application ${number}`),
+    ...(applications.length > maxNamed ? [`${applications.length - maxNamed} more applications`] : []),
+    ...proposals.map(({ id }) => `rule change ${id.slice(0, 8)}`),
+  ];
+  if (named.length === 0) return undefined;
+  return `what is pending in the register "${register}" (${named.join(", ")})`;
+}
