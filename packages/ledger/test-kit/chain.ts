@@ -25,6 +25,7 @@ export async function startChain(moreArguments: readonly string[] = [], folder?:
     get pid() {
       return anvil.pid;
     },
+    save: anvil.save,
     close: anvil.close,
     rpc,
     control,

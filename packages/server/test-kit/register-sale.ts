@@ -1,5 +1,5 @@
 /** A title out of an older register is sold, over HTTP: for tests of registers that are on a ledger. */
-import { createECDH, createPrivateKey, type JsonWebKey } from "node:crypto";
+import { createECDH, createPrivateKey } from "node:crypto";
 import { setTimeout } from "node:timers/promises";
 import { encodeBase64Url, encodeUtf8, sha256 } from "@attestry/core";
 import {
@@ -37,8 +37,10 @@ function named(name: string): Person {
   const ecdh = createECDH("prime256v1");
   ecdh.setPrivateKey(sha256(encodeUtf8(name)));
   const point = ecdh.getPublicKey();
-  const [d, x, y] = [sha256(encodeUtf8(name)), point.subarray(1, 33), point.subarray(33)].map(encodeBase64Url);
-  const signer = signerOf(createPrivateKey({ format: "jwk", key: { kty: "EC", crv: "P-256", d, x, y } as JsonWebKey }));
+  const [d = "", x = "", y = ""] = [sha256(encodeUtf8(name)), point.subarray(1, 33), point.subarray(33)].map(
+    encodeBase64Url,
+  );
+  const signer = signerOf(createPrivateKey({ format: "jwk", key: { kty: "EC", crv: "P-256", d, x, y } }));
   return { party: partyOf(signer.publicKey), sign: (hash) => signApproval(hash, signer) };
 }
 

@@ -67,7 +67,7 @@ test("another public address or a first ledger stops the start, unless the opera
   for (const [options, message] of stops) await assert.rejects(restart(options), { code: "USAGE_PENDING", message });
 
   const [server, client] = await restart({ publicUrl: page });
-  assert.deepEqual((await client.application("land", first.application)).approvedBy, first.approvedBy);
+  assert.deepEqual((await client.application("land", first.application)).missing, first.missing);
   assert.equal((await client.application("land", first.application)).state, "waiting");
   await server.close();
 
