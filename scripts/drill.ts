@@ -13,6 +13,8 @@ import {
 } from "../packages/server/test-kit/postgres/server.ts";
 import { until } from "../packages/server/test-kit/postgres/until.ts";
 
+process.env["ATTESTRY_TEST_OWN_PROCESS"] = "1"; // a drill runs the real binary
+
 let broken = 0;
 const step = (what: string): void => console.log(`  · ${what}`);
 

@@ -16,6 +16,8 @@ import {
   temporaryHome,
 } from "../packages/cli/test-kit/program.ts";
 
+process.env["ATTESTRY_TEST_OWN_PROCESS"] = "1"; // a drill runs the real binary
+
 const text = { type: "string" } as const;
 const options = { from: text, keys: text, age: { ...text, default: "5" }, pause: text };
 const { values: given } = parseArgs({ options });

@@ -7,6 +7,8 @@ import { join, resolve } from "node:path";
 import { parseArgs } from "node:util";
 import { firstLine, type Json, runJson, type Scope, start, temporaryHome } from "../packages/cli/test-kit/program.ts";
 
+process.env["ATTESTRY_TEST_OWN_PROCESS"] = "1"; // a drill runs the real binary
+
 const { values: given } = parseArgs({ options: { old: { type: "string" } } });
 if (given.old === undefined) throw new Error("Name the earlier version's program: --old PATH/attestry");
 const programs = { old: { program: resolve(given.old) }, new: {} };
