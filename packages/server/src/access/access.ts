@@ -3,29 +3,38 @@
  * actions.
  */
 
+import { isAttestryError } from "@attestry/core";
 import type { Logger } from "pino";
 import type { DataFolder } from "../folder/data-folder.ts";
-import { readOwnKeys } from "../keys/own-keys.ts";
+import { readKeyIds, readOwnKeys } from "../keys/own-keys.ts";
+import { localUserName } from "../log/issuers/issuers.ts";
 import type { Notary } from "../notary/notary.ts";
 import { type CookieJar, createCookie, type PublicAddress } from "./browser.ts";
 import { type Credentials, createCredentials } from "./credentials.ts";
+import { createEnrollment, type Enrollment, guardIssuers } from "./enrollment.ts";
 import { createIdentify, type Identify } from "./identify.ts";
+import { createInvitations, type Invitations } from "./invitations.ts";
 import { keepNotaryMark } from "./keep-mark.ts";
 import { type NotaryIssuer, openNotaryIssuer } from "./notary-issuer.ts";
 import { openProvider } from "./provider.ts";
-import { type ActionLog, openActionLog } from "./record-action.ts";
+import { type ActionLog, createActionLog } from "./record-action.ts";
+import { completeAction, findInterrupted } from "./recovery.ts";
 import { createSessions, type Sessions } from "./sessions.ts";
 import { createSignIn, type SignIn } from "./sign-in.ts";
 import { readSignInConfig } from "./sign-in-config.ts";
 import { openSqliteAccessStore } from "./sqlite-store.ts";
-import type { AccessStore } from "./store.ts";
+import { type History, readHistory } from "./state/history.ts";
+import { createAccessReader } from "./state/reader.ts";
 
 export interface Access {
   readonly identify: Identify;
   readonly credentials: Credentials;
   readonly sessions: Sessions;
   /** Devices that are to be let in. */
-  readonly invitations: Pick<AccessStore, "addInvitation" | "findInvitation" | "removeInvitation">;
+  readonly invitations: Invitations;
+  readonly enrollment: Enrollment;
+  /** The retention of each record class that an action has set, as of the start. */
+  readonly loggedClasses: ReadonlyMap<string, number | "forever">;
   /** The session's id. */
   readonly sessionCookie: CookieJar;
   readonly signIn: SignIn;
@@ -42,6 +51,8 @@ export interface AccessParts extends PublicAddress {
   readonly folder: DataFolder;
   readonly notary: Notary;
   readonly adminToken: string;
+  /** Whether other notaries may share its log and issuers. */
+  readonly isShared: boolean;
   readonly passphrase?: string | undefined;
   /** Whole seconds of Unix time. */
   readonly now: () => number;
@@ -54,7 +65,7 @@ export interface AccessParts extends PublicAddress {
  *   FATAL_VERSION, UNAVAILABLE_STORAGE
  */
 export async function openAccess(parts: AccessParts): Promise<Access> {
-  const { folder, notary, adminToken, passphrase, now, publicUrl, logger } = parts;
+  const { folder, notary, adminToken, passphrase, isShared, now, publicUrl, logger } = parts;
   const { providers } = await readSignInConfig(folder.portal);
   const signIn = createSignIn(await Promise.all(providers.map((one) => openProvider(one, folder.folder))), now);
   const ownIssuer = await openNotaryIssuer({ notary, path: folder.custodyKey, passphrase, now });
@@ -63,9 +74,25 @@ export async function openAccess(parts: AccessParts): Promise<Access> {
   const keys = await readOwnKeys(folder);
   const keeper = await keepNotaryMark({ path: folder.mark, issuer: ownIssuer, keys, notary, logger });
   opening.defer(keeper.close);
-  const actions = await openActionLog({ store, issuer: ownIssuer, notary, now, kept: () => keeper.mark });
-  const credentials = createCredentials({ store, actions, now });
-  const sessions = createSessions({ store, actions, now });
+  const history = once(() => readHistory(store, ownIssuer.state, isShared));
+  const common = { store, issuer: ownIssuer, history, now };
+  const actions = createActionLog({ ...common, kept: () => keeper.mark });
+  const reader = createAccessReader(common);
+  const known = await history().catch((err: unknown) => {
+    if (!isAttestryError(err) || err.code !== "FATAL_CORRUPT") throw err;
+    logger.error({ err }, "the log is damaged, so no token and no issuer can be checked");
+  });
+  for (const entry of known?.lost ?? []) notary.state.mismatches.report("access", `the action of entry ${entry}`);
+  const interrupted = known ? await findInterrupted(store, known) : [];
+  const ownIssuers = { ownIds: await readKeyIds(folder), ownName: localUserName(notary.origin) };
+  const guardParts = { ...common, ...ownIssuers, issuers: notary.issuers, mark: () => keeper.mark, isShared, logger };
+  const revoked = interrupted.flatMap(({ action, facts }) =>
+    action === "issuer-revoked" ? [String(facts["id"])] : [],
+  );
+  opening.defer(await guardIssuers(guardParts, new Set(revoked)));
+  for (const action of interrupted) await completeAction({ store, history: await history(), actions, now }, action);
+  const credentials = createCredentials({ store, reader, actions, now });
+  const sessions = createSessions({ store, reader, issuer: ownIssuer, actions, now });
   const address: PublicAddress = { publicUrl };
   const sessionCookie = createCookie("attestry-session", address);
   const identify = createIdentify({
@@ -79,7 +106,9 @@ export async function openAccess(parts: AccessParts): Promise<Access> {
     identify,
     credentials,
     sessions,
-    invitations: store,
+    invitations: createInvitations(store, reader, ownIssuer),
+    enrollment: createEnrollment(guardParts, actions),
+    loggedClasses: new Map([...(known?.expected.classes ?? [])].map(([name, { retention }]) => [name, retention])),
     sessionCookie,
     signIn,
     signInCookie: createCookie("attestry-sign-in", address),
@@ -87,5 +116,17 @@ export async function openAccess(parts: AccessParts): Promise<Access> {
     ownIssuer,
     address,
     close: () => opened.disposeAsync(),
+  };
+}
+
+/** Reads it at the first call, and again after a failure. */
+function once(read: () => Promise<History>): () => Promise<History> {
+  let history: Promise<History> | undefined;
+  return () => {
+    history ??= read().catch((error: unknown) => {
+      history = undefined;
+      throw error;
+    });
+    return history;
   };
 }

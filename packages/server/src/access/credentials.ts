@@ -4,11 +4,16 @@
  */
 import { AttestryError } from "@attestry/core";
 import { certificateName, isOfForm, tokenName } from "@attestry/core/client";
+import { createLock } from "@attestry/core/lock";
+import type { Proved } from "../log/map/own-state.ts";
 import type { ActionLog } from "./record-action.ts";
+import { unlessGone } from "./recovery.ts";
 import { isRole, localPrincipal, type Principal, type Role } from "./roles.ts";
 import { hashSecret, newSecret } from "./secrets.ts";
 import { useInterval } from "./sessions.ts";
-import type { AccessStore, Credential } from "./store.ts";
+import { stateEnding } from "./state/endings.ts";
+import type { AccessReader, AccessWriter } from "./state/reader.ts";
+import type { Credential, Invitation } from "./store.ts";
 
 export interface NewCredential {
   /** 1 to 64 letters, digits, dots, dashes, underscores and inner spaces. */
@@ -24,11 +29,13 @@ export interface NewCredential {
 export interface Credentials {
   /**
    * Adds one; `token` is the secret, which is not returned again. In the log and durable when it resolves.
+   * @param invitation the enrollment code that this uses up
    * @throws MALFORMED_REQUEST, CONFLICT_EXISTS when the name or certificate is in use; as `ActionLog.record`
    */
   add(
     who: Principal,
     wanted: NewCredential,
+    invitation?: Proved<Invitation>,
   ): Promise<{ readonly credential: Credential; readonly token: string | undefined }>;
   /** All, including revoked ones, in the order they were added. */
   list(): Promise<Credential[]>;
@@ -46,14 +53,17 @@ export interface Credentials {
 const tokenForm = /^atk_[A-Za-z0-9_-]{43}$/;
 
 export interface CredentialsParts {
-  readonly store: AccessStore;
+  readonly store: AccessWriter;
+  readonly reader: AccessReader;
   readonly actions: ActionLog;
   /** Whole seconds of Unix time. */
   readonly now: () => number;
 }
 
-export function createCredentials({ store, actions, now }: CredentialsParts): Credentials {
-  async function principalOf(credential: Credential): Promise<Principal> {
+export function createCredentials({ store, reader, actions, now }: CredentialsParts): Credentials {
+  const lock = createLock();
+
+  async function principalOf(credential: Proved<Credential>): Promise<Principal> {
     const { id, name, kind, roles, expiresAt, lastUsedAt, revokedAt } = credential;
     const at = now();
     if (revokedAt !== undefined) throw refused(`${kind} ${name} was revoked`);
@@ -64,44 +74,49 @@ export function createCredentials({ store, actions, now }: CredentialsParts): Cr
   }
 
   return {
-    async add(who: Principal, wanted: NewCredential): Promise<{ credential: Credential; token: string | undefined }> {
-      checkWanted(wanted, now());
-      const token = wanted.certificate === undefined ? `atk_${newSecret()}` : undefined;
-      const credential = newCredential(wanted, token, now());
-      const { id, kind, key, name, roles, expiresAt } = credential;
-      const others = (await store.listCredentials()).filter(({ revokedAt }) => revokedAt === undefined);
-      if (others.some((other) => other.name === name || (other.kind === kind && other.key === key))) {
-        throw new AttestryError("CONFLICT_EXISTS", "The name or certificate is in use. Revoke that one first.");
-      }
-      const certificate = wanted.certificate ?? null;
-      const facts = { id, kind, name, roles: [...roles], expiresAt: expiresAt ?? null, certificate };
-      await actions.record(who, "token-added", facts, { key: credential.key });
-      await store.addCredential(credential);
-      return { credential, token };
-    },
+    add: (who, wanted, invitation) =>
+      lock.run(async () => {
+        const time = now();
+        checkWanted(wanted, time);
+        const token = wanted.certificate === undefined ? `atk_${newSecret()}` : undefined;
+        const credential = newCredential(wanted, token, time);
+        const { id, kind, key, name, roles, expiresAt } = credential;
+        const others = (await reader.credentials()).filter(({ revokedAt }) => revokedAt === undefined);
+        if (others.some((other) => other.name === name || (other.kind === kind && other.key === key))) {
+          throw new AttestryError("CONFLICT_EXISTS", "The name or certificate is in use. Revoke that one first.");
+        }
+        const certificate = wanted.certificate ?? null;
+        const facts = { id, kind, name, roles: [...roles], expiresAt: expiresAt ?? null, certificate };
+        const states = invitation === undefined ? [] : [stateEnding(`code ${invitation.key}`, time)];
+        const action = { action: "token-added", facts, details: { key }, states, time } as const;
+        await actions.perform(who, action, () => store.addCredential(credential));
+        return { credential, token };
+      }),
 
-    list: () => store.listCredentials(),
+    list: reader.credentials,
 
-    async revoke(who: Principal, id: string): Promise<Credential> {
-      const found = (await store.listCredentials()).find((credential) => credential.id === id);
-      if (found === undefined) throw new AttestryError("NOT_FOUND", "No token has this id.");
-      if (found.revokedAt !== undefined) throw new AttestryError("NOT_FOUND", "This token is already revoked.");
-      await actions.record(who, "token-revoked", { id, kind: found.kind, name: found.name });
-      const revokedAt = now();
-      await store.revokeCredential(id, revokedAt);
-      return { ...found, revokedAt };
-    },
+    revoke: (who, id) =>
+      lock.run(async () => {
+        const found = (await reader.credentials()).find((credential) => credential.id === id);
+        if (found === undefined) throw new AttestryError("NOT_FOUND", "No token has this id.");
+        if (found.revokedAt !== undefined) throw new AttestryError("NOT_FOUND", "This token is already revoked.");
+        const time = now();
+        const facts = { id, kind: found.kind, name: found.name };
+        const action = { action: "token-revoked", facts, states: [stateEnding(`token ${id}`, time)], time } as const;
+        await actions.perform(who, action, () => store.revokeCredential(id, time).catch(unlessGone));
+        return { ...found, revokedAt: time };
+      }),
 
     async findToken(token: string): Promise<Principal> {
       // found by its hash, so the timing of comparisons reveals nothing about the token
-      const found = tokenForm.test(token) ? await store.findCredential("token", hashSecret(token)) : undefined;
+      const found = tokenForm.test(token) ? await reader.credential("token", hashSecret(token)) : undefined;
       if (found === undefined) throw refused("unknown token");
       return principalOf(found);
     },
 
     async findCertificate(names: readonly string[]): Promise<Principal | undefined> {
       for (const name of names) {
-        const found = await store.findCredential("certificate", name);
+        const found = await reader.credential("certificate", name);
         if (found !== undefined) return principalOf(found);
       }
       return undefined;

@@ -8,18 +8,11 @@ import type { Notary } from "../notary/notary.ts";
 import { replacePrivateFile } from "../system/private-file.ts";
 import { actionSubject } from "./action-event.ts";
 import type { NotaryIssuer } from "./notary-issuer.ts";
-import {
-  encodeMark,
-  encodeMarkFile,
-  type KeptMark,
-  markContentType,
-  type NotaryMark,
-  readNotaryMark,
-} from "./notary-mark.ts";
+import { encodeMark, encodeMarkFile, markContentType, type NotaryMark, readNotaryMark } from "./notary-mark.ts";
 
 export interface MarkKeeper {
   /** As last written. */
-  readonly mark: KeptMark;
+  readonly mark: NotaryMark;
   /** Writes the last changes. */
   close(): Promise<void>;
 }
@@ -83,7 +76,7 @@ export async function keepNotaryMark({ path, issuer, keys, notary, logger }: Mar
   await look();
   const timer = setInterval(() => void look(), interval).unref();
   return {
-    get mark(): KeptMark {
+    get mark(): NotaryMark {
       return mark;
     },
     async close(): Promise<void> {

@@ -18,6 +18,7 @@ import { readOwnKeys } from "../keys/own-keys.ts";
 import { createOwnState, type OwnState } from "../log/map/own-state.ts";
 import type { Notary } from "../notary/notary.ts";
 import type { Outcome } from "../notary/registration.ts";
+import { createSeal, createSealCheck, type IsSealed, type SealedContent } from "./seal.ts";
 
 export interface NotaryIssuer {
   /** The statements' `iss`: the key's thumbprint URI. */
@@ -27,6 +28,9 @@ export interface NotaryIssuer {
   readonly signer: Signer;
   /** What the log has by this key and the notary's earlier ones. */
   readonly state: OwnState;
+  /** Vouches for a row that has no entry in the log. */
+  seal(content: SealedContent): Promise<string>;
+  readonly isSealed: IsSealed;
   /** Reads the list of its earlier keys again. */
   reloadKeys(): Promise<void>;
   /**
@@ -77,7 +81,8 @@ export async function openNotaryIssuer(parts: NotaryIssuerParts): Promise<Notary
   const signer = await openOrCreateSigner(path, { passphrase });
   const { publicKey } = signer;
   const readKeys = (): Promise<PublicKey[]> => readOwnKeys({ keys: dirname(path) });
-  let state = createOwnState(notary.state, await readKeys(), publicKey);
+  const keys = await readKeys();
+  let state = createOwnState(notary.state, keys, publicKey);
   const name = thumbprintUri(keyThumbprint(publicKey));
   const sign = (event: Uint8Array, about: EventKind): Promise<Uint8Array> =>
     signStatement({ issuer: name, issuedAt: now(), digest: sha256(event), ...about }, signer);
@@ -107,6 +112,8 @@ export async function openNotaryIssuer(parts: NotaryIssuerParts): Promise<Notary
     async reloadKeys() {
       state = createOwnState(notary.state, await readKeys(), publicKey);
     },
+    seal: (content) => createSeal(signer, content),
+    isSealed: createSealCheck(keys),
     sign,
     submit,
     submitAll,

@@ -2,32 +2,47 @@
  * The record of administrative actions, protected against editing: before an action is carried out, the hash of its
  * event is in the log, signed by the notary's own key. The events' bytes are in the access store.
  */
-import { sha256 } from "@attestry/core";
-import { findNewest } from "../log/search.ts";
-import type { Notary } from "../notary/notary.ts";
+import { AttestryError } from "@attestry/core";
+import type { StatedFact } from "@attestry/core/map";
+import { padFacts } from "../log/map/own-state.ts";
 import {
   type ActionName,
   actionContentType,
   actionSubject,
   encodeAction,
   type Facts,
-  parseAction,
   type RecordedAction,
 } from "./action-event.ts";
 import type { NotaryIssuer } from "./notary-issuer.ts";
 import type { KeptMark } from "./notary-mark.ts";
 import type { Principal } from "./roles.ts";
-import type { AccessStore, Action } from "./store.ts";
+import type { History } from "./state/history.ts";
+import type { AccessStore } from "./store.ts";
+
+export interface WantedAction {
+  readonly action: ActionName;
+  /** For readers of the record. */
+  readonly facts: Facts;
+  /** For the audit only. */
+  readonly details?: Facts;
+  /** What it ends (`stateEnding`). If the log has one of them already, the action does not count. */
+  readonly states?: readonly StatedFact[];
+  /** Whole seconds of Unix time; default: now. */
+  readonly time?: number;
+}
 
 export interface ActionLog {
   /**
    * Records what the principal is about to do. When it resolves, the event is in the log: only then carry out the
    * action.
-   * @param facts for readers of the record
-   * @param details for the audit only
    * @throws as `NotaryIssuer.register`; UNAVAILABLE_STORAGE
    */
   record(who: Principal, action: ActionName, facts: Facts, details?: Facts): Promise<void>;
+  /**
+   * Records an action, then calls `apply`. One whose `apply` was interrupted is completed at the next start.
+   * @throws as `record`; CONFLICT_EXISTS when what it ends has ended before
+   */
+  perform<T>(who: Principal, wanted: WantedAction, apply: () => Promise<T>): Promise<T>;
   /** Newest first, before the given sequence number. */
   list(before: number | undefined, limit: number): Promise<RecordedAction[]>;
 }
@@ -35,37 +50,39 @@ export interface ActionLog {
 export interface ActionLogParts {
   readonly store: AccessStore;
   readonly issuer: NotaryIssuer;
-  readonly notary: Pick<Notary, "find">;
+  readonly history: () => Promise<History>;
   /** Whole seconds of Unix time. */
   readonly now: () => number;
   /** What the notary stores beside its log, to include in each event. */
   readonly kept: () => KeptMark;
 }
 
-/** The principal that completes what a crash interrupted. No token can have this name. */
-const start: Principal = { name: "notary (start)", kind: "local", roles: new Set(["administrator"]) };
-
-/** First completes what a crash interrupted. @throws as `NotaryIssuer.register`; UNAVAILABLE_STORAGE, FATAL_CORRUPT */
-export async function openActionLog({ store, issuer, notary, now, kept }: ActionLogParts): Promise<ActionLog> {
-  async function record(who: Principal, action: ActionName, facts: Facts, details: Facts = {}): Promise<void> {
-    const event = encodeAction({ action, who, time: now(), facts, details, kept: kept() });
+export function createActionLog({ store, issuer, history, now, kept }: ActionLogParts): ActionLog {
+  async function perform<T>(who: Principal, wanted: WantedAction, apply: () => Promise<T>): Promise<T> {
+    const { action, facts, details = {}, states = [], time = now() } = wanted;
+    const known = await history();
+    const event = encodeAction({ action, who, time, facts, details, kept: kept() });
     const sequence = await store.addAction(event);
-    const { index } = await issuer.register(event, { contentType: actionContentType, subject: actionSubject });
+    // Every action states a fact: then one whose event is lost is known to have revoked nothing else.
+    const about = { contentType: actionContentType, subject: actionSubject, facts: padFacts(states, 1) };
+    const { index } = await issuer.register(event, about);
+    if (states.length > 0 && !(await issuer.state.indexesOf(actionContentType, actionSubject)).includes(index)) {
+      await store.setActionEntry(sequence, index);
+      throw new AttestryError("CONFLICT_EXISTS", "Another request did this at the same time.");
+    }
+    known.add({ sequence, event, entryIndex: index });
+    const result = await apply();
     await store.setActionEntry(sequence, index);
+    return result;
   }
 
-  /** An action is carried out after its event is in the log: without the event, it never was. */
-  async function settle({ sequence, event }: Action): Promise<void> {
-    const entry = await findNewest(notary, { digest: sha256(event), issuer: issuer.name });
-    if (entry === undefined) return store.removeAction(sequence);
-    await store.setActionEntry(sequence, entry.index);
-    const { action, facts } = parseAction({ sequence, event, entryIndex: entry.index });
-    const { id = null, kind = null, name = null } = facts;
-    // A token that was recorded but not stored was never returned to anybody, and never will be.
-    const isLost = action === "token-added" && !(await store.listCredentials()).some((token) => token.id === id);
-    if (isLost) await record(start, "token-revoked", { id, kind, name });
-  }
-
-  for (const action of await store.listPendingActions()) await settle(action);
-  return { record, list: async (before, limit) => (await store.listActions(before, limit)).map(parseAction) };
+  return {
+    perform,
+    record: (who, action, facts, details = {}) => perform(who, { action, facts, details }, async () => {}),
+    list: async (before = Number.POSITIVE_INFINITY, limit) =>
+      (await history()).actions
+        .filter(({ sequence }) => sequence < before)
+        .sort((one, other) => other.sequence - one.sequence)
+        .slice(0, limit),
+  };
 }

@@ -15,9 +15,17 @@ export interface AccessTables {
     last_used_at: number | null;
     revoked_at: number | null;
   };
-  sessions: { key: string; name: string; roles: string; provider: string | null; started_at: number; seen_at: number };
+  sessions: {
+    key: string;
+    name: string;
+    roles: string;
+    provider: string | null;
+    started_at: number;
+    seen_at: number;
+    seal: string | null;
+  };
   actions: { sequence: Generated<number>; event: Uint8Array; entry_index: number | null };
-  invitations: { key: string; name: string; by: string; kind: string; expires_at: number };
+  invitations: { key: string; name: string; by: string; kind: string; expires_at: number; seal: string | null };
 }
 
 async function createTables({ createTable, createIndex }: Migrator): Promise<void> {
@@ -70,6 +78,14 @@ async function addInvitations({ hasTable, createTable }: Migrator): Promise<void
   });
 }
 
+/** Nothing shows who wrote the earlier rows, so users sign in again, and unused codes are issued again. */
+async function addSeals({ db, addColumn }: Migrator): Promise<void> {
+  for (const table of ["sessions", "invitations"]) {
+    await db.deleteFrom(table).execute();
+    await addColumn(table, "seal", "text");
+  }
+}
+
 const may = ["UPDATE", "DELETE"] as const;
 
 export const accessSchema: Schema<AccessTables> = {
@@ -79,5 +95,5 @@ export const accessSchema: Schema<AccessTables> = {
   file: { name: "access.db" },
   isLocal: true,
   tables: { credentials: { may: ["UPDATE"] }, sessions: { may }, actions: { may }, invitations: { may } },
-  migrations: [{ up: createTables }, { up: addInvitations }],
+  migrations: [{ up: createTables }, { up: addInvitations }, { up: addSeals }],
 };

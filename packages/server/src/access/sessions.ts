@@ -3,10 +3,14 @@
  * age, and by signing out.
  */
 import { AttestryError } from "@attestry/core";
+import type { NotaryIssuer } from "./notary-issuer.ts";
 import type { ActionLog } from "./record-action.ts";
 import type { Principal, Role } from "./roles.ts";
 import { deriveSecret, hashSecret, newSecret } from "./secrets.ts";
-import type { AccessStore, Session } from "./store.ts";
+import { stateEnding } from "./state/endings.ts";
+import type { AccessReader, AccessWriter } from "./state/reader.ts";
+import { sessionContent } from "./state/sealed.ts";
+import type { Session } from "./store.ts";
 
 /** Seconds without a request, and in all. */
 const sessionLimits: { readonly idle: number; readonly absolute: number } = {
@@ -39,44 +43,59 @@ export interface Sessions {
 }
 
 export interface SessionsParts {
-  readonly store: AccessStore;
+  readonly store: AccessWriter;
+  readonly reader: AccessReader;
+  readonly issuer: Pick<NotaryIssuer, "seal">;
   readonly actions: ActionLog;
   /** Whole seconds of Unix time. */
   readonly now: () => number;
 }
 
-export function createSessions({ store, actions, now }: SessionsParts): Sessions {
-  const isLive = ({ startedAt, seenAt }: Session): boolean =>
-    now() < startedAt + sessionLimits.absolute && now() < seenAt + sessionLimits.idle;
+export function createSessions({ store, reader, issuer, actions, now }: SessionsParts): Sessions {
+  /** Signing out is not logged, so these are remembered until they would have ended: their rows could be put back. */
+  const signedOut = new Map<string, number>();
+  const sealOf = (session: Session): Promise<string> => issuer.seal(sessionContent(session));
+  const isLive = ({ key, startedAt, seenAt }: Session): boolean =>
+    !signedOut.has(key) && now() < startedAt + sessionLimits.absolute && now() < seenAt + sessionLimits.idle;
 
   return {
     async start({ name, roles, provider }): Promise<string> {
       const at = now();
       await store.removeOldSessions(at - sessionLimits.idle, at - sessionLimits.absolute);
       const id = newSecret();
-      await store.addSession({ key: hashSecret(id), name, roles, provider, startedAt: at, seenAt: at });
+      const session = { key: hashSecret(id), name, roles, provider, startedAt: at, seenAt: at };
+      await store.addSession({ ...session, seal: await sealOf(session) });
       return id;
     },
 
     async find(id: string): Promise<LiveSession | undefined> {
       const key = hashSecret(id);
-      const session = await store.findSession(key);
+      const session = await reader.session(key);
       if (session === undefined || !isLive(session)) return undefined;
       const { name, roles, provider, startedAt, seenAt } = session;
       const at = now();
-      if (at >= seenAt + useInterval) await store.useSession(key, at).catch(() => {}); // a full disk must not end sessions early
+      // A full disk must not end sessions early.
+      if (at >= seenAt + useInterval)
+        await store.useSession(key, at, await sealOf({ ...session, seenAt: at })).catch(() => {});
       const principal: Principal = { name, kind: "session", roles: new Set(roles) };
       return { principal, csrf: deriveSecret(id, "csrf"), provider, endsAt: startedAt + sessionLimits.absolute };
     },
 
-    end: (id) => store.removeSession(hashSecret(id)),
-    list: async () => (await store.listSessions()).filter(isLive),
+    async end(id: string): Promise<void> {
+      const key = hashSecret(id);
+      for (const [old, at] of signedOut) if (now() >= at + sessionLimits.idle) signedOut.delete(old);
+      if ((await reader.session(key)) !== undefined) signedOut.set(key, now());
+      await store.removeSession(key);
+    },
+
+    list: async () => (await reader.sessions()).filter(isLive),
 
     async endFor(who: Principal, key: string): Promise<void> {
-      const session = await store.findSession(key);
+      const session = await reader.session(key);
       if (session === undefined) throw new AttestryError("NOT_FOUND");
-      await actions.record(who, "session-ended", { name: session.name, startedAt: session.startedAt });
-      await store.removeSession(key);
+      const facts = { name: session.name, startedAt: session.startedAt };
+      const states = [stateEnding(`session ${key}`, now())];
+      await actions.perform(who, { action: "session-ended", facts, states }, () => store.removeSession(key));
     },
   };
 }

@@ -1,7 +1,7 @@
 /** The `AccessStore` in `access.db`; every write is synced before it resolves. */
 import { AttestryError } from "@attestry/core";
 import type { Kysely, Selectable } from "kysely";
-import type { OpenOptions } from "../db/sql/schema.ts";
+import type { OpenOptions, Tables } from "../db/sql/schema.ts";
 import { openSqliteTables } from "../db/sqlite/tables.ts";
 import { isRole, type Role } from "./roles.ts";
 import { type AccessTables, accessSchema } from "./schema.ts";
@@ -14,7 +14,11 @@ type Methods<Word extends string> = Pick<AccessStore, keyof AccessStore & `${str
 
 /** Opens the file, or creates it. @throws as `openSqliteTables` */
 export async function openSqliteAccessStore(path: string, options?: OpenOptions): Promise<AccessStore> {
-  const { db, close } = await openSqliteTables(path, accessSchema, options);
+  return accessStore(await openSqliteTables(path, accessSchema, options));
+}
+
+/** The store on open tables, which it closes. */
+export function accessStore({ db, close }: Tables<AccessTables>): AccessStore {
   return { ...credentialMethods(db), ...sessionMethods(db), ...invitationMethods(db), ...actionMethods(db), close };
 }
 
@@ -44,13 +48,17 @@ function credentialMethods(db: Db): Methods<"Credential"> {
 function sessionMethods(db: Db): Methods<"Session"> {
   const all = db.selectFrom("sessions").selectAll();
   return {
-    async addSession({ key, name, roles, provider = null, startedAt, seenAt }) {
-      const row = { key, name, roles: roles.join(" "), provider, started_at: startedAt, seen_at: seenAt };
+    async addSession({ key, name, roles, provider = null, startedAt, seenAt, seal = null }) {
+      const row = { key, name, roles: roles.join(" "), provider, started_at: startedAt, seen_at: seenAt, seal };
       await db.insertInto("sessions").values(row).execute();
     },
     findSession: async (key) => (await all.where("key", "=", key).execute()).map(toSession)[0],
-    async useSession(key, at) {
-      await db.updateTable("sessions").set({ seen_at: at }).where("key", "=", key).execute();
+    async useSession(key, at, seal) {
+      await db
+        .updateTable("sessions")
+        .set({ seen_at: at, seal: seal ?? null })
+        .where("key", "=", key)
+        .execute();
     },
     listSessions: async () => (await all.orderBy("started_at").orderBy("key").execute()).map(toSession),
     async removeSession(key) {
@@ -67,14 +75,15 @@ function sessionMethods(db: Db): Methods<"Session"> {
 
 function invitationMethods(db: Db): Methods<"Invitation"> {
   return {
-    async addInvitation({ key, name, by, as, expiresAt }, now) {
+    async addInvitation({ key, name, by, as, expiresAt, seal = null }, now) {
       await db.deleteFrom("invitations").where("expires_at", "<=", now).execute();
-      await db.insertInto("invitations").values({ key, name, by, kind: as, expires_at: expiresAt }).execute();
+      await db.insertInto("invitations").values({ key, name, by, kind: as, expires_at: expiresAt, seal }).execute();
     },
     async findInvitation(key) {
       const row = await db.selectFrom("invitations").selectAll().where("key", "=", key).executeTakeFirst();
-      return row && ({ key, name: row.name, by: row.by, as: row.kind, expiresAt: row.expires_at } as Invitation);
+      return row && toInvitation(row);
     },
+    listInvitations: async () => (await db.selectFrom("invitations").selectAll().execute()).map(toInvitation),
     removeInvitation: async (key) =>
       (await db.deleteFrom("invitations").where("key", "=", key).executeTakeFirst()).numDeletedRows === 1n,
   };
@@ -99,7 +108,7 @@ function actionMethods(db: Db): Methods<"Action"> {
   };
 }
 
-function toCredential(row: Row<"credentials">): Credential {
+export function toCredential(row: Row<"credentials">): Credential {
   return {
     id: row.id,
     kind: row.kind as Credential["kind"],
@@ -113,8 +122,20 @@ function toCredential(row: Row<"credentials">): Credential {
   };
 }
 
-function toSession({ key, name, roles, provider, started_at, seen_at }: Row<"sessions">): Session {
-  return { key, name, roles: toRoles(roles), provider: provider ?? undefined, startedAt: started_at, seenAt: seen_at };
+export function toSession({ key, name, roles, provider, started_at, seen_at, seal }: Row<"sessions">): Session {
+  return {
+    key,
+    name,
+    roles: toRoles(roles),
+    provider: provider ?? undefined,
+    startedAt: started_at,
+    seenAt: seen_at,
+    ...(seal ? { seal } : {}),
+  };
+}
+
+export function toInvitation({ key, name, by, kind, expires_at, seal }: Row<"invitations">): Invitation {
+  return { key, name, by, as: kind as Invitation["as"], expiresAt: expires_at, ...(seal ? { seal } : {}) };
 }
 
 function toAction({ sequence, event, entry_index }: Row<"actions">): Action {

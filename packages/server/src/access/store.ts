@@ -31,6 +31,8 @@ export interface Session {
   readonly provider: string | undefined;
   readonly startedAt: number;
   readonly seenAt: number;
+  /** The notary's seal over the rest. */
+  readonly seal?: string;
 }
 
 /** A device that an administrator lets in. */
@@ -43,6 +45,8 @@ export interface Invitation {
   readonly by: string;
   readonly as: Principal["kind"];
   readonly expiresAt: number;
+  /** The notary's seal over the rest. */
+  readonly seal?: string;
 }
 
 /** An administrative action. The log has the hash of its `event`. */
@@ -75,7 +79,7 @@ export interface AccessStore {
 
   addSession(session: Session): Promise<void>;
   findSession(key: string): Promise<Session | undefined>;
-  useSession(key: string, at: number): Promise<void>;
+  useSession(key: string, at: number, seal?: string): Promise<void>;
   /** All, oldest first, including ended ones that are not removed yet. */
   listSessions(): Promise<Session[]>;
   /** Removes one. Idempotent; durable when it resolves. */
@@ -86,6 +90,8 @@ export interface AccessStore {
   /** Durable when it resolves; removes those that expired before `now`. */
   addInvitation(invitation: Invitation, now: number): Promise<void>;
   findInvitation(key: string): Promise<Invitation | undefined>;
+  /** All, including expired ones that are not removed yet. */
+  listInvitations(): Promise<Invitation[]>;
   /** Whether it was there: of two that come with the same code, one is let in. Durable when it resolves. */
   removeInvitation(key: string): Promise<boolean>;
 

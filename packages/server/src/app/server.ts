@@ -119,11 +119,21 @@ export async function startServer(options: ServerOptions): Promise<RunningServer
   const { passphrase } = options;
   const authority = openTimeStampAuthority({ folder: folder.keys, origin: notary.origin, passphrase, now, logger });
   const { publicUrl } = options;
-  const access = await openAccess({ folder, notary, adminToken, passphrase, now, publicUrl, logger });
+  const isShared = options.database !== undefined;
+  const access = await openAccess({ folder, notary, adminToken, passphrase, isShared, now, publicUrl, logger });
   opening.defer(access.close);
   if (loopback) await enrolLocalUser(notary, folder.issuerKey, passphrase, logger);
   const { clock, database } = options;
-  const vault = await openVault({ folder, notary, issuer: access.ownIssuer, database, passphrase, clock, logger });
+  const vault = await openVault({
+    folder,
+    notary,
+    issuer: access.ownIssuer,
+    loggedClasses: access.loggedClasses,
+    database,
+    passphrase,
+    clock,
+    logger,
+  });
   opening.defer(vault.close);
   let noRegisters: string | undefined;
   const registers = await openRegisters({
@@ -229,7 +239,7 @@ async function enrolLocalUser(
   try {
     await notary.issuers.addKey(key, name);
   } catch (error) {
-    if (!isAttestryError(error) || error.code !== "CONFLICT_EXISTS") throw error;
-    logger.warn("the local user's key is not enrolled: it was revoked, or enrolled under another name");
+    if (!isAttestryError(error) || !["CONFLICT_EXISTS", "FATAL_CORRUPT"].includes(error.code)) throw error;
+    logger.warn({ reason: error.message }, "the local user's key is not enrolled");
   }
 }

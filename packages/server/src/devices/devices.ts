@@ -5,6 +5,7 @@
  */
 import { AttestryError, encodeBase64Url, keyThumbprint, type PublicKey } from "@attestry/core";
 import type { DeviceReport } from "@attestry/core/client";
+import { createLock } from "@attestry/core/lock";
 import type { Access } from "../access/access.ts";
 import type { Principal } from "../access/roles.ts";
 import { hashSecret, newSecret } from "../access/secrets.ts";
@@ -33,14 +34,15 @@ const lifetime = 24 * 3600;
 const prefix = "atd_";
 
 export interface DevicesParts {
-  readonly access: Pick<Access, "credentials" | "actions" | "invitations">;
+  readonly access: Pick<Access, "credentials" | "enrollment" | "invitations">;
   readonly issuers: Issuers;
   /** Whole seconds of Unix time. */
   readonly now: () => number;
 }
 
 export function createDevices({ access, issuers, now }: DevicesParts): Devices {
-  const { credentials, actions, invitations } = access;
+  const { credentials, enrollment, invitations } = access;
+  const lock = createLock();
   const said = new Map<string, { readonly report: DeviceReport; readonly at: number }>();
 
   async function checkFree(name: string): Promise<void> {
@@ -54,27 +56,25 @@ export function createDevices({ access, issuers, now }: DevicesParts): Devices {
       await checkFree(name);
       const secret = newSecret();
       const expiresAt = now() + lifetime;
-      await invitations.addInvitation({ key: hashSecret(secret), name, by: who.name, as: who.kind, expiresAt }, now());
+      await invitations.add({ key: hashSecret(secret), name, by: who.name, as: who.kind, expiresAt }, now());
       return { code: prefix + secret, expiresAt };
     },
-    async enrol(code, key) {
-      const secret = hashSecret(code.replace(prefix, ""));
-      const invited = await invitations.findInvitation(secret);
-      if (invited === undefined || invited.expiresAt <= now()) throw usedBefore();
-      const { name, by, as } = invited;
-      const who: Principal = { name: by, kind: as, roles: new Set() };
-      const id = encodeBase64Url(keyThumbprint(key));
-      const known = issuers.find(id);
-      if (known !== undefined && (known.revoked !== undefined || known.issuer !== name))
-        throw new AttestryError("CONFLICT_EXISTS", "The device's key was enrolled before. Generate a new key.");
-      if (!(await invitations.removeInvitation(secret))) throw usedBefore();
-      const { token } = await credentials.add(who, { name, roles: ["device"] });
-      if (known === undefined) {
-        await actions.record(who, "issuer-added", { id, kind: "key", issuer: name });
-        await issuers.addKey(key, name);
-      }
-      return { name, token: token as string };
-    },
+    enrol: (code, key) =>
+      lock.run(async () => {
+        const secret = hashSecret(code.replace(prefix, ""));
+        const invited = await invitations.find(secret);
+        if (invited === undefined || invited.expiresAt <= now()) throw usedBefore();
+        const { name, by, as } = invited;
+        const who: Principal = { name: by, kind: as, roles: new Set() };
+        const id = encodeBase64Url(keyThumbprint(key));
+        const known = issuers.find(id);
+        if (known !== undefined && (known.revoked !== undefined || known.issuer !== name))
+          throw new AttestryError("CONFLICT_EXISTS", "The device's key was enrolled before. Generate a new key.");
+        await invitations.remove(invited);
+        const { token } = await credentials.add(who, { name, roles: ["device"] }, invited);
+        await enrollment.addKey(who, key, name);
+        return { name, token: token as string };
+      }),
     report: ({ name }, report) => void said.set(name, { report, at: now() }),
     async list() {
       const devices = (await credentials.list()).filter(({ roles }) => roles.includes("device"));

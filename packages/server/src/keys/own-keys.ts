@@ -4,10 +4,11 @@
  * moved.
  */
 import { readFile } from "node:fs/promises";
-import { join } from "node:path";
+import { basename, join } from "node:path";
 import {
   decodeBase64,
   encodeBase64,
+  encodeBase64Url,
   encodeCoseKey,
   isAttestryError,
   keyThumbprint,
@@ -27,6 +28,13 @@ export async function readOwnKeys({ keys }: Pick<DataFolder, "keys">): Promise<P
   const filed = files.flatMap(({ publicKey }) => (publicKey === undefined ? [] : [publicKey]));
   const known = (await readKnown(keys)).split("\n").flatMap(parseKnown);
   return [...new Map([...known, ...filed].map((key) => [thumbprintUri(keyThumbprint(key)), key])).values()];
+}
+
+/** The ids of the keys that the notary enrolls itself: the local user's, and its own. */
+export async function readKeyIds(folder: Pick<DataFolder, "keys">): Promise<Set<string>> {
+  const files = (await listKeyFiles(folder.keys)).filter(({ path }) => basename(path).startsWith("issuer"));
+  const keys = [...files.flatMap(({ publicKey }) => publicKey ?? []), ...(await readOwnKeys(folder))];
+  return new Set(keys.map((key) => encodeBase64Url(keyThumbprint(key))));
 }
 
 /** Whether `keepOwnKeys` was ever called for that folder. */

@@ -220,7 +220,7 @@ export function createProver(options: ProverOptions): Prover {
     if (kind === "kid") {
       const isMeant = (key: PublicKey): boolean => equalBytes(keyThumbprint(key), thumbprint);
       const coseKey =
-        issuers.findKey(thumbprint)?.key ??
+        issuers.publicKey(thumbprint) ??
         receiptKeys.find(isMeant) ??
         (await options.inheritedChanges?.())?.map(({ from }) => from.es256).find(isMeant);
       return coseKey === undefined ? {} : { coseKey };

@@ -11,6 +11,7 @@ import { defaultRecordClasses } from "./retention.ts";
 import { createRotation } from "./rotation.ts";
 import { guardObjects } from "./state/guarded-objects.ts";
 import { createReader } from "./state/reader.ts";
+import { createUploadReader } from "./state/uploads.ts";
 import { createUploads } from "./uploads.ts";
 import type { Vault, VaultOptions } from "./vault.ts";
 
@@ -29,11 +30,13 @@ export async function createVault(options: VaultOptions): Promise<Vault> {
   const now = (): number => Math.floor(clock() / 1000);
   const reader = createReader({ catalogue, issuer });
   const recorder = createRecorder({ catalogue, reader, issuer, now, logger });
+  const uploadReader = createUploadReader(catalogue, issuer, reader);
   const lookUp = createLookUp(reader);
   const parts = {
     ...options,
     objects: guardObjects(objects, reader),
     reader,
+    uploadReader,
     recorder,
     lookUp,
     recordClasses,

@@ -4,6 +4,7 @@ import type { Logger } from "pino";
 import type { WrappedKey } from "./catalogue/catalogue.ts";
 import { wrapperIdOf } from "./keys/key-wrapper.ts";
 import { discard } from "./objects/object-store.ts";
+import { pages } from "./pages.ts";
 import type { Recorder } from "./recording.ts";
 import type { CatalogueWriter } from "./state/reader.ts";
 import type { Uploads } from "./uploads.ts";
@@ -35,8 +36,8 @@ export function createHousekeeping(
 
   async function sweepUploads(): Promise<number> {
     let count = 0;
-    for await (const { id } of pages((after) => catalogue.listUploads(after, pageSize))) {
-      if (await abandon(id, clock() - uploadLife).catch(unlessInUse)) count += 1;
+    for await (const upload of pages((after) => catalogue.listUploads(after, pageSize))) {
+      if (await abandon(upload, clock() - uploadLife).catch(unlessInUse)) count += 1;
     }
     return count;
   }
@@ -59,19 +60,6 @@ export function createHousekeeping(
     },
     rewrap: (onProgress, signal) => rewrap(parts, onProgress ?? (() => {}), signal),
   };
-}
-
-/** Every item, a page at a time. */
-async function* pages<T extends { readonly id: string }>(
-  read: (after: string | undefined) => Promise<readonly T[]>,
-): AsyncGenerator<T> {
-  for (let after: string | undefined; ; ) {
-    const page = await read(after);
-    yield* page;
-    const last = page.at(-1);
-    if (last === undefined) return;
-    after = last.id;
-  }
 }
 
 /** The upload is in use, or was just completed; or the log says that what was to be removed is needed. */

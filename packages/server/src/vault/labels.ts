@@ -9,6 +9,7 @@ import { openLabel, sealLabel } from "./format/label.ts";
 import type { KeyWrapper } from "./keys/key-wrapper.ts";
 import { unlessDamaged } from "./state/history.ts";
 import type { CatalogueWriter, Reader } from "./state/reader.ts";
+import type { UploadReader } from "./state/uploads.ts";
 
 export interface Labels {
   /** Labels an upload or object. Its file and its preview are each set once: repeating changes nothing. */
@@ -20,12 +21,13 @@ export interface Labels {
 export interface LabelParts {
   readonly catalogue: CatalogueWriter;
   readonly reader: Reader;
+  readonly uploadReader: UploadReader;
   readonly keys: KeyWrapper;
 }
 
-export function createLabels({ catalogue, reader, keys }: LabelParts): Labels {
+export function createLabels({ catalogue, reader, uploadReader, keys }: LabelParts): Labels {
   async function keyOf(id: string): Promise<WrappedKey> {
-    const key = (await reader.object(id)) ?? (await catalogue.readUpload(id)) ?? (await reader.object(id));
+    const key = (await reader.object(id)) ?? (await uploadReader.find(id)) ?? (await reader.object(id));
     if (key === undefined) throw new AttestryError("NOT_FOUND", "The vault has no such object.");
     if (key.wrappedKey.length === 0) throw new AttestryError("POLICY_ERASED");
     return key;
@@ -62,4 +64,22 @@ export function createLabels({ catalogue, reader, keys }: LabelParts): Labels {
       return Object.assign({}, ...opened.map((part) => JSON.parse(decodeUtf8(part))));
     },
   };
+}
+
+/** Whether every part opens under that key. True also when the key is destroyed or damaged, which says nothing of the label. */
+export async function isLabelWhole(
+  keys: Pick<KeyWrapper, "unwrap">,
+  { id, wrappedKey }: WrappedKey,
+  parts: readonly Uint8Array[],
+): Promise<boolean> {
+  const dataKey = await keys.unwrap(wrappedKey, id).catch(() => undefined);
+  if (dataKey === undefined) return true;
+  try {
+    for (const part of parts) openLabel(dataKey, id, part);
+    return true;
+  } catch (error) {
+    return unlessDamaged(error) ?? false;
+  } finally {
+    dataKey.fill(0);
+  }
 }

@@ -10,6 +10,7 @@ import { newObjectId } from "./objects/object-store.ts";
 import { type Opening, openSession } from "./open-session.ts";
 import { beginSession, endedAt, type Session, type SessionParts } from "./session.ts";
 import type { CatalogueWriter } from "./state/reader.ts";
+import type { ProvedUpload, UploadReader } from "./state/uploads.ts";
 
 /** Milliseconds without activity after which another writer may take over. */
 const lockTime = 60_000;
@@ -23,7 +24,7 @@ const tries = 10;
 const maxSessions = 32;
 
 export interface Writing {
-  readonly row: UploadRow;
+  readonly row: ProvedUpload;
   readonly session: Session;
   /** The lock's name, for data written under it. */
   readonly holder: string;
@@ -35,7 +36,7 @@ export interface Writing {
 export interface Locks {
   /** Keeps a new upload's state for its first part. The session then owns the data key. */
   begin(row: UploadRow, dataKey: Uint8Array): void;
-  /** Runs with the lock of the upload, for operations that encrypt nothing. */
+  /** Runs with the lock of the upload, for operations that encrypt nothing. The row is not checked. */
   lock<T>(id: string, run: (row: UploadRow) => Promise<T>): Promise<T>;
   /** The same with the upload's session. @throws CONFLICT_UPLOAD when it is complete */
   write<T>(id: string, run: (writing: Writing) => Promise<T>): Promise<T>;
@@ -45,6 +46,7 @@ export interface Locks {
 
 export interface LockParts extends SessionParts {
   readonly catalogue: CatalogueWriter;
+  readonly uploadReader: UploadReader;
   readonly clock: () => number;
 }
 
@@ -84,7 +86,8 @@ export function createLocks(parts: LockParts): Locks {
     lock: (id, run) => locked(id, ({ row }) => run(row)),
     write: (id, run) =>
       locked(id, async (held) => {
-        const { row, holder, keep } = held;
+        const { holder, keep } = held;
+        const row = await parts.uploadReader.prove(held.row);
         if (row.content !== undefined) throw endedAt(row.content.size);
         const saveCopy: Opening["saveCopy"] = (copy) => catalogue.saveCopy(id, holder, copy);
         const session = await sessions.take(row, { holder, keep, saveCopy });

@@ -14,7 +14,7 @@ import { createVault } from "./create-vault.ts";
 import type { ObjectStore } from "./objects/object-store.ts";
 import { openObjectStore } from "./objects/open.ts";
 import { openKeys } from "./open-keys.ts";
-import type { Retention } from "./retention.ts";
+import type { RecordClasses, Retention } from "./retention.ts";
 import type { Vault } from "./vault.ts";
 
 export interface VaultLocation {
@@ -28,6 +28,8 @@ export interface OpenVaultOptions extends VaultLocation {
   readonly database?: string | undefined;
   readonly notary: Pick<Notary, "register" | "entry" | "issuers" | "state">;
   readonly issuer: NotaryIssuer;
+  /** The record classes that administrators have set. */
+  readonly loggedClasses?: RecordClasses;
   readonly clock?: (() => number) | undefined;
   readonly logger: Logger;
 }
@@ -40,11 +42,16 @@ export async function openVault({
   database,
   notary,
   issuer,
+  loggedClasses = new Map(),
   clock,
   logger,
   ...location
 }: OpenVaultOptions): Promise<Vault> {
-  const { recordClasses } = readVaultConfig(location.folder.vaultConfig);
+  const recordClasses = provedClasses(
+    readVaultConfig(location.folder.vaultConfig).recordClasses,
+    loggedClasses,
+    issuer,
+  );
   const storage = await openStorage(location.folder, database);
   await using opening = new AsyncDisposableStack();
   const { catalogue, objects } = await openVaultStorage(storage, location.folder).finally(() => storage.close());
@@ -79,6 +86,13 @@ export async function openVault({
       return vault.close();
     },
   };
+}
+
+/** A class that an action has set keeps that retention, whatever the file says. */
+function provedClasses(stored: RecordClasses, logged: RecordClasses, { state }: NotaryIssuer): RecordClasses {
+  for (const [name, retention] of logged)
+    if (stored.get(name) !== retention) state.log.mismatches.report("vault", `the record class "${name}"`);
+  return new Map([...stored, ...logged]);
 }
 
 function sweepDaily(vault: Vault, logger: Logger): () => void {

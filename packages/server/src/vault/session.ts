@@ -21,6 +21,7 @@ export interface Session {
   readonly id: string;
   /** As of the upload. */
   readonly storageId: string;
+  readonly header: Uint8Array;
   /** Whether a request is writing with it. */
   isBusy: boolean;
   /** True after an error, or once it was wiped: it accepts nothing more, and the upload continues from storage. */
@@ -149,6 +150,7 @@ export function createSession(state: SessionState): Session {
   return {
     id,
     storageId,
+    header: row.header,
     isBusy: false,
     savedTail: row.tail,
     get hasFailed() {

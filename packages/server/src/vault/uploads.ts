@@ -22,12 +22,14 @@ import { checkActor, type Recorder } from "./recording.ts";
 import { defaultRecordClass, type RecordClasses, retainUntil } from "./retention.ts";
 import { endedAt } from "./session.ts";
 import type { CatalogueWriter, ProvedObject, Reader } from "./state/reader.ts";
+import type { UploadReader } from "./state/uploads.ts";
 import type { Actor, BeginOptions, CompleteUpload, Upload, Vault, VaultObject, VaultOptions } from "./vault.ts";
 import { createSegmentMemory } from "./window.ts";
 
 export interface UploadParts extends Pick<VaultOptions, "objects" | "keys" | "isShared" | "notary"> {
   readonly catalogue: CatalogueWriter;
   readonly reader: Reader;
+  readonly uploadReader: UploadReader;
   readonly recorder: Recorder;
   readonly recordClasses: RecordClasses;
   /** Milliseconds of Unix time. */
@@ -40,7 +42,7 @@ export type Uploads = Pick<Vault, "begin" | "uploader" | "upload" | "append" | "
   /**
    * Removes an upload that was last changed before that time, unless somebody is writing it. Returns whether it did.
    */
-  abandon(id: string, before: number): Promise<boolean>;
+  abandon(upload: Pick<UploadRow, "id" | "touchedAt">, before: number): Promise<boolean>;
   /** Drops the state in memory. */
   wipe(): void;
 };
@@ -52,13 +54,19 @@ const maxMetadata = 16_384;
 export function createUploads(parts: UploadParts): Uploads {
   const { writesAtOnce, newMemory } = parts.objects;
   const locks = createLocks({ ...parts, memory: createSegmentMemory(writesAtOnce, newMemory) });
-  const { catalogue } = parts;
+  const { catalogue, uploadReader } = parts;
 
   async function finish({ session, row, holder }: Writing): Promise<CompleteUpload> {
     const { declaredSize } = row;
     if (declaredSize !== undefined && session.offset !== declaredSize) throw endedAt(session.offset);
     const content = await session.end();
-    await catalogue.saveContent(row.id, holder, content);
+    const { storageId, header } = session;
+    await catalogue.saveContent(
+      row.id,
+      holder,
+      content,
+      await uploadReader.seal({ ...row, storageId, header, content }),
+    );
     return { ...toUpload(parts, row, content.size), content };
   }
 
@@ -89,35 +97,34 @@ export function createUploads(parts: UploadParts): Uploads {
 
     async uploader(id: string): Promise<string> {
       checkObjectId(id);
-      const known = await catalogue.readUpload(id);
+      const known = await uploadReader.find(id);
       if (known === undefined) throw new AttestryError("NOT_FOUND", "There is no such upload.");
       return known.who;
     },
 
     async upload(id: string): Promise<Upload> {
       checkObjectId(id);
-      const known = await catalogue.readUpload(id);
+      const known = await uploadReader.find(id);
       if (known === undefined) throw new AttestryError("NOT_FOUND", "There is no such upload.");
       if (known.content !== undefined) return toUpload(parts, known, known.content.size);
       return locks.write(id, async ({ row, session }) => toUpload(parts, row, session.offset));
     },
 
     async complete(id: string): Promise<CompleteUpload> {
-      const known = await catalogue.readUpload(id);
+      const known = await uploadReader.find(id);
       if (known?.content !== undefined)
         return { ...toUpload(parts, known, known.content.size), content: known.content };
       return locks.write(id, finish);
     },
 
     async cancel(id: string): Promise<void> {
-      const known = await catalogue.readUpload(id);
-      if (known !== undefined) await locks.lock(id, () => remove(parts, id));
+      if ((await uploadReader.find(id)) !== undefined) await locks.lock(id, (row) => remove(parts, row));
     },
 
-    async abandon(id: string, before: number): Promise<boolean> {
-      const known = await catalogue.readUpload(id);
-      if (known === undefined || known.touchedAt >= before) return false;
-      return locks.lock(id, () => remove(parts, id));
+    async abandon({ id, touchedAt }, before): Promise<boolean> {
+      if (touchedAt >= before) return false;
+      const known = await uploadReader.find(id); // it may have been resumed since it was listed
+      return (known?.touchedAt ?? touchedAt) < before && locks.lock(id, (row) => remove(parts, row));
     },
 
     async commit(id, statement, actor): Promise<VaultObject> {
@@ -182,15 +189,14 @@ async function begin(parts: UploadParts & { readonly locks: Locks }, options: Be
     tail: undefined,
     content: undefined,
   };
-  await catalogue.addUpload(row);
+  await catalogue.addUpload({ ...row, seal: await parts.uploadReader.seal(row) });
   locks.begin(row, dataKey);
   return toUpload(parts, row, 0);
 }
 
 /** The row first: leftover segments are cleaned up, but a leftover row would be resumed. */
-async function remove({ catalogue, objects }: UploadParts, id: string): Promise<boolean> {
+async function remove({ catalogue, objects }: UploadParts, { id, storageId }: UploadRow): Promise<boolean> {
   if ((await catalogue.readEvents(id)).length > 0) return false; // it is about to become an object
-  const storageId = (await catalogue.readUpload(id))?.storageId ?? id;
   await catalogue.removeUpload(id);
   await discard(objects, storageId);
   await catalogue.removeLabel(id);
@@ -218,7 +224,8 @@ async function commit(
   try {
     return (
       (await known()) ??
-      (await locks.lock(id, async ({ content, recordClass, contentType, storageId, header }) => {
+      (await locks.lock(id, async (row) => {
+        const { content, recordClass, contentType, storageId, header } = await parts.uploadReader.prove(row);
         if (content === undefined) throw new AttestryError("CONFLICT_UPLOAD", "The upload is not complete yet.");
         retainUntil(recordClasses, recordClass, 0); // a class that is gone is refused before anything is registered
         const { index: entryIndex, subject } = await bind(parts, statement, content.hash);

@@ -3,6 +3,7 @@ import { AttestryError, encodeHex, equalBytes, sha256 } from "@attestry/core";
 import type { Finding } from "../../log/audit/finding.ts";
 import type { AuditedLog } from "../../log/audit/read-log.ts";
 import { actionContentType, actionSubject, parseAction, type RecordedAction } from "../action-event.ts";
+import { allActions } from "../state/history.ts";
 import type { AccessStore, Action } from "../store.ts";
 
 export interface Acts {
@@ -14,10 +15,11 @@ export interface Acts {
   readonly elsewhere: number;
   /** How many were signed by a key that is not in the data folder. They prove nothing. */
   readonly foreign: number;
+  /** The names of the facts that any action states, in hexadecimal. */
+  readonly stated: ReadonlySet<string>;
 }
 
-const pageSize = 500;
-const cure = "Restore access.db from a backup.";
+const cure = "Run attestry repair; a lost action comes back only from a backup.";
 
 /**
  * @param own names of the notary's own keys, including earlier ones
@@ -43,7 +45,9 @@ export async function checkActs(
   }
   const list: RecordedAction[] = [];
   let [isWhole, elsewhere, foreign] = [true, 0, 0];
+  const stated = new Set<string>();
   for await (const { index, statement } of log.ofKind(own, actionSubject, actionContentType)) {
+    for (const { name } of statement.facts ?? []) stated.add(encodeHex(name));
     const row = rows.get(index);
     rows.delete(index);
     const act = row && equalBytes(sha256(row.event), statement.digest) ? readAct(row) : undefined;
@@ -74,16 +78,7 @@ export async function checkActs(
     const message = `access.db has an administrative action for entry ${index} of the log, which ${which}. ${cure}`;
     found.push({ record: "act", problem: "extra", at: { entry: index }, message });
   }
-  return { list, isWhole, elsewhere, foreign };
-}
-
-async function* allActions(store: Pick<AccessStore, "listActions">): AsyncGenerator<Action> {
-  for (let before: number | undefined; ; ) {
-    const page = await store.listActions(before, pageSize);
-    yield* page;
-    if (page.length < pageSize) return;
-    before = page.at(-1)?.sequence;
-  }
+  return { list, isWhole, elsewhere, foreign, stated };
 }
 
 async function isPending(store: Pick<AccessStore, "listPendingActions">, digest: Uint8Array): Promise<boolean> {

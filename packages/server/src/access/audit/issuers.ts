@@ -1,10 +1,10 @@
 /** Audits the enrolled issuers against the actions in the log, and against the notary's own enrollments. */
-import { encodeBase64Url, keyThumbprint, parseCoseKey, sha256 } from "@attestry/core";
 import type { Finding } from "../../log/audit/finding.ts";
 import type { Issuer } from "../../log/issuers/issuer-store.ts";
 import { isoTime } from "../../system/iso-time.ts";
 import type { NotaryMark } from "../notary-mark.ts";
-import { type ExpectedIssuer, nameOfKey } from "./expected.ts";
+import { type ExpectedIssuer, nameOfKey } from "../state/expected.ts";
+import { actionDelay, idOf } from "../state/issuers.ts";
 
 export interface IssuerAuditParts {
   readonly stored: readonly Issuer[];
@@ -16,12 +16,11 @@ export interface IssuerAuditParts {
   readonly ownName: string;
   /** Whether actions and mark cover every legitimate enrollment and revocation; not when notaries share a database. */
   readonly isWhole: boolean;
+  /** Ids of the rows whose seal holds. Once there is one, every enrollment has one. */
+  readonly sealed?: ReadonlySet<string>;
   /** The name of the issuers' store in messages. */
   readonly location: string;
 }
-
-/** Seconds from the action to the row that it changes, at most. */
-const delay = 60;
 
 const restore = (location: string): string => `Restore ${location} from a backup`;
 
@@ -32,7 +31,8 @@ export function checkIssuers(parts: IssuerAuditParts, found: Finding[]): string[
   for (const issuer of stored) {
     const expected = expectedOf(issuer.id, parts, issuer.issuer);
     if (expected !== undefined) checkIssuer(issuer, expected, parts, found);
-    else if (parts.isWhole) found.push(extra(issuer, location));
+    else if (parts.sealed?.has(issuer.id)) continue;
+    else if (parts.isWhole || (parts.sealed?.size ?? 0) > 0) found.push(extra(issuer, location));
     else unknown.push(issuer.issuer ?? issuer.id);
   }
   const ids = new Set(stored.map(({ id }) => id));
@@ -91,8 +91,8 @@ function checkIssuer(stored: Issuer, expected: ExpectedIssuer, parts: IssuerAudi
     const { by } = expected.revoked;
     const who = by === undefined ? "" : ` by entry ${by}`;
     const message =
-      `Issuer ${issuer} was revoked${who}, but may register again: its revocation was removed from ${location}. ` +
-      `Revoke it again: attestry issuer revoke ${id} --reason TEXT; and check what it has registered since.`;
+      `Issuer ${issuer} was revoked${who}, but may register again according to its row: its revocation was removed from ${location}. ` +
+      "Run attestry repair.";
     const differing = { expected: "revoked", found: "enrolled" };
     found.push({
       record: "issuer",
@@ -101,7 +101,7 @@ function checkIssuer(stored: Issuer, expected: ExpectedIssuer, parts: IssuerAudi
       ...differing,
       message,
     });
-  } else if (revoked !== undefined && Math.abs((expected.revoked?.at ?? revoked.at) - revoked.at) > delay) {
+  } else if (revoked !== undefined && Math.abs((expected.revoked?.at ?? revoked.at) - revoked.at) > actionDelay) {
     const [wanted, stands] = [expected.revoked?.at ?? 0, revoked.at].map(isoTime);
     const message = `Issuer ${issuer} is revoked as of ${stands} in ${location}, and as of ${wanted} by the log: what it registered in between is judged wrongly. ${restore(location)}.`;
     found.push({
@@ -129,20 +129,9 @@ function checkIssuer(stored: Issuer, expected: ExpectedIssuer, parts: IssuerAudi
 
 function extra({ id, issuer }: Issuer, location: string): Finding {
   const message =
-    `Issuer ${issuer ?? id} is enrolled, but no administrator enrolled it: it was inserted into ${location}. ` +
-    `Revoke it: attestry issuer revoke ${id} --reason TEXT; and check what it has registered.`;
+    `Issuer ${issuer ?? id} has a row, but no administrator enrolled it: it was inserted into ${location}. ` +
+    "The notary refuses it. Run attestry repair, or enroll it if it is right: attestry issuer add.";
   return { record: "issuer", problem: "extra", at: { issuer: id, name: issuer ?? id }, message };
-}
-
-/** The id that the stored key or certificate must have. */
-function idOf({ kind, material }: Issuer): string | undefined {
-  try {
-    // A key's thumbprint is the hash of its encoding too, so only the form tells them apart: a key is a CBOR map.
-    if (kind === "root" && (material[0] ?? 0) >> 5 === 5) return undefined;
-    return encodeBase64Url(kind === "key" ? keyThumbprint(parseCoseKey(material)) : sha256(material));
-  } catch {
-    return undefined;
-  }
 }
 
 function entryOf(entry: number | undefined): { entry?: number } {

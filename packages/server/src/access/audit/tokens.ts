@@ -1,8 +1,9 @@
 /** Audits credentials: tokens and client certificates against the actions in the log. */
 
 import type { Finding } from "../../log/audit/finding.ts";
+import type { ExpectedToken } from "../state/expected.ts";
+import { actionDelay } from "../state/issuers.ts";
 import type { Credential } from "../store.ts";
-import type { ExpectedToken } from "./expected.ts";
 
 export interface TokenAuditParts {
   readonly stored: readonly Credential[];
@@ -11,13 +12,15 @@ export interface TokenAuditParts {
   readonly isWhole: boolean;
 }
 
+const cure = "The notary refuses it. Run attestry repair.";
+
 /** Adds inconsistencies to `found`, and returns the names of tokens whose secret cannot be checked against anything. */
 export function checkTokens({ stored, acts, isWhole }: TokenAuditParts, found: Finding[]): string[] {
   const unknown: string[] = [];
   for (const token of stored) {
     const expected = acts.get(token.id);
     if (expected === undefined) {
-      if (isWhole && token.revokedAt === undefined) found.push(extra(token));
+      if (isWhole) found.push(extra(token));
       continue;
     }
     checkToken(token, expected, isWhole, found);
@@ -26,7 +29,7 @@ export function checkTokens({ stored, acts, isWhole }: TokenAuditParts, found: F
   const ids = new Set(stored.map(({ id }) => id));
   for (const [id, { name, addedBy, revokedBy }] of acts) {
     if (ids.has(id) || revokedBy !== undefined) continue; // a revoked one gives no access, with or without its row
-    const message = `The token "${name}" was created by entry ${addedBy}, but is missing from access.db. Restore access.db from a backup.`;
+    const message = `The token "${name}" was created by entry ${addedBy}, but is missing from access.db. Run attestry repair.`;
     found.push({ record: "token", problem: "missing", at: { token: id, name, entry: addedBy }, message });
   }
   return unknown;
@@ -35,19 +38,17 @@ export function checkTokens({ stored, acts, isWhole }: TokenAuditParts, found: F
 function checkToken(token: Credential, expected: ExpectedToken, isWhole: boolean, found: Finding[]): void {
   const { id, name, kind } = token;
   const what = kind === "token" ? "token" : "certificate";
-  const revoke = `attestry token revoke ${id}`;
   const { addedBy, revokedBy } = expected;
   if (revokedBy !== undefined) {
     if (token.revokedAt !== undefined) return;
     const message =
-      `The ${what} "${name}" was revoked by entry ${revokedBy}, but is accepted again: its revocation was removed from access.db. ` +
-      `Revoke it again: ${revoke}`;
+      `The ${what} "${name}" was revoked by entry ${revokedBy}, but its revocation was removed from access.db. ${cure}`;
     const at = { token: id, name, entry: revokedBy, field: "revoked" };
     found.push({ record: "token", problem: "changed", at, expected: "revoked", found: "valid", message });
     return;
   }
   if (token.revokedAt !== undefined) {
-    const message = `The ${what} "${name}" is revoked in access.db, but no administrator revoked it. Create another: attestry token add`;
+    const message = `The ${what} "${name}" is revoked in access.db, but no administrator revoked it. ${cure}`;
     const at = { token: id, name, entry: addedBy, field: "revoked" };
     if (isWhole) found.push({ record: "token", problem: "changed", at, expected: "valid", found: "revoked", message });
     return;
@@ -56,13 +57,19 @@ function checkToken(token: Credential, expected: ExpectedToken, isWhole: boolean
     ["name", expected.name, name],
     ["roles", [...expected.roles].sort().join(" "), [...token.roles].sort().join(" ")],
     ["expiry", timeOf(expected.expiresAt), timeOf(token.expiresAt)],
+    ["kind", expected.kind, kind],
+    [
+      "time of creation",
+      timeOf(expected.addedAt),
+      timeOf(isNear(token.addedAt, expected.addedAt) ? expected.addedAt : token.addedAt),
+    ],
     ["secret", expected.key ?? token.key, token.key],
   ] as const;
   for (const [field, wanted, is] of differing) {
     if (wanted === is) continue;
     const message =
       `The ${what} "${name}" was changed in access.db: entry ${addedBy} recorded another value of its ${field}. ` +
-      `Revoke it and create another: ${revoke}`;
+      cure;
     found.push({
       record: "token",
       problem: "changed",
@@ -76,10 +83,12 @@ function checkToken(token: Credential, expected: ExpectedToken, isWhole: boolean
 
 function extra({ id, name, roles }: Credential): Finding {
   const message =
-    `The token "${name}" (${roles.join(", ")}) is accepted, but no administrator created it: it was inserted into access.db. ` +
-    `Revoke it: attestry token revoke ${id}`;
+    `The token "${name}" (${roles.join(", ")}) has a row, but no administrator created it: it was inserted into access.db. ` +
+    cure;
   return { record: "token", problem: "extra", at: { token: id, name }, message };
 }
+
+const isNear = (one: number, other: number): boolean => Math.abs(one - other) <= actionDelay;
 
 function timeOf(seconds: number | undefined): string {
   return seconds === undefined ? "none" : (new Date(seconds * 1000).toJSON() ?? String(seconds));

@@ -1,15 +1,7 @@
 /** Enrollment: everybody may read the list of issuers, administrators change it. */
-import {
-  AttestryError,
-  decodeBase64Url,
-  encodeBase64Url,
-  keyThumbprint,
-  parseCoseKey,
-  parsePemCertificates,
-  sha256,
-} from "@attestry/core";
+import { AttestryError, decodeBase64Url, parseCoseKey, parsePemCertificates } from "@attestry/core";
 import type { EnrolledIssuer as IssuerJson } from "@attestry/core/client";
-import type { FastifyInstance, FastifyRequest } from "fastify";
+import type { FastifyInstance } from "fastify";
 import {
   failures,
   type IssuerBody,
@@ -21,9 +13,9 @@ import {
   type RevokeBody,
   revokeBody,
 } from "../../http/schemas.ts";
-import type { EnrolledIssuer } from "../../log/issuers/issuers.ts";
+import type { Issuers } from "../../log/issuers/issuers.ts";
 import { isoTime } from "../../system/iso-time.ts";
-import type { ActionName } from "../action-event.ts";
+import type { Enrollment, ListedIssuer } from "../enrollment.ts";
 import { principalOf } from "../hook.ts";
 import type { AccessRouteContext } from "./context.ts";
 
@@ -31,21 +23,15 @@ const security = [{ administrator: [] }];
 
 export async function issuerRoutes(app: FastifyInstance, { notary, access }: AccessRouteContext): Promise<void> {
   const { issuers } = notary;
-  const toJson = (issuer: EnrolledIssuer): IssuerJson => describe(issuer, access?.ownIssuer.name);
-  const record = async (
-    request: FastifyRequest,
-    action: ActionName,
-    facts: Record<string, string | number>,
-  ): Promise<void> => {
-    await access?.actions.record(principalOf(request), action, facts);
-  };
+  const toJson = (issuer: ListedIssuer): IssuerJson => describe(issuer, access?.ownIssuer.name);
+  const enrollment = access?.enrollment ?? unrecorded(issuers);
   app.get("/v1/issuers", {
     schema: {
       tags: ["issuers"],
       summary: "List enrolled issuers, including revoked ones",
       response: { 200: issuerList, ...failures },
     },
-    handler: async () => ({ issuers: issuers.list().map(toJson) }),
+    handler: async () => ({ issuers: (await enrollment.list()).map(toJson) }),
   });
 
   app.post<{ Body: IssuerBody }>("/v1/issuers", {
@@ -60,17 +46,10 @@ export async function issuerRoutes(app: FastifyInstance, { notary, access }: Acc
     },
     async handler(request) {
       const { body } = request;
-      const named = body.issuer === undefined ? {} : { issuer: body.issuer };
-      if ("key" in body) {
-        const key = parseCoseKey(decodeBase64Url(body.key));
-        const id = encodeBase64Url(keyThumbprint(key));
-        if (issuers.find(id) === undefined) await record(request, "issuer-added", { id, kind: "key", ...named });
-        return toJson(await issuers.addKey(key, body.issuer));
-      }
-      const root = await readRoot(body.certificateRoot);
-      const id = encodeBase64Url(sha256(root));
-      if (issuers.find(id) === undefined) await record(request, "issuer-added", { id, kind: "root", ...named });
-      return toJson(await issuers.addRoot(root, body.issuer));
+      const who = principalOf(request);
+      if ("key" in body)
+        return toJson(await enrollment.addKey(who, parseCoseKey(decodeBase64Url(body.key)), body.issuer));
+      return toJson(await enrollment.addRoot(who, await readRoot(body.certificateRoot), body.issuer));
     },
   });
 
@@ -97,13 +76,19 @@ export async function issuerRoutes(app: FastifyInstance, { notary, access }: Acc
           "This is the notary's own key, which it needs for its own records.",
         );
       }
-      if (known !== undefined && known.revoked === undefined) {
-        const named = known.issuer === undefined ? {} : { issuer: known.issuer };
-        await record(request, "issuer-revoked", { id, reason, ...named, ...(at !== undefined && { since: at }) });
-      }
-      return toJson(await issuers.revoke(id, reason, at));
+      return toJson(await enrollment.revoke(principalOf(request), id, reason, at));
     },
   });
+}
+
+/** For a notary without access control, which has no key to record actions with. */
+function unrecorded(issuers: Issuers): Enrollment {
+  return {
+    addKey: (_who, key, issuer) => issuers.addKey(key, issuer),
+    addRoot: (_who, root, issuer) => issuers.addRoot(root, issuer),
+    revoke: (_who, id, reason, since) => issuers.revoke(id, reason, since),
+    list: async () => issuers.list(),
+  };
 }
 
 /** Whole seconds of Unix time. @throws MALFORMED_REQUEST */
@@ -126,7 +111,7 @@ async function readRoot(pem: string): Promise<Uint8Array> {
   return root;
 }
 
-function describe({ id, issuer, kind, addedAt, revoked }: EnrolledIssuer, own: string | undefined): IssuerJson {
+function describe({ id, issuer, kind, addedAt, revoked }: ListedIssuer, own: string | undefined): IssuerJson {
   return {
     id,
     kind,

@@ -1,6 +1,6 @@
 /** Audits the retention periods: the record classes of `vault.json` against the actions in the log. */
 
-import type { ExpectedClass } from "../../access/audit/expected.ts";
+import type { ExpectedClass } from "../../access/state/expected.ts";
 import type { Finding } from "../../log/audit/finding.ts";
 import { defaultRecordClasses, type RecordClasses, type Retention } from "../../vault/retention.ts";
 

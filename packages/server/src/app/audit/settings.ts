@@ -5,21 +5,21 @@
  */
 
 import { existsSync } from "node:fs";
-import { basename } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
-import { encodeBase64Url, keyThumbprint } from "@attestry/core";
 import type { RecordedAction } from "../../access/action-event.ts";
 import { actionContentType, actionSubject } from "../../access/action-event.ts";
 import { checkActs } from "../../access/audit/acts.ts";
-import { expectedAfter } from "../../access/audit/expected.ts";
 import { checkIssuers } from "../../access/audit/issuers.ts";
+import { checkSeals } from "../../access/audit/seals.ts";
 import { checkTokens } from "../../access/audit/tokens.ts";
 import type { NotaryMark } from "../../access/notary-mark.ts";
+import { createSealCheck } from "../../access/seal.ts";
 import { openSqliteAccessStore } from "../../access/sqlite-store.ts";
+import { expectedAfter } from "../../access/state/expected.ts";
 import type { AccessStore } from "../../access/store.ts";
 import type { Storage } from "../../db/storage.ts";
 import type { DataFolder } from "../../folder/data-folder.ts";
-import { listKeyFiles } from "../../keys/file-signer.ts";
+import { readKeyIds, readOwnKeys } from "../../keys/own-keys.ts";
 import type { Finding } from "../../log/audit/finding.ts";
 import type { AuditedLog } from "../../log/audit/read-log.ts";
 import type { IssuerStore } from "../../log/issuers/issuer-store.ts";
@@ -71,7 +71,7 @@ async function compare(options: SettingsAuditOptions): Promise<SettingsAudit> {
   const issuers = open.adopt(await openIssuers(options, findings), (store) => store?.close());
   const acts = access
     ? await checkActs(access, options.log, options.own, findings, storage.isShared)
-    : { list: [], isWhole: false, elsewhere: 0, foreign: 0 };
+    : { list: [], isWhole: false, elsewhere: 0, foreign: 0, stated: new Set<string>() };
   if (acts.foreign > 0)
     unknown.push(
       `Whether administrators created all tokens: access.db has ${acts.foreign} actions that no key of this notary signed. Review attestry token list.`,
@@ -81,12 +81,16 @@ async function compare(options: SettingsAuditOptions): Promise<SettingsAudit> {
       `Administrative actions that are not in this data folder: ${acts.elsewhere}. Another notary of this database has them in its own: audit that, too.`,
     );
   const expected = expectedAfter(acts.list);
+  const stored = (await issuers?.list()) ?? [];
+  const isSealed = createSealCheck(await readOwnKeys(folder));
+  const location = storage.isShared ? "the database" : "issuers.db";
+  const seals = await checkSeals({ access, issuers: stored, isSealed, stated: acts.stated, location }, findings);
   if (issuers !== undefined) {
     const isWhole = !storage.isShared && acts.isWhole && mark?.isWhole === true;
-    const location = storage.isShared ? "the database" : "issuers.db";
     const ownIds = await readKeyIds(folder);
     const parts = {
-      stored: await issuers.list(),
+      stored,
+      ...seals,
       acts: expected.issuers,
       mark,
       ownIds,
@@ -132,12 +136,6 @@ async function openIssuers({ storage, log }: SettingsAuditOptions, found: Findin
   const message = "issuers.db, the list of enrolled and revoked issuers, is missing. Restore it from a backup.";
   found.push({ record: "storage", problem: "missing", at: {}, message });
   return undefined;
-}
-
-/** The ids of the keys that the notary enrolls itself: the local user's, and its own. */
-async function readKeyIds({ keys }: DataFolder): Promise<Set<string>> {
-  const files = (await listKeyFiles(keys)).filter(({ path }) => /^(issuer|custody)/.test(basename(path)));
-  return new Set(files.flatMap(({ publicKey }) => (publicKey ? [encodeBase64Url(keyThumbprint(publicKey))] : [])));
 }
 
 function untoldIssuers(untold: readonly string[], isShared: boolean): string {

@@ -31,7 +31,7 @@ const tamperings: Readonly<Record<string, readonly Tampering[]>> = {
   ],
   "issuers.db": [
     [
-      "INSERT INTO issuers VALUES (99, 'AAAA', 'root', 'fraud', x'00', 1, NULL, NULL)",
+      "INSERT INTO issuers VALUES (99, 'AAAA', 'root', 'fraud', x'00', 1, NULL, NULL, NULL)",
       /fraud .* no administrator enrolled/,
     ],
     ["DELETE FROM issuers WHERE issuer = 'clerk'", /clerk was enrolled .* is missing/],
@@ -40,6 +40,7 @@ const tamperings: Readonly<Record<string, readonly Tampering[]>> = {
       "UPDATE issuers SET material = (SELECT material FROM issuers WHERE issuer = 'former')",
       /clerk .* has another key/,
     ],
+    ["UPDATE issuers SET added_at = 1 WHERE issuer = 'clerk'", /clerk .* not the one that the notary wrote/],
     ["UPDATE issuers SET kind = 'root' WHERE issuer = 'clerk'", /clerk .* has another key/],
     ["UPDATE issuers SET revoked_at = NULL, reason = NULL", /former .* may register again/],
     ["UPDATE issuers SET revoked_at = revoked_at + 86400", /former is revoked as of/],
@@ -60,7 +61,13 @@ const tamperings: Readonly<Record<string, readonly Tampering[]>> = {
     ["UPDATE credentials SET name = 'judge' WHERE name = 'clerk'", /"judge" was changed .* name/],
     ["UPDATE credentials SET expires_at = 4000000000", /"clerk" was changed .* expiry/],
     ["UPDATE credentials SET expires_at = 9000000000000000", /"clerk" was changed .* expiry/],
-    ["UPDATE credentials SET revoked_at = NULL", /"former" .* is accepted again/],
+    ["UPDATE credentials SET revoked_at = NULL", /"former" .* revocation was removed/],
+    ["UPDATE credentials SET added_at = 1", /"clerk" was changed .* time of creation/],
+    [
+      "INSERT INTO sessions VALUES ('1', 'friend', 'administrator', NULL, 1, 1, NULL)",
+      /session of "friend" was inserted/,
+    ],
+    ["INSERT INTO invitations VALUES ('1', 'cam', 'ana', 'local', 1, NULL)", /code of "cam" was inserted/],
     ["UPDATE actions SET event = x'00' WHERE sequence = 1", /action .* differs from the one in access\.db/],
     ["DELETE FROM actions WHERE sequence = 1", /action .* is missing from access\.db/],
     [
@@ -92,6 +99,8 @@ const tamperings: Readonly<Record<string, readonly Tampering[]>> = {
     ["UPDATE vault_object SET state = 'erased', erased_at = 1", /edited: state is "erased"/],
     [`UPDATE vault_object SET holds = '["case 1"]'`, /edited: holds is/],
     ["DELETE FROM vault_object WHERE rowid = 1", /\(deed of clerk\) is missing/],
+    ["INSERT INTO vault_label VALUES ('a', 'file', x'00')", /label a belongs to no object/],
+    ["INSERT INTO vault_custody VALUES ('a', 0, x'00', x'00', NULL)", /the notary did not record it/],
     ["UPDATE vault_custody SET event = x'00' WHERE rowid = 1", /event 0 .* does not have the hash/],
     ["UPDATE vault_custody SET entry_index = 1 WHERE rowid = 1", /names entry 1 of the log/],
     ["DELETE FROM vault_custody WHERE rowid = 1", /custody event of deed of clerk .* is missing/],

@@ -16,6 +16,8 @@ export interface Issuer {
   /** Whole seconds of Unix time. */
   readonly addedAt: number;
   readonly revoked: Revocation | undefined;
+  /** The seal of the notary that wrote the row, if it had a key of its own. */
+  readonly seal?: string;
 }
 
 export interface Revocation {
@@ -40,7 +42,10 @@ export interface IssuerStore {
   add(issuer: Issuer): Promise<void>;
 
   /** Durable when it resolves. @throws NOT_FOUND when the id does not exist, or was revoked before */
-  revoke(id: string, revocation: Revocation): Promise<void>;
+  revoke(id: string, revocation: Revocation, seal?: string): Promise<void>;
+
+  /** Overwrites the row with that id, unless that would undo a revocation. Durable when it resolves. */
+  replace(issuer: Issuer): Promise<void>;
 
   /**
    * Stores a chain (DER, the issuer's certificate first) under the SHA-256 of its first certificate. Durable when it

@@ -6,20 +6,40 @@ import {
   AttestryError,
   encodeBase64Url,
   encodeCoseKey,
+  isAttestryError,
   keyThumbprint,
   type PublicKey,
   parseCoseKey,
   sha256,
   thumbprintUri,
 } from "@attestry/core";
-import type { Issuer, IssuerStore } from "./issuer-store.ts";
+import { createLock } from "@attestry/core/lock";
+import type { Proved } from "../map/own-state.ts";
+import { type Issuer, type IssuerStore, notEnrolled } from "./issuer-store.ts";
 
 /** An issuer with its parsed key or certificate. */
 export type EnrolledIssuer =
   | (Issuer & { readonly kind: "key"; readonly issuer: string; readonly key: PublicKey })
   | (Issuer & { readonly kind: "root" });
 
+/** Checks rows against what only the notary's own key can have written. */
+export interface IssuerGuard {
+  /** The issuers that the rows stand for, without those that nothing proves. @param replace overwrites a row */
+  prove(rows: readonly Issuer[], replace: IssuerStore["replace"]): Promise<Proved<Issuer>[]>;
+  seal(issuer: Issuer): Promise<string>;
+  /** Whether it was revoked, even if its row is gone. */
+  isRevoked(id: string): Promise<boolean>;
+}
+
 export interface Issuers {
+  /** From then on only the issuers that it proves are known; none, if it rejects. Without one, rows are believed. */
+  guardWith(guard: IssuerGuard): Promise<void>;
+  /** Reads and proves the rows again. */
+  reload(): Promise<void>;
+
+  /** The key with that thumbprint, for proof files. It proves itself, so it need not be enrolled. */
+  publicKey(thumbprint: Uint8Array): PublicKey | undefined;
+
   /** All of them, including revoked ones, in the order they were enrolled. */
   list(): readonly EnrolledIssuer[];
 
@@ -62,34 +82,66 @@ export async function createIssuers(store: IssuerStore, now: () => number): Prom
   const byId = new Map<string, EnrolledIssuer>();
   const listeners: ((issuer: EnrolledIssuer) => Promise<void>)[] = [];
 
-  async function change(issuer: EnrolledIssuer): Promise<EnrolledIssuer> {
+  const keys = new Map<string, PublicKey>();
+  const lock = createLock();
+  let guard: IssuerGuard | undefined;
+
+  const sealed = async (issuer: Issuer): Promise<Issuer> =>
+    guard ? { ...issuer, seal: await guard.seal(issuer) } : issuer;
+
+  function remember(issuer: EnrolledIssuer): void {
     byId.set(issuer.id, issuer);
+    if (issuer.kind === "key") keys.set(encodeBase64Url(keyThumbprint(issuer.key)), issuer.key);
+  }
+
+  async function change(issuer: EnrolledIssuer): Promise<EnrolledIssuer> {
+    remember(issuer);
     for (const listener of listeners) await listener(issuer);
     return issuer;
   }
 
+  /** A revocation that this process has seen stays, whatever the row says later. */
   async function load(): Promise<void> {
-    for (const issuer of await store.list()) byId.set(issuer.id, enrolled(issuer));
+    const rows = await store.list();
+    for (const issuer of guard === undefined ? rows : await guard.prove(rows, store.replace)) {
+      const value = enrolledIfValid(issuer);
+      if (value !== undefined && (value.revoked !== undefined || byId.get(issuer.id)?.revoked === undefined))
+        remember(value);
+    }
   }
 
-  async function add(issuer: Issuer): Promise<EnrolledIssuer> {
-    const value = enrolled(issuer); // refuses what admission could not use, before it is stored
-    if (!byId.has(issuer.id)) {
+  async function add(wanted: Issuer): Promise<EnrolledIssuer> {
+    const value = enrolled(wanted); // refuses what admission could not use, before it is stored
+    return lock.run(async () => {
+      const known = byId.get(wanted.id);
+      if (known !== undefined) return sameOrRefuse(known, wanted);
+      if (await guard?.isRevoked(wanted.id)) return sameOrRefuse({ ...value, revoked: { at: 0, reason: "" } }, wanted);
+      const row = await sealed(wanted);
       try {
-        await store.add(issuer);
-        return await change(value);
+        await store.add(row);
       } catch (error) {
         await load(); // another process may have enrolled it
-        if (!byId.has(issuer.id)) throw error;
+        const other = byId.get(wanted.id);
+        if (other !== undefined) return sameOrRefuse(other, wanted);
+        if (!isAttestryError(error) || error.code !== "CONFLICT_EXISTS") throw error;
+        await store.replace(row); // nothing proves the row that is there
       }
-    }
-    return sameOrRefuse(byId.get(issuer.id) as EnrolledIssuer, issuer);
+      return change(value);
+    });
   }
 
   await load();
-  store.watch?.(load);
+  store.watch?.(() => lock.run(load));
 
   return {
+    guardWith: (next) =>
+      lock.run(() => {
+        guard = next;
+        byId.clear();
+        return load();
+      }),
+    reload: () => lock.run(load),
+    publicKey: (thumbprint) => keys.get(encodeBase64Url(thumbprint)),
     list: () => [...byId.values()],
     find: (id) => byId.get(id),
 
@@ -123,14 +175,20 @@ export async function createIssuers(store: IssuerStore, now: () => number): Prom
       });
     },
 
-    async revoke(id: string, reason: string, since?: number): Promise<EnrolledIssuer> {
-      const revoked = { at: since ?? now(), reason };
-      await store.revoke(id, revoked);
-      if (!byId.has(id)) await load();
-      const known = byId.get(id);
-      if (known === undefined) throw new AttestryError("NOT_FOUND");
-      return change({ ...known, revoked });
-    },
+    revoke: (id, reason, since) =>
+      lock.run(async () => {
+        if (!byId.has(id)) await load();
+        const known = byId.get(id);
+        if (known === undefined) throw notEnrolled();
+        const revoked = { at: since ?? now(), reason };
+        const row = await sealed({ ...known, revoked });
+        await store.revoke(id, revoked, row.seal).catch(async (error: unknown) => {
+          if (!isAttestryError(error) || error.code !== "NOT_FOUND" || guard === undefined) throw error;
+          if (known.revoked !== undefined) throw error;
+          await store.replace(row); // the row is gone or edited, which must not prevent a revocation
+        });
+        return change({ ...known, revoked });
+      }),
 
     putChain: (x5t, chain) => store.putChain(x5t, chain),
     readChain: (x5t) => store.readChain(x5t),
@@ -143,6 +201,16 @@ function sameOrRefuse(known: EnrolledIssuer, wanted: Issuer): EnrolledIssuer {
   if (known.issuer === wanted.issuer && known.revoked === undefined) return known;
   const why = known.revoked ? "was revoked; use a new one" : `is enrolled for ${known.issuer ?? "every issuer"}`;
   throw new AttestryError("CONFLICT_EXISTS", `This ${known.kind === "key" ? "key" : "certificate"} ${why}.`);
+}
+
+/** One damaged row must not stop all other issuers. */
+function enrolledIfValid(issuer: Issuer): EnrolledIssuer | undefined {
+  try {
+    return enrolled(issuer);
+  } catch (error) {
+    if (isAttestryError(error)) return undefined;
+    throw error;
+  }
 }
 
 function enrolled(issuer: Issuer): EnrolledIssuer {

@@ -13,6 +13,7 @@ export interface IssuerTables {
     added_at: number;
     revoked_at: number | null;
     reason: string | null;
+    seal: string | null;
   };
   chains: { x5t: Uint8Array; certificates: Uint8Array };
 }
@@ -47,5 +48,8 @@ export const issuersSchema: Schema<IssuerTables> = {
     issuers: { sharedName: "issuer", may: ["UPDATE"], isNumbered: true },
     chains: { sharedName: "chain", may: [] },
   },
-  migrations: [{ up: createTables }],
+  migrations: [
+    { up: createTables },
+    { up: ({ addColumn }) => addColumn("issuers", "seal", "text"), isOptionalForReaders: true },
+  ],
 };

@@ -29,10 +29,14 @@ export function issuerStore(tables: Tables<IssuerTables>): IssuerStore {
   const stops: (() => void)[] = [];
 
   function watch(onChange: () => Promise<void>): void {
-    // Rows are only added and revoked, so these counts change with every change.
+    // Rows are only added, sealed and revoked, so these counts change with every change.
     const counts = db
       .selectFrom("issuers")
-      .select(({ fn }) => [fn.countAll().as("added"), fn.count("revoked_at").as("revoked")]);
+      .select(({ fn }) => [
+        fn.countAll().as("added"),
+        fn.count("revoked_at").as("revoked"),
+        fn.count("seal").as("sealed"),
+      ]);
     let known: string | undefined;
     const ask = async (): Promise<void> => {
       const found = JSON.stringify(await counts.execute());
@@ -45,13 +49,21 @@ export function issuerStore(tables: Tables<IssuerTables>): IssuerStore {
   return {
     list: async () => (await db.selectFrom("issuers").selectAll().orderBy("place").execute()).map(toIssuer),
 
-    async add({ id, kind, issuer = null, material, addedAt }) {
-      await db.insertInto("issuers").values({ id, kind, issuer, material, added_at: addedAt }).execute();
+    async add({ id, kind, issuer = null, material, addedAt, seal = null }) {
+      await db.insertInto("issuers").values({ id, kind, issuer, material, added_at: addedAt, seal }).execute();
     },
 
-    async revoke(id, { at, reason }) {
-      const update = db.updateTable("issuers").set({ revoked_at: at, reason }).where("id", "=", id);
+    async revoke(id, { at, reason }, seal) {
+      const update = db
+        .updateTable("issuers")
+        .set({ revoked_at: at, reason, seal: seal ?? null })
+        .where("id", "=", id);
       if ((await update.where("revoked_at", "is", null).executeTakeFirst()).numUpdatedRows === 0n) throw notEnrolled();
+    },
+
+    async replace(issuer) {
+      const update = db.updateTable("issuers").set(fromIssuer(issuer)).where("id", "=", issuer.id);
+      await (issuer.revoked === undefined ? update.where("revoked_at", "is", null) : update).execute();
     },
 
     async putChain(x5t, chain) {
@@ -76,7 +88,21 @@ export function issuerStore(tables: Tables<IssuerTables>): IssuerStore {
   };
 }
 
-function toIssuer({
+export function fromIssuer(one: Issuer): Omit<IssuerTables["issuers"], "place"> {
+  const { id, kind, issuer = null, material, addedAt, revoked, seal = null } = one;
+  return {
+    id,
+    kind,
+    issuer,
+    material,
+    added_at: addedAt,
+    revoked_at: revoked?.at ?? null,
+    reason: revoked?.reason ?? null,
+    seal,
+  };
+}
+
+export function toIssuer({
   id,
   kind,
   issuer,
@@ -84,6 +110,7 @@ function toIssuer({
   added_at,
   revoked_at,
   reason,
+  seal,
 }: Selectable<IssuerTables["issuers"]>): Issuer {
   return {
     id,
@@ -92,5 +119,6 @@ function toIssuer({
     material: toBytes(material),
     addedAt: added_at,
     revoked: revoked_at === null ? undefined : { at: revoked_at, reason: String(reason) },
+    ...(seal ? { seal } : {}),
   };
 }

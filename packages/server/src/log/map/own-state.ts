@@ -142,12 +142,19 @@ export function createOwnState(log: LogState, keys: readonly PublicKey[], curren
       }),
     facts: (secret) => ({
       read: (names) => read((map, own) => names.map((name) => readFact(map, own, secret, name))),
-      next({ name, version }, value) {
-        const { oneTimeName, mask } = blind(secret, name, version + 1);
-        return { name: oneTimeName, value: masked(value, mask) };
-      },
+      next: (fact, value) => nextFact(secret, fact, value),
     }),
   };
+}
+
+/** As `Facts.next`, without a map. */
+export function nextFact(
+  secret: Uint8Array,
+  { name, version }: Pick<Fact, "name" | "version">,
+  value: Uint8Array,
+): StatedFact {
+  const { oneTimeName, mask } = blind(secret, name, version + 1);
+  return { name: oneTimeName, value: masked(value, mask) };
 }
 
 /** The facts and as many random ones as make their number a multiple of `count`, in the order of their names. */

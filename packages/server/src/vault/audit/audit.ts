@@ -10,6 +10,7 @@ import { checkContent, createDamageList, nameDamage } from "./content.ts";
 import { reasonOf, type VaultAudit, type VaultAuditOptions } from "./context.ts";
 import { findMissingEvents } from "./events.ts";
 import { checkRow } from "./rows.ts";
+import { checkUnlogged } from "./unlogged.ts";
 
 export interface VaultAuditSummary {
   readonly objects: number;
@@ -21,7 +22,9 @@ export interface VaultAuditSummary {
   readonly limits: readonly string[];
 }
 
-const general = ["Uploads without a statement are not checked."];
+const general = [
+  "The content of uploads without a statement is not checked, and an upload or label that was deleted is not missed.",
+];
 const noKeys =
   "No content was decrypted, since the keys were not given; changed segments are not detected without them.";
 
@@ -61,6 +64,7 @@ async function* steps(audit: VaultAudit): AsyncGenerator<void> {
     yield;
   }
   yield* nameDamage(audit, damage);
+  yield* checkUnlogged(audit);
 }
 
 async function checkStorage({ catalogue, objects, found }: VaultAudit): Promise<void> {

@@ -1,5 +1,6 @@
 /** Shared by the parts of the vault's audit. */
 
+import type { IsSealed } from "../../access/seal.ts";
 import type { Finding } from "../../log/audit/finding.ts";
 import type { AuditedLog } from "../../log/audit/read-log.ts";
 import type { Catalogue, ObjectFacts } from "../catalogue/catalogue.ts";
@@ -11,6 +12,8 @@ export interface VaultAuditOptions {
   readonly objects: ObjectStore;
   /** Decrypts the content; without it no content is checked. */
   readonly keys?: Pick<KeyWrapper, "unwrap"> | undefined;
+  /** Checks the seals of uploads; without it they are not checked. */
+  readonly isSealed?: IsSealed | undefined;
   /** The log, which was already audited. */
   readonly log: AuditedLog;
   /** Names of the notary's own keys, including earlier ones: custody statements by other keys do not count. */

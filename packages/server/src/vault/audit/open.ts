@@ -1,6 +1,7 @@
 /** Audits a data folder's vault, over the log that was already audited. It may run beside the notary. */
 import { existsSync } from "node:fs";
 import { isAttestryError } from "@attestry/core";
+import { createSealCheck } from "../../access/seal.ts";
 import type { Storage } from "../../db/storage.ts";
 import { namesOf, readOwnKeys } from "../../keys/own-keys.ts";
 import type { Finding } from "../../log/audit/finding.ts";
@@ -43,6 +44,7 @@ export async function* auditVaultData({
     keys,
     log: auditedLog(log),
     issuers,
+    isSealed: createSealCheck(await readOwnKeys(location.folder)),
     replaced: await auditedLog(log).replaced(issuers),
     ...(onProgress === undefined ? {} : { onProgress }),
   });

@@ -81,6 +81,8 @@ export interface UploadRow extends WrappedKey {
   readonly tail: Tail | undefined;
   /** Known once the content is complete. */
   readonly content: Content | undefined;
+  /** The notary's seal over it; the first releases made none. */
+  readonly seal?: string;
 }
 
 /** The right to write an upload, until it expires; it can be renewed. */
@@ -141,7 +143,7 @@ export interface Catalogue {
   /** Replaces the content so far by a copy, with its own header and storage id. @throws CONFLICT_LOCKED as `saveTail` */
   saveCopy(id: string, holder: string, copy: Pick<UploadRow, "storageId" | "header" | "tail">): Promise<void>;
   /** Marks the content as complete, without a tail. @throws CONFLICT_LOCKED as `saveTail` */
-  saveContent(id: string, holder: string, content: Content): Promise<void>;
+  saveContent(id: string, holder: string, content: Content, seal?: string): Promise<void>;
   removeUpload(id: string): Promise<void>;
   /** Ordered by id, after the given one. */
   listUploads(after: string | undefined, limit: number): Promise<UploadRow[]>;
@@ -181,6 +183,8 @@ export interface Catalogue {
   addLabel(id: string, part: string, sealed: Uint8Array): Promise<void>;
   /** Its parts, ordered by their names. */
   readLabel(id: string): Promise<Uint8Array[]>;
+  /** Ids that have a label, in order, after the given one. */
+  listLabelled(after: string | undefined, limit: number): Promise<string[]>;
   removeLabel(id: string): Promise<void>;
 
   /** Keys of objects and uploads that are wrapped with another key-encryption key than this one, ordered by id. */

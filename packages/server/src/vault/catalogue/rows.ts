@@ -109,6 +109,7 @@ export function toUpload(row: UploadTable): UploadRow {
     touchedAt: toCount(row.touched_at),
     tail: toTail(row),
     content: toContent(row),
+    ...(row.seal ? { seal: row.seal } : {}),
   };
 }
 
@@ -149,6 +150,7 @@ export function fromUpload(upload: UploadRow): UploadTable {
     wrapped_key: fromBytes(upload.wrappedKey),
     wrapper_id: upload.wrapperId,
     place: upload.storageId === upload.id ? null : upload.storageId,
+    seal: upload.seal ?? null,
   };
 }
 

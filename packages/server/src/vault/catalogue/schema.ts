@@ -51,6 +51,7 @@ export interface UploadTable {
   wrapped_key: Uint8Array;
   wrapper_id: string;
   place: string | null;
+  seal: string | null;
 }
 
 export interface CatalogueTables {
@@ -162,5 +163,9 @@ export const catalogueSchema: Schema<CatalogueTables> = {
     vault_upload: { may },
     vault_label: { may: ["DELETE"], isOptional: true },
   },
-  migrations: [{ up: createTables }, { up: addStorageIds }],
+  migrations: [
+    { up: createTables },
+    { up: addStorageIds },
+    { up: ({ addColumn }) => addColumn("vault_upload", "seal", "text"), isOptionalForReaders: true },
+  ],
 };

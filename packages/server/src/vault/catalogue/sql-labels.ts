@@ -2,6 +2,7 @@
  * The encrypted labels of objects in SQL. Their table is not part of the schema's version:
  * a catalogue is whole without it, and an earlier program can use one that has it.
  */
+import { take } from "../../db/sql/dialect.ts";
 import { createMigrator } from "../../db/sql/migrator.ts";
 import type { AnyTables, Sql } from "../../db/sql/schema.ts";
 import type { Catalogue } from "./catalogue.ts";
@@ -22,7 +23,9 @@ export async function createLabelTable(database: CatalogueDatabase): Promise<voi
   }
 }
 
-export function sqlLabels(database: CatalogueDatabase): Pick<Catalogue, "addLabel" | "readLabel" | "removeLabel"> {
+export function sqlLabels(
+  database: CatalogueDatabase,
+): Pick<Catalogue, "addLabel" | "readLabel" | "listLabelled" | "removeLabel"> {
   const { db } = database;
   let isCreated = false;
   const hasTable = async (): Promise<boolean> => isCreated || hasLabelTable(database);
@@ -44,6 +47,11 @@ export function sqlLabels(database: CatalogueDatabase): Pick<Catalogue, "addLabe
         .orderBy("part")
         .execute();
       return rows.map(({ sealed }) => toBytes(sealed));
+    },
+    async listLabelled(after = "", limit) {
+      if (!(await hasTable())) return [];
+      const query = db.selectFrom("vault_label").select("object_id").distinct().where("object_id", ">", after);
+      return (await take(database.dialect, query.orderBy("object_id"), limit).execute()).map((row) => row.object_id);
     },
     async removeLabel(id) {
       if (await hasTable()) await db.deleteFrom("vault_label").where("object_id", "=", id).execute();

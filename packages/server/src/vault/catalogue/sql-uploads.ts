@@ -58,8 +58,8 @@ export function sqlUploads({ db, dialect }: CatalogueDatabase): UploadMethods {
     saveTail: (id: string, holder: string, tail: Tail | undefined) => save(id, holder, fromTail(tail)),
     saveCopy: (id, holder, { storageId, header, tail }) =>
       save(id, holder, { place: storageId === id ? null : storageId, header: fromBytes(header), ...fromTail(tail) }),
-    saveContent: (id: string, holder: string, content: Content) =>
-      save(id, holder, { ...fromTail(undefined), ...fromContent(content) }),
+    saveContent: (id: string, holder: string, content: Content, seal?: string) =>
+      save(id, holder, { ...fromTail(undefined), ...fromContent(content), seal: seal ?? null }),
     removeUpload: async (id) => void (await db.deleteFrom("vault_upload").where("id", "=", id).execute()),
 
     async listUploads(after: string | undefined, limit: number): Promise<UploadRow[]> {

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
 import { type TestContext, test } from "node:test";
-import { AttestryError, custodyContentType, encodeCustodyEvent, sha256 } from "@attestry/core";
+import { AttestryError, custodyContentType, encodeCustodyEvent, encodeHex, sha256 } from "@attestry/core";
 import { access, collect, openTestVault, sampleContent } from "../../../test-kit/vault/sample-vault.ts";
 
 const mismatch = { code: "UNAVAILABLE_MISMATCH" };
@@ -116,4 +116,24 @@ test("an event that reached the log before a crash counts at once, and is no mis
   await assert.rejects(vault.hold(other.id, "case 9", access), { code: "UNAVAILABLE_STOPPING" });
   assert.deepEqual((await vault.object(other.id)).holds, ["case 9"]);
   assert.deepEqual([await vault.catalogue.listPending(9), vault.notary.state.mismatches.list()], [[], []]);
+});
+
+test("an upload is stored as it was sent, or not at all", async (t) => {
+  const { vault, db } = await setScene(t);
+  const [content, claimed] = [sampleContent(100, 3), sampleContent(100, 4)];
+  const edits = {
+    "who = 'another'": content,
+    "record_class = 'scrap'": content,
+    "content_type = 'text/html'": content,
+    [`content_hash = '${encodeHex(sha256(claimed))}'`]: claimed,
+  };
+  for (const [change, about] of Object.entries(edits)) {
+    const { id } = await vault.begin({ who: access.who, size: content.length });
+    await vault.append(id, 0, [content]);
+    db.exec(`UPDATE vault_upload SET ${change} WHERE id = '${id}'`);
+    await assert.rejects(vault.uploader(id), mismatch, change);
+    await assert.rejects(vault.commit(id, await vault.statementOf(about), access), mismatch, change);
+    db.exec(`UPDATE vault_upload SET seal = NULL WHERE id = '${id}'`);
+    await assert.rejects(vault.commit(id, await vault.statementOf(about), access), { code: "NOT_FOUND" }, change);
+  }
 });

@@ -13,7 +13,10 @@ import { findStated, stateEvent } from "./stated.ts";
 export type ProvedObject = Proved<StoredObject>;
 
 /** The catalogue as the rest of the vault has it: without the methods that return unchecked objects. */
-export type CatalogueWriter = Omit<Catalogue, "readObject" | "findObjects" | "listObjects" | "scanEvents">;
+export type CatalogueWriter = Omit<
+  Catalogue,
+  "readObject" | "findObjects" | "listObjects" | "scanEvents" | "readUpload"
+>;
 
 export interface FoundPage {
   /** Newest first. */

@@ -1,0 +1,138 @@
+/** Enrolls and revokes issuers as administrative actions, and lets admission use only the issuers that are proved. */
+import { AttestryError, encodeBase64Url, isAttestryError, keyThumbprint, type PublicKey, sha256 } from "@attestry/core";
+import { createLock } from "@attestry/core/lock";
+import type { Logger } from "pino";
+import { poll } from "../db/shared/poll.ts";
+import { type Issuer, notEnrolled } from "../log/issuers/issuer-store.ts";
+import type { EnrolledIssuer, IssuerGuard, Issuers } from "../log/issuers/issuers.ts";
+import type { Proved } from "../log/map/own-state.ts";
+import { actionContentType, actionSubject } from "./action-event.ts";
+import type { NotaryIssuer } from "./notary-issuer.ts";
+import type { ActionLog } from "./record-action.ts";
+import type { Principal } from "./roles.ts";
+import { stateEnding } from "./state/endings.ts";
+import type { History } from "./state/history.ts";
+import { type IssuerProofParts, loggedRevocation, proveIssuer } from "./state/issuers.ts";
+import { issuerContent } from "./state/sealed.ts";
+
+export type ListedIssuer = Omit<Issuer, "material">;
+
+/** The changes throw as those of `Issuers` and as `ActionLog.record`. */
+export interface Enrollment {
+  addKey(who: Principal, key: PublicKey, issuer?: string): Promise<EnrolledIssuer>;
+  addRoot(who: Principal, certificate: Uint8Array, issuer?: string): Promise<EnrolledIssuer>;
+  revoke(who: Principal, id: string, reason: string, since?: number): Promise<EnrolledIssuer>;
+  /** All, with the revoked ones whose rows are gone: verifiers learn of revocations from this list. */
+  list(): Promise<readonly ListedIssuer[]>;
+}
+
+export interface GuardParts extends Omit<IssuerProofParts, "issuer" | "history" | "mark"> {
+  readonly issuers: Issuers;
+  readonly issuer: NotaryIssuer;
+  readonly history: () => Promise<History>;
+  readonly mark: () => IssuerProofParts["mark"];
+  /** Whole seconds of Unix time. */
+  readonly now: () => number;
+  readonly logger: Logger;
+}
+
+/** Milliseconds until a notary of a shared database sees another's revocation, even if the row never changes. */
+const interval = 1000;
+
+/**
+ * Admits nobody while the log is too damaged to prove anything. Returns what stops it.
+ * @param interrupted ids whose revocation a crash kept from their rows
+ */
+export async function guardIssuers(parts: GuardParts, interrupted: Set<string>): Promise<() => void> {
+  const { issuers, issuer, now, logger } = parts;
+  const proofParts = async (): Promise<IssuerProofParts> => ({
+    ...parts,
+    history: await parts.history(),
+    mark: parts.mark(),
+  });
+  const seal: IssuerGuard["seal"] = (row) => issuer.seal(issuerContent(row));
+
+  async function prove(rows: readonly Issuer[], replace: (row: Issuer) => Promise<void>): Promise<Proved<Issuer>[]> {
+    const { mismatches } = issuer.state.log;
+    await issuer.state.log.refresh(); // after the rows were read: an action is in the log before its row
+    const known = await proofParts();
+    const all: Proved<Issuer>[] = [];
+    for (const stored of rows) {
+      const proof = await proveIssuer(known, stored, now());
+      const { proved } = proof;
+      const row = proof.row === "edited" && interrupted.delete(stored.id) ? "unsealed" : proof.row;
+      if (row === "edited") mismatches.report("access", `the issuer ${stored.id}`);
+      else mismatches.clear("access", `the issuer ${stored.id}`);
+      if (proved === undefined) continue;
+      all.push(proved);
+      // Other notaries of the database have no other proof. A full disk must not keep the notary from starting.
+      if (row === "unsealed") await replace({ ...proved, seal: await seal(proved) }).catch(warn);
+    }
+    const ids = new Set(rows.map(({ id }) => id));
+    for (const id of known.mark?.issuers.keys() ?? [])
+      if (!ids.has(id)) mismatches.report("access", `the issuer ${id}`);
+    return all;
+  }
+
+  const warn = (err: unknown): void => logger.error({ err }, "the issuers could not be checked against the log");
+  const isRevoked: IssuerGuard["isRevoked"] = async (id) =>
+    parts.mark()?.issuers.get(id)?.isRevoked === true || (await loggedRevocation(await proofParts(), id)) !== undefined;
+  await issuers.guardWith({ prove, seal, isRevoked }).catch((error: unknown) => {
+    if (!isAttestryError(error) || error.code !== "FATAL_CORRUPT") throw error;
+    warn(error);
+  });
+  if (!parts.isShared) return () => {};
+  let seen: number | undefined;
+  return poll(interval, async () => {
+    const { length } = await issuer.state.indexesOf(actionContentType, actionSubject);
+    if (length !== seen) await issuers.reload();
+    seen = length;
+  });
+}
+
+export function createEnrollment(parts: GuardParts, actions: ActionLog): Enrollment {
+  const { issuers, history, now } = parts;
+  const lock = createLock();
+
+  function add(who: Principal, wanted: Pick<Issuer, "id" | "kind" | "issuer">, apply: () => Promise<EnrolledIssuer>) {
+    const { id, kind, issuer } = wanted;
+    return lock.run(async () => {
+      if (issuers.find(id) !== undefined) return apply(); // a repetition, or refused
+      if ((await loggedRevocation({ ...parts, history: await history() }, id)) !== undefined)
+        throw new AttestryError("CONFLICT_EXISTS", "This issuer was revoked; use a new key or certificate.");
+      const facts = { id, kind, ...(issuer === undefined ? {} : { issuer }) };
+      return actions.perform(who, { action: "issuer-added", facts, details: { sealed: true } }, apply);
+    });
+  }
+
+  return {
+    addKey: (who, key, issuer) =>
+      add(who, { id: encodeBase64Url(keyThumbprint(key)), kind: "key", issuer }, () => issuers.addKey(key, issuer)),
+    addRoot: (who, root, issuer) =>
+      add(who, { id: encodeBase64Url(sha256(root)), kind: "root", issuer }, () => issuers.addRoot(root, issuer)),
+
+    revoke: (who, id, reason, since) =>
+      lock.run(async () => {
+        if (parts.isShared) await issuers.reload();
+        const known = issuers.find(id);
+        if (known === undefined || known.revoked !== undefined) throw notEnrolled();
+        const named = known.issuer === undefined ? {} : { issuer: known.issuer };
+        const facts = { id, reason, ...named, ...(since !== undefined && { since }) };
+        const time = now();
+        const states = [stateEnding(`issuer ${id}`, since ?? time, reason)];
+        const revoke = (): Promise<EnrolledIssuer> => issuers.revoke(id, reason, since ?? time);
+        return actions.perform(who, { action: "issuer-revoked", facts, states, time }, revoke);
+      }),
+
+    async list() {
+      const gone = [...(await history()).expected.issuers].flatMap(
+        ([id, { kind = "key", issuer, addedAt, revoked }]) => {
+          if (revoked?.at === undefined || issuers.find(id) !== undefined) return [];
+          const { at, reason = "" } = revoked;
+          return [{ id, kind, issuer, addedAt: addedAt ?? at, revoked: { at, reason } }];
+        },
+      );
+      return [...issuers.list(), ...gone];
+    },
+  };
+}

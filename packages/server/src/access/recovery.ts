@@ -1,0 +1,52 @@
+/** Completes the administrative actions that a crash left between the log and their rows. That is no tampering. */
+import { equalBytes, isAttestryError } from "@attestry/core";
+import type { RecordedAction } from "./action-event.ts";
+import type { ActionLog } from "./record-action.ts";
+import type { Principal } from "./roles.ts";
+import { stateEnding } from "./state/endings.ts";
+import type { History } from "./state/history.ts";
+import type { AccessStore } from "./store.ts";
+
+export interface RecoveryParts {
+  readonly store: AccessStore;
+  readonly history: History;
+  readonly actions: ActionLog;
+  /** Whole seconds of Unix time. */
+  readonly now: () => number;
+}
+
+/** No token can have this name. */
+const start: Principal = { name: "notary (start)", kind: "local", roles: new Set(["administrator"]) };
+
+/** The actions that are in the log, but may not have been carried out. The others are forgotten: they never were. */
+export async function findInterrupted(store: AccessStore, history: History): Promise<RecordedAction[]> {
+  const interrupted: RecordedAction[] = [];
+  for (const { sequence, event } of await store.listPendingActions()) {
+    const logged = history.actions.findLast((action) => equalBytes(action.event, event));
+    if (logged === undefined) await store.removeAction(sequence);
+    else interrupted.push({ ...logged, sequence });
+  }
+  return interrupted;
+}
+
+/** Rows of issuers are completed by `guardIssuers`. @throws as `ActionLog.record` */
+export async function completeAction(parts: RecoveryParts, interrupted: RecordedAction): Promise<void> {
+  const { store, history, actions, now } = parts;
+  const { action, facts, time, sequence, entryIndex } = interrupted;
+  const { kind = null, name = null } = facts;
+  const id = String(facts["id"]);
+  if (action === "token-revoked") await store.revokeCredential(id, time).catch(unlessGone);
+  if (action === "token-added" && history.expected.tokens.get(id)?.revokedBy === undefined) {
+    // A token that was recorded but not stored was never returned to anybody, and never will be.
+    const isLost = !(await store.listCredentials()).some((token) => token.id === id);
+    const states = [stateEnding(`token ${id}`, now())];
+    if (isLost)
+      await actions.perform(start, { action: "token-revoked", facts: { id, kind, name }, states }, async () => {});
+  }
+  await store.setActionEntry(sequence, entryIndex);
+}
+
+/** The row is gone, or revoked already: the log has the revocation either way. */
+export function unlessGone(error: unknown): void {
+  if (!isAttestryError(error) || error.code !== "NOT_FOUND") throw error;
+}

@@ -1,0 +1,42 @@
+/**
+ * Seals of rows that have no entry in the log: sessions, enrollment codes, uploads, issuers. A seal is the signature of
+ * the notary's own key over the row's content. It shows that the notary wrote the row, not that the row is the newest.
+ */
+import {
+  type CborValue,
+  decodeBase64Url,
+  encodeBase64Url,
+  encodeCbor,
+  isAttestryError,
+  type PublicKey,
+  type Signer,
+  verifySignature,
+} from "@attestry/core";
+
+/** The kind of row, then its fields. */
+export type SealedContent = readonly [kind: string, ...fields: (CborValue | undefined)[]];
+
+export type IsSealed = (content: SealedContent, seal: string | undefined) => Promise<boolean>;
+
+export async function createSeal(signer: Signer, content: SealedContent): Promise<string> {
+  return encodeBase64Url(await signer.sign(encodeContent(content)));
+}
+
+/** @param keys the notary's own, including earlier ones */
+export function createSealCheck(keys: readonly PublicKey[]): IsSealed {
+  return async (content, seal) => {
+    if (!seal) return false;
+    try {
+      for (const key of keys.toReversed())
+        if (await verifySignature(key, encodeContent(content), decodeBase64Url(seal))) return true;
+    } catch (error) {
+      if (!isAttestryError(error)) throw error;
+    }
+    return false;
+  };
+}
+
+/** The first member keeps it apart from everything else that the key signs. */
+function encodeContent(content: SealedContent): Uint8Array {
+  return encodeCbor(["attestry seal", ...content.map((field) => field ?? null)]);
+}

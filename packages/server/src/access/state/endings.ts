@@ -1,0 +1,38 @@
+/**
+ * The facts by which an action ends something (docs/format/administration.md). Their absence from the map proves that it
+ * has not ended, whichever rows are missing, and to every notary of the log. Their names are random or public, so they
+ * need no secret.
+ */
+import { encodeUtf8, equalBytes, sha256 } from "@attestry/core";
+import type { StatedFact } from "@attestry/core/map";
+import { nextFact, type OwnState } from "../../log/map/own-state.ts";
+
+/** A token or certificate and an issuer by their ids; a session and an enrollment code by their keys. */
+export type Ended = `${"token" | "issuer" | "session" | "code"} ${string}`;
+
+export interface Ending {
+  /** The entry of the action. */
+  readonly index: number;
+  /** From when on it counts; whole seconds of Unix time. */
+  readonly at: number;
+  hasReason(reason: string): boolean;
+}
+
+const noSecret = new Uint8Array();
+const timeLength = 8;
+const nameOf = (what: Ended): string => `ended ${what}`;
+const hashOf = (reason: string): Uint8Array => sha256(encodeUtf8(reason)).subarray(timeLength);
+
+export function stateEnding(what: Ended, at: number, reason = ""): StatedFact {
+  const value = Buffer.concat([Buffer.alloc(timeLength), hashOf(reason)]);
+  value.writeBigUInt64BE(BigInt(at));
+  return nextFact(noSecret, { name: nameOf(what), version: 0 }, value);
+}
+
+/** Undefined when the log proves that no action has stated its end. @throws as `LogState.read` */
+export async function readEnding(own: OwnState, what: Ended): Promise<Ending | undefined> {
+  const [{ index, value } = {}] = await own.facts(noSecret).read([nameOf(what)]);
+  if (index === undefined || value === undefined) return undefined;
+  const hasReason = (reason: string): boolean => equalBytes(hashOf(reason), value.subarray(timeLength));
+  return { index, at: Number(Buffer.from(value).readBigUInt64BE()), hasReason };
+}

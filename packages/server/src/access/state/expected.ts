@@ -1,0 +1,107 @@
+/** The settings that result from all administrative actions: issuers, credentials, retention periods. */
+import type { CborValue } from "@attestry/core";
+import type { RecordedAction } from "../action-event.ts";
+
+/** The log's entry that records it; undefined when only the notary's mark does. */
+type Entry = number | undefined;
+
+export interface ExpectedIssuer {
+  /** As `Issuer.issuer`; also undefined when nothing records the enrollment. */
+  readonly issuer: string | undefined;
+  readonly addedBy: Entry;
+  readonly kind?: "key" | "root";
+  /** The time of that action. */
+  readonly addedAt?: number;
+  /** Whether that action says that its row is sealed, so that a row without a seal was edited. */
+  readonly isSealed?: boolean;
+  readonly revoked:
+    | {
+        readonly by: Entry;
+        readonly reason: string | undefined;
+        /** From then on it counts; undefined when only the mark records it. */
+        readonly at?: number;
+      }
+    | undefined;
+}
+
+export interface ExpectedToken {
+  readonly kind: "token" | "certificate";
+  readonly name: string;
+  readonly roles: readonly string[];
+  readonly expiresAt: number | undefined;
+  /** As `Credential.key`; undefined when an earlier version recorded the action. */
+  readonly key: string | undefined;
+  readonly addedBy: number;
+  readonly revokedBy: number | undefined;
+  /** The times of those actions. */
+  readonly addedAt: number;
+  readonly revokedAt: number | undefined;
+}
+
+export interface ExpectedClass {
+  readonly retention: number | "forever";
+  readonly setBy: number;
+}
+
+export interface Expected {
+  readonly issuers: Map<string, ExpectedIssuer>;
+  readonly tokens: Map<string, ExpectedToken>;
+  readonly classes: Map<string, ExpectedClass>;
+}
+
+export function emptyExpected(): Expected {
+  return { issuers: new Map(), tokens: new Map(), classes: new Map() };
+}
+
+/** @param acts oldest first */
+export function expectedAfter(acts: readonly RecordedAction[]): Expected {
+  const expected = emptyExpected();
+  for (const act of acts) applyAction(expected, act);
+  return expected;
+}
+
+/** Of two revocations the first counts. */
+export function applyAction({ issuers, tokens, classes }: Expected, act: RecordedAction): void {
+  const { action, facts, details, time, entryIndex: entry } = act;
+  const id = textOf(facts["id"]) ?? "";
+  if (action === "issuer-added") {
+    const kind = facts["kind"] === "key" ? "key" : "root";
+    const issuer = textOf(facts["issuer"]) ?? (kind === "key" ? nameOfKey(id) : undefined);
+    const isSealed = details["sealed"] === true;
+    issuers.set(id, { issuer, kind, addedBy: entry, addedAt: time, isSealed, revoked: issuers.get(id)?.revoked });
+  } else if (action === "issuer-revoked") {
+    const known = issuers.get(id) ?? { issuer: textOf(facts["issuer"]), addedBy: undefined, revoked: undefined };
+    const at = typeof facts["since"] === "number" ? facts["since"] : time;
+    issuers.set(id, { ...known, revoked: known.revoked ?? { by: entry, reason: textOf(facts["reason"]), at } });
+  } else if (action === "token-added") {
+    const { name, roles, expiresAt, certificate } = facts;
+    tokens.set(id, {
+      kind: facts["kind"] === "certificate" ? "certificate" : "token",
+      name: textOf(name) ?? "",
+      roles: Array.isArray(roles) ? roles.map(String) : [],
+      expiresAt: typeof expiresAt === "number" ? expiresAt : undefined,
+      key: textOf(certificate) ?? textOf(details["key"]),
+      addedBy: entry,
+      addedAt: time,
+      revokedBy: undefined,
+      revokedAt: undefined,
+    });
+  } else if (action === "token-revoked") {
+    const known = tokens.get(id);
+    if (known !== undefined && known.revokedBy === undefined)
+      tokens.set(id, { ...known, revokedBy: entry, revokedAt: time });
+  } else if (action === "class-added" || action === "class-changed") {
+    const { name, retention } = facts;
+    const isSet = typeof name === "string" && (typeof retention === "number" || retention === "forever");
+    if (isSet) classes.set(name, { retention, setBy: entry });
+  }
+}
+
+/** The default name of a raw key: its thumbprint URI (RFC 9679 §4), which ends with the id. */
+export function nameOfKey(id: string): string {
+  return `urn:ietf:params:oauth:ckt:sha-256:${id}`;
+}
+
+function textOf(value: CborValue | undefined): string | undefined {
+  return typeof value === "string" ? value : undefined;
+}

@@ -1,0 +1,112 @@
+/** The only way from the rows of `access.db` to credentials, sessions and enrollment codes that anything acts on. */
+import type { AttestryError } from "@attestry/core";
+import type { Proved } from "../../log/map/own-state.ts";
+import type { NotaryIssuer } from "../notary-issuer.ts";
+import { isRole } from "../roles.ts";
+import type { AccessStore, Credential, Invitation, Session } from "../store.ts";
+import { readEnding } from "./endings.ts";
+import type { ExpectedToken } from "./expected.ts";
+import type { History } from "./history.ts";
+import { invitationContent, sessionContent } from "./sealed.ts";
+
+/** The store as the rest of access control has it: without the methods that return unchecked rows. */
+export type AccessWriter = Omit<AccessStore, `${"find" | "list"}${string}`>;
+
+/** Each method throws as `LogState.read`. */
+export interface AccessReader {
+  /** The newest with that lookup key, revoked or not. @throws UNAVAILABLE_MISMATCH when its row was edited */
+  credential(kind: Credential["kind"], key: string): Promise<Proved<Credential> | undefined>;
+  /** All, as the log has them, in the order they were added. */
+  credentials(): Promise<Proved<Credential>[]>;
+  /** Undefined also when the notary did not write the row, or an administrator has ended it. */
+  session(key: string): Promise<Proved<Session> | undefined>;
+  sessions(): Promise<Proved<Session>[]>;
+  /** Undefined also when the notary did not write the row, or the code was used. */
+  invitation(key: string): Promise<Proved<Invitation> | undefined>;
+}
+
+export interface AccessReaderParts {
+  readonly store: AccessStore;
+  readonly issuer: Pick<NotaryIssuer, "state" | "isSealed">;
+  readonly history: () => Promise<History>;
+}
+
+export function createAccessReader({ store, issuer, history }: AccessReaderParts): AccessReader {
+  const report = (what: string): AttestryError => issuer.state.log.mismatches.report("access", what);
+
+  async function logged(id: string, token: ExpectedToken, row: Credential | undefined): Promise<Proved<Credential>> {
+    const revokedAt = token.revokedAt ?? (await readEnding(issuer.state, `token ${id}`))?.at;
+    return { ...credentialOf(id, token, row), revokedAt } as Proved<Credential>;
+  }
+
+  /** Asked in this order: an action stays pending until its row is written. */
+  async function lacksRevocation({ kind, key, revokedAt }: Credential): Promise<boolean> {
+    if (revokedAt !== undefined || (await store.listPendingActions()).length > 0) return false;
+    return (await store.findCredential(kind, key))?.revokedAt === undefined;
+  }
+
+  async function session(row: Session | undefined): Promise<Proved<Session> | undefined> {
+    if (row === undefined) return undefined;
+    if (!(await issuer.isSealed(sessionContent(row), row.seal))) return void report("a session");
+    return (await readEnding(issuer.state, `session ${row.key}`)) === undefined ? (row as Proved<Session>) : undefined;
+  }
+
+  return {
+    async credential(kind, key) {
+      const row = await store.findCredential(kind, key);
+      if (row === undefined) return undefined;
+      const { expected, unknownAt } = await history();
+      const token = expected.tokens.get(row.id);
+      if (token === undefined) throw report("a token that no administrator created");
+      const proved = await logged(row.id, token, row);
+      const what = `the ${token.kind} ${JSON.stringify(token.name)}`;
+      if (token.revokedBy !== undefined && (await lacksRevocation(row))) report(what);
+      if (proved.revokedAt !== undefined) return proved;
+      if (token.addedBy < unknownAt || !isSameCredential(row, proved)) throw report(what);
+      issuer.state.log.mismatches.clear("access", what);
+      return proved;
+    },
+
+    async credentials() {
+      const rows = new Map((await store.listCredentials()).map((row) => [row.id, row]));
+      const tokens = [...(await history()).expected.tokens];
+      return Promise.all(tokens.map(([id, token]) => logged(id, token, rows.get(id))));
+    },
+
+    session: async (key) => session(await store.findSession(key)),
+    sessions: async () =>
+      (await Promise.all((await store.listSessions()).map(session))).filter((one) => one !== undefined),
+
+    async invitation(key) {
+      const row = await store.findInvitation(key);
+      if (row === undefined) return undefined;
+      const isSealed = await issuer.isSealed(invitationContent(row), row.seal);
+      if (isSealed && (await readEnding(issuer.state, `code ${key}`)) === undefined) return row as Proved<Invitation>;
+      return void report("an enrollment code");
+    },
+  };
+}
+
+/** The row that the actions imply. The first release logged no hash of a token's secret: there the row's is taken. */
+export function credentialOf(id: string, token: ExpectedToken, row: Credential | undefined): Credential {
+  const { kind, name, addedAt, expiresAt, revokedAt } = token;
+  const key = token.key ?? row?.key ?? "";
+  return {
+    id,
+    kind,
+    key,
+    name,
+    roles: token.roles.filter(isRole),
+    addedAt,
+    expiresAt,
+    lastUsedAt: row?.lastUsedAt,
+    revokedAt,
+  };
+}
+
+/** Whether both allow the same to the same holder. */
+export function isSameCredential(one: Credential, other: Credential): boolean {
+  const textOf = ({ kind, key, name, roles, expiresAt, revokedAt }: Credential): string =>
+    JSON.stringify([kind, key, name, roles.toSorted(), expiresAt, revokedAt === undefined]);
+  return textOf(one) === textOf(other);
+}

@@ -1,0 +1,16 @@
+/** What the seal of each kind of row covers. */
+import type { Issuer } from "../../log/issuers/issuer-store.ts";
+import type { SealedContent } from "../seal.ts";
+import type { Invitation, Session } from "../store.ts";
+
+export function sessionContent({ key, name, roles, provider, startedAt, seenAt }: Session): SealedContent {
+  return ["session", key, name, [...roles], provider, startedAt, seenAt];
+}
+
+export function invitationContent({ key, name, by, as, expiresAt }: Invitation): SealedContent {
+  return ["invitation", key, name, by, as, expiresAt];
+}
+
+export function issuerContent({ id, kind, issuer, material, addedAt, revoked }: Issuer): SealedContent {
+  return ["issuer", id, kind, issuer, material, addedAt, revoked?.at, revoked?.reason];
+}

@@ -1,0 +1,64 @@
+/** Audits the rows that have no entry in the log: uploads, labels, and events that wait for theirs. */
+import { thumbprintUri } from "@attestry/core";
+import { isLabelWhole } from "../labels.ts";
+import { pages } from "../pages.ts";
+import { isOwnEvent } from "../state/pending.ts";
+import { uploadContent } from "../state/uploads.ts";
+import { reasonOf, type VaultAudit } from "./context.ts";
+
+const pageSize = 500;
+const maxPending = 10_000;
+
+/** Yields after each row. */
+export async function* checkUnlogged(audit: VaultAudit): AsyncGenerator<void> {
+  for (const check of [checkUploads, checkLabels, checkPending]) {
+    try {
+      yield* check(audit);
+    } catch (error) {
+      audit.found.push({ record: "storage", problem: "unreadable", at: {}, message: reasonOf(error) });
+    }
+    yield;
+  }
+}
+
+async function* checkUploads({ catalogue, isSealed, found }: VaultAudit): AsyncGenerator<void> {
+  if (isSealed === undefined) return;
+  for await (const upload of pages((after) => catalogue.listUploads(after, pageSize))) {
+    const { id, seal } = upload;
+    const at = { object: id };
+    // One without a seal is of the first releases, and counts as gone.
+    if (seal !== undefined && !(await isSealed(uploadContent(upload), seal))) {
+      found.push({ record: "upload", problem: "changed", at, message: `Upload ${id} was inserted or edited.` });
+    } else if ((await catalogue.readObject(id).catch(() => undefined)) && (await catalogue.readUpload(id))) {
+      found.push({ record: "upload", problem: "older", at, message: `Upload ${id} was stored, but is there again.` });
+    }
+    yield;
+  }
+}
+
+async function* checkLabels({ catalogue, keys, found }: VaultAudit): AsyncGenerator<void> {
+  const read = async (after: string | undefined) =>
+    (await catalogue.listLabelled(after, pageSize)).map((id) => ({ id }));
+  for await (const { id } of pages(read)) {
+    const key = (await catalogue.readUpload(id)) ?? (await catalogue.readObject(id).catch(() => undefined));
+    const parts = await catalogue.readLabel(id);
+    const at = { object: id };
+    if (key === undefined && parts.length > 0) {
+      found.push({ record: "label", problem: "extra", at, message: `The label ${id} belongs to no object.` });
+    } else if (key !== undefined && keys !== undefined && !(await isLabelWhole(keys, key, parts))) {
+      const message = `The label of object ${id} was changed, or is another object's.`;
+      found.push({ record: "label", problem: "changed", at, message });
+    }
+    yield;
+  }
+}
+
+async function* checkPending({ catalogue, issuers, found }: VaultAudit): AsyncGenerator<void> {
+  for (const row of await catalogue.listPending(maxPending)) {
+    if (isOwnEvent(row, (thumbprint) => issuers.includes(thumbprintUri(thumbprint)))) continue;
+    const { objectId: object, sequence } = row;
+    const message = `Custody event ${sequence} of ${object} waits for the log, but the notary did not record it.`;
+    found.push({ record: "event", problem: "extra", at: { object, sequence }, message });
+    yield;
+  }
+}
