@@ -1,0 +1,152 @@
+// Somebody writes access.db, issuers.db and notary.mark, while the notary runs or not. He gains no right.
+import assert from "node:assert/strict";
+import { copyFileSync, readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { type TestContext, test } from "node:test";
+import { encodeBase64Url, encodeCoseKey, keyThumbprint } from "@attestry/core";
+import { createIssuer, type Issuer, startTestServer, temporaryFolder } from "../../../test-kit/notary.ts";
+import { edit } from "../../../test-kit/tampering.ts";
+import { hashSecret, newSecret } from "../secrets.ts";
+
+const keyOf = ({ signer }: Issuer): string => encodeBase64Url(encodeCoseKey(signer.publicKey));
+const idOf = ({ signer }: Issuer): string => encodeBase64Url(keyThumbprint(signer.publicKey));
+
+async function setScene(t: TestContext) {
+  let server = await startTestServer(t);
+  const { data } = server;
+  const ask = (path: string, headers: Record<string, string>, body?: object) =>
+    server.fetch(path, {
+      headers: { ...headers, ...(body && { "content-type": "application/json" }) },
+      ...(body && { method: "POST", body: JSON.stringify(body) }),
+    });
+  const bearer = (token: string) => ({ authorization: `Bearer ${token}` });
+  const whileStopped = async (change: () => void) => {
+    await server.close();
+    change();
+    server = await startTestServer(t, { data });
+  };
+  return {
+    data,
+    ask,
+    bearer,
+    whileStopped,
+    server: () => server,
+    sql: (file: string, statement: string) => edit(join(data, file), statement),
+    mismatches: () => server.notary.state.mismatches.list().map(({ what }) => what),
+    async asAdministrator<T>(path: string, body?: object): Promise<T> {
+      const response = await ask(path, bearer(server.token), body);
+      assert.ok(response.ok, path);
+      return (await response.json()) as T;
+    },
+    refusalOf: async (issuer: Issuer) => (await server.batch([await issuer.statement()])).entries[0]?.get("code"),
+    /** Copies the files, and returns what puts them back. */
+    async keep(...files: string[]) {
+      const kept = temporaryFolder(t);
+      const copy = (from: string, to: string) => () => {
+        for (const file of files) copyFileSync(join(from, file), join(to, file));
+      };
+      await whileStopped(copy(data, kept));
+      return () => whileStopped(copy(kept, data));
+    },
+  };
+}
+
+test("a token has the roles and the secret that the log has, and stays revoked", async (t) => {
+  const { ask, bearer, sql, asAdministrator, whileStopped, keep, mismatches } = await setScene(t);
+  const add = (name: string, role: string) =>
+    asAdministrator<{ id: string; token: string }>("/v1/tokens", { name, roles: [role] });
+  const [camera, former, chief] = [await add("camera", "device"), await add("former", "administrator"), await add("chief", "administrator")];
+  const statusOf = async (token: string) => (await ask("/v1/tokens", bearer(token))).status;
+  const putBack = await keep("access.db");
+  await asAdministrator(`/v1/tokens/${former.id}/revoke`, {});
+  const [own, planted] = [`atk_${newSecret()}`, `atk_${newSecret()}`];
+  sql(
+    "access.db",
+    `UPDATE credentials SET roles = 'administrator', revoked_at = NULL;
+     UPDATE credentials SET key = '${hashSecret(own)}' WHERE name = 'chief';
+     INSERT INTO credentials VALUES (9, 'A', 'token', '${hashSecret(planted)}', 'friend', 'administrator', 1, NULL, NULL, NULL)`,
+  );
+  for (const round of ["running", "restarted"]) {
+    const statuses = await Promise.all([camera.token, own, planted, former.token].map(statusOf));
+    assert.deepEqual(statuses, [503, 503, 503, 401], round);
+    assert.equal(mismatches().length, 4, round);
+    await whileStopped(() => {});
+  }
+  await putBack(); // without the revocation's event
+  assert.deepEqual(await Promise.all([camera.token, former.token, chief.token].map(statusOf)), [403, 401, 200]);
+  assert.match(String(mismatches()), /^the action of entry 3$/);
+});
+
+test("no issuer is planted or renamed, and a revoked one stays revoked when all files are put back", async (t) => {
+  const { sql, asAdministrator, whileStopped, keep, refusalOf, mismatches } = await setScene(t);
+  const [clerk, former, thief] = [createIssuer(), createIssuer(), createIssuer()];
+  for (const issuer of [clerk, former]) await asAdministrator("/v1/issuers", { key: keyOf(issuer) });
+  const putBack = await keep("access.db", "issuers.db", "notary.mark");
+  const since = "2026-01-02T03:04:05Z";
+  await asAdministrator(`/v1/issuers/${idOf(former)}/revoke`, { reason: "lost", since });
+  await putBack();
+  const material = Buffer.from(encodeCoseKey(thief.signer.publicKey)).toString("hex");
+  await whileStopped(() =>
+    sql(
+      "issuers.db",
+      `INSERT INTO issuers (id, kind, issuer, material, added_at) VALUES ('${idOf(thief)}', 'key', '${thief.name}', x'${material}', 1);
+       UPDATE issuers SET issuer = 'judge', seal = NULL, revoked_at = 1, reason = 'x' WHERE id = '${idOf(clerk)}'`,
+    ),
+  );
+  const refusals = [await refusalOf(clerk), await refusalOf(former), await refusalOf(thief)];
+  assert.deepEqual(refusals, [undefined, "POLICY_ISSUER_REVOKED", "POLICY_ISSUER_UNKNOWN"]);
+  for (const issuer of [clerk, former, thief]) assert.ok(mismatches().includes(`the issuer ${idOf(issuer)}`));
+  const { issuers } = await asAdministrator<{ issuers: { id: string; revokedAt?: string }[] }>("/v1/issuers");
+  const revoked = issuers.flatMap(({ id, revokedAt }) => (revokedAt ? [[id, Date.parse(revokedAt)]] : []));
+  assert.deepEqual(revoked, [[idOf(former), Date.parse(since)]]);
+});
+
+test("a planted session or enrollment code lets nobody in, nor does one that has ended", async (t) => {
+  const { ask, sql, asAdministrator, keep, server } = await setScene(t);
+  const signIn = async () => {
+    const response = await fetch(server().makePortalLink(), { redirect: "manual" });
+    return response.headers.getSetCookie().find((line) => line.startsWith("attestry-session="))?.split(";")[0] ?? "";
+  };
+  const statusOf = async (cookie: string) => (await ask("/v1/tokens", { cookie })).status;
+  const enroll = async (code: string) => (await ask("/v1/devices", {}, { code, key: keyOf(createIssuer()) })).status;
+  const cookie = await signIn();
+  const { code } = await asAdministrator<{ code: string }>("/v1/devices/codes", { name: "cam-7" });
+  const putBack = await keep("access.db");
+  const own = newSecret();
+  sql(
+    "access.db",
+    `INSERT INTO sessions SELECT '${hashSecret(own)}', name, roles, provider, started_at, seen_at, seal FROM sessions;
+     INSERT INTO invitations SELECT '${hashSecret(own)}', name, by, kind, expires_at, seal FROM invitations`,
+  );
+  assert.deepEqual([await statusOf(`attestry-session=${own}`), await enroll(`atd_${own}`)], [401, 401]);
+  assert.deepEqual([await statusOf(cookie), await enroll(code)], [200, 200]);
+  const { sessions } = await asAdministrator<{ sessions: { id: string }[] }>("/v1/sessions");
+  assert.equal(sessions.length, 1);
+  await asAdministrator(`/v1/sessions/${sessions[0]?.id}/end`, {});
+  await putBack();
+  assert.deepEqual([await statusOf(cookie), await enroll(code)], [401, 401]);
+});
+
+test("a revocation that a crash kept from its row is completed, and is no mismatch", async (t) => {
+  const { sql, asAdministrator, whileStopped, keep, refusalOf, mismatches } = await setScene(t);
+  const former = createIssuer();
+  await asAdministrator("/v1/issuers", { key: keyOf(former) });
+  const putBack = await keep("issuers.db", "notary.mark");
+  await asAdministrator(`/v1/issuers/${idOf(former)}/revoke`, { reason: "lost" });
+  sql("access.db", "UPDATE actions SET entry_index = NULL WHERE sequence = 2");
+  await putBack();
+  assert.deepEqual(mismatches(), []);
+  await whileStopped(() => {});
+  assert.deepEqual([await refusalOf(former), mismatches()], ["POLICY_ISSUER_REVOKED", []]);
+});
+
+test("a record class keeps the retention that an administrator set", async (t) => {
+  const { data, asAdministrator, whileStopped, mismatches } = await setScene(t);
+  const set = await asAdministrator("/v1/record-classes", { name: "deeds", retention: "forever" });
+  const path = join(data, "vault.json");
+  await whileStopped(() => writeFileSync(path, readFileSync(path, "utf8").replace('"deeds"', '"scrap"')));
+  const listed = JSON.stringify(await asAdministrator("/v1/record-classes"));
+  assert.match(JSON.stringify(set), /"deeds","retention":"forever"/);
+  assert.match(listed, /"deeds","retention":"forever"/);
+  assert.deepEqual(mismatches(), ['the record class "deeds"']);
+});
