@@ -124,6 +124,7 @@ async function catalogueStatements(made: Map<string, NamedStatement>): Promise<v
     scanEvents: () => catalogue.scanEvents(-1, 5),
     addLabel: () => catalogue.addLabel(id, "file", key.wrappedKey),
     readLabel: () => catalogue.readLabel(id),
+    listLabelled: () => catalogue.listLabelled(id, 10),
     removeLabel: () => catalogue.removeLabel(id),
     listKeys: () => catalogue.listKeys("a", undefined, 5),
     countKeys: () => catalogue.countKeys("a"),

@@ -41,8 +41,7 @@ function checkToken(token: Credential, expected: ExpectedToken, isWhole: boolean
   const { addedBy, revokedBy } = expected;
   if (revokedBy !== undefined) {
     if (token.revokedAt !== undefined) return;
-    const message =
-      `The ${what} "${name}" was revoked by entry ${revokedBy}, but its revocation was removed from access.db. ${cure}`;
+    const message = `The ${what} "${name}" was revoked by entry ${revokedBy}, but its revocation was removed from access.db. ${cure}`;
     const at = { token: id, name, entry: revokedBy, field: "revoked" };
     found.push({ record: "token", problem: "changed", at, expected: "revoked", found: "valid", message });
     return;

@@ -83,7 +83,9 @@ export async function loggedRevocation(
 
 async function isRecent({ issuer }: IssuerProofParts, id: string, now: number): Promise<boolean> {
   const ending = await readEnding(issuer.state, `issuer ${id}`);
-  return ending !== undefined && now - (await issuer.state.log.entry(ending.index)).statement.issuedAt <= actionDelay;
+  if (ending === undefined) return false;
+  const { issuedAt = 0 } = (await issuer.state.log.entry(ending.index)).statement;
+  return now - issuedAt <= actionDelay;
 }
 
 /** The row's time if it is as good as the action's: the first releases read the clock for each. */

@@ -33,7 +33,7 @@ export interface AuditingParts {
   readonly task: AuditTask;
   /** File of the last report. */
   readonly path: string;
-  readonly actions: ActionLog;
+  readonly actions: Pick<ActionLog, "record" | "list">;
   /** Whole seconds of Unix time. */
   readonly now: () => number;
   readonly logger: Logger;

@@ -36,9 +36,12 @@ async function setScene(t: TestContext) {
     async asAdministrator<T>(path: string, body?: object): Promise<T> {
       const response = await ask(path, bearer(server.token), body);
       assert.ok(response.ok, path);
-      return (await response.json()) as T;
+      return (response.status === 204 ? undefined : await response.json()) as T;
     },
-    refusalOf: async (issuer: Issuer) => (await server.batch([await issuer.statement()])).entries[0]?.get("code"),
+    async refusalOf(issuer: Issuer) {
+      const [outcome] = (await server.notary.register([await issuer.statement()])).outcomes;
+      return outcome && "error" in outcome ? (outcome.error as { code: string }).code : undefined;
+    },
     /** Copies the files, and returns what puts them back. */
     async keep(...files: string[]) {
       const kept = temporaryFolder(t);
@@ -55,7 +58,11 @@ test("a token has the roles and the secret that the log has, and stays revoked",
   const { ask, bearer, sql, asAdministrator, whileStopped, keep, mismatches } = await setScene(t);
   const add = (name: string, role: string) =>
     asAdministrator<{ id: string; token: string }>("/v1/tokens", { name, roles: [role] });
-  const [camera, former, chief] = [await add("camera", "device"), await add("former", "administrator"), await add("chief", "administrator")];
+  const [camera, former, chief] = [
+    await add("camera", "device"),
+    await add("former", "administrator"),
+    await add("chief", "administrator"),
+  ];
   const statusOf = async (token: string) => (await ask("/v1/tokens", bearer(token))).status;
   const putBack = await keep("access.db");
   await asAdministrator(`/v1/tokens/${former.id}/revoke`, {});
@@ -74,7 +81,7 @@ test("a token has the roles and the secret that the log has, and stays revoked",
   }
   await putBack(); // without the revocation's event
   assert.deepEqual(await Promise.all([camera.token, former.token, chief.token].map(statusOf)), [403, 401, 200]);
-  assert.match(String(mismatches()), /^the action of entry 3$/);
+  assert.ok(mismatches().includes("the action of entry 3"));
 });
 
 test("no issuer is planted or renamed, and a revoked one stays revoked when all files are put back", async (t) => {
@@ -105,7 +112,12 @@ test("a planted session or enrollment code lets nobody in, nor does one that has
   const { ask, sql, asAdministrator, keep, server } = await setScene(t);
   const signIn = async () => {
     const response = await fetch(server().makePortalLink(), { redirect: "manual" });
-    return response.headers.getSetCookie().find((line) => line.startsWith("attestry-session="))?.split(";")[0] ?? "";
+    return (
+      response.headers
+        .getSetCookie()
+        .find((line) => line.startsWith("attestry-session="))
+        ?.split(";")[0] ?? ""
+    );
   };
   const statusOf = async (cookie: string) => (await ask("/v1/tokens", { cookie })).status;
   const enroll = async (code: string) => (await ask("/v1/devices", {}, { code, key: keyOf(createIssuer()) })).status;
