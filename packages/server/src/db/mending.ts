@@ -1,0 +1,18 @@
+/** What the repairs of features share: rows are handed over as evidence before they are replaced. */
+
+export interface Repaired {
+  /** For people: `the stored record 4f…`. */
+  readonly mended: string[];
+  /** What neither the log nor the older copy can bring back. */
+  readonly needsBackup: string[];
+}
+
+/** Gets each edited row before it is overwritten or deleted. */
+export type KeepEvidence = (table: string, row: Readonly<Record<string, unknown>>) => void | Promise<void>;
+
+/** Whether a row has these values, whatever else it has. */
+export function hasValues(row: object, values: object): boolean {
+  const plain = (value: unknown): unknown =>
+    value instanceof Uint8Array ? `x'${Buffer.from(value).toString("hex")}'` : value;
+  return Object.entries(values).every(([column, value]) => plain(Reflect.get(row, column)) === plain(value));
+}

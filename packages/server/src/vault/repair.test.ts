@@ -1,0 +1,33 @@
+import assert from "node:assert/strict";
+import { join } from "node:path";
+import { test } from "node:test";
+import { edit } from "../../test-kit/tampering.ts";
+import { access, collect, openTestVault, sampleContent, temporaryFolder } from "../../test-kit/vault/sample-vault.ts";
+import { storageOf } from "../db/storage.ts";
+import { dataFolder } from "../folder/data-folder.ts";
+import { repairVault } from "./repair.ts";
+
+test("repair derives edited rows again, keeps them as evidence, and takes a lost event from an older copy", async (t) => {
+  const vault = await openTestVault(t);
+  const held = await vault.store(sampleContent(100, 1), { subject: "record A" });
+  const other = await vault.store(sampleContent(100, 2), { subject: "record B" });
+  for (const { id } of [held, other]) await vault.hold(id, "case 7", access);
+  const [path, backup] = [join(vault.folder, "vault.db"), temporaryFolder(t)];
+  const evidence: string[] = [];
+  const { issuer, keys } = vault;
+  const keepEvidence = (table: string) => void evidence.push(table);
+  const parts = { storage: storageOf(dataFolder(vault.folder)), issuer, keys, keepEvidence };
+  assert.deepEqual(await repairVault(parts), { mended: [], needsBackup: [] });
+  edit(path, `VACUUM INTO '${join(backup, "vault.db")}'`);
+  edit(
+    path,
+    `UPDATE vault_object SET holds = 'none'; DELETE FROM vault_custody WHERE object_id = '${other.id}' AND sequence = 1`,
+  );
+  const needsBackup = ['the custody events of "record B"'];
+  assert.deepEqual(await repairVault(parts), { mended: [`the stored record ${held.id}`], needsBackup });
+  assert.deepEqual((await repairVault({ ...parts, older: storageOf(dataFolder(backup)) })).needsBackup, []);
+  assert.deepEqual(evidence, ["vault_object", "vault_object"]);
+  const again = await vault.reopen();
+  for (const { id } of [held, other]) assert.deepEqual((await again.object(id)).holds, ["case 7"]);
+  assert.deepEqual(await collect((await again.read(other.id, access)).content), sampleContent(100, 2));
+});
