@@ -21,6 +21,7 @@ import { openNotaryIssuer } from "../packages/server/src/access/notary-issuer.ts
 import { openStorage } from "../packages/server/src/db/storage.ts";
 import { createDataFolder, dataFolder } from "../packages/server/src/folder/data-folder.ts";
 import { createNotary } from "../packages/server/src/notary/create-notary.ts";
+import { anybody } from "../packages/server/src/registers/audience/viewer.ts";
 import { checkRecords } from "../packages/server/src/registers/audit/threads.ts";
 import { openRegisters } from "../packages/server/src/registers/open.ts";
 import type { Registers } from "../packages/server/src/registers/registers.ts";
@@ -141,7 +142,7 @@ async function benchSteps(registers: Registers, path: string, rounds: number, ch
   const holders = ["Ana", "Ben"].map((name) => ({ name, share: [1, 2] as const }));
   await registers.importRecords("land", { records: numbers.map((number) => ({ number, holders })) });
   const owners = await Promise.all(
-    numbers.map(async (number) => (await registers.record("land", number, false)).holders),
+    numbers.map(async (number) => (await registers.record("land", number, anybody)).holders),
   );
   for (const [at, owner] of [ana, ben].entries()) {
     const asked = numbers.map((number, title): Asked => {

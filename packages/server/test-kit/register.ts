@@ -1,22 +1,32 @@
 /** A notary with a land register whose offices are filled, and people who sign with keys or with passkeys of their own. */
+
 import { createHash, createSign, generateKeyPairSync } from "node:crypto";
 import type { TestContext } from "node:test";
 import { decodeBase64Url, encodeHex, encodeUtf8, sha256 } from "@attestry/core";
-import { type ApplicationState, createRegisterClient, type RegisterClient } from "@attestry/core/client";
+import {
+  type ApplicationState,
+  createAccessClient,
+  createRegisterClient,
+  type RegisterClient,
+} from "@attestry/core/client";
 import {
   type Approval,
   answerHash,
   type Change,
+  encodePass,
   encodeStep,
   type Hash,
   type Party,
   partyOf,
+  passHash,
   passkeyApproval,
+  passSeconds,
   type Step,
   signApproval,
 } from "@attestry/core/register";
+import type { Role } from "../src/access/roles.ts";
 import type { ServerOptions } from "../src/app/server.ts";
-import { createIssuer, signerOf, startTestServer, type TestServer } from "./notary.ts";
+import { createIssuer, now, signerOf, startTestServer, type TestServer } from "./notary.ts";
 
 export interface Person {
   readonly party: Party;
@@ -84,6 +94,24 @@ export async function answer(
   return { reason, approval: await who.sign(answerHash({ kind, about, reason })) };
 }
 
+export async function passOf(
+  { notary }: TestServer,
+  who: Person,
+  until: number = now() + passSeconds,
+): Promise<string> {
+  return encodePass(until, [await who.sign(passHash(notary.origin, until))]);
+}
+
+/** A client without an account, recognized by that person's pass. */
+export function clientOf(server: TestServer, who: Person): RegisterClient {
+  return createRegisterClient({ url: server.url, pass: () => passOf(server, who) });
+}
+
+/** A new token with only these roles. */
+export async function tokenWith({ url, token }: TestServer, ...roles: Role[]): Promise<string> {
+  return (await createAccessClient({ url, token }).addToken({ name: `as ${roles.join("-")}`, roles })).token as string;
+}
+
 export interface RegisterOptions extends Partial<ServerOptions> {
   /** In the place of a new person. */
   readonly judge?: Person;
@@ -111,7 +139,7 @@ export async function startRegister(t: TestContext, given: RegisterOptions = {})
   const apply: RegisterStage["apply"] = async (given, first, ...others) => {
     const { register = "land", record, instruments = ["1".repeat(64)] } = given;
     const { hash } = await anybody.rules(register);
-    const version = given.version ?? (await anybody.record(register, record).catch(() => ({ version: 0 }))).version;
+    const version = given.version ?? (await registrar.record(register, record).catch(() => ({ version: 0 }))).version;
     const about = { ...given, register, rules: hash, version, instruments, applicant: first?.party ?? officer.party };
     const lodged = await anybody.apply(register, encodeStep({ ...about, at: { number: 0, time: 0 } }), []);
     registers.set(lodged.step, register);

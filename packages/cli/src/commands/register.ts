@@ -1,22 +1,17 @@
 /** `attestry register`: registers of land, births and court orders, kept by rules. */
+
 import { AttestryError } from "@attestry/core";
 import type { Command } from "commander";
 import { action, type ExitCode } from "../command.ts";
 import { writeFileWhole } from "../files/write-file.ts";
 import { examples } from "../help.ts";
-import {
-  type ApplyOptions,
-  type ApproveOptions,
-  applyFor,
-  approveApplication,
-  print,
-  type SigningOptions,
-} from "../register/apply.ts";
+import { type ApplyOptions, type ApproveOptions, applyFor, approveApplication, print } from "../register/apply.ts";
 import { addDataCommands } from "../register/data-commands.ts";
 import { addFollow } from "../register/follow.ts";
 import { type ImportOptions, importTable } from "../register/import.ts";
-import { addSigner, common, type RegisterOptions, reader, recordCommand, withRole } from "../register/notary.ts";
+import { addSigner, common, recordCommand, withRole } from "../register/notary.ts";
 import { addOrder } from "../register/order.ts";
+import { addReaderKey, type ReadingOptions, readerForSigner, readerWithKey } from "../register/pass.ts";
 import { addRules } from "../register/rules.ts";
 import { printRecord } from "../register/show.ts";
 import { addWork, answer, applicationNumber } from "../register/work.ts";
@@ -25,7 +20,7 @@ import { addIdentityOptions } from "../settings/identity.ts";
 import { checkText } from "../settings/settings.ts";
 import { type Output, plain } from "../terminal/output.ts";
 
-interface Options extends RegisterOptions {
+interface Options extends ReadingOptions {
   readonly holder?: string;
   readonly parcel?: string;
   readonly reason: string;
@@ -83,10 +78,12 @@ function addImport(command: Command): void {
 }
 
 function addShow(command: Command): void {
-  const show = recordCommand(command, "show");
-  show.description("Shows a record and its history. Names require the role registrar or auditor.");
+  const show = addReaderKey(recordCommand(command, "show"));
+  show.description(
+    "Shows a record and its history, as far as the register's rules show them to your role or your --key.",
+  );
   action<Options>(show, async ({ output }, options, register, number) => {
-    const record = await reader(options).record(register as string, number as string);
+    const record = await (await readerWithKey(options, output)).record(register as string, number as string);
     output.value(record);
     printRecord(record, output);
     return 0;
@@ -185,8 +182,13 @@ function addApplications(command: Command): void {
     )}\nWhat each step may change, and who must approve: attestry register steps <register>\n`,
   );
   addSigner(apply);
-  action<ApplyOptions & Options>(apply, ({ output }, options, register, number, step) =>
-    applyFor([register as string, number as string, step as string], reader(options), options, output),
+  action<ApplyOptions & Options>(apply, async ({ output }, options, register, number, step) =>
+    applyFor(
+      [register as string, number as string, step as string],
+      await readerForSigner(register as string, options, output),
+      options,
+      output,
+    ),
   );
 
   const approve = common(command.command("approve")).argument("<application>", "its number");
@@ -202,10 +204,10 @@ function addDuties(command: Command): void {
   const refuse = addIdentityOptions(addAdministratorOptions(common(command.command("refuse"))));
   refuse.argument("<application>", "its number");
   refuse.description(
-    "Refuses an application: as a registrar, or with your --key if your approval is required. The applicant is told the reason.",
+    "Refuses an application: as a registrar, or with your --key if your approval is required. Only the parties and the officers see the reason.",
   );
-  refuse.requiredOption("--reason <text>", "for the applicant; no personal data");
-  action<Options & SigningOptions>(refuse, async ({ output }, options, register, application) => {
+  refuse.requiredOption("--reason <text>", "for the parties");
+  action<Options>(refuse, async ({ output }, options, register, application) => {
     checkText("--reason", options.reason);
     const number = applicationNumber(application);
     if (options.key !== undefined) return answer("refusal", register as string, number, options, output);

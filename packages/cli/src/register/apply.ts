@@ -1,9 +1,11 @@
 /** Applications from the command line: each party signs exactly the step that it is shown. */
+
 import { AttestryError, decodeBase64Url, encodeHex, isAttestryError, type Signer, sha256 } from "@attestry/core";
 import { type ApplicationState, type RegisterClient, type RegisterRecord, recordStateOf } from "@attestry/core/client";
 import {
   encodeStep,
   isAsAsked,
+  isPublicRegister,
   parseRules,
   parseStep,
   partyOf,
@@ -13,18 +15,10 @@ import {
 } from "@attestry/core/register";
 import type { ExitCode } from "../command.ts";
 import { hashFile } from "../files/hash-file.ts";
-import { contactNotary } from "../settings/contact.ts";
-import { type IdentityOptions, openIdentity } from "../settings/identity.ts";
-import { dataFolder, serverUrl } from "../settings/settings.ts";
 import { type Output, plain } from "../terminal/output.ts";
 import { type ChangeOptions, type RecordNow, readChange } from "./change.ts";
-import { reader } from "./notary.ts";
+import { openSigner, readerForSigner, type SigningOptions } from "./pass.ts";
 import { type ApplicationWords, wordsFor } from "./words.ts";
-
-export interface SigningOptions extends IdentityOptions {
-  readonly server?: string;
-  readonly data?: string;
-}
 
 export interface ApplyOptions extends SigningOptions, ChangeOptions {
   readonly instrument?: readonly string[];
@@ -46,7 +40,10 @@ export async function applyFor(
   const record = await findRecord(client, register, number);
   const others = await Promise.all((options.with ?? []).map((other) => client.record(register, other)));
   if (record.version === 0 && !rule.from.includes("none"))
-    throw new AttestryError("NOT_FOUND", `There is no record ${number} in the register "${register}".`);
+    throw new AttestryError(
+      "NOT_FOUND",
+      `There is no record ${number} in the register "${register}"${isPublicRegister(rules) ? "" : " that your key or token may see"}.`,
+    );
   if (rule.instrument && (options.instrument ?? []).length === 0)
     throw new AttestryError("USAGE", `The step "${name}" requires a document. Give it: --instrument FILE.`);
   const { change, values } = readChange(options, { name, rule, record, others });
@@ -118,7 +115,7 @@ export async function approveApplication(
   options: ApproveOptions,
   output: Output,
 ): Promise<ExitCode> {
-  const client = reader(options); // some applications are shown to those in office alone
+  const client = await readerForSigner(register, options, output);
   const application = await client.application(register, number);
   const step = parseStep(decodeBase64Url(application.step));
   const rules = parseRules((await client.rules(register)).text);
@@ -136,12 +133,6 @@ export async function approveApplication(
   }
   const signer = await openSigner(options, output);
   return print(await sign(client, register, application, signer, options.lift), output, words);
-}
-
-export async function openSigner(options: SigningOptions, output: Output): Promise<Signer> {
-  const [server, data] = [serverUrl(options.server), dataFolder(options.data)];
-  const { notary } = await contactNotary(server, data);
-  return (await openIdentity(options, { data, server, notary }, output)).signer;
 }
 
 export async function sign(

@@ -9,9 +9,10 @@ import { examples } from "../help.ts";
 import { addAdministratorOptions } from "../settings/administrator.ts";
 import { serverUrl, wholeNumber } from "../settings/settings.ts";
 import { type Output, plain } from "../terminal/output.ts";
-import { common, type RegisterOptions, reader } from "./notary.ts";
+import { common } from "./notary.ts";
+import { addReaderKey, type ReadingOptions, readerWithKey } from "./pass.ts";
 
-interface Options extends RegisterOptions {
+interface Options extends ReadingOptions {
   readonly once?: boolean;
   readonly every: string;
   readonly webhook?: string;
@@ -23,6 +24,7 @@ export function addFollow(command: Command): void {
   const follow = addAdministratorOptions(
     common(command.command("follow")).argument("[number]", "follow only this record"),
   );
+  addReaderKey(follow);
   follow.description(
     "Reports new applications, on one record or in the whole register. Without --webhook it keeps running and prints them.",
   );
@@ -51,7 +53,7 @@ export function addFollow(command: Command): void {
 
 async function run(context: Context, options: Options, register: string, record?: string): Promise<ExitCode> {
   const { output } = context;
-  const client = reader(options);
+  const client = await readerWithKey(options, output);
   if (options.end !== undefined) {
     if (options.secret === undefined) throw new AttestryError("USAGE", "--end requires the webhook's --secret.");
     await client.unfollow(register, { id: options.end, secret: options.secret });
@@ -70,7 +72,8 @@ async function run(context: Context, options: Options, register: string, record?
   }
   const seconds = wholeNumber(options.every, "--every", 1, 86_400);
   const which = record === undefined ? {} : { record };
-  if (record !== undefined) await client.record(register, record); // there is such a record
+  // A mistyped number is refused. A party may follow an application whose record does not exist yet.
+  if (record !== undefined && options.key === undefined) await client.record(register, record);
   let last = printNews(await client.news(register, which), output);
   if (options.once === true) return 0;
   const feed = `${serverUrl(options.server)}/v1/registers/${encodeURIComponent(register)}${record === undefined ? "" : `/records/${encodeURIComponent(record)}`}/feed.atom`;

@@ -1,5 +1,5 @@
 /** How the commands of `attestry register` reach the notary, and the options that they share. */
-import { createRegisterClient, type RegisterClient } from "@attestry/core/client";
+import { createRegisterClient, type RegisterClient, type RegisterClientOptions } from "@attestry/core/client";
 import type { Command } from "commander";
 import { type AdministratorOptions, addAdministratorOptions, bearerToken } from "../settings/administrator.ts";
 import { addIdentityOptions } from "../settings/identity.ts";
@@ -30,15 +30,15 @@ export function addSigner(command: Command): Command {
   );
 }
 
-/** Without a token, the client reads public data. @throws as `bearerToken` for a file that was named */
-export function reader(options: RegisterOptions): RegisterClient {
+/** Without a token or a pass, the client reads public data. @throws as `bearerToken` for a file that was named */
+export function reader(options: RegisterOptions, pass?: RegisterClientOptions["pass"]): RegisterClient {
   let token: string | undefined;
   try {
     token = bearerToken(options, "a token");
   } catch (error) {
     if (options.tokenFile !== undefined) throw error;
   }
-  return createRegisterClient({ url: serverUrl(options.server), ...(token !== undefined && { token }) });
+  return createRegisterClient({ url: serverUrl(options.server), ...(token !== undefined && { token }), pass });
 }
 
 /** @param what describes the required token, for the error @throws POLICY_UNAUTHORISED when there is none */

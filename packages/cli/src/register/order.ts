@@ -1,4 +1,5 @@
 /** `attestry register order`: a court's order about records, carried out at once. */
+
 import { AttestryError, decodeBase64Url, encodeHex } from "@attestry/core";
 import { type ApplicationState, type CourtOrder, type RegisterClient, recordStateOf } from "@attestry/core/client";
 import {
@@ -22,8 +23,9 @@ import { hashFile } from "../files/hash-file.ts";
 import { examples } from "../help.ts";
 import { checkText } from "../settings/settings.ts";
 import { type Output, plain } from "../terminal/output.ts";
-import { openSigner, print, type SigningOptions, sign } from "./apply.ts";
-import { addSigner, common, reader } from "./notary.ts";
+import { print, sign } from "./apply.ts";
+import { addSigner, common } from "./notary.ts";
+import { openSigner, readerForSigner, readerWithKey, readerWithPass, type SigningOptions } from "./pass.ts";
 import { endOfOrder } from "./until.ts";
 
 interface Options extends SigningOptions {
@@ -59,10 +61,15 @@ export function addOrder(command: Command): void {
 }
 
 async function run([register, number]: readonly [string, string], options: Options, output: Output): Promise<ExitCode> {
-  const client = reader(options);
   const { freeze = [], release = [], end } = options;
-  if (end !== undefined) return printOrder(await endOrder(client, [register, number], end, options, output), output);
-  if (freeze.length + release.length === 0) return printOrder(await client.readOrder(register, number), output);
+  if (end !== undefined)
+    return printOrder(
+      await endOrder(await readerWithPass(options, output), [register, number], end, options, output),
+      output,
+    );
+  if (freeze.length + release.length === 0)
+    return printOrder(await (await readerWithKey(options, output)).readOrder(register, number), output);
+  const client = await readerForSigner(register, options, output);
   const changes = new Map<string, readonly [name: string, change: readonly Change[]]>();
   for (const record of freeze) changes.set(record, ["freeze", [{ verb: "add", kind: "freeze" }]]);
   for (const record of release) changes.set(record, ["unfreeze", await endFreezes(client, register, record)]);

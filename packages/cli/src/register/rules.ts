@@ -10,9 +10,9 @@ import { addAdministratorOptions } from "../settings/administrator.ts";
 import { addIdentityOptions } from "../settings/identity.ts";
 import { readText } from "../settings/settings.ts";
 import { type Output, plain } from "../terminal/output.ts";
-import { openSigner, type SigningOptions } from "./apply.ts";
 import { partyFrom } from "./change.ts";
 import { common, type RegisterOptions, reader, withRole } from "./notary.ts";
+import { openSigner, type SigningOptions } from "./pass.ts";
 
 interface RulesOptions extends RegisterOptions, Omit<SigningOptions, "server" | "data"> {
   readonly out?: string;

@@ -1,4 +1,5 @@
 /** `attestry register work`, `object`, `withdraw`: lists pending applications, objects to them and withdraws them. */
+
 import { decodeBase64Url, encodeHex, sha256 } from "@attestry/core";
 import type { ApplicationSummary } from "@attestry/core/client";
 import { type AnswerKind, answerHash, signApproval } from "@attestry/core/register";
@@ -7,11 +8,19 @@ import { action, type ExitCode } from "../command.ts";
 import { addAdministratorOptions } from "../settings/administrator.ts";
 import { checkText, wholeNumber } from "../settings/settings.ts";
 import { type Output, plain } from "../terminal/output.ts";
-import { openSigner, print, type SigningOptions } from "./apply.ts";
+import { print } from "./apply.ts";
 import { partyFrom } from "./change.ts";
-import { addSigner, common, type RegisterOptions, reader } from "./notary.ts";
+import { addSigner, common } from "./notary.ts";
+import {
+  addReaderKey,
+  openSigner,
+  type ReadingOptions,
+  readerForSigner,
+  readerWithKey,
+  type SigningOptions,
+} from "./pass.ts";
 
-interface WorkOptions extends RegisterOptions {
+interface WorkOptions extends ReadingOptions {
   readonly record?: string;
   readonly awaits?: string;
   readonly state: string;
@@ -22,7 +31,7 @@ interface AnswerOptions extends SigningOptions {
 }
 
 export function addWork(command: Command): void {
-  const work = addAdministratorOptions(common(command.command("work")));
+  const work = addReaderKey(addAdministratorOptions(common(command.command("work"))));
   work.description(
     "Lists applications, newest first. Registrars see warnings to check before approving: a charge that remains, a " +
       "possible duplicate, or a deadline that is near.",
@@ -38,7 +47,7 @@ export function addWork(command: Command): void {
   ] as const) {
     const made = addSigner(common(command.command(name)).argument("<application>", "its number"));
     made.description(`${what} It is signed with your key.`);
-    made.requiredOption("--reason <text>", "for those concerned; no personal data");
+    made.requiredOption("--reason <text>", "shown to the parties and the officers alone");
     action<AnswerOptions>(made, ({ output }, options, register, application) =>
       answer(kind, register as string, applicationNumber(application), options, output),
     );
@@ -59,7 +68,7 @@ export async function answer(
 ): Promise<ExitCode> {
   checkText("--reason", options.reason);
   const { reason } = options;
-  const client = reader(options);
+  const client = await readerForSigner(register, options, output);
   const { step } = await client.application(register, number);
   const hash = answerHash({ kind, about: encodeHex(sha256(decodeBase64Url(step))), reason });
   const approval = await signApproval(hash, await openSigner(options, output));
@@ -79,7 +88,7 @@ async function list(register: string, options: WorkOptions, output: Output): Pro
     ...(options.record !== undefined && { record: options.record }),
     ...(options.awaits !== undefined && { party: partyFrom(options.awaits, "--awaits") }),
   };
-  const client = reader(options);
+  const client = await readerWithKey(options, output);
   const applications: ApplicationSummary[] = [];
   for (let before: number | undefined; ; ) {
     const page = await client.applications(register, { ...query, ...(before !== undefined && { before }) });
@@ -94,7 +103,8 @@ async function list(register: string, options: WorkOptions, output: Output): Pro
       `${String(application).padStart(6)}  ${plain(`${record}: ${name}`)}, ${lodgedAt.slice(0, 10)}. ${plain(message)}`,
     );
     for (const warning of warnings) output.line(`        ${output.style("yellow", plain(warning.message))}`);
-    for (const { reason } of objections) output.line(`        ${output.style("red", "objection")}: ${plain(reason)}`);
+    for (const { reason } of objections)
+      output.line(`        ${output.style("red", "objection")}${reason === "" ? "" : `: ${plain(reason)}`}`);
   }
   return 0;
 }

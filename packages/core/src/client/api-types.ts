@@ -682,6 +682,8 @@ export interface RegisterSummary {
   readonly name: string;
   readonly title: string;
   readonly records: number;
+  /** The number of records is not shown to the caller, and `records` is 0 */
+  readonly uncounted?: boolean;
   /** SHA-256 of the rule file in force, which new steps must name */
   readonly rules: string;
   readonly steps: readonly string[];
@@ -813,6 +815,17 @@ export interface VaultObject {
   readonly erasedAt?: string;
   /** After an erasure: the storage keeps the ciphertext until its own policy ends */
   readonly keptByStorage?: true;
+}
+
+/** Whether extracts of one version of a record are still current */
+export interface VersionStatus {
+  readonly standing: "current" | "outdated" | "revoked";
+  readonly since: readonly {
+    readonly version: number;
+    readonly name: string;
+    /** ISO 8601 */
+    readonly registeredAt: string;
+  }[];
 }
 
 /** A witness that the notary asks to cosign */

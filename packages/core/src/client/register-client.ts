@@ -24,6 +24,7 @@ import type {
   RegisterValue,
   RulesChange,
   RulesProposal,
+  VersionStatus,
 } from "./api-types.ts";
 import { createSend, type HttpOptions, type Send } from "./http.ts";
 import { getJson, postJson } from "./notary-client.ts";
@@ -76,6 +77,8 @@ export interface RegisterClient {
   unfollow(register: string, follow: NewFollow): Promise<void>;
   /** @param file SHA-256 of the extract @throws NOT_FOUND when this notary has not issued it */
   extractStatus(file: Hash): Promise<ExtractStatus>;
+  /** For the QR code of an extract. @throws NOT_FOUND for a version that is unknown, or not shown to the caller */
+  versionStatus(register: string, number: string, version: number): Promise<VersionStatus>;
   extract(
     register: string,
     number: string,
@@ -170,6 +173,8 @@ export function createRegisterClient(options: RegisterClientOptions): RegisterCl
       await postJson(send, at(register, `/follows/${encodeURIComponent(id)}/end`), { secret });
     },
     extractStatus: (file) => getJson(send, `/v1/extracts/${file}`, ["register", "standing"]),
+    versionStatus: (register, number, version) =>
+      getJson(send, `${recordAt(register, number)}/extracts/${version}`, ["standing"]),
     async extract(register, number, language = "en") {
       const answer = await postJson<{ pdf: string; proof: string }>(send, `${recordAt(register, number)}/extracts`, {
         language,

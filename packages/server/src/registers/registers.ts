@@ -1,7 +1,9 @@
-/** The registers of a notary: the operations behind its HTTP routes, over one reader. */
-
+/**
+ * The registers of a notary: the operations behind its HTTP routes. Whatever they tell of records, applications and
+ * orders has passed the viewer's view, and has the type `Shown`.
+ */
+import { AttestryError } from "@attestry/core";
 import type {
-  ApplicationPage,
   ApplicationState,
   CourtOrder,
   ErasureAnswer,
@@ -15,115 +17,139 @@ import type {
   RegisterValue,
   RulesChange,
   RulesProposal,
+  VersionStatus,
 } from "@attestry/core/client";
-import type { Party } from "@attestry/core/register";
+import {
+  type AnswerKind,
+  answerHash,
+  checkPass,
+  type Party,
+  readApproval,
+  type WrittenApproval,
+} from "@attestry/core/register";
 import type { RegisterHost } from "../anchoring/ledger-config.ts";
-import { type Alerts, checkNewsIsPublic, describeNews } from "./alerts/webhooks.ts";
+import type { Alerts } from "./alerts/webhooks.ts";
+import type { Outcome } from "./applications/advance.ts";
 import { object, refuseAsParty, type SignedAnswer, setAside, withdraw } from "./applications/answers.ts";
 import { approve, lodge, refuse } from "./applications/applications.ts";
-import { describeOutcome } from "./applications/describe.ts";
-import { publicFound, publicRecord } from "./applications/discretion.ts";
-import { type ApplicationQuery, listApplications, readForAnybody, readForOfficers } from "./applications/list.ts";
+import { signersOf } from "./applications/approvals.ts";
+import { confidentialityOf } from "./audience/confidential.ts";
+import { anybody, type Viewer, withParties } from "./audience/viewer.ts";
 import { type IssueCredentialOptions, type IssuedCredential, issueRecordCredential } from "./extracts/credentials.ts";
-import { findExtract, type IssuedExtract, type IssueExtractOptions, issueExtract } from "./extracts/extracts.ts";
+import {
+  findExtract,
+  hasExtract,
+  type IssuedExtract,
+  type IssueExtractOptions,
+  issueExtract,
+} from "./extracts/extracts.ts";
 import { exportRecords } from "./import/export.ts";
 import { type Imported, type ImportOptions, importRecords } from "./import/import.ts";
-import { endOrder, type NewOrder, readOrder, takeOrder } from "./orders/orders.ts";
-import { describeRecord } from "./records/describe.ts";
+import { endOrder, type NewOrder, noOrder, readOrder, takeOrder } from "./orders/orders.ts";
 import { type Erase, eraseValues } from "./records/erase.ts";
-import { decidedByOf } from "./records/ledger-status.ts";
-import { findByHolder, searchRecords } from "./records/search.ts";
+import { findByHolder } from "./records/search.ts";
 import { approveRules, listProposals, proposeOfficials, proposeRules } from "./rules/proposals.ts";
-import type { RegisterContext } from "./state/context.ts";
-import type { KeptApproval } from "./store.ts";
+import { noApplication, noRecord, type RegisterContext } from "./state/context.ts";
+import { ifVisible, type SignedRequest, withSigner } from "./view/gate.ts";
+import {
+  type ApplicationQuery,
+  listApplications,
+  listNews,
+  type NewsQuery,
+  type ShownPage,
+  search,
+} from "./view/queries.ts";
+import { type Shown, type View, viewFor } from "./view/view.ts";
 
-/** Filters events by register, record and id. */
-export interface NewsQuery {
-  readonly record?: string | undefined;
-  /** Event ids: only events after or before this one. */
-  readonly after?: number | undefined;
-  readonly before?: number | undefined;
-}
-
-/** Maximum events per response. */
-export const mostNews = 100;
-/** Maximum records per search. */
+/** Maximum records that `find` returns. */
 const mostFound = 1000;
 
-/** Every method that changes a register throws as `RegisterContext.transact`, and NOT_FOUND for an unknown register. */
+/** Called first; the change is made only after it resolves. */
+type Announce = () => Promise<void>;
+type Answered = Promise<Shown<ApplicationState>>;
+type Answer = (register: string, number: number, answer: SignedAnswer, viewer: Viewer) => Answered;
+
+/**
+ * Every method throws NOT_FOUND for an unknown register, and for what is unknown or hidden from the viewer. Those that
+ * change a register throw as `RegisterContext.transact`. The signer of a request counts as part of its viewer.
+ */
 export interface Registers {
-  list(): Promise<RegisterSummary[]>;
-  /** The rule file in force. @throws NOT_FOUND */
-  rules(register: string): RegisterRules;
-  /** @param withNames whether the reader may see personal data @throws NOT_FOUND */
-  record(register: string, number: string, withNames: boolean): Promise<RegisterRecord>;
-  /** Numbers of the records with this holder or parcel. @param name case, accents and punctuation are ignored */
-  find(register: string, by: { readonly holder: string } | { readonly parcel: string }): Promise<string[]>;
-  /** Searches the public fields, and holders' names for authorized readers. @throws NOT_FOUND */
-  search(register: string, text: string, withNames: boolean): Promise<FoundRecord[]>;
-  importRecords(register: string, options: ImportOptions): Promise<Imported>;
-  /** @throws MALFORMED_STEP */
-  lodge(register: string, draft: Uint8Array, values: readonly RegisterValue[]): Promise<ApplicationState>;
-  /**
-   * @param forOfficers include names, and warnings to check before approval
-   * @throws NOT_FOUND
-   */
-  application(register: string, number: number, forOfficers: boolean): Promise<ApplicationState>;
-  /** @throws NOT_FOUND */
-  applications(register: string, query: ApplicationQuery, forOfficers: boolean): Promise<ApplicationPage>;
-  /** @throws VERIFY_SIGNATURE, MALFORMED_KEY, CONFLICT_EXISTS when it is already decided */
-  approve(register: string, number: number, approval: KeptApproval): Promise<ApplicationState>;
-  /** @param announce called first; the change is made only after it resolves */
-  refuse(register: string, number: number, reason: string, announce: () => Promise<void>): Promise<ApplicationState>;
-  /** Signed by a required approver. @throws as `object` */
-  refuseAsParty(register: string, number: number, refusal: SignedAnswer): Promise<ApplicationState>;
-  /** @throws VERIFY_SIGNATURE, MALFORMED_*, CONFLICT_EXISTS, POLICY_FORBIDDEN when the signer may not object */
-  object(register: string, number: number, objection: SignedAnswer): Promise<ApplicationState>;
-  /** @param settling its `announce` is called first; the change is made only after that resolves */
-  setAside(register: string, number: number, settling: Parameters<typeof setAside>[3]): Promise<ApplicationState>;
-  /** Withdraws an application, or an objection. @throws as `object` */
-  withdraw(register: string, number: number, withdrawal: SignedAnswer): Promise<ApplicationState>;
-  /** @throws VERIFY_SIGNATURE, MALFORMED_*, CONFLICT_EXISTS, POLICY_FORBIDDEN when no court has signed it */
-  takeOrder(register: string, order: NewOrder): Promise<CourtOrder>;
-  /** @throws NOT_FOUND */
-  readOrder(register: string, number: string): Promise<CourtOrder>;
-  /** @throws as `takeOrder` */
-  endOrder(register: string, number: string, withdrawal: SignedAnswer): Promise<CourtOrder>;
-  /** Rule changes that await approval. @throws NOT_FOUND */
-  proposals(register: string): Promise<RulesProposal[]>;
-  /**
-   * @param announce called first; the change is made only after it resolves
-   * @throws MALFORMED_RULES, POLICY_TOO_LARGE
-   */
-  proposeRules(register: string, text: string, announce: () => Promise<void>): Promise<RulesChange>;
-  /** As `proposeRules`, replacing the holders of these offices. */
-  proposeOfficials(
+  /** The keys that a pass stands for. @throws POLICY_UNAUTHORISED */
+  checkPass(register: string, pass: string): Promise<Party[]>;
+  list(viewer: Viewer): Promise<Shown<RegisterSummary>[]>;
+  title(register: string): string;
+  record(register: string, number: string, viewer: Viewer): Promise<Shown<RegisterRecord>>;
+  search(register: string, text: string, viewer: Viewer): Promise<Shown<FoundRecord>[]>;
+  /** Numbers of the records with this holder or parcel. Case, accents and punctuation of a name are ignored. */
+  find(
     register: string,
-    officials: Readonly<Record<string, readonly Party[]>>,
-    announce: () => Promise<void>,
-  ): Promise<RulesChange>;
-  /** @throws NOT_FOUND, VERIFY_SIGNATURE, POLICY_FORBIDDEN */
-  approveRules(register: string, id: string, approval: KeptApproval): Promise<RulesChange>;
-  /** @param file SHA-256 of an extract @throws NOT_FOUND when this notary has not issued it */
-  extractStatus(file: string): Promise<ExtractStatus>;
-  extract(register: string, number: string, options: Omit<IssueExtractOptions, "notary">): Promise<IssuedExtract>;
+    by: { readonly holder: string } | { readonly parcel: string },
+    viewer: Viewer,
+  ): Promise<Shown<string[]>>;
+
+  /** @throws MALFORMED_STEP */
+  lodge(register: string, draft: Uint8Array, values: readonly RegisterValue[], viewer?: Viewer): Answered;
+  application(register: string, number: number, viewer: Viewer): Answered;
+  applications(register: string, query: ApplicationQuery, viewer: Viewer): Promise<ShownPage>;
+  /** @throws VERIFY_SIGNATURE, MALFORMED_KEY, CONFLICT_EXISTS when it is already decided */
+  approve(register: string, number: number, approval: WrittenApproval, viewer?: Viewer): Answered;
+  /** @throws as `approve`; POLICY_FORBIDDEN when the signer may not object */
+  object: Answer;
+  /** Signed by a required approver. @throws as `object` */
+  refuseAsParty: Answer;
+  /** Withdraws an application, or an objection. @throws as `object` */
+  withdraw: Answer;
+  refuse(register: string, number: number, reason: string, announce: Announce, viewer: Viewer): Answered;
+  setAside(register: string, number: number, dismissal: Parameters<typeof setAside>[3], viewer: Viewer): Answered;
+
+  /** @throws VERIFY_SIGNATURE, MALFORMED_*, CONFLICT_EXISTS, POLICY_FORBIDDEN when no court has signed it */
+  takeOrder(register: string, order: NewOrder): Promise<Shown<CourtOrder>>;
+  readOrder(register: string, number: string, viewer: Viewer): Promise<Shown<CourtOrder>>;
+  /** @throws as `takeOrder` */
+  endOrder(register: string, number: string, withdrawal: SignedAnswer): Promise<Shown<CourtOrder>>;
+
+  /** Application events, newest first. @throws POLICY_FORBIDDEN if the viewer may not see all applications */
+  news(register: string, which: NewsQuery, base: string, viewer: Viewer): Promise<Shown<RegisterNews>[]>;
+  follow: Alerts["follow"];
+  unfollow: Alerts["unfollow"];
+
+  /** @param file SHA-256 of an extract */
+  extractStatus(file: string, viewer: Viewer): Promise<Shown<VersionStatus> & ExtractStatus>;
+  versionStatus(register: string, number: string, version: number, viewer: Viewer): Promise<Shown<VersionStatus>>;
+  /** @throws POLICY_FORBIDDEN as `View.everything`, and for a record whose existence is confidential */
+  extract(
+    register: string,
+    number: string,
+    options: Omit<IssueExtractOptions, "notary">,
+    viewer: Viewer,
+  ): Promise<Shown<IssuedExtract>>;
+  /** @throws as `extract` */
   credential(
     register: string,
     number: string,
     options: Omit<IssueCredentialOptions, "notary">,
-  ): Promise<IssuedCredential>;
-  /**
-   * @param after the number of the last record of the previous page
-   * @throws NOT_FOUND
-   */
-  exportRecords(register: string, after?: string): Promise<ExportPage>;
+    viewer: Viewer,
+  ): Promise<Shown<IssuedCredential>>;
+  /** @param after the number of the last record of the previous page */
+  exportRecords(register: string, viewer: Viewer, after?: string): Promise<Shown<ExportPage>>;
+  importRecords(register: string, options: ImportOptions): Promise<Imported>;
   erase(register: string, number: string, request: Erase): Promise<ErasureAnswer>;
-  /** @throws NOT_FOUND */
-  title(register: string): string;
-  /** Application events, newest first. @throws NOT_FOUND, POLICY_FORBIDDEN if the applications are not public */
-  news(register: string, which: NewsQuery, base: string, forOfficers?: boolean): Promise<RegisterNews[]>;
-  follow: Alerts["follow"];
-  unfollow: Alerts["unfollow"];
+
+  /** The rule file in force. Rules and proposals are public. */
+  rules(register: string): RegisterRules;
+  /** Rule changes that await approval. */
+  proposals(register: string): Promise<RulesProposal[]>;
+  /** @throws MALFORMED_RULES, POLICY_TOO_LARGE */
+  proposeRules(register: string, text: string, announce: Announce): Promise<RulesChange>;
+  /** As `proposeRules`, replacing the holders of these offices. */
+  proposeOfficials(
+    register: string,
+    officials: Readonly<Record<string, readonly Party[]>>,
+    announce: Announce,
+  ): Promise<RulesChange>;
+  /** @throws VERIFY_SIGNATURE, POLICY_FORBIDDEN */
+  approveRules(register: string, id: string, approval: WrittenApproval): Promise<RulesChange>;
+
   /** Where the notary listens: passkeys approve there, unless it has a public address. @returns warnings */
   reachedAt(url: string): Promise<string[]>;
   /**
@@ -140,78 +166,140 @@ export function createRegisters(
   { follow, unfollow }: Alerts,
 ): Omit<Registers, "close" | "reachedAt" | "connectLedger"> {
   const { reader, rules: book } = context;
+  const view = (register: string, viewer: Viewer): View => viewFor(context, register, viewer);
+
+  async function act(request: SignedRequest, operation: () => Promise<Outcome>): Answered {
+    const [outcome, viewer] = await ifVisible(context, request, operation);
+    return view(request.register, viewer).outcome(outcome);
+  }
+
+  function answer(kind: AnswerKind, operation: typeof object): Answer {
+    return (register, number, given, viewer) => {
+      const hashFor = (about: string): string => answerHash({ kind, about, reason: given.reason });
+      return act({ register, number, viewer, signed: given.signed, hashFor }, () =>
+        operation(context, register, number, given),
+      );
+    };
+  }
+
+  async function showOrder(
+    register: string,
+    viewer: Viewer,
+    order: CourtOrder,
+    outcomes?: Outcome[],
+  ): Promise<Shown<CourtOrder>> {
+    return (await view(register, viewer).order(order, outcomes)) ?? fail(noOrder(register, order.number));
+  }
+
+  /** The log names the record of each extract and credential. */
+  function issue<T>(register: string, number: string, viewer: Viewer, make: () => Promise<T>): Promise<Shown<T>> {
+    return view(register, viewer).everything(async () => {
+      const record = await reader.readRecord(register, number);
+      if (record === undefined || (await confidentialityOf(context, record)) !== "existence") return make();
+      const message = `That ${number} exists is confidential, and the public log would show this document's number. The court can lift that.`;
+      throw new AttestryError("POLICY_FORBIDDEN", message);
+    });
+  }
+
   return {
-    list() {
-      const summaries = book.registers.map(async (name): Promise<RegisterSummary> => {
-        const { rules } = book.current(name);
-        return {
-          name,
-          title: rules.title,
-          records: await reader.countRecords(name),
-          rules: rules.hash,
-          steps: Object.keys(rules.steps),
-          offices: Object.keys(rules.officials),
-          decidedBy: decidedByOf(rules),
-        };
-      });
-      return Promise.all(summaries);
+    checkPass: (register, pass) =>
+      checkPass(pass, { origin: notary.origin, now: context.now(), page: book.current(register).rules.page }),
+    list: (viewer) => Promise.all(book.registers.map((register) => view(register, viewer).summary())),
+    title: (register) => book.current(register).rules.title,
+    async record(register, number, viewer) {
+      const own = view(register, viewer);
+      const record = await reader.readRecord(register, number);
+      return (record && (await own.record(record))) ?? fail(noRecord(register, number));
     },
+    search: async (register, text, viewer) => search(context, view(register, viewer), text),
+    find: async (register, by, viewer) =>
+      view(register, viewer).everything(() =>
+        "parcel" in by
+          ? reader.findRecords(register, [`parcel:${by.parcel}`], mostFound)
+          : findByHolder(context, register, by.holder, mostFound),
+      ),
+
+    async lodge(register, draft, values, viewer = anybody) {
+      const outcome = await lodge(context, register, draft, values, viewer);
+      return view(register, viewer).outcome(outcome);
+    },
+    async application(register, number, viewer) {
+      const own = view(register, viewer);
+      const application = await reader.readApplication(register, number);
+      return (application && (await own.application(application))) ?? fail(noApplication(register, number));
+    },
+    applications: async (register, query, viewer) => listApplications(context, view(register, viewer), query),
+    approve: (register, number, signed, viewer = anybody) =>
+      act({ register, number, viewer, signed }, () => approve(context, register, number, signed)),
+    object: answer("objection", object),
+    refuseAsParty: answer("refusal", refuseAsParty),
+    withdraw: answer("withdrawal", withdraw),
+    refuse: (register, number, reason, announce, viewer) =>
+      act({ register, number, viewer }, () => refuse(context, register, number, reason, announce)),
+    setAside: (register, number, dismissal, viewer) =>
+      act({ register, number, viewer }, () => setAside(context, register, number, dismissal)),
+
+    async takeOrder(register, given) {
+      const [order, outcomes] = await takeOrder(context, register, given);
+      return showOrder(register, withParties(anybody, signersOf(given.approvals)), order, outcomes);
+    },
+    readOrder: async (register, number, viewer) =>
+      showOrder(register, viewer, await readOrder(context, register, number)),
+    async endOrder(register, number, withdrawal) {
+      const { reason, signed } = withdrawal;
+      // What is malformed is refused before the order is looked up.
+      readApproval(signed);
+      answerHash({ kind: "withdrawal", about: "0".repeat(64), reason });
+      const order = await readOrder(context, register, number);
+      const hash = answerHash({ kind: "withdrawal", about: order.hash, reason });
+      const viewer = await withSigner(book.current(register).rules, anybody, hash, signed);
+      await showOrder(register, viewer, order);
+      return showOrder(register, viewer, await endOrder(context, register, number, withdrawal));
+    },
+
+    news: async (register, which, base, viewer) => listNews(context, view(register, viewer), which, base),
+    follow,
+    unfollow,
+
+    async extractStatus(file, viewer) {
+      // What the notary says of the extract itself is in the public log.
+      const issued = await findExtract(context, notary, file);
+      const { register, number, version } = issued;
+      const record = (await reader.readRecord(register, number)) ?? fail(noRecord(register, number));
+      return { ...issued, ...(await view(register, viewer).extract(record, version)) };
+    },
+    async versionStatus(register, number, version, viewer) {
+      const own = view(register, viewer);
+      const record = await reader.readRecord(register, number);
+      const found = record && (await own.found(record));
+      const isOpen = record !== undefined && found?.state === record.state && version <= record.version;
+      if (record !== undefined && (isOpen || (await hasExtract(context, notary, { register, number, version }))))
+        return own.extract(record, version);
+      throw new AttestryError(
+        "NOT_FOUND",
+        `No extract of version ${version} of ${number} is known in the register "${register}".`,
+      );
+    },
+    extract: async (register, number, options, viewer) =>
+      issue(register, number, viewer, () => issueExtract(context, register, number, { ...options, notary })),
+    credential: async (register, number, options, viewer) =>
+      issue(register, number, viewer, () => issueRecordCredential(context, register, number, { ...options, notary })),
+    exportRecords: async (register, viewer, after) =>
+      view(register, viewer).everything(() => exportRecords(context, register, after)),
+    importRecords: (register, options) => importRecords(context, register, options),
+    erase: (register, number, request) => eraseValues(context, register, number, request),
+
     rules(register) {
       const { rules, text } = book.current(register);
       return { register, version: rules.version, hash: rules.hash, text };
     },
-    async record(register, number, withNames) {
-      const record = await describeRecord(context, register, number, withNames);
-      return withNames ? record : publicRecord(book.current(register).rules, record);
-    },
-    find: async (register, by) =>
-      "parcel" in by
-        ? reader.findRecords(register, [`parcel:${by.parcel}`], mostFound)
-        : findByHolder(context, register, by.holder, mostFound),
-    async search(register, text, withNames) {
-      const found = await searchRecords(context, register, text, withNames);
-      return withNames ? found : publicFound(book.current(register).rules, found);
-    },
-    importRecords: (register, options) => importRecords(context, register, options),
-    lodge: (register, draft, values) => lodge(context, register, draft, values).then(describeOutcome),
-    application: async (register, number, forOfficers) =>
-      forOfficers ? readForOfficers(context, register, number) : readForAnybody(context, register, number),
-    applications: (register, query, forOfficers) => listApplications(context, register, query, forOfficers),
-    approve: (register, number, approval) => approve(context, register, number, approval).then(describeOutcome),
-    refuse: (register, number, reason, announce) =>
-      refuse(context, register, number, reason, announce).then(describeOutcome),
-    refuseAsParty: (register, number, refusal) =>
-      refuseAsParty(context, register, number, refusal).then(describeOutcome),
-    object: (register, number, objection) => object(context, register, number, objection).then(describeOutcome),
-    setAside: (register, number, settling) => setAside(context, register, number, settling).then(describeOutcome),
-    withdraw: (register, number, withdrawal) => withdraw(context, register, number, withdrawal).then(describeOutcome),
-    takeOrder: (register, order) => takeOrder(context, register, order),
-    readOrder: (register, number) => readOrder(context, register, number),
-    endOrder: (register, number, withdrawal) => endOrder(context, register, number, withdrawal),
     proposals: (register) => listProposals(context, register),
     proposeRules: (register, text, announce) => proposeRules(context, register, text, announce),
     proposeOfficials: (register, officials, announce) => proposeOfficials(context, register, officials, announce),
     approveRules: (register, id, approval) => approveRules(context, register, id, approval),
-    title: (register) => book.current(register).rules.title,
-    async news(register, which, base, forOfficers = false) {
-      if (!forOfficers) checkNewsIsPublic(context, register);
-      const items = await reader.listNews(register, which, mostNews);
-      return Promise.all(items.map((item) => describeNews(context, item, base)));
-    },
-    follow,
-    unfollow,
-    async extractStatus(file) {
-      const issued = await findExtract(context, notary, file);
-      const { steps } = await this.record(issued.register, issued.number, false);
-      const since = steps.filter(({ version }) => version > issued.version);
-      return {
-        ...issued,
-        since: since.map(({ version, name, registeredAt }) => ({ version, name, registeredAt })),
-      };
-    },
-    extract: (register, number, options) => issueExtract(context, register, number, { ...options, notary }),
-    credential: (register, number, options) => issueRecordCredential(context, register, number, { ...options, notary }),
-    exportRecords: (register, after) => exportRecords(context, register, after),
-    erase: (register, number, request) => eraseValues(context, register, number, request),
   };
+}
+
+function fail(error: AttestryError): never {
+  throw error;
 }

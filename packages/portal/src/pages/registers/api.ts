@@ -1,12 +1,18 @@
 /** The pages' client for the notary's registers. */
+
 import { isAttestryError } from "@attestry/core";
 import { createRegisterClient, type RegisterClient, type RegisterRecord } from "@attestry/core/client";
 import { parseRules, type Rules } from "@attestry/core/register";
 import { fetchAs, type Session } from "../../session.ts";
+import { currentPass } from "./pass.ts";
 
 /** @param session for what only staff may do; reading needs none */
 export function registersAs(session?: Session): RegisterClient {
-  return createRegisterClient({ url: location.origin, ...(session && { fetch: fetchAs(session) }) });
+  return createRegisterClient({
+    url: location.origin,
+    pass: async () => currentPass(),
+    ...(session && { fetch: fetchAs(session) }),
+  });
 }
 
 export const registers: RegisterClient = registersAs();

@@ -1,4 +1,5 @@
 /** The page `registers`: finds a record by its number, its parcel or its place. The address holds the whole search. */
+
 import type { FoundRecord, RegisterSummary } from "@attestry/core/client";
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
@@ -11,6 +12,7 @@ import { useShell } from "../../shell.ts";
 import { registers } from "./api.ts";
 import type { RegisterWords } from "./context.ts";
 import { passkeyHref, readRoute, recordHref, searchHref, workHref } from "./hrefs.ts";
+import { Identify } from "./identify.tsx";
 import { say, titleOf } from "./terms.ts";
 import "../../style/registers.scss";
 
@@ -40,6 +42,9 @@ export function Page({ words, route }: PageProps<RegisterWords>): VNode {
         />
       )}
       {text !== "" && <Found words={words} register={register} text={text} />}
+      {text !== "" && !(session !== undefined && may(session, "register:read")) && (
+        <Identify terms={words.terms} register={register} />
+      )}
       {all && text === "" && (
         <Registers words={words} all={all} isStaff={session !== undefined && may(session, "register:decide")} />
       )}
@@ -154,11 +159,15 @@ function Registers({ words, all, isStaff }: RegistersProps): VNode {
       <section aria-labelledby="all">
         <h2 id="all">{search.all}</h2>
         <ul class="found">
-          {all.map(({ name, title, records }) => (
+          {all.map(({ name, title, records, uncounted }) => (
             <li key={name} class="found__one">
               <h3>{titleOf(terms, { name, title })}</h3>
               <p>
-                {records === 0 ? search.empty : search.records(records.toLocaleString(language))}
+                {uncounted
+                  ? search.uncounted
+                  : records === 0
+                    ? search.empty
+                    : search.records(records.toLocaleString(language))}
                 {isStaff && (
                   <>
                     {" · "}

@@ -87,6 +87,18 @@ export async function signWithPasskey(hash: Hash, concerned: ReadonlySet<Party>)
 }
 
 /**
+ * Signs with whichever passkey the person chooses. If this browser does not know it, the signature fits two keys, and
+ * both are returned: nobody has the other one.
+ * @throws USAGE when the person declines
+ */
+export async function signAsOwner(hash: Hash): Promise<PasskeyApproval[]> {
+  const assertion = await sign(decodeHex(hash));
+  const keys = passkeyKeys(assertion);
+  const known = keys.filter((key) => ownPasskeys().some(({ party }) => party === partyOf(key)));
+  return (known.length > 0 ? known : keys).map((key) => passkeyApproval(key, assertion));
+}
+
+/**
  * Recovers the public key of a passkey that this browser did not create. One signature fits two keys and two signatures
  * fit only one, so the device asks twice.
  * @throws USAGE, and NOT_FOUND when two different passkeys were used

@@ -6,7 +6,8 @@ export const words = {
   terms: terms as typeof terms,
   loading: "Loading…",
   missing: {
-    NOT_FOUND: "There is no such application. Applications without any approval are deleted after a day.",
+    NOT_FOUND:
+      "There is no such application, or it is not public. Applications without any approval are deleted after a day.",
   },
   record: (number: string): string => `Record ${number}`,
   application: (number: number): string => `Application ${number}`,
@@ -49,7 +50,7 @@ export const words = {
   },
   reason: {
     label: "Reason",
-    hint: "Everybody can read it: no personal names.",
+    hint: "Only the parties and the registrars can read it.",
     missing: "Say why.",
   },
   no: {
@@ -79,7 +80,11 @@ export const words = {
       go: "Refuse",
     },
   },
-  objected: { heading: "Somebody objects", setAside: "Dismiss the objection" },
+  objected: {
+    closed: "Only the parties and the registrars see the reason.",
+    heading: "Somebody objects",
+    setAside: "Dismiss the objection",
+  },
   others: {
     heading: "Others must approve too?",
     text: "Send them this address, or let them scan it. It contains the names, which the register does not publish.",
@@ -90,7 +95,7 @@ export const words = {
   },
   apply: {
     title: "Apply for a change",
-    missing: { NOT_FOUND: "There is no record with this number." },
+    missing: { NOT_FOUND: "There is no record with this number, or it is not public." },
     closed: "The record is closed and accepts no applications.",
     parties: "For those who own, buy or lend",
     officials: "For registrars and courts",

@@ -70,6 +70,14 @@ export const terms = {
       NOT_FOUND: "You used two different passkeys. Use the same one both times.",
     },
   },
+  identify: {
+    heading: "Does it concern you?",
+    text: "Some of what the registers hold is shown only to those whom it concerns. Your passkey shows who you are; it approves nothing.",
+    go: "Show with your passkey",
+    shown: "You are recognized by your passkey",
+    shownText: "For half an hour this tab shows what you may see, besides what is public.",
+    forget: "Show only what is public",
+  },
   elsewhere: {
     there: "Passkeys work on one address only, to protect you from phishing. Continue at",
     nowhere: "Passkeys do not work here yet: the operator of this notary has not set its public address.",
@@ -85,6 +93,7 @@ export const terms = {
     "court-orders": "Register of court orders",
   },
   states: {
+    undisclosed: "Not disclosed",
     open: "In force",
     closed: "Closed",
     notified: "Notified",
@@ -218,6 +227,7 @@ export const terms = {
     parent: "Parent",
     text: "Text",
     effect: "Effect",
+    confidential: "Confidential: “content”, “existence” or “no”",
   },
   refusals: {
     RULES: "The register’s rules have changed since. Apply again.",

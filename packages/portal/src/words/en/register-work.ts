@@ -31,6 +31,7 @@ export const words = {
     leaves: "this person leaves office",
     how: { new: "new", "taken out": "no longer possible", changed: "changed rules" },
     members: {
+      visibility: "Who sees what",
       title: "Name of the register",
       page: "Address where passkeys approve",
       ledger: "Ledger that decides as well",

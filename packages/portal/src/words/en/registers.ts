@@ -21,6 +21,7 @@ export const words = {
     noRegisters: "This notary keeps no registers.",
     all: "All registers",
     records: (count: string): string => (count === "1" ? "1 record" : `${count} records`),
+    uncounted: "Not open to the public",
     empty: "No records yet",
     parcels: (numbers: string): string => `Parcel ${numbers}`,
     work: "Work list",
@@ -33,6 +34,7 @@ export const words = {
     title: (number: string): string => `Record ${number}`,
     again: "Search again",
     version: (version: number): string => `Version ${version}`,
+    partial: "This register is not public. You see only part of the record.",
     since: "since",
     owners: "Owners",
     lastOwners: "Last owners",
@@ -93,7 +95,7 @@ export const words = {
     proof: "Proof file",
   },
   errors: {
-    NOT_FOUND: "There is no record with this number.",
+    NOT_FOUND: "There is no record with this number, or it is not public.",
     PUSHBACK: "The notary is busy. Try again in a minute.",
   },
 };

@@ -7,7 +7,7 @@ export const words: typeof en = {
   terms,
   loading: "Cargando…",
   missing: {
-    NOT_FOUND: "No hay tal solicitud. La que nadie aprueba se olvida al cabo de un día.",
+    NOT_FOUND: "No hay tal solicitud, o no es pública. La que nadie aprueba se olvida al cabo de un día.",
   },
   record: (number) => `Inscripción ${number}`,
   application: (number) => `Solicitud ${number}`,
@@ -50,7 +50,7 @@ export const words: typeof en = {
   },
   reason: {
     label: "Motivo",
-    hint: "Todos pueden leerlo. No nombre a nadie en él.",
+    hint: "Solo pueden leerlo las partes y los registradores.",
     missing: "Diga por qué.",
   },
   no: {
@@ -80,7 +80,11 @@ export const words: typeof en = {
       go: "Rechazar",
     },
   },
-  objected: { heading: "Alguien se opone", setAside: "Desestimar la oposición" },
+  objected: {
+    closed: "Solo las partes y los registradores ven el motivo.",
+    heading: "Alguien se opone",
+    setAside: "Desestimar la oposición",
+  },
   others: {
     heading: "¿Deben aprobarlo también otros?",
     text: "Envíeles esta dirección, o que la escaneen. Lleva los nombres, que el registro no publica.",
@@ -91,7 +95,7 @@ export const words: typeof en = {
   },
   apply: {
     title: "Solicitar un cambio",
-    missing: { NOT_FOUND: "No hay ninguna inscripción con este número." },
+    missing: { NOT_FOUND: "No hay ninguna inscripción con este número, o no es pública." },
     closed: "No se puede solicitar nada: la inscripción está cerrada.",
     parties: "Para quienes tienen, compran o prestan",
     officials: "Para registradores y tribunales",

@@ -72,6 +72,14 @@ export const terms: typeof en = {
       NOT_FOUND: "Usó dos llaves de acceso distintas. Use la misma las dos veces.",
     },
   },
+  identify: {
+    heading: "¿Le concierne?",
+    text: "Parte de lo que consta en los registros solo se muestra a quienes concierne. Su llave de acceso indica quién es usted; no aprueba nada.",
+    go: "Ver con su llave de acceso",
+    shown: "Se le reconoce por su llave de acceso",
+    shownText: "Durante media hora, esta pestaña muestra lo que usted puede ver, además de lo público.",
+    forget: "Ver solo lo público",
+  },
   elsewhere: {
     there: "Las llaves de acceso solo funcionan en una dirección, para que nadie pueda atraerle a otra. Continúe en",
     nowhere:
@@ -87,6 +95,7 @@ export const terms: typeof en = {
     "court-orders": "Registro de resoluciones judiciales",
   },
   states: {
+    undisclosed: "No se muestra",
     open: "Vigente",
     closed: "Cerrada",
     notified: "Comunicada",
@@ -217,6 +226,7 @@ export const terms: typeof en = {
     parent: "Progenitor",
     text: "Texto",
     effect: "Efecto",
+    confidential: "Confidencial: «content» (el contenido), «existence» (su existencia) o «no»",
   },
   refusals: {
     RULES: "Las reglas del registro han cambiado desde entonces. Haga la solicitud de nuevo.",

@@ -34,6 +34,7 @@ export const words: typeof en = {
     leaves: "esta persona deja el cargo",
     how: { new: "nuevo", "taken out": "ya no es posible", changed: "otras reglas" },
     members: {
+      visibility: "Quién ve qué",
       title: "Nombre del registro",
       page: "Dirección donde aprueban las llaves de acceso",
       ledger: "Cadena de bloques que también decide",

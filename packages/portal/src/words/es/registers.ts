@@ -21,6 +21,7 @@ export const words: typeof en = {
     noRegisters: "Este servicio no lleva registros.",
     all: "Todos los registros",
     records: (count) => (count === "1" ? "1 inscripción" : `${count} inscripciones`),
+    uncounted: "No abierto al público",
     empty: "Todavía sin inscripciones",
     parcels: (numbers) => `Parcela ${numbers}`,
     work: "Lista de trabajo",
@@ -33,6 +34,7 @@ export const words: typeof en = {
     title: (number) => `Inscripción ${number}`,
     again: "Buscar de nuevo",
     version: (version) => `Versión ${version}`,
+    partial: "Este registro no es público. Solo ve una parte de la inscripción.",
     since: "desde el",
     owners: "Propietarios",
     lastOwners: "Últimos propietarios",
@@ -94,7 +96,7 @@ export const words: typeof en = {
     proof: "Archivo de prueba",
   },
   errors: {
-    NOT_FOUND: "No hay ninguna inscripción con este número.",
+    NOT_FOUND: "No hay ninguna inscripción con este número, o no es pública.",
     PUSHBACK: "El servicio tiene demasiado trabajo. Inténtelo de nuevo en un minuto.",
   },
 };

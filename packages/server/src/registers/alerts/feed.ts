@@ -1,5 +1,6 @@
 /** News of a register or a record as an Atom feed (RFC 4287), for feed readers; it contains no personal data. */
 import type { RegisterNews } from "@attestry/core/client";
+import type { Shown } from "../view/view.ts";
 
 export interface Feed {
   /** "Land register: record 4711" */
@@ -12,7 +13,7 @@ export interface Feed {
   /** Older news (RFC 5005 §3). */
   readonly next?: string | undefined;
   /** The newest first. */
-  readonly news: readonly RegisterNews[];
+  readonly news: readonly Shown<RegisterNews>[];
 }
 
 const happened: Readonly<Record<RegisterNews["type"], string>> = {

@@ -6,12 +6,13 @@
 
 import { createHmac, randomBytes, timingSafeEqual } from "node:crypto";
 import { AttestryError, encodeBase64, encodeBase64Url, encodeUtf8 } from "@attestry/core";
-import type { NewFollow, RegisterNews } from "@attestry/core/client";
+import type { NewFollow } from "@attestry/core/client";
 import type { Logger } from "pino";
-import { isoTime } from "../../system/iso-time.ts";
-import { isPublicStep } from "../applications/discretion.ts";
+import { anybody } from "../audience/viewer.ts";
 import { noRecord, type ReadContext } from "../state/context.ts";
-import type { Delivery, NewsItem, RegisterStore } from "../store.ts";
+import type { Delivery, RegisterStore } from "../store.ts";
+import { checkSeesAllNews } from "../view/queries.ts";
+import { viewFor } from "../view/view.ts";
 import { type OwnNetworks, type Posted, postToStranger } from "./public-address.ts";
 
 export interface Alerts {
@@ -81,9 +82,12 @@ export function createAlerts({ context, store, own, base, logger }: AlertsContex
     const { id, follow, news, attempts } = delivery;
     const [to, item] = await Promise.all([store.readFollow(follow), store.readNews(news)]);
     if (to === undefined || item === undefined) return store.delivered(id);
+    // A subscriber has shown no key, and may have subscribed while the register was still public.
+    const shown = await viewFor(context, item.register, anybody).news(item, base());
+    if (shown === undefined) return store.delivered(id);
     let status = 0;
     try {
-      ({ status } = await post(to.url, follow, `${follow}.${news}`, await describeNews(context, item, base())));
+      ({ status } = await post(to.url, follow, `${follow}.${news}`, shown));
     } catch (error) {
       if (stopping.signal.aborted) return;
       logger.info({ err: error, follow }, "a register webhook could not be delivered");
@@ -142,7 +146,7 @@ export function createAlerts({ context, store, own, base, logger }: AlertsContex
 
   return {
     async follow(register, url, record) {
-      checkNewsIsPublic(context, register);
+      checkSeesAllNews(viewFor(context, register, anybody));
       if (record !== undefined && (await reader.readRecord(register, record)) === undefined)
         throw noRecord(register, record);
       if ((await store.countFollows()) >= mostFollows)
@@ -179,34 +183,5 @@ export function createAlerts({ context, store, own, base, logger }: AlertsContex
       await working;
       await Promise.all(underway);
     },
-  };
-}
-
-/**
- * Where the law seals the link between two records, application events would reveal it.
- * @throws NOT_FOUND, POLICY_FORBIDDEN when the register's applications are not public
- */
-export function checkNewsIsPublic({ rules: book }: ReadContext, register: string): void {
-  const { rules } = book.current(register);
-  if (Object.keys(rules.steps).every((name) => isPublicStep(rules, name))) return;
-  const message = `Applications to the register "${register}" are visible only to the parties.`;
-  throw new AttestryError("POLICY_FORBIDDEN", message);
-}
-
-/** Its public fields. */
-export async function describeNews({ reader }: ReadContext, item: NewsItem, base: string): Promise<RegisterNews> {
-  const { id, register, record, application, state, reason, time } = item;
-  const found = await reader.readApplication(register, application);
-  const at = `${base}/registers/${encodeURIComponent(register)}`;
-  return {
-    id,
-    type: state === "waiting" ? "lodged" : state,
-    register,
-    record,
-    application,
-    step: found?.step.name ?? "",
-    ...(reason !== "" && { reason }),
-    time: isoTime(time),
-    link: `${at}/applications/${application}`,
   };
 }

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { encodeHex, sha256 } from "@attestry/core";
 import { type Change, changeHash, encodeStep, orderHash, parseRules } from "@attestry/core/register";
-import { answer, hashOf, person, phone, startRegister } from "../../../test-kit/register.ts";
+import { answer, clientOf, hashOf, person, phone, startRegister } from "../../../test-kit/register.ts";
 
 const transfer = (from: string, to: string, share: readonly [number, number] = [1, 1]): Change[] => [
   { verb: "move", from: { party: from }, to: { party: to }, share },
@@ -52,7 +52,7 @@ test("who is asked to approve may refuse, who applied may withdraw, and a strang
 });
 
 test("an application waits while somebody concerned objects, until they or a registrar settle it", async (t) => {
-  const { anybody, registrar, apply, approve, officer, ownTitle } = await startRegister(t);
+  const { server, anybody, registrar, apply, approve, officer, ownTitle } = await startRegister(t);
   const [owner, buyer] = [person(), person()];
   await ownTitle("1", owner);
   const sale = await apply({ record: "1", name: "transfer", change: transfer(owner.party, buyer.party) }, owner, buyer);
@@ -60,7 +60,7 @@ test("an application waits while somebody concerned objects, until they or a reg
     anybody.object("land", sale.application, await answer(owner, "objection", hashOf(sale), "I did not get the money"));
   assert.deepEqual([(await object()).reason], ["OBJECTION"]);
   assert.equal((await approve(sale, officer)).state, "waiting");
-  const [shown] = (await anybody.record("land", "1")).applications;
+  const [shown] = (await clientOf(server, buyer).record("land", "1")).applications;
   assert.deepEqual(
     shown?.objections?.map(({ party, reason }) => [party, reason]),
     [[owner.party, "I did not get the money"]],
@@ -73,7 +73,7 @@ test("an application waits while somebody concerned objects, until they or a reg
 });
 
 test("a court's order freezes a title at once, moves it against its owner, and acts no more once it has ended", async (t) => {
-  const { anybody, judge, officer, apply, approve, ownTitle } = await startRegister(t);
+  const { server, anybody, judge, officer, apply, approve, ownTitle } = await startRegister(t);
   const [owner, creditor, stranger] = [person(), person(), person()];
   await ownTitle("1", owner);
   await ownTitle("2", owner);
@@ -115,7 +115,7 @@ test("a court's order freezes a title at once, moves it against its owner, and a
   const end = await answer(judge, "withdrawal", orderHash(about), "set aside on appeal");
   const ended = await anybody.endOrder("land", "18", end);
   assert.deepEqual([ended.state, ended.resting], ["ended", ["2"]], "nothing is undone by itself");
-  assert.equal((await anybody.readOrder("land", "18")).reason, "set aside on appeal");
+  assert.equal((await clientOf(server, creditor).readOrder("land", "18")).reason, "set aside on appeal");
   assert.equal((await anybody.record("land", "2")).holders[0]?.party, creditor.party);
 });
 

@@ -9,6 +9,7 @@ import {
   answerHash,
   checkApprovals,
   isByName,
+  isPublicRegister,
   type Party,
   partiesOf as partiesOn,
   partyOf,
@@ -136,7 +137,7 @@ async function checkAnswer(
 
 /**
  * Anybody with a right in the record may object, and everybody during a notice period. If a holder is known only by
- * name, no key can prove to be that holder, so everybody may object.
+ * name, no key can prove to be that holder, so in a public register everybody may object.
  */
 async function checkMayObject(
   { reader, rules }: ReadContext,
@@ -146,7 +147,8 @@ async function checkMayObject(
   const { notice = 0 } = rules.current(register).rules.steps[step.name] ?? {};
   const records = await reader.readRecords(register, recordsOf(step));
   const parties = records.flatMap((record) => [...partiesOn(record)]);
-  if (notice > 0 || parties.includes(party) || parties.some(isByName)) return;
+  if (notice > 0 || parties.includes(party)) return;
+  if (parties.some(isByName) && isPublicRegister(rules.current(register).rules)) return;
   const message = "Only somebody with a right in the record can object to this step. Write to the registrar instead.";
   throw new AttestryError("POLICY_FORBIDDEN", message);
 }

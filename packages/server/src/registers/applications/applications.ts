@@ -2,6 +2,7 @@
  * Applications: requests for a step. An application is numbered on arrival, collects the signatures that the rules
  * require, and is registered with the last one. Signers need no account: the signature identifies them.
  */
+
 import { AttestryError, decodeBase64Url, sha256 } from "@attestry/core";
 import type { RegisterValue } from "@attestry/core/client";
 import {
@@ -19,6 +20,8 @@ import {
   type WrittenApproval,
 } from "@attestry/core/register";
 import { isoTime } from "../../system/iso-time.ts";
+import { mayExamine } from "../audience/grants.ts";
+import { anybody, type Viewer, withParties } from "../audience/viewer.ts";
 import {
   type Application,
   createApplication,
@@ -52,32 +55,54 @@ export async function lodge(
   register: string,
   draft: Uint8Array,
   values: readonly RegisterValue[],
+  viewer: Viewer,
 ): Promise<Outcome> {
   const step = parseStep(draft);
   if (step.register !== register)
     throw new AttestryError("MALFORMED_STEP", `The step is for the register "${step.register}".`);
   await checkFreezable(context, step);
   if (!context.rules.isBegun(register)) await context.transact((tx) => tx.beginRegister(register));
-  return context.transact((tx) => receive(tx, step, values), step);
+  return context.transact((tx) => receive(tx, step, values, viewer), step);
 }
 
 /** The notary applies for a step and signs it on behalf of the court that ordered it. */
 export async function applyAsNotary(tx: Transaction, draft: Step, values: readonly RegisterValue[]): Promise<Outcome> {
-  const received = await receive(tx, { ...draft, applicant: tx.notaryParty }, values);
+  const received = await receive(
+    tx,
+    { ...draft, applicant: tx.notaryParty },
+    values,
+    withParties(anybody, [tx.notaryParty]),
+  );
   const { application } = received;
   if (isDecided(application)) return received;
   return advance(tx, { ...application, approvals: [await approveAsNotary(tx, application)] });
 }
 
-/** What could never be registered is refused at once, and is not stored. */
-async function receive(tx: Transaction, draft: Step, values: readonly RegisterValue[]): Promise<Outcome> {
+/**
+ * What could never be registered is refused at once, and is not stored. A sender who may not see the record gets an
+ * answer that does not depend on it.
+ */
+async function receive(
+  tx: Transaction,
+  draft: Step,
+  values: readonly RegisterValue[],
+  sender: Viewer,
+): Promise<Outcome> {
   const secrets = await sealValues(tx, draft, values);
-  const evaluator = createEvaluator(tx, tx.rules.current(draft.register).rules);
+  const { rules } = tx.rules.current(draft.register);
+  const evaluator = createEvaluator(tx, rules);
   await evaluator.expect(recordsOf(draft));
+  const records = await Promise.all(recordsOf(draft).map((number) => evaluator.read(number)));
+  const isExamined = mayExamine(
+    rules,
+    sender,
+    draft,
+    records.filter((record) => record !== undefined),
+  );
   return tx.withNextNumber(draft.register, async (number) => {
     const step = commitStep(await evaluator.question({ ...draft, at: { number, time: tx.now() } }, []));
     const application = createApplication(step, encodeStep(step));
-    const decision = await evaluator.decide(step, []);
+    const decision = await (isExamined ? evaluator.decide(step, []) : evaluator.ask(step, []));
     if (decision.decision === "refuse" && !isUnsigned(decision)) {
       const { reason: code, message } = decision;
       return { application: transition(application, { state: "refused", code, message }), decision };
@@ -203,6 +228,5 @@ export async function findApplication({ reader }: ReadContext, register: string,
 export async function findOpen(context: ReadContext, register: string, number: number): Promise<Application> {
   const application = await findApplication(context, register, number);
   if (!isDecided(application)) return application;
-  const why = application.state === "refused" ? `refused: ${application.message}` : "registered.";
-  throw new AttestryError("CONFLICT_EXISTS", `Application ${number} was already decided. It was ${why}`);
+  throw new AttestryError("CONFLICT_EXISTS", `Application ${number} was already decided. It was ${application.state}.`);
 }

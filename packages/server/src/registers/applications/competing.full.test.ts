@@ -1,4 +1,5 @@
 // Two sales of one title: one wins, and the other is told, also when the notary is cut off in the middle of it.
+
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { AttestryError } from "@attestry/core";
@@ -11,6 +12,7 @@ import { openNotaryIssuer } from "../../access/notary-issuer.ts";
 import { auditData } from "../../app/audit/data-folder.ts";
 import { dataFolder } from "../../folder/data-folder.ts";
 import { createNotary } from "../../notary/create-notary.ts";
+import { anybody as publicViewer } from "../audience/viewer.ts";
 import { openRegisters } from "../open.ts";
 
 const give = (from: string, to: Person): Change[] => [
@@ -77,14 +79,14 @@ for (const heard of [false, true]) {
     const approve = async (state: ApplicationState, who: Person): Promise<ApplicationState> =>
       registers.approve("land", state.application, writeApproval(await who.sign(hashOf(state))));
     const apply = async (name: string, change: Change[], people: readonly Person[]): Promise<ApplicationState> => {
-      const { version } = await registers.record("land", "1", false);
+      const { version } = await registers.record("land", "1", publicViewer);
       const about = { register: "land", rules: registers.rules("land").hash, record: "1", version, name, change };
       const by = { instruments: ["1".repeat(64)], applicant: people[0]?.party ?? "", at: { number: 0, time: 0 } };
-      let state = await registers.lodge("land", encodeStep({ ...about, ...by }), []);
+      let state: ApplicationState = await registers.lodge("land", encodeStep({ ...about, ...by }), []);
       for (const who of people) state = await approve(state, who);
       return state;
     };
-    const [holder] = (await registers.record("land", "1", false)).holders;
+    const [holder] = (await registers.record("land", "1", publicViewer)).holders;
     await apply("identify", give(holder?.party ?? "", owner), [owner, officer, senior]);
     const sale = await apply("transfer", give(owner.party, buyer), [owner, buyer]);
     const other = await apply("transfer", give(owner.party, rival), [owner, rival]);
@@ -93,13 +95,13 @@ for (const heard of [false, true]) {
     await registers.close();
 
     const again = await openRegisters({ folder, notary, issuer: own, now, logger });
-    const { holders, steps } = await again.record("land", "1", false);
+    const { holders, steps } = await again.record("land", "1", publicViewer);
     assert.deepEqual([holders[0]?.party, steps.length], [buyer.party, 3]);
-    const news = (await again.news("land", { record: "1" }, "")).map(
+    const news = (await again.news("land", { record: "1" }, "", publicViewer)).map(
       ({ application, type }) => `${application} ${type}`,
     );
     assert.equal(news.filter((one) => one === `${sale.application} registered`).length, 1);
-    assert.equal((await again.application("land", other.application, false)).state, "refused");
+    assert.equal((await again.application("land", other.application, publicViewer)).state, "refused");
     const { entries } = await notary.find({ subject: recordSubject("land", "1"), limit: 10 });
     assert.equal(entries.length, 3, "its step is in the log once");
     await again.close();

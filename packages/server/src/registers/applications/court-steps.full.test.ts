@@ -20,6 +20,7 @@ import { openNotaryIssuer } from "../../access/notary-issuer.ts";
 import { auditData } from "../../app/audit/data-folder.ts";
 import { dataFolder } from "../../folder/data-folder.ts";
 import { createNotary } from "../../notary/create-notary.ts";
+import { anybody as publicViewer } from "../audience/viewer.ts";
 import { openRegisters } from "../open.ts";
 import { openRegisterStore } from "../store.ts";
 
@@ -161,12 +162,16 @@ test("an order and its freeze are both registered, and once, when the log was cu
   isCut = true;
   const approval = writeApproval(await judge.sign(hashOf(order)));
   await assert.rejects(registers.approve("court-orders", order.application, approval), { code: "UNAVAILABLE_STORAGE" });
-  assert.equal((await registers.record("land", "1", false)).version, 1, "neither counts before the log has both");
+  assert.equal(
+    (await registers.record("land", "1", publicViewer)).version,
+    1,
+    "neither counts before the log has both",
+  );
   await registers.close();
 
   const again = await openRegisters({ folder, notary, issuer: own, now, logger });
-  assert.equal((await again.record("court-orders", "17/26", false)).state, "made");
-  const { entries, steps, applications } = await again.record("land", "1", false);
+  assert.equal((await again.record("court-orders", "17/26", publicViewer)).state, "made");
+  const { entries, steps, applications } = await again.record("land", "1", publicViewer);
   assert.deepEqual([entries.length, steps.length, applications], [1, 2, []]);
   await again.close();
   await notary.close();

@@ -15,6 +15,7 @@ import {
   frozenBy,
   isAboutFreeze,
   isForOthers,
+  isPublicRegister,
   type OrderedStep,
   orderedBy,
   partyOf,
@@ -56,11 +57,16 @@ export async function checkFreezable({ reader, rules: book }: ReadContext, step:
       throw new AttestryError("MALFORMED_STEP", 'Write what the order freezes as REGISTER/NUMBER, like "land/4711".');
     const { register, number } = named;
     const { rules } = book.current(register);
+    if (rules.steps["freeze"] === undefined)
+      throw new AttestryError(
+        "MALFORMED_STEP",
+        `${register} ${number} cannot be frozen: its register has no freeze step.`,
+      );
+    if (!isPublicRegister(rules)) continue; // anybody can apply, and must not learn of the record
     const record = await reader.readRecord(register, number);
     if (record === undefined) throw noRecord(register, number);
-    if (rules.steps["freeze"]?.from.includes(record.state)) continue;
-    const why = rules.steps["freeze"] === undefined ? "its register has no freeze step" : `it is ${record.state}`;
-    throw new AttestryError("MALFORMED_STEP", `${register} ${number} cannot be frozen: ${why}.`);
+    if (rules.steps["freeze"].from.includes(record.state)) continue;
+    throw new AttestryError("MALFORMED_STEP", `${register} ${number} cannot be frozen: it is ${record.state}.`);
   }
 }
 

@@ -1,8 +1,10 @@
 /** Gathers the context of steps and submits them to the rules engine. */
+
 import {
   type Decision,
   deadline,
   decide,
+  decideUnexamined,
   listMissing,
   type Party,
   partiesOf as partiesOn,
@@ -13,6 +15,7 @@ import {
   recordsOf,
   type Step,
 } from "@attestry/core/register";
+import { mayExamine } from "../audience/grants.ts";
 import type { Application } from "../state/application.ts";
 import type { ReadContext } from "../state/context.ts";
 import { parcelsOpenedBy } from "../store.ts";
@@ -33,8 +36,12 @@ export interface Evaluator {
    * @param wasAllowed the step is already being sent to the ledger, so later arrivals cannot block it
    */
   question(step: Step, signed: readonly Party[] | Signed, wasAllowed?: boolean): Promise<Question>;
-  /** Evaluates the step now, without affecting later decisions. */
+  /**
+   * Evaluates the step now, without affecting later decisions. It is compared with its records only if its signers
+   * `mayExamine` them.
+   */
   ask(step: Step, signed: readonly Party[] | Signed): Promise<Decision>;
+  /** Always compares the step with its records; later decisions build on the result. */
   decide(step: Step, approvals: readonly Party[]): Promise<Decision>;
 }
 
@@ -127,8 +134,15 @@ export function createEvaluator(
     return (await reader.listClaims(register, parcels)).find((number) => number !== at.number);
   }
 
-  const ask: Evaluator["ask"] = async (...about) => {
-    const asked = await question(...about);
+  const ask: Evaluator["ask"] = async (step, signed) => {
+    const asked = await question(step, signed);
+    const touched = recordsOf(step).flatMap((number) => records.get(number) ?? []);
+    return mayExamine(inForce, { roles: [], parties: asked.approvals }, step, touched)
+      ? examine(asked)
+      : decideUnexamined(asked);
+  };
+
+  const examine = async (asked: Question): Promise<Decision> => {
     const decision = decide(asked);
     const rival = decision.decision === "register" ? await findRival(asked.step) : undefined;
     if (rival !== undefined) {
@@ -149,7 +163,7 @@ export function createEvaluator(
     question,
     ask,
     async decide(step, approvals) {
-      const decision = await ask(step, approvals);
+      const decision = await examine(await question(step, approvals));
       if (decision.decision !== "register") return decision;
       for (const record of [decision.record, ...decision.others]) {
         records.set(record.number, record);

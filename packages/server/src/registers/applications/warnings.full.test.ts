@@ -3,10 +3,10 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { RegisterValue } from "@attestry/core/client";
 import { type Change, encodeStep, fieldDigest } from "@attestry/core/register";
-import { hashOf, person, startRegister } from "../../../test-kit/register.ts";
+import { clientOf, hashOf, person, startRegister } from "../../../test-kit/register.ts";
 
 test("a child who may be registered already is pointed out, until somebody has decided", async (t) => {
-  const { registrar, anybody } = await startRegister(t);
+  const { server, registrar, anybody } = await startRegister(t);
   const [parent, clerk, officer] = [person(), person(), person()];
   await registrar.proposeOfficials("births", { clerk: [clerk.party], officer: [officer.party] });
   const known = { name: "Ana Moreau", mother: "Eva Moreau", "date-of-birth": "2026-03-01" };
@@ -28,7 +28,7 @@ test("a child who may be registered already is pointed out, until somebody has d
     const lodged = await anybody.apply("births", draft, values);
     await anybody.approve("births", lodged.application, await parent.sign(hashOf(lodged)));
     const { warnings = [] } = await registrar.application("births", lodged.application);
-    assert.equal((await anybody.application("births", lodged.application)).warnings, undefined);
+    assert.equal((await clientOf(server, parent).application("births", lodged.application)).warnings, undefined);
     return warnings.flatMap(({ code, records: alike = [] }) => (code === "DUPLICATE" ? alike : []));
   };
   assert.deepEqual(await declare("B3", { name: "ana moreau", mother: "Éva Moreau", "date-of-birth": "2026-03-02" }), [

@@ -3,7 +3,7 @@ import type { PublicKey } from "@attestry/core";
 import { claimsOf, credentialContentType, issueCredential, signedPart } from "@attestry/core/credential";
 import { recordSubject } from "@attestry/core/register";
 import type { Notary } from "../../notary/notary.ts";
-import { describeRecord } from "../records/describe.ts";
+import { describeWholeRecord } from "../records/describe.ts";
 import type { RegisterContext } from "../state/context.ts";
 import { checkInForce } from "./extracts.ts";
 
@@ -29,7 +29,7 @@ export function issueRecordCredential(
   { notary, base, before, holderKey }: IssueCredentialOptions,
 ): Promise<IssuedCredential> {
   return context.transact(async (tx) => {
-    const record = await describeRecord(tx, register, number, true);
+    const record = await describeWholeRecord(tx, register, number);
     checkInForce(tx.rules.current(register).rules, record);
     const { version } = record;
     const about = { register, record: number, version, issuer: base, issuedAt: tx.now(), holderKey };

@@ -30,7 +30,7 @@ import type { CertificateLanguage } from "../../documents/words.ts";
 import { findNewest } from "../../log/search.ts";
 import type { Notary } from "../../notary/notary.ts";
 import { isoTime } from "../../system/iso-time.ts";
-import { describeRecord } from "../records/describe.ts";
+import { describeWholeRecord } from "../records/describe.ts";
 import { relatedSteps } from "../records/related-steps.ts";
 import type { Secrets } from "../secrets/secrets.ts";
 import { noRecord, type ReadContext, type RegisterContext, type Transaction } from "../state/context.ts";
@@ -60,7 +60,7 @@ export async function issueExtract(
   options: IssueExtractOptions,
 ): Promise<IssuedExtract> {
   for (;;) {
-    const record = await describeRecord(context, register, number, true);
+    const record = await describeWholeRecord(context, register, number);
     const pdf = await print(context, record, options);
     const issued = await context.transact(async (tx) => {
       const kept = await tx.reader.readRecord(register, number);
@@ -88,6 +88,24 @@ export async function findExtract(
     return { register, number, version, standing: worth, issuedAt, entryIndex: found.index };
   }
   throw new AttestryError("NOT_FOUND", "This notary has issued no extract with that thumbprint.");
+}
+
+/** Whether the log has an extract of that version of the record, by this notary. */
+export async function hasExtract(
+  { issuer, earlierIssuers }: ReadContext,
+  notary: IssueExtractOptions["notary"],
+  { register, number, version }: Pick<RecordState, "register" | "number" | "version">,
+): Promise<boolean> {
+  const subject = recordSubject(register, number);
+  for (const name of [issuer.name, ...earlierIssuers.map((one) => one.issuer)]) {
+    let below: number | undefined;
+    do {
+      const { entries, next } = await notary.find({ subject, issuer: name, limit: 100, below });
+      if (entries.some(({ statement }) => statement.extract?.version === version)) return true;
+      below = next;
+    } while (below !== undefined);
+  }
+  return false;
 }
 
 function print(

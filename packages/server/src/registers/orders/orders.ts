@@ -4,7 +4,7 @@
  */
 
 import { AttestryError, encodeHex, sha256 } from "@attestry/core";
-import type { ApplicationState, CourtOrder, RegisterValue } from "@attestry/core/client";
+import type { CourtOrder, RegisterValue } from "@attestry/core/client";
 import {
   answerHash,
   changeHash,
@@ -17,10 +17,8 @@ import {
   readApproval,
   type Step,
 } from "@attestry/core/register";
-import { reconsider } from "../applications/advance.ts";
+import { type Outcome, reconsider } from "../applications/advance.ts";
 import { applyAsNotary } from "../applications/applications.ts";
-import { describeOutcome } from "../applications/describe.ts";
-import { readApplication } from "../applications/list.ts";
 import { ordersOn, stateOfOrder } from "../applications/orders-in-force.ts";
 import { noRecord, type ReadContext, type RegisterContext } from "../state/context.ts";
 import type { KeptApproval, KeptOrder } from "../store.ts";
@@ -38,7 +36,11 @@ export interface NewOrder {
  * @throws MALFORMED_STEP, NOT_FOUND, VERIFY_SIGNATURE, POLICY_FORBIDDEN when no court has signed it, CONFLICT_EXISTS
  * when another order has its number
  */
-export function takeOrder(context: RegisterContext, register: string, given: NewOrder): Promise<CourtOrder> {
+export function takeOrder(
+  context: RegisterContext,
+  register: string,
+  given: NewOrder,
+): Promise<[CourtOrder, Outcome[]]> {
   return context.transact(async (tx) => {
     const { reader, now } = tx;
     const { rules } = await tx.beginRegister(register);
@@ -60,7 +62,7 @@ export function takeOrder(context: RegisterContext, register: string, given: New
     const about = { register, number, body: given.order, approvals: given.approvals };
     let stored: KeptOrder = known ?? { ...about, time: now(), ended: undefined, applications: [] };
     await tx.putOrder(stored);
-    const applications: ApplicationState[] = [];
+    const applications: Outcome[] = [];
     for (const { step, values } of drafts) {
       const before = await findApplication(tx, stored, step);
       if (before !== undefined) {
@@ -68,12 +70,12 @@ export function takeOrder(context: RegisterContext, register: string, given: New
         continue;
       }
       const version = (await reader.readRecord(register, step.record))?.version ?? 0;
-      const state = describeOutcome(await applyAsNotary(tx, { ...step, rules: rules.hash, version }, values));
-      stored = { ...stored, applications: [...stored.applications, state.application] };
+      const outcome = await applyAsNotary(tx, { ...step, rules: rules.hash, version }, values);
+      stored = { ...stored, applications: [...stored.applications, outcome.application.number] };
       await tx.putOrder(stored);
-      applications.push(state);
+      applications.push(outcome);
     }
-    return { ...(await describeOrder(tx, stored)), applications };
+    return [await describeOrder(tx, stored), applications];
   });
 }
 
@@ -82,14 +84,14 @@ async function findApplication(
   context: ReadContext,
   { register, applications }: KeptOrder,
   wanted: Step,
-): Promise<ApplicationState | undefined> {
+): Promise<Outcome | undefined> {
   const made = await Promise.all(applications.map((number) => context.reader.readApplication(register, number)));
   const found = made.find((application) => {
     if (application === undefined || application.state === "refused") return false;
     const { record, change } = application.step;
     return record === wanted.record && changeHash(change) === changeHash(wanted.change);
   });
-  return found && readApplication(context, register, found.number, true);
+  return found && { application: found };
 }
 
 /** @throws NOT_FOUND */
@@ -137,7 +139,11 @@ function readDraft(bytes: Uint8Array, { register, records, changes }: Order): St
 async function findOrder({ reader }: ReadContext, register: string, number: string): Promise<KeptOrder> {
   const stored = await reader.readOrder(register, number);
   if (stored !== undefined) return stored;
-  throw new AttestryError("NOT_FOUND", `The register "${register}" has no order ${number}.`);
+  throw noOrder(register, number);
+}
+
+export function noOrder(register: string, number: string): AttestryError {
+  return new AttestryError("NOT_FOUND", `The register "${register}" has no order ${number}.`);
 }
 
 async function describeOrder({ reader }: ReadContext, stored: KeptOrder): Promise<CourtOrder> {

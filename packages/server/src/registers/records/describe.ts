@@ -1,36 +1,55 @@
-/** A record's view for people. Names are included only for authorized readers. */
+/** A record for people, built from the parts that are granted. Values that are not granted are not decrypted. */
 import type { RegisterRecord, RegisterStep } from "@attestry/core/client";
-import { current, isNameField, nameFieldOf, type Party, type RecordState } from "@attestry/core/register";
+import {
+  current,
+  type Grants,
+  isGranted,
+  isNameField,
+  isPartlyGranted,
+  nameFieldOf,
+  type Part,
+  type Party,
+  type RecordState,
+} from "@attestry/core/register";
 import { isoTime } from "../../system/iso-time.ts";
-import { pendingOn } from "../applications/list.ts";
-import { placesOf } from "../fields/places.ts";
+import { isPlaceField } from "../fields/places.ts";
 import type { Secrets } from "../secrets/secrets.ts";
 import { noRecord, type ReadContext } from "../state/context.ts";
 import type { HistoryStep } from "../state/history.ts";
 import { describeFreezes } from "./freezes.ts";
-import { describeLedgerStatus } from "./ledger-status.ts";
+import { decidedByOf, describeLedgerStatus } from "./ledger-status.ts";
 
-/** @param withNames whether the reader may see personal data @throws NOT_FOUND, FATAL_CORRUPT, UNAVAILABLE_* */
-export async function describeRecord(
+/** For extracts and credentials. @throws NOT_FOUND, and as `describeRecord` */
+export async function describeWholeRecord(
   context: ReadContext,
   register: string,
   number: string,
-  withNames: boolean,
 ): Promise<RegisterRecord> {
+  const record = await context.reader.readRecord(register, number);
+  if (record === undefined) throw noRecord(register, number);
+  return describeRecord(context, record, ["all"]);
+}
+
+/** Without its pending applications. @throws FATAL_CORRUPT, UNAVAILABLE_* */
+export async function describeRecord(
+  context: ReadContext,
+  stored: RecordState,
+  grants: Grants,
+): Promise<RegisterRecord> {
+  const { register, number } = stored;
   const { rules } = context.rules.current(register);
-  const stored = await context.reader.readRecord(register, number);
-  if (stored === undefined) throw noRecord(register, number);
   const record = current(stored, context.now());
-  const [open, names, history, applications] = await Promise.all([
-    openPublic(context, record),
-    withNames ? context.secrets().then((secrets) => openNames(secrets, [record])) : undefined,
-    context.reader.readSteps(register, number),
-    pendingOn(context, rules, number),
+  const granted = <T>(part: Part, items: readonly T[]): readonly T[] => (isGranted(grants, part) ? items : []);
+  const hasHistory = isPartlyGranted(grants, "step");
+  const [open, names, history] = await Promise.all([
+    openFields(context, record, grants),
+    isGranted(grants, "names") ? context.secrets().then((secrets) => openNames(secrets, [record])) : undefined,
+    hasHistory ? context.reader.readSteps(register, number) : [],
   ]);
   const { nameOf, openValue } = names?.(record) ?? nobody;
   const outline = findOutline(open, record);
-  const steps = history.map((step, at) => describeStep(step, at, number));
-  const links = record.links.flatMap(({ kind, record: other, digest }) => {
+  const steps = history.map((step, at) => describeStep(step, at, number, grants));
+  const links = granted("links", record.links).flatMap(({ kind, record: other, digest }) => {
     const linked = other ?? openValue(digest);
     return linked === undefined ? [] : [{ kind, record: linked }];
   });
@@ -39,30 +58,36 @@ export async function describeRecord(
     number,
     version: record.version,
     since: record.since,
-    state: record.state,
-    holders: record.holders.map(({ party, share, joint }) => ({
+    state: showState(record, grants),
+    holders: granted("holders", record.holders).map(({ party, share, joint }) => ({
       ...named(nameOf(party)),
       share: share.join("/"),
       party,
       ...(joint === undefined ? {} : { joint }),
     })),
-    entries: record.entries.map(({ digest, until, ...entry }) => ({
+    entries: granted("entries", record.entries).map(({ digest, until, ...entry }) => ({
       ...entry,
       ...named(openValue(digest) ?? nameOf(entry.party)),
       ...(until === undefined ? {} : { until: isoTime(until) }),
       ...ordered(record, steps, entry.id),
     })),
-    parcels: record.parcels,
+    parcels: granted("parcels", record.parcels),
     fields: record.fields
-      .filter(({ name }) => !isNameField(name))
-      .map((field) => ({ ...field, ...valued(openValue(field.digest) ?? open(field.digest)) })),
+      .filter(
+        ({ name }) => !isNameField(name) && (isGranted(grants, "field names") || isFieldGranted(record, name, grants)),
+      )
+      .map((field) => ({ ...field, ...valued(open(field.digest)) })),
     ...(links.length > 0 && { links: await describeFreezes(context, record, links) }),
     ...(outline === undefined ? {} : { outline }),
-    applications,
+    applications: [],
     steps,
     rules: rules.hash,
-    ...(await describeLedgerStatus(context, rules, stored)),
+    ...(hasHistory ? await describeLedgerStatus(context, rules, stored) : { decidedBy: decidedByOf(rules) }),
   };
+}
+
+export function showState({ state }: RecordState, grants: Grants): string {
+  return isGranted(grants, "state", state) ? state : "undisclosed";
 }
 
 /** The court's order behind the step that added an entry. */
@@ -74,17 +99,24 @@ function ordered({ reliances }: RecordState, steps: readonly RegisterStep[], ent
 
 type Open = (digest: string | undefined) => string | undefined;
 
-/** The public values: the land's location. */
-async function openPublic(context: ReadContext, record: RecordState): Promise<Open> {
-  const outline = outlineOf(record);
-  const fields = [...placesOf(record), ...(outline === undefined ? [] : [outline])];
+/** A place is granted by its name only where it is that of land. In other records it may be somebody's home. */
+function isFieldGranted({ parcels }: RecordState, name: string, grants: Grants): boolean {
+  return isGranted(grants, "field", isPlaceField(name) && parcels.length === 0 ? undefined : name);
+}
+
+async function openFields(context: ReadContext, record: RecordState, grants: Grants): Promise<Open> {
+  const fields = record.fields.filter(({ name }) => !isNameField(name) && isFieldGranted(record, name, grants));
   if (fields.length === 0) return nobody.openValue;
   const opened = await (await context.secrets()).open(
     fields.map(({ digest }) => digest),
     undefined,
     [record],
   );
-  return (digest) => (digest === undefined ? undefined : opened(digest)?.value);
+  return (digest) => {
+    const opening = digest === undefined ? undefined : opened(digest);
+    // A step can give a public field the hash of a closed value; the value knows which field it was made for.
+    return opening !== undefined && isFieldGranted(record, opening.field, grants) ? opening.value : undefined;
+  };
 }
 
 function outlineOf({ fields }: RecordState): RecordState["fields"][number] | undefined {
@@ -140,18 +172,28 @@ const named = (name: string | undefined): { name?: string } => (name === undefin
 const valued = (value: string | undefined): { value?: string } => (value === undefined ? {} : { value });
 
 /** Each step makes one version of every record that it touches. */
-function describeStep({ number, registered, parsed, entry }: HistoryStep, at: number, record: string): RegisterStep {
+function describeStep(
+  { number, registered, parsed, entry }: HistoryStep,
+  at: number,
+  record: string,
+  grants: Grants,
+): RegisterStep {
   const { name, at: arrival, instruments, change, record: own } = parsed;
   const others = (verb: "open" | "close"): string[] =>
     change.flatMap((one) => (one.verb === verb ? (one.record ?? own) : [])).filter((other) => other !== record);
   const [closed, opened] = [others("close"), others("open")];
-  return {
+  const when = {
     version: at + 1,
-    name,
     application: number,
     lodgedAt: isoTime(arrival.time),
     registeredAt: isoTime(registered.entered),
     entryIndex: entry,
+  };
+  // All steps that are not granted look alike.
+  if (!isGranted(grants, "step", name)) return { ...when, name: "change", instruments: [] };
+  return {
+    ...when,
+    name,
     instruments,
     ...(closed.length > 0 && { closed }),
     ...(opened.length > 0 && { opened }),

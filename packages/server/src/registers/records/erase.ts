@@ -7,25 +7,26 @@ import { AttestryError, encodeHex } from "@attestry/core";
 import type { ErasureAnswer, ErasureRequest } from "@attestry/core/client";
 import { encodeErasure, type Hash, hashesIn, isNameField } from "@attestry/core/register";
 import type { Secrets } from "../secrets/secrets.ts";
-import { noRecord, type ReadContext, type RegisterContext } from "../state/context.ts";
+import type { ReadContext, RegisterContext } from "../state/context.ts";
 
 /** @param announce called first; the erasure happens only after it resolves */
 export type Erase = ErasureRequest & { readonly announce: () => Promise<void> };
 
 /** @throws NOT_FOUND for an unknown record, or one without any of the values to erase; as `RegisterContext.transact` */
-export function eraseValues(
+export async function eraseValues(
   context: RegisterContext,
   register: string,
   number: string,
   request: Erase,
 ): Promise<ErasureAnswer> {
+  context.rules.current(register);
   return context.transact(async (tx) => {
-    if ((await tx.reader.readRecord(register, number)) === undefined) throw noRecord(register, number);
     const digests = await findDigests(tx, await tx.secrets(), [register, number], request);
+    // A custodian reads no records, so an unknown record and an unknown value get the same answer.
     if (digests.length === 0)
       throw new AttestryError(
         "NOT_FOUND",
-        `The register has no such name or value of ${number}, or it was already erased.`,
+        `The register has no record ${number}, or no such name or value of it, or that was already erased.`,
       );
     await request.announce();
     const body = encodeErasure({ register, record: number, digests, order: request.order, time: tx.now() });

@@ -1,18 +1,29 @@
 /** The effect of a court order on records of other registers, whose own courts may have to sign it first. */
 import type { RecordLink } from "@attestry/core/client";
-import { courtRegister, freezesBy, frozenBy, isAboutFreeze, type RecordState } from "@attestry/core/register";
+import {
+  courtRegister,
+  freezesBy,
+  frozenBy,
+  isAboutFreeze,
+  isPublicRegister,
+  type RecordState,
+} from "@attestry/core/register";
 import type { ReadContext } from "../state/context.ts";
 
-/** Reports for each record in the order whether it is frozen, and which related application is pending. */
+/** Reports for each public record in the order whether it is frozen, and which related application is pending. */
 export function describeFreezes(
-  { reader }: Pick<ReadContext, "reader">,
+  { reader, rules }: ReadContext,
   order: Pick<RecordState, "register" | "number">,
   links: readonly RecordLink[],
 ): Promise<RecordLink[]> {
   return Promise.all(
     links.map(async (link) => {
       const [named] = order.register === courtRegister ? frozenBy([link]) : [];
-      const record = named && (await reader.readRecord(named.register, named.number));
+      const isPublic =
+        named !== undefined &&
+        rules.registers.includes(named.register) &&
+        isPublicRegister(rules.current(named.register).rules);
+      const record = !isPublic ? undefined : await reader.readRecord(named.register, named.number);
       if (record === undefined) return link;
       const waiting = (await reader.listWaiting(record.register, [record.number])).find(({ step }) =>
         isAboutFreeze(step.change, order, record),

@@ -1,42 +1,34 @@
 /** Searches records by number, parcel, place or holder. */
-import { encodeHex, tidyText } from "@attestry/core";
-import type { FoundRecord } from "@attestry/core/client";
-import type { RecordState } from "@attestry/core/register";
+import { encodeHex } from "@attestry/core";
+import { type Grants, isGranted, type RecordState } from "@attestry/core/register";
 import { holdersNamesOf, placesOf } from "../fields/places.ts";
 import type { ReadContext } from "../state/context.ts";
 
-/** Maximum records per search. */
-const mostFound = 50;
-
-/** @param withNames whether the reader may look for holders, too @throws NOT_FOUND */
+/** Searches in the parts that are granted. The caller still decides which of the records may be shown. */
 export async function searchRecords(
   context: ReadContext,
   register: string,
-  text: string,
-  withNames: boolean,
-): Promise<FoundRecord[]> {
-  context.rules.current(register); // there is such a register
-  const wanted = tidyText(text);
+  wanted: string,
+  grants: Grants,
+  limit: number,
+): Promise<RecordState[]> {
   if (wanted === "") return [];
-  const spellings = new Set([wanted, wanted.toUpperCase()]);
-  const begun = [...spellings].map((begins) => context.reader.searchRecords(register, begins, mostFound));
-  const found = (await Promise.all(begun)).flat();
-  found.push(...(await findByPlace(context, register, wanted)));
-  if (withNames) found.push(...(await findByHolder(context, register, wanted, mostFound)));
-  const numbers = [...new Set(found)].slice(0, mostFound);
+  const spellings = [...new Set([wanted, wanted.toUpperCase()])];
+  const begun = await Promise.all(spellings.map((begins) => context.reader.searchRecords(register, begins, limit)));
+  const isNumber = (number: string): boolean => spellings.some((begins) => number.startsWith(begins));
+  const found = begun.flat().filter((number) => isGranted(grants, "parcels") || isNumber(number));
+  const places = (record: RecordState): RecordState["fields"] =>
+    placesOf(record).filter(({ name }) => isGranted(grants, "field", name));
+  if (["place", "address"].some((name) => isGranted(grants, "field", name))) {
+    const digests = await context.reader.findSecrets((await context.secrets()).lookUpsOf(wanted));
+    found.push(...(await findByFields(context, register, digests, places)));
+  }
+  if (isGranted(grants, "names")) found.push(...(await findByHolder(context, register, wanted, limit)));
+  const numbers = [...new Set(found)].slice(0, limit);
   const records = new Map(
     (await context.reader.readRecords(register, numbers)).map((record) => [record.number, record]),
   );
-  return numbers.flatMap((number) => {
-    const record = records.get(number);
-    return record === undefined ? [] : [{ number, state: record.state, parcels: record.parcels }];
-  });
-}
-
-/** Numbers of the land records at that place. */
-async function findByPlace(context: ReadContext, register: string, place: string): Promise<string[]> {
-  const digests = await context.reader.findSecrets((await context.secrets()).lookUpsOf(place));
-  return findByFields(context, register, digests, placesOf);
+  return numbers.flatMap((number) => records.get(number) ?? []);
 }
 
 /** Numbers of the records with a holder of that name. */

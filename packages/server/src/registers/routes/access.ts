@@ -1,16 +1,33 @@
 /** What the routes of registers share. */
+
 import type { FastifyRequest } from "fastify";
 import type { Access } from "../../access/access.ts";
 import type { ActionName, Facts } from "../../access/action-event.ts";
 import { principalOf } from "../../access/hook.ts";
-import { can, type Principal } from "../../access/roles.ts";
+import { can } from "../../access/roles.ts";
+import { anybody, type Viewer, withParties } from "../audience/viewer.ts";
+import type { Registers } from "../registers.ts";
+import type { RegisterParams } from "./values.ts";
 
 export const tags: string[] = ["registers"];
 export const security: { administrator: string[] }[] = [{ administrator: [] }];
 
-/** Whether the caller may see names, values and warnings. */
-export function maySeeNames(principal: Principal | undefined): boolean {
-  return principal !== undefined && can(principal, "register:read");
+/** The audiences of the caller's account. */
+export function accountOf({ principal }: Pick<FastifyRequest, "principal">): Viewer {
+  if (principal === undefined || !can(principal, "register:read")) return anybody;
+  const isOfficer = can(principal, "register:decide");
+  const isAuditor = !isOfficer || principal.roles.has("auditor");
+  return {
+    roles: [...(isOfficer ? (["officers"] as const) : []), ...(isAuditor ? (["auditors"] as const) : [])],
+    parties: [],
+  };
+}
+
+/** Who asks: by their account, and by their pass. @throws NOT_FOUND, POLICY_UNAUTHORISED for a pass that is not valid */
+export async function viewerOf(registers: Registers, request: FastifyRequest): Promise<Viewer> {
+  const pass = request.headers["x-attestry-pass"];
+  if (typeof pass !== "string") return accountOf(request);
+  return withParties(accountOf(request), await registers.checkPass((request.params as RegisterParams).register, pass));
 }
 
 /** Records what the request's principal is about to do. */

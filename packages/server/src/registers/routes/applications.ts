@@ -4,7 +4,7 @@ import type { FastifyInstance } from "fastify";
 import { failures } from "../../http/schemas.ts";
 import type { Registers } from "../registers.ts";
 import type { KeptApproval } from "../store.ts";
-import { maySeeNames, tags } from "./access.ts";
+import { tags, viewerOf } from "./access.ts";
 import {
   type AnswerBody,
   type ApplicationParams,
@@ -36,9 +36,15 @@ export function addRegisterApplications(
       body: lodgeBody,
       response: { 200: applicationSchema, ...failures },
     },
-    async handler({ ip, params, body }) {
+    async handler(request) {
+      const { ip, params, body } = request;
       registering?.take(ip, 1);
-      return registers.lodge(params.register, decodeBase64Url(body.step), body.values ?? []);
+      return registers.lodge(
+        params.register,
+        decodeBase64Url(body.step),
+        body.values ?? [],
+        await viewerOf(registers, request),
+      );
     },
   });
 
@@ -51,8 +57,8 @@ export function addRegisterApplications(
       querystring: applicationsQuery,
       response: { 200: applicationPage, ...failures },
     },
-    handler: async ({ params, query, principal }) =>
-      registers.applications(params.register, query, maySeeNames(principal)),
+    handler: async (request) =>
+      registers.applications(request.params.register, request.query, await viewerOf(registers, request)),
   });
 
   app.get<{ Params: ApplicationParams }>("/v1/registers/:register/applications/:application", {
@@ -62,8 +68,8 @@ export function addRegisterApplications(
       params: applicationParams,
       response: { 200: applicationSchema, ...failures },
     },
-    handler: async ({ params, principal }) =>
-      registers.application(params.register, params.application, maySeeNames(principal)),
+    handler: async (request) =>
+      registers.application(request.params.register, request.params.application, await viewerOf(registers, request)),
   });
 
   app.post<{ Params: ApplicationParams; Body: KeptApproval }>(
@@ -77,9 +83,10 @@ export function addRegisterApplications(
         body: approvalBody,
         response: { 200: applicationSchema, ...failures },
       },
-      async handler({ ip, params, body }) {
+      async handler(request) {
+        const { ip, params, body } = request;
         registering?.take(ip, 1);
-        return registers.approve(params.register, params.application, body);
+        return registers.approve(params.register, params.application, body, await viewerOf(registers, request));
       },
     },
   );
@@ -99,9 +106,14 @@ export function addRegisterApplications(
           body: answerBody,
           response: { 200: applicationSchema, ...failures },
         },
-        async handler({ ip, params, body: { reason, ...signed } }) {
+        async handler(request) {
+          const {
+            ip,
+            params,
+            body: { reason, ...signed },
+          } = request;
           registering?.take(ip, 1);
-          return answer(params.register, params.application, { reason, signed });
+          return answer(params.register, params.application, { reason, signed }, await viewerOf(registers, request));
         },
       },
     );

@@ -6,7 +6,7 @@ import { principalOf } from "../../access/hook.ts";
 import { failures } from "../../http/schemas.ts";
 import { addressOf } from "../../notary/routes/certificates.ts";
 import type { Registers } from "../registers.ts";
-import { security, tags } from "./access.ts";
+import { accountOf, security, tags } from "./access.ts";
 import type { RegisterRouteContext } from "./context.ts";
 import {
   type CredentialBody,
@@ -50,7 +50,7 @@ export function addRegisterData(
       const { register } = request.params;
       const { after } = request.query;
       if (after === undefined) await announce(request, "records-exported", { register });
-      return registers.exportRecords(register, after);
+      return registers.exportRecords(register, accountOf(request), after);
     },
   });
 
@@ -68,11 +68,16 @@ export function addRegisterData(
     async handler(request) {
       const { register, number } = request.params;
       const { before = [], holderKey } = request.body;
-      const { credential, proof } = await registers.credential(register, number, {
-        base: publicUrl ?? addressOf(request),
-        before,
-        holderKey: holderKey === undefined ? undefined : parseCoseKey(decodeBase64Url(holderKey)),
-      });
+      const { credential, proof } = await registers.credential(
+        register,
+        number,
+        {
+          base: publicUrl ?? addressOf(request),
+          before,
+          holderKey: holderKey === undefined ? undefined : parseCoseKey(decodeBase64Url(holderKey)),
+        },
+        accountOf(request),
+      );
       return { credential, proof: encodeBase64(proof) };
     },
   });

@@ -6,7 +6,7 @@ import { can } from "../../access/roles.ts";
 import { failures } from "../../http/schemas.ts";
 import type { Registers } from "../registers.ts";
 import type { KeptApproval } from "../store.ts";
-import { announcement, security, tags } from "./access.ts";
+import { accountOf, announcement, security, tags, viewerOf } from "./access.ts";
 import {
   type ApplicationParams,
   applicationParams,
@@ -61,10 +61,11 @@ export function addRegisterDuties(app: FastifyInstance, registers: Registers, { 
       async handler(request) {
         const { register, application } = request.params;
         const { reason, ...signed } = request.body;
-        if (isSigned(signed)) return registers.refuseAsParty(register, application, { reason, signed });
+        if (isSigned(signed))
+          return registers.refuseAsParty(register, application, { reason, signed }, await viewerOf(registers, request));
         if (!can(principalOf(request), "register:decide")) throw new AttestryError("POLICY_FORBIDDEN");
-        const act = announcement(access, request, "application-refused", { register, application, reason });
-        return registers.refuse(register, application, reason, act);
+        const act = announcement(access, request, "application-refused", { register, application });
+        return registers.refuse(register, application, reason, act, accountOf(request));
       },
     },
   );
@@ -85,8 +86,8 @@ export function addRegisterDuties(app: FastifyInstance, registers: Registers, { 
       async handler(request) {
         const { register, application, party } = request.params;
         const { reason } = request.body;
-        const act = announcement(access, request, "objection-set-aside", { register, application, party, reason });
-        return registers.setAside(register, application, { party, reason, announce: act });
+        const act = announcement(access, request, "objection-set-aside", { register, application, party });
+        return registers.setAside(register, application, { party, reason, announce: act }, accountOf(request));
       },
     },
   );

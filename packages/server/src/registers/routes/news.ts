@@ -1,12 +1,15 @@
 /** Public application events: as JSON, as Atom feeds, and through webhooks. */
+
 import type { FastifyInstance, FastifyReply, FastifyRequest } from "fastify";
 import { type TSchema, Type } from "typebox";
 import { resource } from "../../http/resource.ts";
 import { failures } from "../../http/schemas.ts";
 import { addressOf } from "../../notary/routes/certificates.ts";
 import { writeFeed } from "../alerts/feed.ts";
-import { mostNews, type Registers } from "../registers.ts";
-import { maySeeNames, tags } from "./access.ts";
+import { anybody } from "../audience/viewer.ts";
+import type { Registers } from "../registers.ts";
+import { mostNews } from "../view/queries.ts";
+import { tags, viewerOf } from "./access.ts";
 import type { RegisterRouteContext } from "./context.ts";
 import {
   name,
@@ -85,8 +88,10 @@ export function addRegisterNews(
       response: { 200: newsList, ...failures },
     },
     async handler(request) {
-      const { params, query, principal } = request;
-      return { news: await registers.news(params.register, query, baseOf(request), maySeeNames(principal)) };
+      const { params, query } = request;
+      return {
+        news: await registers.news(params.register, query, baseOf(request), await viewerOf(registers, request)),
+      };
     },
   });
 
@@ -98,7 +103,7 @@ export function addRegisterNews(
   ): Promise<FastifyReply> {
     const base = baseOf(request);
     const { before } = request.query as { readonly before?: number };
-    const news = await registers.news(register, { record, before }, base);
+    const news = await registers.news(register, { record, before }, base, anybody);
     const title = registers.title(register);
     const page = `${base}/registers${record === undefined ? `?in=${encodeURIComponent(register)}` : `/${encodeURIComponent(register)}/records/${encodeURIComponent(record)}`}`;
     const own = new URL(request.url, base);

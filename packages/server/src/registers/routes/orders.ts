@@ -3,7 +3,7 @@ import { decodeBase64Url } from "@attestry/core";
 import type { FastifyInstance } from "fastify";
 import { failures } from "../../http/schemas.ts";
 import type { Registers } from "../registers.ts";
-import { tags } from "./access.ts";
+import { tags, viewerOf } from "./access.ts";
 import {
   type AnswerBody,
   answerBody,
@@ -48,7 +48,8 @@ export function addRegisterOrders(
       params: orderParams,
       response: { 200: orderSchema, ...failures },
     },
-    handler: async ({ params }) => registers.readOrder(params.register, params.number),
+    handler: async (request) =>
+      registers.readOrder(request.params.register, request.params.number, await viewerOf(registers, request)),
   });
 
   app.post<{ Params: OrderParams; Body: AnswerBody }>("/v1/registers/:register/orders/:number/withdrawal", {

@@ -1,10 +1,10 @@
-/** Records and extracts. Everybody can read the public data; names require a role. */
+/** Records and extracts. The register's rule file says who sees what. */
 import { encodeBase64 } from "@attestry/core";
 import type { FastifyInstance } from "fastify";
 import { failures } from "../../http/schemas.ts";
 import { addressOf } from "../../notary/routes/certificates.ts";
 import type { Registers } from "../registers.ts";
-import { maySeeNames, security, tags } from "./access.ts";
+import { accountOf, security, tags, viewerOf } from "./access.ts";
 import type { RegisterRouteContext } from "./context.ts";
 import {
   type ExtractBody,
@@ -22,6 +22,9 @@ import {
   type SearchQuery,
   searchAnswer,
   searchQuery,
+  type VersionParams,
+  versionParams,
+  versionStatus,
 } from "./schemas.ts";
 import { type RecordParams, type RegisterParams, recordParams, registerParams } from "./values.ts";
 
@@ -32,7 +35,7 @@ export function addRegisterRecords(
 ): void {
   app.get("/v1/registers", {
     schema: { tags, summary: "The registers, with the rules in force", response: { 200: registerList, ...failures } },
-    handler: async () => ({ registers: await registers.list() }),
+    handler: async (request) => ({ registers: await registers.list(accountOf(request)) }),
   });
 
   app.get<{ Params: RegisterParams }>("/v1/registers/:register/rules", {
@@ -55,8 +58,8 @@ export function addRegisterRecords(
       querystring: searchQuery,
       response: { 200: searchAnswer, ...failures },
     },
-    handler: async ({ params, query, principal }) => ({
-      records: await registers.search(params.register, query.q, maySeeNames(principal)),
+    handler: async (request) => ({
+      records: await registers.search(request.params.register, request.query.q, await viewerOf(registers, request)),
     }),
   });
 
@@ -71,9 +74,10 @@ export function addRegisterRecords(
       querystring: findQuery,
       response: { 200: foundRecords, ...failures },
     },
-    async handler({ params, query }) {
+    async handler(request) {
+      const { params, query } = request;
       const by = query.parcel === undefined ? { holder: query.holder ?? "" } : { parcel: query.parcel };
-      return { records: await registers.find(params.register, by) };
+      return { records: await registers.find(params.register, by, accountOf(request)) };
     },
   });
 
@@ -81,11 +85,13 @@ export function addRegisterRecords(
     schema: {
       tags,
       summary: "A record's current state and history",
-      description: "Names and values are included only if the caller's roles allow it.",
+      description:
+        "Includes what the rule file grants to the caller's role, or to the key in the header `x-attestry-pass`.",
       params: recordParams,
       response: { 200: recordSchema, ...failures },
     },
-    handler: async ({ params, principal }) => registers.record(params.register, params.number, maySeeNames(principal)),
+    handler: async (request) =>
+      registers.record(request.params.register, request.params.number, await viewerOf(registers, request)),
   });
 
   app.get<{ Params: ExtractParams }>("/v1/extracts/:sha256", {
@@ -97,7 +103,22 @@ export function addRegisterRecords(
       params: extractParams,
       response: { 200: extractStatus, ...failures },
     },
-    handler: async ({ params }) => registers.extractStatus(params.sha256),
+    handler: async (request) => registers.extractStatus(request.params.sha256, accountOf(request)),
+  });
+
+  app.get<{ Params: VersionParams }>("/v1/registers/:register/records/:number/extracts/:version", {
+    schema: {
+      tags,
+      summary: "Whether extracts of one version are still current",
+      description:
+        "For the QR code of an extract. Of a record that is not public, only versions that have an extract are known.",
+      params: versionParams,
+      response: { 200: versionStatus, ...failures },
+    },
+    async handler(request) {
+      const { register, number, version } = request.params;
+      return registers.versionStatus(register, number, version, await viewerOf(registers, request));
+    },
   });
 
   app.post<{ Params: RecordParams; Body: ExtractBody }>("/v1/registers/:register/records/:number/extracts", {
@@ -114,7 +135,7 @@ export function addRegisterRecords(
     async handler(request) {
       const { register, number } = request.params;
       const context = { language: request.body.language ?? "en", base: publicUrl ?? addressOf(request) };
-      const { pdf, proof } = await registers.extract(register, number, context);
+      const { pdf, proof } = await registers.extract(register, number, context, accountOf(request));
       return { pdf: encodeBase64(pdf), proof: encodeBase64(proof) };
     },
   });

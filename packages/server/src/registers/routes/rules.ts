@@ -9,7 +9,7 @@ import { resource } from "../../http/resource.ts";
 import { failures } from "../../http/schemas.ts";
 import type { Registers } from "../registers.ts";
 import type { KeptApproval } from "../store.ts";
-import { announcement, security, tags } from "./access.ts";
+import { accountOf, announcement, security, tags } from "./access.ts";
 import { approvalBody } from "./application-schemas.ts";
 import type { RegisterRouteContext } from "./context.ts";
 import { registerSummaries, rulesSchema } from "./schemas.ts";
@@ -157,7 +157,7 @@ export function addRegisterRules(
         const facts = { register, office, parties: keys.join(" ") };
         const announce = announcement(access, request, "officials-appointed", facts);
         const { proposal } = await registers.proposeOfficials(register, { [office]: keys }, announce);
-        return { registers: await registers.list(), ...(proposal && { proposal }) };
+        return { registers: await registers.list(accountOf(request)), ...(proposal && { proposal }) };
       },
     },
   );

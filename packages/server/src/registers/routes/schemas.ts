@@ -63,6 +63,8 @@ export interface ExtractParams {
   readonly sha256: string;
 }
 export const extractParams: TSchema = Type.Object({ sha256: hash }, strict);
+const standing = Type.Union(["current", "outdated", "revoked"].map((standing) => Type.Literal(standing)));
+const since = Type.Array(Type.Object({ version: positive, name: Type.String(), registeredAt: time }));
 export const extractStatus: TSchema = resource(
   "ExtractStatus",
   "Whether an extract is still current; an outdated one was right when it was issued",
@@ -70,11 +72,23 @@ export const extractStatus: TSchema = resource(
     register: Type.String(),
     number: Type.String(),
     version: positive,
-    standing: Type.Union(["current", "outdated", "revoked"].map((standing) => Type.Literal(standing))),
+    standing,
     issuedAt: time,
     entryIndex: uint,
-    since: Type.Array(Type.Object({ version: positive, name: Type.String(), registeredAt: time })),
+    since,
   },
+);
+
+export interface VersionParams {
+  readonly register: string;
+  readonly number: string;
+  readonly version: number;
+}
+export const versionParams: TSchema = Type.Object({ register: name, number, version: positive }, strict);
+export const versionStatus: TSchema = resource(
+  "VersionStatus",
+  "Whether extracts of one version of a record are still current",
+  { standing, since },
 );
 
 export const registerSummaries: TSchema = Type.Array(
@@ -82,6 +96,9 @@ export const registerSummaries: TSchema = Type.Array(
     name,
     title: Type.String(),
     records: uint,
+    uncounted: Type.Optional(
+      Type.Boolean({ description: "The number of records is not shown to the caller, and `records` is 0" }),
+    ),
     rules: { ...hash, description: "SHA-256 of the rule file in force, which new steps must name" },
     steps: Type.Array(Type.String()),
     offices: Type.Array(Type.String()),

@@ -29,6 +29,7 @@ import { openNotaryIssuer } from "../../access/notary-issuer.ts";
 import { auditData } from "../../app/audit/data-folder.ts";
 import { dataFolder } from "../../folder/data-folder.ts";
 import { createNotary } from "../../notary/create-notary.ts";
+import { anybody } from "../audience/viewer.ts";
 import { openRegisters } from "../open.ts";
 import type { Registers } from "../registers.ts";
 import { openRegisterStore } from "../store.ts";
@@ -79,10 +80,10 @@ async function apply(
   change: Change[],
   people: readonly Person[],
 ): Promise<ApplicationState> {
-  const { version } = await registers.record("land", "1", false);
+  const { version } = await registers.record("land", "1", anybody);
   const about = { register: "land", rules: registers.rules("land").hash, record: "1", version, name, change };
   const by = { instruments: ["1".repeat(64)], applicant: people[0]?.party ?? "", at: { number: 0, time: 0 } };
-  let state = await registers.lodge("land", encodeStep({ ...about, ...by }), []);
+  let state: ApplicationState = await registers.lodge("land", encodeStep({ ...about, ...by }), []);
   for (const who of people) state = await approve(registers, state, who);
   return state;
 }
@@ -107,7 +108,7 @@ async function prepare(t: TestContext): Promise<Stage> {
   const offices = { officer: [officer.party], senior: [senior.party], court: [partyOf(judge.publicKey)] };
   await registers.proposeOfficials("land", offices, settled);
   await registers.importRecords("land", { records: [{ number: "1", holders: [{ name: "A", share: [1, 1] }] }] });
-  const [holder] = (await registers.record("land", "1", false)).holders;
+  const [holder] = (await registers.record("land", "1", anybody)).holders;
   const { state, message } = await apply(registers, "identify", give(holder?.party ?? "", owner), [
     owner,
     officer,
@@ -182,7 +183,7 @@ for (const moment of moments)
     const second = await open(data, ledger);
     const { registers } = second;
     await until(async () => officersOf(registers).includes(stage.successor.party));
-    assert.equal((await registers.application("land", sale.application, false)).state, "registered");
+    assert.equal((await registers.application("land", sale.application, anybody)).state, "registered");
     await second.close();
     await checkAgreement(stage, 3);
   });
@@ -197,12 +198,12 @@ test("a sale that the ledger has not taken when an officer leaves waits for the 
   assert.equal(sale.state, "waiting");
   await replaceOfficer(registers, stage);
   assert.deepEqual(officersOf(registers), [successor.party]);
-  const told = await registers.application("land", sale.application, false);
+  const told = await registers.application("land", sale.application, anybody);
   assert.deepEqual([told.state, told.missing], ["waiting", [{ as: "officer" }]]);
   isPaused = false;
   assert.equal(ledger.replay(), 0);
   await approve(registers, sale, successor);
-  await until(async () => (await registers.application("land", sale.application, false)).state === "registered");
+  await until(async () => (await registers.application("land", sale.application, anybody)).state === "registered");
   await close();
   await checkAgreement(stage, 3);
 });
@@ -213,7 +214,7 @@ test("a judge who orders a sale says which restriction it passes, and the ledger
   const { registers, close } = await open(data, ledger);
   const restriction: Change[] = [{ verb: "add", kind: "restriction", party: successor.party }];
   assert.equal((await apply(registers, "restrict", restriction, [owner, officer])).state, "registered");
-  const [{ id } = { id: "" }] = (await registers.record("land", "1", false)).entries;
+  const [{ id } = { id: "" }] = (await registers.record("land", "1", anybody)).entries;
   const sale = await apply(registers, "carry-out-order", give(owner.party, buyer), [buyer, officer]);
   const order = async (lifts?: string[]): Promise<ApplicationState> => {
     const signed = writeApproval(await signApproval(hashOf(sale), judge, lifts));
@@ -236,7 +237,7 @@ test("a register whose contract is gone goes to another one once those in office
   for (const who of [officer, senior]) await registers.approveRules("land", id, writeApproval(await who.sign(id)));
   assert.ok(registers.rules("land").text.includes(ledger.address.contract));
   const sale = await apply(registers, "transfer", give(owner.party, buyer), [owner, buyer, officer]);
-  await until(async () => (await registers.application("land", sale.application, false)).state === "registered");
+  await until(async () => (await registers.application("land", sale.application, anybody)).state === "registered");
   await close();
   await checkAgreement({ ...stage, ledger }, 3);
 });

@@ -1,4 +1,5 @@
 // Between the log and registers.db: whatever is cut off in the middle, the two agree afterwards, and nothing is done twice.
+
 import assert from "node:assert/strict";
 import { renameSync } from "node:fs";
 import { join } from "node:path";
@@ -13,6 +14,7 @@ import { openNotaryIssuer } from "../../access/notary-issuer.ts";
 import { auditData } from "../../app/audit/data-folder.ts";
 import { dataFolder } from "../../folder/data-folder.ts";
 import { createNotary } from "../../notary/create-notary.ts";
+import { registrar } from "../audience/viewer.ts";
 import { openRegisters } from "../open.ts";
 
 const title = (number: string, name = "A. Moreau") => ({ number, holders: [{ name, share: [1, 1] as const }] });
@@ -45,14 +47,14 @@ for (const heard of [false, true]) {
       code: "UNAVAILABLE_STORAGE",
     });
     await assert.rejects(
-      registers.record("land", "2", true),
+      registers.record("land", "2", registrar),
       { code: heard ? "UNAVAILABLE_STORAGE" : "NOT_FOUND" },
       "what is not in the log does not count, and what is there is not denied",
     );
     await registers.close();
 
     const again = await openRegisters({ folder, notary, issuer: own, now, logger });
-    const { holders, steps } = await again.record("land", "2", true);
+    const { holders, steps } = await again.record("land", "2", registrar);
     assert.deepEqual([holders[0]?.name, steps.length], ["A. Moreau", 1]);
     assert.deepEqual(await again.importRecords("land", { records: [title("2"), title("3")] }), {
       imported: 0,

@@ -2,6 +2,7 @@
  * The page of one application, made for a phone: what would change, who must agree, and the approval with a passkey.
  * The data to sign is computed here, from the same step that the page shows.
  */
+
 import { recordStateOf } from "@attestry/core/client";
 import { isForOthers, type Missing, type Party, preview } from "@attestry/core/register";
 import type { VNode } from "preact";
@@ -19,6 +20,7 @@ import type { ApplicationWords } from "../context.ts";
 import { Freezes } from "../freezes.tsx";
 import { HandOver } from "../hand-over.tsx";
 import { readRoute, readValues, recordHref } from "../hrefs.ts";
+import { Identify } from "../identify.tsx";
 import { ownPasskeys } from "../passkeys.ts";
 import { createPeople } from "../people.ts";
 import { say, titleOf } from "../terms.ts";
@@ -72,8 +74,19 @@ function Application({ words, route }: PageProps<ApplicationWords>): VNode {
           <Shown words={words} shown={shown} heading={heading} onChanged={again} />
         </>
       )}
+      {(problem || shown) && (
+        <Identify
+          terms={words.terms}
+          register={register}
+          always={shown !== undefined && hasFreeText(shown.application)}
+        />
+      )}
     </div>
   );
+}
+
+function hasFreeText({ state, objections }: Loaded["application"]): boolean {
+  return state === "refused" || objections !== undefined;
 }
 
 interface ShownProps {

@@ -38,7 +38,7 @@ export function Objections({
         {objections.map(({ party, reason, lodgedAt }) => (
           <li key={party} class="changes__one">
             <strong>
-              <bdi>{reason}</bdi>
+              <bdi>{reason === "" ? objected.closed : reason}</bdi>
             </strong>
             <br />
             <Who {...telling} party={party} />, <Time at={lodgedAt} day />

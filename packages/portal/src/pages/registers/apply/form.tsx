@@ -1,10 +1,12 @@
 /** The form of one step. Before anything is sent it shows what the record would say, and who must approve. */
+
 import { AttestryError, decodeBase64Url } from "@attestry/core";
 import { type ApplicationState, recordStateOf } from "@attestry/core/client";
 import {
   type AskedFor,
   encodeStep,
   isAsAsked,
+  isPublicRegister,
   type Party,
   parseStep,
   preview,
@@ -19,6 +21,7 @@ import { useShell } from "../../../shell.ts";
 import { registers } from "../api.ts";
 import { applicationHref } from "../hrefs.ts";
 import { NewPasskey } from "../own-passkey.tsx";
+import { currentPass, signPass } from "../pass.ts";
 import { ownPasskeys } from "../passkeys.ts";
 import { createPeople } from "../people.ts";
 import { whyRefused } from "../terms.ts";
@@ -94,6 +97,8 @@ export function ApplyForm(props: ApplyFormProps): VNode {
     }
     setRefused(undefined);
     await run(async () => {
+      // The next page shows the application, which here only its parties may see.
+      if (!isPublicRegister(rules) && currentPass() === undefined) await signPass();
       const lodged = await lodge({ rules, record: before, others: joined, draft: step }, asked);
       if (lodged.state === "refused") {
         if (lodged.reason === "VERSION" || lodged.reason === "RULES") await catchUp();

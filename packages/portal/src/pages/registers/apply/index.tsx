@@ -1,4 +1,5 @@
 /** The page on which a change is applied for: first which one, then a form made from the rule file in force. */
+
 import type { RegisterRecord } from "@attestry/core/client";
 import type { Rules } from "@attestry/core/register";
 import type { VNode } from "preact";
@@ -9,6 +10,7 @@ import { useRemote } from "../../../remote.ts";
 import { fetchRules, registers } from "../api.ts";
 import type { ApplicationWords } from "../context.ts";
 import { applyHref, readRoute, recordHref, searchHref } from "../hrefs.ts";
+import { Identify } from "../identify.tsx";
 import { say, titleOf } from "../terms.ts";
 import { ApplyForm } from "./form.tsx";
 import { findForms, type StepForm } from "./options.ts";
@@ -69,6 +71,7 @@ export function Page({ words, route }: PageProps<ApplicationWords>): VNode {
           }}
         />
       )}
+      {number !== undefined && <Identify terms={terms} register={register} />}
     </div>
   );
 }

@@ -95,7 +95,7 @@ function particularsOf(rule: StepRule, rules: Rules, record: RegisterRecord | un
   if (!rule.change.includes("set")) return about(rule, "set").filter(isParticular);
   const named = Object.values(rules.steps).flatMap((one) => about(one, "set"));
   const kept = record?.fields.map(({ name }) => name) ?? [];
-  const usual = rules.held.length > 0 ? ["place"] : [];
+  const usual = [...(rules.held.length > 0 ? ["place"] : []), ...[rules.visibility.confidentialBy ?? []].flat()];
   return [...new Set([...kept, ...named, ...usual])].filter(
     (field) => isParticular(field) && field !== "outline" && field !== "geometry",
   );

@@ -2,8 +2,9 @@
  * The page behind an extract's QR code: whether the extract is still current, and what has been registered since. It
  * shows no names.
  */
-import type { RegisterRecord } from "@attestry/core/client";
-import type { Rules } from "@attestry/core/register";
+import { isAttestryError } from "@attestry/core";
+import type { RegisterRecord, VersionStatus } from "@attestry/core/client";
+import { isPublicRegister, type Rules } from "@attestry/core/register";
 import type { VNode } from "preact";
 import type { PageProps } from "../../../page.ts";
 import { Failure } from "../../../parts/failure.tsx";
@@ -22,19 +23,29 @@ import "../../../style/registers.scss";
 type Words = typeof en;
 
 interface Loaded {
-  readonly record: RegisterRecord;
+  /** Undefined for a version that the notary does not know. */
+  readonly status: VersionStatus | undefined;
+  /** For the status proof, which only a public register has. */
+  readonly record?: RegisterRecord | undefined;
   readonly rules: Rules;
 }
 
-async function load(register: string, number: string): Promise<Loaded> {
-  const [record, rules] = await Promise.all([registers.record(register, number), fetchRules(register)]);
-  return { record, rules };
+async function load(register: string, number: string, version: number): Promise<Loaded> {
+  const rules = await fetchRules(register);
+  if (!Number.isSafeInteger(version) || version < 1) return { status: undefined, rules };
+  try {
+    const record = isPublicRegister(rules) ? await registers.record(register, number) : undefined;
+    return { status: await registers.versionStatus(register, number, version), record, rules };
+  } catch (error) {
+    if (isAttestryError(error) && error.code === "NOT_FOUND") return { status: undefined, rules };
+    throw error;
+  }
 }
 
 export function Page({ words, route }: PageProps<Words>): VNode {
   const { register, number } = readRoute(route);
   const version = Number(route.query.get("version"));
-  const { value: loaded, problem, at } = useRemote(() => load(register, number), route.path);
+  const { value: loaded, problem, at } = useRemote(() => load(register, number, version), `${route.path} ${version}`);
   return (
     <div class="narrow registers">
       <h1>{words.heading(number)}</h1>
@@ -44,7 +55,7 @@ export function Page({ words, route }: PageProps<Words>): VNode {
       {problem && <Failure words={words} error={problem} />}
       {!loaded && !problem && <p role="status">{words.loading}</p>}
       {loaded && at !== undefined && (
-        <Standing words={words} {...loaded} version={version} at={Math.floor(at / 1000)} />
+        <Standing words={words} status={loaded.status} record={loaded.record} at={Math.floor(at / 1000)} />
       )}
       {loaded && (
         <>
@@ -52,9 +63,11 @@ export function Page({ words, route }: PageProps<Words>): VNode {
           <p>{words.paper.text}</p>
           <Paper words={words.paper} about={{ register, number, version }} />
           <div class="buttons">
-            <a class="usa-button" href={recordHref(register, number)}>
-              {words.paper.record}
-            </a>
+            {isPublicRegister(loaded.rules) && (
+              <a class="usa-button" href={recordHref(register, number)}>
+                {words.paper.record}
+              </a>
+            )}
             <a class="usa-button usa-button--outline" href="/">
               {words.paper.verify}
             </a>
@@ -65,10 +78,8 @@ export function Page({ words, route }: PageProps<Words>): VNode {
   );
 }
 
-interface StandingProps extends Loaded {
+interface StandingProps extends Pick<Loaded, "status" | "record"> {
   readonly words: Words;
-  /** The version that the extract shows. */
-  readonly version: number;
   /** When the notary said so: seconds of Unix time. */
   readonly at: number;
 }
@@ -88,32 +99,36 @@ function Proved({ words, record, children }: { words: Words; record: RegisterRec
   );
 }
 
-function Standing({ words, record, rules, version, at }: StandingProps): VNode {
+function Standing({ words, status, record, at }: StandingProps): VNode {
   const asOf = (
     <p>
       {words.asOf} <Time at={at} />
     </p>
   );
-  if (!Number.isSafeInteger(version) || version < 1 || version > record.version)
+  if (status === undefined)
     return (
       <Notice tone="caution" heading={words.unknown.heading}>
         <p>{words.unknown.text}</p>
       </Notice>
     );
-  if (rules.revoked.includes(record.state))
+  if (status.standing === "revoked")
     return (
       <Notice tone="bad" heading={words.revoked.heading}>
         <p>{words.revoked.text}</p>
         {asOf}
       </Notice>
     );
-  if (version >= record.since)
+  if (status.standing === "current")
     return (
       <Notice tone="good" heading={words.holds.heading}>
         <p>{words.holds.text}</p>
-        <Proved words={words} record={record}>
-          {asOf}
-        </Proved>
+        {record === undefined ? (
+          asOf
+        ) : (
+          <Proved words={words} record={record}>
+            {asOf}
+          </Proved>
+        )}
       </Notice>
     );
   return (
@@ -122,18 +137,16 @@ function Standing({ words, record, rules, version, at }: StandingProps): VNode {
         <p>{words.outdated.text}</p>
         {asOf}
       </Notice>
-      <h2>{words.changed}</h2>
+      {status.since.length > 0 && <h2>{words.changed}</h2>}
       <ol class="history">
-        {record.steps
-          .filter((step) => step.version > version)
-          .map((step) => (
-            <li key={step.version} class="history__step">
-              <h3>{say(words.terms.steps, step.name)}</h3>
-              <p>
-                <Time at={step.registeredAt} day />
-              </p>
-            </li>
-          ))}
+        {status.since.map((step) => (
+          <li key={step.version} class="history__step">
+            <h3>{say(words.terms.steps, step.name)}</h3>
+            <p>
+              <Time at={step.registeredAt} day />
+            </p>
+          </li>
+        ))}
       </ol>
     </>
   );

@@ -1,4 +1,5 @@
 /** The page of a person's passkey: their code, which others need to name them, and what awaits their approval. */
+
 import type { ApplicationSummary } from "@attestry/core/client";
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
@@ -10,6 +11,7 @@ import { useRemote } from "../../../remote.ts";
 import { fetchRules, registers } from "../api.ts";
 import type { ApplicationWords } from "../context.ts";
 import { applicationHref, recordHref } from "../hrefs.ts";
+import { Identify } from "../identify.tsx";
 import { NewPasskey } from "../own-passkey.tsx";
 import { type OwnPasskey, ownPasskeys } from "../passkeys.ts";
 import { Sending } from "../sending.tsx";
@@ -31,15 +33,15 @@ async function findAwaiting(passkeys: readonly OwnPasskey[]): Promise<Awaiting[]
 }
 
 /** All registers of a notary have one page for passkeys. */
-async function findSigningPage(): Promise<string | undefined> {
+async function findSigningPage(): Promise<{ readonly register?: string; readonly page?: string | undefined }> {
   const [first] = await registers.registers();
-  return first && (await fetchRules(first.name)).page;
+  return first === undefined ? {} : { register: first.name, page: (await fetchRules(first.name)).page };
 }
 
 export function Page({ words }: PageProps<ApplicationWords>): VNode {
   const { terms, own } = words;
   const [passkeys, setPasskeys] = useState(ownPasskeys);
-  const { value: signing, problem } = useRemote(async () => ({ page: await findSigningPage() }), "signing");
+  const { value: signing, problem } = useRemote(findSigningPage, "signing");
   return (
     <div class="narrow registers">
       <h1>{own.title}</h1>
@@ -56,6 +58,9 @@ export function Page({ words }: PageProps<ApplicationWords>): VNode {
         </section>
       ))}
       {passkeys.length > 0 && <Awaits words={words} passkeys={passkeys} />}
+      {passkeys.length > 0 && signing?.register !== undefined && (
+        <Identify terms={terms} register={signing.register} always />
+      )}
       {signing && (
         <section aria-labelledby="new">
           <h2 id="new">{passkeys.length === 0 ? own.first : own.another}</h2>

@@ -1,6 +1,7 @@
 /** The page of one record: its current state, pending applications, and history. */
+
 import { type RegisterRecord, recordStateOf } from "@attestry/core/client";
-import { hidesLink, type Rules } from "@attestry/core/register";
+import { isPublicRegister, type Rules } from "@attestry/core/register";
 import type { VNode } from "preact";
 import type { PageProps } from "../../../page.ts";
 import { Failure } from "../../../parts/failure.tsx";
@@ -14,6 +15,7 @@ import { fetchRules, registers } from "../api.ts";
 import type { RegisterWords } from "../context.ts";
 import { Freezes } from "../freezes.tsx";
 import { applyHref, readRoute, searchHref } from "../hrefs.ts";
+import { Identify } from "../identify.tsx";
 import { ParcelMap } from "../map.tsx";
 import { ownPasskeys } from "../passkeys.ts";
 import { createPeople } from "../people.ts";
@@ -49,6 +51,7 @@ export function Page({ words, route }: PageProps<RegisterWords>): VNode {
       {!record && !problem && <p role="status">{words.loading}</p>}
       {record && <Found words={words} record={record} rules={rules} isStaff={isStaff} />}
       {record && session && isStaff && <Extract words={words} record={record} session={session} />}
+      {(problem || record) && !isStaff && <Identify terms={words.terms} register={register} />}
     </div>
   );
 }
@@ -73,14 +76,21 @@ function Found({ words, record, rules, isStaff }: FoundProps): VNode {
   );
   const isSucceeded = version > 1 && successors.length > 0;
   const isOpen = rules === undefined || Object.values(rules.steps).some(({ from }) => from.includes(record.state));
-  // Where the law hides a link, such as an adoption, applications are not public.
-  const isPublic = rules !== undefined && !Object.values(rules.steps).some(hidesLink);
+  const isPublic = rules !== undefined && isPublicRegister(rules);
+  // In a closed register an empty list may be a hidden one, so the page must not say "none".
+  const isWhole = isPublic || isStaff;
+  const last = steps.at(-1);
   return (
     <>
       <p class="standing">
-        <span class="usa-tag">{say(terms.states, record.state)}</span> {words.record.version(record.version)},{" "}
-        {words.record.since} <Time at={steps.at(-1)?.registeredAt ?? ""} day />
+        <span class="usa-tag">{say(terms.states, record.state)}</span> {words.record.version(record.version)}
+        {last && (
+          <>
+            , {words.record.since} <Time at={last.registeredAt} day />
+          </>
+        )}
       </p>
+      {rules && !isWhole && <p>{words.record.partial}</p>}
       <Stopped words={words.record.stopped} record={record} rules={rules} />
       {isSucceeded && (
         <div class="stopped">
@@ -91,15 +101,17 @@ function Found({ words, record, rules, isStaff }: FoundProps): VNode {
       {related.length > 0 && <Others label={`${terms.change.linked}:`} register={register} numbers={related} />}
       <div class="record">
         <div>
-          <Holds
-            words={words}
-            terms={terms}
-            people={people}
-            record={record}
-            rules={rules}
-            state={state}
-            isStaff={isStaff}
-          />
+          {(isWhole || record.holders.length + record.entries.length > 0) && (
+            <Holds
+              words={words}
+              terms={terms}
+              people={people}
+              record={record}
+              rules={rules}
+              state={state}
+              isStaff={isStaff}
+            />
+          )}
           {isOpen && (
             <p class="record__apply">
               <a class="usa-button" href={applyHref(register, number)}>
@@ -113,8 +125,8 @@ function Found({ words, record, rules, isStaff }: FoundProps): VNode {
           <Particulars words={words} record={record} />
         </div>
       </div>
-      <Pending words={words} record={record} people={people} />
-      <History words={words} record={record} />
+      {(isWhole || record.applications.length > 0) && <Pending words={words} record={record} people={people} />}
+      {last && <History words={words} record={record} />}
       {isPublic && <Follow words={words} register={register} number={number} />}
     </>
   );

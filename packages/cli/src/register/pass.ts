@@ -1,0 +1,57 @@
+/** How the commands of `attestry register` open the user's key, and are recognized by it when they read. */
+import type { Signer } from "@attestry/core";
+import type { RegisterClient } from "@attestry/core/client";
+import { encodePass, isPublicRegister, parseRules, passHash, passSeconds, signApproval } from "@attestry/core/register";
+import type { Command } from "commander";
+import { contactNotary } from "../settings/contact.ts";
+import { type IdentityOptions, openIdentity } from "../settings/identity.ts";
+import { dataFolder, serverUrl } from "../settings/settings.ts";
+import type { Output } from "../terminal/output.ts";
+import { type RegisterOptions, reader } from "./notary.ts";
+
+export interface SigningOptions extends IdentityOptions {
+  readonly server?: string;
+  readonly data?: string;
+}
+
+export type ReadingOptions = RegisterOptions & SigningOptions;
+
+/** For commands that only read. */
+export function addReaderKey(command: Command): Command {
+  return command
+    .option("--key <file>", "read as the party or office holder with this private key")
+    .option("--passphrase-file <file>", "file with the key's passphrase (or set ATTESTRY_PASSPHRASE)");
+}
+
+export async function openSigner(options: SigningOptions, output: Output): Promise<Signer> {
+  return (await openKey(options, output)).signer;
+}
+
+async function openKey(options: SigningOptions, output: Output): Promise<{ signer: Signer; origin: string }> {
+  const [server, data] = [serverUrl(options.server), dataFolder(options.data)];
+  const { notary, status } = await contactNotary(server, data);
+  return { signer: (await openIdentity(options, { data, server, notary }, output)).signer, origin: status.origin };
+}
+
+/** A client that shows a pass if `--key` was given. */
+export async function readerWithKey(options: ReadingOptions, output: Output): Promise<RegisterClient> {
+  return options.key === undefined ? reader(options) : readerWithPass(options, output);
+}
+
+/** For commands that go on to sign. A public register needs no pass, so there the key is opened only for the signature. */
+export async function readerForSigner(
+  register: string,
+  options: ReadingOptions,
+  output: Output,
+): Promise<RegisterClient> {
+  const client = reader(options);
+  return isPublicRegister(parseRules((await client.rules(register)).text)) ? client : readerWithPass(options, output);
+}
+
+export async function readerWithPass(options: ReadingOptions, output: Output): Promise<RegisterClient> {
+  const { signer, origin } = await openKey(options, output);
+  return reader(options, async () => {
+    const until = Math.floor(Date.now() / 1000) + passSeconds;
+    return encodePass(until, [await signApproval(passHash(origin, until), signer)]);
+  });
+}

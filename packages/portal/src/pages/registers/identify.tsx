@@ -1,0 +1,43 @@
+/** Lets a party show their passkey, to see what is not public. */
+import { isPublicRegister } from "@attestry/core/register";
+import type { VNode } from "preact";
+import { useDoing } from "../../doing.ts";
+import { Failure } from "../../parts/failure.tsx";
+import { useRemote } from "../../remote.ts";
+import { fetchRules } from "./api.ts";
+import { Elsewhere } from "./elsewhere.tsx";
+import { currentPass, forgetPass, signPass } from "./pass.ts";
+import { canSignAt } from "./passkeys.ts";
+import type { Terms } from "./terms.ts";
+
+export interface IdentifyProps {
+  readonly terms: Terms;
+  readonly register: string;
+  /** Also in a public register, where a pass adds only free text. */
+  readonly always?: boolean;
+}
+
+export function Identify({ terms, register, always = false }: IdentifyProps): VNode | null {
+  const { busy, error, run } = useDoing();
+  const { value: rules } = useRemote(() => fetchRules(register), register);
+  const { identify: words } = terms;
+  const hasPass = currentPass() !== undefined;
+  if (rules === undefined || (!always && !hasPass && isPublicRegister(rules))) return null;
+  if (!canSignAt(rules.page)) return <Elsewhere words={terms.elsewhere} page={rules.page} />;
+  const toggle = (): Promise<boolean> =>
+    run(async () => {
+      if (hasPass) forgetPass();
+      else await signPass();
+      location.reload();
+    });
+  return (
+    <section aria-labelledby="identify">
+      <h2 id="identify">{hasPass ? words.shown : words.heading}</h2>
+      <p>{hasPass ? words.shownText : words.text}</p>
+      {error && <Failure words={terms.passkey} error={error} />}
+      <button type="button" class="usa-button usa-button--outline" disabled={busy} onClick={toggle}>
+        {hasPass ? words.forget : words.go}
+      </button>
+    </section>
+  );
+}

@@ -1,0 +1,30 @@
+/** Records that a court has made confidential, by the field that the rule file names under `confidentialBy`. */
+import { courtRegister, type Grants, isGranted, type RecordState } from "@attestry/core/register";
+import type { ReadContext } from "../state/context.ts";
+
+/** What is hidden from the public: nothing more than usual, what the record says, or that it exists. */
+export type Confidentiality = "no" | "content" | "existence";
+
+/** A value that is misspelt or erased hides the most. */
+export async function confidentialityOf(context: ReadContext, record: RecordState): Promise<Confidentiality> {
+  const { confidentialBy } = context.rules.current(record.register).rules.visibility;
+  const field = record.fields.find(({ name }) => name === confidentialBy);
+  if (field === undefined) return "no";
+  const opened = await (await context.secrets()).open([field.digest]);
+  const value = opened(field.digest)?.value.trim().toLowerCase();
+  return value === "no" || value === "content" ? value : "existence";
+}
+
+/** What the public is granted of this record. */
+export async function publicGrants(context: ReadContext, record: RecordState): Promise<Grants> {
+  const grants = context.rules.current(record.register).rules.visibility.public;
+  const level = await confidentialityOf(context, record);
+  if (level === "no") return grants;
+  return level === "content" && isGranted(grants, "record") ? ["record"] : [];
+}
+
+/** Whether the court's own register marks the order with that number as confidential. */
+export async function isConfidentialOrder(context: ReadContext, number: string): Promise<boolean> {
+  const record = await context.reader.readRecord(courtRegister, number);
+  return record !== undefined && (await confidentialityOf(context, record)) !== "no";
+}

@@ -1,0 +1,64 @@
+/** Which audiences of a rule file somebody belongs to, and what these are granted. */
+import {
+  coversDecisions,
+  type Grants,
+  isPublicRegister,
+  type Party,
+  partiesIn,
+  partiesOf,
+  type RecordState,
+  type Rules,
+  type Step,
+} from "@attestry/core/register";
+import type { Viewer } from "./viewer.ts";
+
+/** What the viewer's roles, offices and rights in these records grant; without the public's grants. */
+export function ownGrants(rules: Rules, viewer: Viewer, records: readonly RecordState[] = []): Grants {
+  const { visibility } = rules;
+  return [
+    ...viewer.roles.flatMap((role) => visibility[role]),
+    ...Object.entries(visibility.offices).flatMap(([office, grants]) =>
+      holdsOffice(rules, viewer, office) ? grants : [],
+    ),
+    ...(isRecordParty(viewer, records) ? visibility.recordParties : []),
+  ];
+}
+
+export function holdsOffice({ officials }: Rules, { parties }: Pick<Viewer, "parties">, office: string): boolean {
+  return parties.some((party) => officials[office]?.includes(party));
+}
+
+export function isRecordParty({ parties }: Pick<Viewer, "parties">, records: readonly RecordState[]): boolean {
+  return records.some((record) => parties.some((party) => partiesOf(record).has(party)));
+}
+
+/**
+ * The applicant, those whom the change names, and those who are asked to approve it. A signature alone makes nobody a
+ * party, since anybody can sign.
+ * @param records that the step touches
+ */
+export function isApplicationParty(rules: Rules, viewer: Viewer, step: Step, records: readonly RecordState[]): boolean {
+  const named = [step.applicant, ...partiesIn(step.change)];
+  return viewer.parties.some((party) => named.includes(party)) || isAsked(rules, viewer, step, records);
+}
+
+/** Whether the step needs an office of theirs, or a right that they have in its records. */
+function isAsked(rules: Rules, viewer: Viewer, step: Step, records: readonly RecordState[]): boolean {
+  const isOwn = ({ party }: { readonly party?: Party | undefined }): boolean => viewer.parties.includes(party ?? "");
+  return (rules.steps[step.name]?.needs.flat() ?? []).some((word) => {
+    if (word === "losers" || word === "holder") return isRecordParty(viewer, records);
+    if (word === "owner") return records.some(({ holders }) => holders.some(isOwn));
+    if (word in rules.entries)
+      return records.some(({ entries }) => entries.some((one) => one.kind === word && isOwn(one)));
+    return holdsOffice(rules, viewer, word === "order" ? "court" : word);
+  });
+}
+
+/**
+ * Whether the step may be compared with its records on this viewer's behalf. The outcome tells what state they are in,
+ * so in a register that is not public it takes somebody who may see that, or whom the step needs.
+ */
+export function mayExamine(rules: Rules, viewer: Viewer, step: Step, records: readonly RecordState[]): boolean {
+  if (isPublicRegister(rules) || holdsOffice(rules, viewer, "keeper")) return true;
+  return coversDecisions(ownGrants(rules, viewer, records)) || isAsked(rules, viewer, step, records);
+}

@@ -1,0 +1,17 @@
+/** Who asks. The rule file's `visibility` says what that allows them to see. */
+import type { Party } from "@attestry/core/register";
+
+export interface Viewer {
+  /** The audiences that their account belongs to. */
+  readonly roles: readonly ("officers" | "auditors")[];
+  /** The keys that they have proved to hold: by a pass, or by a signature in this request. */
+  readonly parties: readonly Party[];
+}
+
+export const anybody: Viewer = { roles: [], parties: [] };
+export const registrar: Viewer = { roles: ["officers"], parties: [] };
+
+/** @param parties whose signatures were checked */
+export function withParties(viewer: Viewer, parties: readonly Party[]): Viewer {
+  return { ...viewer, parties: [...viewer.parties, ...parties] };
+}

@@ -1,0 +1,133 @@
+/** What a viewer sees of an application. */
+import { encodeBase64Url } from "@attestry/core";
+import type { ApplicationState, RegisterValue } from "@attestry/core/client";
+import {
+  coversDecisions,
+  type Grants,
+  hashesIn,
+  isGranted,
+  isNameField,
+  type Rules,
+  recordsOf,
+  valuesIn,
+} from "@attestry/core/register";
+import { isApplicationParty, isRecordParty, ownGrants } from "../audience/grants.ts";
+import type { Viewer } from "../audience/viewer.ts";
+import { isOutline, isOutlineField } from "../fields/places.ts";
+import type { Application, ReasonCode } from "../state/application.ts";
+import type { ReadContext } from "../state/context.ts";
+
+/** How a viewer is related to an application that they may see. */
+export interface Relation {
+  readonly viewer: Viewer;
+  readonly grants: Grants;
+  readonly isParty: boolean;
+  /** Reasons and objections in people's own words are for parties and officers, whatever the rule file says. */
+  readonly readsFreeText: boolean;
+}
+
+/** Undefined if the viewer may not know that the application exists. @param isSender they have just lodged it */
+export async function relationTo(
+  { reader }: ReadContext,
+  rules: Rules,
+  viewer: Viewer,
+  { step }: Application,
+  isSender = false,
+): Promise<Relation | undefined> {
+  const records = viewer.parties.length === 0 ? [] : await reader.readRecords(rules.register, recordsOf(step));
+  // Where records can be confidential, any application may be the one that asks for it.
+  const open = rules.visibility.confidentialBy === undefined ? rules.visibility.public : [];
+  const grants = [...open, ...ownGrants(rules, viewer, records)];
+  const isParty = isApplicationParty(rules, viewer, step, records);
+  if (!isParty && !isSender && !isGranted(grants, "application", step.name)) return undefined;
+  const readsFreeText = isParty || isRecordParty(viewer, records) || viewer.roles.includes("officers");
+  return { viewer, grants, isParty, readsFreeText };
+}
+
+/** What is shown in place of free text. */
+const plainReasons: Partial<Record<ReasonCode, string>> = {
+  REFUSED_BY_OFFICER: "A registrar has refused it.",
+  REFUSED_BY_PARTY: "A required approver has refused it.",
+  WITHDRAWN: "The applicant has withdrawn it.",
+  ORDER_ENDED: "The order has ended.",
+  UNKNOWN: "It was refused or withdrawn.",
+};
+
+/** Reasons that follow from the rules, the step and its signatures, and so say nothing about a record. */
+const aboutTheStep: ReadonlySet<string> = new Set<ReasonCode>([
+  ...(["RULES", "STEP", "INSTRUMENT", "STRANGER", "OWN_REQUEST", "LAPSED", "UNSIGNED", "RULES_CHANGED"] as const),
+  ...(["APPROVALS", "NOTICE", "OBJECTION"] as const),
+]);
+
+/** @param described all that is known of it */
+export function showApplication(
+  application: Application,
+  described: ApplicationState,
+  relation: Relation,
+): ApplicationState {
+  const { application: number, record, name, state, lodgedAt, step, missing, until, objections, warnings } = described;
+  const { viewer, grants, readsFreeText } = relation;
+  const known = [application.step.applicant, ...viewer.parties];
+  const isHarmless = ({ party, entry }: NonNullable<typeof missing>[number]): boolean =>
+    entry === undefined && (party === undefined || known.includes(party));
+  return {
+    application: number,
+    record,
+    name,
+    state,
+    lodgedAt,
+    step,
+    ...showReason(application, described, relation),
+    ...(missing && { missing: coversDecisions(grants) ? missing : missing.filter(isHarmless) }),
+    ...(until && { until }),
+    ...(objections && {
+      objections: objections.map((one) =>
+        readsFreeText || viewer.parties.includes(one.party) ? one : { ...one, reason: "" },
+      ),
+    }),
+    ...(warnings && { warnings }),
+  };
+}
+
+export function showReason(
+  application: Application,
+  { reason, message }: Pick<ApplicationState, "reason" | "message">,
+  { grants, readsFreeText }: Relation,
+): Pick<ApplicationState, "reason" | "message"> {
+  const plain = application.state === "refused" ? plainReasons[application.code] : undefined;
+  if (plain !== undefined) return { message: readsFreeText ? message : plain };
+  if (coversDecisions(grants) || aboutTheStep.has(reason ?? application.code))
+    return { message, ...(reason && { reason }) };
+  if (application.state === "registered") return { message: "" };
+  const what = application.state === "refused" ? "The rules do not allow it." : "It cannot be registered yet.";
+  return { message: `${what} The registrar can tell you why.` };
+}
+
+/** The values behind the step's hashes, as far as the viewer may see them. */
+export async function showValues(
+  context: ReadContext,
+  { visibility }: Rules,
+  application: Application,
+  { grants, isParty }: Relation,
+): Promise<RegisterValue[]> {
+  const { change } = application.step;
+  const fields = new Set(valuesIn(change).flatMap(({ of, digest }) => (of === "field" ? [digest] : [])));
+  const isOutlined = valuesIn(change).some(({ name }) => isOutlineField(name));
+  if (!isParty && !isOutlined && !isGranted(grants, "field") && !isGranted(grants, "names")) return [];
+  const hashes = hashesIn(change);
+  const opened = await (await context.secrets()).open(hashes, application);
+  return [...hashes].flatMap((hash) => {
+    const opening = opened(hash);
+    // The name of a party identified by a key has no hash of its own.
+    if (opening === undefined || opening.salt.length === 0) return [];
+    const { field, value } = opening;
+    const allows = (some: Grants, item?: string): boolean =>
+      fields.has(hash) && !isNameField(field) ? isGranted(some, "field", item) : isGranted(some, "names");
+    // Anybody can write into an application, so of the public fields only an outline, which is numbers, is shown early.
+    const isPublished = allows(grants, isOutlineField(field) && isOutline(value) ? field : undefined);
+    // Anybody can put a registered value's hash into a step, so its parties see only what came with it.
+    const isSupplied = isParty && application.supplied.includes(hash);
+    const isShown = isPublished || (isSupplied && allows(visibility.applicationParties, field));
+    return isShown ? [{ ...opening, salt: encodeBase64Url(opening.salt) }] : [];
+  });
+}

@@ -1,0 +1,117 @@
+/** Lists and searches. They pass over what the view does not show, so that neither a page's length nor its end tells of it. */
+import { AttestryError, tidyText } from "@attestry/core";
+import type { ApplicationSummary, FoundRecord, RegisterNews } from "@attestry/core/client";
+import { isGranted, isPartlyGranted, isPublicRegister, type Party } from "@attestry/core/register";
+import { signersOf } from "../applications/approvals.ts";
+import { canApprove } from "../applications/describe.ts";
+import { ownGrants } from "../audience/grants.ts";
+import { searchRecords } from "../records/search.ts";
+import type { ReadContext } from "../state/context.ts";
+import type { Shown, View } from "./view.ts";
+
+export interface ApplicationQuery {
+  readonly record?: string | undefined;
+  /** Only those that await this party, personally or as an office holder. */
+  readonly party?: Party | undefined;
+  readonly state?: "waiting" | "registered" | "refused" | undefined;
+  /** Only those with smaller numbers. */
+  readonly before?: number | undefined;
+}
+
+export interface ShownPage {
+  readonly applications: readonly Shown<ApplicationSummary>[];
+  readonly next?: number;
+}
+
+/** Maximum applications per response. */
+const pageLength = 50;
+
+/** Newest first. Applications that no required approver has signed are omitted: they affect nobody yet. */
+export async function listApplications(
+  { reader }: ReadContext,
+  view: View,
+  { record, party, state, before }: ApplicationQuery,
+): Promise<ShownPage> {
+  const { rules, viewer, grants } = view;
+  const found: Shown<ApplicationSummary>[] = [];
+  const seesOthers = isPartlyGranted(grants, "application");
+  if (!seesOthers && viewer.parties.length === 0) return { applications: [] };
+  // A key is free to make, so it does not buy a search through a whole register's past.
+  const isPendingOnly = party !== undefined || (!seesOthers && record === undefined);
+  if (isPendingOnly && party === undefined && (state ?? "waiting") !== "waiting") return { applications: [] };
+  for (let last = before; ; ) {
+    const which = { record, state: isPendingOnly ? "waiting" : state, before: last } as const;
+    const page = await reader.listApplications(rules.register, which, pageLength);
+    const summaries = await Promise.all(page.map((application) => view.applicationSummary(application)));
+    for (const [at, { approvals }] of page.entries()) {
+      const summary = summaries[at];
+      if (summary === undefined) continue;
+      if (
+        party !== undefined &&
+        (signersOf(approvals).includes(party) || !canApprove(party, summary.missing ?? [], rules))
+      )
+        continue;
+      if (found.length === pageLength)
+        return { applications: found, next: (found.at(-1) as ApplicationSummary).application };
+      found.push(summary);
+    }
+    last = page.at(-1)?.number;
+    if (page.length < pageLength) return { applications: found };
+  }
+}
+
+/** Maximum records per search, and how many are examined for them where some are hidden. */
+const [mostFound, mostExamined] = [50, 1000];
+
+/** Searches only in what the viewer may see. */
+export async function search(context: ReadContext, view: View, text: string): Promise<Shown<FoundRecord>[]> {
+  const { rules, viewer, grants } = view;
+  if (!isGranted(grants, "record") && viewer.parties.length === 0) return [];
+  const limit = isPublicRegister(rules) || isGranted(ownGrants(rules, viewer), "record") ? mostFound : mostExamined;
+  // A confidential record must not be found by a field that is public in other records.
+  const searched = rules.visibility.confidentialBy === undefined ? grants : ownGrants(rules, viewer);
+  const found: Shown<FoundRecord>[] = [];
+  for (const record of await searchRecords(context, rules.register, tidyText(text), searched, limit)) {
+    const one = await view.found(record);
+    if (one !== undefined && found.push(one) === mostFound) break;
+  }
+  return found;
+}
+
+/** Filters events by record and id. */
+export interface NewsQuery {
+  readonly record?: string | undefined;
+  /** Event ids: only events after or before this one. */
+  readonly after?: number | undefined;
+  readonly before?: number | undefined;
+}
+
+/** Maximum events per response. */
+export const mostNews = 100;
+
+/** Newest first. A party gets the events of its own applications on one record. @throws POLICY_FORBIDDEN */
+export async function listNews(
+  { reader }: ReadContext,
+  view: View,
+  which: NewsQuery,
+  base: string,
+): Promise<Shown<RegisterNews>[]> {
+  if (view.viewer.parties.length === 0 || which.record === undefined) checkSeesAllNews(view);
+  const found: Shown<RegisterNews>[] = [];
+  for (let { before } = which; ; ) {
+    const page = await reader.listNews(view.rules.register, { ...which, before }, mostNews);
+    const news = await Promise.all(page.map((item) => view.news(item, base)));
+    found.push(...news.filter((one) => one !== undefined));
+    if (page.length < mostNews || found.length >= mostNews) return found.slice(0, mostNews);
+    before = page.at(-1)?.id;
+  }
+}
+
+/** @throws POLICY_FORBIDDEN unless the viewer may see every application of the register */
+export function checkSeesAllNews({ rules, viewer }: View): void {
+  if (isPublicRegister(rules) || isGranted(ownGrants(rules, viewer), "application")) return;
+  throw new AttestryError(
+    "POLICY_FORBIDDEN",
+    `Applications to the register "${rules.register}" are visible only to the parties.`,
+  );
+}

@@ -1,0 +1,208 @@
+/**
+ * The one function that turns a register's state into what an audience may see. Routes, feeds and webhooks can send
+ * only what has the type `Shown`, and only this file makes such values. What is hidden is answered exactly like what
+ * does not exist.
+ */
+
+import { AttestryError } from "@attestry/core";
+import type {
+  ApplicationState,
+  ApplicationSummary,
+  CourtOrder,
+  ExtractStatus,
+  FoundRecord,
+  RegisterNews,
+  RegisterRecord,
+  RegisterSummary,
+} from "@attestry/core/client";
+import { type Grants, isGranted, type RecordState, type Rules, standing } from "@attestry/core/register";
+import { isoTime } from "../../system/iso-time.ts";
+import type { Outcome } from "../applications/advance.ts";
+import { createDescriber, describeOutcome } from "../applications/describe.ts";
+import { isConfidentialOrder, publicGrants } from "../audience/confidential.ts";
+import { holdsOffice, isRecordParty, ownGrants } from "../audience/grants.ts";
+import type { Viewer } from "../audience/viewer.ts";
+import { describeRecord, showState } from "../records/describe.ts";
+import { decidedByOf } from "../records/ledger-status.ts";
+import type { Application } from "../state/application.ts";
+import type { ReadContext } from "../state/context.ts";
+import { newsOf } from "../state/reader.ts";
+import type { NewsItem } from "../store.ts";
+import { type Relation, relationTo, showApplication, showReason, showValues } from "./application.ts";
+
+declare const isShown: unique symbol;
+
+/** A value that a view has prepared for its viewer. */
+export type Shown<T> = T & { readonly [isShown]: true };
+
+const shown = <T>(value: T): Shown<T> => value as Shown<T>;
+
+/** Each method resolves to undefined for what the viewer may not know to exist. */
+export interface View {
+  readonly rules: Rules;
+  readonly viewer: Viewer;
+  /** What the viewer is granted throughout the register, confidential records aside. */
+  readonly grants: Grants;
+  summary(): Promise<Shown<RegisterSummary>>;
+  record(record: RecordState): Promise<Shown<RegisterRecord> | undefined>;
+  found(record: RecordState): Promise<Shown<FoundRecord> | undefined>;
+  /** Whether an issued extract of that version still holds. Its holder may know that much of any record. */
+  extract(record: RecordState, version: number): Promise<Shown<Pick<ExtractStatus, "standing" | "since">>>;
+  /** As the rules evaluate it now, with the values behind its hashes. */
+  application(application: Application): Promise<Shown<ApplicationState> | undefined>;
+  /** As `application`, for lists. */
+  applicationSummary(application: Application): Promise<Shown<ApplicationSummary> | undefined>;
+  /** The answer to a request of the viewer's that was accepted. */
+  outcome(outcome: Outcome): Promise<Shown<ApplicationState>>;
+  news(item: NewsItem, base: string): Promise<Shown<RegisterNews> | undefined>;
+  /** @param outcomes of the applications that came with it */
+  order(order: CourtOrder, outcomes?: readonly Outcome[]): Promise<Shown<CourtOrder> | undefined>;
+  /**
+   * For documents and exports, which contain whole records.
+   * @throws POLICY_FORBIDDEN, before `read` is called, unless the viewer may see everything
+   */
+  everything<T>(read: () => Promise<T>): Promise<Shown<T>>;
+}
+
+/** @throws NOT_FOUND when there is no such register */
+export function viewFor(context: ReadContext, register: string, viewer: Viewer): View {
+  const { reader } = context;
+  const { rules } = context.rules.current(register);
+  const own = ownGrants(rules, viewer);
+  const grants = [...rules.visibility.public, ...own];
+  const describe = createDescriber(context, rules);
+  const relate = (application: Application): Promise<Relation | undefined> =>
+    relationTo(context, rules, viewer, application);
+  // Warnings point to other records and applications.
+  const getsWarnings = viewer.roles.length > 0 && isGranted(own, "application");
+
+  async function grantsOn(record: RecordState): Promise<Grants | undefined> {
+    const all = [...(await publicGrants(context, record)), ...ownGrants(rules, viewer, [record])];
+    return isGranted(all, "record") ? all : undefined;
+  }
+
+  async function summarize(application: Application, withWarnings: boolean): Promise<ApplicationSummary | undefined> {
+    const relation = await relate(application);
+    if (relation === undefined) return undefined;
+    const { step: _, ...summary } = showApplication(application, await describe(application, withWarnings), relation);
+    return summary;
+  }
+
+  async function showOutcome(outcome: Outcome, described: ApplicationState): Promise<ApplicationState> {
+    const relation = (await relationTo(context, rules, viewer, outcome.application, true)) as Relation;
+    return showApplication(outcome.application, described, relation);
+  }
+
+  async function mayKnowOrder(number: string, records: readonly RecordState[]): Promise<boolean> {
+    if (holdsOffice(rules, viewer, "court") || isGranted(ownGrants(rules, viewer, records), "orders")) return true;
+    return isGranted(grants, "orders") && !(await isConfidentialOrder(context, number));
+  }
+
+  return {
+    rules,
+    viewer,
+    grants,
+    async summary() {
+      const isCounted = isGranted(rules.visibility.confidentialBy === undefined ? grants : own, "count");
+      return shown({
+        name: register,
+        title: rules.title,
+        records: isCounted ? await reader.countRecords(register) : 0,
+        ...(!isCounted && { uncounted: true }),
+        rules: rules.hash,
+        steps: Object.keys(rules.steps),
+        offices: Object.keys(rules.officials),
+        decidedBy: decidedByOf(rules),
+      });
+    },
+    async record(record) {
+      const granted = await grantsOn(record);
+      if (granted === undefined) return undefined;
+      const [described, waiting] = await Promise.all([
+        describeRecord(context, record, granted),
+        reader.listWaiting(register, [record.number]),
+      ]);
+      const applications = await Promise.all(waiting.map((application) => summarize(application, false)));
+      const entries = described.entries.map(async ({ order, ...entry }) =>
+        order !== undefined && (await mayKnowOrder(order, [record])) ? { ...entry, order } : entry,
+      );
+      return shown({
+        ...described,
+        entries: await Promise.all(entries),
+        applications: applications.filter((one) => one !== undefined),
+      });
+    },
+    async found(record) {
+      const granted = await grantsOn(record);
+      if (granted === undefined) return undefined;
+      const parcels = isGranted(granted, "parcels") ? record.parcels : [];
+      return shown({ number: record.number, state: showState(record, granted), parcels });
+    },
+    async extract(record, version) {
+      const granted = await grantsOn(record);
+      const { steps = [] } = granted === undefined ? {} : await describeRecord(context, record, granted);
+      const since = steps.filter((step) => step.version > version);
+      return shown({
+        standing: standing(record, version, rules),
+        since: since.map((step) => ({ version: step.version, name: step.name, registeredAt: step.registeredAt })),
+      });
+    },
+    async application(application) {
+      const relation = await relate(application);
+      if (relation === undefined) return undefined;
+      const state = showApplication(application, await describe(application, getsWarnings), relation);
+      const values = await showValues(context, rules, application, relation);
+      return shown(values.length > 0 || isGranted(relation.grants, "field") ? { ...state, values } : state);
+    },
+    async applicationSummary(application) {
+      const summary = await summarize(application, getsWarnings);
+      return summary && shown(summary);
+    },
+    outcome: async (outcome) => shown(await showOutcome(outcome, describeOutcome(outcome))),
+    async news(row, base) {
+      const application = await reader.readApplication(register, row.application);
+      const item = newsOf(row, application);
+      const relation = application && (await relate(application));
+      if (application === undefined || item === undefined || relation === undefined) return undefined;
+      const { id, record, application: number, state, reason: message, time } = item;
+      const { message: reason } = showReason(application, { message }, relation);
+      return shown({
+        id,
+        type: state === "waiting" ? "lodged" : state,
+        register,
+        record,
+        application: number,
+        step: application.step.name,
+        ...(state === "refused" && { reason }),
+        time: isoTime(time),
+        link: `${base}/registers/${encodeURIComponent(register)}/applications/${number}`,
+      });
+    },
+    async order({ reason, ...order }, outcomes = []) {
+      const records = await reader.readRecords(register, order.records);
+      if (!(await mayKnowOrder(order.number, records))) return undefined;
+      const readsFreeText =
+        viewer.roles.includes("officers") || holdsOffice(rules, viewer, "court") || isRecordParty(viewer, records);
+      const applications = outcomes.map(async (outcome) =>
+        showOutcome(
+          outcome,
+          outcome.decision === undefined ? await describe(outcome.application) : describeOutcome(outcome),
+        ),
+      );
+      return shown({
+        ...order,
+        ...(readsFreeText && reason !== undefined && { reason }),
+        applications: await Promise.all(applications),
+      });
+    },
+    async everything(read) {
+      if (isGranted(own, "field") && isGranted(own, "names") && coversRecord(own)) return shown(await read());
+      throw new AttestryError("POLICY_FORBIDDEN", `The rules of "${register}" do not show whole records to your role.`);
+    },
+  };
+}
+
+function coversRecord(grants: Grants): boolean {
+  const parts = ["record", "state", "step", "holders", "entries", "parcels", "links"] as const;
+  return parts.every((part) => isGranted(grants, part));
+}

@@ -1,0 +1,141 @@
+/** Requests to every route of a notary's `/openapi.json`, made from its schemas, and their answers in comparable form. */
+import { decodeBase64Url, encodeBase64Url } from "@attestry/core";
+import { answerHash, type Change, encodeStep, parseStep, writeApproval } from "@attestry/core/register";
+import type { Person } from "../register.ts";
+
+interface Schema {
+  readonly type?: string;
+  readonly properties?: Readonly<Record<string, Schema>>;
+  readonly required?: readonly string[];
+  readonly items?: Schema;
+  readonly anyOf?: readonly Schema[];
+  readonly enum?: readonly unknown[];
+  readonly pattern?: string;
+  readonly minimum?: number;
+}
+
+interface Operation {
+  readonly parameters?: readonly { readonly name: string; readonly in: string; readonly schema: Schema }[];
+  readonly requestBody?: { readonly content: Readonly<Record<string, { readonly schema?: Schema }>> };
+}
+
+export interface OpenApi {
+  readonly paths: Readonly<Record<string, Readonly<Record<string, Operation>>>>;
+}
+
+export interface Probe {
+  /** "POST /v1/registers/{register}/orders" */
+  readonly route: string;
+  readonly method: string;
+  readonly path: string;
+  /** The values of the path's parameters. */
+  readonly params: Readonly<Record<string, string>>;
+  /** Of its JSON body, if it takes one. */
+  readonly schema: Schema | undefined;
+}
+
+/** Values worth trying for a parameter of that name; undefined: any value that its schema allows. */
+export type Candidates = (name: string, register: string | undefined) => readonly string[] | undefined;
+
+/** Every combination of a route's path parameters, without a query and with each query parameter by itself. */
+export function listProbes({ paths }: OpenApi, candidates: Candidates): Probe[] {
+  return Object.entries(paths).flatMap(([template, operations]) =>
+    Object.entries(operations).flatMap(([verb, { parameters = [], requestBody }]) => {
+      const valuesOf = (
+        { name, schema }: (typeof parameters)[number],
+        register: string | undefined,
+      ): readonly string[] => candidates(name, register) ?? [String(sample(schema))];
+      let combinations: Record<string, string>[] = [{}];
+      for (const one of parameters.filter((parameter) => parameter.in === "path"))
+        combinations = combinations.flatMap((known) =>
+          valuesOf(one, known["register"]).map((value) => ({ ...known, [one.name]: value })),
+        );
+      const method = verb.toUpperCase();
+      const schema = requestBody?.content["application/json"]?.schema;
+      return combinations.flatMap((params) => {
+        const path = template.replace(/\{([^}]+)\}/g, (_, name: string) => encodeURIComponent(params[name] ?? "x"));
+        const queries = parameters
+          .filter((one) => one.in === "query")
+          .flatMap((one) =>
+            valuesOf(one, params["register"]).map((value) => `?${new URLSearchParams({ [one.name]: value })}`),
+          );
+        return ["", ...queries].map((query) => ({
+          route: `${method} ${template}`,
+          method,
+          path: path + query,
+          params,
+          schema,
+        }));
+      });
+    }),
+  );
+}
+
+function sample(schema: Schema): unknown {
+  const { type, properties = {}, required = [], items, anyOf, pattern = "", minimum = 1 } = schema;
+  if (schema.enum !== undefined) return schema.enum[0];
+  if (anyOf?.[0] !== undefined) return sample(anyOf[0]);
+  if (type === "object") return Object.fromEntries(required.map((name) => [name, sample(properties[name] ?? {})]));
+  if (type === "array") return [sample(items ?? {})];
+  if (type === "integer" || type === "number") return minimum;
+  if (type === "boolean") return false;
+  return pattern.includes("{64}") ? "1".repeat(64) : "AA";
+}
+
+export interface Signing {
+  readonly who: Person;
+  /** What the route's application or order is signed by. A stranger should not know it; here they do. */
+  readonly hash: string;
+  /** Steps to apply for. */
+  readonly drafts: readonly Uint8Array[];
+}
+
+/** Junk, a well-formed body, and whatever a stranger can sign or apply for on that route. */
+export async function bodiesFor(
+  { method, path, schema }: Probe,
+  { who, hash, drafts }: Signing,
+): Promise<(string | undefined)[]> {
+  if (method === "GET" || method === "HEAD") return [undefined];
+  if (schema === undefined) return ["{"];
+  const { properties = {} } = schema;
+  const plain = sample(schema) as object;
+  const bodies: object[] = [{ junk: 1 }, plain];
+  if ("holders" in properties) bodies[1] = { ...plain, holders: ["Nobody"] }; // without it, an erasure would succeed
+  if ("step" in properties) bodies.push(...drafts.map((draft) => ({ step: encodeBase64Url(draft) })));
+  if ("signature" in properties) {
+    const kind = path.endsWith("objections") ? "objection" : path.endsWith("refusal") ? "refusal" : "withdrawal";
+    const signed = "reason" in properties ? answerHash({ kind, about: hash, reason: "AA" }) : hash;
+    for (const one of [signed, "2".repeat(64)]) bodies.push({ ...plain, ...writeApproval(await who.sign(one)) });
+  }
+  return bodies.map((body) => JSON.stringify(body));
+}
+
+/** A step for each of these records and versions. */
+export function draftsOf(
+  about: { readonly register: string; readonly rules: string; readonly applicant: string },
+  records: readonly string[],
+  steps: readonly (readonly [name: string, version: number, change: readonly Change[]])[],
+): Uint8Array[] {
+  const rest = { instruments: ["1".repeat(64)], at: { number: 0, time: 0 } };
+  return records.flatMap((record) =>
+    steps.map(([name, version, change]) => encodeStep({ ...about, ...rest, record, name, version, change })),
+  );
+}
+
+/** Status, headers and body, without times and random values. Of a binary body only the length can be compared. */
+export function comparable({ status, headers }: Response, body: Buffer): string {
+  const isText = /json|text|xml/.test(headers.get("content-type") ?? "");
+  const text = isText
+    ? body.toString().replace(/"step":"([\w-]{100,})"/g, (_, step: string) => readable(step))
+    : `${body.length} bytes`;
+  const lines = [...headers].filter(([name]) => name !== "date").map(([name, value]) => `${name}: ${value}`);
+  return [status, ...lines, text]
+    .join("\n")
+    .replace(/\d{4}-\d\d-\d\dT[\d:.]+Z|\b1[7-9]\d{8}(\d{3})?\b/g, "TIME")
+    .replace(/127\.0\.0\.1:\d+/g, "HOST")
+    .replace(/[\w+/-]{32,}=*/g, (word) => (/\d/.test(word) && !word.includes("v1/") ? "RANDOM" : word));
+}
+
+function readable(step: string): string {
+  return JSON.stringify(parseStep(decodeBase64Url(step)));
+}
