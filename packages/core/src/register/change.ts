@@ -1,6 +1,7 @@
 /**
  * Applies a step's change to copies of the records. Invalid changes are refused here; approvals are checked elsewhere.
  */
+
 import { current } from "./current.ts";
 import { deadline } from "./days.ts";
 import { checkHolders, held, isBrokenUp, moveShare, replaceHolder } from "./holders.ts";
@@ -12,6 +13,7 @@ import { allows, isStop, type Rules, type StepRule } from "./rules.ts";
 import { compare, fraction } from "./share.ts";
 import type { Change, Step, Verb } from "./step.ts";
 import { checkSuccession } from "./succession.ts";
+import { type ChangeOf, findVerb } from "./verbs.ts";
 
 export interface StepContext {
   readonly rules: Rules;
@@ -24,7 +26,6 @@ export interface StepContext {
 }
 
 type Draft = { -readonly [K in keyof RecordState]: RecordState[K] };
-type Of<V extends Verb> = Extract<Change, { verb: V }>;
 
 /** What the verbs work on. */
 interface ChangeContext extends StepContext {
@@ -32,12 +33,12 @@ interface ChangeContext extends StepContext {
   isOpen: boolean;
   isClosed: boolean;
   readonly closing: RecordState[];
-  readonly opening: Of<"open">[];
+  readonly opening: ChangeOf<"open">[];
   /** The entries that end, and in which record if they carry over to others. */
-  readonly ending: Of<"end">[];
+  readonly ending: ChangeOf<"end">[];
 }
 
-const verbs: { readonly [V in Verb]: (context: ChangeContext, change: Of<V>, at: number) => void } = {
+const verbs: { readonly [V in Verb]: (context: ChangeContext, change: ChangeOf<V>, at: number) => void } = {
   open(context, change) {
     const { own, step, rules, record } = context;
     if (change.record !== undefined && change.record !== step.record) {
@@ -240,7 +241,7 @@ function checkHoldings({ own, rule, step }: ChangeContext, before: RecordState |
 /** Approvals given before such a step stay valid. */
 function isOnlyAboutStops({ rules, rule, step }: StepContext, ended: readonly Entry[]): boolean {
   const added = step.change.flatMap((change) => (change.verb === "add" ? [change] : []));
-  const isOther = step.change.some(({ verb }) => !["add", "end", "link"].includes(verb));
+  const isOther = step.change.some(({ verb }) => findVerb(verb)?.keepsApprovals !== true);
   return rule.to === undefined && !isOther && [...added, ...ended].every(({ kind }) => isStop(rules, kind));
 }
 

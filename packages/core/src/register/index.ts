@@ -111,7 +111,7 @@ export { closedSubject, logSubjectOf } from "./subject.ts";
 export { inOrder, type Successor, succeed } from "./succeed.ts";
 export { recordsOf } from "./turn.ts";
 export { decideUnexamined } from "./unexamined.ts";
-export { hashesIn, type NamedValue, partiesIn, valuesIn } from "./verbs.ts";
+export { hashesIn, type NamedValue, parcelsIn, partiesIn, valuesIn } from "./verbs.ts";
 export {
   coversDecisions,
   type Grants,

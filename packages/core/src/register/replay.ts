@@ -1,6 +1,7 @@
 /**
  * Replays registered steps: each must be allowed by the rules that it names, given the state that earlier steps left.
  */
+
 import { AttestryError } from "../errors.ts";
 import { rulesFor } from "./amendment.ts";
 import { decide } from "./engine.ts";
@@ -9,6 +10,7 @@ import { checkRegisteredStep, parseRegisteredStep, type RegisteredStep } from ".
 import type { Rules } from "./rules.ts";
 import { parseStep, type Step } from "./step.ts";
 import { recordsOf } from "./turn.ts";
+import { parcelsIn } from "./verbs.ts";
 
 export interface Replay {
   /** All records as they are now, by their numbers. */
@@ -43,7 +45,7 @@ export function createReplay(rules: readonly Rules[], known: Iterable<RecordStat
 
   /** The other records that a step involves. */
   function othersOf(step: Step): RecordState[] {
-    const parcels = step.change.flatMap((change) => (change.verb === "open" ? (change.parcels ?? []) : []));
+    const parcels = parcelsIn(step.change);
     const others = new Set([...recordsOf(step), ...parcels.flatMap(({ number }) => titles.get(number) ?? [])]);
     others.delete(step.record);
     return [...others].flatMap((number) => records.get(number) ?? []);

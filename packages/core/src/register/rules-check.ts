@@ -1,9 +1,10 @@
 /** Rejects contradictory rule files: steps that nobody can take, or rights that anybody could take away. */
+
 import { type EntryRule, partyWords, type Rules, type StepRule } from "./rules.ts";
 import { refuseRules } from "./rules-json.ts";
+import { findVerb, verbNames } from "./verbs.ts";
 
 const computed: readonly string[] = partyWords;
-const plainVerbs = ["open", "close", "move", "link", "add", "end", "set"];
 
 /** @throws MALFORMED_RULES */
 export function checkRules(rules: Rules): void {
@@ -63,10 +64,12 @@ function checkStep(step: StepRule, jsonPath: string, rules: Rules): void {
 }
 
 function checkAllowed(allowed: string, jsonPath: string, { entries }: Rules): void {
-  if (plainVerbs.includes(allowed)) return;
-  const [, verb, about = ""] = /^(add|end|set) (.+)$/.exec(allowed) ?? [];
-  if (verb === undefined) refuseRules(jsonPath, `"${allowed}" is not a change; use one of ${plainVerbs.join(", ")}`);
-  if (verb !== "set" && !(about in entries)) refuseRules(jsonPath, `"${about}" is not a kind of entry of this file`);
+  const [word = "", ...rest] = allowed.split(" ");
+  const [verb, about] = [findVerb(word), rest.join(" ")];
+  if (verb === undefined || (about !== "" && verb.object === undefined))
+    refuseRules(jsonPath, `"${allowed}" is not a change; use one of ${verbNames.join(", ")}`);
+  if (about !== "" && verb.object === "entry" && !(about in entries))
+    refuseRules(jsonPath, `"${about}" is not a kind of entry of this file`);
 }
 
 /** No right may shrink, lose rank or end without its holder's approval, an order, or a ground that the step names. */
@@ -75,11 +78,10 @@ function checkLosers({ needs, change, ground, from }: StepRule, jsonPath: string
   const asks = (...words: string[]): boolean => needs.some((need) => need.every((word) => words.includes(word)));
   if (asks("losers", "order")) return;
   const takes = change.find((allowed) => {
-    const [verb = "", ...kind] = allowed.split(" ");
-    const entry = rules.entries[kind.join(" ")];
-    if (verb === "end") return !asks("holder", "order");
-    if (verb === "add") return entry === undefined || entry.burdens || entry.stops === "all";
-    return ["move", "close"].includes(verb) || allowed === "set ranks";
+    const [verb = "", ...rest] = allowed.split(" ");
+    const about = rest.join(" ");
+    if (verb === "end" && asks("holder", "order")) return false;
+    return findVerb(verb)?.takesRight(about, rules.entries[about]);
   });
   if (takes !== undefined)
     refuseRules(jsonPath, `"${takes}" can take a right away, so it needs "losers", "order", or a ground`);

@@ -1,8 +1,10 @@
 /** What delays an otherwise valid step: earlier applications, reservations, and blocking entries. */
+
 import { arrivalOf } from "./current.ts";
 import type { Missing, Signing } from "./needs.ts";
 import type { Entry, RecordState } from "./record.ts";
-import type { Change, Step } from "./step.ts";
+import type { Step } from "./step.ts";
+import { recordsIn } from "./verbs.ts";
 
 /** Entries that block this step, each with who can unblock it. */
 export function findStops(signing: Signing): Missing[] {
@@ -74,9 +76,7 @@ export function findEarlier(signing: Signing, earlier: readonly Step[]): Step | 
 
 /** Every record that a step touches. */
 export function recordsOf(step: Step): string[] {
-  const named = (change: Change): string[] =>
-    (change.verb === "open" || change.verb === "close") && change.record !== undefined ? [change.record] : [];
-  return [step.record, ...step.change.flatMap(named)];
+  return [step.record, ...recordsIn(step.change)];
 }
 
 /** The entries, without reservations that their beneficiaries have used. */

@@ -1,5 +1,10 @@
-/** What each verb of a change names. A new verb needs a row here, and the type checker asks for it. */
-import type { Hash, Party } from "./record.ts";
+/**
+ * What there is to know about each verb of a change. A new verb needs a row here, its bytes in `step.ts`, its effect in
+ * `change.ts`, and its words in the command and the portal; the type checker asks for each. A ledger needs nothing,
+ * since it compares the records before and after.
+ */
+import type { Hash, Parcel, Party } from "./record.ts";
+import type { EntryRule } from "./rules.ts";
 import type { Change, Verb } from "./step.ts";
 
 export type ChangeOf<V extends Verb> = Extract<Change, { verb: V }>;
@@ -14,36 +19,113 @@ export interface NamedValue {
 }
 
 interface VerbRow<V extends Verb> {
+  /** The records that it opens or closes, besides the step's own. */
+  records(change: ChangeOf<V>): readonly string[];
+  /** The land that it claims. */
+  parcels(change: ChangeOf<V>): readonly Parcel[];
   parties(change: ChangeOf<V>): readonly Party[];
   values(change: ChangeOf<V>): readonly NamedValue[];
+  /** What a rule file may name after the verb, as in "add mortgage" or "set place". */
+  readonly object: "entry" | "field" | undefined;
+  /**
+   * Whether a step that is allowed this can take a right from somebody.
+   * @param entry the rule of the kind of entry that the rule file names after the verb, if it names one
+   */
+  takesRight(object: string, entry: EntryRule | undefined): boolean;
+  /** Whether approvals given for other steps survive it, provided that its entries only block steps. */
+  readonly keepsApprovals: boolean;
 }
 
 const none = (): readonly never[] => [];
+const named = ({ record }: { readonly record?: string | undefined }): string[] =>
+  record === undefined ? [] : [record];
+const [always, never] = [(): boolean => true, (): boolean => false];
 
 const verbs: { readonly [V in Verb]: VerbRow<V> } = {
   open: {
+    records: named,
+    parcels: ({ parcels = [] }) => parcels,
     parties: ({ holders }) => holders.map(({ party }) => party),
     values: ({ fields = [] }) => fields.map(({ name, digest }) => ({ digest, of: "field", name })),
+    object: undefined,
+    takesRight: never,
+    keepsApprovals: false,
   },
-  close: { parties: none, values: none },
-  move: { parties: ({ from, to }) => [from.party, to.party], values: none },
-  add: {
-    parties: ({ party }) => (party === undefined ? [] : [party]),
-    values: ({ digest, kind }) => (digest === undefined ? [] : [{ digest, of: "entry", name: kind }]),
-  },
-  end: { parties: none, values: none },
-  set: {
+  close: {
+    records: named,
+    parcels: none,
     parties: none,
-    values: ({ digest, field = "" }) => (digest === undefined ? [] : [{ digest, of: "field", name: field }]),
+    values: none,
+    object: undefined,
+    takesRight: always,
+    keepsApprovals: false,
+  },
+  move: {
+    records: none,
+    parcels: none,
+    parties: ({ from, to }) => [from.party, to.party],
+    values: none,
+    object: undefined,
+    takesRight: always,
+    keepsApprovals: false,
   },
   link: {
+    records: none,
+    parcels: none,
     parties: none,
     values: ({ digest, kind }) => (digest === undefined ? [] : [{ digest, of: "link", name: kind }]),
+    object: undefined,
+    takesRight: never,
+    keepsApprovals: true,
+  },
+  add: {
+    records: none,
+    parcels: none,
+    parties: ({ party }) => (party === undefined ? [] : [party]),
+    values: ({ digest, kind }) => (digest === undefined ? [] : [{ digest, of: "entry", name: kind }]),
+    object: "entry",
+    takesRight: (_, entry) => entry === undefined || entry.burdens || entry.stops === "all",
+    keepsApprovals: true,
+  },
+  end: {
+    records: none,
+    parcels: none,
+    parties: none,
+    values: none,
+    object: "entry",
+    takesRight: always,
+    keepsApprovals: true,
+  },
+  set: {
+    records: none,
+    parcels: none,
+    parties: none,
+    values: ({ digest, field = "" }) => (digest === undefined ? [] : [{ digest, of: "field", name: field }]),
+    object: "field",
+    takesRight: (field) => field === "ranks",
+    keepsApprovals: false,
   },
 };
 
+export const verbNames: readonly string[] = Object.keys(verbs);
+
+/** What a rule file's check needs to know of a verb; undefined for another word. */
+export function findVerb(word: string): Pick<VerbRow<Verb>, "object" | "takesRight" | "keepsApprovals"> | undefined {
+  return Object.hasOwn(verbs, word) ? verbs[word as Verb] : undefined;
+}
+
 function rowOf<V extends Verb>({ verb }: { readonly verb: V }): VerbRow<V> {
   return verbs[verb];
+}
+
+/** The other records that the changes open or close. */
+export function recordsIn(changes: readonly Change[]): string[] {
+  return changes.flatMap((change) => rowOf(change).records(change));
+}
+
+/** The land for which the changes open titles. */
+export function parcelsIn(changes: readonly Change[]): Parcel[] {
+  return changes.flatMap((change) => rowOf(change).parcels(change));
 }
 
 /** The parties that the changes name. */

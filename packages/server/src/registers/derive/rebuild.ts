@@ -5,6 +5,7 @@
  */
 import {
   createReplay,
+  parcelsIn,
   parseRegisteredStep,
   parseRules,
   parseStep,
@@ -85,9 +86,7 @@ async function replay(
     return { registered, parsed: parseStep(registered.step), number, entry };
   });
   const [{ register } = { register: "" }] = steps;
-  const parcels = read.flatMap(({ parsed }) =>
-    parsed.change.flatMap((one) => (one.verb === "open" ? (one.parcels ?? []) : [])),
-  );
+  const parcels = read.flatMap(({ parsed }) => parcelsIn(parsed.change));
   const keys = [...new Set(parcels.map(({ number }) => `parcel:${number}`))];
   const sharing = keys.length === 0 ? [] : await store.findRecords(register, keys, 100 * keys.length);
   const touched = new Set([...read.flatMap(({ parsed }) => recordsOf(parsed)), ...sharing]);

@@ -1,6 +1,6 @@
 /** The context of all register operations. Anybody can read; a write needs a transaction. */
 import { AttestryError } from "@attestry/core";
-import { isForOthers, type Party, recordsOf, type Step } from "@attestry/core/register";
+import { isForOthers, type Party, parcelsIn, recordsOf, type Step } from "@attestry/core/register";
 import type { EarlierIssuer } from "../../access/hand-over.ts";
 import type { NotaryIssuer } from "../../access/notary-issuer.ts";
 import type { RegisterLedgers } from "../ledger/ledgers.ts";
@@ -51,7 +51,7 @@ export interface RegisterContext extends ReadContext {
  * whose parcels other steps might claim, or it is a court order on records of other registers.
  */
 export function lockKeysOf(step: Step): string[] | undefined {
-  const hasParcels = step.change.some((one) => one.verb === "open" && (one.parcels ?? []).length > 0);
+  const hasParcels = parcelsIn(step.change).length > 0;
   return hasParcels || isForOthers(step) ? undefined : recordsOf(step).map((record) => `${step.register}/${record}`);
 }
 

@@ -1,5 +1,7 @@
 /** What the store of registers takes and returns. */
+
 import type { Hash, Party, RecordState, Step, WrittenApproval } from "@attestry/core/register";
+import { parcelsIn } from "@attestry/core/register";
 
 /** A stored record. */
 export interface KeptRecord {
@@ -236,5 +238,5 @@ export function byTime<T extends { readonly time: number }>(keyOf: (one: T) => s
 }
 
 export function parcelsOpenedBy({ change }: Pick<Step, "change">): string[] {
-  return change.flatMap((one) => (one.verb === "open" ? (one.parcels ?? []).map(({ number }) => number) : []));
+  return parcelsIn(change).map(({ number }) => number);
 }
