@@ -41,6 +41,7 @@ import type { Networks } from "./networks.ts";
 import { auditRoutes } from "./routes/audits.ts";
 import type { RouteContext } from "./routes/context.ts";
 import { docsRoutes, homeRoutes } from "./routes/docs.ts";
+import { addRouteLimits, routeLimits } from "./routes/limits.ts";
 import { networkRoutes } from "./routes/networks.ts";
 import { openApi } from "./routes/openapi.ts";
 import { addPortal, hasPortal } from "./routes/portal.ts";
@@ -67,7 +68,7 @@ export interface AppOptions extends HttpOptions {
   readonly notices?: Notices;
   /** A token that allows everything; for an application without `access`. */
   readonly adminToken?: string;
-  /** Limits for each client: registered statements, and read requests. Default: none. */
+  /** Limits for each client: registered statements, and read requests. With them all of `routeLimits` apply. Default: none. */
   readonly rateLimits?: { readonly register: RateLimit; readonly read: RateLimit };
   /** The notary's public address, for links in what it creates: an origin such as `https://notary.example.gov`. */
   readonly publicUrl?: string;
@@ -126,7 +127,7 @@ export async function createApp(options: AppOptions): Promise<FastifyInstance> {
     authority: options.authority,
     intake: createIntake(options.maxIntakeBytes ?? 128 * 1024 * 1024),
     limits: {
-      batchBytes: options.maxBatchBytes ?? 16 * 1024 * 1024,
+      batchBytes: options.maxBatchBytes ?? routeLimits.batch.body,
       batchStatements: options.maxBatchStatements ?? 8192,
     },
     registering: rateLimits && createRateLimiter(rateLimits.register),
@@ -144,6 +145,7 @@ export async function createApp(options: AppOptions): Promise<FastifyInstance> {
   addAccessHook(app, options.access?.identify ?? createIdentify({ adminToken: options.adminToken }));
   if (options.securityLog !== undefined) addSecurityHook(app, options.securityLog);
   addBehindHook(app, notary);
+  addRouteLimits(app, rateLimits !== undefined);
   await openApi(app);
   for (const routes of groups) await app.register(routes, context);
   if (hasPortal(options.portal)) addPortal(app, options.portal, options.agency);

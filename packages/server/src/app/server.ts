@@ -19,6 +19,7 @@ import type { Notary, NotaryOptions } from "../notary/notary.ts";
 import { openNotices } from "../notices/notices.ts";
 import type { OutboxTimes } from "../notices/outbox.ts";
 import { openRegisters } from "../registers/open.ts";
+import type { StrangerLimits } from "../registers/state/allowance.ts";
 import { isLoopback } from "../system/loopback.ts";
 import { openTimeStampAuthority } from "../tsa/open.ts";
 import { openVault } from "../vault/open.ts";
@@ -28,6 +29,7 @@ import { type AppOptions, createApp } from "./app.ts";
 import { addAuditMetrics } from "./audit/metrics.ts";
 import { openAuditing } from "./audit/schedule.ts";
 import { addOperationMetrics } from "./operation-metrics.ts";
+import { routeLimits } from "./routes/limits.ts";
 
 export interface ServerOptions
   extends NotaryOptions,
@@ -59,6 +61,8 @@ export interface ServerOptions
   readonly noticeTimes?: OutboxTimes;
   /** Private networks whose addresses may get alerts of registers, besides the internet: IP addresses or CIDR ranges. */
   readonly alertNetworks?: readonly string[];
+  /** What strangers may have stored in the registers; default: docs/limits.md. */
+  readonly strangerLimits?: StrangerLimits;
   /** Registers whose steps have to be taken by the first of the ledgers, too: "land". */
   readonly ledgerRegisters?: readonly string[] | undefined;
   /** Allows another address or a first ledger to end the pending applications of registers. */
@@ -85,8 +89,8 @@ export interface RunningServer {
 
 /** Limits for each client, when clients other than this machine's own user can connect. */
 export const defaultRateLimits: NonNullable<AppOptions["rateLimits"]> = {
-  register: { perSecond: 2000, burst: 20_000 },
-  read: { perSecond: 100, burst: 1000 },
+  register: routeLimits.batch.requests,
+  read: routeLimits.read.requests,
 };
 
 /**
@@ -146,6 +150,7 @@ export async function startServer(options: ServerOptions): Promise<RunningServer
     ledgerRegisters: options.ledgerRegisters,
     endPendingApplications: options.endPendingApplications === true || options.serveOnly === true, // that ends nothing
     alertNetworks: options.alertNetworks,
+    strangerLimits: options.strangerLimits,
     passphrase,
     now,
     logger,

@@ -1,5 +1,5 @@
 /** Request bodies as bytes, each within its limit, and all together within the memory reserved for them. */
-import { AttestryError } from "@attestry/core";
+import { AttestryError, isAttestryError } from "@attestry/core";
 import type { FastifyInstance, FastifyRequest } from "fastify";
 
 /** The media types of a signed statement: COSE's own (RFC 9052), and SCITT's (RFC 9943). */
@@ -75,7 +75,9 @@ function readBytes(request: FastifyRequest, payload: NodeJS.ReadableStream, inta
     };
     payload.on("data", onData);
     payload.once("end", () => resolve(Buffer.concat(parts, request.heldBytes)));
-    payload.once("error", () => reject(new AttestryError("MALFORMED_REQUEST", "The body is truncated.")));
+    payload.once("error", (error) =>
+      reject(isAttestryError(error) ? error : new AttestryError("MALFORMED_REQUEST", "The body is truncated.")),
+    );
   });
 }
 

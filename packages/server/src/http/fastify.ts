@@ -16,6 +16,7 @@ import fastify, {
 } from "fastify";
 import { type Logger, pino } from "pino";
 import { invalidRequest } from "./invalid-request.ts";
+import { countJsonBodies } from "./json.ts";
 import { lazySchemas } from "./lazy-schemas.ts";
 import { overrideMethod } from "./method-override.ts";
 import { sendProblem, toProblem } from "./problem.ts";
@@ -48,6 +49,7 @@ export interface HttpHooks {
 /** @throws USAGE when the certificate and key cannot be used, MALFORMED_CERTIFICATE for the clients' authorities */
 export function createHttp(options: HttpOptions, hooks: HttpHooks): Http {
   const app = createFastify(options);
+  countJsonBodies(app);
   let stopping = false;
   app.addHook("preClose", async () => {
     stopping = true;

@@ -61,7 +61,7 @@ export function createRateLimiter(limit: RateLimit, now: () => number = () => pe
 }
 
 /** One customer usually has a whole IPv6 /64, which therefore counts as one client. */
-function networkOf(address: string): string {
+export function networkOf(address: string): string {
   if (!isIPv6(address) || address.startsWith("::ffff:")) return address;
   const [head = "", tail] = address.split("::");
   const groups = head === "" ? [] : head.split(":");

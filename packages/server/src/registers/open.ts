@@ -17,6 +17,7 @@ import { connectLedger } from "./rules/ledger-connection.ts";
 import { createRuleRenewals } from "./rules/ledger-renewal.ts";
 import { checkSettings, keepPages } from "./rules/pending-work.ts";
 import { createSecretsKey, type RegistersLocation } from "./secrets/key.ts";
+import { createAllowance, type StrangerLimits } from "./state/allowance.ts";
 import { isPending } from "./state/application.ts";
 import type { ReadContext, RegisterContext, Transaction } from "./state/context.ts";
 import { openRegisterState } from "./state/open.ts";
@@ -39,6 +40,8 @@ export interface OpenRegistersOptions extends RegistersLocation {
   /** Whole seconds of Unix time. */
   readonly now: () => number;
   readonly logger: Logger;
+  /** In place of the usual ones. */
+  readonly strangerLimits?: StrangerLimits | undefined;
 }
 
 /** Milliseconds between checks for applications whose time limit has passed. */
@@ -63,6 +66,7 @@ export async function openRegisters({
   alertNetworks = [],
   now,
   logger,
+  strangerLimits,
   ...location
 }: OpenRegistersOptions): Promise<Registers> {
   const storage = await openStorage(location.folder, database);
@@ -102,7 +106,8 @@ export async function openRegisters({
       }, step);
     },
   });
-  const reads: ReadContext = { reader, ledgers, rules, issuer, earlierIssuers, notaryParty, now, secrets };
+  const allowance = createAllowance(now, strangerLimits);
+  const reads: ReadContext = { allowance, reader, ledgers, rules, issuer, earlierIssuers, notaryParty, now, secrets };
   const context: RegisterContext = {
     ...reads,
     renewRules: (register) => renewals.renew(register),

@@ -12,7 +12,6 @@ export async function timeStampRoutes(
   if (authority === undefined) return;
   takeBytes(app, ["application/timestamp-query"], intake);
   app.post("/tsa", {
-    bodyLimit: 16 * 1024, // requests have about a hundred bytes
     schema: {
       tags: ["time stamps"],
       produces: ["application/timestamp-reply"],

@@ -160,6 +160,7 @@ export async function callAll(store: StoreMethods, isFound: boolean): Promise<vo
       await store.listWaiting(register);
       await store.listWaiting(register, [record, "2"]);
     },
+    dropUnlisted: () => store.dropUnlisted(register, [1]),
     dropReceived: () => store.dropReceived(time),
     listOpenExtracts: () => store.listOpenExtracts(register, record),
     listObjections: () => store.listObjections(register, 1),
@@ -178,6 +179,7 @@ export async function callAll(store: StoreMethods, isFound: boolean): Promise<vo
     passOnFollows: () => store.passOnFollows(register, [record], ["2"]),
     readFollow: () => store.readFollow("f"),
     listFollows: () => store.listFollows(),
+    listFollowers: () => store.listFollowers(register, record),
     countFollows: () => store.countFollows(),
     removeFollow: () => store.removeFollow("f"),
     listDue: () => store.listDue(time, 5),

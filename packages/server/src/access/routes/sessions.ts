@@ -3,7 +3,6 @@ import { AttestryError, isAttestryError } from "@attestry/core";
 import type { FastifyInstance, FastifyReply, FastifyRequest } from "fastify";
 import { forbidCaching } from "../../http/no-store.ts";
 import { sendProblem, toProblem } from "../../http/problem.ts";
-import { createRateLimiter } from "../../http/rate-limit.ts";
 import { failures } from "../../http/schemas.ts";
 import { logSecurity } from "../../http/security-hook.ts";
 import { isoTime } from "../../system/iso-time.ts";
@@ -16,12 +15,6 @@ import type { SignInResult } from "../sign-in.ts";
 import type { AccessRouteContext } from "./context.ts";
 import { type SessionJson, sessionSchema } from "./schemas.ts";
 
-/**
- * Sign-in requests that one client may make; a sign-in takes two. A whole office may share an address and start at
- * nine.
- */
-const attempts = { perSecond: 5, burst: 100 };
-
 interface ProviderParams {
   readonly provider: string;
 }
@@ -29,7 +22,6 @@ interface ProviderParams {
 export async function sessionRoutes(app: FastifyInstance, context: AccessRouteContext): Promise<void> {
   const { access } = context;
   if (access === undefined) return;
-  const limiter = createRateLimiter(attempts);
   forbidCaching(app);
 
   app.get("/v1/session", {
@@ -47,7 +39,6 @@ export async function sessionRoutes(app: FastifyInstance, context: AccessRouteCo
   }));
 
   await app.register(async (pages) => {
-    pages.addHook("onRequest", async (request) => limiter.take(request.ip, 1));
     pages.setErrorHandler((error, request, reply) => refuse(error, request, reply, context));
     addSignInPages(pages, access);
   });

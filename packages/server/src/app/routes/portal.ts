@@ -86,7 +86,7 @@ export function hasPortal(folder: string | undefined): folder is string {
 
 /** @param app the whole application: a browser gets a page for whatever any route does not find */
 export function addPortal(app: FastifyInstance, folder: string, agency: Agency | undefined): void {
-  const config = { unlimited: true }; // they are served from memory, and one page needs many of them
+  const config = { unlimited: true }; // they have a limit of their own
   const schema = { hide: true };
   const assets = readAssets(folder);
   const document = withAgency(readFileSync(join(folder, "index.html"), "utf8"), agency);

@@ -1,7 +1,6 @@
 /** An entry's certificate for people, as a PDF. */
 import { AttestryError } from "@attestry/core";
 import type { FastifyInstance, FastifyRequest } from "fastify";
-import { createRateLimiter } from "../../http/rate-limit.ts";
 import {
   type CertificateQuery,
   certificateQuery,
@@ -11,14 +10,10 @@ import {
 } from "../../http/schemas.ts";
 import type { NotaryRouteContext } from "./context.ts";
 
-/** Rendering certificates takes some fifty milliseconds each, on one thread for all clients. */
-const limit = { perSecond: 4, burst: 40 };
-
 export async function certificateRoutes(
   app: FastifyInstance,
   { notary, publicUrl }: NotaryRouteContext,
 ): Promise<void> {
-  const limiter = createRateLimiter(limit);
   app.get<{ Params: IndexParams; Querystring: CertificateQuery }>("/v1/entries/:index/certificate.pdf", {
     schema: {
       tags: ["entries"],
@@ -30,7 +25,6 @@ export async function certificateRoutes(
       response: failures,
     },
     async handler(request, reply) {
-      limiter.take(request.ip, 1);
       const { index } = request.params;
       const pdf = await notary.certificate(index, {
         language: request.query.lang ?? "en",

@@ -4,14 +4,10 @@ import type { FastifyInstance, FastifyReply } from "fastify";
 import { takeBytes } from "../../http/body.ts";
 import type { NotaryRouteContext } from "./context.ts";
 
-/** Room for 16 post-quantum signatures, which C2SP signed-note has verifiers accept. */
-const noteLimit = 128 * 1024;
-
 export async function logRoutes(app: FastifyInstance, { notary, intake }: NotaryRouteContext): Promise<void> {
   await app.register(async (scope) => {
     takeBytes(scope, ["text/plain", "application/octet-stream"], intake);
     scope.post("/log/checkpoint", {
-      bodyLimit: noteLimit,
       schema: {
         tags: ["log"],
         manual: { statuses: [204] },

@@ -46,8 +46,6 @@ export async function batchRoutes(app: FastifyInstance, context: NotaryRouteCont
 export async function statementRoutes(app: FastifyInstance, context: NotaryRouteContext): Promise<void> {
   takeBytes(app, statementTypes, context.intake);
   app.post("/entries", {
-    // A certificate chain may be attached, which the entry does not contain.
-    bodyLimit: 256 * 1024,
     config: { unlimited: true },
     schema: {
       tags: ["SCRAPI"],

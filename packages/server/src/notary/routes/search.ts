@@ -2,20 +2,15 @@
 import { decodeHex } from "@attestry/core";
 import type { FastifyInstance } from "fastify";
 import { type TObject, Type } from "typebox";
-import { createRateLimiter } from "../../http/rate-limit.ts";
 import { type EntryQueryParams, entryPage, entryQuery, failures } from "../../http/schemas.ts";
 import { findLoosely } from "../../log/loose-search.ts";
 import type { NotaryRouteContext } from "./context.ts";
 import { parseTime, toJson } from "./entries.ts";
 
-/** One search is up to a hundred look-ups. */
-const limit = { perSecond: 10, burst: 200 };
-
 const { relatesTo: _, ...terms } = (entryQuery as TObject).properties;
 const custody = Type.Optional(Type.Boolean({ description: "Also list the vault's custody events" }));
 
 export async function searchRoutes(app: FastifyInstance, { notary }: NotaryRouteContext): Promise<void> {
-  const limiter = createRateLimiter(limit);
   app.get<{ Querystring: EntryQueryParams & { readonly custody?: boolean } }>("/v1/search", {
     schema: {
       tags: ["entries"],
@@ -26,8 +21,7 @@ export async function searchRoutes(app: FastifyInstance, { notary }: NotaryRoute
       querystring: Type.Object({ ...terms, custody }, { additionalProperties: false }),
       response: { 200: entryPage, ...failures },
     },
-    async handler({ query, ip }) {
-      limiter.take(ip, 1);
+    async handler({ query }) {
       const { entries, next } = await findLoosely(notary, {
         subject: query.subject,
         issuer: query.issuer,

@@ -116,7 +116,7 @@ test("followers who do not answer hold up nobody else", async (t) => {
   const [owner, buyer] = [person(), person()];
   await ownTitle("1", owner);
   await ownTitle("2", owner);
-  for (let count = 0; count < 10; count++) await anybody.follow("land", silent.url, "1");
+  for (let count = 0; count < 10; count++) await anybody.follow("land", `${silent.url}/${count}`, "1");
   await anybody.follow("land", other.url, "2");
   const change: Change[] = [{ verb: "move", from: { party: owner.party }, to: { party: buyer.party }, share: [1, 1] }];
   await apply({ record: "1", name: "transfer", change }, buyer);

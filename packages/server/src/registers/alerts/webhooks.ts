@@ -7,21 +7,24 @@
 import { createHmac, randomBytes, timingSafeEqual } from "node:crypto";
 import { AttestryError, encodeBase64, encodeBase64Url, encodeUtf8 } from "@attestry/core";
 import type { NewFollow } from "@attestry/core/client";
+import { createLock } from "@attestry/core/lock";
+import { partiesOf } from "@attestry/core/register";
 import type { Logger } from "pino";
-import { anybody } from "../audience/viewer.ts";
+import { anybody, type Viewer } from "../audience/viewer.ts";
 import { noRecord, type ReadContext } from "../state/context.ts";
 import type { Delivery, RegisterStore } from "../store.ts";
 import { checkSeesAllNews } from "../view/queries.ts";
 import { viewFor } from "../view/view.ts";
 import { type OwnNetworks, type Posted, postToStranger } from "./public-address.ts";
+import { checkRoom } from "./room.ts";
 
 export interface Alerts {
   /**
    * Subscribes a URL. It must echo a challenge first, so that nobody can subscribe a third party.
    * @param record omitted: the whole register
-   * @throws NOT_FOUND, POLICY_FORBIDDEN for an address that is not public, POLICY_TOO_LARGE, UNAVAILABLE_SERVER
+   * @throws NOT_FOUND, POLICY_FORBIDDEN for an address that is not public, UNAVAILABLE_SERVER; as `checkRoom`
    */
-  follow(register: string, url: string, record?: string): Promise<NewFollow>;
+  follow(register: string, url: string, record?: string, viewer?: Viewer): Promise<NewFollow>;
   /** @throws NOT_FOUND when no subscription has that id and secret */
   unfollow(id: string, secret: string): Promise<void>;
   /** Signals that there may be new events to deliver. */
@@ -47,7 +50,6 @@ const timeout = 10_000;
 const longestTry = 30;
 /** Concurrent deliveries. An unanswered one occupies its slot until the timeout. */
 const atOnce = 256;
-const mostFollows = 100_000;
 
 export function createAlerts({ context, store, own, base, logger }: AlertsContext): Alerts {
   const { reader, now } = context;
@@ -55,6 +57,7 @@ export function createAlerts({ context, store, own, base, logger }: AlertsContex
   let timer: NodeJS.Timeout | undefined;
   let planned = Number.POSITIVE_INFINITY; // when the timer ends
   let working: Promise<void> = Promise.resolve();
+  const adding = createLock();
   const underway = new Set<Promise<void>>();
 
   async function secretOf(id: string): Promise<Uint8Array> {
@@ -145,12 +148,14 @@ export function createAlerts({ context, store, own, base, logger }: AlertsContex
   }
 
   return {
-    async follow(register, url, record) {
+    async follow(register, url, record, viewer = anybody) {
       checkSeesAllNews(viewFor(context, register, anybody));
-      if (record !== undefined && (await reader.readRecord(register, record)) === undefined)
-        throw noRecord(register, record);
-      if ((await store.countFollows()) >= mostFollows)
-        throw new AttestryError("POLICY_TOO_LARGE", "This notary has reached its limit of register subscriptions.");
+      const found = record === undefined ? undefined : await reader.readRecord(register, record);
+      if (record !== undefined && found === undefined) throw noRecord(register, record);
+      const isHolder = found !== undefined && viewer.parties.some((party) => partiesOf(found).has(party));
+      if (!URL.canParse(url)) throw new AttestryError("MALFORMED_REQUEST", "That is not an address like https://….");
+      const subscription = { register, record, url, isEntitled: isHolder || viewer.roles.length > 0 };
+      await checkRoom(store, context.allowance.limits, subscription);
       const id = encodeBase64Url(randomBytes(16));
       const challenge = encodeBase64Url(randomBytes(16));
       const { status, text } = await post(url, id, id, {
@@ -164,7 +169,10 @@ export function createAlerts({ context, store, own, base, logger }: AlertsContex
         const message = `${host} did not answer with the challenge, so it was not subscribed.`;
         throw new AttestryError("POLICY_FORBIDDEN", message);
       }
-      await store.durably(() => store.addFollow({ id, url, time: now() }, register, record));
+      await adding.run(async () => {
+        await checkRoom(store, context.allowance.limits, subscription); // others may have come during the challenge
+        await store.durably(() => store.addFollow({ id, url, time: now() }, register, record));
+      });
       return { id, secret: `whsec_${encodeBase64(await secretOf(id))}` };
     },
     async unfollow(id, secret) {

@@ -21,6 +21,7 @@ import { signedBy } from "./approvals.ts";
 import { followCourt } from "./court-steps.ts";
 import { createEvaluator, isUnsigned } from "./evaluator.ts";
 import { ordersBehind } from "./orders-in-force.ts";
+import { holdBack } from "./strangers.ts";
 
 /** An application after an operation on it. */
 export interface Outcome {
@@ -76,6 +77,8 @@ export async function advanceAlone(tx: Transaction, application: Application): P
   }
   const { approvals, decision, entered } = await decide(tx, rules, application);
   if (decision.decision !== "register") {
+    const heldBack = await holdBack(tx, application, statusOf(decision), decision);
+    if (heldBack !== undefined) return { application: heldBack, ...(isDecided(heldBack) && { decision }) };
     if (decision.decision === "wait") tx.ledgers.announce(rules, step);
     return { application: await tx.putApplication(application, statusOf(decision)), decision };
   }

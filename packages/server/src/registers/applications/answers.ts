@@ -24,20 +24,18 @@ import { end, findOpen } from "./applications.ts";
 import { signersOf } from "./approvals.ts";
 import { canApprove } from "./describe.ts";
 import { createEvaluator } from "./evaluator.ts";
+import { drop, isBacked, knownParties } from "./strangers.ts";
 
 export interface SignedAnswer {
   readonly reason: string;
   readonly signed: KeptApproval;
 }
 
-/** Maximum objections per application. */
-const maxObjections = 64;
-
 /**
  * Objects to an application. It then waits until the objection is withdrawn, dismissed by a registrar, or overruled by
  * a court.
  * @throws VERIFY_SIGNATURE, MALFORMED_STEP, NOT_FOUND, CONFLICT_EXISTS when it is already decided, POLICY_FORBIDDEN
- * when the signer may not object
+ * when the signer may not object, POLICY_TOO_LARGE when strangers' objections already hold it for a registrar
  */
 export function object(
   context: RegisterContext,
@@ -49,10 +47,21 @@ export function object(
     const application = await findOpen(tx, register, number);
     const party = await checkAnswer(tx, application, "objection", answer);
     await checkMayObject(tx, application, party);
-    const { reader, now } = tx;
-    const others = (await reader.listObjections(register, number)).filter((one) => one.party !== party);
-    if (others.length >= maxObjections)
-      throw new AttestryError("POLICY_TOO_LARGE", `An application can have at most ${maxObjections} objections.`);
+    if (application.state === "received")
+      throw new AttestryError(
+        "POLICY_FORBIDDEN",
+        "The application is not listed yet, so there is nothing to object to.",
+      );
+    const { now } = tx;
+    const strangers = await listStrangersObjections(tx, application, party);
+    const open = strangers?.filter(({ settled }) => settled === undefined) ?? [];
+    if (open.some((one) => one.party === party)) return advance(tx, application);
+    // Nothing is lost: from that number on, only a registrar ends the open ones.
+    if (open.length > 0 && isCrowded(tx, strangers))
+      throw new AttestryError(
+        "POLICY_TOO_LARGE",
+        "Many have objected already, and the application waits until a registrar has decided. Write to the registrar.",
+      );
     const { reason, signed } = answer;
     await tx.putObjection({ register, application: number, party, reason, time: now(), signed, settled: undefined });
     return advance(tx, application);
@@ -76,7 +85,8 @@ export function refuseAsParty(
     const decision = await createEvaluator(tx, rules).ask(application.step, signersOf(application.approvals));
     if (decision.decision !== "wait" || !canApprove(party, decision.missing, rules))
       throw new AttestryError("POLICY_FORBIDDEN", "Only a required approver can refuse the application.");
-    return end(tx, application, "REFUSED_BY_PARTY", answer.reason);
+    const reason = (await isHeard(tx, application, party)) ? answer.reason : "A party has refused it.";
+    return end(tx, application, "REFUSED_BY_PARTY", reason);
   });
 }
 
@@ -90,11 +100,50 @@ export function withdraw(
   return context.transact(async (tx) => {
     const application = await findOpen(tx, register, number);
     const party = await checkAnswer(tx, application, "withdrawal", answer);
-    if (party === application.step.applicant)
-      return end(tx, application, "WITHDRAWN", `The applicant has withdrawn it: ${answer.reason}`);
+    if (party === application.step.applicant) return withdrawApplication(tx, application, answer.reason);
+    await checkMayWithdraw(tx, application, party);
     if (await settleObjection(tx, application, party, answer.reason)) return advance(tx, application);
     throw new AttestryError("POLICY_FORBIDDEN", "Only the applicant can withdraw an application.");
   });
+}
+
+async function withdrawApplication(tx: Transaction, application: Application, reason: string): Promise<Outcome> {
+  const told = `The applicant has withdrawn it: ${reason}`;
+  const dropped = await drop(tx, application, { state: "refused", code: "WITHDRAWN", message: told });
+  if (dropped !== undefined) return { application: dropped };
+  const isKept = await isHeard(tx, application, application.step.applicant);
+  return end(tx, application, "WITHDRAWN", isKept ? told : "The applicant has withdrawn it.");
+}
+
+/** Whether the party's words are stored with the application: not a stranger's, where only strangers have signed. */
+async function isHeard(context: ReadContext, application: Application, party: Party): Promise<boolean> {
+  return (await knownParties(context, application.step)).has(party) || isBacked(context, application);
+}
+
+/**
+ * Strangers' objections, settled ones included; undefined if this party is no stranger. An owner who is registered only
+ * by name is among them.
+ */
+async function listStrangersObjections(
+  context: ReadContext,
+  { register, number, step }: Application,
+  party: Party,
+): Promise<Objection[] | undefined> {
+  const known = await knownParties(context, step);
+  if (known.has(party)) return undefined;
+  return (await context.reader.listObjections(register, number)).filter((one) => !known.has(one.party));
+}
+
+function isCrowded({ allowance }: ReadContext, strangers: readonly Objection[] = []): boolean {
+  return strangers.length >= allowance.limits.objections;
+}
+
+/** Whoever has crowded others out must not release the application afterwards. @throws POLICY_FORBIDDEN */
+async function checkMayWithdraw(context: ReadContext, application: Application, party: Party): Promise<void> {
+  const strangers = await listStrangersObjections(context, application, party);
+  if (!strangers?.some((one) => one.party === party && one.settled === undefined)) return;
+  if (!isCrowded(context, strangers) && context.allowance.spend(application.register)) return;
+  throw new AttestryError("POLICY_FORBIDDEN", "Only a registrar can end this objection now. Write to the registrar.");
 }
 
 /**

@@ -12,8 +12,6 @@ import {
   type Hash,
   hashesIn,
   parseStep,
-  partiesIn,
-  partiesOf as partiesOn,
   readApproval,
   recordsOf,
   type Step,
@@ -22,6 +20,7 @@ import {
 import { isoTime } from "../../system/iso-time.ts";
 import { mayExamine } from "../audience/grants.ts";
 import { anybody, type Viewer, withParties } from "../audience/viewer.ts";
+import { findFault, newNumbersOf } from "../fields/form.ts";
 import {
   type Application,
   createApplication,
@@ -33,16 +32,14 @@ import {
 import { noApplication, type ReadContext, type RegisterContext, type Transaction } from "../state/context.ts";
 import type { Secret } from "../store.ts";
 import { advance, advanceAlone, approveAsNotary, type Outcome, reconsiderAfter } from "./advance.ts";
-import { signersOf } from "./approvals.ts";
 import { checkFreezable } from "./court-steps.ts";
 import { createEvaluator, isUnsigned } from "./evaluator.ts";
+import { makeRoom, withSignature } from "./strangers.ts";
 
 /** Seconds that an unsigned application is stored. */
 const longestUnsigned = 24 * 3600;
 /** Milliseconds that the last signer waits for the ledger; after that the application is reported as in progress. */
 const longestWait = 3000;
-/** Maximum signatures per application. */
-const maxApprovals = 64;
 
 /**
  * Accepts and numbers an application; the applicant signs the returned step.
@@ -61,6 +58,7 @@ export async function lodge(
   if (step.register !== register)
     throw new AttestryError("MALFORMED_STEP", `The step is for the register "${step.register}".`);
   await checkFreezable(context, step);
+  await makeRoom(context);
   if (!context.rules.isBegun(register)) await context.transact((tx) => tx.beginRegister(register));
   return context.transact((tx) => receive(tx, step, values, viewer), step);
 }
@@ -88,6 +86,8 @@ async function receive(
   values: readonly RegisterValue[],
   sender: Viewer,
 ): Promise<Outcome> {
+  const fault = findFault(newNumbersOf(draft), values);
+  if (fault !== undefined) throw new AttestryError("MALFORMED_STEP", `The application is refused: ${fault}.`);
   const secrets = await sealValues(tx, draft, values);
   const { rules } = tx.rules.current(draft.register);
   const evaluator = createEvaluator(tx, rules);
@@ -108,6 +108,7 @@ async function receive(
       return { application: transition(application, { state: "refused", code, message }), decision };
     }
     await tx.dropUnsigned(tx.now() - longestUnsigned); // after the number was drawn, so that none is given twice
+    tx.allowance.store(application, application.bytes.length + Buffer.byteLength(JSON.stringify(values)));
     return { application: await tx.putApplication(application, application, secrets) };
   });
 }
@@ -143,13 +144,10 @@ export async function approve(
       "The register's ledger cannot check that signature. Sign with a P-256 key (ES256), or with a passkey of another browser.",
       { data: { reason: "signature" } },
     );
+  await makeRoom(context);
   const outcome = await context.transact(async (tx) => {
     const application = await findOpen(tx, register, number);
-    let others = application.approvals.filter(({ key }) => key !== given.key);
-    if (others.length >= maxApprovals) others = await withoutStrangers(tx, step, others);
-    if (others.length >= maxApprovals)
-      throw new AttestryError("POLICY_TOO_LARGE", `An application can have at most ${maxApprovals} signatures.`);
-    return advanceAlone(tx, { ...application, approvals: [...others, given] });
+    return advanceAlone(tx, await withSignature(tx, application, given));
   }, step);
   if (outcome.application.state === "submitted") {
     await context.ledgers.idle(longestWait);
@@ -159,21 +157,6 @@ export async function approve(
     isDecided(outcome.application) && (await context.reader.listWaiting(register, recordsOf(step))).length > 0;
   if (isAwaited) await context.transact((tx) => reconsiderAfter(tx, step));
   return outcome;
-}
-
-/** Anybody can sign, so strangers must not crowd out the parties: their signatures are dropped first. */
-async function withoutStrangers(
-  { reader, rules }: ReadContext,
-  step: Step,
-  approvals: readonly WrittenApproval[],
-): Promise<WrittenApproval[]> {
-  const { register, applicant, change } = step;
-  const records = await reader.readRecords(register, recordsOf(step));
-  const officials = Object.values(rules.current(register).rules.officials).flat();
-  const entitled = records.flatMap((record) => [...partiesOn(record)]);
-  const concerned = new Set([applicant, ...officials, ...entitled, ...partiesIn(change)]);
-  const signers = signersOf(approvals);
-  return approvals.filter((_, at) => concerned.has(signers[at] ?? ""));
 }
 
 /** An officer refuses the application, with a reason. @throws NOT_FOUND, CONFLICT_EXISTS when it is already decided */

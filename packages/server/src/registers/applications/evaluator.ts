@@ -93,7 +93,7 @@ export function createEvaluator(
       ...known.flatMap((one) => [...partiesOn(one)]),
       ...Object.values(inForce.officials).flat(),
     ]);
-    return known.length === 0 || signersOf(approvals).some((party) => concerned.has(party));
+    return signersOf(approvals).some((party) => concerned.has(party));
   }
 
   /** Earlier applications that have priority over the step. */

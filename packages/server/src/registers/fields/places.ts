@@ -1,5 +1,9 @@
 /** The location of land, which is public and searchable. */
 import { nameFieldOf, type RecordState } from "@attestry/core/register";
+import { measureJson } from "../../system/json-shape.ts";
+
+/** Levels of objects and lists; a collection of multipolygons has seven. */
+export const maxOutlineDepth = 8;
 
 /** Whether a field's value is a location. */
 export function isPlaceField(name: string): boolean {
@@ -16,7 +20,10 @@ export function isOutlineField(name: string | undefined): boolean {
  * public, even before they are registered.
  */
 export function isOutline(value: string): boolean {
-  return /^\{"type":"(Multi)?Polygon","coordinates":\[[-\d.,eE+[\]]+\]\}$/.test(value);
+  return (
+    /^\{"type":"(Multi)?Polygon","coordinates":\[[-\d.,eE+[\]]+\]\}$/.test(value) &&
+    measureJson(value).depth <= maxOutlineDepth
+  );
 }
 
 /** The record's public fields. In records that are not about land, a location may be somebody's home. */

@@ -20,6 +20,7 @@ import {
 import { type Outcome, reconsider } from "../applications/advance.ts";
 import { applyAsNotary } from "../applications/applications.ts";
 import { ordersOn, stateOfOrder } from "../applications/orders-in-force.ts";
+import { findFault } from "../fields/form.ts";
 import { noRecord, type ReadContext, type RegisterContext } from "../state/context.ts";
 import type { KeptApproval, KeptOrder } from "../store.ts";
 
@@ -47,6 +48,8 @@ export function takeOrder(
     const order = parseOrder(given.order);
     if (order.register !== register)
       throw new AttestryError("MALFORMED_STEP", `The order is about the register "${order.register}".`);
+    const fault = findFault([order.number], []);
+    if (fault !== undefined) throw new AttestryError("MALFORMED_STEP", `The order is refused: ${fault}.`);
     await checkCourt(rules, encodeHex(sha256(given.order)), given.approvals);
     const drafts = given.applications.map(({ step, values }) => ({ step: readDraft(step, order), values }));
     // Before the order is stored, because that uses up its number.

@@ -12,7 +12,8 @@ import {
   type RecordState,
 } from "@attestry/core/register";
 import { isoTime } from "../../system/iso-time.ts";
-import { isPlaceField } from "../fields/places.ts";
+import { measureJson } from "../../system/json-shape.ts";
+import { isPlaceField, maxOutlineDepth } from "../fields/places.ts";
 import type { Secrets } from "../secrets/secrets.ts";
 import { noRecord, type ReadContext } from "../state/context.ts";
 import type { HistoryStep } from "../state/history.ts";
@@ -126,7 +127,7 @@ function outlineOf({ fields }: RecordState): RecordState["fields"][number] | und
 /** The land's outline, as a survey's GeoJSON geometry (RFC 7946). */
 function findOutline(open: Open, record: RecordState): unknown {
   const text = open(outlineOf(record)?.digest);
-  if (text === undefined) return undefined;
+  if (text === undefined || measureJson(text).depth > maxOutlineDepth) return undefined;
   try {
     const geometry: unknown = JSON.parse(text);
     return typeof geometry === "object" && geometry !== null && "coordinates" in geometry ? geometry : undefined;

@@ -18,16 +18,10 @@ import {
   type LodgeBody,
   lodgeBody,
 } from "./application-schemas.ts";
-import type { RegisterRouteContext } from "./context.ts";
 import { type RegisterParams, registerParams } from "./values.ts";
 
-export function addRegisterApplications(
-  app: FastifyInstance,
-  registers: Registers,
-  { registering }: RegisterRouteContext,
-): void {
+export function addRegisterApplications(app: FastifyInstance, registers: Registers): void {
   app.post<{ Params: RegisterParams; Body: LodgeBody }>("/v1/registers/:register/applications", {
-    bodyLimit: 1024 * 1024,
     schema: {
       tags,
       summary: "Apply for a step",
@@ -37,8 +31,7 @@ export function addRegisterApplications(
       response: { 200: applicationSchema, ...failures },
     },
     async handler(request) {
-      const { ip, params, body } = request;
-      registering?.take(ip, 1);
+      const { params, body } = request;
       return registers.lodge(
         params.register,
         decodeBase64Url(body.step),
@@ -84,8 +77,7 @@ export function addRegisterApplications(
         response: { 200: applicationSchema, ...failures },
       },
       async handler(request) {
-        const { ip, params, body } = request;
-        registering?.take(ip, 1);
+        const { params, body } = request;
         return registers.approve(params.register, params.application, body, await viewerOf(registers, request));
       },
     },
@@ -108,11 +100,9 @@ export function addRegisterApplications(
         },
         async handler(request) {
           const {
-            ip,
             params,
             body: { reason, ...signed },
           } = request;
-          registering?.take(ip, 1);
           return answer(params.register, params.application, { reason, signed }, await viewerOf(registers, request));
         },
       },

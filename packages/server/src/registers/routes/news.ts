@@ -74,7 +74,7 @@ const followParams = Type.Object({ register: name, follow: name }, strict);
 export function addRegisterNews(
   app: FastifyInstance,
   registers: Registers,
-  { notary, publicUrl, registering }: RegisterRouteContext,
+  { notary, publicUrl }: RegisterRouteContext,
 ): void {
   const baseOf = (request: FastifyRequest): string => publicUrl ?? addressOf(request);
 
@@ -155,9 +155,9 @@ export function addRegisterNews(
       body: followBody,
       response: { 200: newFollow, ...failures },
     },
-    async handler({ ip, params, body }) {
-      registering?.take(ip, 1);
-      return registers.follow(params.register, body.url, body.record);
+    async handler(request) {
+      const { params, body } = request;
+      return registers.follow(params.register, body.url, body.record, await viewerOf(registers, request));
     },
   });
 

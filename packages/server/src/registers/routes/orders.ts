@@ -13,16 +13,10 @@ import {
   orderParams,
   orderSchema,
 } from "./application-schemas.ts";
-import type { RegisterRouteContext } from "./context.ts";
 import { type RegisterParams, registerParams } from "./values.ts";
 
-export function addRegisterOrders(
-  app: FastifyInstance,
-  registers: Registers,
-  { registering }: RegisterRouteContext,
-): void {
+export function addRegisterOrders(app: FastifyInstance, registers: Registers): void {
   app.post<{ Params: RegisterParams; Body: OrderBody }>("/v1/registers/:register/orders", {
-    bodyLimit: 1024 * 1024,
     schema: {
       tags,
       summary: "Submit a court order",
@@ -33,8 +27,7 @@ export function addRegisterOrders(
       body: orderBody,
       response: { 200: orderSchema, ...failures },
     },
-    async handler({ ip, params, body }) {
-      registering?.take(ip, 1);
+    async handler({ params, body }) {
       const { order, approvals, applications = [] } = body;
       const steps = applications.map(({ step, values = [] }) => ({ step: decodeBase64Url(step), values }));
       return registers.takeOrder(params.register, { order: decodeBase64Url(order), approvals, applications: steps });
@@ -62,8 +55,7 @@ export function addRegisterOrders(
       body: answerBody,
       response: { 200: orderSchema, ...failures },
     },
-    async handler({ ip, params, body: { reason, ...signed } }) {
-      registering?.take(ip, 1);
+    async handler({ params, body: { reason, ...signed } }) {
       return registers.endOrder(params.register, params.number, { reason, signed });
     },
   });

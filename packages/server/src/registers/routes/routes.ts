@@ -19,9 +19,9 @@ export async function registerRoutes(app: FastifyInstance, context: RegisterRout
   if (registers === undefined) return addRefusal(app, context.noRegisters);
   forbidCaching(app);
   addRegisterRecords(app, registers, context);
-  addRegisterApplications(app, registers, context);
+  addRegisterApplications(app, registers);
   addRegisterNews(app, registers, context);
-  addRegisterOrders(app, registers, context);
+  addRegisterOrders(app, registers);
   addRegisterDuties(app, registers, context);
   addRegisterRules(app, registers, context);
   addRegisterData(app, registers, context);

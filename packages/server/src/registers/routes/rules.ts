@@ -57,11 +57,7 @@ const config = { permission: "register:appoint" } as const;
 const waits =
   "The change takes effect once holders of the offices listed under `amend` have signed it, or immediately until those offices are filled.";
 
-export function addRegisterRules(
-  app: FastifyInstance,
-  registers: Registers,
-  { access, registering }: RegisterRouteContext,
-): void {
+export function addRegisterRules(app: FastifyInstance, registers: Registers, { access }: RegisterRouteContext): void {
   app.get<{ Params: RegisterParams }>("/v1/registers/:register/rules/proposals", {
     schema: {
       tags,
@@ -102,8 +98,7 @@ export function addRegisterRules(
         body: approvalBody,
         response: answers,
       },
-      async handler({ ip, params, body }) {
-        registering?.take(ip, 1);
+      async handler({ params, body }) {
         return registers.approveRules(params.register, params.proposal, body);
       },
     },

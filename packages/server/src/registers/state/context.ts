@@ -5,6 +5,7 @@ import type { EarlierIssuer } from "../../access/hand-over.ts";
 import type { NotaryIssuer } from "../../access/notary-issuer.ts";
 import type { RegisterLedgers } from "../ledger/ledgers.ts";
 import type { Secrets } from "../secrets/secrets.ts";
+import type { Allowance } from "./allowance.ts";
 import type { RegisterReader } from "./reader.ts";
 import type { RuleBook } from "./rule-book.ts";
 import type { RegisterWriter } from "./writer.ts";
@@ -14,6 +15,8 @@ export interface ReadContext {
   readonly reader: RegisterReader;
   readonly rules: RuleBook;
   readonly ledgers: RegisterLedgers;
+  /** What strangers may still have stored. */
+  readonly allowance: Allowance;
   readonly issuer: NotaryIssuer;
   /** The notary's earlier signing keys, and where each was replaced. */
   readonly earlierIssuers: readonly EarlierIssuer[];

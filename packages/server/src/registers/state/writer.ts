@@ -53,6 +53,8 @@ export interface RegisterWriter {
   putApplication(application: Application, status: Status, secrets?: readonly Secret[]): Promise<Application>;
   /** Deletes unsigned applications from before that time, with their values. Runs at most once a minute. */
   dropUnsigned(before: number): Promise<void>;
+  /** Deletes those of these applications that were never listed, with their values. Returns how many. */
+  dropUnlisted(register: string, numbers: readonly number[]): Promise<number>;
   /** Adds it, or replaces that party's earlier objection. */
   putObjection(objection: Objection): Promise<void>;
   /** Inserts or replaces it. */
@@ -184,6 +186,7 @@ export function createWriter(parts: WriterParts, { prover, seen, reader }: Readi
       return next;
     },
     dropUnsigned: (before) => store.dropReceived(before),
+    dropUnlisted: (register, numbers) => store.dropUnlisted(register, numbers),
     putObjection(objection) {
       const { register, application, party } = objection;
       const next = (all: readonly Objection[] = []): Objection[] =>

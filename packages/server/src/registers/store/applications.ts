@@ -134,6 +134,22 @@ export async function dropReceived(store: StoreContext, before: number): Promise
   });
 }
 
+/** Deletes those of these applications that are not in the log, with their secrets. Returns how many. */
+export function dropUnlisted({ write }: StoreContext, register: string, numbers: readonly number[]): Promise<number> {
+  return write(async ({ db, dialect }) => {
+    const received = db.selectFrom("applications").select("number").where("seal", "<>", "");
+    let count = 0;
+    for (const some of inPieces(dialect, numbers)) {
+      const rows = await received.where("register", "=", register).where("number", "in", some).execute();
+      const found = rows.map(({ number }) => number);
+      for (const table of found.length === 0 ? [] : (["applications", "applied_secrets", "also_about"] as const))
+        await db.deleteFrom(table).where("register", "=", register).where("number", "in", found).execute();
+      count += found.length;
+    }
+    return count;
+  });
+}
+
 function fromRow(row: RegisterTables["applications"]): Application {
   const { register, number, record, time, step, reason, reason_code: reasonCode } = row;
   const lists = { approvals: fromJson<never>(row.approvals), supplied: fromJson<never>(row.supplied) };

@@ -76,6 +76,12 @@ export async function listFollows({ db }: RegisterSql): Promise<string[]> {
   return (await db.selectFrom("follows").select("id").execute()).map(({ id }) => id);
 }
 
+/** The addresses that follow a record. @param record empty: the whole register */
+export async function listFollowers({ db }: RegisterSql, register: string, record: string): Promise<string[]> {
+  const ids = db.selectFrom("followed").select("follow").where("register", "=", register).where("record", "=", record);
+  return (await db.selectFrom("follows").select("url").where("id", "in", ids).execute()).map(({ url }) => url);
+}
+
 export async function countFollows({ db }: RegisterSql): Promise<number> {
   const query = db.selectFrom("follows").select(({ fn }) => fn.countAll<number>().as("count"));
   return (await query.executeTakeFirstOrThrow()).count;

@@ -1,0 +1,150 @@
+// A bounded flood on loopback, against a notary with the usual limits and at most 512 MB of memory.
+import assert from "node:assert/strict";
+import { spawn, spawnSync } from "node:child_process";
+import { randomBytes } from "node:crypto";
+import { once } from "node:events";
+import { globSync, statSync } from "node:fs";
+import { createServer } from "node:http";
+import type { AddressInfo } from "node:net";
+import { join } from "node:path";
+import { DatabaseSync } from "node:sqlite";
+import { text } from "node:stream/consumers";
+import { type TestContext, test } from "node:test";
+import { encodeBase64Url, isAttestryError } from "@attestry/core";
+import { createRegisterClient, type RegisterClient } from "@attestry/core/client";
+import { type Change, encodeStep, hashOfValue } from "@attestry/core/register";
+import { postJson } from "../../test-kit/notary.ts";
+import { answer, hashOf, person, startRegister } from "../../test-kit/register.ts";
+import { strangerLimits } from "../registers/state/allowance.ts";
+
+const memoryCap = 512e6;
+const publicUrl = "https://notary.example.gov";
+
+async function startCapped(t: TestContext, data: string): Promise<{ url: string; peak(): Promise<number> }> {
+  const program = [
+    process.execPath,
+    join(import.meta.dirname, "../../test-kit/http/flooded-child.ts"),
+    data,
+    publicUrl,
+  ];
+  const canCap = spawnSync("prlimit", ["--version"]).status === 0;
+  if (!canCap) t.diagnostic("There is no prlimit here, so the memory is only measured.");
+  const [command = "", ...args] = canCap ? ["prlimit", `--data=${memoryCap}`, ...program] : program;
+  const child = spawn(command, args, { stdio: ["ignore", "inherit", "inherit", "ipc"] });
+  t.after(() => child.kill("SIGKILL"));
+  const ended = once(child, "exit").then(() => [undefined]);
+  const next = async <T>(): Promise<T> =>
+    (await Promise.race([once(child, "message"), ended]))[0] ?? assert.fail("the notary has died");
+  return { url: await next(), peak: () => (child.send("peak") && next()) as Promise<number> };
+}
+
+/** A web server that answers every challenge, and tells of the first other message at the path `/owner`. */
+async function startHooks(t: TestContext) {
+  const told = Promise.withResolvers<string>();
+  const counts = { challenges: 0 };
+  const server = createServer(async (request, response) => {
+    const body = await text(request);
+    if (body.includes('"challenge"')) counts.challenges++;
+    else if (request.url === "/owner") told.resolve(body);
+    response.end(body);
+  }).listen(0, "127.0.0.1");
+  t.after(() => void server.close().closeAllConnections());
+  await once(server, "listening");
+  return { port: (server.address() as AddressInfo).port, told: told.promise, counts };
+}
+
+/** How often each error code came; `ok` counts the successes. */
+async function repeat(count: number, act: (at: number) => Promise<unknown>): Promise<Record<string, number>> {
+  const results: Record<string, number> = {};
+  for (let at = 0; at < count; at++) {
+    const code = await act(at).then(
+      () => "ok",
+      (error: unknown) => (isAttestryError(error) ? error.code : String(error)),
+    );
+    results[code] = (results[code] ?? 0) + 1;
+  }
+  return results;
+}
+
+const sizeOf = (data: string, pattern: string): number =>
+  globSync(join(data, pattern)).reduce((sum, path) => sum + statSync(path).size, 0);
+
+test("during a flood the owner can still follow and object, within the bounds of disk and memory", {
+  timeout: 600_000,
+}, async (t) => {
+  const stage = await startRegister(t, { publicUrl });
+  const { data, token } = stage.server;
+  const records = ["1", "2"].map((number) => ({ number, holders: [{ name: "A. Moreau", share: [1, 1] as const }] }));
+  await stage.registrar.importRecords("land", { records });
+  const holder = (await stage.registrar.record("land", "1")).holders[0]?.party ?? "";
+  const { hash: rules } = await stage.anybody.rules("land");
+  await stage.server.close();
+  using database = new DatabaseSync(join(data, "registers.db"));
+  // What many addresses leave behind in a day: a table of webhooks that is nearly full.
+  database.exec(`
+    WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < ${strangerLimits.follows - 10})
+    INSERT INTO follows (id, url, time) SELECT i, 'unused', 0 FROM n`);
+  const [{ url, peak }, hooks] = [await startCapped(t, data), await startHooks(t)];
+  const before = sizeOf(data, "*.db*");
+  const from = (address: number): RegisterClient =>
+    createRegisterClient({
+      url,
+      timeout: 120_000,
+      fetch: (input, init) =>
+        fetch(input, { ...init, headers: [...new Headers(init?.headers), ["x-forwarded-for", `192.0.2.${address}`]] }),
+    });
+  const [thief, owner] = [person(), person()];
+  const draft = (name: string, change: readonly Change[]): Uint8Array => {
+    const about = { register: "land", rules, record: "1", version: 1, instruments: ["1".repeat(64)] };
+    return encodeStep({ ...about, name, change, applicant: thief.party, at: { number: 0, time: 0 } });
+  };
+
+  const subscribed = await repeat(70, (at) => from(1).follow("land", `http://127.0.0.1:${hooks.port}/${at >> 1}`, "1"));
+  assert.deepEqual([subscribed["ok"], hooks.counts.challenges], [10, 10], JSON.stringify(subscribed));
+  assert.ok(subscribed["CONFLICT_EXISTS"] && subscribed["POLICY_TOO_LARGE"] && subscribed["POLICY_RATE"]);
+
+  const [salt, value] = [randomBytes(16), "x".repeat(64_000)];
+  const values = Array.from({ length: 13 }, (_, at) => ({ salt: encodeBase64Url(salt), field: `note-${at}`, value }));
+  const large = draft(
+    "correct",
+    values.map(({ field }) => ({ verb: "set", field, digest: hashOfValue(salt, field, value) })),
+  );
+  const unsigned = Promise.all(
+    Array.from({ length: 16 }, (_, at) => repeat(8, () => from(10 + at).apply("land", large, values))),
+  );
+  const body = `{"records":[${"{},".repeat(2_600_000)}{}]}`;
+  const imported = fetch(`${url}/v1/registers/land/import`, { ...postJson({}, token), body });
+
+  await from(200).follow("land", `http://localhost:${hooks.port}/owner`, "1");
+  const claim: Change = { verb: "move", from: { party: holder }, to: { party: thief.party }, share: [1, 1] };
+  const results = await unsigned;
+  assert.ok(
+    results.every(({ ok = 0, POLICY_RATE = 0 }) => ok >= 4 && POLICY_RATE > 0),
+    JSON.stringify(results),
+  );
+  assert.equal((await imported).status, 413);
+  const theft = await from(2).apply("land", draft("identify", [claim]), []);
+  await from(2).approve("land", theft.application, await thief.sign(hashOf(theft)));
+  assert.match(await hooks.told, /"type":"lodged"/);
+
+  const objected = await repeat(64, async () => {
+    const fresh = person();
+    await from(3).object("land", theft.application, await answer(fresh, "objection", hashOf(theft), "junk"));
+    await from(3).withdraw("land", theft.application, await answer(fresh, "withdrawal", hashOf(theft), "junk"));
+  });
+  assert.deepEqual(objected, { ok: 64 });
+  const own = await from(200).object(
+    "land",
+    theft.application,
+    await answer(owner, "objection", hashOf(theft), "Mine"),
+  );
+  assert.equal(own.reason, "OBJECTION");
+
+  const stored = Number(database.prepare("SELECT sum(length(sealed)) AS n FROM applied_secrets").get()?.["n"]);
+  const [grown, memory] = [sizeOf(data, "*.db*") - before, await peak()];
+  t.diagnostic(`unsigned values ${stored} bytes; the databases grew by ${grown}; peak memory ${memory}`);
+  const { unlistedBytes, listedBytes } = strangerLimits;
+  assert.ok(stored > unlistedBytes / 2 && stored < unlistedBytes + 2 ** 21, `${stored} bytes of unsigned values`);
+  assert.ok(grown < unlistedBytes + listedBytes, `the databases grew by ${grown} bytes`);
+  assert.ok(memory < memoryCap, `${memory} bytes of memory`);
+});

@@ -1,0 +1,182 @@
+/** What one client may send without a sign-in: the limits of size and rate of every open route (docs/limits.md). */
+import type { Readable } from "node:stream";
+import type { FastifyInstance } from "fastify";
+import { createMeter, type Meter, type MeterLimits } from "../../http/meter.ts";
+import type { RateLimit } from "../../http/rate-limit.ts";
+
+export interface RouteLimit extends MeterLimits {
+  /** For the manual. */
+  readonly what: string;
+  readonly routes: readonly string[];
+  /** The most bytes of one body; 0 where none is read. */
+  readonly body: number;
+  readonly requests: RateLimit;
+  /** `always`: also on a notary that only its own machine can reach. `strangers`: not for those who are signed in. */
+  readonly applies?: "always" | "strangers";
+}
+
+const [KiB, MiB] = [1024, 1024 * 1024];
+const rate = (perSecond: number, burst: number): RateLimit => ({ perSecond, burst });
+const register = "/v1/registers/:register";
+const application = `${register}/applications/:application`;
+const get = (...paths: readonly string[]): string[] => paths.map((path) => `GET ${path}`);
+const post = (...paths: readonly string[]): string[] => paths.map((path) => `POST ${path}`);
+
+type Group = "read" | "search" | "certificate" | "signIn" | "health" | "pages" | "batch" | "statement";
+type PostGroup = "stamp" | "compare" | "small" | "apply" | "sign" | "object" | "follow";
+
+export const routeLimits: Readonly<Record<Group | PostGroup, RouteLimit>> = {
+  read: {
+    what: "reading; every other request counts here too, except statements, health checks and the portal's files",
+    routes: [
+      ...get("/v1/status", "/v1/history", "/v1/anchors", "/v1/issuers", "/v1/session", "/tsa/certificates"),
+      ...get("/v1/entries", "/v1/entries/:index", "/v1/entries/:index/proof", "/v1/entry-states"),
+      ...get("/v1/entries/:index/status", "/v1/record-status"),
+      ...get("/entries/:index", "/.well-known/scitt-keys", "/.well-known/scitt-keys/:kid"),
+      ...get("/log/checkpoint", "/log/tile/*", "/log/tile/:level/:index"),
+      ...get("/v1/registers", "/v1/extracts/:sha256", `${register}/rules`, `${register}/rules/proposals`),
+      ...get(`${register}/search`, `${register}/records/:number`, `${register}/orders/:number`),
+      ...get(`${register}/applications`, application, `${register}/news`),
+      ...get(`${register}/feed.atom`, `${register}/records/:number/feed.atom`),
+    ],
+    body: 0,
+    requests: rate(100, 1000),
+  },
+  // One search is up to a hundred look-ups.
+  search: {
+    what: "searches of the log",
+    routes: get("/v1/search"),
+    body: 0,
+    requests: rate(10, 200),
+    applies: "always",
+  },
+  // Each takes some fifty milliseconds, on one thread for all clients.
+  certificate: {
+    what: "certificates of entries",
+    routes: get("/v1/entries/:index/certificate.pdf"),
+    body: 0,
+    requests: rate(4, 40),
+    applies: "always",
+  },
+  // A sign-in takes two requests. A whole office may share an address and start at nine.
+  signIn: { what: "signing in", routes: get("/auth/*"), body: 0, requests: rate(5, 100), applies: "always" },
+  health: {
+    what: "health checks and metrics",
+    routes: get("/healthz", "/readyz", "/metrics"),
+    body: 0,
+    requests: rate(200, 2000),
+  },
+  // They are served from memory, and one page needs many of them.
+  pages: { what: "the portal's files", routes: [], body: 0, requests: rate(1000, 10_000) },
+  batch: {
+    what: "batches of statements",
+    routes: post("/v1/entries"),
+    body: 16 * MiB,
+    requests: rate(2000, 20_000),
+    bytes: rate(16 * MiB, 48 * MiB),
+  },
+  // A certificate chain may be attached, which the entry does not contain.
+  statement: {
+    what: "single statements",
+    routes: post("/entries"),
+    body: 256 * KiB,
+    requests: rate(2000, 20_000),
+    bytes: rate(8 * MiB, 16 * MiB),
+  },
+  // A request has about a hundred bytes.
+  stamp: {
+    what: "time stamps",
+    routes: post("/tsa"),
+    body: 16 * KiB,
+    requests: rate(100, 1000),
+    bytes: rate(64 * KiB, MiB),
+  },
+  // Room for 16 post-quantum signatures, which C2SP signed-note has verifiers accept.
+  compare: {
+    what: "comparing a checkpoint",
+    routes: post("/log/checkpoint"),
+    body: 128 * KiB,
+    requests: rate(100, 1000),
+    bytes: rate(512 * KiB, 8 * MiB),
+    underWay: 16 * MiB,
+  },
+  small: {
+    what: "enrolling a device, signing out, and addresses that do not exist",
+    routes: post("/v1/devices", "/auth/logout"),
+    body: 64 * KiB,
+    requests: rate(100, 1000),
+    bytes: rate(256 * KiB, 4 * MiB),
+    underWay: 16 * MiB,
+  },
+  apply: {
+    what: "applications and court orders",
+    routes: post(`${register}/applications`, `${register}/orders`),
+    body: MiB,
+    requests: rate(2, 200),
+    bytes: rate(16 * KiB, 4 * MiB),
+    underWay: 16 * MiB,
+    applies: "strangers",
+  },
+  sign: {
+    what: "approvals, refusals, withdrawals, ending a subscription",
+    routes: post(
+      ...["approvals", "refusal", "withdrawal"].map((act) => `${application}/${act}`),
+      `${register}/orders/:number/withdrawal`,
+      `${register}/rules/proposals/:proposal/approvals`,
+      `${register}/follows/:follow/end`,
+    ),
+    body: 64 * KiB,
+    requests: rate(10, 600),
+    bytes: rate(32 * KiB, MiB),
+    underWay: 16 * MiB,
+    applies: "strangers",
+  },
+  object: {
+    what: "objections",
+    routes: post(`${application}/objections`),
+    body: 64 * KiB,
+    requests: rate(0.1, 100),
+    bytes: rate(KiB, 256 * KiB),
+    underWay: 16 * MiB,
+    applies: "strangers",
+  },
+  // Each makes the notary call an address that the client chose.
+  follow: {
+    what: "subscribing a webhook, with its challenge",
+    routes: post(`${register}/follows`),
+    body: 16 * KiB,
+    requests: rate(0.2, 50),
+    bytes: rate(KiB, 128 * KiB),
+    applies: "strangers",
+  },
+};
+
+const byRoute = new Map(Object.values(routeLimits).flatMap((limit) => limit.routes.map((route) => [route, limit])));
+
+/** Undefined for a route that the table does not name. */
+export function limitOf(method: string, url = ""): RouteLimit | undefined {
+  const verb = method === "HEAD" ? "GET" : method;
+  return byRoute.get(`${verb} ${url}`) ?? (url.startsWith("/auth/") ? byRoute.get(`${verb} /auth/*`) : undefined);
+}
+
+/**
+ * Register it after the access hook, and before the routes. `createHttp` counts the requests of `read`.
+ * @param isShared whether others than this machine's user can reach the notary
+ */
+export function addRouteLimits(app: FastifyInstance, isShared: boolean): void {
+  app.addHook("onRoute", (route) => {
+    const body = limitOf(String(route.method), route.url)?.body;
+    if (body) route.bodyLimit ??= body; // an option may have set it
+  });
+  const meters = new Map<RouteLimit | undefined, Meter>();
+  for (const limit of Object.values(routeLimits))
+    if (limit !== routeLimits.read && (isShared || limit.applies === "always")) meters.set(limit, createMeter(limit));
+  app.addHook("preParsing", (request, reply, body, done) => {
+    const { url, config } = request.routeOptions;
+    if (config.permission !== undefined) return done(null, body);
+    const unnamed = config.unlimited === true ? routeLimits.pages : url === undefined ? routeLimits.small : undefined;
+    const limit = limitOf(request.method, url) ?? unnamed;
+    const meter = limit?.applies === "strangers" && request.principal !== undefined ? undefined : meters.get(limit);
+    done(null, meter?.(request, reply, body as Readable) ?? body);
+  });
+}

@@ -1,0 +1,24 @@
+/** JSON bodies are counted before they are parsed, so that their memory stays in proportion to the route's size limit. */
+import { AttestryError } from "@attestry/core";
+import type { FastifyInstance } from "fastify";
+import { measureJson } from "../system/json-shape.ts";
+
+/** A body may have one container, and one value, for each so many bytes of its route's size limit. */
+export const jsonLimits = { depth: 32, bytesPerContainer: 32, bytesPerValue: 8 } as const;
+
+export function countJsonBodies(app: FastifyInstance): void {
+  const parse = app.getDefaultJsonParser("error", "error");
+  app.addContentTypeParser<string>("application/json", { parseAs: "string" }, (request, text, done) => {
+    const excess = findExcess(text, request.routeOptions.bodyLimit);
+    if (excess === undefined) return parse(request, text, done);
+    done(new AttestryError("POLICY_TOO_LARGE", `The body has more than ${excess}. Send less at a time.`));
+  });
+}
+
+function findExcess(text: string, bodyLimit: number): string | undefined {
+  const { containers, values, depth } = measureJson(text);
+  const [mostContainers, mostValues] = [bodyLimit / jsonLimits.bytesPerContainer, bodyLimit / jsonLimits.bytesPerValue];
+  if (depth > jsonLimits.depth) return `${jsonLimits.depth} levels of nesting`;
+  if (containers > mostContainers) return `${mostContainers} objects and lists`;
+  return values > mostValues ? `${mostValues} values` : undefined;
+}

@@ -1,0 +1,76 @@
+/** Charges a group of routes' requests and bytes to each client, before a body is read. */
+import { type Readable, Transform } from "node:stream";
+import { AttestryError } from "@attestry/core";
+import type { FastifyReply, FastifyRequest } from "fastify";
+import { createRateLimiter, networkOf, type RateLimit } from "./rate-limit.ts";
+
+export interface MeterLimits {
+  readonly requests?: RateLimit | undefined;
+  /** Of bodies. Its burst is also the most that one client may have under way at once. */
+  readonly bytes?: RateLimit | undefined;
+  /** The most bytes that all clients may have under way. Small bodies are accepted beyond it. */
+  readonly underWay?: number | undefined;
+}
+
+/** Returns the stream to read the body from. @throws POLICY_RATE, PUSHBACK; so does that stream */
+export type Meter = (request: FastifyRequest, reply: FastifyReply, body: Readable) => Readable;
+
+const smallBody = 16 * 1024;
+
+export function createMeter({ requests, bytes, underWay = Number.POSITIVE_INFINITY }: MeterLimits): Meter {
+  const [requestLimiter, byteLimiter] = [requests, bytes].map((limit) => limit && createRateLimiter(limit));
+  const held = new Map<string, number>();
+  let heldByAll = 0;
+
+  function hold(client: string, length: number): void {
+    const sum = (held.get(client) ?? 0) + length;
+    if (sum > 0) held.set(client, sum);
+    else held.delete(client);
+    heldByAll += length;
+  }
+
+  return (request, reply, body) => {
+    const { ip, headers, routeOptions } = request;
+    requestLimiter?.take(ip, 1);
+    const isChunked = headers["transfer-encoding"] !== undefined;
+    const declared = Number(headers["content-length"] ?? 0);
+    // A body beyond the size limit is refused unread, with a better message than there is here.
+    if (
+      bytes === undefined ||
+      reply.raw.closed ||
+      (!isChunked && (declared === 0 || declared > routeOptions.bodyLimit))
+    )
+      return body;
+    const client = networkOf(ip);
+    let own = 0;
+    const charge = (length: number): void => {
+      byteLimiter?.take(ip, length);
+      const isFull = heldByAll + length > underWay && own + length > smallBody;
+      if (isFull || (held.get(client) ?? 0) + length > bytes.burst || reply.raw.closed)
+        throw new AttestryError("PUSHBACK");
+      hold(client, length);
+      own += length;
+    };
+    reply.raw.once("close", () => hold(client, -own));
+    if (isChunked) return chargeAsItArrives(body, charge);
+    charge(declared);
+    return body;
+  };
+}
+
+function chargeAsItArrives(body: Readable, charge: (length: number) => void): Readable {
+  const counted = new Transform({
+    transform(part: Uint8Array, _encoding, done) {
+      try {
+        charge(part.length);
+      } catch (error) {
+        return done(error as Error);
+      }
+      done(null, part);
+    },
+  });
+  // A refusal must leave the connection open for its answer, and may come when nobody reads any more.
+  counted.on("error", () => body.resume());
+  body.once("error", (error) => counted.destroy(error));
+  return body.pipe(counted);
+}

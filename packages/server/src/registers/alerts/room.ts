@@ -1,0 +1,48 @@
+/** Whether there is room for one more webhook. */
+import { isIP } from "node:net";
+import { AttestryError } from "@attestry/core";
+import type { StrangerLimits } from "../state/allowance.ts";
+import type { RegisterStore } from "../store.ts";
+
+export interface Subscription {
+  readonly register: string;
+  /** Undefined: the whole register. */
+  readonly record: string | undefined;
+  readonly url: string;
+  /** Staff, or somebody whose pass shows a right in the record, asks for it. */
+  readonly isEntitled: boolean;
+}
+
+/**
+ * Keys and paths cost nothing, but domains do. So when the table or a record is full, each site can still follow each
+ * record once, and a flood takes only its own site's place.
+ * @throws CONFLICT_EXISTS when the address is subscribed already, POLICY_TOO_LARGE
+ */
+export async function checkRoom(
+  store: Pick<RegisterStore, "listFollowers" | "countFollows">,
+  limits: StrangerLimits,
+  { register, record, url, isEntitled }: Subscription,
+): Promise<void> {
+  const followers = (await store.listFollowers(register, record ?? "")).flatMap((one) => URL.parse(one) ?? []);
+  const own = new URL(url);
+  if (followers.some((one) => addressOf(one) === addressOf(own)))
+    throw new AttestryError(
+      "CONFLICT_EXISTS",
+      "That address is subscribed already. To get a new secret, end the subscription, or answer a message with 410.",
+    );
+  if (isEntitled || !followers.some((one) => siteOf(one) === siteOf(own))) return;
+  if (followers.length < limits.followsOfRecord && (await store.countFollows()) < limits.follows) return;
+  const message = `There are too many subscriptions, and ${siteOf(own)} has one for this already. Use another site, or the feed.`;
+  throw new AttestryError("POLICY_TOO_LARGE", message);
+}
+
+const addressOf = ({ origin, pathname, search }: URL): string => origin + pathname + search;
+
+/** The registered domain, about: `example.org`, `example.co.uk`; of an IPv6 address the first 48 bits. */
+function siteOf({ hostname }: URL): string {
+  if (hostname.startsWith("[")) return hostname.split(":", 3).join(":");
+  if (isIP(hostname) !== 0) return hostname;
+  const name = hostname.replace(/\.$/, "");
+  const labels = /\.(ac|co|com|edu|gob|gov|net|org)\.[a-z]{2}$/.test(name) ? 3 : 2;
+  return name.split(".").slice(-labels).join(".");
+}

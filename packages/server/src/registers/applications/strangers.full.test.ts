@@ -1,0 +1,179 @@
+// Fresh keys cost nothing. What they send is bounded, and takes nothing away from a holder.
+import assert from "node:assert/strict";
+import { join } from "node:path";
+import { DatabaseSync } from "node:sqlite";
+import { test } from "node:test";
+import type { ApplicationState } from "@attestry/core/client";
+import { type Change, encodeStep } from "@attestry/core/register";
+import { answer, hashOf, type Person, person, type RegisterStage, startRegister } from "../../../test-kit/register.ts";
+import { checkRoom } from "../alerts/room.ts";
+import { strangerLimits } from "../state/allowance.ts";
+
+const give = (from: string, to: Person): Change[] => [
+  { verb: "move", from: { party: from }, to: { party: to.party }, share: [1, 1] },
+];
+const holders = [{ name: "A. Moreau", share: [1, 1] as [number, number] }];
+
+/** Imports the title, whose holder is known only by name, and returns that holder. */
+async function importTitle({ registrar }: RegisterStage, number: string): Promise<string> {
+  await registrar.importRecords("land", { records: [{ number, holders }] });
+  return (await registrar.record("land", number)).holders[0]?.party ?? "";
+}
+
+function storedRows({ server }: RegisterStage, table = "applications"): string {
+  using database = new DatabaseSync(join(server.data, "registers.db"), { readOnly: true });
+  return JSON.stringify(database.prepare(`SELECT * FROM ${table}`).all());
+}
+
+async function say(
+  { anybody }: RegisterStage,
+  who: Person,
+  kind: "objection" | "withdrawal",
+  about: ApplicationState,
+  reason = "a reason",
+): Promise<ApplicationState> {
+  const signed = await answer(who, kind, hashOf(about), reason);
+  return (kind === "objection" ? anybody.object : anybody.withdraw)("land", about.application, signed);
+}
+
+test("fresh keys that object and withdraw cannot get a thief's application past the owner", async (t) => {
+  const stage = await startRegister(t, { strangerLimits: { ...strangerLimits, objections: 4 } });
+  const { apply, approve, registrar, officer, senior } = stage;
+  const [thief, owner, accomplice] = [person(), person(), person()];
+  const theft = await apply(
+    { record: "1", name: "identify", change: give(await importTitle(stage, "1"), thief) },
+    thief,
+  );
+  for (const fresh of [person(), person(), person()]) {
+    await say(stage, fresh, "objection", theft);
+    assert.equal((await say(stage, fresh, "withdrawal", theft)).reason, "APPROVALS");
+  }
+  await say(stage, accomplice, "objection", theft);
+  await assert.rejects(say(stage, owner, "objection", theft), /waits until a registrar has decided/);
+  await assert.rejects(say(stage, accomplice, "withdrawal", theft), { code: "POLICY_FORBIDDEN" });
+  await registrar.setAside("land", theft.application, accomplice.party, "unfounded");
+  await say(stage, owner, "objection", theft, "It is mine");
+  await say(stage, owner, "objection", theft, "said again");
+  assert.equal((await approve(theft, officer, senior)).reason, "OBJECTION");
+  const { objections } = await registrar.application("land", theft.application);
+  assert.deepEqual(
+    objections?.map(({ reason }) => reason),
+    ["It is mine"],
+  );
+});
+
+test("a holder with a key objects however many strangers have", async (t) => {
+  const stage = await startRegister(t, { strangerLimits: { ...strangerLimits, objections: 2 } });
+  const [owner, thief] = [person(), person()];
+  await stage.ownTitle("1", owner);
+  const theft = await stage.apply({ record: "1", name: "replace-key", change: give(owner.party, thief) }, thief);
+  for (const who of [person(), person(), owner]) await say(stage, who, "objection", theft);
+  await assert.rejects(say(stage, person(), "objection", theft), { code: "POLICY_TOO_LARGE" });
+  const { objections } = await stage.registrar.application("land", theft.application);
+  assert.ok(objections?.some(({ party }) => party === owner.party));
+});
+
+test("a stranger's words and signatures are not kept", async (t) => {
+  const stage = await startRegister(t);
+  const { apply, approve, anybody, registrar, officer } = stage;
+  const [owner, buyer, stranger] = [person(), person(), person()];
+  await stage.ownTitle("1", owner);
+  const correct = () => apply({ record: "1", name: "correct", change: give(owner.party, stranger) }, stranger);
+  const unlisted = await correct();
+  assert.equal(unlisted.state, "received");
+  await assert.rejects(say(stage, person(), "objection", unlisted, "Call 555"), { code: "POLICY_FORBIDDEN" });
+  assert.equal((await say(stage, stranger, "withdrawal", unlisted, "Call 555")).state, "refused");
+  await assert.rejects(registrar.application("land", unlisted.application), { code: "NOT_FOUND" });
+  const listed = await apply({ record: "1", name: "transfer", change: give(owner.party, stranger) }, stranger);
+  await say(stage, stranger, "withdrawal", listed, "Call 555");
+  assert.doesNotMatch(storedRows(stage) + storedRows(stage, "news") + storedRows(stage, "objections"), /Call 555/);
+
+  const outdated = await correct();
+  const sale = await apply({ record: "1", name: "transfer", change: give(owner.party, buyer) }, owner, buyer);
+  const [before, size] = [storedRows(stage), stage.server.notary.status.head.size];
+  await approve(sale, person(), buyer);
+  assert.deepEqual([storedRows(stage), stage.server.notary.status.head.size], [before, size]);
+  await approve(sale, officer);
+  assert.equal((await approve(outdated, stranger)).state, "refused");
+  await assert.rejects(anybody.application("land", outdated.application), { code: "NOT_FOUND" });
+});
+
+test("beyond the strangers' allowance an application stays unlisted, until a holder or an officer signs", async (t) => {
+  let now = Date.now();
+  const limits = { ...strangerLimits, waitingOnRecord: 2, listedBytes: 3.5 * 100_000, changeBytes: 100_000 };
+  const stage = await startRegister(t, { strangerLimits: limits, clock: () => now });
+  const [one, two] = [await importTitle(stage, "1"), await importTitle(stage, "2")];
+  const claim = (record: string, holder: string, who = person()) =>
+    stage.apply({ record, name: "identify", change: give(holder, who) }, who);
+  const states = [];
+  for (const record of ["1", "1", "1", "2"]) states.push((await claim(record, record === "1" ? one : two)).state);
+  assert.deepEqual(states, ["waiting", "waiting", "received", "waiting"]);
+  const own = await claim("2", two);
+  assert.deepEqual([own.state, /listed only once an officer/.test(own.message)], ["received", true]);
+  assert.equal((await stage.anybody.applications("land", {})).applications.length, 3);
+  now += 8 * 3600_000;
+  assert.equal((await claim("2", two)).state, "waiting", "the allowance grows again");
+  assert.equal((await stage.approve(own, stage.officer, stage.senior)).state, "registered");
+});
+
+test("a stranger's application does not reserve a record's number", async (t) => {
+  const { apply, registrar } = await startRegister(t);
+  const [hospital, stranger] = [person(), person()];
+  await registrar.appoint("births", "hospital", [hospital.party]);
+  const birth = { register: "births", record: "B9", version: 0, change: [{ verb: "open", holders: [] }] } as const;
+  assert.equal((await apply({ ...birth, name: "declare" }, stranger)).state, "waiting");
+  assert.equal((await apply({ ...birth, name: "notify" }, hospital)).state, "registered");
+});
+
+test("unsigned applications are bounded in bytes: the oldest go, and a signed one stays", async (t) => {
+  const stage = await startRegister(t, { strangerLimits: { ...strangerLimits, unlistedBytes: 20_000 } });
+  const { anybody, apply } = stage;
+  const [owner, buyer] = [person(), person()];
+  await stage.ownTitle("1", owner);
+  const sale = { record: "1", name: "transfer", change: give(owner.party, buyer) };
+  const signed = await apply(sale, owner);
+  const instruments = Array.from({ length: 16 }, (_, at) => at.toString(16).repeat(64));
+  const numbers = [];
+  for (let count = 0; count < 30; count++) numbers.push((await apply({ ...sale, instruments })).application);
+  assert.equal(new Set(numbers).size, 30);
+  const kept = storedRows(stage).match(/"received"/g)?.length ?? 0;
+  assert.ok(kept > 5 && kept <= 13, String(kept));
+  assert.equal((await anybody.application("land", numbers.at(-1) ?? 0)).state, "received");
+  assert.equal((await anybody.application("land", signed.application)).state, "waiting");
+});
+
+test("a record's number works in an address or is refused, and an outline has a limit of nesting", async (t) => {
+  const { registrar, anybody, officer } = await startRegister(t);
+  const odd = ["...", "a/../b", "%2e%2e", "a?b#c", "a\\b", "%", "/".repeat(128), "ñ".repeat(128)];
+  const outline = `{"type":"Polygon","coordinates":${"[".repeat(20_000)}${"]".repeat(20_000)}}`;
+  const records = [
+    ...[".", "..", ...odd].map((number) => ({ number, holders })),
+    { number: "deep", holders, fields: { outline } },
+  ];
+  const { refused } = await registrar.importRecords("land", { records });
+  assert.deepEqual(
+    refused.map(({ number }) => number),
+    [".", "..", "deep"],
+  );
+  for (const number of odd) assert.equal((await anybody.record("land", number)).number, number);
+  const about = { register: "land", rules: (await anybody.rules("land")).hash, applicant: officer.party };
+  const first = { ...about, record: "..", version: 0, name: "register", instruments: [], at: { number: 0, time: 0 } };
+  const step = encodeStep({ ...first, change: [{ verb: "open", holders: [] }] });
+  await assert.rejects(anybody.apply("land", step, []), /cannot be part of an address/);
+});
+
+test("an address subscribes once, and a flood from one site leaves room for every other", async () => {
+  const flood = ["https://a.flood.example/1", "https://b.flood.example/2", "https://flood.co.uk/"];
+  const check = (url: string, all: number, followsOfRecord = 1000, isEntitled = false) =>
+    checkRoom(
+      { listFollowers: async () => flood, countFollows: async () => all },
+      { ...strangerLimits, followsOfRecord },
+      { register: "land", record: "1", url, isEntitled },
+    );
+  await assert.rejects(check("https://A.flood.example:443/1#again", 3), { code: "CONFLICT_EXISTS" });
+  await check("https://c.flood.example/", 3);
+  await assert.rejects(check("https://c.flood.example/", 100_000), { code: "POLICY_TOO_LARGE" });
+  await assert.rejects(check("https://c.flood.example/", 3, 3), { code: "POLICY_TOO_LARGE" });
+  await check("https://c.flood.example/", 100_000, 3, true);
+  await check("https://owner.co.uk/", 100_000, 3);
+});

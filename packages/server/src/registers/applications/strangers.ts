@@ -1,0 +1,109 @@
+/**
+ * Applications that only strangers have signed. Some are in good faith, such as a buyer's or a parent's, so they are
+ * listed, within the allowance. Beyond it they stay unlisted until an official or a holder signs: nobody is turned away.
+ */
+import { AttestryError } from "@attestry/core";
+import {
+  type Decision,
+  isPublicRegister,
+  type Party,
+  partiesIn,
+  partiesOf,
+  recordsOf,
+  type Step,
+  type WrittenApproval,
+} from "@attestry/core/register";
+import { type Application, type Status, transition } from "../state/application.ts";
+import type { ReadContext, RegisterContext, Transaction } from "../state/context.ts";
+import { signersOf } from "./approvals.ts";
+
+/** Signatures of one application, besides those of officials and holders. */
+const maxApprovals = 64;
+
+/** The officials, and those with a right in the step's records. Everybody else is a stranger to it. */
+export async function knownParties({ reader, rules }: ReadContext, step: Step): Promise<Set<Party>> {
+  const records = await reader.readRecords(step.register, recordsOf(step));
+  const officials = Object.values(rules.current(step.register).rules.officials).flat();
+  return new Set([...officials, ...records.flatMap((record) => [...partiesOf(record)])]);
+}
+
+/** Whether an official or a holder has signed it. */
+export async function isBacked(context: ReadContext, { step, approvals }: Application): Promise<boolean> {
+  const known = await knownParties(context, step);
+  return signersOf(approvals).some((party) => known.has(party));
+}
+
+/**
+ * The application with a checked signature; unchanged if the signature is of no use to it.
+ * @throws POLICY_TOO_LARGE, POLICY_RATE
+ */
+export async function withSignature(
+  context: ReadContext,
+  application: Application,
+  given: WrittenApproval,
+): Promise<Application> {
+  const { register, step, approvals, state } = application;
+  const [party = "", ...signers] = signersOf([given, ...approvals]);
+  const known = await knownParties(context, step);
+  if (!known.has(party)) {
+    const isNamed = party === step.applicant || partiesIn(step.change).includes(party);
+    if (!isNamed || signers.includes(party)) return application;
+    if (approvals.length >= maxApprovals)
+      throw new AttestryError("POLICY_TOO_LARGE", `An application can have at most ${maxApprovals} signatures.`);
+    const isFree = state === "received" || signers.some((one) => known.has(one));
+    if (!isFree && !context.allowance.spend(register, sizeOf(given)))
+      throw new AttestryError("POLICY_RATE", "The register is busy. Ask an officer or a holder to sign first.");
+  }
+  if (state === "received" && !signers.includes(party)) context.allowance.store(application, sizeOf(given));
+  return { ...application, approvals: [...approvals.filter((_, at) => signers[at] !== party), given] };
+}
+
+const sizeOf = (approval: WrittenApproval): number => JSON.stringify(approval).length;
+
+/**
+ * Keeps a received application out of the lists and the log, if only strangers have signed it, and it is refused or
+ * exceeds their allowance. Undefined when it may go on to that status.
+ */
+export async function holdBack(
+  tx: Transaction,
+  application: Application,
+  next: Status,
+  decision: Decision,
+): Promise<Application | undefined> {
+  if (application.state !== "received" || next.state === "received") return undefined;
+  const isOwn = await isBacked(tx, application);
+  if (!isOwn && decision.decision === "refuse") return drop(tx, application, next);
+  if (isOwn || (await admit(tx, application))) return void tx.allowance.forget(application);
+  const message =
+    "The register is busy, so this is listed only once an officer or a holder signs it. Tell them its number today.";
+  return tx.putApplication(application, { state: "received", code: "UNSIGNED", message });
+}
+
+async function admit(context: ReadContext, application: Application): Promise<boolean> {
+  const { reader, rules, allowance } = context;
+  const { register, step, bytes } = application;
+  // In other registers this count would tell of applications that the signer may not see.
+  if (isPublicRegister(rules.current(register).rules)) {
+    const known = await knownParties(context, step);
+    const waiting = await reader.listWaiting(register, recordsOf(step));
+    const strangers = waiting.filter(({ approvals }) => !signersOf(approvals).some((party) => known.has(party)));
+    if (strangers.length >= allowance.limits.waitingOnRecord) return false;
+  }
+  return allowance.spend(register, allowance.sizeOf(application) || bytes.length);
+}
+
+/** Deletes an application that was never listed, and returns it in that last status. Undefined if it was listed. */
+export async function drop(tx: Transaction, application: Application, last: Status): Promise<Application | undefined> {
+  if ((await tx.dropUnlisted(application.register, [application.number])) === 0) return undefined;
+  tx.allowance.forget(application);
+  return transition(application, last);
+}
+
+/** Deletes the oldest unlisted applications, if all of them together are too large. Call it outside a transaction. */
+export async function makeRoom(context: RegisterContext): Promise<void> {
+  const excess = Map.groupBy(context.allowance.takeExcess(), ({ register }) => register);
+  for (const [register, applications] of excess) {
+    const numbers = applications.map(({ number }) => number);
+    await context.transact((tx) => tx.dropUnlisted(register, numbers));
+  }
+}

@@ -1,0 +1,106 @@
+/**
+ * What strangers may make a notary store (docs/limits.md). Keys cost nothing, so the bounds are on all strangers
+ * together, and none of them applies to an official or to somebody with a right in the record. The counts are this
+ * process's own, and start anew with it.
+ */
+import { isAttestryError } from "@attestry/core";
+import { createRateLimiter } from "../../http/rate-limit.ts";
+
+const [KiB, MiB] = [1024, 1024 * 1024];
+
+export interface StrangerLimits {
+  /** Bytes of all unlisted applications; beyond it the oldest are deleted. */
+  readonly unlistedBytes: number;
+  /** Bytes that strangers' listed applications may add to a register and its log in a day. */
+  readonly listedBytes: number;
+  /** What each of their changes counts as, besides its own size. */
+  readonly changeBytes: number;
+  /** Their listed applications that may wait on one public record. */
+  readonly waitingOnRecord: number;
+  /** Their objections to one application, withdrawn ones included. */
+  readonly objections: number;
+  /** Webhooks of all registers, and of one record, before only a new site's are accepted. */
+  readonly follows: number;
+  readonly followsOfRecord: number;
+}
+
+export const strangerLimits: StrangerLimits = {
+  unlistedBytes: 32 * MiB,
+  listedBytes: 16 * MiB,
+  changeBytes: 8 * KiB,
+  waitingOnRecord: 16,
+  objections: 128,
+  follows: 100_000,
+  followsOfRecord: 1000,
+};
+
+export interface Unlisted {
+  readonly register: string;
+  readonly number: number;
+}
+
+export interface Allowance {
+  readonly limits: StrangerLimits;
+  /** Counts bytes that were stored for an unlisted application. */
+  store(application: Unlisted, bytes: number): void;
+  /** The bytes counted for it; 0 when it is from before the start. */
+  sizeOf(application: Unlisted): number;
+  /** It is listed now, or deleted. */
+  forget(application: Unlisted): void;
+  /** The oldest unlisted applications, which the caller must delete; none while all fit. */
+  takeExcess(): Unlisted[];
+  /** Charges a permanent change to the register's daily allowance. False when that is used up. */
+  spend(register: string, bytes?: number): boolean;
+}
+
+/** A row and its indexes. */
+const rowBytes = KiB;
+
+/** @param now whole seconds of Unix time */
+export function createAllowance(now: () => number, limits: StrangerLimits = strangerLimits): Allowance {
+  const unlisted = new Map<string, Unlisted & { readonly bytes: number }>();
+  const keyOf = ({ register, number }: Unlisted): string => `${register}/${number}`;
+  const daily = createRateLimiter(
+    { perSecond: limits.listedBytes / 86_400, burst: limits.listedBytes },
+    () => now() * 1000,
+  );
+  let total = 0;
+
+  function forget(application: Unlisted): void {
+    total -= sizeOf(application);
+    unlisted.delete(keyOf(application));
+  }
+
+  const sizeOf = (application: Unlisted): number => unlisted.get(keyOf(application))?.bytes ?? 0;
+  return {
+    limits,
+    store({ register, number }, bytes) {
+      const before = sizeOf({ register, number });
+      const after = (before || rowBytes) + bytes;
+      unlisted.set(keyOf({ register, number }), { register, number, bytes: after });
+      total += after - before;
+    },
+    sizeOf,
+    forget,
+    takeExcess() {
+      if (total <= limits.unlistedBytes) return [];
+      const excess: Unlisted[] = [];
+      // An eighth at a time, since deleting needs the registers to itself. The newest stays: its number is the highest.
+      for (const one of unlisted.values()) {
+        if (total <= (limits.unlistedBytes * 7) / 8 || unlisted.size === 1) break;
+        excess.push(one);
+        forget(one);
+      }
+      return excess;
+    },
+    spend(register, bytes = 0) {
+      try {
+        daily.take(register, limits.changeBytes + bytes);
+        return true;
+      } catch (error) {
+        if (isAttestryError(error)) return false;
+        throw error;
+      }
+    },
+  };
+}
