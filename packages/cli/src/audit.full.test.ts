@@ -51,13 +51,13 @@ const groups: readonly (readonly Tampering[])[] = [
       expected: [
         "token",
         "changed",
-        /"former clerk" was revoked by entry \d+, but is accepted again.*attestry token revoke/,
+        /"former clerk" was revoked by entry \d+, but its revocation was removed.*attestry repair/,
       ],
     },
     {
       what: "a token given another role",
       tamper: (data) => edit(data, "access.db", "UPDATE credentials SET roles = 'administrator' WHERE name = 'camera'"),
-      expected: ["token", "changed", /"camera" was changed.*roles.*attestry token revoke/],
+      expected: ["token", "changed", /"camera" was changed.*roles.*attestry repair/],
     },
     {
       what: "an issuer added",
@@ -67,7 +67,7 @@ const groups: readonly (readonly Tampering[])[] = [
           "issuers.db",
           `INSERT INTO issuers (id, kind, issuer, material, added_at) VALUES ('AAAA', 'root', 'https://fraud.example', x'00', 1)`,
         ),
-      expected: ["issuer", "extra", /fraud\.example is enrolled, but no administrator enrolled it.*issuer revoke AAAA/],
+      expected: ["issuer", "extra", /fraud\.example has a row, but no administrator enrolled it.*attestry repair/],
     },
     {
       what: "an issuer renamed",
@@ -86,7 +86,7 @@ const groups: readonly (readonly Tampering[])[] = [
       expected: [
         "issuer",
         "changed",
-        /former\.example was revoked by entry \d+, but may register again.*issuer revoke/,
+        /former\.example was revoked by entry \d+, but may register again.*attestry repair/,
       ],
     },
     {

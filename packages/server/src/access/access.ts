@@ -84,7 +84,7 @@ export async function openAccess(parts: AccessParts): Promise<Access> {
   });
   for (const entry of known?.lost ?? []) notary.state.mismatches.report("access", `the action of entry ${entry}`);
   const interrupted = known ? await findInterrupted(store, known) : [];
-  const ownIssuers = { ownIds: await readKeyIds(folder), ownName: localUserName(notary.origin) };
+  const ownIssuers = { readOwnIds: () => readKeyIds(folder), ownName: localUserName(notary.origin) };
   const guardParts = { ...common, ...ownIssuers, issuers: notary.issuers, mark: () => keeper.mark, isShared, logger };
   const revoked = interrupted.flatMap(({ action, facts }) =>
     action === "issuer-revoked" ? [String(facts["id"])] : [],

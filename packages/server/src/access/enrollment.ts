@@ -26,10 +26,11 @@ export interface Enrollment {
   list(): Promise<readonly ListedIssuer[]>;
 }
 
-export interface GuardParts extends Omit<IssuerProofParts, "issuer" | "history" | "mark"> {
+export interface GuardParts extends Omit<IssuerProofParts, "issuer" | "history" | "mark" | "ownIds"> {
   readonly issuers: Issuers;
   readonly issuer: NotaryIssuer;
   readonly history: () => Promise<History>;
+  readonly readOwnIds: () => Promise<ReadonlySet<string>>;
   readonly mark: () => IssuerProofParts["mark"];
   /** Whole seconds of Unix time. */
   readonly now: () => number;
@@ -49,6 +50,7 @@ export async function guardIssuers(parts: GuardParts, interrupted: Set<string>):
     ...parts,
     history: await parts.history(),
     mark: parts.mark(),
+    ownIds: await parts.readOwnIds(),
   });
   const seal: IssuerGuard["seal"] = (row) => issuer.seal(issuerContent(row));
 

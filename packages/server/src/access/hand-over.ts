@@ -41,9 +41,11 @@ export async function adoptFirstSigner(
   const index = (await hasKeptKeys(folder)) ? undefined : await findFirst();
   const first = index === undefined ? undefined : (await issuer.state.log.entry(index)).statement;
   const signer = first?.contentType === custodyContentType ? first.key.thumbprint : undefined;
-  const lost = signer === undefined || issuer.state.isOwnKey(signer) ? undefined : notary.issuers.findKey(signer)?.key;
+  const lost = signer === undefined || issuer.state.isOwnKey(signer) ? undefined : notary.issuers.publicKey(signer);
   await keepOwnKeys(folder, lost === undefined ? own : [lost, ...own]);
-  if (lost !== undefined) await issuer.reloadKeys();
+  if (lost === undefined) return;
+  await issuer.reloadKeys();
+  await notary.issuers.reload();
 }
 
 /**
@@ -66,7 +68,7 @@ export async function handOver({
         ({ statement }) =>
           equalBytes(statement.digest, thumbprint) && !equalBytes(statement.key.thumbprint, thumbprint),
       );
-      if (logged === undefined && notary.issuers.findKey(thumbprint) === undefined) continue; // it never signed
+      if (logged === undefined && notary.issuers.publicKey(thumbprint) === undefined) continue; // it never signed
       earlier.push({
         issuer: name,
         until: (logged ?? (await issuer.register(encodeCoseKey(key), handOverKind))).index,

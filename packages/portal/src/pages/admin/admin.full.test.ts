@@ -375,7 +375,7 @@ test("an audit run from the page passes, and names tampering with log and vault"
   await page.getByText("3 inconsistencies").waitFor();
   const added = row(page, "https://fraud.example");
   await added.getByText("Issuer: should not be there").waitFor();
-  assert.match(await added.innerText(), /no administrator enrolled it.*attestry issuer revoke AAAA/);
+  assert.match(await added.innerText(), /no administrator enrolled it.*attestry repair/);
   await page.getByRole("heading", { name: "Not checked" }).waitFor();
   await page.getByText("Witnesses: none was asked").waitFor();
   const edited = row(page, subject);

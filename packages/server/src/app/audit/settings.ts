@@ -84,7 +84,8 @@ async function compare(options: SettingsAuditOptions): Promise<SettingsAudit> {
   const stored = (await issuers?.list()) ?? [];
   const isSealed = createSealCheck(await readOwnKeys(folder));
   const location = storage.isShared ? "the database" : "issuers.db";
-  const seals = await checkSeals({ access, issuers: stored, isSealed, stated: acts.stated, location }, findings);
+  const unsealed: Finding[] = [];
+  const seals = await checkSeals({ access, issuers: stored, isSealed, stated: acts.stated, location }, unsealed);
   if (issuers !== undefined) {
     const isWhole = !storage.isShared && acts.isWhole && mark?.isWhole === true;
     const ownIds = await readKeyIds(folder);
@@ -101,6 +102,8 @@ async function compare(options: SettingsAuditOptions): Promise<SettingsAudit> {
     const untold = checkIssuers(parts, findings);
     if (untold.length > 0) unknown.push(untoldIssuers(untold, storage.isShared));
   }
+  const named = new Set(findings.flatMap(({ at }) => at["issuer"] ?? []));
+  findings.push(...unsealed.filter(({ at }) => !named.has(at["issuer"] ?? "")));
   if (access !== undefined) {
     const parts = { stored: await access.listCredentials(), acts: expected.tokens, isWhole: acts.isWhole };
     const untold = checkTokens(parts, findings);

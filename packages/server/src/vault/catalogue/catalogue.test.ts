@@ -39,7 +39,7 @@ test("SQLite: a catalogue of the previous version is migrated", async (t) => {
   await before.close();
   const database = new DatabaseSync(join(folder, "vault.db"));
   for (const table of ["vault_object", "vault_upload"]) database.exec(`ALTER TABLE ${table} DROP COLUMN place`);
-  database.exec("UPDATE vault_schema SET version = 1");
+  database.exec("ALTER TABLE vault_upload DROP COLUMN seal; UPDATE vault_schema SET version = 1");
   database.close();
   for (let again = 0; again < 2; again++) {
     const catalogue = await openCatalogue(filesIn(folder));
@@ -65,7 +65,7 @@ test("SQLite: an invalid row, a damaged file and a newer schema have different e
     await opened.close();
   }
   const database = new DatabaseSync(path);
-  database.exec("UPDATE vault_schema SET version = 3");
+  database.exec("UPDATE vault_schema SET version = version + 1");
   database.close();
   await assert.rejects(openCatalogue(filesIn(folder)), refusal("FATAL_VERSION"));
   writeFileSync(path, "no database at all, whatever its name says");
