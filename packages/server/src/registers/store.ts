@@ -16,6 +16,7 @@ import * as objections from "./store/objections.ts";
 import * as orders from "./store/orders.ts";
 import * as pending from "./store/pending.ts";
 import * as proposals from "./store/proposals.ts";
+import { createRawRows, type RawRows } from "./store/raw-rows.ts";
 import * as records from "./store/records.ts";
 import { type RegisterTables, registersSchema } from "./store/schema.ts";
 import * as secrets from "./store/secrets.ts";
@@ -43,6 +44,7 @@ const functions: Functions = {
 
 /** Each function without its first parameter. */
 export type StoreMethods = BoundFunctions & {
+  readonly rows: RawRows;
   readItems<K extends ItemKind>(kind: K, register: string, ids: readonly string[]): Promise<Map<string, ItemValues[K]>>;
 };
 
@@ -107,5 +109,9 @@ function sharedStore(tables: Tables<RegisterTables>, database: Database): Regist
 export function storeMethods(store: StoreContext): StoreMethods {
   const entries = Object.entries<(store: StoreContext, ...rest: never[]) => unknown>(functions);
   const bound = entries.map(([name, run]) => [name, async (...rest: never[]) => run(store, ...rest)]);
-  return { ...(Object.fromEntries(bound) as BoundFunctions), readItems: (...query) => readItems(store, ...query) };
+  return {
+    ...(Object.fromEntries(bound) as BoundFunctions),
+    rows: createRawRows(store),
+    readItems: (...query) => readItems(store, ...query),
+  };
 }

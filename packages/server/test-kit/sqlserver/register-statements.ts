@@ -151,6 +151,11 @@ export async function callAll(store: StoreMethods, isFound: boolean): Promise<vo
           value: [{ entry: 1, leafHash: bytes, register, record, version: 1 }],
         },
       ]),
+    async rows() {
+      const [found] = await store.rows.scan("places", { register, digest: bytes, record }, 5);
+      await store.rows.find("steps", { register, number: [1, 2] });
+      if (found !== undefined) await store.rows.remove("places", found);
+    },
     readItems: () => store.readItems("titles", register, ["P", "Q"]),
     async listApplications() {
       await store.listApplications(register, {}, 5);

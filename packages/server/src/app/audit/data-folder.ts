@@ -17,6 +17,7 @@ import { auditMapRoots } from "../../log/audit/map-roots.ts";
 import { createNoteChecker } from "../../log/audit/notes.ts";
 import { auditPredecessors } from "../../log/audit/predecessors.ts";
 import { auditedLog } from "../../log/audit/read-log.ts";
+import { openAuditedState } from "../../log/audit/state.ts";
 import { isCorrection } from "../../log/clock-correction.ts";
 import { createHeadVerifier, readLogPublicKeys } from "../../log/heads.ts";
 import { lookUpKeys } from "../../log/look-up-keys.ts";
@@ -56,7 +57,7 @@ export interface DataAuditSummary extends AuditSummary {
   /** Undefined when there is no vault. */
   readonly vault: VaultAuditSummary | undefined;
   /** Undefined when there is no register. */
-  readonly registers: RegistersAuditSummary | undefined;
+  readonly registers: Omit<RegistersAuditSummary, "limits"> | undefined;
   /** Only of a witness's folder, which has none of the others. */
   readonly witness?: WitnessAuditSummary;
 }
@@ -133,11 +134,14 @@ async function* auditAll(
     location: { data: folder.folder, database },
     log: auditedLog(store),
     issuers,
+    openState:
+      summary.findings > 0 ? undefined : async () => openAuditedState(store, verifier, await readOwnKeys(folder)),
+    passphrase,
   });
-  const registers = yield* auditPart(parts.registers, damage, registerSteps);
+  const counted = yield* auditPart(parts.registers, damage, registerSteps);
+  const registers = counted && { records: counted.records, steps: counted.steps, erased: counted.erased };
   const limits = [...beside.unknown, ...notes.limits(), ...beside.limits, ...summary.limits, ...(vault?.limits ?? [])];
-  if (registers !== undefined) limits.push(registersLimit);
-  limits.push(...renewed, ...inherited);
+  limits.push(...(counted?.limits ?? []), ...renewed, ...inherited);
   return { ...summary, limits, unknown: beside.unknown, vault, registers };
 }
 
@@ -168,9 +172,6 @@ async function* auditBeside(
   yield* found;
   return { unknown: [...settings.unknown, ...unknown], limits: [anchorLimit(anchors), settingsLimit] };
 }
-
-const registersLimit =
-  "Applications to registers that are not decided yet, and the names in registers, were not checked.";
 
 const settingsLimit =
   "Open sessions, and copies of admin.token or of the data folder's keys: the log does not record them.";

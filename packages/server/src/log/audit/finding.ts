@@ -5,9 +5,10 @@ export interface Finding {
   /**
    * The kind of data. Log: an `entry`; a hash of a `tile`; a row for duplicates (`seen`) or for searches (`lookUp`);
    * the `head` of a batch; the `checkpoint` that is served; a `cosigned` checkpoint; an `anchor` or time stamp. Vault:
-   * a stored `segment`; a whole `object`; an object's `row`; a custody `event`; an `upload`; a `label`. Settings: an `act`, an `issuer`, a
-   * `token` or certificate, a `session`, an enrollment `code`, a record `class`. Registers: a `step` or rule file; a `record`. A `mark` records how far
-   * things had come. `storage`: whole files or tables.
+   * a stored `segment`; a whole `object`; an object's `row`; a custody `event`; an `upload`; a `label`. Settings: an
+   * `act`, an `issuer`, a `token` or certificate, a `session`, an enrollment `code`, a record `class`. Registers: a
+   * `step` or rule file; a `record`; `casework`, such as an application. A `mark` records how far things had come.
+   * `storage`: whole files or tables.
    */
   readonly record:
     | "entry"
@@ -32,6 +33,7 @@ export interface Finding {
     | "class"
     | "step"
     | "record"
+    | "casework"
     | "mark"
     | "storage";
   readonly problem: "changed" | "missing" | "extra" | "signature" | "moved" | "older" | "unreadable";

@@ -10,12 +10,14 @@ import { dataFolder } from "../../folder/data-folder.ts";
 import type { Finding } from "../../log/audit/finding.ts";
 import type { AuditedLog } from "../../log/audit/read-log.ts";
 import { reasonOf } from "../../log/audit/scan.ts";
+import type { OwnState } from "../../log/map/own-state.ts";
 import { fitOfKeyring, lacksKey } from "../../vault/keyring-fit.ts";
 import type { KeptEntry, RegisterStore } from "../store.ts";
 import { openRegisterStore } from "../store.ts";
 import { auditAmendments } from "./amendments.ts";
 import { cure } from "./records.ts";
 import { auditSteps } from "./steps.ts";
+import { auditTables } from "./tables.ts";
 import { checkRecords, type StorageLocation } from "./threads.ts";
 
 export interface RegistersAuditSummary {
@@ -23,6 +25,8 @@ export interface RegistersAuditSummary {
   readonly steps: number;
   /** Names and values that lawful orders have erased. */
   readonly erased: number;
+  /** What could not be checked, as sentences. */
+  readonly limits: readonly string[];
 }
 
 export interface RegistersAuditOptions {
@@ -33,6 +37,9 @@ export interface RegistersAuditOptions {
   readonly log: AuditedLog;
   /** Names of the notary's own keys, past ones too. */
   readonly issuers: readonly string[];
+  /** Builds the map of current state; undefined if the log is damaged. */
+  readonly openState: (() => Promise<OwnState & AsyncDisposable>) | undefined;
+  readonly passphrase?: string | undefined;
 }
 
 const pageSize = 1000;
@@ -48,21 +55,55 @@ export async function* auditRegisters(
   } catch (error) {
     const location = storage.isShared ? "the database" : "registers.db";
     if (isAttestryError(error) && error.code === "NOT_FOUND") return yield* auditWithout(log, issuers, location);
-    const message = `The registers in ${location} cannot be read: ${reasonOf(error)} ${cure(location)}`;
+    const message = `The registers in ${location} cannot be read: ${reasonOf(error)} ${cure}`;
     yield { record: "storage", problem: "unreadable", at: {}, message };
-    return { records: 0, steps: 0, erased: 0 };
+    return { records: 0, steps: 0, erased: 0, limits: [] };
   }
   try {
-    const { steps, erased, altered } = yield* auditEntries(store, options);
-    const registers = new Set((await store.listRules()).map(({ register }) => register));
-    yield* auditAmendments(store, registers);
-    const records = yield* checkRecords({ location: options.location, store }, registers);
-    yield* auditSteps(store, altered);
-    yield* auditKey(store, options.location.data);
-    return steps === 0 && records === 0 ? undefined : { records, steps, erased };
+    const found: Finding[] = [];
+    const replay = auditReplay(store, options);
+    let next = await replay.next();
+    for (; next.done !== true; next = await replay.next()) {
+      if (found.length < maxRemembered) found.push(next.value);
+      yield next.value;
+    }
+    const { records, steps, erased } = next.value;
+    if (steps === 0 && records === 0 && found.length === 0 && (await isEmpty(store))) return undefined;
+    await using state = await options.openState?.();
+    const { folder } = storage;
+    const limits = state
+      ? yield* auditTables({ store, state, folder, passphrase: options.passphrase, found })
+      : [unchecked];
+    return { records, steps, erased, limits };
   } finally {
     await store.close();
   }
+}
+
+const maxRemembered = 10_000;
+const unchecked = "Applications, orders and names in registers were not checked, since the log is damaged.";
+
+async function isEmpty({ rows }: RegisterStore): Promise<boolean> {
+  return (
+    (
+      await Promise.all(
+        (["applications", "orders", "proposals"] as const).map((table) => rows.scan(table, undefined, 1)),
+      )
+    ).flat().length === 0
+  );
+}
+
+async function* auditReplay(
+  store: RegisterStore,
+  options: RegistersAuditOptions,
+): AsyncGenerator<Finding, Omit<RegistersAuditSummary, "limits">> {
+  const { steps, erased, altered } = yield* auditEntries(store, options);
+  const registers = new Set((await store.listRules()).map(({ register }) => register));
+  yield* auditAmendments(store, registers);
+  const records = yield* checkRecords({ location: options.location, store }, registers);
+  yield* auditSteps(store, altered);
+  yield* auditKey(store, options.location.data);
+  return { records, steps, erased };
 }
 
 /** An auditor's copy may be without the keyring. */
@@ -79,7 +120,7 @@ async function* auditWithout(
   location: string,
 ): AsyncGenerator<Finding, undefined> {
   for await (const { index } of log.registered(issuers)) {
-    const message = `No registers are in ${location}, and the log has steps of registers from entry ${index} on. ${cure(location)}`;
+    const message = `No registers are in ${location}, and the log has steps of registers from entry ${index} on. ${cure}`;
     yield { record: "storage", problem: "missing", at: { entry: index }, message };
     return undefined;
   }
@@ -113,7 +154,7 @@ async function* auditEntries(
     if (!equalBytes(digest, statement.digest)) {
       const at = { entry: index, subject: statement.subject };
       const hashes = { expected: encodeHex(statement.digest), found: encodeHex(digest) };
-      const message = `What ${store.location} has of ${statement.subject} is not what entry ${index} of the log is the hash of. ${cure(store.location)}`;
+      const message = `What ${store.location} has of ${statement.subject} is not what entry ${index} of the log is the hash of. ${cure}`;
       altered.add(index);
       yield { record: "step", problem: "changed", at, ...hashes, message };
     }
@@ -129,7 +170,7 @@ async function* auditEntries(
 async function* checkErased(store: RegisterStore, entry: number, body: Uint8Array): AsyncGenerator<Finding, number> {
   const { register, record, digests } = parseErasure(body);
   if ((await store.readSecrets(digests)).size > 0) {
-    const message = `What an order erased of record ${record} is in ${store.location} again. Erase it again: attestry register erase ${register}`;
+    const message = `What an order erased of record ${record} is in ${store.location} again. ${cure}`;
     yield { record: "record", problem: "extra", at: { register, record, entry }, message };
   }
   return digests.length;
@@ -150,12 +191,12 @@ async function* entriesOf(store: RegisterStore): AsyncGenerator<KeptEntry, undef
 async function* checkExtra(log: AuditedLog, { entry, bytes }: KeptEntry, location: string): AsyncGenerator<Finding> {
   const statement = await log.entry(entry);
   if (statement !== undefined && equalBytes(statement.digest, sha256(bytes))) return;
-  const message = `Something in ${location} says to be entry ${entry} of the log, which is no step of a register. ${cure(location)}`;
+  const message = `Something in ${location} says to be entry ${entry} of the log, which is no step of a register. ${cure}`;
   yield { record: "step", problem: "extra", at: { entry }, message };
 }
 
 function missing(entry: number, { subject }: Statement, location: string): Finding {
-  const message = `Entry ${entry} of the log is a step or rule file of ${subject}, which ${location} does not have. ${cure(location)}`;
+  const message = `Entry ${entry} of the log is a step or rule file of ${subject}, which ${location} does not have. ${cure}`;
   return { record: "step", problem: "missing", at: { entry, subject }, message };
 }
 

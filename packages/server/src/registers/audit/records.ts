@@ -21,10 +21,7 @@ export interface CheckedRange {
 
 /** Records that a thread is given at a time, and reads at once. */
 export const rangeLength = 20;
-/** @param location where the registers are: "registers.db" */
-export function cure(location: string): string {
-  return `Put ${location} back from a backup.`;
-}
+export const cure = "Stop the notary, and run attestry repair.";
 
 /** The rule files of a register, each with the entry from which on it was in force. */
 interface RulesInForce {
@@ -75,13 +72,12 @@ export function createRangeCheck(store: RegisterStore): CheckRange {
   };
 }
 
-type Kept = Pick<RegisterStore, "readSteps" | "keysOf" | "location">;
+type Kept = Pick<RegisterStore, "readSteps" | "keysOf">;
 
 /** Of these records it answers at once: a database is not next door. */
 async function lookAhead(store: RegisterStore, register: string, records: readonly string[]): Promise<Kept> {
   const histories = await store.readHistories(register, records);
   return {
-    location: store.location,
     readSteps: async (of, record) => [...(histories.get(record)?.steps ?? (await store.readSteps(of, record)))],
     keysOf: async (of, record) => [...(histories.get(record)?.keys ?? (await store.keysOf(of, record)))],
   };
@@ -114,19 +110,18 @@ async function checkRecord(
     return { problem: "changed", message: `${name} does not follow from its steps: ${error.message}` };
   }
   const derived = replay.records.get(of.number);
-  if (derived === undefined)
-    return { problem: "extra", message: `${name} has no steps that opened it. ${cure(store.location)}` };
+  if (derived === undefined) return { problem: "extra", message: `${name} has no steps that opened it. ${cure}` };
   const text = JSON.stringify(derived);
   if (kept !== text && !isDeepStrictEqual(parseKept(kept), JSON.parse(text)))
     return {
       problem: "changed",
-      message: `${name} was edited: its steps come to something else. ${cure(store.location)}`,
+      message: `${name} was edited: its steps come to something else. ${cure}`,
     };
   const found = await store.keysOf(of.register, of.number);
   if (inOrder(found) !== inOrder(keysOf(derived)))
     return {
       problem: "changed",
-      message: `${name} is found by other holders or parcels than it has. ${cure(store.location)}`,
+      message: `${name} is found by other holders or parcels than it has. ${cure}`,
     };
   return undefined;
 }

@@ -30,7 +30,7 @@ export async function* auditSteps(store: RegisterStore, altered: ReadonlySet<num
   }
   const ruled = new Set((await store.listRules()).map(({ register }) => register));
   for (const register of registers.difference(ruled))
-    yield missing(store, { register }, `has steps of the register "${register}", but not its rules`);
+    yield missing({ register }, `has steps of the register "${register}", but not its rules`);
 }
 
 /** A step that cannot be read is reported where steps are compared with the log. */
@@ -56,9 +56,8 @@ async function* checkHistories(
     const name = `record ${record} of the register "${register}"`;
     const history = histories.get(record);
     const lost = own.find(({ entry }) => !history?.steps.some((step) => step.entry === entry));
-    if (!present.has(record)) yield missing(store, { register, record }, `has steps of ${name}, but not the record`);
-    else if (lost !== undefined)
-      yield missing(store, { ...lost }, `omits entry ${lost.entry} from the history of ${name}`);
+    if (!present.has(record)) yield missing({ register, record }, `has steps of ${name}, but not the record`);
+    else if (lost !== undefined) yield missing({ ...lost }, `omits entry ${lost.entry} from the history of ${name}`);
   }
 }
 
@@ -71,6 +70,6 @@ async function findPresent(store: RegisterStore, register: string, records: read
   }
 }
 
-function missing({ location }: RegisterStore, at: Finding["at"], what: string): Finding {
-  return { record: "record", problem: "missing", at, message: `The storage ${what}. ${cure(location)}` };
+function missing(at: Finding["at"], what: string): Finding {
+  return { record: "record", problem: "missing", at, message: `The storage ${what}. ${cure}` };
 }

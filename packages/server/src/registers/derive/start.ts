@@ -8,7 +8,11 @@ import { deriveRecords } from "./rebuild.ts";
 type Parts = Pick<AdoptParts, "store" | "issuer" | "logger">;
 
 /** @throws USAGE, with the reason, when the notary cannot keep registers; FATAL_CORRUPT, UNAVAILABLE_STORAGE */
-export async function startRegisters(state: RegisterState, parts: Parts): Promise<void> {
+export async function startRegisters(
+  state: RegisterState,
+  parts: Parts,
+  { mayRebuild = true }: { readonly mayRebuild?: boolean } = {},
+): Promise<void> {
   const { store, issuer, logger } = parts;
   const damaged = [...state.ruleFiles].flatMap(([register, files]) => (files === "damaged" ? [register] : []));
   for (const register of damaged)
@@ -21,7 +25,7 @@ export async function startRegisters(state: RegisterState, parts: Parts): Promis
   }
   // A log that currently refuses entries must not keep the notary from starting.
   await state
-    .transact(() => deriveRecords(store, logger))
+    .transact(async () => (mayRebuild ? deriveRecords(store, logger) : undefined))
     .catch((error: unknown) => {
       logger.error({ err: error }, "the registers could not be brought up to date with the log");
     });

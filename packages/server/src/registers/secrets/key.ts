@@ -99,3 +99,11 @@ async function open({ folder, passphrase }: RegistersLocation, store: RegisterSt
     throw new AttestryError("UNAVAILABLE_KEYS", `The registers' keyring lacks the key of their names. ${cure}`);
   return { keyring, wrapped, secrets: createSecrets(store, await keyring.unwrap(wrapped, context)) };
 }
+
+/** For programs that only read: undefined if no key is stored, and none is made. @throws as `SecretsKey.secrets` */
+export async function openExistingSecrets(
+  location: RegistersLocation,
+  store: RegisterStore,
+): Promise<KeyedSecrets | undefined> {
+  return (await store.readKey()) === undefined ? undefined : (await open(location, store)).secrets;
+}

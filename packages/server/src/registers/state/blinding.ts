@@ -16,6 +16,10 @@ export const blindingSubject = "registers' secret";
 export interface Blinding {
   /** Undefined while no register has facts. @throws UNAVAILABLE_MISMATCH when the secret is lost */
   find(): Promise<Facts | undefined>;
+  /** @throws as `find` */
+  secret(): Promise<Uint8Array | undefined>;
+  /** Whether the database has the secret, or none is needed yet. */
+  isStored(): Promise<boolean>;
   /** Makes the secret if there is none. For a notary that may change the registers. @throws as `NotaryIssuer.register` */
   open(issuer: Pick<NotaryIssuer, "register">): Promise<Facts>;
 }
@@ -31,6 +35,7 @@ export interface BlindingParts {
 
 export function createBlinding({ store, state, path, readOnly = false }: BlindingParts): Blinding {
   let known: Facts | undefined;
+  let found: Uint8Array | undefined;
   let making: Promise<void> | undefined;
 
   async function find(): Promise<typeof known> {
@@ -44,6 +49,7 @@ export function createBlinding({ store, state, path, readOnly = false }: Blindin
     // A second copy is a precaution: the registers work without it.
     if (secret !== filed && !readOnly)
       await replacePrivateFile(path, `${Buffer.from(secret).toString("hex")}\n`).catch(() => {});
+    found = secret;
     known ??= state.facts(secret);
     return known;
   }
@@ -56,6 +62,13 @@ export function createBlinding({ store, state, path, readOnly = false }: Blindin
 
   return {
     find,
+    secret: () => find().then(() => found),
+    async isStored() {
+      const [index] = await state.indexesOf(stateContentType, blindingSubject);
+      if (index === undefined) return true;
+      const { digest } = (await state.log.entry(index)).statement;
+      return (await store.listBlindings()).some((one) => equalBytes(sha256(one), digest));
+    },
     async open(issuer) {
       if ((await find()) === undefined) {
         making ??= make(issuer).finally(() => {

@@ -244,7 +244,7 @@ export function createRegisterLogWriter(parts: RegisterLogWriterParts): Register
 type Stored = Pick<Waiting, "pending" | "facts">;
 
 /** Whether all that is pending now is settled within some seconds. */
-async function othersSettle(store: RegisterStore): Promise<boolean> {
+export async function othersSettle(store: RegisterStore): Promise<boolean> {
   let awaited = await store.listPendingIds();
   for (const end = performance.now() + longestWait; awaited.size > 0; ) {
     if (performance.now() > end) return false;

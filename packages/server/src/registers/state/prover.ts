@@ -18,7 +18,13 @@ export interface ProvedItem<K extends ItemKind = ItemKind> {
 /** All methods throw UNAVAILABLE_STORAGE, FATAL_CORRUPT. */
 export interface Prover {
   readonly state: OwnState;
-  /** In the order of the ids. @throws UNAVAILABLE_MISMATCH */
+  /** In the order of the ids; an error in the place of each that does not fit, which is reported. */
+  check<K extends ItemKind>(
+    kind: K,
+    register: string,
+    ids: readonly string[],
+  ): Promise<(ProvedItem<K> | AttestryError)[]>;
+  /** As `check`. @throws UNAVAILABLE_MISMATCH */
   items<K extends ItemKind>(kind: K, register: string, ids: readonly string[]): Promise<ProvedItem<K>[]>;
   /** The values of those that exist and fit, for searches and lists. The others are reported, and left out. */
   fitting<K extends ItemKind>(kind: K, register: string, ids: readonly string[]): Promise<Proved<ItemValues[K]>[]>;
@@ -98,6 +104,7 @@ export function createProver({ store, state, blinding, settled }: ProverParts, s
 
   return {
     state,
+    check,
     facts,
     settled,
     items: async (...query) =>

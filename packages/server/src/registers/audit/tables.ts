@@ -1,0 +1,108 @@
+/** Holds every table of the registers against the facts in the log: casework, names, indexes and events. */
+import { isAttestryError } from "@attestry/core";
+import type { DataFolder } from "../../folder/data-folder.ts";
+import type { Finding } from "../../log/audit/finding.ts";
+import type { OwnState } from "../../log/map/own-state.ts";
+import { needsAdoption } from "../derive/adopt.ts";
+import { createExaminer } from "../examine/examiner.ts";
+import { findLacking, type Lack } from "../examine/lacking.ts";
+import { findStrayRows, type StrayRow } from "../examine/stray-rows.ts";
+import { openExistingSecrets } from "../secrets/key.ts";
+import { createBlinding } from "../state/blinding.ts";
+import { describeItem } from "../state/facts.ts";
+import { createRuleFiles } from "../state/rule-files.ts";
+import { keyOfRow } from "../store/raw-rows.ts";
+import type { RegisterStore } from "../store.ts";
+import { cure } from "./records.ts";
+
+export interface TablesAuditParts {
+  readonly store: RegisterStore;
+  readonly state: OwnState;
+  readonly folder: DataFolder;
+  readonly passphrase: string | undefined;
+  /** What the replay has found; it is not reported again. */
+  readonly found: readonly Finding[];
+}
+
+/** Returns what could not be checked, as sentences. */
+export async function* auditTables({
+  store,
+  state,
+  folder,
+  passphrase,
+  found,
+}: TablesAuditParts): AsyncGenerator<Finding, string[]> {
+  const rules = await createRuleFiles(state, [store])(
+    (await store.listRules()).map(({ register }) => String(register)),
+  );
+  if (await needsAdoption(state, rules))
+    return [
+      "Applications, orders and names in registers: the log has no facts about them until this version has started once.",
+    ];
+  const blinding = createBlinding({ store, state, path: folder.registersBlinding, readOnly: true });
+  if (!(await blinding.isStored())) {
+    const message = `The secret of the registers' facts is missing in ${store.location}. ${cure}`;
+    yield { record: "storage", problem: "missing", at: { table: "blinding" }, message };
+    if ((await blinding.find().catch(() => undefined)) === undefined) return [];
+  }
+  const limits = [
+    "Subscriptions to alerts and unsigned applications are not in the log: a deleted one is not noticed.",
+  ];
+  const secrets = await openExistingSecrets({ folder, passphrase }, store).catch((error: unknown) => {
+    if (!isAttestryError(error)) throw error;
+    return error;
+  });
+  const isKeyLost =
+    secrets === undefined ? (await store.rows.scan("secrets", undefined, 1)).length > 0 : isDamage(secrets);
+  if (isKeyLost && !found.some(({ at }) => at["file"] === "keys/registers.keyring")) {
+    const message = `The key of the registers' names is missing or damaged in ${store.location}. ${cure}`;
+    yield { record: "storage", problem: "changed", at: { table: "secrets_key" }, message };
+  } else if (secrets instanceof Error) limits.push(`The names in registers were not decrypted: ${secrets.message}`);
+  const on = createExaminer({ store, state, blinding, secrets: secrets instanceof Error ? undefined : secrets });
+  const named = new Set(found.map(({ at }) => `${at["register"]}/${at["record"]}`));
+  const entries = new Set(found.map(({ at }) => at["entry"]));
+  for (const register of rules.keys())
+    for await (const lack of findLacking(on, register, listRecords(store, register)))
+      if (!named.has(`${register}/${lack.item.id}`) || lack.item.kind !== "record") yield describeLack(lack);
+  for await (const stray of findStrayRows(on)) {
+    const { register, record, entry } = stray.row as { register?: string; record?: string; entry?: number };
+    if (!(record !== undefined && named.has(`${register}/${record}`)) && !(entry !== undefined && entries.has(entry)))
+      yield describeStray(stray, store.location);
+  }
+  return limits;
+}
+
+/** Any other error means that the auditor lacks the keyring or its passphrase. */
+function isDamage(opened: unknown): boolean {
+  return isAttestryError(opened) && /^(FATAL_CORRUPT|VERIFY_|MALFORMED_)/.test(opened.code);
+}
+
+async function* listRecords(store: RegisterStore, register: string): AsyncGenerator<string[]> {
+  for (let after = ""; ; ) {
+    const numbers = (await store.scanRecords(register, after, 400)).map(({ record }) => record);
+    if (numbers.length === 0) return;
+    yield numbers;
+    after = numbers.at(-1) as string;
+  }
+}
+
+function describeLack({ item, of }: Lack): Finding {
+  const what = describeItem(item);
+  const messages = {
+    rows: `What is stored of ${what} differs from the log.`,
+    index: `Rows that lead to ${what} are missing, so searches or feeds miss it.`,
+    values: `A name or value of ${what} is missing.`,
+  };
+  const record = item.kind === "record" ? "record" : "casework";
+  const at = { register: item.register, [item.kind]: item.id };
+  return { record, problem: of === "rows" ? "changed" : "missing", at, message: `${messages[of]} ${cure}` };
+}
+
+function describeStray({ table, row }: StrayRow, location: string): Finding {
+  const key = Object.entries(keyOfRow(table, row as never)).map(([column, value]): [string, string] => [
+    column,
+    value instanceof Uint8Array ? Buffer.from(value).toString("hex") : String(value),
+  ]);
+  const message = `A row of the table ${table} in ${location} (${key.map((pair) => pair.join(" ")).join(", ")}) was added or changed: the log does not account for it. ${cure}`;
+  return { record: "casework", problem: "extra", at: { table, ...Object.fromEntries(key) }, message };
+}

@@ -1,0 +1,141 @@
+/** Finds what the log has and the tables lack: items whose rows do not fit, missing values, and missing rows of indexes. */
+import { decodeHex } from "@attestry/core";
+import { type Hash, type RecordState, recordsOf } from "@attestry/core/register";
+import type { Fact } from "../../log/map/own-state.ts";
+import { likenessOf } from "../fields/likeness.ts";
+import { soughtFieldsOf } from "../fields/places.ts";
+import { type Application, parseApplication } from "../state/application.ts";
+import {
+  hashesWithValues,
+  type ItemId,
+  nameOf,
+  parseTally,
+  parseValueMark,
+  tallyName,
+  valueName,
+} from "../state/facts.ts";
+import { type ItemKind, keysOf, parcelsOpenedBy } from "../store.ts";
+import { doubtful, type Examiner } from "./examiner.ts";
+
+export interface Lack {
+  readonly item: ItemId;
+  /** `rows`: its own do not fit the log. `index`: rows that lead to it are missing. `values`: those behind `hashes` are. */
+  readonly of: "rows" | "index" | "values";
+  readonly hashes?: readonly Hash[];
+}
+
+const pageLength = 400;
+
+/** @param records the numbers of all records, some at a time */
+export async function* findLacking(
+  on: Examiner,
+  register: string,
+  records: AsyncIterable<readonly string[]> | Iterable<readonly string[]>,
+): AsyncGenerator<Lack> {
+  for await (const numbers of records) yield* examineRecords(on, register, numbers);
+  const { lastNumber } = parseTally((await on.prover.facts([tallyName(register)]))[0] as Fact);
+  const last = Math.max(lastNumber, Math.min(await on.store.lastReceived(register), lastNumber + 100_000));
+  for (let from = 1; from <= last; from += pageLength) {
+    const ids = Array.from({ length: Math.min(pageLength, last + 1 - from) }, (_, at) => String(from + at));
+    yield* examineApplications(on, register, ids);
+  }
+  yield* misfits(on, "order", register, await on.store.listOrderNumbers(register));
+  yield* misfits(on, "proposals", register, [""]);
+}
+
+/** Yields the items that do not fit, and returns the others. */
+async function* misfits<K extends ItemKind>(on: Examiner, kind: K, register: string, ids: readonly string[]) {
+  const items = await on.items(kind, register, ids);
+  for (const [id, value] of items) {
+    if (value !== doubtful) continue;
+    const [fact] = await on.prover.facts([nameOf({ kind, register, id })]);
+    if (!(await on.isPending(fact as Fact))) yield { item: { kind, register, id }, of: "rows" } satisfies Lack;
+  }
+  return [...items.values()].flatMap((value) => (value === undefined || value === doubtful ? [] : [value]));
+}
+
+async function* examineRecords(on: Examiner, register: string, numbers: readonly string[]): AsyncGenerator<Lack> {
+  const records = yield* misfits(on, "record", register, numbers);
+  for (const kind of ["line", "extracts", "erasures"] as const) yield* misfits(on, kind, register, numbers);
+  const orders = yield* misfits(on, "orders", register, numbers);
+  const stored = orders.length === 0 ? [] : await on.store.listOrderNumbers(register); // those are examined later
+  yield* misfits(on, "order", register, orders.flat().filter((number) => !stored.includes(number))); // biome-ignore format: one line
+  yield* misfits(on, "titles", register, records.flatMap(({ parcels }) => parcels.map(({ number }) => number))); // biome-ignore format: one line
+  for (const suspect of await findIncomplete(on, register, records)) {
+    await on.prover.settled();
+    const record = (await on.records(register, [suspect.item.id])).get(suspect.item.id);
+    if (record === undefined || record === doubtful) continue;
+    yield* (await findIncomplete(on, register, [record])).filter(({ of }) => of === suspect.of);
+  }
+}
+
+async function findIncomplete(on: Examiner, register: string, records: readonly RecordState[]): Promise<Lack[]> {
+  const { rows } = on.store;
+  const record = records.map(({ number }) => number);
+  const sought = records.flatMap(soughtFieldsOf).map(({ digest }) => decodeHex(digest));
+  const indexed = new Set((await rows.find("found_by", { register, record })).map((row) => `${row.record} ${row.key}`));
+  const note = (table: string, found: readonly { record: string; digest: Uint8Array }[]): void => {
+    for (const row of found) indexed.add(`${row.record} ${table} ${Buffer.from(row.digest).toString("hex")}`);
+  };
+  note("likeness", await rows.find("likenesses", { register, record }));
+  for (let at = 0; at < sought.length; at += pageLength)
+    note("place", await rows.find("places", { register, digest: sought.slice(at, at + pageLength) }));
+  const missing = await findMissingValues(on, records.flatMap(hashesWithValues));
+  return records.flatMap((one): Lack[] => {
+    const item = { kind: "record", register, id: one.number } as const;
+    const keys = [
+      ...keysOf(one),
+      ...likenessOf(one).map(({ digest }) => `likeness ${digest}`),
+      ...soughtFieldsOf(one).map(({ digest }) => `place ${digest}`),
+    ];
+    const hashes = hashesWithValues(one).filter((hash) => missing.has(hash));
+    return [
+      ...(keys.every((key) => indexed.has(`${one.number} ${key}`)) ? [] : [{ item, of: "index" } as const]),
+      ...(hashes.length === 0 ? [] : [{ item, of: "values", hashes } as const]),
+    ];
+  });
+}
+
+async function findMissingValues(
+  { store, prover }: Examiner,
+  hashes: readonly Hash[],
+  of?: Application,
+): Promise<Set<Hash>> {
+  const stored = await store.readSecrets(hashes, of);
+  const absent = hashes.filter((hash) => !stored.has(hash));
+  const marks = (await prover.facts(absent.map(valueName))).map(parseValueMark);
+  return new Set(absent.filter((_, at) => marks[at] === "usual" || marks[at] === "stored"));
+}
+
+async function* examineApplications(on: Examiner, register: string, ids: readonly string[]): AsyncGenerator<Lack> {
+  const logged = (yield* misfits(on, "application", register, ids)).map(parseApplication);
+  yield* misfits(on, "objections", register, ids);
+  const opening = logged.filter(({ state }) => state === "waiting" || state === "submitted");
+  yield* misfits(on, "claims", register, opening.flatMap(({ step }) => parcelsOpenedBy(step))); // biome-ignore format: one line
+  const received = (await on.store.rows.find("applications", { register, number: ids.map(Number) })).filter(
+    ({ seal }) => seal !== "",
+  );
+  for (const { number } of [...logged, ...received]) {
+    if ((await findGaps(on, register, number)).length === 0) continue;
+    await on.prover.settled();
+    yield* await findGaps(on, register, number);
+  }
+}
+
+/** What an application lacks besides its own row. */
+async function findGaps(on: Examiner, register: string, number: number): Promise<Lack[]> {
+  const application = await on.application(register, number);
+  if (application === undefined || application === doubtful) return [];
+  const { step, state, signedAt, decidedAt, supplied } = application;
+  const item = { kind: "application", register, id: String(number) } as const;
+  const told = signedAt === undefined ? undefined : await on.store.readNewsTimes(register, number);
+  const isTold = told === undefined || (told.has("waiting") && (decidedAt === undefined || told.has(state)));
+  const others = new Set(recordsOf(step).filter((record) => record !== step.record));
+  const isListed =
+    others.size === 0 || (await on.store.rows.find("also_about", { register, number })).length >= others.size;
+  const hashes = state === "refused" ? [] : [...(await findMissingValues(on, supplied, application))];
+  return [
+    ...(isTold && isListed ? [] : [{ item, of: "index" } as const]),
+    ...(hashes.length === 0 ? [] : [{ item, of: "values", hashes } as const]),
+  ];
+}

@@ -1,0 +1,223 @@
+/**
+ * Finds the rows that nothing in the log accounts for. Every table has its rule here, so the type checker names a new one.
+ * A row that belongs to a doubtful item is left alone: the item itself is reported (`lacking.ts`).
+ */
+import { encodeHex, encodeUtf8, equalBytes, isAttestryError, parseStatement, sha256 } from "@attestry/core";
+import {
+  erasureContentType,
+  hashesIn,
+  parseErasure,
+  parseOrder,
+  parseRules,
+  type RecordState,
+  recordSubject,
+  recordsOf,
+  rulesContentType,
+  stepContentType,
+} from "@attestry/core/register";
+import { likenessOf } from "../fields/likeness.ts";
+import { soughtFieldsOf } from "../fields/places.ts";
+import type { Application } from "../state/application.ts";
+import { parseValueMark, valueName } from "../state/facts.ts";
+import { isLogged, parseHistoryStep } from "../state/history.ts";
+import { newsOf } from "../state/reader.ts";
+import { keyOfRow, type TableName } from "../store/raw-rows.ts";
+import type { RegisterTables } from "../store/schema.ts";
+import { type ItemKind, keysOf, type NewsItem } from "../store.ts";
+import { doubtful, type Examiner } from "./examiner.ts";
+
+export type StrayRow = { [T in TableName]: { readonly table: T; readonly row: RegisterTables[T] } }[TableName];
+
+/** For each row, whether it is accounted for. */
+type Rule<Row> = (on: Examiner, rows: readonly Row[]) => Promise<boolean[]>;
+
+const rules: { readonly [T in TableName]: Rule<RegisterTables[T]> } = {
+  rules: each(
+    async ({ state }, { entry, register, text }) =>
+      (await isLogged(state, entry, rulesContentType, encodeUtf8(text))) && parseRules(text).register === register,
+  ),
+  steps: each(async ({ state }, { register, number, step, entry }) => {
+    if (!(await isLogged(state, entry, stepContentType, step))) return false;
+    const { parsed } = parseHistoryStep({ number, step, entry });
+    return parsed.register === register && parsed.at.number === number;
+  }),
+  touched: perRegister(async ({ store }, register, rows) => {
+    const steps = await store.rows.find("steps", { register, number: rows.map(({ number }) => number) });
+    const byNumber = new Map(steps.map((step) => [step.number, step]));
+    return rows.map(({ record, number }) => {
+      const step = byNumber.get(number);
+      return step !== undefined && holds(() => recordsOf(parseHistoryStep(step).parsed).includes(record));
+    });
+  }),
+  records: ofRecord(() => true),
+  found_by: ofRecord((record, { key }) => keysOf(record).includes(key)),
+  likenesses: ofRecord((record, { digest }) => hasField(likenessOf(record), digest)),
+  places: ofRecord(
+    async (record, { register, digest }, { store }) =>
+      hasField(soughtFieldsOf(record), digest) ||
+      // Earlier places and names stay in the index.
+      (await store.readSteps(register, record.number)).some((step) =>
+        holds(() => hashesIn(parseHistoryStep(step).parsed.change).has(encodeHex(digest))),
+      ),
+  ),
+  async secrets(on, rows) {
+    const marks = await on.prover.facts(rows.map(({ digest }) => valueName(Buffer.from(digest).toString("hex"))));
+    const isErased = marks.map(async (fact) => parseValueMark(fact) === "erased" && !(await on.isPending(fact)));
+    return Promise.all(rows.map(async (row, at) => !(await isErased[at]) && isIntact(on, row)));
+  },
+  applications: each(async (on, { register, number, seal }) => {
+    const logged = (await on.items("application", register, [String(number)])).get(String(number));
+    return logged === undefined
+      ? (await on.application(register, number)) !== undefined
+      : logged === doubtful || seal === "";
+  }),
+  also_about: ofApplication(({ step }, { record }) => record !== step.record && recordsOf(step).includes(record)),
+  applied_secrets: ofApplication(
+    ({ supplied, decidedAt }, row, on) =>
+      decidedAt === undefined && supplied.includes(encodeHex(row.digest)) && isIntact(on, row),
+  ),
+  news: each(async (on, row) => {
+    const application = await on.application(row.register, row.application);
+    if (application === doubtful) return true;
+    const told = newsOf(row as NewsItem, application);
+    const [first] = await on.store.rows.find("news", {
+      register: row.register,
+      application: row.application,
+      state: row.state,
+    });
+    return told?.record === row.record && told.reason === row.reason && told.time === row.time && first?.id === row.id;
+  }),
+  extracts: each(async (on, { entry, leaf_hash, register, record, version, is_outdated }) => {
+    const { leafHash, statement } = await on.state.log.entry(entry);
+    const isOwn = on.state.isOwnKey(statement.key.thumbprint) && statement.subject === recordSubject(register, record);
+    if (!isOwn || !equalBytes(leafHash, leaf_hash) || (statement.extract?.version ?? version) !== version) return false;
+    return is_outdated === 1 || (is_outdated === 0 && (await exists(on, "extracts", register, record)));
+  }),
+  erasures: each(async ({ state }, { entry, register, record, body }) => {
+    if (!(await isLogged(state, entry, erasureContentType, body))) return false;
+    const erasure = parseErasure(body);
+    return erasure.register === register && erasure.record === record;
+  }),
+  objections: each((on, { register, application }) => exists(on, "objections", register, String(application))),
+  orders: each((on, { register, number }) => exists(on, "order", register, number)),
+  ordered: each(async (on, { register, record, number }) => {
+    const order = (await on.items("order", register, [number])).get(number);
+    return order === doubtful || (order !== undefined && parseOrder(order.body).records.includes(record));
+  }),
+  proposals: each((on, { register }) => exists(on, "proposals", register, "")),
+  pending: each(async ({ state }, { statement, body }) => {
+    const { key, digest, relation } = parseStatement(statement);
+    return state.isOwnKey(key.thumbprint) && equalBytes(digest, sha256(relation?.target ?? body));
+  }),
+  // The log says which secret counts, and a crash can leave another. The keyring vouches for the key.
+  blinding: each(async () => true),
+  secrets_key: each(async (_, { id }) => id === 1),
+  // Subscriptions are not in the log, so their rows can only be held against each other.
+  follows: each(async ({ store }, { id }) => (await store.rows.find("followed", { follow: id })).length > 0),
+  followed: each(
+    async (on, { register, record, follow }) =>
+      (await on.store.readFollow(follow)) !== undefined &&
+      (record === "" || (await exists(on, "record", register, record))),
+  ),
+  deliveries: each(
+    async ({ store }, { follow, news }) =>
+      (await store.readFollow(follow)) !== undefined && (await store.readNews(news)) !== undefined,
+  ),
+};
+
+const pageLength = 400;
+
+/** Each is yielded only if it is still there, and still stray, after the writes that were underway. */
+export async function* findStrayRows(on: Examiner, without: readonly TableName[] = []): AsyncGenerator<StrayRow> {
+  for (const table of Object.keys(rules) as TableName[]) if (!without.includes(table)) yield* findIn(on, table);
+}
+
+async function* findIn<T extends TableName>(on: Examiner, table: T): AsyncGenerator<StrayRow> {
+  for (let after: RegisterTables[T] | undefined; ; ) {
+    const rows: RegisterTables[T][] = await on.store.rows.scan(table, after, pageLength);
+    const accounted = await rules[table](on, rows);
+    for (const suspect of rows.filter((_, at) => !accounted[at])) {
+      await on.prover.settled();
+      const [row] = await on.store.rows.find(table, keyOfRow(table, suspect));
+      if (row !== undefined && !(await rules[table](on, [row]))[0]) yield { table, row } as StrayRow;
+    }
+    if (rows.length < pageLength) return;
+    after = rows.at(-1);
+  }
+}
+
+/** A row that makes its check fail, by a wrong type or by bytes that cannot be parsed, is not accounted for. */
+function each<Row>(check: (on: Examiner, row: Row) => Promise<boolean>): Rule<Row> {
+  return async (on, rows) => {
+    const accounted: boolean[] = [];
+    for (const row of rows) accounted.push(await check(on, row).catch(falseIfMalformed));
+    return accounted;
+  };
+}
+
+function falseIfMalformed(error: unknown): false {
+  if (error instanceof TypeError || (isAttestryError(error) && /^(MALFORMED|VERIFY|POLICY)_/.test(error.code)))
+    return false;
+  throw error;
+}
+
+function holds(check: () => boolean): boolean {
+  try {
+    return check();
+  } catch (error) {
+    return falseIfMalformed(error);
+  }
+}
+
+function perRegister<Row extends { register: string }>(
+  check: (on: Examiner, register: string, rows: readonly Row[]) => Promise<boolean[]>,
+): Rule<Row> {
+  return async (on, rows) => {
+    const accounted = new Map<Row, boolean | undefined>();
+    for (const [register, own] of Map.groupBy(rows, (row) => row.register))
+      for (const [at, result] of (await check(on, register, own)).entries()) accounted.set(own[at] as Row, result);
+    return rows.map((row) => accounted.get(row) === true);
+  };
+}
+
+function ofRecord<Row extends { register: string; record: string }>(
+  check: (record: RecordState, row: Row, on: Examiner) => boolean | Promise<boolean>,
+): Rule<Row> {
+  return perRegister(async (on, register, rows) => {
+    const records = await on.records(register, rows.map(({ record }) => record)); // biome-ignore format: one line
+    return each(async (_, row: Row) => {
+      const record = records.get(row.record);
+      return record === doubtful || (record !== undefined && check(record, row, on));
+    })(on, rows);
+  });
+}
+
+function ofApplication<Row extends { register: string; number: number }>(
+  check: (application: Application, row: Row, on: Examiner) => boolean,
+): Rule<Row> {
+  return each(async (on, row) => {
+    const application = await on.application(row.register, row.number);
+    return application === doubtful || (application !== undefined && check(application, row, on));
+  });
+}
+
+async function exists(on: Examiner, kind: ItemKind, register: string, id: string): Promise<boolean> {
+  return (await on.items(kind, register, [id])).get(id) !== undefined;
+}
+
+function hasField(fields: RecordState["fields"], digest: Uint8Array): boolean {
+  return fields.some((field) => field.digest === encodeHex(digest));
+}
+
+/** Whether it decrypts under its hash, and is found by its own value. Without the key nothing can be said against it. */
+export function isIntact({ secrets }: Examiner, { digest, sealed, look_up }: RegisterTables["secrets"]): boolean {
+  if (secrets === undefined) return true;
+  try {
+    const opening = secrets.unseal(digest, sealed);
+    const { lookUp } = secrets.sealAs(digest, opening);
+    if (look_up === null || look_up.length === 0) return lookUp === undefined;
+    return [lookUp ?? [], secrets.lookUpsOf(opening.value)].flat().some((one) => equalBytes(one, look_up));
+  } catch {
+    return false;
+  }
+}

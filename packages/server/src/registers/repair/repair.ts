@@ -1,0 +1,125 @@
+/**
+ * Mends the registers of a stopped notary. Records and indexes are derived from the log again; what the log has only the
+ * hash of is taken from an older copy, if it has that hash. No row is deleted or replaced before it is kept as evidence.
+ */
+import { isAttestryError } from "@attestry/core";
+import type { Logger } from "pino";
+import type { NotaryIssuer } from "../../access/notary-issuer.ts";
+import type { Storage } from "../../db/storage.ts";
+import { deriveRegisters } from "../derive/replay.ts";
+import { startRegisters } from "../derive/start.ts";
+import { createExaminer } from "../examine/examiner.ts";
+import { findLacking } from "../examine/lacking.ts";
+import { findStrayRows } from "../examine/stray-rows.ts";
+import { createSecretsKey, openExistingSecrets } from "../secrets/key.ts";
+import { createBlinding } from "../state/blinding.ts";
+import { describeItem } from "../state/facts.ts";
+import { openRegisterState } from "../state/open.ts";
+import { createRuleFiles, type LoggedRules } from "../state/rule-files.ts";
+import { openRegisterStore, type RegisterStore } from "../store.ts";
+import { createMender, type KeepEvidence, type Mender } from "./mender.ts";
+import { restoreItem, restoreValues } from "./restore.ts";
+
+export interface RepairRegistersParts {
+  readonly storage: Storage;
+  readonly issuer: NotaryIssuer;
+  readonly passphrase?: string | undefined;
+  /** A backup's copy, which is only read. */
+  readonly older?: Storage | undefined;
+  readonly keepEvidence: KeepEvidence;
+  readonly logger: Logger;
+}
+
+/** What each concerns, for people. */
+export interface RegistersRepair {
+  readonly mended: string[];
+  readonly needsBackup: string[];
+}
+
+/** The log itself must be whole. @throws as `openRegisterStore`, `RegisterContext.transact` */
+export async function repairRegisters(parts: RepairRegistersParts): Promise<RegistersRepair> {
+  const { storage, issuer, passphrase, logger } = parts;
+  const { folder } = storage;
+  await using opened = new AsyncDisposableStack();
+  const store = opened.adopt(await openRegisterStore(storage), (one) => one.close());
+  const older = opened.adopt(await openOlder(parts.older), (one) => one?.close());
+  const mender = createMender(store, older, parts.keepEvidence);
+  const stores = older === undefined ? [store] : [store, older];
+  const names = (await Promise.all(stores.map((one) => one.listRules())))
+    .flat()
+    .map(({ register }) => String(register));
+  const rules = await createRuleFiles(issuer.state, stores)(names);
+  await store.durably(() => store.inTurn(() => restoreRules(mender, rules), async () => {})); // biome-ignore format: one line
+  const lists = async (): Promise<Uint8Array[]> => (await Promise.all(stores.map((one) => one.listBlindings()))).flat();
+  const anywhere = { listBlindings: lists, addBlinding: store.addBlinding };
+  const known = await createBlinding({ store: anywhere, state: issuer.state, path: folder.registersBlinding })
+    .secret()
+    .catch(() => undefined);
+  if (known !== undefined) await mender.restoreBlinding(known);
+
+  const key = createSecretsKey({ folder, passphrase }, store);
+  const now = (): number => Math.floor(Date.now() / 1000);
+  const state = await openRegisterState({
+    store,
+    issuer,
+    key,
+    blindingPath: folder.registersBlinding,
+    keeper: "",
+    page: undefined,
+    now,
+  });
+  const { blinding } = state;
+  try {
+    await startRegisters(state, { store, issuer, logger }, { mayRebuild: false });
+    await blinding.find();
+  } catch (error) {
+    if (!isAttestryError(error) || !["USAGE", "UNAVAILABLE_MISMATCH"].includes(error.code)) throw error;
+    mender.lacks(`the registers as a whole (${error.message})`);
+    return mender.result();
+  }
+  await state.transact(async () => {
+    const secrets = await mender.restoreKey((from) => openExistingSecrets({ folder, passphrase }, from));
+    const on = createExaminer({ store, state: issuer.state, blinding, secrets });
+    using derived = await deriveRegisters({ state: issuer.state, rules, stores, onStep: mender.restoreStep });
+    for (const { entry, subject, why } of derived.broken)
+      mender.lacks(`entry ${entry} of the log, about ${subject} (${why})`);
+    for (const { erasure, body, entry } of derived.erasures)
+      await mender.put("erasures", { entry, register: erasure.register, record: erasure.record, body });
+    const lacking = async function* () {
+      for (const register of rules.keys()) {
+        const pages = Iterator.from(derived.scratch.listRecords(register)).map((page) =>
+          page.map(({ number }) => number),
+        );
+        yield* findLacking(on, register, pages);
+      }
+    };
+    const restoring = { mender, on, derived, issuer, blinding, logWriter: state.logWriter };
+    // Items first, since only they tell which other rows are stray; then once more, for the rows that those displaced.
+    for (const round of ["items", "indexes"]) {
+      for await (const lack of lacking()) await (lack.of === "values" ? restoreValues : restoreItem)(restoring, lack);
+      if (round === "items") for await (const stray of findStrayRows(on)) await mender.removeStray(on, stray);
+    }
+    for await (const { item, of } of lacking())
+      mender.lacks(`${of === "values" ? "a name or value of " : ""}${describeItem(item)}`);
+  });
+  await store.purge();
+  return mender.result();
+}
+
+async function openOlder(storage: Storage | undefined): Promise<RegisterStore | undefined> {
+  if (storage === undefined) return undefined;
+  return openRegisterStore(storage, { readOnly: true }).catch((error: unknown) => {
+    if (isAttestryError(error) && error.code === "NOT_FOUND") return undefined;
+    throw error;
+  });
+}
+
+async function restoreRules(
+  mender: Mender,
+  rules: ReadonlyMap<string, readonly LoggedRules[] | "damaged">,
+): Promise<void> {
+  for (const [register, files] of rules) {
+    if (files === "damaged") mender.lacks(`the rules of the register "${register}"`);
+    else for (const { entry, text } of files) await mender.put("rules", { entry, register, text });
+  }
+}
