@@ -203,7 +203,7 @@ export function createRegisters(
 
   return {
     checkPass: (register, pass) =>
-      checkPass(pass, { origin: notary.origin, now: context.now(), page: book.current(register).rules.page }),
+      checkPass(pass, { origin: notary.origin, now: Date.now() / 1000, page: book.current(register).rules.page }),
     list: (viewer) => Promise.all(book.registers.map((register) => view(register, viewer).summary())),
     title: (register) => book.current(register).rules.title,
     async record(register, number, viewer) {

@@ -35,7 +35,11 @@ export interface Probe {
 }
 
 /** Values worth trying for a parameter of that name; undefined: any value that its schema allows. */
-export type Candidates = (name: string, register: string | undefined) => readonly string[] | undefined;
+export type Candidates = (
+  name: string,
+  register: string | undefined,
+  template: string,
+) => readonly string[] | undefined;
 
 /** Every combination of a route's path parameters, without a query and with each query parameter by itself. */
 export function listProbes({ paths }: OpenApi, candidates: Candidates): Probe[] {
@@ -44,7 +48,7 @@ export function listProbes({ paths }: OpenApi, candidates: Candidates): Probe[] 
       const valuesOf = (
         { name, schema }: (typeof parameters)[number],
         register: string | undefined,
-      ): readonly string[] => candidates(name, register) ?? [String(sample(schema))];
+      ): readonly string[] => candidates(name, register, template) ?? [String(sample(schema))];
       let combinations: Record<string, string>[] = [{}];
       for (const one of parameters.filter((parameter) => parameter.in === "path"))
         combinations = combinations.flatMap((known) =>

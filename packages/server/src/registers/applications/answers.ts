@@ -18,7 +18,7 @@ import {
 } from "@attestry/core/register";
 import { type Application, hashOf } from "../state/application.ts";
 import type { ReadContext, RegisterContext, Transaction } from "../state/context.ts";
-import type { KeptApproval, Objection } from "../store.ts";
+import type { Objection, StoredApproval } from "../store.ts";
 import { advance, type Outcome } from "./advance.ts";
 import { end, findOpen } from "./applications.ts";
 import { signersOf } from "./approvals.ts";
@@ -28,7 +28,7 @@ import { drop, isBacked, knownParties } from "./strangers.ts";
 
 export interface SignedAnswer {
   readonly reason: string;
-  readonly signed: KeptApproval;
+  readonly signed: StoredApproval;
 }
 
 /**

@@ -39,23 +39,26 @@ test("a name that came with an application is kept once it is registered, and fo
     const value = { salt: encodeBase64Url(salt), field, value: `Ana of ${record}` };
     return anybody.apply("births", encodeStep(draft), [value, value]); // said twice, it is kept once
   };
-  const sign = async (application: number, step: string, signer: typeof ana) =>
-    anybody.approve("births", application, await signApproval(encodeHex(sha256(decodeBase64Url(step))), signer));
+  const sign = async (application: number, step: string, signer: typeof ana, client = anybody) =>
+    client.approve("births", application, await signApproval(encodeHex(sha256(decodeBase64Url(step))), signer));
 
   const first = await lodge("1");
   assert.equal(parseStep(decodeBase64Url(first.step)).at.time * 1000, now);
+  await assert.rejects(sign(first.application, first.step, stranger), { code: "NOT_FOUND" });
   assert.equal(
-    (await sign(first.application, first.step, stranger)).state,
+    (await sign(first.application, first.step, stranger, registrar)).state,
     "received",
     "a stranger's signature counts for nothing",
   );
   assert.equal((await sign(first.application, first.step, ana)).state, "waiting");
-  await assert.rejects(sign(first.application, (await lodge("2")).step, clerk), { code: "VERIFY_SIGNATURE" });
+  await assert.rejects(sign(first.application, (await lodge("2")).step, clerk, registrar), {
+    code: "VERIFY_SIGNATURE",
+  });
   assert.equal((await sign(first.application, first.step, clerk)).state, "registered");
 
   now += 2 * day * 1000;
   await lodge("3");
-  await assert.rejects(anybody.application("births", first.application + 1), { code: "NOT_FOUND" });
+  await assert.rejects(registrar.application("births", first.application + 1), { code: "NOT_FOUND" });
   const database = new DatabaseSync(join(server.data, "registers.db"), { readOnly: true });
   const count = (table: string): unknown => database.prepare(`SELECT count(*) AS count FROM ${table}`).get()?.["count"];
   assert.deepEqual([count("secrets"), count("applied_secrets")], [1, 1]);

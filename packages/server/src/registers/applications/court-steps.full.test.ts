@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { AttestryError } from "@attestry/core";
+import { AttestryError, parseStatement } from "@attestry/core";
 import {
   type Change,
   createReplay,
@@ -10,6 +10,7 @@ import {
   encodeStep,
   parseRegisteredStep,
   parseRules,
+  stepContentType,
   writeApproval,
 } from "@attestry/core/register";
 import { pino } from "pino";
@@ -137,7 +138,8 @@ test("an order and its freeze are both registered, and once, when the log was cu
   const issuer: typeof own = {
     ...own,
     async submitAll(statements) {
-      if (isCut) throw new AttestryError("UNAVAILABLE_STORAGE");
+      const hasStep = statements.some((one) => parseStatement(one).contentType === stepContentType);
+      if (isCut && hasStep) throw new AttestryError("UNAVAILABLE_STORAGE");
       return own.submitAll(statements);
     },
   };

@@ -10,13 +10,13 @@ import {
   type Step,
 } from "@attestry/core/register";
 import type { RegisterReader } from "../state/reader.ts";
-import type { KeptOrder } from "../store.ts";
+import type { StoredOrder } from "../store.ts";
 import { signersOf } from "./approvals.ts";
 
 /** An order's status. A court that keeps its register of orders here also stays and ends them there. */
 export async function stateOfOrder(
   reader: RegisterReader,
-  { number, ended }: KeptOrder,
+  { number, ended }: StoredOrder,
 ): Promise<SealedOrder["state"]> {
   if (ended !== undefined) return "ended";
   const state = (await reader.readRecord(courtRegister, number))?.state;

@@ -12,7 +12,7 @@ import type { AuditedLog } from "../../log/audit/read-log.ts";
 import { reasonOf } from "../../log/audit/scan.ts";
 import type { OwnState } from "../../log/map/own-state.ts";
 import { fitOfKeyring, lacksKey } from "../../vault/keyring-fit.ts";
-import type { KeptEntry, RegisterStore } from "../store.ts";
+import type { RegisterStore, StoredEntry } from "../store.ts";
 import { openRegisterStore } from "../store.ts";
 import { auditAmendments } from "./amendments.ts";
 import { cure } from "./records.ts";
@@ -177,7 +177,7 @@ async function* checkErased(store: RegisterStore, entry: number, body: Uint8Arra
 }
 
 /** Steps and rule files by their entries. */
-async function* entriesOf(store: RegisterStore): AsyncGenerator<KeptEntry, undefined> {
+async function* entriesOf(store: RegisterStore): AsyncGenerator<StoredEntry, undefined> {
   for (let after = -1; ; ) {
     const page = await store.scanEntries(after, pageSize);
     yield* page;
@@ -188,7 +188,7 @@ async function* entriesOf(store: RegisterStore): AsyncGenerator<KeptEntry, undef
 }
 
 /** Something that the log was not seen to have; it may have come since. */
-async function* checkExtra(log: AuditedLog, { entry, bytes }: KeptEntry, location: string): AsyncGenerator<Finding> {
+async function* checkExtra(log: AuditedLog, { entry, bytes }: StoredEntry, location: string): AsyncGenerator<Finding> {
   const statement = await log.entry(entry);
   if (statement !== undefined && equalBytes(statement.digest, sha256(bytes))) return;
   const message = `Something in ${location} says to be entry ${entry} of the log, which is no step of a register. ${cure}`;

@@ -22,12 +22,12 @@ import { applyAsNotary } from "../applications/applications.ts";
 import { ordersOn, stateOfOrder } from "../applications/orders-in-force.ts";
 import { findFault } from "../fields/form.ts";
 import { noRecord, type ReadContext, type RegisterContext } from "../state/context.ts";
-import type { KeptApproval, KeptOrder } from "../store.ts";
+import type { StoredApproval, StoredOrder } from "../store.ts";
 
 export interface NewOrder {
   /** From `encodeOrder`. */
   readonly order: Uint8Array;
-  readonly approvals: readonly KeptApproval[];
+  readonly approvals: readonly StoredApproval[];
   /** Steps to apply for now, each as for `lodge`; applicant, version and rules are filled in here. */
   readonly applications: readonly { readonly step: Uint8Array; readonly values: readonly RegisterValue[] }[];
 }
@@ -63,7 +63,7 @@ export function takeOrder(
       throw new AttestryError("CONFLICT_EXISTS", `There is another order with the number ${order.number}.`);
     const { number } = order;
     const about = { register, number, body: given.order, approvals: given.approvals };
-    let stored: KeptOrder = known ?? { ...about, time: now(), ended: undefined, applications: [] };
+    let stored: StoredOrder = known ?? { ...about, time: now(), ended: undefined, applications: [] };
     await tx.putOrder(stored);
     const applications: Outcome[] = [];
     for (const { step, values } of drafts) {
@@ -85,7 +85,7 @@ export function takeOrder(
 /** Earlier applications under this order that were not refused: an order is carried out once. */
 async function findApplication(
   context: ReadContext,
-  { register, applications }: KeptOrder,
+  { register, applications }: StoredOrder,
   wanted: Step,
 ): Promise<Outcome | undefined> {
   const made = await Promise.all(applications.map((number) => context.reader.readApplication(register, number)));
@@ -110,7 +110,7 @@ export function endOrder(
   context: RegisterContext,
   register: string,
   number: string,
-  { reason, signed }: { readonly reason: string; readonly signed: KeptApproval },
+  { reason, signed }: { readonly reason: string; readonly signed: StoredApproval },
 ): Promise<CourtOrder> {
   return context.transact(async (tx) => {
     const stored = await findOrder(tx, register, number);
@@ -118,14 +118,14 @@ export function endOrder(
     await checkCourt(rules, answerHash({ kind: "withdrawal", about: encodeHex(sha256(stored.body)), reason }), [
       signed,
     ]);
-    const ended: KeptOrder = { ...stored, ended: stored.ended ?? reason };
+    const ended: StoredOrder = { ...stored, ended: stored.ended ?? reason };
     await tx.putOrder(ended);
     await reconsider(tx, register);
     return describeOrder(tx, ended);
   });
 }
 
-async function checkCourt(rules: Rules, hash: string, approvals: readonly KeptApproval[]): Promise<void> {
+async function checkCourt(rules: Rules, hash: string, approvals: readonly StoredApproval[]): Promise<void> {
   const parties = await checkApprovals(hash, approvals.map(readApproval), rules.page);
   if (parties.some((party) => rules.officials["court"]?.includes(party))) return;
   const message = `Nobody who signed this is in the office "court" of the register "${rules.register}".`;
@@ -139,7 +139,7 @@ function readDraft(bytes: Uint8Array, { register, records, changes }: Order): St
   throw new AttestryError("MALFORMED_STEP", `The order does not ask for this step of ${step.record}.`);
 }
 
-async function findOrder({ reader }: ReadContext, register: string, number: string): Promise<KeptOrder> {
+async function findOrder({ reader }: ReadContext, register: string, number: string): Promise<StoredOrder> {
   const stored = await reader.readOrder(register, number);
   if (stored !== undefined) return stored;
   throw noOrder(register, number);
@@ -149,7 +149,7 @@ export function noOrder(register: string, number: string): AttestryError {
   return new AttestryError("NOT_FOUND", `The register "${register}" has no order ${number}.`);
 }
 
-async function describeOrder({ reader }: ReadContext, stored: KeptOrder): Promise<CourtOrder> {
+async function describeOrder({ reader }: ReadContext, stored: StoredOrder): Promise<CourtOrder> {
   const { register, number, ended } = stored;
   const { records, until } = parseOrder(stored.body);
   const resting = new Set<string>();

@@ -1,7 +1,7 @@
 /** JSON schemas of applications and court orders. */
 import { type TSchema, Type } from "typebox";
 import { resource } from "../../http/resource.ts";
-import type { KeptApproval } from "../store.ts";
+import type { StoredApproval } from "../store.ts";
 import { fieldValue, hash, name, number, positive, type RegisterParams, strict, text, time } from "./values.ts";
 
 export interface ApplicationParams extends RegisterParams {
@@ -39,16 +39,16 @@ const approval = {
       description: "Courts only: ids of the blocking entries that the court overrides for this step",
     }),
   ),
-} satisfies Record<keyof KeptApproval, TSchema>;
+} satisfies Record<keyof StoredApproval, TSchema>;
 export const approvalBody: TSchema = Type.Object(approval, strict);
 
-export interface AnswerBody extends KeptApproval {
+export interface AnswerBody extends StoredApproval {
   readonly reason: string;
 }
 export const answerBody: TSchema = Type.Object({ reason: text, ...approval }, strict);
 
 /** Signed by a party, or unsigned where the caller's role is sufficient. */
-export interface RefusalBody extends Partial<KeptApproval> {
+export interface RefusalBody extends Partial<StoredApproval> {
   readonly reason: string;
 }
 export const refusalBody: TSchema = Type.Object(
@@ -58,7 +58,7 @@ export const refusalBody: TSchema = Type.Object(
 
 export interface OrderBody {
   readonly order: string;
-  readonly approvals: readonly KeptApproval[];
+  readonly approvals: readonly StoredApproval[];
   readonly applications?: readonly LodgeBody[];
 }
 export const orderBody: TSchema = Type.Object(

@@ -3,7 +3,7 @@ import { decodeBase64Url } from "@attestry/core";
 import type { FastifyInstance } from "fastify";
 import { failures } from "../../http/schemas.ts";
 import type { Registers } from "../registers.ts";
-import type { KeptApproval } from "../store.ts";
+import type { StoredApproval } from "../store.ts";
 import { tags, viewerOf } from "./access.ts";
 import {
   type AnswerBody,
@@ -65,7 +65,7 @@ export function addRegisterApplications(app: FastifyInstance, registers: Registe
       registers.application(request.params.register, request.params.application, await viewerOf(registers, request)),
   });
 
-  app.post<{ Params: ApplicationParams; Body: KeptApproval }>(
+  app.post<{ Params: ApplicationParams; Body: StoredApproval }>(
     "/v1/registers/:register/applications/:application/approvals",
     {
       schema: {

@@ -5,7 +5,7 @@ import { principalOf } from "../../access/hook.ts";
 import { can } from "../../access/roles.ts";
 import { failures } from "../../http/schemas.ts";
 import type { Registers } from "../registers.ts";
-import type { KeptApproval } from "../store.ts";
+import type { StoredApproval } from "../store.ts";
 import { accountOf, announcement, security, tags, viewerOf } from "./access.ts";
 import {
   type ApplicationParams,
@@ -93,6 +93,6 @@ export function addRegisterDuties(app: FastifyInstance, registers: Registers, { 
   );
 }
 
-function isSigned(signed: Partial<KeptApproval>): signed is KeptApproval {
+function isSigned(signed: Partial<StoredApproval>): signed is StoredApproval {
   return signed.key !== undefined && signed.signature !== undefined;
 }

@@ -8,7 +8,7 @@ import { type TSchema, Type } from "typebox";
 import { resource } from "../../http/resource.ts";
 import { failures } from "../../http/schemas.ts";
 import type { Registers } from "../registers.ts";
-import type { KeptApproval } from "../store.ts";
+import type { StoredApproval } from "../store.ts";
 import { accountOf, announcement, security, tags } from "./access.ts";
 import { approvalBody } from "./application-schemas.ts";
 import type { RegisterRouteContext } from "./context.ts";
@@ -87,7 +87,7 @@ export function addRegisterRules(app: FastifyInstance, registers: Registers, { a
     },
   });
 
-  app.post<{ Params: ProposalParams; Body: KeptApproval }>(
+  app.post<{ Params: ProposalParams; Body: StoredApproval }>(
     "/v1/registers/:register/rules/proposals/:proposal/approvals",
     {
       schema: {

@@ -1,7 +1,8 @@
 /** Puts registers on a ledger: a contract for each, which its rule file names from then on. */
-import { setTimeout as sleep } from "node:timers/promises";
+
 import { AttestryError } from "@attestry/core";
 import { isSameAddress, type LedgerAddress, type Party, parseRules } from "@attestry/core/register";
+import { backOff, pause } from "@attestry/core/retry";
 import type { Logger } from "pino";
 import type { RegisterHost } from "../../anchoring/ledger-config.ts";
 import { reconsider } from "../applications/advance.ts";
@@ -42,7 +43,7 @@ async function connectWithRetries(
   host: Promise<RegisterHost>,
 ): Promise<void> {
   const { context, log, logger } = connection;
-  for (let pause = 1000; ; pause = Math.min(2 * pause, longestPause)) {
+  for (let failures = 1; ; failures++) {
     try {
       const { openRegister } = await host;
       const { entry, rules } = context.rules.current(register);
@@ -56,7 +57,7 @@ async function connectWithRetries(
       return;
     } catch (error) {
       logger.error({ err: error, register }, "the register's ledger cannot be used yet");
-      await sleep(pause, undefined, { ref: false });
+      await pause(backOff(failures, 1000, longestPause), { ref: false });
     }
   }
 }

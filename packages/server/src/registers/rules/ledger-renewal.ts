@@ -4,9 +4,10 @@
  * new rules. Both therefore judge each step by the same rules and office holders. The agreed version is stored, so an
  * interrupted change resumes.
  */
-import { setTimeout as sleep } from "node:timers/promises";
+
 import { isAttestryError } from "@attestry/core";
 import { isSameAddress, newVersion, parseRules, type Rules } from "@attestry/core/register";
+import { backOff, pause, retry } from "@attestry/core/retry";
 import type { Logger } from "pino";
 import { concludeSubmitted } from "../applications/advance.ts";
 import type { RegisterContext } from "../state/context.ts";
@@ -30,15 +31,14 @@ export function createRuleRenewals(context: RegisterContext, logger: Logger): Ru
 
   /** @param answer called once it is known whether the change succeeds immediately */
   async function renewWithRetries(register: string, answer: () => void): Promise<void> {
-    for (let pause = 500; !signal.aborted; pause = Math.min(2 * pause, longestPause)) {
-      try {
-        return await bringIntoForce(context, register, signal);
-      } catch (error) {
-        answer();
-        logger.warn({ err: error, register }, "new register rules are waiting for the ledger");
-        await sleep(pause, undefined, { ref: false, signal }).catch(() => {});
-      }
-    }
+    const waitAfter = (error: unknown, failures: number): number => {
+      answer();
+      logger.warn({ err: error, register }, "new register rules are waiting for the ledger");
+      return backOff(failures, 500, longestPause);
+    };
+    if (signal.aborted) return;
+    // It throws only when the notary stops; the agreed version is stored.
+    await retry(() => bringIntoForce(context, register, signal), waitAfter, { ref: false, signal }).catch(() => {});
   }
 
   return {
@@ -47,7 +47,7 @@ export function createRuleRenewals(context: RegisterContext, logger: Logger): Ru
       const before = running.get(register) ?? Promise.resolve();
       const run = before.then(() => renewWithRetries(register, answer));
       running.set(register, run);
-      await Promise.race([run, answered, sleep(longestWait, undefined, { ref: false })]);
+      await Promise.race([run, answered, pause(longestWait, { ref: false })]);
     },
     async close() {
       stopping.abort();
@@ -94,7 +94,7 @@ async function awaitStepsInFlight(
     throw error;
   }
   const end = Date.now() + longestPause;
-  while (context.ledgers.isBusy(register) && Date.now() < end && !signal.aborted) await sleep(50);
+  while (context.ledgers.isBusy(register) && Date.now() < end && !signal.aborted) await pause(50);
 }
 
 /** The agreed version, or else the notary's own changes: its key, its address, and the log's key on the ledger. */

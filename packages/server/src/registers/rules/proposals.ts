@@ -25,7 +25,7 @@ import { reconsider } from "../applications/advance.ts";
 import { signersOf } from "../applications/approvals.ts";
 import type { ReadContext, RegisterContext, Transaction } from "../state/context.ts";
 import type { RuleFile } from "../state/rule-book.ts";
-import type { KeptApproval, Proposal } from "../store.ts";
+import type { Proposal, StoredApproval } from "../store.ts";
 
 /** Maximum pending proposals per register. */
 const maxProposals = 16;
@@ -101,7 +101,7 @@ export function approveRules(
   context: RegisterContext,
   register: string,
   id: string,
-  given: KeptApproval,
+  given: StoredApproval,
 ): Promise<RulesChange> {
   return transactChange(context, register, async (tx) => {
     const { rules: book } = tx;

@@ -11,17 +11,17 @@ import {
   stepContentType,
 } from "@attestry/core/register";
 import type { OwnState, Proved } from "../../log/map/own-state.ts";
-import type { KeptStep, RegisterStore } from "../store.ts";
+import type { RegisterStore, StoredStep } from "../store.ts";
 import { describeItem } from "./facts.ts";
 import type { Prover } from "./prover.ts";
 
 /** A step of a record's history. */
-export interface HistoryStep extends KeptStep {
+export interface HistoryStep extends StoredStep {
   readonly registered: RegisteredStep;
   readonly parsed: Step;
 }
 
-export function parseHistoryStep(stored: KeptStep): HistoryStep {
+export function parseHistoryStep(stored: StoredStep): HistoryStep {
   const registered = parseRegisteredStep(stored.step);
   return { ...stored, registered, parsed: parseStep(registered.step) };
 }

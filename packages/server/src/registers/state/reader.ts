@@ -9,12 +9,12 @@ import type { Secrets } from "../secrets/secrets.ts";
 import {
   type ItemKind,
   type ItemValues,
-  type KeptOrder,
   keysOf,
   type NewsItem,
   type Objection,
   type Proposal,
   type RegisterStore,
+  type StoredOrder,
 } from "../store.ts";
 import { type Application, parseApplication } from "./application.ts";
 import { describeItem, parseTally, type Tally, tallyName } from "./facts.ts";
@@ -49,9 +49,9 @@ export interface RegisterReader extends Pick<RegisterStore, Searches> {
   listClaims(register: string, parcels: readonly string[]): Promise<number[]>;
   /** Oldest first. */
   listObjections(register: string, application: number): Promise<readonly Objection[]>;
-  readOrder(register: string, number: string): Promise<Proved<KeptOrder> | undefined>;
+  readOrder(register: string, number: string): Promise<Proved<StoredOrder> | undefined>;
   /** All that name the record. */
-  listOrders(register: string, record: string): Promise<Proved<KeptOrder>[]>;
+  listOrders(register: string, record: string): Promise<Proved<StoredOrder>[]>;
   /** The earliest first. */
   listProposals(register: string): Promise<readonly Proposal[]>;
 }

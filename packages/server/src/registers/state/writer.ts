@@ -20,11 +20,11 @@ import {
   type Extract,
   type ItemKind,
   type ItemValues,
-  type KeptOrder,
   type Objection,
   type Proposal,
   type RegisterStore,
   type Secret,
+  type StoredOrder,
 } from "../store.ts";
 import { type Application, encodeApplication, isDecided, isPending, type Status, transition } from "./application.ts";
 import type { Blinding } from "./blinding.ts";
@@ -58,7 +58,7 @@ export interface RegisterWriter {
   /** Adds it, or replaces that party's earlier objection. */
   putObjection(objection: Objection): Promise<void>;
   /** Inserts or replaces it. */
-  putOrder(order: KeptOrder): Promise<void>;
+  putOrder(order: StoredOrder): Promise<void>;
   /** Registers steps in the log. They change their records, and their applications become `registered`. */
   registerSteps(steps: readonly NewStep[], secrets?: readonly Secret[]): Promise<void>;
   /** Registers the hash of the erasure (`encodeErasure`), then deletes its values. Returns the log entry. */

@@ -4,7 +4,7 @@ import { othersOf } from "../fields/other-records.ts";
 import type { RegisterSql } from "./context.ts";
 import { addNews } from "./news-rows.ts";
 import { putSecrets } from "./secret-rows.ts";
-import type { Application, Extract, KeptOrder, Objection, Proposal } from "./values.ts";
+import type { Application, Extract, Objection, Proposal, StoredOrder } from "./values.ts";
 
 /**
  * Also stores the events of its new state. Its values become permanent if it is registered, and are deleted if it is refused.
@@ -45,7 +45,7 @@ export async function writeObjections(
 }
 
 /** @param records the records that it names */
-export async function writeOrder(on: RegisterSql, order: KeptOrder, records: readonly string[]): Promise<void> {
+export async function writeOrder(on: RegisterSql, order: StoredOrder, records: readonly string[]): Promise<void> {
   const { register, number, body, time, ended = null } = order;
   const lists = { approvals: JSON.stringify(order.approvals), applications: JSON.stringify(order.applications) };
   await putRows(on, "orders", ["register", "number"], [{ register, number, body, time, ended, ...lists }]);

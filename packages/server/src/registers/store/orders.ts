@@ -1,9 +1,13 @@
 /** Courts' orders, with the records that they name. */
 import { fromJson, type RegisterSql } from "./context.ts";
 import type { RegisterTables } from "./schema.ts";
-import type { KeptOrder } from "./values.ts";
+import type { StoredOrder } from "./values.ts";
 
-export async function readOrder({ db }: RegisterSql, register: string, number: string): Promise<KeptOrder | undefined> {
+export async function readOrder(
+  { db }: RegisterSql,
+  register: string,
+  number: string,
+): Promise<StoredOrder | undefined> {
   const query = db.selectFrom("orders").selectAll().where("register", "=", register).where("number", "=", number);
   return (await query.execute()).map(fromRow)[0];
 }
@@ -17,6 +21,6 @@ export async function listOrderNumbers({ db }: RegisterSql, register: string, re
   return (await query.execute()).map(({ number }) => number).sort();
 }
 
-function fromRow({ approvals, ended, applications, ...row }: RegisterTables["orders"]): KeptOrder {
+function fromRow({ approvals, ended, applications, ...row }: RegisterTables["orders"]): StoredOrder {
   return { ...row, approvals: fromJson(approvals), ended: ended ?? undefined, applications: fromJson(applications) };
 }

@@ -4,7 +4,7 @@ import type { RecordState } from "@attestry/core/register";
 import { take, unindexed } from "../../db/sql/dialect.ts";
 import { inPieces } from "../../db/sql/rows.ts";
 import { fromJson, type RegisterSql } from "./context.ts";
-import type { KeptRecord } from "./values.ts";
+import type { StoredRecord } from "./values.ts";
 
 export async function readRecord(on: RegisterSql, register: string, record: string): Promise<RecordState | undefined> {
   return (await readRecords(on, register, [record]))[0];
@@ -78,7 +78,7 @@ export function scanRecords(
   register: string,
   after: string,
   limit: number,
-): Promise<KeptRecord[]> {
+): Promise<StoredRecord[]> {
   const query = db.selectFrom("records").select(["record", "state"]).where("register", "=", register);
   return take(dialect, query.where("record", ">", after).orderBy("record"), limit).execute();
 }

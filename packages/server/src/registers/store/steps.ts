@@ -3,16 +3,16 @@ import { encodeUtf8 } from "@attestry/core";
 import { take } from "../../db/sql/dialect.ts";
 import { inPieces } from "../../db/sql/rows.ts";
 import type { RegisterSql } from "./context.ts";
-import type { KeptEntry, KeptRules, KeptStep, LoggedStep, RecordHistory } from "./values.ts";
+import type { LoggedStep, RecordHistory, StoredEntry, StoredRules, StoredStep } from "./values.ts";
 
 /** The oldest first. @param after only those of later entries in the log */
-export function listRules({ db }: RegisterSql, after = -1): Promise<KeptRules[]> {
+export function listRules({ db }: RegisterSql, after = -1): Promise<StoredRules[]> {
   const query = db.selectFrom("rules").select(["register", "text as text", "entry"]);
   return query.where("entry", ">", after).orderBy("entry").execute();
 }
 
 /** All steps that changed a record, in log order, which may differ from the order of arrival. */
-export async function readSteps(on: RegisterSql, register: string, record: string): Promise<KeptStep[]> {
+export async function readSteps(on: RegisterSql, register: string, record: string): Promise<StoredStep[]> {
   return (await stepsOf(on, register, [record])).map(({ number, step, entry }) => ({ number, step, entry }));
 }
 
@@ -22,7 +22,7 @@ export async function readHistories(
   register: string,
   records: readonly string[],
 ): Promise<ReadonlyMap<string, RecordHistory>> {
-  const histories = new Map(records.map((record) => [record, { steps: [] as KeptStep[], keys: [] as string[] }]));
+  const histories = new Map(records.map((record) => [record, { steps: [] as StoredStep[], keys: [] as string[] }]));
   const keys = on.db.selectFrom("found_by").select(["record", "key"]).where("register", "=", register);
   for (const some of inPieces(on.dialect, [...histories.keys()])) {
     const [steps, found] = await Promise.all([stepsOf(on, register, some), keys.where("record", "in", some).execute()]);
@@ -45,7 +45,7 @@ async function stepsOf({ db }: RegisterSql, register: string, records: readonly 
 }
 
 /** Steps, rule files and erasures by their entries in the log. */
-export async function scanEntries({ db, dialect }: RegisterSql, after: number, limit: number): Promise<KeptEntry[]> {
+export async function scanEntries({ db, dialect }: RegisterSql, after: number, limit: number): Promise<StoredEntry[]> {
   const steps = db.selectFrom("steps").select(["entry", "step as bytes"]).where("entry", ">", after);
   const rules = db.selectFrom("rules").select(["entry", "text as text"]).where("entry", ">", after);
   const erasures = db.selectFrom("erasures").select(["entry", "body as bytes"]).where("entry", ">", after);
@@ -54,7 +54,7 @@ export async function scanEntries({ db, dialect }: RegisterSql, after: number, l
     take(dialect, rules.orderBy("entry"), limit).execute(),
     take(dialect, erasures.orderBy("entry"), limit).execute(),
   ]);
-  const texts = files.map(({ entry, text }): KeptEntry => ({ entry, bytes: encodeUtf8(text) }));
+  const texts = files.map(({ entry, text }): StoredEntry => ({ entry, bytes: encodeUtf8(text) }));
   return [...some, ...texts, ...erased].sort((a, b) => a.entry - b.entry).slice(0, limit);
 }
 

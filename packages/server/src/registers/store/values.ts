@@ -4,14 +4,14 @@ import type { Hash, Party, RecordState, Step, WrittenApproval } from "@attestry/
 import { parcelsIn } from "@attestry/core/register";
 
 /** A stored record. */
-export interface KeptRecord {
+export interface StoredRecord {
   readonly record: string;
   /** A `RecordState` as JSON. */
   readonly state: string;
 }
 
 /** A step, a rule file or an erasure. */
-export interface KeptEntry {
+export interface StoredEntry {
   readonly entry: number;
   readonly bytes: Uint8Array;
 }
@@ -38,7 +38,7 @@ export interface Pending extends NewPending {
 }
 
 /** A step that is in the log. */
-export interface KeptStep {
+export interface StoredStep {
   /** The number of its application. */
   readonly number: number;
   /** The registered step's bytes. */
@@ -46,12 +46,12 @@ export interface KeptStep {
   readonly entry: number;
 }
 
-export interface LoggedStep extends KeptStep {
+export interface LoggedStep extends StoredStep {
   readonly register: string;
 }
 
 export interface RecordHistory {
-  readonly steps: readonly KeptStep[];
+  readonly steps: readonly StoredStep[];
   readonly keys: readonly string[];
 }
 
@@ -61,7 +61,7 @@ export interface DerivedStep {
   readonly after: readonly RecordState[];
 }
 
-export interface KeptRules {
+export interface StoredRules {
   readonly register: string;
   readonly text: string;
   readonly entry: number;
@@ -75,7 +75,7 @@ export interface Application {
   readonly time: number;
   /** From `encodeStep`. */
   readonly step: Uint8Array;
-  readonly approvals: readonly KeptApproval[];
+  readonly approvals: readonly StoredApproval[];
   /** As in `state/application.ts`. */
   readonly state: "received" | "waiting" | "submitted" | "registered" | "refused";
   /** Why it waits or was refused, for people. */
@@ -89,7 +89,7 @@ export interface Application {
   readonly decidedAt?: number | undefined;
 }
 
-export type KeptApproval = WrittenApproval;
+export type StoredApproval = WrittenApproval;
 
 /** An objection to an application, which waits until the objection is withdrawn or a registrar dismisses it. */
 export interface Objection {
@@ -100,18 +100,18 @@ export interface Objection {
   /** Seconds of Unix time. */
   readonly time: number;
   /** Over the `answerHash` of the objection. */
-  readonly signed: KeptApproval;
+  readonly signed: StoredApproval;
   /** What ended it; undefined while it is open. */
   readonly settled: string | undefined;
 }
 
 /** A court's order about records of a register. */
-export interface KeptOrder {
+export interface StoredOrder {
   readonly register: string;
   readonly number: string;
   /** From `encodeOrder`. */
   readonly body: Uint8Array;
-  readonly approvals: readonly KeptApproval[];
+  readonly approvals: readonly StoredApproval[];
   /** When it came in: seconds of Unix time. */
   readonly time: number;
   /** Why it is no longer in force; undefined while it is. */
@@ -126,7 +126,7 @@ export interface Proposal {
   /** What is signed: the file's `draft`. */
   readonly id: Hash;
   readonly text: string;
-  readonly approvals: readonly KeptApproval[];
+  readonly approvals: readonly StoredApproval[];
   /** Seconds of Unix time. */
   readonly time: number;
 }
@@ -209,7 +209,7 @@ export interface ItemValues {
   /** By parcel: the numbers of the submitted applications that open a title for it, ascending. */
   claims: readonly number[];
   /** By its number. */
-  order: KeptOrder;
+  order: StoredOrder;
   /** By record: the numbers of the orders that name it; sorted. */
   orders: readonly string[];
   /** One for the register, with an empty id. */

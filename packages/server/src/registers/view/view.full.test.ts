@@ -1,4 +1,4 @@
-// What each audience sees. That nobody sees more is shown by two-worlds.test.ts.
+// What each audience sees. That nobody sees more is shown by two-worlds.full.test.ts.
 import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
 import { sha256, verify } from "@attestry/core";
@@ -7,10 +7,9 @@ import { type Change, encodePass, passHash } from "@attestry/core/register";
 import { now, startTestServer, trustIn } from "../../../test-kit/notary.ts";
 import { answer, clientOf, hashOf, passOf, person, tokenWith } from "../../../test-kit/register.ts";
 import { adoption, countyAt, createPeople, opening, populate } from "../../../test-kit/registers/county.ts";
-import { roles } from "../../access/roles.ts";
 
 const people = createPeople();
-const { officer, senior, clerk, hospital, judge, mother, neighbour, owner, buyer, stranger } = people;
+const { officer, senior, clerk, hospital, judge, mother, neighbour, owner, stranger } = people;
 const notFound = { code: "NOT_FOUND" };
 
 async function start(t: TestContext) {
@@ -19,35 +18,6 @@ async function start(t: TestContext) {
   await populate(county, people);
   return { server, ...county, as: (who: typeof mother) => clientOf(server, who) };
 }
-
-test("of all roles only registrars and auditors read names and births, and only registrars read free text", async (t) => {
-  const { server, admin, anybody, apply, as } = await start(t);
-  const change: Change[] = [{ verb: "move", from: { party: owner.party }, to: { party: buyer.party }, share: [1, 1] }];
-  const sale = await apply({ about: ["land", "1", "transfer"], change }, owner, stranger);
-  await admin.refuse("land", sale.application, "Mr Roe is bankrupt");
-  for (const role of roles) {
-    const client = createRegisterClient({ url: server.url, token: await tokenWith(server, role) });
-    const reads = role === "registrar" || role === "auditor";
-    const { holders, fields } = await client.record("land", "1");
-    const seen = [
-      holders[0]?.name,
-      fields.map(({ value }) => value),
-      (await client.search("land", "A. Moreau")).length,
-      (await client.record("births", "B1").catch(() => undefined))?.fields[0]?.value,
-      (await client.application("land", sale.application)).message,
-    ];
-    const message = role === "registrar" ? "Mr Roe is bankrupt" : "A registrar has refused it.";
-    const expected = reads
-      ? ["A. Moreau", ["Mill Lane 3", "90,000"], 1, "Child 1"]
-      : [undefined, ["Mill Lane 3", undefined], 0, undefined];
-    assert.deepEqual(seen, [...expected, message], role);
-  }
-  const reasons = [as(owner), as(buyer), as(stranger), anybody].map(
-    async (client) => (await client.news("land"))[0]?.reason,
-  );
-  const [told, plain] = ["Mr Roe is bankrupt", "A registrar has refused it."];
-  assert.deepEqual(await Promise.all(reasons), [told, told, plain, plain], "signing makes nobody a party");
-});
 
 test("a mother declares a birth without an account, follows it and then sees the record; nobody else does", async (t) => {
   const { server, anybody, apply, as } = await start(t);

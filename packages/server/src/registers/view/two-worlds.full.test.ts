@@ -139,14 +139,16 @@ test("adoptions, confidential orders, names and reasons change no answer to thos
   await populate(countyAt(first), people);
   const extract = encodeHex(sha256((await countyAt(first).admin.extract("births", "B1")).pdf));
   const token = await tokenWith(first, ...roles.filter((role) => !can({ roles: new Set([role]) }, "register:read")));
+  await first.fetch("/tsa/certificates"); // made on first use, with random serial numbers
   await first.close();
   const worlds = [await diverge(t, first.data, secrets[0]), await diverge(t, first.data, secrets[1])] as const;
 
   const { server } = worlds[0];
+  const last = server.notary.status.head.size - 1;
   const subjects = Object.entries(records).flatMap(([register, some]) =>
     some.map((one) => recordSubject(register, one)),
   );
-  const candidates: Candidates = (name, register = "") =>
+  const candidates: Candidates = (name, register = "", template) =>
     ({
       register: Object.keys(records),
       number: [...new Set([...(records[register] ?? []), "JV-17"])],
@@ -159,7 +161,7 @@ test("adoptions, confidential orders, names and reasons change no answer to thos
       party: [senior.party],
       sha256: [extract],
       subject: [...subjects, "register:*"],
-      index: upTo(server.notary.status.head.size - 1, 0),
+      index: upTo(last, template.endsWith("{index}") ? 0 : last),
     })[name];
   const probes = listProbes((await (await server.fetch("/openapi.json")).json()) as OpenApi, candidates);
   const hashes = new Map(
@@ -237,11 +239,11 @@ test("adoptions, confidential orders, names and reasons change no answer to thos
     assert.ok(reached.has(route), `${route} was never answered, so the probes are not well-formed`);
 });
 
-/** Routes that report durations, memory and disk space. */
-const measures = /^GET \/(metrics|v1\/status)/;
+/** Routes that report durations, memory and disk space, or whose length depends on random hashes. */
+const measures = /^GET \/(metrics|v1\/history)|status$|\.pdf$/;
 const withoutNumbers = (text: string): string => text.replace(/[\d.]+(e-?\d+)?/g, "0");
 
 function firstDifference(a: string, b: string): string {
   const at = Math.max(0, [...a].findIndex((letter, index) => letter !== b[index]) - 60);
-  return `${a.slice(at, at + 160)}  ≠  ${b.slice(at, at + 160)}`;
+  return `${a.slice(at, at + 160)}  ≠  ${b.slice(at, at + 160)}`.replaceAll("\n", " ");
 }

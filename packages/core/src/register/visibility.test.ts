@@ -1,0 +1,14 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { parseRules } from "./rule-file.ts";
+import { shippedRules } from "./rules/shipped.ts";
+import { logSubjectOf } from "./subject.ts";
+
+test("a rule file from before visibility existed gets the shipped one, and only land is named in the log", () => {
+  const subjects = [...shippedRules.values()].map((text) => {
+    const earlier = parseRules(JSON.stringify({ ...JSON.parse(text), visibility: undefined }));
+    assert.deepEqual(earlier.visibility, parseRules(text).visibility);
+    return logSubjectOf(earlier, "17");
+  });
+  assert.deepEqual(subjects, ["register:land/17", "register:*", "register:*"]);
+});

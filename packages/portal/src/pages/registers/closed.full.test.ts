@@ -1,0 +1,50 @@
+// A closed register in the browser: a stranger sees nothing, and a mother without an account declares and follows a birth.
+import assert from "node:assert/strict";
+import { generateKeyPairSync } from "node:crypto";
+import { test } from "node:test";
+import { startTestServer } from "../../../../server/test-kit/notary.ts";
+import { hashOf } from "../../../../server/test-kit/register.ts";
+import { countyAt, createPeople, populate } from "../../../../server/test-kit/registers/county.ts";
+import { buildIfNeeded, distFolder } from "../../../build.ts";
+import { checkAccessibility, openBrowser, screenshot } from "../../../test-kit/browser.ts";
+import { openPhone } from "../../../test-kit/passkeys.ts";
+
+test("a birth is shown to its mother's passkey, and to nobody else", async (t) => {
+  if ((await openBrowser(t)) === undefined) return;
+  await buildIfNeeded();
+  const server = await startTestServer(t, { portal: distFolder });
+  const [county, people] = [countyAt(server), createPeople()];
+  await populate(county, people);
+  const site = `${server.url.replace("127.0.0.1", "localhost")}/registers`;
+  const { privateKey } = generateKeyPairSync("ec", { namedCurve: "P-256" });
+  const page = await openPhone(t, `${site}/births/apply?step=declare`, { passkey: privateKey });
+  const press = (name: string): Promise<void> => page.getByRole("button", { name, exact: true }).click();
+
+  await press("Use an existing passkey");
+  await page.locator("#number").fill("B7");
+  await page.locator("#set-name").fill("Ana Diaz");
+  await page.locator("#kind").selectOption("entitled");
+  await press("Apply");
+  await press("Approve with your passkey");
+  await page.getByRole("heading", { name: "You have approved" }).waitFor();
+  await screenshot(page, "closed-application-party");
+  const [{ application } = { application: 0 }] = (await county.admin.applications("births")).applications;
+  const signed = await people.clerk.sign(hashOf(await county.admin.application("births", application)));
+  assert.equal((await county.anybody.approve("births", application, signed)).state, "registered");
+
+  await press("Show only what is public");
+  await page.getByText("There is no such application, or it is not public.").waitFor();
+  await page.goto(`${site}/births/records/B7`);
+  await page.getByText("There is no record with this number, or it is not public.").waitFor();
+  await page.getByRole("heading", { name: "Does it concern you?" }).waitFor();
+  await checkAccessibility(page);
+  await screenshot(page, "closed-record-stranger");
+
+  await page.evaluate(() => localStorage.clear()); // as on another device, which does not know the passkey's key
+  await press("Show with your passkey");
+  await page.getByText("You see only part of the record.").waitFor();
+  await page.getByRole("heading", { name: "You are recognized by your passkey" }).waitFor();
+  await screenshot(page, "closed-record-party");
+  await page.goto(`${site}/births/records/B1`);
+  await page.getByText("There is no record with this number, or it is not public.").waitFor();
+});
