@@ -121,7 +121,7 @@ const groups: readonly (readonly Tampering[])[] = [
           `INSERT INTO credentials (id, kind, key, name, roles, added_at)
           VALUES ('AAAAAAAAAAAAAAAA', 'token', '${"1".repeat(64)}', 'friend', 'administrator', 1)`,
         ),
-      expected: ["token", "extra", /"friend" \(administrator\) is accepted, but no administrator created it.*revoke/],
+      expected: ["token", "extra", /"friend" \(administrator\) has a row, but no administrator created it.*repair/],
     },
     {
       what: "the notary's own issuer renamed",
@@ -143,7 +143,7 @@ const groups: readonly (readonly Tampering[])[] = [
     {
       what: "a token deleted",
       tamper: (data) => edit(data, "access.db", "DELETE FROM credentials WHERE name = 'camera'"),
-      expected: ["token", "missing", /"camera" was created by entry \d+.*backup/],
+      expected: ["token", "missing", /"camera" was created by entry \d+.*repair/],
     },
   ],
   [
