@@ -17,5 +17,11 @@ export type {
   ProvenAnchor,
   Submission,
 } from "./ledger.ts";
-export { admissionSeconds, type LedgerVersion, type RegisterLedger, type SentStep } from "./register-ledger.ts";
+export {
+  admissionSeconds,
+  type LedgerVersion,
+  type RegisterLedger,
+  type SentStep,
+  type TakenStep,
+} from "./register-ledger.ts";
 export { anchorFile, openSqliteAnchorStore } from "./sqlite-anchor-store.ts";

@@ -21,6 +21,14 @@ export interface SentStep extends LedgerStep {
   readonly approvals: readonly Approval[];
 }
 
+/** A step as a ledger has it. */
+export interface TakenStep {
+  /** As `encodeStep` gives it. */
+  readonly step: Uint8Array;
+  /** Those that the ledger checked, without the log's own. */
+  readonly approvals: readonly Approval[];
+}
+
 /** One version of a record on a ledger. `final`: permanent, by the ledger's own rule. */
 export interface LedgerVersion {
   readonly head: Hash;
@@ -57,6 +65,8 @@ export interface RegisterLedger {
   /** Whether the ledger can check such a signature at all. @param step its hash */
   canCheck(rules: Rules, step: Uint8Array, approval: Approval): boolean;
   read(record: Hash, version: number): Promise<LedgerVersion | undefined>;
+  /** The accepted steps, block by block from the newest; within a block in their order. */
+  readBack(rules: Rules): AsyncIterable<readonly TakenStep[]>;
   /** The number of the block that recorded a version; undefined if the node no longer knows. */
   blockOf(record: Hash, version: number): Promise<number | undefined>;
   /** The proof of a version that is final, which `checkAnchor` takes. @param subject the record's in the log */

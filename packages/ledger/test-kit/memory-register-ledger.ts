@@ -13,7 +13,7 @@ import {
   type Rules,
   takeStep,
 } from "@attestry/core/register";
-import type { RegisterLedger, SentStep } from "../src/register-ledger.ts";
+import type { RegisterLedger, SentStep, TakenStep } from "../src/register-ledger.ts";
 
 export interface MemoryRegisterLedger extends RegisterLedger {
   /** Anybody sends once more all that was ever sent. Gives how many the ledger has taken of it. */
@@ -31,6 +31,7 @@ export function createMemoryRegisterLedger(contract: string = "5a".repeat(20)): 
   const heads = new Map<string, Hash>();
   const announced = new Map<string, number>();
   const admitted: Admitted[] = [];
+  const taken: TakenStep[] = [];
   let inForce: Rules | undefined;
   const put = (record: LedgerRecord): void => void heads.set(`${record.name} ${record.version}`, headOf(record));
   const isInForce = (rules: Rules): boolean => tableOf(rules) === (inForce && tableOf(inForce));
@@ -52,6 +53,7 @@ export function createMemoryRegisterLedger(contract: string = "5a".repeat(20)): 
       const after = takeStep({ ...about, announced: announced.get(`${own.name} ${step}`) });
       if (after.some(({ name, version }) => heads.has(`${name} ${version}`))) return "NUMBER";
       for (const record of after) put(record);
+      taken.push({ step: sent.step, approvals: approvals.slice(0, -1) });
       return undefined;
     } catch (error) {
       if (error instanceof NotTaken) return error.reason;
@@ -85,6 +87,9 @@ export function createMemoryRegisterLedger(contract: string = "5a".repeat(20)): 
     async read(record, version) {
       const head = heads.get(`${record} ${version}`);
       return head === undefined ? undefined : { head, state: "final" };
+    },
+    async *readBack() {
+      for (const step of taken.toReversed()) yield [step];
     },
     blockOf: async () => undefined,
     async prove() {

@@ -57,6 +57,7 @@ function tokenFor(url: string, options: Options): string | undefined {
 const alarmsShown = 20;
 const alarmKinds: Readonly<Record<Alarm["kind"], string>> = {
   mismatch: "differs from the log",
+  ledger: "differs from its ledger, and needs a newer backup",
   "audit-failed": "the audit found inconsistencies",
   "audit-stopped": "the audit did not finish",
 };

@@ -18,6 +18,7 @@ import { hashFile } from "../files/hash-file.ts";
 import { type Output, plain } from "../terminal/output.ts";
 import { type ChangeOptions, type RecordNow, readChange } from "./change.ts";
 import { openSigner, readerForSigner, type SigningOptions } from "./pass.ts";
+import { warnIfBehind } from "./show.ts";
 import { type ApplicationWords, wordsFor } from "./words.ts";
 
 export interface ApplyOptions extends SigningOptions, ChangeOptions {
@@ -150,6 +151,7 @@ export async function sign(
 export function print(state: ApplicationState, output: Output, words: ApplicationWords = wordsFor([])): ExitCode {
   const { application, record, state: is, reason, message, missing = [], until, step } = state;
   output.value(state);
+  warnIfBehind(state, output);
   const colour = is === "refused" ? "red" : is === "registered" ? "green" : "yellow";
   output.line(
     `Application ${application} on ${plain(record)}: ${output.style(colour, is)}. ${reason === "APPROVALS" ? "" : plain(message)}`.trimEnd(),

@@ -8,6 +8,11 @@ import { moneyText } from "./money.ts";
 export function printRecord(record: RegisterRecord, output: Output): void {
   const { register, number, version, state, holders, entries, parcels, fields, links = [], steps, decidedBy } = record;
   output.line(output.style("bold", plain(`${register} ${number}`)) + plain(`: ${state}, version ${version}`));
+  warnIfBehind(record, output);
+  if (record.ledger?.state === "ahead" || record.ledger?.state === "different")
+    output.line(
+      output.style("yellow", "Do not rely on this: the register's ledger has another version of the record."),
+    );
   for (const { share, name, party } of holders)
     output.line(`  holder      ${share}  ${plain(name ?? `(name not shown) ${party}`)}`);
   for (const entry of entries) output.line(`  ${plain(entry.kind).padEnd(11)} ${plain(entryText(entry))}`);
@@ -33,6 +38,10 @@ export function printRecord(record: RegisterRecord, output: Output): void {
       `  pending     ${plain(`${name}, application ${application} of ${lodgedAt.slice(0, 10)}. ${message}`)}`,
     );
   output.line(`  Decided by ${plain(decidedBy)}.`);
+}
+
+export function warnIfBehind({ behind }: { readonly behind?: string }, output: Output): void {
+  if (behind !== undefined) output.line(output.style("yellow", `This may be out of date. ${plain(behind)}`));
 }
 
 function freezeText(

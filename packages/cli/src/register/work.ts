@@ -19,6 +19,7 @@ import {
   readerWithKey,
   type SigningOptions,
 } from "./pass.ts";
+import { warnIfBehind } from "./show.ts";
 
 interface WorkOptions extends ReadingOptions {
   readonly record?: string;
@@ -90,13 +91,17 @@ async function list(register: string, options: WorkOptions, output: Output): Pro
   };
   const client = await readerWithKey(options, output);
   const applications: ApplicationSummary[] = [];
+  let behind: string | undefined;
   for (let before: number | undefined; ; ) {
     const page = await client.applications(register, { ...query, ...(before !== undefined && { before }) });
     applications.push(...page.applications);
+    behind ??= page.behind;
     before = page.next;
     if (before === undefined || applications.length >= 1000) break;
   }
-  output.value({ applications });
+  const answer = { applications, ...(behind !== undefined && { behind }) };
+  output.value(answer);
+  warnIfBehind(answer, output);
   if (applications.length === 0) output.line("No applications found.");
   for (const { application, record, name, lodgedAt, message, warnings = [], objections = [] } of applications) {
     output.line(

@@ -37,7 +37,7 @@ export interface AdministrativeAction {
 
 /** Something that is wrong with the notary's stored data */
 export interface Alarm {
-  readonly kind: "mismatch" | "audit-failed" | "audit-stopped";
+  readonly kind: "mismatch" | "ledger" | "audit-failed" | "audit-stopped";
   /** The feature that stores the item, or audit */
   readonly part: string;
   /** In English: the item, or a sentence about the audit */
@@ -94,6 +94,8 @@ export interface ApplicationNeed {
 export interface ApplicationPage {
   readonly applications: readonly ApplicationSummary[];
   readonly next?: number;
+  /** Why the notary may lack entries of its log; the answer may then be out of date */
+  readonly behind?: string;
 }
 
 /** Which applications to list */
@@ -133,6 +135,8 @@ export interface ApplicationState {
   readonly lodgedAt: string;
   /** What to check before approval; for registrars and auditors */
   readonly warnings?: readonly ApplicationWarning[];
+  /** Why the notary may lack entries of its log; the answer may then be out of date */
+  readonly behind?: string;
   /** The step's bytes, base64url; approvers sign their SHA-256 */
   readonly step: string;
   /** The values behind the hashes in the step; for registrars and auditors */
@@ -250,6 +254,8 @@ export interface CourtOrder {
   readonly resting: readonly string[];
   /** Applications made with the order */
   readonly applications: readonly ApplicationState[];
+  /** Why the notary may lack entries of its log; the answer may then be out of date */
+  readonly behind?: string;
 }
 
 /** What a credential says, and whose wallet it is bound to */
@@ -415,6 +421,8 @@ export interface ErasureRequest {
 export interface ExportPage {
   readonly records: readonly OldRecord[];
   readonly next?: string;
+  /** Why the notary may lack entries of its log; the answer may then be out of date */
+  readonly behind?: string;
 }
 
 /** Whether an extract is still current; an outdated one was right when it was issued */
@@ -422,7 +430,8 @@ export interface ExtractStatus {
   readonly register: string;
   readonly number: string;
   readonly version: number;
-  readonly standing: "current" | "outdated" | "revoked";
+  /** unknown: the notary is behind its log or the register's ledger, or cannot reach that ledger */
+  readonly standing: "current" | "outdated" | "revoked" | "unknown";
   /** ISO 8601 */
   readonly issuedAt: string;
   readonly entryIndex: number;
@@ -432,6 +441,8 @@ export interface ExtractStatus {
     /** ISO 8601 */
     readonly registeredAt: string;
   }[];
+  /** Why the notary may lack entries of its log; the answer may then be out of date */
+  readonly behind?: string;
 }
 
 /** A record that a search found */
@@ -561,8 +572,8 @@ export interface RecordLink {
 export interface RecordOnLedger {
   readonly chainId: number;
   readonly contract: string;
-  /** absent: the record gets there with its next step or extract */
-  readonly state: "in force" | "absent" | "different" | "unreachable";
+  /** absent: the record gets there with its next step or extract. ahead: the ledger has later steps */
+  readonly state: "in force" | "absent" | "ahead" | "different" | "unreachable";
   /** In which the contract took this version, if the node still knows */
   readonly block?: number;
   /** The ledger's step that approvals of the next step build on */
@@ -645,6 +656,8 @@ export interface RegisterRecord {
   readonly steps: readonly RegisterStep[];
   /** 32 bytes, lower-case hexadecimal */
   readonly rules: string;
+  /** Why the notary may lack entries of its log; the answer may then be out of date */
+  readonly behind?: string;
   readonly decidedBy: string;
   readonly ledger?: RecordOnLedger;
 }
@@ -819,13 +832,16 @@ export interface VaultObject {
 
 /** Whether extracts of one version of a record are still current */
 export interface VersionStatus {
-  readonly standing: "current" | "outdated" | "revoked";
+  /** unknown: the notary is behind its log or the register's ledger, or cannot reach that ledger */
+  readonly standing: "current" | "outdated" | "revoked" | "unknown";
   readonly since: readonly {
     readonly version: number;
     readonly name: string;
     /** ISO 8601 */
     readonly registeredAt: string;
   }[];
+  /** Why the notary may lack entries of its log; the answer may then be out of date */
+  readonly behind?: string;
 }
 
 /** A witness that the notary asks to cosign */

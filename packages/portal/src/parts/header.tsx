@@ -5,6 +5,7 @@ import { languages } from "../language.ts";
 import { useRemote } from "../remote.ts";
 import { fetchSession, type Session } from "../session.ts";
 import { type CommonWords, useShell } from "../shell.ts";
+import { BehindNotice } from "./behind-notice.tsx";
 import { Contact } from "./contact.tsx";
 import { Icon } from "./icons.tsx";
 import { Person } from "./person.tsx";
@@ -68,6 +69,7 @@ export function Header(): VNode {
       </div>
       <UnderWay />
       {(session?.signedIn === true || page === "status") && <RepairNotice />}
+      {page === "registers" && <BehindNotice />}
     </header>
   );
 }

@@ -267,7 +267,7 @@ export const statusSchema: TSchema = resource("StatusAnswer", "The log's keys, s
   alarms: Type.Optional(
     Type.Array(
       resource("Alarm", "Something that is wrong with the notary's stored data", {
-        kind: Type.Enum(["mismatch", "audit-failed", "audit-stopped"]),
+        kind: Type.Enum(["mismatch", "ledger", "audit-failed", "audit-stopped"]),
         part: Type.String({ description: "The feature that stores the item, or audit" }),
         what: Type.String({ description: "In English: the item, or a sentence about the audit" }),
         findings: Type.Optional(uint),

@@ -147,12 +147,12 @@ function encodeApproval(approval: Approval, hash: Uint8Array, page: Page): { r: 
   const signature = lowerSignature(approval.signature);
   if (approval.kind === "key") return { ...signature, device: "0x" };
   const { authenticator, client } = approval;
-  const rest = client.subarray(beginning(hash, page).length);
+  const rest = client.subarray(clientDataStart(hash, page).length);
   return { ...signature, device: toHex(Buffer.concat([authenticator.subarray(32), rest])) };
 }
 
 /** Web Authentication §5.8.1.1: browsers write these members first, and in this order. */
-function beginning(hash: Uint8Array, { page }: Page): Uint8Array {
+export function clientDataStart(hash: Uint8Array, { page }: Page): Uint8Array {
   return encodeUtf8(`{"type":"webauthn.get","challenge":"${encodeBase64Url(hash)}","origin":"${page}"`);
 }
 
@@ -165,7 +165,7 @@ export function canCheck(rules: Rules, step: Uint8Array, approval: Approval): bo
   if (approval.kind === "key") return true;
   const { authenticator, client } = approval;
   if (client.length > longestClient) return false;
-  const begins = beginning(step, pageOf(rules) ?? noPage);
+  const begins = clientDataStart(step, pageOf(rules) ?? noPage);
   const rest = decodeUtf8(client.subarray(begins.length));
   const isAsWritten = rest === "}" || rest.startsWith(',"crossOrigin":false');
   return authenticator.length === 37 && equalBytes(client.subarray(0, begins.length), begins) && isAsWritten;

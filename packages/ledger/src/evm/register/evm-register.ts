@@ -19,6 +19,7 @@ import { canCheck, encodeAdoption, encodeTake } from "./encode.ts";
 import { createHeadReader } from "./heads.ts";
 import { createSender } from "./send-together.ts";
 import { hashOfRules, type RuleTable, ruleTable } from "./table.ts";
+import { readBack } from "./taken-steps.ts";
 
 export interface EvmRegisterOptions {
   /** The node's JSON-RPC address. */
@@ -172,6 +173,7 @@ export async function openRegisterLedger(
     },
     canCheck,
     read: heads.read,
+    readBack: (rules) => readBack(rpc, address, rules),
     async blockOf(record, version) {
       const topics = encodeEventTopics({ abi, eventName: "Taken", args: { name: `0x${record}` } });
       const answer = await rpc.ask("eth_getLogs", [{ address: to, topics, fromBlock: "0x0", toBlock: "latest" }]);

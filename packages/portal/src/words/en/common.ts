@@ -33,12 +33,17 @@ export const words = {
     refused: "The notary could not answer this.",
     shown: "What you see is as of",
   },
+  behind: {
+    heading: "What you see here may be out of date.",
+    text: "This notary lacks its newest registrations. Ask the register before you rely on a record, an application or a search.",
+  },
   repair: {
     heading: "Stored data needs repair.",
     text: "What differs from the log is neither shown nor acted on. The notary’s operator can mend it.",
     concerns: (count: number): string => `What it concerns (${count})`,
     kinds: {
       mismatch: "Differs from the log:",
+      ledger: "Differs from its ledger, and needs a newer backup:",
       "audit-failed": "An audit found inconsistencies:",
       "audit-stopped": "An audit did not finish:",
     },

@@ -14,6 +14,10 @@ export const words = {
     heading: "This extract is still current",
     text: "Nothing has been registered since that changes what it says.",
   },
+  inDoubt: {
+    heading: "This extract may be out of date",
+    text: "The register cannot tell now whether the record has changed. Ask the register before you rely on it.",
+  },
   outdated: {
     heading: "No longer current",
     text: "The extract was correct when it was issued. The record has changed since.",

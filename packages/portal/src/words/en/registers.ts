@@ -64,6 +64,7 @@ export const words = {
     documents: (count: number): string => (count === 1 ? "1 supporting document" : `${count} supporting documents`),
     fingerprintText:
       "The document itself stays with the parties. Anybody who has it can compare its digital fingerprint:",
+    inDoubt: "This may be out of date: the register’s ledger does not confirm it as the newest version.",
     decided: "Who decides",
     decidedBy: (ledger?: RecordOnLedger): string => {
       if (ledger === undefined) return "the rules engine of this notary alone. No ledger takes part.";
@@ -71,6 +72,7 @@ export const words = {
       const standing = {
         "in force": `The contract has this version of the record${block === undefined ? "" : `, since block ${block}`}.`,
         absent: "The record is not on the ledger yet; it is added with its next change or extract.",
+        ahead: "The contract has later changes of this record. What you see here is out of date.",
         different: "The contract’s copy of this record differs. Ask the register before you rely on it.",
         unreachable: "The ledger cannot be reached now.",
       }[state];

@@ -35,12 +35,17 @@ export const words: typeof en = {
     refused: "El servicio no pudo responder a esto.",
     shown: "Lo que ve es del",
   },
+  behind: {
+    heading: "Lo que ve aquí puede estar desactualizado.",
+    text: "A este servicio le faltan sus asientos más recientes. Pregunte al registro antes de confiar en una inscripción, una solicitud o una búsqueda.",
+  },
   repair: {
     heading: "Hay datos guardados que necesitan reparación.",
     text: "Lo que no concuerda con la bitácora no se muestra ni se tramita. Quien opera el servicio puede repararlo.",
     concerns: (count) => `A qué afecta (${count})`,
     kinds: {
       mismatch: "No concuerda con la bitácora:",
+      ledger: "No concuerda con su cadena de bloques y necesita una copia de seguridad más reciente:",
       "audit-failed": "Una auditoría encontró discrepancias:",
       "audit-stopped": "Una auditoría no terminó:",
     },

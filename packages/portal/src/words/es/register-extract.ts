@@ -15,6 +15,10 @@ export const words: typeof en = {
     heading: "Este extracto sigue vigente",
     text: "Desde entonces no se ha inscrito nada que cambie lo que dice.",
   },
+  inDoubt: {
+    heading: "Este extracto puede estar desactualizado",
+    text: "El registro no puede saber ahora si la inscripción ha cambiado. Pregunte al registro antes de confiar en él.",
+  },
   outdated: {
     heading: "Ya no está al día",
     text: "El extracto era correcto cuando se expidió. Hoy el registro dice otra cosa.",

@@ -64,6 +64,7 @@ export const words: typeof en = {
     documents: (count) => (count === 1 ? "1 documento que lo respalda" : `${count} documentos que lo respaldan`),
     fingerprintText:
       "El documento mismo queda en manos de los interesados. Quien lo tenga puede comparar su huella digital:",
+    inDoubt: "Puede estar desactualizada: la cadena de bloques del registro no confirma que sea la última versión.",
     decided: "Quién decide",
     decidedBy: (ledger) => {
       if (ledger === undefined)
@@ -72,6 +73,7 @@ export const words: typeof en = {
       const standing = {
         "in force": `El contrato tiene esta versión de la inscripción${block === undefined ? "" : `, desde el bloque ${block}`}.`,
         absent: "La inscripción aún no consta allí; llegará con su próximo cambio o extracto.",
+        ahead: "El contrato tiene cambios posteriores de esta inscripción. Lo que ve aquí está desactualizado.",
         different: "El contrato tiene esta inscripción de otra forma. Pregunte al registro antes de confiar en ella.",
         unreachable: "Ahora no se puede acceder a la cadena de bloques.",
       }[state];

@@ -8,7 +8,7 @@ import type { Mismatch, Mismatches } from "../../log/map/mismatches.ts";
 import type { Notices } from "../../notices/notices.ts";
 import { createSaver } from "../../notices/saved-file.ts";
 import { type AuditReport, readReport } from "../audit/report.ts";
-import { auditAlarms, cure, describeAlarm, noteAuditResult, readSavedAlarms, toAlarm } from "./stored.ts";
+import { auditAlarms, cureOf, describeAlarm, noteAuditResult, readSavedAlarms, toAlarm } from "./stored.ts";
 
 export interface Alarms {
   /** Failed audits, then mismatches, oldest first. */
@@ -25,6 +25,13 @@ export interface AlarmParts {
   readonly registry: Registry;
   readonly logger: Pick<Logger, "error">;
 }
+
+const subjects: Readonly<Record<Alarm["kind"], string>> = {
+  mismatch: "stored data differs from the log",
+  ledger: "a record differs from its ledger",
+  "audit-failed": "an audit failed",
+  "audit-stopped": "an audit failed",
+};
 
 /** Milliseconds between looks for the result of an `attestry audit`, which runs in another process. */
 const lookEvery = 10_000;
@@ -51,9 +58,8 @@ export function openAlarms({ folder, mismatches, notices, registry, logger }: Al
   };
 
   function tell(alarm: Alarm): void {
-    const subject = alarm.kind === "mismatch" ? "stored data differs from the log" : "an audit failed";
     const line = `${alarm.time} ${describeAlarm(alarm)}`;
-    told = notices.send({ subject: `Attestry: ${subject}`, line, advice: cure });
+    told = notices.send({ subject: `Attestry: ${subjects[alarm.kind]}`, line, advice: cureOf(alarm) });
     save();
   }
 
@@ -81,8 +87,8 @@ export function openAlarms({ folder, mismatches, notices, registry, logger }: Al
       if (report.findings === 0 && report.problem === undefined) {
         const isOlder = (time: string): boolean => Date.parse(time) <= Date.parse(report.startedAt);
         if (auditAlarms(folder, undefined).every(({ time }) => isOlder(time))) noteAuditResult(folder.folder, false);
-        for (const { part, what, time } of mismatches.list().map(toAlarm))
-          if (isOlder(time)) mismatches.clear(part, what);
+        for (const { kind, part, what, time } of mismatches.list().map(toAlarm))
+          if (kind !== "ledger" && isOlder(time)) mismatches.clear(part, what);
       }
       lookAtAudits();
     },

@@ -3,7 +3,7 @@ import { rmSync, statSync, writeFileSync } from "node:fs";
 import type { Alarm } from "@attestry/core/client";
 import { type TSchema, Type } from "typebox";
 import { type DataFolder, dataFolder, isWitnessFolder } from "../../folder/data-folder.ts";
-import type { Mismatch } from "../../log/map/mismatches.ts";
+import { ledgerPart, type Mismatch } from "../../log/map/mismatches.ts";
 import { readSaved } from "../../notices/saved-file.ts";
 import { isoTime } from "../../system/iso-time.ts";
 import { type AuditReport, readReport } from "../audit/report.ts";
@@ -30,7 +30,7 @@ export function readAlarms(folder: DataFolder): Alarm[] {
 }
 
 export const toAlarm = ({ part, what, time }: Mismatch): Alarm => ({
-  kind: "mismatch",
+  kind: part === ledgerPart ? "ledger" : "mismatch",
   part,
   what,
   time: isoTime(time),
@@ -69,9 +69,17 @@ export function noteAuditResult(data: string, hasFailed: boolean): void {
 /** A sentence for operators. */
 export function describeAlarm({ kind, what, findings }: Alarm): string {
   if (kind === "mismatch") return `The stored copy of ${what} differs from the log, and is refused.`;
+  if (kind === "ledger") return `The ledger has another version of ${what}, which gets no extract and takes no step.`;
   if (kind === "audit-stopped") return `The last audit did not finish. ${what}`;
   return `An audit found inconsistencies${findings === undefined ? "." : `: ${findings}. The first:`} ${what}`;
 }
+
+export function cureOf({ kind }: Alarm): string {
+  return kind === "ledger" ? ledgerCure : cure;
+}
+
+const ledgerCure =
+  "Restore a backup that has the ledger's newest steps; the server's log says why they cannot be read back (docs/restore.md).";
 
 export const cure: string =
   "Keep a copy of the data as evidence, and run attestry repair. Then start an audit at /admin/audit (docs/notices.md).";

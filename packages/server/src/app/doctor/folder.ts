@@ -23,7 +23,7 @@ import { openCatalogue } from "../../vault/catalogue/sql-catalogue.ts";
 import { readVaultConfig } from "../../vault/config.ts";
 import { fitOfKeyring, lackedByVault, lacksKey, vaultLacksKey } from "../../vault/keyring-fit.ts";
 import { readAgency } from "../agency.ts";
-import { describeAlarm, readAlarms, cure as repairCure } from "../alarms/stored.ts";
+import { cureOf, describeAlarm, readAlarms } from "../alarms/stored.ts";
 import { readReport } from "../audit/report.ts";
 import { type Checks, checkExpiry, daysUntil, fail, pass, type Result, warn } from "./diagnosis.ts";
 
@@ -131,7 +131,7 @@ export const folderChecks: Checks<DataFolder> = {
     const own = readReport(folder.lastAudit)?.endedAt; // it has the check above
     const alarms = readAlarms(folder).filter(({ part, time }) => part !== "audit" || time !== own);
     const more = alarms.length > 10 ? [fail(`And ${alarms.length - 10} more.`, "See attestry status.")] : [];
-    return [...alarms.slice(0, 10).map((alarm) => fail(describeAlarm(alarm), repairCure)), ...more];
+    return [...alarms.slice(0, 10).map((alarm) => fail(describeAlarm(alarm), cureOf(alarm))), ...more];
   },
 
   async notices({ notices, outbox }) {

@@ -24,6 +24,9 @@ export interface Mismatches {
   restore(earlier: readonly Mismatch[]): void;
 }
 
+/** The `part` of a record that differs from its register's ledger. Neither an audit nor a repair asks the ledger. */
+export const ledgerPart = "ledger";
+
 const maxListed = 1000;
 
 export function createMismatches(now: () => number, logger: Pick<Logger, "error">): Mismatches {
@@ -36,7 +39,7 @@ export function createMismatches(now: () => number, logger: Pick<Logger, "error"
         const mismatch = { part, what, time: now() };
         open.set(`${part} ${what}`, mismatch);
         if (open.size > maxListed) open.delete(open.keys().next().value as string);
-        logger.error({ part, what }, "stored data differs from the log");
+        logger.error({ part, what }, `stored data differs from the ${part === ledgerPart ? "ledger" : "log"}`);
         for (const listener of listeners) listener(mismatch);
       }
       const message = `The notary's copy of ${what} differs from its log, so it is neither shown nor acted on. Its operator can mend that with attestry repair.`;

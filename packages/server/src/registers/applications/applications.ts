@@ -21,6 +21,7 @@ import { isoTime } from "../../system/iso-time.ts";
 import { mayExamine } from "../audience/grants.ts";
 import { anybody, type Viewer, withParties } from "../audience/viewer.ts";
 import { findFault, newNumbersOf } from "../fields/form.ts";
+import { checkNoLedgerMismatch } from "../records/ledger-check.ts";
 import {
   type Application,
   createApplication,
@@ -58,6 +59,7 @@ export async function lodge(
   if (step.register !== register)
     throw new AttestryError("MALFORMED_STEP", `The step is for the register "${step.register}".`);
   await checkFreezable(context, step);
+  await checkNoLedgerMismatch(context, step);
   await makeRoom(context);
   if (!context.rules.isBegun(register)) await context.transact((tx) => tx.beginRegister(register));
   return context.transact((tx) => receive(tx, step, values, viewer), step);
@@ -144,6 +146,7 @@ export async function approve(
       "The register's ledger cannot check that signature. Sign with a P-256 key (ES256), or with a passkey of another browser.",
       { data: { reason: "signature" } },
     );
+  await checkNoLedgerMismatch(context, step);
   await makeRoom(context);
   const outcome = await context.transact(async (tx) => {
     const application = await findOpen(tx, register, number);

@@ -4,6 +4,7 @@ import { claimsOf, credentialContentType, issueCredential, signedPart } from "@a
 import { recordSubject } from "@attestry/core/register";
 import type { Notary } from "../../notary/notary.ts";
 import { describeWholeRecord } from "../records/describe.ts";
+import { checkCurrentOnLedger } from "../records/ledger-check.ts";
 import type { RegisterContext } from "../state/context.ts";
 import { checkInForce } from "./extracts.ts";
 
@@ -31,6 +32,7 @@ export function issueRecordCredential(
   return context.transact(async (tx) => {
     const record = await describeWholeRecord(tx, register, number);
     checkInForce(tx.rules.current(register).rules, record);
+    for (const stored of await tx.reader.readRecords(register, [number])) await checkCurrentOnLedger(tx, stored);
     const { version } = record;
     const about = { register, record: number, version, issuer: base, issuedAt: tx.now(), holderKey };
     const credential = await issueCredential({ ...about, claims: claimsOf(record, before) }, tx.issuer.signer);

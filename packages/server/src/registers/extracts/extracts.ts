@@ -31,6 +31,7 @@ import { findNewest } from "../../log/search.ts";
 import type { Notary } from "../../notary/notary.ts";
 import { isoTime } from "../../system/iso-time.ts";
 import { describeWholeRecord } from "../records/describe.ts";
+import { checkCurrentOnLedger } from "../records/ledger-check.ts";
 import { relatedSteps } from "../records/related-steps.ts";
 import type { Secrets } from "../secrets/secrets.ts";
 import { noRecord, type ReadContext, type RegisterContext, type Transaction } from "../state/context.ts";
@@ -146,6 +147,7 @@ async function registerPages(
   const { register, number, version } = record;
   const last = (await reader.readSteps(register, number)).at(-1);
   if (last === undefined) throw new AttestryError("FATAL_CORRUPT", `${number} has no steps. Run attestry audit.`);
+  await checkCurrentOnLedger(tx, record);
   const history = encodeHistory(await gatherHistory(tx, record, notary));
   const extract = { register, record: number, version, step: sha256(last.step) };
   const about = { contentType: "application/pdf", subject: recordSubject(register, number), extract };

@@ -70,6 +70,8 @@ export interface RegisterLedgers extends Pick<LedgerQueue, "endsFrom" | "problem
   adopt(rules: Rules, records: readonly LedgerRecord[]): Promise<void>;
   /** Announces a step on the ledger, if the step has a notice period for objections. */
   announce(rules: Rules, step: Step): void;
+  /** Whether the ledger has another step in the place of that application's. */
+  isOvertaken(register: string, application: number): boolean;
   /** Whether steps of the register are in flight. */
   isBusy(register: string): boolean;
   /** Resolves once nothing is in flight, or after the given milliseconds. */
@@ -90,6 +92,7 @@ export function createRegisterLedgers(parts: RegisterLedgersParts): RegisterLedg
   const queue = createLedgerQueue(ledgers, parts);
   const admissions = createAdmissions(parts);
   const announced = new Set<Hash>();
+  const overtaken = new Set<string>();
   let waking = 0;
 
   interface Looked extends Taken {
@@ -143,6 +146,7 @@ export function createRegisterLedgers(parts: RegisterLedgersParts): RegisterLedg
       const { register } = step;
       queue.remove(register, application);
       queue.setProblem(register, application, undefined);
+      overtaken.delete(`${register} ${application}`);
       const known = await admissions.find(asked);
       let looked = known && (await look(asked, known));
       if (!looked) {
@@ -157,7 +161,9 @@ export function createRegisterLedgers(parts: RegisterLedgersParts): RegisterLedg
       const { rules } = question;
       if (found?.state === "final") {
         // Another step came first. Once that is registered, this one is decided again.
-        const message = "The ledger has another version of the record than the register. Run attestry audit.";
+        const message =
+          "The ledger has another version of the record than this notary. Its operator runs attestry doctor.";
+        overtaken.add(`${register} ${application}`);
         queue.setProblem(register, application, message);
         return "underway";
       }
@@ -186,6 +192,7 @@ export function createRegisterLedgers(parts: RegisterLedgersParts): RegisterLedg
     },
     endsFrom: queue.endsFrom,
     problemOf: queue.problemOf,
+    isOvertaken: (register, application) => overtaken.has(`${register} ${application}`),
     isBusy: (register) => waking > 0 || queue.has(register),
     async idle(longest) {
       const end = Date.now() + longest;

@@ -1,7 +1,8 @@
 /** Names who decides what is registered, as the end of a sentence. Every page and proof states it. */
 import type { RecordOnLedger } from "@attestry/core/client";
-import { headOf, isSameAddress, ledgerRecord, type RecordState, type Rules } from "@attestry/core/register";
+import { isSameAddress, ledgerRecord, type RecordState, type Rules } from "@attestry/core/register";
 import type { ReadContext } from "../state/context.ts";
+import { compareWithLedger } from "./ledger-check.ts";
 
 export function decidedByOf({ ledger }: Rules): string {
   if (ledger === undefined) return "the rules engine of this notary alone; no ledger takes part";
@@ -11,13 +12,14 @@ export function decidedByOf({ ledger }: Rules): string {
 const statusWords: Readonly<Record<RecordOnLedger["state"], string>> = {
   "in force": ": in force there",
   absent: "; the record goes there with its first step",
-  different: ", which has the record otherwise: run attestry audit",
-  unreachable: ", which cannot be reached now",
+  ahead: ", which has later steps: this version is out of date",
+  different: ", which has the record otherwise: do not rely on this version",
+  unreachable: ", which cannot be reached now: this version may be out of date",
 };
 
 /** As `decidedByOf`, plus whether the ledger's copy of the record is current. */
 export async function describeLedgerStatus(
-  { ledgers }: Pick<ReadContext, "ledgers">,
+  context: ReadContext,
   rules: Rules,
   record: RecordState,
 ): Promise<{ readonly decidedBy: string; readonly ledger?: RecordOnLedger }> {
@@ -25,30 +27,25 @@ export async function describeLedgerStatus(
   if (rules.ledger === undefined) return { decidedBy: authority };
   const { chainId, contract } = rules.ledger;
   const made = isSameAddress(record.ledger, rules.ledger) ? record.ledger?.made : undefined;
-  const found = await readStatus(ledgers, rules, record).catch(() => ({ state: "unreachable" }) as const);
-  const block = "block" in found && found.block !== undefined ? `, block ${found.block}` : "";
+  const { state = "unreachable" } = (await compareWithLedger(context, record)) ?? {};
+  const block = state === "in force" ? await findBlock(context, rules, record) : undefined;
   return {
-    decidedBy: `${authority}${statusWords[found.state]}${block}`,
+    decidedBy: `${authority}${statusWords[state]}${block === undefined ? "" : `, block ${block}`}`,
     ledger: {
       chainId,
       contract: `0x${contract}`,
-      ...found,
+      state,
+      ...(block !== undefined && { block }),
       ...(made !== undefined && { made }),
     },
   };
 }
 
-async function readStatus(
-  ledgers: ReadContext["ledgers"],
-  rules: Rules,
-  record: RecordState,
-): Promise<Pick<RecordOnLedger, "state" | "block">> {
-  const ledger = ledgers.of(record.register);
-  if (ledger === undefined) return { state: "unreachable" };
-  const expected = ledgerRecord(rules, record);
-  const found = await ledger.read(expected.name, expected.version);
-  if (found === undefined) return { state: "absent" };
-  if (found.head !== headOf(expected)) return { state: "different" };
-  const block = await ledger.blockOf(expected.name, expected.version);
-  return { state: "in force", ...(block !== undefined && { block }) };
+/** The block in which the ledger took that version, if its node still knows. */
+async function findBlock({ ledgers }: ReadContext, rules: Rules, record: RecordState): Promise<number | undefined> {
+  const { name, version } = ledgerRecord(rules, record);
+  return ledgers
+    .of(record.register)
+    ?.blockOf(name, version)
+    .catch(() => undefined);
 }

@@ -2,7 +2,7 @@
 import { type TSchema, Type } from "typebox";
 import { resource } from "../../http/resource.ts";
 import type { StoredApproval } from "../store.ts";
-import { fieldValue, hash, name, number, positive, type RegisterParams, strict, text, time } from "./values.ts";
+import { behind, fieldValue, hash, name, number, positive, type RegisterParams, strict, text, time } from "./values.ts";
 
 export interface ApplicationParams extends RegisterParams {
   readonly application: number;
@@ -139,6 +139,7 @@ export const applicationSummary: TSchema = resource(
 
 export const applicationSchema: TSchema = resource("ApplicationState", "An application with its step", {
   ...summary,
+  behind,
   step: Type.String({ description: "The step's bytes, base64url; approvers sign their SHA-256" }),
   values: Type.Optional(
     Type.Array(
@@ -165,6 +166,7 @@ export const orderSchema: TSchema = resource("CourtOrder", "A court's order; `ha
     description: "Records that still depend on the order although it is no longer in force",
   }),
   applications: Type.Array(applicationSchema, { description: "Applications made with the order" }),
+  behind,
 });
 
 export interface ApplicationsQuery {
@@ -190,5 +192,6 @@ export const applicationPage: TSchema = resource(
   {
     applications: Type.Array(applicationSummary),
     next: Type.Optional(positive),
+    behind,
   },
 );

@@ -2,7 +2,7 @@
 import type { CredentialRequest, ErasureRequest } from "@attestry/core/client";
 import { type TSchema, Type } from "typebox";
 import { resource } from "../../http/resource.ts";
-import { hash, number, parcel, positive, strict, text, uint } from "./values.ts";
+import { behind, hash, number, parcel, positive, strict, text, uint } from "./values.ts";
 
 const person = {
   name: Type.Optional(text),
@@ -63,7 +63,7 @@ export const exportQuery: TSchema = Type.Object({ after: Type.Optional(number) }
 export const exportPage: TSchema = resource(
   "ExportPage",
   "Records in the order of their numbers; the last page has no `next`",
-  { records: Type.Array(oldRecord), next: Type.Optional(Type.String()) },
+  { records: Type.Array(oldRecord), next: Type.Optional(Type.String()), behind },
 );
 
 export type CredentialBody = CredentialRequest;

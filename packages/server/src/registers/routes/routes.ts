@@ -6,6 +6,7 @@ import { AttestryError } from "@attestry/core";
 import type { FastifyInstance } from "fastify";
 import { forbidCaching } from "../../http/no-store.ts";
 import { addRegisterApplications } from "./applications.ts";
+import { markWhenBehind } from "./behind.ts";
 import type { RegisterRouteContext } from "./context.ts";
 import { addRegisterData } from "./data.ts";
 import { addRegisterDuties } from "./duties.ts";
@@ -18,6 +19,7 @@ export async function registerRoutes(app: FastifyInstance, context: RegisterRout
   const { registers } = context;
   if (registers === undefined) return addRefusal(app, context.noRegisters);
   forbidCaching(app);
+  markWhenBehind(app, context.notary);
   addRegisterRecords(app, registers, context);
   addRegisterApplications(app, registers);
   addRegisterNews(app, registers, context);

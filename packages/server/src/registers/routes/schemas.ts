@@ -4,7 +4,7 @@ import { type TSchema, Type } from "typebox";
 import { resource } from "../../http/resource.ts";
 import { applicationSummary } from "./application-schemas.ts";
 import { oldRecord } from "./data-schemas.ts";
-import { hash, name, number, parcel, positive, strict, text, time, uint } from "./values.ts";
+import { behind, hash, name, number, parcel, positive, strict, text, time, uint } from "./values.ts";
 
 export interface FindQuery {
   readonly holder?: string;
@@ -17,7 +17,7 @@ export const findQuery: TSchema = Type.Object(
   },
   { ...strict, minProperties: 1, maxProperties: 1 },
 );
-export const foundRecords: TSchema = Type.Object({ records: Type.Array(Type.String()) });
+export const foundRecords: TSchema = Type.Object({ records: Type.Array(Type.String()), behind });
 
 export interface ImportBody {
   readonly records: readonly OldRecord[];
@@ -63,7 +63,12 @@ export interface ExtractParams {
   readonly sha256: string;
 }
 export const extractParams: TSchema = Type.Object({ sha256: hash }, strict);
-const standing = Type.Union(["current", "outdated", "revoked"].map((standing) => Type.Literal(standing)));
+const standing = Type.Union(
+  ["current", "outdated", "revoked", "unknown"].map((standing) => Type.Literal(standing)),
+  {
+    description: "unknown: the notary is behind its log or the register's ledger, or cannot reach that ledger",
+  },
+);
 const since = Type.Array(Type.Object({ version: positive, name: Type.String(), registeredAt: time }));
 export const extractStatus: TSchema = resource(
   "ExtractStatus",
@@ -76,6 +81,7 @@ export const extractStatus: TSchema = resource(
     issuedAt: time,
     entryIndex: uint,
     since,
+    behind,
   },
 );
 
@@ -88,7 +94,7 @@ export const versionParams: TSchema = Type.Object({ register: name, number, vers
 export const versionStatus: TSchema = resource(
   "VersionStatus",
   "Whether extracts of one version of a record are still current",
-  { standing, since },
+  { standing, since, behind },
 );
 
 export const registerSummaries: TSchema = Type.Array(
@@ -129,6 +135,7 @@ export const searchAnswer: TSchema = Type.Object({
       parcels: Type.Array(parcel),
     }),
   ),
+  behind,
 });
 
 export const recordSchema: TSchema = resource(
@@ -198,6 +205,7 @@ export const recordSchema: TSchema = resource(
       }),
     ),
     rules: hash,
+    behind,
     decidedBy: Type.String(),
     ledger: Type.Optional(
       resource(
@@ -207,8 +215,11 @@ export const recordSchema: TSchema = resource(
           chainId: positive,
           contract: Type.String(),
           state: Type.Union(
-            ["in force", "absent", "different", "unreachable"].map((state) => Type.Literal(state)),
-            { description: "absent: the record gets there with its next step or extract" },
+            ["in force", "absent", "ahead", "different", "unreachable"].map((state) => Type.Literal(state)),
+            {
+              description:
+                "absent: the record gets there with its next step or extract. ahead: the ledger has later steps",
+            },
           ),
           block: Type.Optional({
             ...uint,

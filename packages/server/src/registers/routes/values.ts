@@ -1,5 +1,5 @@
 /** Shared value schemas and route parameters of the register API. */
-import { type TSchema, Type } from "typebox";
+import { type TOptional, type TSchema, type TString, Type } from "typebox";
 import { resource } from "../../http/resource.ts";
 
 export const strict: { readonly additionalProperties: false } = { additionalProperties: false };
@@ -43,3 +43,8 @@ export interface RecordParams extends RegisterParams {
   readonly number: string;
 }
 export const recordParams: TSchema = Type.Object({ register: name, number }, strict);
+
+/** `markWhenBehind` fills it in. */
+export const behind: TOptional<TString> = Type.Optional(
+  Type.String({ description: "Why the notary may lack entries of its log; the answer may then be out of date" }),
+);

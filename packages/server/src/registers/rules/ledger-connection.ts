@@ -7,6 +7,7 @@ import type { Logger } from "pino";
 import type { RegisterHost } from "../../anchoring/ledger-config.ts";
 import { reconsider } from "../applications/advance.ts";
 import type { RegisterContext } from "../state/context.ts";
+import { catchUpWithLedger } from "./ledger-catch-up.ts";
 import { proposeRenewal } from "./proposals.ts";
 
 export interface LedgerConnection {
@@ -52,6 +53,10 @@ async function connectWithRetries(
       if (entry === undefined || !isSameAddress(known, ledger.address))
         await moveToContract(context, register, ledger.address);
       context.ledgers.use(register, ledger);
+      // A node may have dropped old transactions. Each record is compared with the ledger when it is used, too.
+      await catchUpWithLedger(context, register, ledger, logger).catch((error: unknown) => {
+        logger.error({ err: error, register }, "the newest steps on the register's ledger cannot be read");
+      });
       await context.transact((tx) => reconsider(tx, register)); // resumes steps that were submitted when the notary stopped
       await context.renewRules(register);
       return;

@@ -23,6 +23,7 @@ import { isConfidentialOrder, publicGrants } from "../audience/confidential.ts";
 import { holdsOffice, isRecordParty, ownGrants } from "../audience/grants.ts";
 import type { Viewer } from "../audience/viewer.ts";
 import { describeRecord, showState } from "../records/describe.ts";
+import { compareWithLedger, isConfirmed } from "../records/ledger-check.ts";
 import { decidedByOf } from "../records/ledger-status.ts";
 import type { Application } from "../state/application.ts";
 import type { ReadContext } from "../state/context.ts";
@@ -142,8 +143,10 @@ export function viewFor(context: ReadContext, register: string, viewer: Viewer):
       const granted = await grantsOn(record);
       const { steps = [] } = granted === undefined ? {} : await describeRecord(context, record, granted);
       const since = steps.filter((step) => step.version > version);
+      const own = standing(record, version, rules);
+      const isInDoubt = own === "current" && !isConfirmed((await compareWithLedger(context, record))?.state);
       return shown({
-        standing: standing(record, version, rules),
+        standing: isInDoubt ? "unknown" : own,
         since: since.map((step) => ({ version: step.version, name: step.name, registeredAt: step.registeredAt })),
       });
     },

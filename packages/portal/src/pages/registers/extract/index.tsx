@@ -118,6 +118,12 @@ function Standing({ words, status, record, at }: StandingProps): VNode {
         {asOf}
       </Notice>
     );
+  if (status.standing === "unknown")
+    return (
+      <Notice tone="caution" heading={words.inDoubt.heading}>
+        <p>{words.inDoubt.text}</p>
+      </Notice>
+    );
   if (status.standing === "current")
     return (
       <Notice tone="good" heading={words.holds.heading}>

@@ -91,6 +91,11 @@ function Found({ words, record, rules, isStaff }: FoundProps): VNode {
         )}
       </p>
       {rules && !isWhole && <p>{words.record.partial}</p>}
+      {record.ledger && !["in force", "absent"].includes(record.ledger.state) && (
+        <div class="stopped" role="alert">
+          <Icon name="replaced" /> {words.record.inDoubt}
+        </div>
+      )}
       <Stopped words={words.record.stopped} record={record} rules={rules} />
       {isSucceeded && (
         <div class="stopped">

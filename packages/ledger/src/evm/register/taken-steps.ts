@@ -1,0 +1,97 @@
+/**
+ * Reads steps back from the chain. The event `Taken` has only a step's hash, but the call that caused it has the step's
+ * bytes and its approvals: this undoes `encodeTake`.
+ */
+import { concatBytes, publicKey, sha256 } from "@attestry/core";
+import { type Approval, type LedgerAddress, partyOf, type Rules } from "@attestry/core/register";
+import {
+  type DecodeFunctionDataReturnType,
+  decodeFunctionData,
+  encodeEventTopics,
+  hexToBytes,
+  numberToBytes,
+} from "viem";
+import type { TakenStep } from "../../register-ledger.ts";
+import { type Hex, toHex } from "../contract.ts";
+import { asRecord, parseQuantity, type Rpc, toQuantity } from "../rpc.ts";
+import { abi } from "./abi.ts";
+import { clientDataStart } from "./encode.ts";
+
+type Call = DecodeFunctionDataReturnType<typeof abi>;
+type Take = Extract<Call, { functionName: "take" }>["args"];
+
+interface TakenEvent {
+  readonly block: number;
+  readonly transaction: unknown;
+  readonly step: Hex;
+}
+
+/** Blocks in the first request for events; each further one covers twice as many. */
+const firstRange = 64;
+
+/** As `RegisterLedger.readBack`. */
+export async function* readBack(rpc: Rpc, address: LedgerAddress, rules: Rules): AsyncGenerator<TakenStep[]> {
+  const newest = Number(parseQuantity(await rpc.call("eth_blockNumber", []), "the newest block's number"));
+  for (let [last, range] = [newest, firstRange]; last >= 0; [last, range] = [last - range, 2 * range]) {
+    const events = await readEvents(rpc, address, Math.max(0, last - range + 1), last);
+    for (const inBlock of [...Map.groupBy(events, ({ block }) => block).values()].reverse()) {
+      const steps = new Map<Hex, TakenStep>();
+      for (const hash of new Set(inBlock.map(({ transaction }) => transaction))) {
+        const { input } = asRecord(await rpc.call("eth_getTransactionByHash", [hash]), "the transaction");
+        for (const take of takesIn(input as Hex)) {
+          const step = decodeStep(address, take);
+          const id = toHex(sha256(step));
+          if (!steps.has(id)) steps.set(id, { step, approvals: decodeApprovals(rules, step, take) });
+        }
+      }
+      // A transaction also has the calls that the contract refused.
+      const taken = [...new Set(inBlock.map(({ step }) => step))].flatMap((id) => steps.get(id) ?? []);
+      if (taken.length > 0) yield taken;
+    }
+  }
+}
+
+/** Without those of imported records, which have no step. */
+async function readEvents(rpc: Rpc, { contract }: LedgerAddress, first: number, last: number): Promise<TakenEvent[]> {
+  const topics = encodeEventTopics({ abi, eventName: "Taken" });
+  const filter = { address: `0x${contract}`, topics, fromBlock: toQuantity(first), toBlock: toQuantity(last) };
+  const found = await rpc.call("eth_getLogs", [filter]);
+  return (Array.isArray(found) ? found : [])
+    .map((event: unknown): TakenEvent => {
+      const { blockNumber, transactionHash, data } = asRecord(event, "the event");
+      const block = Number(parseQuantity(blockNumber, "the event's block"));
+      return { block, transaction: transactionHash, step: `0x${String(data).slice(66, 130)}` };
+    })
+    .filter(({ step }) => !/^0x0*$/.test(step));
+}
+
+function takesIn(data: Hex): Take[] {
+  try {
+    const call = decodeFunctionData({ abi, data });
+    if (call.functionName === "takeAll") return call.args[0].flatMap(takesIn);
+    return call.functionName === "take" ? [call.args] : [];
+  } catch {
+    return []; // sent through another contract
+  }
+}
+
+/** As the contract's `_hashOf` puts it together. */
+function decodeStep({ chainId, contract }: LedgerAddress, [change, , { rest }]: Take): Uint8Array {
+  const start = [hexToBytes("0xaa625458583c"), numberToBytes(chainId, { size: 8 }), hexToBytes(`0x${contract}`)];
+  return concatBytes(...start, sha256(hexToBytes(change)), hexToBytes(rest));
+}
+
+function decodeApprovals({ officials }: Rules, step: Uint8Array, [, , sent, approvals]: Take): Approval[] {
+  const lifts = sent.lifts.map((entry) => `${entry >> 16n}.${entry & 0xffffn}`);
+  return approvals.flatMap(({ x, y, r, s }, at): Approval[] => {
+    if (BigInt(at) === sent.log) return [];
+    const key = publicKey("ES256", concatBytes(Uint8Array.of(4), hexToBytes(x), hexToBytes(y)));
+    const signature = concatBytes(hexToBytes(r), hexToBytes(s));
+    const device = hexToBytes(sent.devices[at] ?? "0x");
+    const isLifting = lifts.length > 0 && officials["court"]?.includes(partyOf(key)) === true;
+    if (device.length === 0) return [{ kind: "key", key, signature, ...(isLifting && { lifts }) }];
+    const authenticator = concatBytes(hexToBytes(sent.host), device.subarray(0, 5)); // flags and counter
+    const client = concatBytes(clientDataStart(sha256(step), sent), device.subarray(5));
+    return [{ kind: "passkey", key, signature, authenticator, client }];
+  });
+}

@@ -1,0 +1,84 @@
+/** Compares a record with its ledger's newest version of it. A record is current only if the ledger has no later one. */
+import { AttestryError } from "@attestry/core";
+import type { RecordOnLedger } from "@attestry/core/client";
+import { headOf, isSameAddress, ledgerRecord, type RecordState, recordsOf, type Step } from "@attestry/core/register";
+import { ledgerPart } from "../../log/map/mismatches.ts";
+import type { ReadContext } from "../state/context.ts";
+
+type Named = Pick<RecordState, "register" | "number">;
+type LedgerState = RecordOnLedger["state"];
+
+export interface Comparison {
+  readonly state: LedgerState;
+  /** Whether the difference lasts. While a step is on its way, the ledger is ahead for a moment. */
+  readonly isMismatch: boolean;
+}
+
+const describe = ({ register, number }: Named): string => `record ${number} of the register "${register}"`;
+
+export function reportLedgerMismatch({ issuer }: ReadContext, record: Named): void {
+  issuer.state.log.mismatches.report(ledgerPart, describe(record));
+}
+
+export function clearLedgerMismatch({ issuer }: ReadContext, record: Named): void {
+  issuer.state.log.mismatches.clear(ledgerPart, describe(record));
+}
+
+/** Reports a mismatch, and clears one that has ended. Undefined for a register without a ledger. */
+export async function compareWithLedger(context: ReadContext, record: RecordState): Promise<Comparison | undefined> {
+  if (context.rules.current(record.register).rules.ledger === undefined) return undefined;
+  const state = await readState(context, record).catch((): LedgerState => "unreachable");
+  const isMismatch = state === "different" || (state === "ahead" && !(await isChanging(context, record)));
+  if (isMismatch) reportLedgerMismatch(context, record);
+  else if (state === "in force" || (state === "absent" && record.ledger !== undefined))
+    clearLedgerMismatch(context, record);
+  return { state, isMismatch };
+}
+
+async function readState({ ledgers, rules: book }: ReadContext, record: RecordState): Promise<LedgerState> {
+  const ledger = ledgers.of(record.register);
+  if (ledger === undefined) return "unreachable";
+  const { rules } = book.current(record.register);
+  const own = ledgerRecord(rules, record);
+  const [found, next] = await Promise.all([ledger.read(own.name, own.version), ledger.read(own.name, own.version + 1)]);
+  if (found === undefined) return isSameAddress(record.ledger, rules.ledger) ? "different" : "absent";
+  if (found.head !== headOf(own)) return "different";
+  return next === undefined ? "in force" : "ahead";
+}
+
+/** The applications are read first: one that is registered meanwhile has changed the record. */
+async function isChanging(
+  { reader, ledgers }: ReadContext,
+  { register, number, version }: RecordState,
+): Promise<boolean> {
+  const waiting = await reader.listWaiting(register, [number]);
+  if (waiting.some((one) => one.state === "submitted" && !ledgers.isOvertaken(register, one.number))) return true;
+  return (await reader.readRecord(register, number))?.version !== version;
+}
+
+/** Whether nothing on a ledger speaks against the record. Without an answer of the ledger, nobody can tell. */
+export function isConfirmed(state: LedgerState | undefined): boolean {
+  return state === undefined || state === "in force" || state === "absent";
+}
+
+/** For documents that say what is current. @throws UNAVAILABLE_MISMATCH, UNAVAILABLE_LEDGER */
+export async function checkCurrentOnLedger(context: ReadContext, record: RecordState): Promise<void> {
+  const { state, isMismatch } = (await compareWithLedger(context, record)) ?? {};
+  if (isMismatch === true) throw mismatch(record);
+  if (isConfirmed(state)) return;
+  const why =
+    state === "ahead" ? `A step of ${record.number} is being registered.` : "The register's ledger cannot be reached.";
+  throw new AttestryError("UNAVAILABLE_LEDGER", `${why} Try again in a moment.`);
+}
+
+/** Nobody should sign for a version that the ledger will refuse. @throws UNAVAILABLE_MISMATCH */
+export async function checkNoLedgerMismatch(context: ReadContext, step: Step): Promise<void> {
+  if (context.rules.current(step.register).rules.ledger === undefined) return;
+  for (const record of await context.reader.readRecords(step.register, recordsOf(step)))
+    if ((await compareWithLedger(context, record))?.isMismatch === true) throw mismatch(record);
+}
+
+function mismatch(record: Named): AttestryError {
+  const message = `The ledger has another version of ${describe(record)} than this notary, so it gets no extract, credential or step. The operator must restore the newest copy of the notary, or of the ledger.`;
+  return new AttestryError("UNAVAILABLE_MISMATCH", message);
+}

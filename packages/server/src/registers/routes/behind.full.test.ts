@@ -1,0 +1,33 @@
+import assert from "node:assert/strict";
+import { cpSync } from "node:fs";
+import { test } from "node:test";
+import { encodeHex, sha256 } from "@attestry/core";
+import { startTestServer, temporaryFolder } from "../../../test-kit/notary.ts";
+import { person, startRegister } from "../../../test-kit/register.ts";
+
+test("a notary that lacks entries says so in its answers about registers, and calls no extract current", async (t) => {
+  const publicUrl = "https://titles.example.gov";
+  const { server, registrar, ownTitle } = await startRegister(t, { publicUrl });
+  await ownTitle("4711", person());
+  const extract = encodeHex(sha256((await registrar.extract("land", "4711")).pdf));
+  await server.close();
+  const data = temporaryFolder(t);
+  cpSync(server.data, data, { recursive: true });
+  const original = await startTestServer(t, { data: server.data, publicUrl });
+  await original.batch([await original.issuer.statement()]);
+  const checkpoint = await (await original.fetch("/log/checkpoint")).text();
+
+  const copy = await startTestServer(t, { data, publicUrl });
+  const land = ["records/4711", "search?q=47", "applications", "applications/2"];
+  const paths = [...land.map((path) => `/v1/registers/land/${path}`), `/v1/extracts/${extract}`];
+  const ask = (): Promise<{ behind?: string; standing?: string }[]> =>
+    Promise.all(paths.map(async (path) => (await copy.fetch(path)).json()));
+  const before = await ask();
+  assert.deepEqual([before.filter(({ behind }) => behind), before.at(-1)?.standing], [[], "current"]);
+
+  await copy.fetch("/log/checkpoint", { method: "POST", headers: { "content-type": "text/plain" }, body: checkpoint });
+  const after = await ask();
+  assert.ok(copy.notary.behind);
+  for (const [at, { behind }] of after.entries()) assert.equal(behind, copy.notary.behind, String(paths[at]));
+  assert.equal(after.at(-1)?.standing, "unknown");
+});
