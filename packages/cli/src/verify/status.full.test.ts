@@ -3,11 +3,12 @@ import { copyFileSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 import { encodeUtf8, sha256, signStatement } from "@attestry/core";
+import { createRegisterClient } from "@attestry/core/client";
 import { mapRootKind } from "@attestry/core/map";
 import { startTestServer, temporaryFolder } from "../../../server/test-kit/notary.ts";
 import { run, runJson } from "../../test-kit/program.ts";
 
-test("a refreshed proof is current offline, and monitor and audit name a false root of the map", async (t) => {
+test("a refreshed proof is current offline, monitor and audit name a false root, and a copy that is behind calls no extract current", async (t) => {
   const home = temporaryFolder(t);
   const server = await startTestServer(t);
   const at = ["--server", server.url, "--data", server.data];
@@ -41,6 +42,10 @@ test("a refreshed proof is current offline, and monitor and audit name a false r
   assert.equal(await absence("land", "9", "--proof", "a"), "invalid");
   assert.equal(await absence("births", "9", "--server", server.url), "incomplete");
 
+  writeFileSync(join(home, "titles.csv"), "number,holder,share\n1,Ana Moreau,1\n");
+  await run(["register", "import", "land", "titles.csv", ...at], { home });
+  assert.equal(await absence("land", "1", "--server", server.url), "exists");
+
   const monitor = () => json("monitor", server.url, "--state", "state.json");
   const first = await monitor();
   assert.deepEqual([first.verdict, first.map.roots > 0], ["consistent", true]);
@@ -61,4 +66,11 @@ test("a refreshed proof is current offline, and monitor and audit name a false r
   assert.deepEqual(audit.stdout.match(/Entry \d+ states a root of the map/g), [
     `Entry ${size} states a root of the map`,
   ]);
+
+  const standing = ({ url }: { url: string }) => createRegisterClient({ url }).versionStatus("land", "1", 1);
+  assert.equal((await standing(server)).standing, "current");
+  await server.close();
+  await assert.rejects(standing(await startTestServer(t, { data: server.data, serveOnly: true })), {
+    code: "UNAVAILABLE_LOG",
+  });
 });
