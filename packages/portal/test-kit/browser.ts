@@ -11,7 +11,7 @@ import { type Browser, type BrowserContextOptions, chromium, type Page } from "p
 import type { ServerOptions } from "../../server/src/app/server.ts";
 import { startTestServer, type TestServer } from "../../server/test-kit/notary.ts";
 import { buildIfNeeded, distFolder } from "../build.ts";
-import { chromiumPath } from "./chromium.ts";
+import { cheapestChromiumPath } from "./chromium.ts";
 import { observe } from "./conformance.ts";
 
 const screenshots = join(import.meta.dirname, "../../../.tmp/screenshots");
@@ -37,7 +37,7 @@ after(async () => (await browser)?.close());
 
 /** The file's browser, started at its first use; undefined, and the test skipped, where there is no Chromium. */
 export async function openBrowser(t: TestContext): Promise<Browser | undefined> {
-  const executablePath = chromiumPath();
+  const executablePath = cheapestChromiumPath();
   if (executablePath === undefined) {
     t.skip("needs Chromium: install Debian's package `chromium`, or name a browser in CHROMIUM_PATH");
     return undefined;

@@ -17,6 +17,12 @@ export function chromiumPath(): string | undefined {
   return (named === undefined || named === "" ? candidates : [named]).find(isExecutable);
 }
 
+/** As `chromiumPath`, but prefers the headless shell: the same engine without windows, at two thirds of the cost. */
+export function cheapestChromiumPath(): string | undefined {
+  const shell = "/usr/bin/chromium-headless-shell";
+  return !process.env["CHROMIUM_PATH"] && isExecutable(shell) ? shell : chromiumPath();
+}
+
 function isExecutable(path: string): boolean {
   try {
     accessSync(path, constants.X_OK);
