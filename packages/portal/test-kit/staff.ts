@@ -1,10 +1,14 @@
 /** People with a session at a test's notary, as if they had signed in with the agency's account. */
+
 import { randomBytes } from "node:crypto";
 import { join } from "node:path";
 import type { BrowserContextOptions } from "playwright-core";
+import { openNotaryIssuer } from "../../server/src/access/notary-issuer.ts";
 import type { Role } from "../../server/src/access/roles.ts";
 import { hashSecret } from "../../server/src/access/secrets.ts";
 import { openSqliteAccessStore } from "../../server/src/access/sqlite-store.ts";
+import { sessionContent } from "../../server/src/access/state/sealed.ts";
+import { dataFolder } from "../../server/src/folder/data-folder.ts";
 import type { TestServer } from "../../server/test-kit/notary.ts";
 
 /** What the browser of somebody with just these roles keeps: the session's cookie. */
@@ -16,7 +20,14 @@ export async function sessionOf(
   const id = randomBytes(32).toString("base64url");
   const at = Math.floor(Date.now() / 1000);
   const store = await openSqliteAccessStore(join(server.data, "access.db"));
-  await store.addSession({ key: hashSecret(id), name, roles, provider: undefined, startedAt: at, seenAt: at });
+  const session = { key: hashSecret(id), name, roles, provider: undefined, startedAt: at, seenAt: at };
+  // The notary accepts only sessions that its own key has sealed.
+  const issuer = await openNotaryIssuer({
+    notary: server.notary,
+    path: dataFolder(server.data).custodyKey,
+    now: () => at,
+  });
+  await store.addSession({ ...session, seal: await issuer.seal(sessionContent(session)) });
   await store.close();
   const { hostname } = new URL(server.url);
   const cookie = { name: "attestry-session", value: id, domain: hostname, path: "/", expires: -1 };

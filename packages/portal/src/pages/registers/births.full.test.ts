@@ -100,7 +100,7 @@ test("births are declared, noted on, certified and closed after an adoption, and
   assert.equal(await apply(["births", "B17", "replace"], { links: "B18" }, judge, officer, senior), "registered");
   await desk.goto(`${site}/registers/births/records/B17`);
   await desk.getByRole("link", { name: "B18" }).waitFor(); // for registrars alone
-  assert.equal((await anybody.record("births", "B17")).links, undefined);
+  await assert.rejects(anybody.record("births", "B17"), { code: "NOT_FOUND" });
 
   // Other people come into office with the approval of those who are in it.
   await registrar.proposeOfficials("births", { clerk: [clerk, judge.party] });
