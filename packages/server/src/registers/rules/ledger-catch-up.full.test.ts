@@ -1,59 +1,68 @@
-// An older copy of a notary, beside a real chain that went on.
+// A successor from an older backup, beside a real chain that went on.
 import assert from "node:assert/strict";
-import { cpSync } from "node:fs";
 import { type TestContext, test } from "node:test";
 import { setTimeout } from "node:timers/promises";
 import { encodeHex, sha256, verify } from "@attestry/core";
-import { createRegisterClient, createRegisterDataClient } from "@attestry/core/client";
+import { createRegisterClient, createRegisterDataClient, type RegisterClient } from "@attestry/core/client";
 import { startTestServer, temporaryFolder, trustIn } from "../../../test-kit/notary.ts";
 import { person, phone, startRegister } from "../../../test-kit/register.ts";
-import { awaitConnected, awaitLedger, moveTitle } from "../../../test-kit/register-sale.ts";
+import { awaitLedger, moveTitle } from "../../../test-kit/register-sale.ts";
 import { localLedger } from "../../anchoring/evm/local.ts";
+import { backUp } from "../../app/backup/backup.ts";
+import { restore } from "../../app/backup/restore.ts";
 import { diagnose } from "../../app/doctor/doctor.ts";
 
 const publicUrl = "https://titles.example.gov";
 
-test("a restored copy never calls the former owner current", { timeout: 900_000 }, async (t) => {
-  const [data, backup, chain] = [temporaryFolder(t), temporaryFolder(t), temporaryFolder(t)];
+async function awaitVersion(client: RegisterClient, version: number): Promise<void> {
+  while ((await client.record("land", "4711")).version < version) await setTimeout(50);
+}
+
+test("a successor never calls the former owner current", { timeout: 900_000 }, async (t) => {
+  const [data, location, chain] = [temporaryFolder(t), temporaryFolder(t), temporaryFolder(t)];
   const onChain = () => ({ publicUrl, anchoring: [localLedger({ folder: chain })], ledgerRegisters: ["land"] });
   async function start(own: TestContext, folder: string, options: object = onChain()) {
     const server = await startTestServer(own, { data: folder, ...options });
     const at = { url: server.url, token: server.token };
     return { server, client: { ...createRegisterClient(at), ...createRegisterDataClient(at) } };
   }
-  function restore(own: TestContext): string {
+  async function succeed(own: TestContext, snapshot: number): Promise<string> {
     const copy = temporaryFolder(own);
-    cpSync(backup, copy, { recursive: true });
+    await restore({ location, data: copy, snapshot, successor: `log.example/${snapshot}` });
     return copy;
   }
 
   const [seller, buyer, last] = [phone(publicUrl), person(), person()];
-  const { server, registrar, officer, ownTitle } = await startRegister(t, { data, ...onChain() });
+  const { server, registrar, officer, ownTitle, apply, approve } = await startRegister(t, { data, ...onChain() });
   await awaitLedger(server.url);
   await ownTitle("4711", seller).catch(() => {}); // the ledger may take longer than an answer waits
-  while ((await registrar.record("land", "4711")).version < 2) await setTimeout(50);
+  await awaitVersion(registrar, 2);
   const extract = encodeHex(sha256((await registrar.extract("land", "4711")).pdf));
+  await backUp({ data, location });
+  const change = [{ verb: "move", from: { party: seller.party }, to: { party: buyer.party }, share: [1, 1] }] as const;
+  const pending = await apply({ record: "4711", name: "transfer", change }, seller, buyer);
+  await backUp({ data, location });
+  await approve(pending, officer);
+  await awaitVersion(registrar, 3);
+  assert.equal((await moveTitle(registrar, "transfer", buyer.party, last, buyer, officer)).state, "registered");
   await server.close();
-  cpSync(data, backup, { recursive: true });
-  const original = await start(t, data);
-  await awaitConnected(original.client, "4711");
-  await moveTitle(original.client, "transfer", seller.party, buyer, seller, officer);
-  assert.equal((await moveTitle(original.client, "transfer", buyer.party, last, buyer, officer)).state, "registered");
-  await original.server.close();
 
-  await t.test("it reads the sales back from the chain, with their keys' and passkeys' approvals", async (own) => {
-    const { server, client } = await start(own, restore(own));
-    while ((await client.record("land", "4711")).version < 4) await setTimeout(50);
-    const { holders, ledger } = await client.record("land", "4711");
-    assert.deepEqual([holders[0]?.party, ledger?.state], [last.party, "in force"]);
-    assert.equal((await client.extractStatus(extract)).standing, "outdated");
-    const { pdf, proof } = await client.extract("land", "4711");
-    assert.equal((await verify({ proof, digest: sha256(pdf), trust: trustIn(server.notary) })).verdict, "verified");
-    assert.deepEqual(server.notary.state.mismatches.list(), []);
-  });
+  await t.test(
+    "it reads back a sale that was pending, with a passkey's approval, and one that it never saw",
+    async (own) => {
+      const { server, client } = await start(own, await succeed(own, 2));
+      await awaitVersion(client, 4);
+      const { holders, ledger } = await client.record("land", "4711");
+      assert.deepEqual([holders[0]?.party, ledger?.state], [last.party, "in force"]);
+      assert.equal((await client.extractStatus(extract)).standing, "outdated");
+      const { pdf, proof } = await client.extract("land", "4711");
+      assert.equal((await verify({ proof, digest: sha256(pdf), trust: trustIn(server.notary) })).verdict, "verified");
+      assert.deepEqual(server.notary.state.mismatches.list(), []);
+    },
+  );
 
   await t.test("without its ledger, or with steps that it cannot read back, it vouches for nothing", async (own) => {
-    const copy = restore(own);
+    const copy = await succeed(own, 1);
     const alone = await start(own, copy, { publicUrl });
     assert.equal((await alone.client.extractStatus(extract)).standing, "unknown");
     await assert.rejects(alone.client.credential("land", "4711", {}), { code: "UNAVAILABLE_LEDGER" });
