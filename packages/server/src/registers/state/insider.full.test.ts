@@ -1,0 +1,256 @@
+// Somebody who can write registers.db, under a running notary or a stopped one, gets no false answer and no forbidden act.
+import assert from "node:assert/strict";
+import { execFileSync } from "node:child_process";
+import { cpSync, existsSync, rmSync } from "node:fs";
+import { join } from "node:path";
+import { DatabaseSync } from "node:sqlite";
+import { type TestContext, test } from "node:test";
+import { decodeBase64Url, encodeBase64Url, encodeHex, sha256 } from "@attestry/core";
+import { createRegisterClient, createRegisterDataClient } from "@attestry/core/client";
+import { type Change, changeHash, encodeStep, orderHash, parseStep } from "@attestry/core/register";
+import { pino } from "pino";
+import { startTestServer, temporaryFolder } from "../../../test-kit/notary.ts";
+import { answer, hashOf, type Person, person, startRegister } from "../../../test-kit/register.ts";
+import { filesIn } from "../../../test-kit/storage.ts";
+import { openNotaryIssuer } from "../../access/notary-issuer.ts";
+import { auditData } from "../../app/audit/data-folder.ts";
+import { dataFolder } from "../../folder/data-folder.ts";
+import { createNotary } from "../../notary/create-notary.ts";
+import { repairRegisters } from "../repair/repair.ts";
+
+const mismatch = { code: "UNAVAILABLE_MISMATCH" };
+
+function edit(data: string, sql: string, ...values: Uint8Array[]): void {
+  using database = new DatabaseSync(join(data, "registers.db"), { timeout: 10_000 });
+  if (values.length === 0) database.exec(sql);
+  else database.prepare(sql).run(...values);
+}
+
+/** A copy of the registers as they are now, in a folder of its own. */
+function copyOf(t: TestContext, data: string): string {
+  const folder = temporaryFolder(t);
+  edit(data, `VACUUM INTO '${join(folder, "registers.db")}'`);
+  return folder;
+}
+
+async function repair(data: string, older?: string) {
+  const notary = await createNotary({ data });
+  try {
+    const now = () => Math.floor(Date.now() / 1000);
+    const issuer = await openNotaryIssuer({ notary, path: dataFolder(data).custodyKey, now });
+    const evidence: string[] = [];
+    const keepEvidence = (table: string, row: object) => void evidence.push(`${table} ${JSON.stringify(row)}`);
+    const parts = { storage: filesIn(data), issuer, keepEvidence, logger: pino({ level: "silent" }) };
+    return { ...(await repairRegisters({ ...parts, older: older === undefined ? older : filesIn(older) })), evidence };
+  } finally {
+    await notary.close();
+  }
+}
+
+const auditOf = async (data: string) => (await Array.fromAsync(auditData({ data }))).map(({ message }) => message);
+
+const sale = (record: string, from: Person, to: Person) => {
+  const change: Change[] = [{ verb: "move", from: { party: from.party }, to: { party: to.party }, share: [1, 1] }];
+  return { record, name: "transfer", change };
+};
+
+test("an edited record is refused alone, named by the audit, and derived again by the repair", async (t) => {
+  const { server, anybody, registrar, apply, ownTitle, officer, judge } = await startRegister(t);
+  const { data } = server;
+  const [owner, bank, buyer] = [person(), person(), person()];
+  for (const number of ["mortgaged", "frozen", "other"]) await ownTitle(number, owner);
+  const mortgage: Change[] = [{ verb: "add", kind: "mortgage", party: bank.party, amount: 100 }];
+  assert.equal(
+    (await apply({ record: "mortgaged", name: "charge", change: mortgage }, owner, bank, officer)).state,
+    "registered",
+  );
+  const change: Change[] = [{ verb: "add", kind: "freeze" }];
+  const order = { number: "17", register: "land", records: ["frozen"], changes: [changeHash(change)], lifts: [] };
+  const about = { register: "land", rules: "0".repeat(64), record: "frozen", version: 0, name: "freeze", change };
+  const step = encodeStep({
+    ...about,
+    instruments: ["2".repeat(64)],
+    applicant: judge.party,
+    at: { number: 0, time: 0 },
+  });
+  await anybody.order("land", { order, approvals: [await judge.sign(orderHash(order))], steps: [{ step }] });
+  const before = await registrar.record("land", "mortgaged");
+
+  edit(data, "UPDATE records SET state = json_set(state, '$.entries', json('[]'))");
+  await assert.rejects(anybody.record("land", "mortgaged"), mismatch);
+  await assert.rejects(registrar.extract("land", "mortgaged"), mismatch);
+  await assert.rejects(apply({ ...sale("frozen", owner, buyer), version: 3 }, owner, buyer, officer), mismatch);
+  assert.equal((await apply(sale("other", owner, buyer), owner, buyer, officer)).state, "registered");
+  const told = server.notary.state.mismatches.list().map(({ what }) => what);
+  assert.deepEqual(told, ['record mortgaged of the register "land"', 'record frozen of the register "land"']);
+  await server.close();
+
+  assert.equal((await auditOf(data)).length, 2);
+  const { needsBackup, evidence } = await repair(data);
+  assert.deepEqual([needsBackup, evidence.length, await auditOf(data)], [[], 2, []]);
+  const again = await startTestServer(t, { data });
+  const { entries } = await createRegisterClient({ url: again.url, token: again.token }).record("land", "mortgaged");
+  assert.deepEqual(entries, before.entries);
+});
+
+test("pending applications keep their buyer, their order and their objections, and a backup brings them back", async (t) => {
+  const { server, anybody, apply, approve, ownTitle, officer } = await startRegister(t);
+  const { data } = server;
+  const [owner, buyer, thief] = [person(), person(), person()];
+  for (const number of ["1", "2", "3"]) await ownTitle(number, owner);
+  const swapped = await apply(sale("1", owner, buyer), owner, officer);
+  const first = await apply(sale("2", owner, buyer), owner);
+  const second = await apply(sale("2", owner, thief), owner, thief);
+  const objected = await apply(sale("3", owner, thief), owner, thief);
+  await anybody.object(
+    "land",
+    objected.application,
+    await answer(owner, "objection", hashOf(objected), "I was misled"),
+  );
+  const backup = copyOf(t, data);
+
+  const forged = encodeStep({ ...parseStep(decodeBase64Url(swapped.step)), change: sale("1", owner, thief).change });
+  edit(data, `UPDATE applications SET step = ? WHERE number = ${swapped.application}`, forged);
+  await assert.rejects(approve({ ...swapped, step: encodeBase64Url(forged) }, thief), mismatch);
+  edit(data, `DELETE FROM applications WHERE number = ${first.application}`);
+  await assert.rejects(approve(second, officer), mismatch);
+  await assert.rejects(anybody.application("land", first.application), mismatch);
+  edit(data, "DELETE FROM objections");
+  await assert.rejects(approve(objected, officer), mismatch);
+  await server.close();
+
+  assert.equal((await auditOf(data)).filter((message) => message.includes("differs from the log")).length, 4);
+  assert.equal((await repair(data)).needsBackup.length, 4);
+  assert.deepEqual([(await repair(data, backup)).needsBackup, await auditOf(data)], [[], []]);
+});
+
+test("an unsigned application cannot be given an earlier number, and none is given twice", async (t) => {
+  const { server, anybody, apply, approve, ownTitle } = await startRegister(t);
+  const [owner, buyer] = [person(), person()];
+  await ownTitle("1", owner);
+  const signed = await apply(sale("1", owner, buyer), owner);
+  const unsigned = await apply(sale("1", owner, person()));
+  edit(server.data, `UPDATE applications SET time = time - 60 WHERE number = ${unsigned.application}`);
+  await assert.rejects(approve(unsigned, owner), mismatch);
+  edit(server.data, `DELETE FROM applications WHERE number >= ${signed.application}`);
+  await ownTitle("2", owner);
+  assert.ok(((await anybody.record("land", "2")).steps[0]?.application ?? 0) > signed.application);
+});
+
+test("with an older registers.db the seller cannot sell again, and the other records go on", async (t) => {
+  const { server, apply, ownTitle, officer } = await startRegister(t);
+  const { data } = server;
+  const [owner, buyer] = [person(), person()];
+  for (const number of ["1", "2"]) await ownTitle(number, owner);
+  const older = copyOf(t, data);
+  await apply(sale("1", owner, buyer), owner, buyer, officer);
+  const newer = copyOf(t, data);
+  await server.close();
+  for (const name of ["registers.db-wal", "registers.db-shm", "map.db"]) rmSync(join(data, name), { force: true });
+  cpSync(older, data, { recursive: true });
+
+  const again = await startTestServer(t, { data });
+  const client = createRegisterClient({ url: again.url });
+  await assert.rejects(client.record("land", "1"), mismatch);
+  const about = {
+    register: "land",
+    rules: (await client.rules("land")).hash,
+    version: 2,
+    instruments: ["1".repeat(64)],
+  };
+  const lodge = (record: string) =>
+    client.apply(
+      "land",
+      encodeStep({ ...about, ...sale(record, owner, person()), applicant: owner.party, at: { number: 0, time: 0 } }),
+      [],
+    );
+  await assert.rejects(lodge("1"), mismatch);
+  assert.equal((await lodge("2")).application, 6, "the lost sale was number 5");
+  await again.close();
+  assert.notDeepEqual((await repair(data)).needsBackup, []);
+  assert.deepEqual([(await repair(data, newer)).needsBackup, await auditOf(data)], [[], []]);
+});
+
+test("names, parcels and extracts: what is deleted is missed, and what was erased does not return", async (t) => {
+  const { server, registrar, apply, ownTitle, officer } = await startRegister(t);
+  const { data } = server;
+  const title = (number: string, name: string, parcel = `P${number}`) => ({
+    number,
+    holders: [{ name, share: [1, 1] as const }],
+    parcels: [{ number: parcel }],
+    fields: { place: `${number} Elm Road` },
+  });
+  await registrar.importRecords("land", {
+    records: [title("1", "Ana Roe"), title("2", "Ben Diaz"), title("3", "Eva Lund")],
+  });
+  const [owner, buyer] = [person(), person()];
+  await ownTitle("4", owner);
+  const { pdf } = await registrar.extract("land", "4");
+  const backup = copyOf(t, data);
+  const [ana = "", ben = "", eva = ""] = await Promise.all(
+    ["1", "2", "3"].map(async (number) => (await registrar.record("land", number)).holders[0]?.party),
+  );
+
+  await createRegisterDataClient({ url: server.url, token: server.token }).erase("land", "2", {
+    order: "3".repeat(64),
+    reason: "by order",
+    holders: ["Ben Diaz"],
+  });
+  edit(
+    data,
+    `ATTACH '${join(backup, "registers.db")}' AS old; INSERT OR IGNORE INTO secrets SELECT * FROM old.secrets`,
+  );
+  assert.equal((await registrar.record("land", "2")).holders[0]?.name, undefined);
+  edit(
+    data,
+    `UPDATE secrets SET look_up = (SELECT look_up FROM secrets WHERE digest = x'${ben}') WHERE digest = x'${eva}'`,
+  );
+  assert.deepEqual(await registrar.find("land", { holder: "Ben Diaz" }), []);
+  edit(data, `DELETE FROM secrets WHERE digest = x'${ana}'`);
+  await assert.rejects(registrar.extract("land", "1"), mismatch);
+  edit(data, "DELETE FROM found_by WHERE key = 'parcel:P3'; DELETE FROM places");
+  await assert.rejects(registrar.importRecords("land", { records: [title("5", "A thief", "P3")] }), mismatch);
+  edit(data, "DELETE FROM extracts");
+  await assert.rejects(
+    apply(sale("4", owner, buyer), owner, buyer, officer),
+    mismatch,
+    "its extract would stay current",
+  );
+  await server.close();
+
+  assert.notDeepEqual(await auditOf(data), []);
+  assert.deepEqual((await repair(data)).needsBackup, ['a name or value of record 1 of the register "land"']);
+  assert.deepEqual([(await repair(data, backup)).needsBackup, await auditOf(data)], [[], []]);
+  const again = await startTestServer(t, { data });
+  const client = createRegisterClient({ url: again.url, token: again.token });
+  const names = await Promise.all(
+    ["1", "2"].map(async (number) => (await client.record("land", number)).holders[0]?.name),
+  );
+  assert.deepEqual([names, await client.find("land", { holder: "Eva Lund" })], [["Ana Roe", undefined], ["3"]]);
+  assert.equal((await client.extractStatus(encodeHex(sha256(pdf)))).standing, "current");
+});
+
+const released = join(import.meta.dirname, "../../../../../../shared/released/37fb5774/notary.tar.gz");
+const skip = !existsSync(released) && "the released data is not here: ../shared/released";
+
+test("an upgrade does not launder an edit that was made before it", { skip }, async (t) => {
+  const folder = temporaryFolder(t);
+  execFileSync("tar", ["xzf", released, "-C", folder]);
+  const data = join(folder, "notary");
+  edit(data, "UPDATE records SET state = json_set(state, '$.entries', json('[]')) WHERE record = '4712'");
+  {
+    using database = new DatabaseSync(join(data, "registers.db"));
+    const stored = database.prepare("SELECT step FROM applications WHERE register = 'land' AND number = 7").get();
+    const step = parseStep(stored?.["step"] as Uint8Array);
+    const forged = encodeStep({ ...step, change: step.change.map((one) => ({ ...one, party: person().party })) });
+    database.prepare("UPDATE applications SET step = ? WHERE register = 'land' AND number = 7").run(forged);
+  }
+  const server = await startTestServer(t, { data, publicUrl: "http://localhost:18737" });
+  const client = createRegisterClient({ url: server.url, token: server.token });
+  await assert.rejects(client.record("land", "4712"), mismatch);
+  assert.equal((await client.record("land", "4711")).holders[0]?.name, "B. Diaz");
+  const { state, message } = await client.application("land", 7);
+  assert.deepEqual([state, /changed in the database/.test(message)], ["refused", true]);
+  await server.close();
+  assert.deepEqual([(await repair(data)).needsBackup, await auditOf(data)], [[], []]);
+});
