@@ -110,7 +110,7 @@ export async function callAll(store: StoreMethods, isFound: boolean): Promise<vo
     readRecord: () => store.readRecord(register, record),
     readRecords: () => store.readRecords(register, [record, "2"]),
     countRecords: () => store.countRecords(register),
-    findRecords: () => store.findRecords(register, ["k"], 5),
+    findRecords: () => Promise.all([["k"], ["k", "l"]].map((keys) => store.findRecords(register, keys, 5))),
     searchRecords: () => store.searchRecords(register, "1", 5),
     scanRecords: () => store.scanRecords(register, "", 5),
     skipRecords: () => store.skipRecords(register, "", 5),

@@ -185,13 +185,20 @@ function findFact(
   return first;
 }
 
+type Blinded = ReturnType<typeof blind>;
+
+/** For a fact that was read: the first absent version, which the search has computed and a write needs. */
+const nextVersions = new WeakMap<object, Blinded>();
+
 /** Versions have no gaps, so the newest is found by doubling, then halving. */
 function readFact(map: MapReader, own: readonly OwnKey[], secret: Uint8Array, name: string): Fact {
   let newest: Fact = { name, version: 0, value: undefined, index: undefined };
+  let next: Blinded | undefined;
   const exists = (version: number): boolean => {
-    const { oneTimeName, mask } = blind(secret, name, version);
-    const found = findFact(map, own, oneTimeName);
-    if (found !== undefined) newest = { name, version, value: masked(found.value, mask), index: found.index };
+    const blinded = blind(secret, name, version);
+    const found = findFact(map, own, blinded.oneTimeName);
+    if (found === undefined) next = blinded;
+    else newest = { name, version, value: masked(found.value, blinded.mask), index: found.index };
     return found !== undefined;
   };
   let absent = 1;
@@ -200,6 +207,7 @@ function readFact(map: MapReader, own: readonly OwnKey[], secret: Uint8Array, na
     const middle = Math.floor((absent + newest.version) / 2);
     if (!exists(middle)) absent = middle;
   }
+  nextVersions.set(newest, next as Blinded);
   return newest;
 }
 

@@ -55,6 +55,9 @@ export function createEvaluator(
   const titles = new Map<string, Set<string>>(); // by parcel
   const waiting = new Map<string, Application[]>(); // by record
 
+  /** The number of the step that `decide` was given last. It is new, so nobody has objected to it. */
+  let newest: number | undefined;
+
   async function load(numbers: readonly string[]): Promise<void> {
     const wanted = [...new Set(numbers)].filter((number) => !records.has(number));
     if (wanted.length === 0) return;
@@ -107,6 +110,7 @@ export function createEvaluator(
   }
 
   async function objectorsTo({ at }: Step): Promise<Party[]> {
+    if (at.number === newest) return [];
     const objections = await reader.listObjections(register, at.number);
     return objections.filter(({ settled }) => settled === undefined).map(({ party }) => party);
   }
@@ -163,6 +167,7 @@ export function createEvaluator(
     question,
     ask,
     async decide(step, approvals) {
+      newest = step.at.number;
       const decision = await examine(await question(step, approvals));
       if (decision.decision !== "register") return decision;
       for (const record of [decision.record, ...decision.others]) {
