@@ -1,6 +1,6 @@
 // A bounded flood on loopback, against a notary with the usual limits and at most 512 MB of memory.
 import assert from "node:assert/strict";
-import { spawn, spawnSync } from "node:child_process";
+import { fork } from "node:child_process";
 import { randomBytes } from "node:crypto";
 import { once } from "node:events";
 import { globSync, statSync } from "node:fs";
@@ -16,26 +16,27 @@ import { type Change, encodeStep, hashOfValue } from "@attestry/core/register";
 import { postJson } from "../../test-kit/notary.ts";
 import { answer, hashOf, person, startRegister } from "../../test-kit/register.ts";
 import { strangerLimits } from "../registers/state/allowance.ts";
+import { routeLimits } from "./routes/limits.ts";
 
 const memoryCap = 512e6;
 const publicUrl = "https://notary.example.gov";
 
+/**
+ * With the heap that Node allows itself in a container of that size. The whole is checked by the kernel's count of its
+ * peak resident memory: `ulimit` would also count the address space that each thread only reserves.
+ */
 async function startCapped(t: TestContext, data: string): Promise<{ url: string; peak(): Promise<number> }> {
-  const program = [
-    process.execPath,
-    join(import.meta.dirname, "../../test-kit/http/flooded-child.ts"),
-    data,
-    publicUrl,
-  ];
-  const canCap = spawnSync("prlimit", ["--version"]).status === 0;
-  if (!canCap) t.diagnostic("There is no prlimit here, so the memory is only measured.");
-  const [command = "", ...args] = canCap ? ["prlimit", `--data=${memoryCap}`, ...program] : program;
-  const child = spawn(command, args, { stdio: ["ignore", "inherit", "inherit", "ipc"] });
+  const program = join(import.meta.dirname, "../../test-kit/http/flooded-child.ts");
+  const child = fork(program, [data, publicUrl], {
+    execArgv: ["--max-old-space-size=256"],
+    stdio: ["ignore", "inherit", "inherit", "ipc"],
+  });
   t.after(() => child.kill("SIGKILL"));
   const ended = once(child, "exit").then(() => [undefined]);
   const next = async <T>(): Promise<T> =>
     (await Promise.race([once(child, "message"), ended]))[0] ?? assert.fail("the notary has died");
-  return { url: await next(), peak: () => (child.send("peak") && next()) as Promise<number> };
+  const url = await next<string>();
+  return { url, peak: () => (child.send("peak") && next()) as Promise<number> };
 }
 
 /** A web server that answers every challenge, and tells of the first other message at the path `/owner`. */
@@ -85,7 +86,7 @@ test("during a flood the owner can still follow and object, within the bounds of
     WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < ${strangerLimits.follows - 10})
     INSERT INTO follows (id, url, time) SELECT i, 'unused', 0 FROM n`);
   const [{ url, peak }, hooks] = [await startCapped(t, data), await startHooks(t)];
-  const before = sizeOf(data, "*.db*");
+  const before = sizeOf(data, "*.db");
   const from = (address: number): RegisterClient =>
     createRegisterClient({
       url,
@@ -141,10 +142,16 @@ test("during a flood the owner can still follow and object, within the bounds of
   assert.equal(own.reason, "OBJECTION");
 
   const stored = Number(database.prepare("SELECT sum(length(sealed)) AS n FROM applied_secrets").get()?.["n"]);
-  const [grown, memory] = [sizeOf(data, "*.db*") - before, await peak()];
-  t.diagnostic(`unsigned values ${stored} bytes; the databases grew by ${grown}; peak memory ${memory}`);
+  const [grown, ahead, memory] = [sizeOf(data, "*.db") - before, sizeOf(data, "*.db-wal"), await peak()];
+  t.diagnostic(
+    `unsigned values ${stored} bytes; the databases grew by ${grown}, with ${ahead} written ahead; peak memory ${memory}`,
+  );
   const { unlistedBytes, listedBytes } = strangerLimits;
   assert.ok(stored > unlistedBytes / 2 && stored < unlistedBytes + 2 ** 21, `${stored} bytes of unsigned values`);
-  assert.ok(grown < unlistedBytes + listedBytes, `the databases grew by ${grown} bytes`);
+  assert.ok(
+    grown < unlistedBytes + (routeLimits.apply.underWay ?? 0) + listedBytes,
+    `the databases grew by ${grown} bytes`,
+  );
+  assert.ok(ahead < 64 * 2 ** 20, `${ahead} bytes in write-ahead files`);
   assert.ok(memory < memoryCap, `${memory} bytes of memory`);
 });

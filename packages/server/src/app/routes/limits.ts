@@ -37,6 +37,7 @@ export const routeLimits: Readonly<Record<Group | PostGroup, RouteLimit>> = {
       ...get("/v1/registers", "/v1/extracts/:sha256", `${register}/rules`, `${register}/rules/proposals`),
       ...get(`${register}/search`, `${register}/records/:number`, `${register}/orders/:number`),
       ...get(`${register}/applications`, application, `${register}/news`),
+      ...get(`${register}/records/:number/extracts/:version`),
       ...get(`${register}/feed.atom`, `${register}/records/:number/feed.atom`),
     ],
     body: 0,

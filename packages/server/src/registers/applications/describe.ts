@@ -50,7 +50,8 @@ export function createDescriber(context: ReadContext, rules: Rules): Describe {
     if (isDecided(application)) return state;
     const { step } = application;
     const decision = await evaluator.ask(step, signedBy(application.approvals));
-    const problem = context.ledgers.problemOf(rules.register, application.number);
+    const isHeldBack = application.state === "received" && decision.decision === "wait";
+    const problem = isHeldBack ? application.message : context.ledgers.problemOf(rules.register, application.number);
     const outlook = problem === undefined ? outlookOf(decision) : { ...outlookOf(decision), message: problem };
     const described = { ...state, ...outlook, ...(await objectionsTo(context, application)) };
     if (!withWarnings) return described;
