@@ -58,6 +58,7 @@ export const commands: readonly Entry[] = [
   { name: "restore", summary: "restore or move a notary from its backup", load: () => import("./commands/restore.ts") },
   { name: "resubmit", summary: "register lost entries again", load: () => import("./commands/resubmit.ts") },
   { name: "audit", summary: "check everything that a notary stores", load: () => import("./commands/audit.ts") },
+  { name: "repair", summary: "mend stored data from the log and a backup", load: () => import("./commands/repair.ts") },
   { name: "monitor", summary: "check a notary's log from outside", load: () => import("./commands/monitor.ts") },
   {
     name: "install",

@@ -129,6 +129,7 @@ function textReport(output: Output, data: string, clear: () => void): Report {
       const holds = unknown.length === 0 ? "✓ No inconsistencies" : "✓ No inconsistencies in what could be compared";
       if (found === 0) output.line(`${output.style(["green", "bold"], holds)}: ${what}.`);
       else output.line(`${output.style(["red", "bold"], `✗ ${failed}`)}, named above: ${what}.`);
+      if (found > 0 && witness === undefined) output.line("  Stop the notary, and run attestry repair.");
       for (const { origin, treeSize } of witness?.logs ?? []) output.line(`  ${plain(origin)}: size ${treeSize}`);
       for (const limit of limits) output.line(`  Not checked: ${plain(limit)}`);
     },

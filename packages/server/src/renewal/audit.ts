@@ -6,7 +6,7 @@ import type { Finding } from "../log/audit/finding.ts";
 import type { LogStore } from "../log/store/log-store.ts";
 import { renewalsFolder } from "./folder.ts";
 
-const cure = "Restore it from a backup.";
+const cure = "Run attestry repair --from BACKUP.";
 
 /** A file is restored as a whole, so its first flaw is enough. @returns what was not checked, as sentences */
 export async function* auditRenewals(data: string, store: LogStore): AsyncGenerator<Finding, string[]> {

@@ -73,6 +73,12 @@ export async function openKeysToRead(
   return { unwrap: unwrapWith(await Promise.all(wanted.map((one) => openKeeper(one, location, true)))) };
 }
 
+/** Whether `vault.json` configures a key store that may have the key. */
+export function hasKeyStore(folder: DataFolder, id: string): boolean {
+  const { keys, earlierKeys } = readVaultConfig(folder.vaultConfig);
+  return [keys, ...earlierKeys, { kind: "keyring" } as const].some((one) => isKeptBy(one)(id));
+}
+
 interface Keepers {
   readonly current: KeysConfig;
   /** The key stores that stored records may need. */

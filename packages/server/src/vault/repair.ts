@@ -47,7 +47,7 @@ export async function repairVault(parts: VaultRepairParts): Promise<Repaired> {
   const copies = [tables];
   if (parts.older) copies.push(closing(await openTables(parts.older, catalogueSchema, { readOnly: true })));
   const keepEvidence: KeepEvidence = (table, row) => {
-    const key = row["wrapped_key"];
+    const key: unknown = Reflect.get(row, "wrapped_key");
     return parts.keepEvidence(table, key instanceof Uint8Array ? { ...row, wrapped_key: sha256(key) } : row);
   };
   const repair: Repair = { ...parts, keepEvidence, db: tables.db, mended: [], needsBackup: [] };

@@ -82,4 +82,4 @@ const ledgerCure =
   "Restore a backup that has the ledger's newest steps; the server's log says why they cannot be read back (docs/restore.md).";
 
 export const cure: string =
-  "Keep a copy of the data as evidence, and run attestry repair. Then start an audit at /admin/audit (docs/notices.md).";
+  "Keep a copy of the data as evidence, stop the notary, and run attestry repair (docs/repair.md).";

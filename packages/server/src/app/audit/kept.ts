@@ -70,7 +70,7 @@ function checkAnchors(anchors: ReadonlyMap<string, number>, known: readonly Kept
     const is = anchors.get(ledger) ?? 0;
     if (is >= count) continue;
     const what = is === 0 ? "No anchors are stored" : `Only ${is} anchors are stored`;
-    const message = `${what} on ${ledger}, although this notary had ${count} there. Restore anchors.db from a backup.`;
+    const message = `${what} on ${ledger}, although this notary had ${count} there. Run attestry repair --from BACKUP.`;
     found.push({
       record: "anchor",
       problem: "missing",
@@ -91,7 +91,7 @@ async function checkCosigned(
   const is = (await log.readLatestCosigned().catch(() => undefined))?.size ?? 0;
   if (is >= size) return;
   const what = is === 0 ? "No cosigned checkpoints are stored" : `The newest cosigned checkpoint has size ${is}`;
-  const message = `${what}, although witnesses cosigned one of size ${size}. Restore the log from a backup; witnesses will cosign the next checkpoint.`;
+  const message = `${what}, although witnesses cosigned one of size ${size}. Run attestry repair --from BACKUP; witnesses will cosign the next checkpoint.`;
   found.push({
     record: "cosigned",
     problem: "missing",

@@ -128,7 +128,7 @@ async function openAccessStore(
   let count = 0;
   for await (const _act of log.ofKind(own, actionSubject, actionContentType)) count += 1;
   if (count === 0) return undefined;
-  const message = `access.db is missing, and the log has ${count} administrative actions that belong in it. Restore it from a backup.`;
+  const message = `access.db is missing, and the log has ${count} administrative actions that belong in it. Run attestry repair --from BACKUP.`;
   found.push({ record: "storage", problem: "missing", at: {}, expected: `${count} acts`, message });
   return undefined;
 }
@@ -136,7 +136,8 @@ async function openAccessStore(
 async function openIssuers({ storage, log }: SettingsAuditOptions, found: Finding[]): Promise<IssuerStore | undefined> {
   if (!lacksIssuers(storage)) return openIssuerStore(storage, { readOnly: true });
   if ((await log.entry(0)) === undefined) return undefined;
-  const message = "issuers.db, the list of enrolled and revoked issuers, is missing. Restore it from a backup.";
+  const message =
+    "issuers.db, the list of enrolled and revoked issuers, is missing. Run attestry repair --from BACKUP.";
   found.push({ record: "storage", problem: "missing", at: {}, message });
   return undefined;
 }

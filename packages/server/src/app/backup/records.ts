@@ -61,7 +61,7 @@ export async function openObjects(data: string, database: string | undefined, re
 }
 
 export interface RecordSource {
-  readonly objects: ObjectStore;
+  readonly objects: Pick<ObjectStore, "readSegment">;
   keys(): Promise<Pick<KeyWrapper, "unwrap">>;
 }
 
@@ -69,7 +69,7 @@ export interface RecordSource {
 export async function storeRecord(
   row: RecordRow,
   { objects, keys }: RecordSource,
-  writer: Writer,
+  writer: Pick<Writer, "has" | "add">,
 ): Promise<"stored" | "missing" | "damaged"> {
   const storageId = storageIdOf(row);
   const lacking = new Set<number>();

@@ -55,7 +55,9 @@ async function checkDatabase(database: DatabaseSync, { file, tables }: DatabaseF
   for (const { type, name, sql } of objects) {
     if (type !== "view" && type !== "trigger") continue;
     if (formerTriggers.includes(createHash("sha256").update(String(sql)).digest("hex"))) continue;
-    found.push(finding(file, "extra", `has the ${type} "${name}", which the notary did not create`));
+    const cure = file.includes("/") || file === "witness.db" ? "Restore it from a backup." : "Run attestry repair.";
+    const message = `${file} has the ${type} "${name}", which the notary did not create. ${cure}`;
+    found.push({ record: "storage", problem: "extra", at: { file, type, name: String(name) }, message });
   }
   if (hasOwnCheck) return found;
   const result = String(database.prepare("PRAGMA integrity_check(1)").get()?.["integrity_check"]);

@@ -61,7 +61,7 @@ async function* auditWithout(
     events += 1;
   }
   if (events === 0) return undefined;
-  const message = `The vault's catalogue is missing, and the log has ${events} of its events. Restore it from a backup.`;
+  const message = `The vault's catalogue is missing, and the log has ${events} of its events. Run attestry repair --from BACKUP.`;
   yield { record: "storage", problem: "missing", at: { entry: first }, expected: `${events} events`, message };
   return { objects: 0, events: 0, bytes: 0, findings: 1, limits: [] };
 }

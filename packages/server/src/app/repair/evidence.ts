@@ -1,0 +1,60 @@
+/** What a repair replaces is kept in `evidence/` of the data folder: rows as JSON lines, and whole files beside them. */
+import { renameSync } from "node:fs";
+import { open } from "node:fs/promises";
+import { join, relative } from "node:path";
+import { encodeHex } from "@attestry/core";
+import { createLock } from "@attestry/core/lock";
+import { makeFolder, syncFolder } from "@attestry/files";
+import type { KeepEvidence } from "../../db/mending.ts";
+
+export interface Evidence {
+  /** The file of rows; undefined while nothing is kept. */
+  readonly path: string | undefined;
+  /** The row is on the disk when it resolves. Concurrent calls share one sync. */
+  readonly keepRow: KeepEvidence;
+  /** Moves a file of the data folder there. */
+  keepFile(path: string): Promise<void>;
+}
+
+export function createEvidence(data: string): Evidence {
+  const folder = join(data, "evidence");
+  const stem = join(folder, `repair-${new Date().toISOString().replace(/[-:]/g, "")}`);
+  const path = `${stem}.jsonl`;
+  const lock = createLock();
+  const lines: string[] = [];
+  let writing: Promise<void> | undefined;
+  let exists = false;
+
+  async function write(): Promise<void> {
+    const text = lines.splice(0).join("");
+    makeFolder(folder, 0o700);
+    await using file = await open(path, "a", 0o600);
+    await file.appendFile(text);
+    await file.sync();
+    if (!exists) await syncFolder(folder);
+    exists = true;
+  }
+
+  async function keepRow(table: string, row: object): Promise<void> {
+    const columns = Object.entries(row).map(([name, value]) => [
+      name,
+      value instanceof Uint8Array ? { hex: encodeHex(value) } : value,
+    ]);
+    if (lines.push(`${JSON.stringify({ table, row: Object.fromEntries(columns) })}\n`) === 1) writing = lock.run(write);
+    await writing;
+  }
+
+  return {
+    get path() {
+      return exists ? path : undefined;
+    },
+    keepRow,
+    async keepFile(file) {
+      const name = relative(data, file);
+      const target = `${stem}-${name.replace(/[\\/]/g, "-")}`;
+      await keepRow("files", { file: name, keptAs: relative(data, target) });
+      renameSync(file, target);
+      await syncFolder(folder);
+    },
+  };
+}

@@ -1,0 +1,42 @@
+/** A backup's snapshot, as a copy to take rows from. */
+import { rmSync } from "node:fs";
+import { join } from "node:path";
+import { AttestryError } from "@attestry/core";
+import { type Storage, storageOf } from "../../db/storage.ts";
+import { createDataFolder } from "../../folder/data-folder.ts";
+import { restoreFiles } from "../backup/files.ts";
+import { type BackupLocation, noBackup, openRepository, type Repository } from "../backup/repository/repository.ts";
+import { listSnapshots, readNewest, readSnapshot } from "../backup/repository/snapshot.ts";
+
+export interface OlderLocation extends BackupLocation {
+  /** Default: the newest that can be read. */
+  readonly snapshot?: number | undefined;
+}
+
+export interface Older extends Disposable {
+  readonly snapshot: number;
+  /** Its tables. */
+  readonly storage: Storage;
+  /** It has the content of stored records, which is read only where it is needed. */
+  readonly repository: Repository;
+}
+
+/** Restores the files into `repair.tmp` of the data folder, which backups leave out. @throws as `restore` */
+export async function openOlder(data: string, location: OlderLocation): Promise<Older> {
+  const repository = await openRepository(location, "read");
+  const numbers = await listSnapshots(repository);
+  if (numbers.length === 0) throw noBackup(location.location);
+  const wanted = location.snapshot;
+  const snapshot = await (wanted === undefined ? readNewest(repository, numbers) : readSnapshot(repository, wanted));
+  if (snapshot === undefined)
+    throw new AttestryError("USAGE", "That snapshot is missing or damaged. attestry restore --list shows the others.");
+  const scratch = join(data, "repair.tmp");
+  const remove = (): void => rmSync(scratch, { recursive: true, force: true });
+  remove();
+  using opening = new DisposableStack();
+  opening.defer(remove);
+  const storage = storageOf(createDataFolder(scratch));
+  await restoreFiles(repository, snapshot, scratch);
+  opening.move();
+  return { snapshot: snapshot.number, storage, repository, [Symbol.dispose]: remove };
+}

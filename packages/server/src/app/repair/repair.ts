@@ -1,0 +1,214 @@
+/** Repairs a stopped notary: first the log, then everything that follows from it; an audit says what is left (docs/repair.md). */
+import { existsSync, rmSync } from "node:fs";
+import { AttestryError, isAttestryError } from "@attestry/core";
+import { type Logger, pino } from "pino";
+import { openNotaryIssuer } from "../../access/notary-issuer.ts";
+import { repairAccess } from "../../access/repair.ts";
+import { repairAnchors } from "../../anchoring/repair.ts";
+import type { Repaired } from "../../db/mending.ts";
+import { openStorage, type Storage } from "../../db/storage.ts";
+import { openTables } from "../../db/tables.ts";
+import { type DataFolder, databasePath, dataFolder } from "../../folder/data-folder.ts";
+import { checkRestored } from "../../folder/folder-state.ts";
+import type { Finding } from "../../log/audit/finding.ts";
+import { issuersSchema } from "../../log/issuers/schema.ts";
+import { ledgerPart } from "../../log/map/mismatches.ts";
+import { repairLog } from "../../log/repair/repair.ts";
+import { openLogStore } from "../../log/store/open.ts";
+import { createNotary } from "../../notary/create-notary.ts";
+import { repairRegisters } from "../../registers/repair/repair.ts";
+import { replacePrivateFile } from "../../system/private-file.ts";
+import { catalogueSchema } from "../../vault/catalogue/schema.ts";
+import type { KeyWrapper } from "../../vault/keys/key-wrapper.ts";
+import { hasKeyStore, openKeysToRead } from "../../vault/open-keys.ts";
+import { repairVault } from "../../vault/repair.ts";
+import { describeAlarm, noteAuditResult, readAlarms, readSavedAlarms } from "../alarms/stored.ts";
+import { auditData } from "../audit/data-folder.ts";
+import { maxNamed } from "../audit/report.ts";
+import { lock } from "../backup/lock.ts";
+import { createEvidence, type Evidence } from "./evidence.ts";
+import { dropPlantedCode, restoreContent, restoreRenewals } from "./files.ts";
+import { type Older, type OlderLocation, openOlder } from "./older.ts";
+
+export interface RepairOptions {
+  readonly data: string;
+  /** The address of the notary's database, with its owner as the user. */
+  readonly database?: string | undefined;
+  /** Of the data folder's keys. */
+  readonly passphrase?: string | undefined;
+  /** A backup to take from what cannot be derived. */
+  readonly from?: OlderLocation | undefined;
+  /** C2SP verifier keys of witnesses, whose cosignatures are then checked. */
+  readonly witnessKeys?: readonly string[] | undefined;
+  readonly logger?: Logger | undefined;
+}
+
+export interface RepairResult extends Repaired {
+  /** Whether nothing is left. */
+  readonly ok: boolean;
+  /** The first 1,000 findings of the audit after the repair. */
+  readonly findings: readonly Finding[];
+  /** Alarms that no repair ends, as sentences. */
+  readonly alarms: readonly string[];
+  /** The file with the replaced rows; undefined if none was replaced. */
+  readonly evidence: string | undefined;
+  /** The backup's snapshot that was used. */
+  readonly snapshot: number | undefined;
+}
+
+interface Job extends RepairOptions, Repaired {
+  readonly storage: Storage;
+  readonly older: Older | undefined;
+  readonly evidence: Evidence;
+  /** SQLite files that cannot be mended row by row. */
+  readonly damaged: ReadonlySet<string>;
+}
+
+/**
+ * Safe to repeat, also after an interruption.
+ * @throws CONFLICT_LOCKED while the notary runs; USAGE_FILE without a notary's folder; USAGE when the database's user
+ *   is not its owner; USAGE_PASSPHRASE; as `restore` for the backup
+ */
+export async function repair(options: RepairOptions): Promise<RepairResult> {
+  const { data, database, from } = options;
+  const folder = dataFolder(data);
+  checkRestored(data);
+  checkFolder(folder, database);
+  const take = (): (() => void) => lock(data, `A notary is running on ${data}. Stop it, then repair.`);
+  let release = take();
+  await using opened = new AsyncDisposableStack();
+  opened.defer(() => release());
+  const storage = opened.adopt(await openStorage(folder, database), (one) => one.close());
+  const older = from && opened.use(await openOlder(data, from));
+  const evidence = createEvidence(data);
+  const { mended, damaged } = await dropPlantedCode(storage, evidence);
+  const job: Job = { ...options, storage, older, evidence, damaged, mended, needsBackup: [] };
+  let keys: Pick<KeyWrapper, "unwrap"> | undefined;
+  if (await repairOwnLog(job)) {
+    release(); // the notary that is opened now takes the lock
+    release = () => {};
+    keys = await repairFeatures(job);
+    release = take();
+  }
+  let findings = await audit(job);
+  const ids = new Set(findings.flatMap(({ at }) => (typeof at["object"] === "string" ? [at["object"]] : [])));
+  const restored = older && keys ? await restoreContent({ storage, database, older, keys, evidence }, ids) : [];
+  if (restored.length > 0) findings = await audit(job);
+  mended.push(...restored);
+  const isMended = findings.length === 0 && job.needsBackup.length === 0;
+  noteAuditResult(data, !isMended);
+  const alarms = isMended ? await endAlarms(folder, evidence) : [];
+  const ok = isMended && alarms.length === 0;
+  const { needsBackup } = job;
+  return { ok, mended, needsBackup, findings, alarms, evidence: evidence.path, snapshot: older?.snapshot };
+}
+
+function checkFolder({ folder, keys }: DataFolder, database: string | undefined): void {
+  if (existsSync(keys) && (database !== undefined || existsSync(databasePath(folder)))) return;
+  const message = `${folder} has no log. Name the notary's folder with --data and, where it has one, its database with --database. A lost log needs attestry restore.`;
+  throw new AttestryError("USAGE_FILE", message);
+}
+
+/** Runs one part, unless its files are damaged. What is too damaged for it does not stop the others. */
+async function attempt<T>(job: Job, name: string, files: string[], part: () => Promise<T>): Promise<T | undefined> {
+  const file = files.find((one) => job.damaged.has(one));
+  try {
+    if (file === undefined) return await part();
+    job.needsBackup.push(`${file}, which is damaged as a file (attestry restore)`);
+  } catch (error) {
+    if (!isAttestryError(error) || !/^(FATAL_CORRUPT|MALFORMED_|UNAVAILABLE_MISMATCH)/.test(error.code)) throw error;
+    job.needsBackup.push(`${name} as a whole (${error.message})`);
+  }
+  return undefined;
+}
+
+function note(job: Job, result: Repaired | undefined): void {
+  for (const what of result?.mended ?? []) job.mended.push(what);
+  for (const what of result?.needsBackup ?? []) job.needsBackup.push(what);
+}
+
+const partsOf = ({ storage, older, passphrase, evidence }: Job) => ({
+  storage,
+  older: older?.storage,
+  passphrase,
+  keepEvidence: evidence.keepRow,
+});
+
+/** With its anchors and renewals. @returns whether it has all its entries */
+async function repairOwnLog(job: Job): Promise<boolean> {
+  const { data, storage, older, evidence, witnessKeys } = job;
+  const result = await attempt(job, "the log", ["log.db"], () => repairLog({ ...partsOf(job), witnessKeys }));
+  note(job, result);
+  if (result?.isWhole !== true) return false;
+  for (const ending of ["", "-wal", "-shm"]) rmSync(storage.folder.map + ending, { force: true });
+  await using opened = new AsyncDisposableStack();
+  const log = opened.adopt(await openLogStore(storage, { readOnly: true }), (one) => one.close());
+  note(job, await attempt(job, "the anchors", ["anchors.db"], () => repairAnchors({ ...partsOf(job), log })));
+  if (older !== undefined)
+    job.mended.push(...(await restoreRenewals(data, older.storage.folder.folder, log, evidence)));
+  return true;
+}
+
+/** @returns the vault's keys, if its catalogue is mended */
+async function repairFeatures(job: Job): Promise<Pick<KeyWrapper, "unwrap"> | undefined> {
+  const { data, database, passphrase, storage, logger = pino({ level: "silent" }) } = job;
+  await using opened = new AsyncDisposableStack();
+  const notary = await attempt(job, "the notary", ["issuers.db"], async () => {
+    await (await openTables(storage, issuersSchema)).close(); // no notary opens without them
+    const given = { ...(database !== undefined && { database }), ...(passphrase !== undefined && { passphrase }) };
+    return opened.adopt(await createNotary({ data, ...given, logger }), (one) => one.close());
+  });
+  if (notary === undefined) return undefined;
+  const now = (): number => Math.floor(Date.now() / 1000);
+  const issuer = await openNotaryIssuer({ notary, path: storage.folder.custodyKey, passphrase, now });
+  const parts = { ...partsOf(job), issuer, origin: notary.origin, logger };
+  note(job, await attempt(job, "tokens and issuers", ["access.db"], () => repairAccess(parts)));
+  note(job, await attempt(job, "the registers", ["registers.db"], () => repairRegisters(parts)));
+  return await attempt(job, "the vault", ["vault.db"], async () => {
+    const keys = await openVaultKeys(job);
+    note(job, await repairVault({ ...parts, keys }));
+    return keys;
+  });
+}
+
+/** Rows name the keys that they need, and may lie. */
+async function openVaultKeys({ storage, passphrase }: Job): Promise<Pick<KeyWrapper, "unwrap">> {
+  const { folder } = storage;
+  await using opened = new AsyncDisposableStack();
+  const { db } = opened.adopt(await openTables(storage, catalogueSchema), (one) => one.close());
+  const named = existsSync(folder.vaultKeyring) ? ["local:"] : [];
+  for (const table of ["vault_object", "vault_upload"] as const)
+    for (const row of await db.selectFrom(table).select("wrapper_id").distinct().execute()) named.push(row.wrapper_id);
+  const needed = named.filter((id) => hasKeyStore(folder, id));
+  return openKeysToRead({ folder, passphrase }, needed);
+}
+
+async function audit(job: Job): Promise<Finding[]> {
+  const { data, database, passphrase, witnessKeys = [] } = job;
+  const findings: Finding[] = [];
+  try {
+    for await (const finding of auditData({
+      data,
+      passphrase,
+      witnessKeys,
+      ...(database !== undefined && { database }),
+    }))
+      if (findings.push(finding) === maxNamed) break;
+  } catch (error) {
+    if (!isAttestryError(error) || job.needsBackup.length === 0) throw error;
+    const message = `The audit could not finish: ${error.message}`;
+    findings.push({ record: "storage", problem: "unreadable", at: {}, message });
+  }
+  return findings;
+}
+
+/** A ledger that is ahead of the registers is not mended here: the running notary catches up with it. */
+async function endAlarms(folder: DataFolder, evidence: Evidence): Promise<string[]> {
+  const saved = readSavedAlarms(folder);
+  const mismatches = saved.mismatches.filter(({ part }) => part === ledgerPart);
+  if (mismatches.length < saved.mismatches.length)
+    await replacePrivateFile(folder.alarms, JSON.stringify({ ...saved, mismatches }));
+  const hasFailedAudit = readAlarms(folder).some(({ part }) => part === "audit");
+  if (hasFailedAudit && existsSync(folder.lastAudit)) await evidence.keepFile(folder.lastAudit);
+  return readAlarms(folder).map(describeAlarm);
+}

@@ -1,0 +1,91 @@
+/** Makes a table equal to another of the same columns, page by page, so that memory does not depend on their size. */
+import { hasValues, type KeepEvidence } from "../mending.ts";
+import { take } from "./dialect.ts";
+import { insertRows } from "./rows.ts";
+import type { AnyTables, Sql } from "./schema.ts";
+
+export type AnyRow = Record<string, unknown>;
+
+/** A table, and the columns of its primary key, which hold numbers or bytes. */
+export interface Keyed {
+  readonly table: string;
+  readonly key: readonly [string, ...string[]];
+}
+
+const pageSize = 1024;
+
+/** All rows, in the order of their keys. */
+export async function* readInOrder({ db, dialect }: Sql<AnyTables>, { table, key }: Keyed): AsyncGenerator<AnyRow> {
+  const all = key.reduce((query, column) => query.orderBy(column), db.selectFrom(table).selectAll());
+  const after = (row: AnyRow): typeof all =>
+    all
+      .where(key[0], ">=", row[key[0]])
+      .where((is) =>
+        is.or(
+          key.map((column, at) =>
+            is.and([...key.slice(0, at).map((same) => is(same, "=", row[same])), is(column, ">", row[column])]),
+          ),
+        ),
+      );
+  for (let query = all; ; ) {
+    const page: AnyRow[] = await take(dialect, query, pageSize).execute();
+    yield* page;
+    if (page.length < pageSize) return;
+    query = after(page.at(-1) as AnyRow);
+  }
+}
+
+/** The rows of two copies of a table, paired by their keys. One of each pair may be missing. */
+export async function* readPairs(
+  one: Sql<AnyTables>,
+  other: Sql<AnyTables> | undefined,
+  keyed: Keyed,
+): AsyncGenerator<readonly [AnyRow | undefined, AnyRow | undefined]> {
+  const [left, right] = [readInOrder(one, keyed), other && readInOrder(other, keyed)];
+  const next = async (rows: typeof right): Promise<AnyRow | undefined> => (await rows?.next())?.value;
+  let [first, second] = [await next(left), await next(right)];
+  while (first !== undefined || second !== undefined) {
+    const order = first === undefined ? 1 : second === undefined ? -1 : compareKeys(keyed, first, second);
+    yield [order <= 0 ? first : undefined, order >= 0 ? second : undefined];
+    if (order <= 0) first = await next(left);
+    if (order >= 0) second = await next(right);
+  }
+}
+
+function compareKeys({ key }: Keyed, one: AnyRow, other: AnyRow): number {
+  const orders = key.map((column) => {
+    const [a, b] = [one[column], other[column]];
+    return a instanceof Uint8Array && b instanceof Uint8Array ? Buffer.compare(a, b) : Number(a) - Number(b);
+  });
+  return orders.find((order) => order !== 0) ?? 0;
+}
+
+export interface Alignment extends Keyed {
+  readonly keepEvidence: KeepEvidence;
+  /** Whether a row stays although the model lacks it. */
+  stays?(row: AnyRow): boolean;
+}
+
+/** Deletes, replaces and inserts rows until the table is as its model. Call it in a transaction. @returns how many */
+export async function alignRows(on: Sql<AnyTables>, model: Sql<AnyTables>, alignment: Alignment): Promise<number> {
+  const { table, key, keepEvidence, stays } = alignment;
+  const [wrong, lacking]: [AnyRow[], AnyRow[]] = [[], []];
+  async function write(): Promise<void> {
+    await Promise.all(wrong.map((row) => keepEvidence(table, row)));
+    for (const row of wrong.splice(0))
+      await on.db
+        .deleteFrom(table)
+        .where((is) => is.and(key.map((column) => is(column, "=", row[column]))))
+        .execute();
+    await insertRows(on, table, lacking.splice(0));
+  }
+  let count = 0;
+  for await (const [stored, wanted] of readPairs(on, model, alignment)) {
+    if (stored !== undefined && (wanted === undefined ? stays?.(stored) : hasValues(stored, wanted))) continue;
+    if (stored !== undefined) wrong.push(stored);
+    if (wanted !== undefined) lacking.push(wanted);
+    if (++count % pageSize === 0) await write();
+  }
+  await write();
+  return count;
+}

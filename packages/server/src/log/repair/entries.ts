@@ -1,0 +1,115 @@
+/** Finds the entries that lead to each signed head, and derives tiles, seen rows and look-up rows from them. */
+import { emptyRoot, encodeHex, equalBytes, fullWidth, hashLength, leafHash, parseStatement } from "@attestry/core";
+import { type AnyRow, readInOrder, readPairs } from "../../db/sql/compare.ts";
+import type { AnyTables, Sql } from "../../db/sql/schema.ts";
+import { lookUpKeys } from "../look-up-keys.ts";
+import { entriesPerRun, splitKeys } from "../store/log-store.ts";
+import { toBytes, toInteger } from "../store/rows.ts";
+import { growTree, type Tree } from "../tree.ts";
+import { type Copies, headOf, keyed, type Model } from "./model.ts";
+
+export interface FoundEntries {
+  /** Indexes of entries of which only the hash is left. */
+  readonly lost: ReadonlySet<number>;
+  /** The first batch that leads to its head in no way. The model then ends before it. */
+  readonly broken?: { readonly from: number; readonly to: number };
+}
+
+/** What is stored for one index. */
+interface Stored {
+  readonly own?: Uint8Array | undefined;
+  readonly older?: Uint8Array | undefined;
+  /** The leaf hash in the stored tile. */
+  readonly inTile?: Uint8Array | undefined;
+}
+
+const hashOf = (entry: Uint8Array | undefined): Uint8Array | undefined => entry && leafHash(entry);
+
+/** Where a leaf's hash may be taken from. The first way that leads to the signed root is right. */
+const ways: readonly ((stored: Stored) => Uint8Array | undefined)[] = [
+  ({ own }) => hashOf(own),
+  ({ own, older, inTile }) => hashOf(older ?? own) ?? inTile,
+  ({ own, older, inTile }) => hashOf(older) ?? inTile ?? hashOf(own),
+  ({ own, inTile }) => inTile ?? hashOf(own),
+];
+
+/** @param model has the heads */
+export async function deriveEntries(copies: Copies, model: Model): Promise<FoundEntries> {
+  const readBatch = createBatchReader(copies);
+  const missing = new Map<number, string>();
+  let tree: Tree = { size: 0, rootHash: emptyRoot, nodes: [], unfinished: [] };
+  for await (const row of readInOrder(model, keyed.head)) {
+    const [head, from] = [headOf(row), tree.size];
+    const batch = await readBatch(from, head.size);
+    const grown = growTo(tree, batch, head.rootHash);
+    if (grown === undefined) return { lost: new Set(), broken: { from, to: head.size - 1 } };
+    tree = grown.tree;
+    for (const { level, index, hashes } of grown.tiles) model.put(keyed.tile, level, index, hashes);
+    for (const [at, hash] of grown.leaves.entries()) {
+      const { own, older } = batch[at] as Stored;
+      const entry = [own, older].find((one) => one !== undefined && equalBytes(leafHash(one), hash));
+      if (entry === undefined) missing.set(from + at, encodeHex(hash));
+      else addEntry(model, from + at, entry, entry !== own);
+    }
+  }
+  return { lost: await findMoved(copies.own, missing, model) };
+}
+
+function growTo(
+  tree: Tree,
+  batch: readonly Stored[],
+  rootHash: Uint8Array,
+): (ReturnType<typeof growTree> & { leaves: Uint8Array[] }) | undefined {
+  for (const way of ways) {
+    const leaves = batch.map((stored) => way(stored) ?? new Uint8Array(hashLength));
+    const grown = growTree(tree, leaves);
+    if (equalBytes(grown.tree.rootHash, rootHash)) return { ...grown, leaves };
+  }
+  return undefined;
+}
+
+function addEntry(model: Model, index: number, entry: Uint8Array, isReplaced: boolean): void {
+  const statement = parseStatement(entry);
+  if (isReplaced) model.put(keyed.entry, index, entry);
+  model.put(keyed.seen, statement.issuedAt ?? 0, leafHash(entry), index);
+  for (const key of splitKeys(lookUpKeys(statement)))
+    model.put(keyed.lookUp, Math.floor(index / entriesPerRun), key, index);
+}
+
+/** Looks for missing entries under other indexes. @returns those that are not found */
+async function findMoved(own: Sql<AnyTables>, missing: Map<number, string>, model: Model): Promise<Set<number>> {
+  const indexes = new Map([...missing].map(([index, hash]) => [hash, index]));
+  const lost = new Set(missing.keys());
+  for await (const row of lost.size === 0 ? [] : readInOrder(own, keyed.entry)) {
+    const entry = toBytes(row["entry"]);
+    const index = indexes.get(encodeHex(leafHash(entry)));
+    if (index !== undefined && lost.delete(index)) addEntry(model, index, entry, true);
+  }
+  return lost;
+}
+
+/** Reads consecutive ranges of indexes, in one pass over the tables. */
+function createBatchReader({ own, older }: Copies): (from: number, to: number) => Promise<Stored[]> {
+  const pairs = readPairs(own, older, keyed.entry);
+  let pair: readonly (AnyRow | undefined)[] | undefined = [];
+  const indexOf = (rows: readonly (AnyRow | undefined)[]): number => toInteger((rows[0] ?? rows[1])?.["idx"]);
+  let tile: { readonly index: number; readonly hashes: Uint8Array } | undefined;
+  async function readLeaf(index: number): Promise<Uint8Array | undefined> {
+    const [number, at] = [Math.floor(index / fullWidth), (index % fullWidth) * hashLength];
+    if (tile?.index !== number) {
+      const query = own.db.selectFrom("tile").select("hashes").where("level", "=", 0).where("idx", "=", number);
+      tile = { index: number, hashes: toBytes((await query.executeTakeFirst())?.["hashes"]) };
+    }
+    return tile.hashes.length < at + hashLength ? undefined : tile.hashes.subarray(at, at + hashLength);
+  }
+  return async (from, to) => {
+    const batch: Stored[] = [];
+    for (let index = from; index < to; index++) {
+      while (pair !== undefined && indexOf(pair) < index) pair = (await pairs.next()).value;
+      const rows = pair !== undefined && indexOf(pair) === index ? pair : [];
+      const [mine, earlier] = rows.map((row) => row && toBytes(row["entry"]));
+      batch.push({ own: mine, older: earlier, inTile: await readLeaf(index) });
+    }
+    return batch;
+  };
+}

@@ -1,0 +1,99 @@
+/** Finds what the log's keys signed, in either copy: its name, its heads, and the checkpoints that witnesses cosigned. */
+import { equalBytes, parseNote } from "@attestry/core";
+import { type AnyRow, readPairs } from "../../db/sql/compare.ts";
+import { take } from "../../db/sql/dialect.ts";
+import type { NoteChecker } from "../audit/notes.ts";
+import { createHeadSigner, type HeadSigner, type LogKeys } from "../heads.ts";
+import type { CurrentHead, SignedHead } from "../store/log-store.ts";
+import { toBytes, toInteger } from "../store/rows.ts";
+import { type Copies, headOf, keyed, type Model, passes } from "./model.ts";
+
+/** The signer for the origin under which a stored note or head is valid; undefined if there is none. */
+export async function findSigner({ own, older }: Copies, keys: LogKeys): Promise<HeadSigner | undefined> {
+  const rows = await readLogRows({ own, older });
+  const notes = rows.map(({ note }) => toBytes(note));
+  const named = notes.map((note) => Buffer.from(note).toString().split("\n", 1)[0] ?? "");
+  const heads = await take(own.dialect, own.db.selectFrom("head").selectAll().orderBy("size"), 16).execute();
+  for (const name of new Set([...rows.map(({ origin }) => String(origin)), ...named])) {
+    try {
+      const signer = createHeadSigner(name, keys);
+      await Promise.any([...notes.map(signer.checkNote), ...heads.map(headOf).map(signer.check)]);
+      return signer;
+    } catch {
+      // That is not the log's name.
+    }
+  }
+  return undefined;
+}
+
+async function readLogRows({ own, older }: Copies): Promise<AnyRow[]> {
+  const copies = older === undefined ? [own] : [own, older];
+  return (await Promise.all(copies.map(({ db }) => db.selectFrom("log").select(["origin", "note"]).execute()))).flat();
+}
+
+export interface FoundHeads {
+  /** Undefined if no head is valid. */
+  readonly newest: CurrentHead | undefined;
+  /** Sizes of heads that a later one follows, and that neither copy has. */
+  readonly lost: ReadonlySet<number>;
+}
+
+/** Puts every valid head into the model. */
+export async function deriveHeads(copies: Copies, signer: HeadSigner, model: Model): Promise<FoundHeads> {
+  const lost = new Set<number>();
+  let last: SignedHead | undefined;
+  function add(head: SignedHead, claimed: number): void {
+    const { size, rootHash, time, noteSignature, receiptSignature } = head;
+    const before = last?.size ?? 0;
+    const hasGap = before < claimed && claimed < size;
+    if (hasGap) lost.add(claimed);
+    model.put(keyed.head, size, rootHash, time, noteSignature, receiptSignature, hasGap ? claimed : before);
+    last = head;
+  }
+  const isValid = async (row: AnyRow | undefined): Promise<boolean> => !!row && passes(signer.check(headOf(row)));
+  for await (const [own, older] of readPairs(copies.own, copies.older, keyed.head)) {
+    const row = (await isValid(own)) ? own : (await isValid(older)) ? older : undefined;
+    if (row !== undefined) add(headOf(row), toInteger((older ?? row)["previous_size"]));
+  }
+  const notes = (await readLogRows(copies)).map(({ note }) => toBytes(note));
+  for (const note of notes) {
+    const head = await signAgain(signer, note, last?.size ?? -1);
+    if (head !== undefined) add(head, 0);
+  }
+  if (last === undefined) return { newest: undefined, lost };
+  for (const note of [...notes, await signer.noteOf(last)])
+    if (await passes(signer.checkCurrent({ ...last, note }))) return { newest: { ...last, note }, lost };
+  return { newest: undefined, lost };
+}
+
+/** The head of a valid note beyond that size. The note has all that a head says: its time is in the ML-DSA-44 signature. */
+async function signAgain(signer: HeadSigner, note: Uint8Array, beyond: number): Promise<SignedHead | undefined> {
+  const checkpoint = await signer.checkNote(note).catch(() => undefined);
+  if (checkpoint === undefined || checkpoint.size <= beyond) return undefined;
+  const [, { keyId, name }] = signer.verifierKeys;
+  const signed = parseNote(note).signatures.filter((one) => one.name === name && equalBytes(one.keyId, keyId));
+  const [only] = signed;
+  if (only === undefined || signed.length > 1) return undefined;
+  const time = Number(Buffer.from(only.signature).readBigUInt64BE());
+  const head = { size: checkpoint.size, rootHash: checkpoint.rootHash, time };
+  return { ...head, ...(await signer.sign(head)) };
+}
+
+/**
+ * Puts every valid cosigned checkpoint into the model, which has the heads.
+ * @returns the greatest size that one of them states
+ */
+export async function deriveCosigned(copies: Copies, notes: NoteChecker, model: Model): Promise<number> {
+  let greatest = 0;
+  for await (const rows of readPairs(copies.own, copies.older, keyed.cosigned)) {
+    for (const note of rows.toReversed().flatMap((row) => (row === undefined ? [] : [toBytes(row["note"])]))) {
+      const checkpoint = await notes.check(note).catch(() => undefined);
+      if (checkpoint === undefined) continue;
+      const { size, rootHash } = checkpoint;
+      greatest = Math.max(greatest, size);
+      const head = await model.db.selectFrom("head").selectAll().where("size", "=", size).executeTakeFirst();
+      if (head === undefined || equalBytes(headOf(head).rootHash, rootHash)) model.put(keyed.cosigned, size, note);
+    }
+  }
+  return greatest;
+}

@@ -1,0 +1,53 @@
+/** The log's tables as they should be, in a temporary file. Of the entries it has only those that must be replaced. */
+import { DatabaseSync } from "node:sqlite";
+import type { AnyRow, Keyed } from "../../db/sql/compare.ts";
+import type { AnyTables, Sql, Tables } from "../../db/sql/schema.ts";
+import { sqliteTables } from "../../db/sqlite/tables.ts";
+import type { SignedHead } from "../store/log-store.ts";
+import { toHead } from "../store/rows.ts";
+import { logSchema, sqliteStatements } from "../store/schema.ts";
+
+export const keyed: Readonly<Record<"entry" | "tile" | "seen" | "lookUp" | "head" | "cosigned", Keyed>> = {
+  entry: { table: "entry", key: ["idx"] },
+  tile: { table: "tile", key: ["level", "idx"] },
+  seen: { table: "seen", key: ["issued_at", "leaf_hash"] },
+  lookUp: { table: "look_up", key: ["run", "key", "idx"] },
+  head: { table: "head", key: ["size"] },
+  cosigned: { table: "cosigned", key: ["size"] },
+};
+
+/** The stored log, and a backup's. Neither is trusted. */
+export interface Copies {
+  readonly own: Sql<AnyTables>;
+  readonly older: Sql<AnyTables> | undefined;
+}
+
+export interface Model extends Tables<AnyTables> {
+  /** Inserts or replaces a row. @param values in the order of the table's columns */
+  put(table: Keyed, ...values: (number | Uint8Array)[]): void;
+}
+
+export function createModel(): Model {
+  const database = new DatabaseSync("");
+  database.exec(`PRAGMA journal_mode = OFF; ${sqliteStatements.join(";")}`);
+  const inserts = new Map<string, ReturnType<DatabaseSync["prepare"]>>();
+  return {
+    ...sqliteTables<AnyTables>(database, logSchema),
+    put({ table }, ...values) {
+      const insert =
+        inserts.get(table) ?? database.prepare(`INSERT OR REPLACE INTO ${table} VALUES (${values.map(() => "?")})`);
+      inserts.set(table, insert);
+      insert.run(...values);
+    },
+  };
+}
+
+export function headOf({ size, root_hash, time, note_signature, receipt_signature }: AnyRow): SignedHead {
+  return toHead([size, root_hash, time, note_signature, receipt_signature]);
+}
+
+export const passes = (check: Promise<unknown>): Promise<boolean> =>
+  check.then(
+    () => true,
+    () => false,
+  );
