@@ -81,5 +81,4 @@ export function cureOf({ kind }: Alarm): string {
 const ledgerCure =
   "Restore a backup that has the ledger's newest steps; the server's log says why they cannot be read back (docs/restore.md).";
 
-export const cure: string =
-  "Keep a copy of the data as evidence, stop the notary, and run attestry repair (docs/repair.md).";
+const cure = "Keep a copy of the data as evidence, stop the notary, and run attestry repair (docs/repair.md).";

@@ -4,7 +4,7 @@ import { measureJson } from "../../system/json-shape.ts";
 import { isOutlineField, maxOutlineDepth } from "./places.ts";
 
 /** Browsers and proxies resolve these in an address, even when they are escaped (RFC 3986 §5.2.4). */
-export function isDotSegment(number: string): boolean {
+function isDotSegment(number: string): boolean {
   return number === "." || number === "..";
 }
 
