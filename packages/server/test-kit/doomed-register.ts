@@ -2,7 +2,7 @@
  * A notary that is killed while it sends a sale to the ledger, or together with its chain once the sale is answered:
  * `node doomed-register.ts DATA before|after|answered`.
  */
-import { readFileSync } from "node:fs";
+import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { localLedger } from "../src/anchoring/evm/local.ts";
 import { startServer } from "../src/app/server.ts";
@@ -10,6 +10,8 @@ import { awaitLedger, sellTitle } from "./register-sale.ts";
 
 const [data = "", moment] = process.argv.slice(2);
 const place = localLedger({ folder: join(data, "ledger") });
+const chainFile = join(data, "ledger", "chain.json");
+let chainWhenSent = "";
 let sent = 0;
 const registers = place.registers?.then((host) => ({
   openRegister: async (...where: Parameters<typeof host.openRegister>) => {
@@ -18,6 +20,7 @@ const registers = place.registers?.then((host) => ({
       sent += 1;
       if (sent === 2 && moment === "before") process.kill(process.pid, "SIGKILL");
       await ledger.send(...steps);
+      if (moment === "answered") chainWhenSent = readFileSync(chainFile, "utf8");
       if (sent === 2 && moment === "after") process.kill(process.pid, "SIGKILL");
     };
     return { ...ledger, send };
@@ -32,5 +35,6 @@ const server = await startServer({
 await awaitLedger(server.url);
 await sellTitle({ url: server.url, token: readFileSync(join(data, "admin.token"), "utf8").trim() });
 // The chain's node is in the process group of its watchdog.
-process.kill(-Number(readFileSync(join(data, "ledger", "chain.json.keeper"), "utf8")), "SIGKILL");
+process.kill(-Number(readFileSync(`${chainFile}.keeper`, "utf8")), "SIGKILL");
+writeFileSync(chainFile, chainWhenSent); // the sale must not depend on a periodic save that happened to follow
 process.kill(process.pid, "SIGKILL");
