@@ -106,7 +106,7 @@ function sharedStore(tables: Tables<RegisterTables>, database: Database): Regist
   };
 }
 
-export function storeMethods(store: StoreContext): StoreMethods {
+function storeMethods(store: StoreContext): StoreMethods {
   const entries = Object.entries<(store: StoreContext, ...rest: never[]) => unknown>(functions);
   const bound = entries.map(([name, run]) => [name, async (...rest: never[]) => run(store, ...rest)]);
   return {

@@ -204,7 +204,7 @@ export async function end(
 }
 
 /** @throws NOT_FOUND */
-export async function findApplication({ reader }: ReadContext, register: string, number: number): Promise<Application> {
+async function findApplication({ reader }: ReadContext, register: string, number: number): Promise<Application> {
   const application = await reader.readApplication(register, number);
   if (application === undefined) throw noApplication(register, number);
   return application;

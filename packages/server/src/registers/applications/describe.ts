@@ -14,7 +14,7 @@ import { createEvaluator } from "./evaluator.ts";
 import { findWarnings } from "./warnings.ts";
 
 /** The fields that do not depend on the current time. */
-export function stateOf({ number, record, time, state, message, step, bytes }: Application): ApplicationState {
+function stateOf({ number, record, time, state, message, step, bytes }: Application): ApplicationState {
   return {
     application: number,
     record,

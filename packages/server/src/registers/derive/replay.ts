@@ -153,7 +153,7 @@ export async function deriveRegisters({ state, rules, stores, onStep, onProgress
 class Unfounded extends Error {}
 
 /** The inverse of `recordSubject`. */
-export function parseSubject(subject: string): { readonly register: string; readonly record: string } | undefined {
+function parseSubject(subject: string): { readonly register: string; readonly record: string } | undefined {
   const [, register, record] = /^register:([^/]+)\/(.+)$/s.exec(subject) ?? [];
   return register === undefined || record === undefined ? undefined : { register, record };
 }

@@ -57,7 +57,7 @@ export interface RefusedRecord {
 }
 
 /** The step that opens an imported record. */
-export const takeOver = "take-over";
+const takeOver = "take-over";
 
 /** Records decided without yielding: about twenty milliseconds. */
 const atOnce = 100;
