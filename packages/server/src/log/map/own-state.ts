@@ -148,12 +148,8 @@ export function createOwnState(log: LogState, keys: readonly PublicKey[], curren
 }
 
 /** As `Facts.next`, without a map. */
-export function nextFact(
-  secret: Uint8Array,
-  { name, version }: Pick<Fact, "name" | "version">,
-  value: Uint8Array,
-): StatedFact {
-  const { oneTimeName, mask } = blind(secret, name, version + 1);
+export function nextFact(secret: Uint8Array, fact: Pick<Fact, "name" | "version">, value: Uint8Array): StatedFact {
+  const { oneTimeName, mask } = nextVersions.get(fact) ?? blind(secret, fact.name, fact.version + 1);
   return { name: oneTimeName, value: masked(value, mask) };
 }
 
