@@ -7,7 +7,7 @@ import { logSql as postgresSql } from "./postgres/log-sql.ts";
 import { logSchema } from "./schema.ts";
 import type { LogSql } from "./shared/log-sql.ts";
 import { openSharedLog } from "./shared/log-store.ts";
-import { hasSqliteLog } from "./sqlite/database.ts";
+import { hasSqliteLog, migrateSqliteLog } from "./sqlite/database.ts";
 import { openSqliteStore } from "./sqlite/log-store.ts";
 import { logSql as sqlServerSql } from "./sqlserver/log-sql.ts";
 
@@ -26,6 +26,7 @@ export async function hasLog({ folder, database }: Storage): Promise<boolean> {
  */
 export async function openLogStore({ folder: { folder }, database }: Storage, options: LogOptions): Promise<LogStore> {
   if (database !== undefined) return openLogIn(database, { ...options, folder });
+  if (options.readOnly !== true) await migrateSqliteLog(folder, options.origin);
   return openSqliteStore({ folder, origin: options.origin, readOnly: options.readOnly, isLocked: true });
 }
 

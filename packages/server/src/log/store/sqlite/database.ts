@@ -1,14 +1,16 @@
-/** Opens `log.db`. Its statements are hand-written and synchronous, so it is created and checked here. */
+/** Opens `log.db`. Its first version is created here, in one transaction with its origin; the runner migrates it from there. */
 import { existsSync, statSync } from "node:fs";
 import type { DatabaseSync } from "node:sqlite";
 import { AttestryError } from "@attestry/core";
 import { syncFolderSync } from "@attestry/files";
+import type { Schema } from "../../../db/sql/schema.ts";
 import { translate } from "../../../db/sqlite/database.ts";
+import { openSqliteTables } from "../../../db/sqlite/tables.ts";
 import { databasePath } from "../../../folder/data-folder.ts";
-import { applicationId, sqliteStatements } from "../schema.ts";
+import { applicationId, logSchema, sqliteStatements } from "../schema.ts";
 import { connect, transaction } from "./connection.ts";
 
-const schemaVersion = 1;
+const schemaVersion = logSchema.migrations.length;
 
 /**
  * Opens `log.db` in a folder, creating it if missing. @throws NOT_FOUND when read-only and missing; FATAL_CORRUPT when
@@ -33,14 +35,27 @@ export function openDatabase(folder: string, options: { origin: string | undefin
 
 /** Whether the folder has a log. @throws as `openDatabase` */
 export function hasSqliteLog(folder: string): boolean {
-  if (!existsSync(databasePath(folder))) return false;
+  return peek(folder, (db) => !isEmpty(db)) ?? false;
+}
+
+/** Runs the migrations that the log has not had, creating it first if there is none. @throws as `openDatabase` */
+export async function migrateSqliteLog(
+  folder: string,
+  origin: string | undefined,
+  schema: Schema = logSchema,
+): Promise<void> {
+  const newest = schema.migrations.length;
+  if (newest === 1 || (peek(folder, (db) => pragma(db, "user_version")) ?? 0) >= newest) return;
+  openDatabase(folder, { origin, readOnly: false }).close();
+  await (await openSqliteTables(databasePath(folder), schema)).close();
+}
+
+/** Undefined if there is no file. */
+function peek<T>(folder: string, read: (db: DatabaseSync) => T): T | undefined {
+  if (!existsSync(databasePath(folder))) return undefined;
   return translate(() => {
-    const db = connect(folder, { readOnly: true });
-    try {
-      return !isEmpty(db);
-    } finally {
-      db.close();
-    }
+    using db = connect(folder, { readOnly: true });
+    return read(db);
   }, folder);
 }
 
@@ -52,7 +67,7 @@ function create(db: DatabaseSync, folder: string, origin: string | undefined): v
   if (origin === undefined) throw new AttestryError("USAGE", "A new log needs an origin.");
   transaction(db, () => {
     for (const statement of sqliteStatements) db.exec(statement);
-    db.exec(`PRAGMA application_id = ${applicationId}; PRAGMA user_version = ${schemaVersion}`);
+    db.exec(`PRAGMA application_id = ${applicationId}; PRAGMA user_version = 1`);
     db.prepare("INSERT INTO log (id, origin) VALUES (1, ?)").run(origin);
   });
   syncFolderSync(folder);
