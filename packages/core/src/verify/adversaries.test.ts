@@ -69,7 +69,7 @@ function withBeside(proof: Uint8Array, label: string, value: CborValue): Uint8Ar
   return encodeSign1(whole);
 }
 
-/** The first proof with the receipts of all of them, in their order. */
+/** The first proof, with the receipts of all the given proofs in order. */
 function withReceiptsOf(...proofs: readonly [Uint8Array, ...Uint8Array[]]): Uint8Array {
   const [whole] = proofs.map((proof) => parseSign1(proof));
   const receipts = proofs.flatMap((proof) => parseSign1(proof).unprotected.get(394) as Uint8Array[]);
@@ -83,14 +83,14 @@ function witnessed(trust: Trust, quorum: number, witnesses: readonly NoteSigner[
 
 const check = (report: Report, name: string) => report.checks.find((one) => one.name === name);
 
-test("the proof of a revocation, which is of the same content, does not pass for the proof of what it revoked", async () => {
+test("the proof of a revocation is not accepted as the proof of the revoked statement, although the content is the same", async () => {
   const { log, revoke } = await notarised();
   const report = await verify({ proof: await log.proof(await revoke()), digest, trust: log.trust });
   assert.equal(report.verdict, "revoked");
   assert.match(report.summary, /issued in error/);
 });
 
-test("a revocation that the log has and too few witnesses have seen leaves the verdict open, and is shown", async () => {
+test("a logged revocation with too few cosignatures is reported and makes the verdict incomplete", async () => {
   const { log, index, revoke } = await notarised();
   const witness = testWitness("w1.example", time);
   const trust = witnessed(log.trust, 1, [witness]);
@@ -110,7 +110,7 @@ test("a revocation that the log has and too few witnesses have seen leaves the v
   assert.equal((await verify({ proof, digest, trust, later })).verdict, "revoked");
 });
 
-test("a notary cannot revoke what another has, by enrolling somebody else under the issuer's name", async () => {
+test("a notary cannot revoke an entry of another log by enrolling somebody else under the issuer's name", async () => {
   const [log, rogue] = [testLog("log.example.gov/1", time), testLog("rogue.example/log", time)];
   const [issuer, impostor] = [testSigner(), testSigner()];
   const claims = { issuer: "https://clerk.example.gov", subject: "deed-4711", issuedAt: time, digest };
@@ -131,7 +131,7 @@ test("a notary cannot revoke what another has, by enrolling somebody else under 
   assert.equal((await verify({ proof, digest, trust: named, later: own })).verdict, "revoked", "whatever log has it");
 });
 
-test("a later statement without its key, by an issuer whose name is a broken thumbprint, leaves the verdict open", async () => {
+test("a later statement with no key and a malformed thumbprint as issuer makes the verdict incomplete", async () => {
   const log = testLog("log.example.gov/1", time);
   const signer = testSigner();
   const claims = { issuer: "urn:ietf:params:oauth:ckt:sha-256:x", subject: "deed-4711", issuedAt: time, digest };
@@ -143,7 +143,7 @@ test("a later statement without its key, by an issuer whose name is a broken thu
   assert.equal((await verify({ proof, digest, trust: log.trust, later })).verdict, "incomplete");
 });
 
-test("an issuer that is named by its key may revoke in any trusted log, and in none by a statement that no log has", async () => {
+test("an issuer named by its key may revoke in any trusted log, but not by a statement that is in no log", async () => {
   const { log, issuer, index } = await notarised();
   const other = testLog("other.example/log", time);
   const trust = { ...log.trust, logs: [...log.trust.logs, ...other.trust.logs] };
@@ -189,7 +189,7 @@ test("fewer witnesses than the quorum cannot set the time back; a witness with t
   assert.equal(open.notAfter?.time, time, "the log's own clock, since there is no quorum");
 });
 
-test("an ML-DSA cosignature that states no time counts towards the quorum, and dates nothing", async () => {
+test("an ML-DSA cosignature without a time counts towards the quorum but proves no time", async () => {
   const { log, index } = await notarised();
   const signer = testSigner("ML-DSA-44");
   const timeless = createNoteSigner("w1.example", signer, signatureType.mlDsaCosignature, () => 0);
@@ -199,13 +199,13 @@ test("an ML-DSA cosignature that states no time counts towards the quorum, and d
   assert.equal(report.notAfter?.independent, false);
 });
 
-test("a quorum is asked for even where no witness is named", async () => {
+test("the quorum is enforced even if the trust file names no witness", async () => {
   const { log, index } = await notarised();
   const report = await verify({ proof: await log.proof(index), digest, trust: { ...log.trust, quorum: 1 } });
   assert.equal(report.verdict, "incomplete");
 });
 
-test("of two generations of a log's keys with one receipt key, the one that signed the checkpoint is taken", async () => {
+test("when two generations of a log's keys share a receipt key, the one that signed the checkpoint is used", async () => {
   const { log, index } = await notarised();
   const own = log.trust.logs[0] as Trust["logs"][number];
   const former = { ...own, verifierKeys: testLog(log.origin, time).trust.logs[0]?.verifierKeys ?? [] };
@@ -217,7 +217,7 @@ test("of two generations of a log's keys with one receipt key, the one that sign
   assert.equal(await verdict([former]), "untrusted", "other keys are no sign of damage");
 });
 
-test("a verifier key that a trust file names twice is asked for once", async () => {
+test("a verifier key that is listed twice in the trust file needs only one signature", async () => {
   const { log, index } = await notarised();
   const [own] = log.trust.logs as [Trust["logs"][number]];
   const copies = own.verifierKeys.map((key) => ({ ...key }));
@@ -225,7 +225,7 @@ test("a verifier key that a trust file names twice is asked for once", async () 
   assert.equal((await verify({ proof: await log.proof(index), digest, trust })).verdict, "verified");
 });
 
-test("a second receipt, of a log that nobody vouches for or whose clock is wrong, changes neither verdict nor time", async () => {
+test("a second receipt from an untrusted log, or from one with a wrong clock, changes neither verdict nor time", async () => {
   const { log, index } = await notarised();
   const proof = await log.proof(index);
   const forger = testLog("forger.example/log", 1000);
@@ -241,7 +241,7 @@ test("a second receipt, of a log that nobody vouches for or whose clock is wrong
   assert.equal((await verify({ proof: withReceiptsOf(forged, proof), digest, trust: waiting })).verdict, "incomplete");
 });
 
-test("the summary says what the verdict rests on, not what else is wrong", async () => {
+test("the summary gives the reason for the verdict, not other problems", async () => {
   const { log, index } = await notarised();
   const proof = await log.proof(index);
   const other = sha256(encodeUtf8("another deed"));
@@ -265,7 +265,7 @@ async function anchored(log: TestLog, index: number, block = time): Promise<Uint
   return withBeside(proof, "attestry/anchors", [encodeEvmAnchor(anchor)]);
 }
 
-test("an anchor on a ledger that nobody vouches for proves nothing and spoils nothing", async () => {
+test("an anchor on an untrusted ledger is ignored", async () => {
   const { log, index, revoke } = await notarised();
   const { trusted } = testLedger();
   const elsewhere: TrustedLedger = { ...testLedger("qbft", 7).trusted, chainId: 5 };
@@ -277,7 +277,7 @@ test("an anchor on a ledger that nobody vouches for proves nothing and spoils no
   const unknown = await verify({ proof, digest, trust: trusting(elsewhere) });
   assert.deepEqual([unknown.verdict, unknown.notAfter?.time], ["verified", time]);
   assert.equal(check(unknown, "anchors")?.status, "unknown");
-  // Validators that changed cannot be told from a block that was made up: it is not trusted, and not called damaged.
+  // A change of validators looks the same as a forged block, so the anchor is untrusted, not invalid.
   const former = testLedger("qbft", 7).trusted;
   const pinned = { ...elsewhere, chainId: trusted.chainId, validators: [], blockHashes: [new Uint8Array(32)] };
   assert.equal((await verify({ proof, digest, trust: trusting(former) })).verdict, "untrusted");
@@ -290,7 +290,7 @@ test("an anchor on a ledger that nobody vouches for proves nothing and spoils no
   }
 });
 
-test("a time stamp by an authority that nobody vouches for proves nothing and spoils nothing", async () => {
+test("a time stamp by an untrusted authority is ignored", async () => {
   const { log, index } = await notarised();
   const proof = await log.proof(index);
   const checkpoint = parseProofFile(proof).receipts[0]?.evidence.checkpoint ?? new Uint8Array();

@@ -50,7 +50,7 @@ function checkpointOf(proof: Uint8Array): Checkpoint {
   return parseCheckpoint(parseNote(note ?? new Uint8Array()).text);
 }
 
-/** The proof with that beside its first receipt. */
+/** The proof with this evidence attached to its first receipt. */
 function withBeside(proof: Uint8Array, evidence: TreeEvidence): Uint8Array {
   const { receipts, ...parts } = parseProofFile(proof);
   return encodeProofFile({
@@ -73,7 +73,7 @@ const flipped = (bytes: Uint8Array, at: number): Uint8Array => bytes.with(at, (b
 
 const checksNamed = (report: Report, name: string): Report["checks"] =>
   report.checks.filter((check) => check.name === name);
-/** Verdict, status and code of the anchors' or time stamps' only check. */
+/** The verdict, and the status and code of the single anchor or time stamp check. */
 function outcome(report: Report, name: "anchors" | "time_stamps"): unknown[] {
   const checks = checksNamed(report, name);
   assert.equal(checks.length, 1);
@@ -126,7 +126,7 @@ test("an anchor in a pinned block proves the block's time with no validators kno
   });
 });
 
-test("a ledger that is named without validators or blocks shows nothing, and the check says what is missing", async () => {
+test("a ledger listed without validators or blocks proves nothing, and the check says what is missing", async () => {
   for (const ledger of [unsealed, { ...unsealed, validators: [], blockHashes: [] }]) {
     const report = await judge(withAnchors(anchor), { ledgers: [ledger] });
     assert.deepEqual(outcome(report, "anchors"), ["verified", "unknown", undefined]);
@@ -140,7 +140,7 @@ test("a ledger that is named without validators or blocks shows nothing, and the
   );
 });
 
-test("of anchors on several ledgers, those on trusted ones count and the others are shown", async () => {
+test("with anchors on several ledgers, those on trusted ledgers count and the others are only reported", async () => {
   const elsewhere: EvmAnchor = { ...(await testLedger("qbft", 7).anchor(checkpoint, time - 99)), chainId: 5 };
   const report = await judge(withAnchors(elsewhere, anchor), { ledgers: [trusted] });
   assert.equal(report.verdict, "verified");
@@ -155,7 +155,7 @@ test("of anchors on several ledgers, those on trusted ones count and the others 
   );
 });
 
-test("a block that is a trusted ledger's is refused under the name of another chain", async () => {
+test("a block of a trusted ledger is refused when it is labelled with another chain id", async () => {
   const relabelled = withAnchors({ ...anchor, chainId: 5 });
   const elsewhere = { ...unsealed, chainId: 5 };
   for (const ledgers of [[trusted], [pinned], [elsewhere, trusted]]) {
@@ -167,14 +167,14 @@ test("a block that is a trusted ledger's is refused under the name of another ch
     );
     assert.deepEqual(report.notAfter, ownClock);
   }
-  // Whoever trusts both chains has nothing to refuse: the validators of both may be the same.
+  // If both chains are trusted there is no reason to refuse it: they may have the same validators.
   const both = await judge(relabelled, { ledgers: [trusted, { ...trusted, chainId: 5 }] });
   assert.deepEqual(outcome(both, "anchors"), ["verified", "pass", undefined]);
   const other = { ...trusted, contract: flipped(trusted.contract, 3) };
   assert.deepEqual(outcome(await judge(relabelled, { ledgers: [other] }), "anchors")[1], "unknown");
 });
 
-test("of a ledger's generations of validators one is enough, and none of them is not", async () => {
+test("a block must be sealed by one of the ledger's trusted validator sets", async () => {
   const former = { ...trusted, validators: testLedger("qbft", 7).trusted.validators ?? [] };
   const later = { ...trusted, validators: (trusted.validators ?? []).slice(1) };
   const judged = async (...ledgers: readonly TrustedLedger[]) =>
@@ -215,7 +215,7 @@ test("a time stamp of a trusted authority proves its time, at the late end of it
   }
 });
 
-test("of all independent times the earliest counts, whichever receipt it came with", async () => {
+test("the earliest independent time counts, whichever receipt it came with", async () => {
   const grown = testLog("log.example.gov/1", time);
   const first = await register(grown, "deed-4711");
   const early = await grown.proof(first, { witnesses: [testWitness("w1.example", time + 30)] });
@@ -250,7 +250,7 @@ test("of all independent times the earliest counts, whichever receipt it came wi
   assert.equal(await timeOf(stamped, 0), stampedAt);
 });
 
-test("an anchor of a tree that no trusted log vouches for dates nothing", async () => {
+test("an anchor of a tree that no trusted log signed proves no time", async () => {
   const proof = withAnchors(anchor);
   const stranger = testLog("other.example.gov/1", time).trust;
   const report = await verify({ proof, digest, trust: { ...stranger, ledgers: [trusted] } });
@@ -258,7 +258,7 @@ test("an anchor of a tree that no trusted log vouches for dates nothing", async 
   assert.equal(report.notAfter, undefined);
 });
 
-test("an anchor of a kind that only a later version checks proves nothing and spoils nothing", async () => {
+test("an anchor of a kind that this version does not know is ignored", async () => {
   const later = encodeCbor(new Map([["kind", "tezos"]]));
   const report = await judge(withBeside(bare, { anchors: [later] }), { ledgers: [trusted] });
   assert.deepEqual(outcome(report, "anchors"), ["verified", "unknown", undefined]);
@@ -274,7 +274,7 @@ function withField(header: Uint8Array, at: number, change: (field: Uint8Array) =
 const lastFlipped = (list: readonly Uint8Array[]): Uint8Array[] =>
   list.with(-1, flipped(list.at(-1) as Uint8Array, (list.at(-1)?.length ?? 0) - 1));
 
-test("every damage of an anchor has its own code, and none leaves the proof verified", async () => {
+test("each kind of damage to an anchor has its own error code, and the proof is never verified", async () => {
   const under = async (anchors: readonly Uint8Array[], ledger = trusted): Promise<unknown[]> => {
     const report = await judge(withBeside(bare, { anchors }), { ledgers: [ledger] });
     assert.notEqual(report.notAfter?.independent, true);
@@ -298,15 +298,15 @@ test("every damage of an anchor has its own code, and none leaves the proof veri
   assert.deepEqual(await damaged({ contract: flipped(contract, 0) }), ["invalid", "fail", "VERIFY_ANCHOR_ACCOUNT"]);
   const storage = lastFlipped(storageProof);
   assert.deepEqual(await damaged({ storageProof: storage }), ["invalid", "fail", "VERIFY_ANCHOR_STORAGE"]);
-  // On a ledger that nobody trusts, what does not hold together is damaged all the same.
+  // An inconsistent anchor is invalid even if its ledger is not trusted.
   const elsewhere = { ...trusted, chainId: 5 };
   assert.deepEqual(await damaged({ storageProof: storage }, elsewhere), ["invalid", "fail", "VERIFY_ANCHOR_STORAGE"]);
   assert.deepEqual(await damaged({ chainId: 5 }), ["untrusted", "fail", "VERIFY_ANCHOR_LEDGER"]);
-  // A block does not hold the chain's id: where nothing shows whose it is, the anchor proves nothing.
+  // A block does not contain its chain id. If nothing shows which chain it belongs to, the anchor proves nothing.
   assert.deepEqual(await damaged({ chainId: 5 }, unsealed), ["verified", "unknown", undefined]);
 });
 
-test("a block that too few validators sealed, or others, is refused however good the rest is", async () => {
+test("a block sealed by too few validators, or by the wrong ones, is refused even if all else is valid", async () => {
   const { stateRoot, number } = parseHeader(anchor.header);
   const validators = trusted.validators ?? [];
   const keys = [0, 1, 2, 3].map(validatorKey);
@@ -324,7 +324,7 @@ test("a block that too few validators sealed, or others, is refused however good
   }
 });
 
-test("every damage of a time stamp is told, and a stamp of another checkpoint even where no authority is trusted", async () => {
+test("any damage to a time stamp is reported, and a stamp of another checkpoint is reported even with no trusted authority", async () => {
   const token = await stamp(checkpoint);
   const of = async (timeStamp: Uint8Array, roots: readonly Uint8Array[]): Promise<unknown[]> =>
     outcome(await judge(withBeside(bare, { timeStamps: [timeStamp] }), { roots }), "time_stamps");
@@ -340,7 +340,7 @@ test("every damage of a time stamp is told, and a stamp of another checkpoint ev
   assert.deepEqual(await of(forgery, trustedRoots), ["invalid", "fail", "VERIFY_TIME_STAMP"]);
 });
 
-test("no byte of an anchor or a time stamp can be changed to another time, and none makes an exception", async () => {
+test("changing any byte of an anchor or a time stamp never yields another time or an exception", async () => {
   const token = await stamp(checkpoint);
   const encoded = encodeEvmAnchor(anchor);
   const places = fc.oneof(

@@ -73,7 +73,10 @@ async function examineAnchor(
   return { detail: `${where}.`, trust: `${basis}, named by ${ledger.basis}`, facts };
 }
 
-/** The result for an anchor that may be good, and that this version or this runtime cannot check. @throws any other error */
+/**
+ * Returns `unknown` for an anchor that may be valid, but that this version or runtime cannot check.
+ * @throws any other error
+ */
 function doubtAnchor(error: unknown, bytes: Uint8Array): Finding & { readonly status: "unknown" } {
   const kind = laterAnchorKind(bytes);
   if (kind !== undefined)
@@ -102,7 +105,7 @@ async function checkToken(
   const found = await checkTimeStamp({ token, imprint, roots }).catch((error: unknown) => doubt(error, roots));
   if ("status" in found) return found;
   const { time, accuracy = 0, authority } = found;
-  // The true time may be later than the stated one by the accuracy, and this is an upper bound.
+  // The true time may be later than the stated time by up to the token's accuracy, so the upper bound adds it.
   times.push({
     time: time + Math.ceil(accuracy),
     basis: `the time stamp authority ${authority}`,
@@ -114,15 +117,15 @@ async function checkToken(
   return { detail, trust: "the trust file's time stamp roots", facts: { authority, time } };
 }
 
-/** A good token may have a certificate of a root that is not trusted here. */
+/** Reasons for which a token may be valid although its certificate does not lead to a trusted root. */
 const unvouched: readonly unknown[] = ["untrusted_root", "stray_certificate"];
-/** A good token may be of a kind that this version or this runtime cannot check. */
+/** Reasons for which a token may be valid although this version or runtime cannot check it. */
 const uncheckable: readonly unknown[] = ["unsupported_algorithm", "name_constraints", "too_many_certificates"];
 
 /**
- * The result for a token that may be valid and proves nothing here. Without trusted authorities it must still be of the
- * checkpoint.
- * @throws the error, if more is wrong than that
+ * Returns `unknown` for a token that may be valid but is untrusted or cannot be checked here. Even when no authority is
+ * trusted, the token must be for this checkpoint.
+ * @throws the error, if the token is invalid
  */
 function doubt(error: unknown, roots: Trust["timeStampRoots"]): Finding & { readonly status: "unknown" } {
   if (!isAttestryError(error) || error.code !== "VERIFY_TIME_STAMP") throw error;

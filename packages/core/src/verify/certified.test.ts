@@ -37,7 +37,7 @@ interface Case {
   readonly chain?: readonly Uint8Array[];
   /** The log's clock. */
   readonly time?: number;
-  /** Instead of the chain that was signed with. */
+  /** A chain to attach in place of the one that was used for signing. */
   readonly evidence?: Evidence;
   readonly trust?: (trust: Trust) => Trust;
 }
@@ -62,7 +62,7 @@ async function judge({
 
 const codeOf = (report: Report, name: string) => report.checks.find((check) => check.name === name)?.code;
 
-test("a certified issuer is verified as of the proven time, however long ago the certificate has expired", async () => {
+test("a certified issuer is verified as of the proven time, even if the certificate has expired since", async () => {
   assert.equal((await judge()).verdict, "verified");
   assert.equal((await judge({ chain: [leaf.der] })).verdict, "verified", "the root need not come along");
   const late = await judge({ time: noon("2027-06-01") });
@@ -86,7 +86,7 @@ test("a witness alone cannot set the time back to when a certificate was still v
   assert.equal(report.verdict, "untrusted");
 });
 
-test("a verdict says who vouches for signer and time, and is independent only where neither is the log's word", async () => {
+test("a verdict says who vouches for signer and time, and is independent only if neither depends on the log", async () => {
   const enrolled = (trust: Trust): Trust => trust;
   const onLog = await judge({ trust: enrolled });
   assert.deepEqual(onLog.vouchedBy, { signer: "authority", time: "log", independent: false });
@@ -118,7 +118,7 @@ test("a certificate vouches for its own names, and under a trusted root only", a
   }
 });
 
-test("only the key that the signed header names counts, whatever else travels beside the statement", async () => {
+test("only the key named in the signed header counts, whatever else is attached to the statement", async () => {
   const other = testSigner();
   const chain = [leaf.der, root.der];
   assert.equal((await judge({ evidence: { chain, coseKey: other.publicKey } })).verdict, "verified");
@@ -136,7 +136,7 @@ test("only the key that the signed header names counts, whatever else travels be
   assert.notEqual((await verify({ proof: alone, digest, trust: rooted(log.trust) })).verdict, "verified");
 });
 
-test("without roots of our own, the chain must hold together and the log have enrolled the issuer", async () => {
+test("without trusted roots, the chain must be valid and the log must have enrolled the issuer", async () => {
   const enrolled = { trust: (trust: Trust) => trust };
   const report = await judge(enrolled);
   assert.equal(report.verdict, "verified");
@@ -149,7 +149,7 @@ test("without roots of our own, the chain must hold together and the log have en
   );
 });
 
-test("an issuer that the trust file names is held to its keys, certificate or not", async () => {
+test("an issuer listed in the trust file must use one of its listed keys, even with a certificate", async () => {
   const named =
     (key: Uint8Array) =>
     (trust: Trust): Trust => ({ ...rooted(trust), issuers: [{ issuer: name, keys: [key] }] });
@@ -157,7 +157,7 @@ test("an issuer that the trust file names is held to its keys, certificate or no
   assert.equal((await judge({ trust: named(keyThumbprint(testSigner().publicKey)) })).verdict, "untrusted");
 });
 
-test("hostile certificates make a verdict, never an exception", async () => {
+test("malicious certificates produce a verdict, never an exception", async () => {
   const junk = [new Uint8Array(), encodeUtf8("x"), leaf.der.subarray(0, -1), new Uint8Array(100_000).fill(0x30)];
   for (const der of junk) {
     assert.equal((await judge({ chain: [der] })).verdict, "invalid");

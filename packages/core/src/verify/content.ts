@@ -1,4 +1,4 @@
-/** Whether a file is the content that was signed, or is made of it. */
+/** Checks that a file is the signed content, or consists of signed segments of a recording. */
 import { encodeHex, equalBytes } from "../bytes.ts";
 import { AttestryError } from "../errors.ts";
 import type { SegmentsReport } from "../recording/differences.ts";
@@ -33,7 +33,10 @@ function checkPart(segments: SegmentsReport | undefined): Finding {
   };
 }
 
-/** The same for the recording that a redacted file was made from. @param segments what `compareRedacted` found */
+/**
+ * Checks that a redacted file contains signed segments of the recording that it was made from.
+ * @param segments the result of `compareRedacted`
+ */
 export function checkKept(segments: SegmentsReport | undefined): Finding {
   if (segments === undefined)
     return missing("What is original in the file was not looked for: that takes the file itself, not a stream.");

@@ -1,4 +1,4 @@
-/** What keys of a log still prove once they were replaced or stolen. */
+/** Limits what a log's keys can prove after they were replaced or stolen. */
 import { AttestryError } from "../errors.ts";
 import type { Receipt } from "../statement/receipt.ts";
 import type { TrustedLog } from "../trust.ts";
@@ -6,9 +6,10 @@ import type { TimeBound } from "./report.ts";
 import { isoTime } from "./step.ts";
 
 /**
- * A thief can sign any tree with any time. So stolen keys count only for a tree that somebody else saw before the theft.
- * @param times by which trusted witnesses, ledgers and authorities saw the receipt's tree
- * @returns what the report adds about the keys
+ * A thief can sign any tree with any time, so stolen keys count only for a tree that an independent party saw before
+ * the theft.
+ * @param times when trusted witnesses, ledgers and time stamp authorities had seen the receipt's tree
+ * @returns a sentence about the keys to add to the report; empty if they were not stolen
  * @throws VERIFY_UNTRUSTED
  */
 export function checkEndedKeys({ size }: Receipt, log: TrustedLog, times: readonly TimeBound[]): string {
@@ -26,7 +27,7 @@ export function checkEndedKeys({ size }: Receipt, log: TrustedLog, times: readon
   throw new AttestryError("VERIFY_UNTRUSTED", message, { data });
 }
 
-/** For a receipt by other keys than the trusted ones, when all of those were stolen. */
+/** The error for a receipt signed with unknown keys, when all trusted keys of that log were stolen. */
 export function unconfirmedKeys({ origin, stolenSince }: TrustedLog): AttestryError {
   const message = `The trusted keys of the log ${origin} were stolen, so they cannot vouch for the keys of this proof. Ask the log's operator for the fingerprint of its new keys: attestry key accept.`;
   return new AttestryError("VERIFY_UNTRUSTED", message, { data: { origin, stolenSince } });

@@ -25,14 +25,14 @@ const code = new Uint8Array(32).fill(7);
 const after = { origin: "log.example.gov/1", size: 4, rootHash: new Uint8Array(32).fill(9) };
 
 interface Case {
-  /** Who the hardware vouches for; left out: the key that signs. */
+  /** The key that the hardware evidence is bound to. Default: the signing key. */
   readonly key?: ReturnType<typeof testSigner>;
   readonly isDebug?: boolean;
   /** `lost`: the recording names evidence that the proof file lacks. */
   readonly hardware?: "none" | "lost";
 }
 
-/** A recording, signed inside an enclave of that platform, as `trustFile.evidence` judges it. */
+/** Verifies a recording signed inside an enclave of that platform against `trustFile.evidence`. */
 async function judge(platform: TestPlatform, evidence: object[] | undefined, one: Case = {}): Promise<Report> {
   const signer = testSigner();
   const log = testLog("log.example.gov/1", now);
@@ -58,7 +58,7 @@ const found = ({ verdict, checks }: Report) => {
   return [verdict, check?.status, check?.code];
 };
 
-test("the trust file says which code may sign, and the verdict says that it did", async () => {
+test("the trust file lists the code that may sign, and the verdict names the code that signed", async () => {
   const platform = await testPlatform("sgx", now - 86_400);
   const agent = { name: "Attestry agent 1", platform: "sgx", code: [encodeHex(code)], roots: [pem(platform.root)] };
   const good = await judge(platform, [agent]);

@@ -14,10 +14,10 @@ import { missing } from "./tree.ts";
 const notExcluded = "A physical attack on the machine is not excluded.";
 
 /**
- * Without `evidence` in the trust file, missing or expired evidence does not affect the
- * verdict: `facts.wanted` is 0.
+ * Checks a recording's hardware evidence. If the trust file has no `evidence`, missing or expired evidence does not
+ * affect the verdict, and `facts.wanted` is 0.
  * @param at the proven time
- * @param key that signed
+ * @param key the key that signed the statement
  */
 export async function examineEvidence(
   { recording, evidence: { hardware } }: ProofFile,

@@ -17,7 +17,7 @@ export interface SignatureFinding {
   readonly key: PublicKey | undefined;
 }
 
-/** Did the key that the statement names sign it? Needs nothing of the log. */
+/** Checks that the statement was signed by the key that it names. This does not depend on the log. */
 export async function examineSignature(proof: ProofFile): Promise<SignatureFinding> {
   let key: PublicKey | undefined;
   const issuerKey = await step("issuer_key", mathematics, async () => {
@@ -29,7 +29,7 @@ export async function examineSignature(proof: ProofFile): Promise<SignatureFindi
   return { issuerKey, signature, key };
 }
 
-/** Is the key the issuer's? `tree` and `notAfter` are what the log's part of the proof gave. */
+/** Checks that the key belongs to the issuer. `tree` and `notAfter` are the results of checking the receipts. */
 export function examineIssuer(
   proof: ProofFile,
   trust: Trust,
@@ -119,10 +119,11 @@ async function checkCertified(
   if (last === undefined) return missing("No certificate is attached.");
   if (notAfter === undefined) return missing("Certificates are checked as of the proven time, which is not known yet.");
   const rooted = trust.issuerRoots.length > 0;
-  // Without trusted roots the chain must still be valid as of that time; the trust is then the log's enrollment.
+  // Without trusted roots the chain must still be valid at the proven time; trust then comes from enrollment at the
+  // log.
   const { leaf, root } = await checkChain({ chain, roots: rooted ? trust.issuerRoots : [last], at: notAfter.time });
   checkCertificateNames(leaf, statement.issuer);
-  // A certificate that signed itself says no more than its key does.
+  // A self-signed certificate proves no more than its key does.
   const authority = leaf.issuer === leaf.subject ? undefined : leaf.issuer;
   if (!rooted) return checkEnrolled(statement, trust, tree, authority);
   return {
@@ -133,8 +134,9 @@ async function checkCertified(
 }
 
 /**
- * The trust file does not name the issuer: then the log vouches, which accepts statements of enrolled issuers only.
- * @param authority that certified the issuer, and that the log accepted
+ * For an issuer that the trust file does not list. The log vouches for it, because a log accepts statements only from
+ * enrolled issuers.
+ * @param authority the certificate authority that certified the issuer and that the log accepts
  */
 function checkEnrolled(
   statement: Statement,

@@ -31,7 +31,7 @@ function revocation(of: Uint8Array, signer: Signer, issuer = clerk): Promise<Uin
 }
 
 for (const algorithm of ["ES256", "ES384"] as const) {
-  test(`a revocation holds for the entry that anybody can make by mirroring an ${algorithm} signature, and the other way round`, async () => {
+  test(`a revocation also covers the twin entry that anybody can make by negating an ${algorithm} signature, and vice versa`, async () => {
     const log = testLog("log.example.gov/1", time);
     const signer = testSigner(algorithm);
     const statement = await signStatement(claims, signer);
@@ -51,7 +51,7 @@ for (const algorithm of ["ES256", "ES384"] as const) {
   });
 }
 
-test("of a revocation that a proof file carries no byte can be changed so that the file passes for verified", async () => {
+test("changing any byte of a revocation inside a proof file never makes the file verified", async () => {
   const log = testLog("log.example.gov/1", time);
   const [signer, witness] = [testSigner(), testWitness("w1.example", time + 10)];
   const statement = await signStatement(claims, signer);
@@ -71,7 +71,7 @@ test("of a revocation that a proof file carries no byte can be changed so that t
   assert.deepEqual(passed, []);
 });
 
-test("a revocation under a key that the trust file does not know leaves the verdict open, and one in another log does not", async () => {
+test("a revocation signed with a key unknown to the trust file makes the verdict incomplete, unless it is in another log", async () => {
   const [log, rogue] = [testLog("log.example.gov/1", time), testLog("rogue.example/log", time)];
   const [signer, renewed, judge] = [testSigner(), testSigner(), testSigner()];
   const statement = await signStatement(claims, signer);
@@ -96,7 +96,7 @@ test("a revocation under a key that the trust file does not know leaves the verd
   assert.equal((await judged(await rogue.proof(elsewhere))).verdict, "verified");
 });
 
-test("a later statement that was given and cannot be read leaves it unknown whether there is one", async () => {
+test("if a supplied later statement is unreadable, the check for later statements is unknown", async () => {
   const log = testLog("log.example.gov/1", time);
   const proof = await log.proof(log.append(await signStatement(claims, testSigner())));
   const later = [proof.subarray(0, 100)];

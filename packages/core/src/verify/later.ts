@@ -1,6 +1,6 @@
 /**
- * Has a later statement superseded or revoked this one? It counts only if it is proven itself, and its issuer may do
- * so.
+ * Has a later statement superseded or revoked this one? A later statement counts only if its own proof verifies and its
+ * issuer is entitled to supersede or revoke this one.
  */
 import { encodeHex, equalBytes } from "../bytes.ts";
 import { thumbprintUri } from "../cose/key.ts";
@@ -14,23 +14,26 @@ import type { Trust } from "../trust.ts";
 import type { Check, LaterStatement, Report } from "./report.ts";
 import { mathematics } from "./step.ts";
 
-/** Who was asked for later statements, and when nobody was: undefined. */
+/** Who was asked for later statements; undefined if nobody was. */
 export type AskedForLater = string | undefined;
 
 /**
- * The result of verifying a later statement's proof, without its file (`verify.ts`). `open`: it is in a trusted log,
- * and `detail` says what is missing; `unvouched`: its issuer's key is not trusted.
+ * The result of verifying a later statement's proof without its content (see `verify.ts`).
+ * - `proven`: every required check passed
+ * - `open`: it is in a trusted log, or signed with stolen keys of one; `detail` says what is missing
+ * - `unvouched`: its issuer's key is not trusted
+ * - `refuted`: it is invalid, or not in a trusted log
  */
 export interface LaterStatus {
   readonly status: "proven" | "open" | "unvouched" | "refuted";
   readonly detail: string;
-  /** The check that fails whatever is trusted, if any. */
+  /** The check that fails regardless of the trust file, if any. */
   readonly broken: Check | undefined;
   readonly origin: string | undefined;
   readonly index: number;
 }
 
-/** The statement that later ones may be about, and who may revoke it. */
+/** The statement being verified, which later statements may refer to, and the trust that says who may revoke it. */
 export interface Earlier {
   readonly statement: Statement;
   /** The log that the verdict is about. */
@@ -41,7 +44,7 @@ export interface Earlier {
 export interface LaterFinding {
   readonly checks: readonly Check[];
   readonly later: readonly LaterStatement[];
-  /** Whether there is one that would count once it is proven. */
+  /** Whether there is a later statement that is not proven yet, but would count if it were. */
   readonly isOpen: boolean;
 }
 
@@ -52,15 +55,19 @@ interface Candidate {
   readonly standing: LaterStatus;
 }
 
-/** The result for one of the proofs: a candidate, or why it does not count; and the failed check. */
+/**
+ * The result for one later proof: a candidate or the reason why it is ignored, and the failed check if it is invalid.
+ */
 interface Examined {
   readonly result: Candidate | string;
   readonly broken?: { readonly code?: string; readonly detail: string } | undefined;
 }
 
 /**
- * Where a later statement's proof is from. `carried`: the proof file, which an invalid one makes invalid as a whole;
- * `given`: the log's notary, or the user; `elsewhere`: another log that has the entry.
+ * Where a later statement's proof came from.
+ * - `carried`: from inside the proof file; if it is invalid, the whole file is invalid
+ * - `given`: from the log's notary or from the user
+ * - `elsewhere`: from another log that also has the entry
  */
 type From = "carried" | "given" | "elsewhere";
 
@@ -76,11 +83,11 @@ export async function examineLater(
   const ignored = results.filter((result) => typeof result === "string");
   const candidates = results.filter((result) => typeof result !== "string");
   const proven = candidates.filter(({ standing }) => standing.status === "proven");
-  // The same statement may have come beside the proof and from the notary.
+  // The same statement may have come both in the proof file and from the notary.
   const counted = new Map(proven.map(({ entry, statement }) => [entry, statement]));
   const later = [...counted.values()];
   const open = candidates.find(({ standing }) => standing.status !== "proven");
-  // An answer with an unreadable statement does not show that there is none.
+  // If the answer contains an invalid statement, it does not show that there is no later statement.
   const answered = others.some(({ broken }) => broken !== undefined) ? undefined : asked;
   const damaged = own.find(({ broken }) => broken !== undefined)?.broken;
   const check = {
@@ -90,7 +97,10 @@ export async function examineLater(
   return { checks: damaged === undefined ? [check] : [check, damage(damaged)], later, isOpen: open !== undefined };
 }
 
-/** The report on a proof without later statements, once `asked` has named none either. No other check depends on that. */
+/**
+ * Updates the report on a proof without later statements after `asked` has answered that it knows none either. No other
+ * check depends on that answer, so none is repeated.
+ */
 export function withNothingLater(report: Report, asked: AskedForLater): Report {
   if (asked === undefined) return report;
   const answered = laterCheck([], undefined, [], asked);
@@ -102,7 +112,7 @@ function damage({ code, detail }: NonNullable<Examined["broken"]>): Check {
   return { name: "format", status: "fail", detail: what, trust: mathematics, ...(code === undefined ? {} : { code }) };
 }
 
-/** The statement if it counts or may count later; otherwise why it does not. */
+/** Returns the statement if it counts or may count once proven; otherwise the reason why it is ignored. */
 async function examineCandidate(
   bytes: Uint8Array,
   earlier: Earlier & { readonly from: From },
@@ -141,14 +151,17 @@ function weigh(
     const detail = `Nothing confirms that the log ${standing.origin} succeeds ${earlier.origin}. Ask the agency for its newest trust file.`;
     return { ...found, standing: { ...standing, status: "open", detail } };
   }
-  // A proof file also proves the later statements in it; if it does not, it is damaged.
+  // A proof file must prove the later statements that it contains, so a refuted one in it is not ignored.
   if (standing.status === "refuted") return earlier.from === "carried" ? found : `one by ${issuer} is not proven`;
   if (!isSameIssuer(candidate, standing, earlier))
     return `one is in the log ${standing.origin}, which cannot identify ${issuer} for ${earlier.origin}`;
   return found;
 }
 
-/** When only the log identifies an issuer, another log may have enrolled somebody else under that name. */
+/**
+ * Whether the later statement's issuer name means the same party as in the earlier statement's log. If only enrollment
+ * identifies an issuer, another log may have enrolled somebody else under that name.
+ */
 function isSameIssuer({ issuer, key }: Statement, { origin, status }: LaterStatus, earlier: Earlier): boolean {
   if (origin === earlier.origin || shareKeys(earlier.trust, origin, earlier.origin)) return true;
   const isNamedByKey = thumbprintUri(key.thumbprint) === issuer;

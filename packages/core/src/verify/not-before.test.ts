@@ -40,7 +40,7 @@ function quoteOf(note: Uint8Array): QuotedCheckpoint {
   return { origin, size, rootHash };
 }
 
-/** The same proof with that note for evidence, or with none. */
+/** The same proof with this note attached as the quoted checkpoint, or with none. */
 function withNote(proof: Uint8Array, note: Uint8Array | undefined): Uint8Array {
   const { statement, evidence, receipts, later }: ProofFile = parseProofFile(proof);
   const { checkpointAfter: _, ...who } = evidence;
@@ -52,9 +52,9 @@ function withNote(proof: Uint8Array, note: Uint8Array | undefined): Uint8Array {
   });
 }
 
-/** A log of which a statement quotes the tree of three entries, and which registers it 100 seconds later. */
+/** A statement that quotes a log's tree of three entries and is registered 100 seconds later. */
 async function quoting() {
-  // Two logs of different clocks: what is quoted may be another log's tree.
+  // Two logs with different clocks: the quoted tree may belong to another log.
   const quoted = testLog("log.example.gov/1", time);
   const log = testLog("log.example.gov/2", time + 100);
   await fill(quoted);
@@ -91,7 +91,7 @@ test("a statement that quotes nothing has no such check", async () => {
   assert.equal(report.notBefore, undefined);
 });
 
-test("without the note, or where nothing vouches for its log or keys, the bound is open and spoils nothing", async () => {
+test("if the quoted checkpoint is missing or untrusted, the lower bound is unknown and the verdict is unaffected", async () => {
   const { bare, note, log, trust } = await quoting();
   const renamed = testLog("log.example.gov/1", time); // later keys of the same log
   const later = { ...trust, logs: [...log.trust.logs, ...renamed.trust.logs] };
@@ -132,7 +132,7 @@ test("a trusted witness that saw the tree earlier makes the bound earlier; one t
   assert.deepEqual([await since(), await since(late), await since(late, early)], [time, time, time - 30]);
 });
 
-test("a note of another tree, with a bad or missing signature, or that is none is refused by its own code", async () => {
+test("a quoted checkpoint that is of another tree, badly signed, unsigned or malformed is refused with its own error code", async () => {
   const { bare, note, quoted, trust } = await quoting();
   const lines = new TextDecoder().decode(note).split("\n");
   const witness = testWitness("w1.example", time);
@@ -154,7 +154,10 @@ test("a note of another tree, with a bad or missing signature, or that is none i
   }
 });
 
-/** A statement that quotes a tree made on a clock that was `ahead`; the log that has it is right, be it the same one or another. */
+/**
+ * A statement that quotes a tree dated by a clock that was `ahead`. The log that registers the statement, which may be
+ * the same log, has the right time.
+ */
 async function quotingAhead(ahead: number, origin: string, witnesses: readonly NoteSigner[] = []): Promise<Report> {
   const keys = new Map<string, TestSigner>();
   const signerOf = (algorithm: Algorithm): TestSigner => {
@@ -172,13 +175,13 @@ async function quotingAhead(ahead: number, origin: string, witnesses: readonly N
   return verify({ proof: withNote(await log.proof(index, { witnesses }), note), digest, trust });
 }
 
-test("clocks that differ by minutes contradict nothing", async () => {
+test("clocks that differ by a few minutes are not a contradiction", async () => {
   const report = await quotingAhead(300, "log.example.gov/2");
   assert.deepEqual(outcome(report), ["verified", "pass", undefined]);
   assert.equal(report.notBefore?.time, time); // never past the proven time
 });
 
-test("a quoted checkpoint of after an independent time puts its log's clock in doubt, not the statement", async () => {
+test("a quoted checkpoint dated after an independent time discredits its log's clock, not the statement", async () => {
   for (const origin of ["log.example.gov/1", "log.example.gov/2"]) {
     const report = await quotingAhead(3600, origin, [testWitness("w1.example", time + 5)]);
     assert.deepEqual(outcome(report), ["verified", "unknown", undefined], report.summary);
@@ -187,20 +190,20 @@ test("a quoted checkpoint of after an independent time puts its log's clock in d
   }
 });
 
-test("of two times of one log that contradict each other the later one stands", async () => {
+test("when two times from one log contradict each other, the later one is used", async () => {
   const report = await quotingAhead(3600, "log.example.gov/1");
   assert.deepEqual(outcome(report), ["verified", "unknown", undefined], report.summary);
   assert.deepEqual([report.notBefore, report.notAfter?.time], [undefined, time + 3600]);
 });
 
-test("where two logs' clocks contradict each other and nobody else gives a time, there is none", async () => {
+test("when two logs' clocks contradict each other and there is no independent time, no time is proven", async () => {
   const report = await quotingAhead(301, "log.example.gov/2");
   assert.deepEqual(outcome(report), ["incomplete", "unknown", undefined]);
   assert.deepEqual([report.notBefore, report.notAfter, report.vouchedBy?.time], [undefined, undefined, "nobody"]);
   assert.match(report.summary, /Two logs' clocks contradict each other\. A witness/);
 });
 
-test("a time that the signer claims outside of what is proven is said to be untrue, and clocks may differ by minutes", async () => {
+test("a claimed signing time outside the proven bounds is reported as wrong, with a tolerance of minutes", async () => {
   const { log, note, trust } = await quoting(); // between time and time + 100
   const remarkOn = async (issuedAt: number): Promise<string | undefined> => {
     const index = log.append(await signStatement({ ...claims, issuedAt, after: quoteOf(note) }, signer));

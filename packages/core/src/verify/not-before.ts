@@ -1,15 +1,15 @@
 /**
- * Since when can the statement exist? It quotes a checkpoint's root hash, and nobody knows a root hash before its tree
- * exists: so it was signed after the log made that tree, by whatever clock. A statement that quotes a tree of the
- * future cannot be made by waiting or guessing, only by forging SHA-256.
+ * The earliest time at which a statement can have been signed. The statement quotes a checkpoint's root hash, and
+ * nobody can know a root hash before its tree exists without breaking SHA-256. So the statement was signed after the
+ * log built that tree, whatever any clock says.
  *
- * When the tree was made is another matter, and only the log can say: its own timestamped signature (ML-DSA-44, C2SP
- * tlog-cosignature) does. A cosignature, an anchor or a time stamp shows that the tree existed *by* a time and not
- * since when, as a log may publish a tree long after making it. So no quorum of witnesses makes this bound independent
- * or later; one that saw the tree earlier than the log says makes it earlier.
+ * Only the log can say when it built the tree, and it does so in its own timestamped signature (ML-DSA-44, C2SP
+ * tlog-cosignature). A cosignature, an anchor or a time stamp gives only an upper bound on that time, because a log may
+ * publish a tree long after building it. Witnesses therefore cannot make this lower bound independent or move it later.
+ * A witness that saw the tree earlier than the log claims moves it earlier.
  *
- * Where that time is after the one by which the entry existed, a clock was wrong. The order stays proven, so this puts
- * times in doubt and never the statement.
+ * If the lower bound is later than the time by which the entry is known to have existed, a clock was wrong. The order
+ * of events is still proven, so this casts doubt on the times but never on the statement.
  */
 import { encodeHex, equalBytes } from "../bytes.ts";
 import { AttestryError } from "../errors.ts";
@@ -22,7 +22,7 @@ import type { Check, TimeBound } from "./report.ts";
 import { type Finding, isoTime, step } from "./step.ts";
 import { knownSigners, missing, signatureAs } from "./tree.ts";
 
-/** Seconds that honest clocks may differ by. */
+/** The tolerated difference between honest clocks, in seconds. */
 export const clocksDiffer = 300;
 
 export interface NotBeforeFinding {
@@ -33,7 +33,7 @@ export interface NotBeforeFinding {
   readonly notAfter: TimeBound | undefined;
 }
 
-/** `notAfter`: the earliest time that is said to cover the entry. */
+/** @param notAfter the earliest time by which a trusted source says that the entry existed */
 export async function examineNotBefore(
   { statement: { after }, evidence }: ProofFile,
   trust: Trust,
@@ -68,15 +68,16 @@ export async function examineNotBefore(
 }
 
 /**
- * What remains of the proven time when the log `origin` says that it made the quoted tree only at `made`. An independent clock
- * outweighs a log's. Of one log's two times the later is the safe one; of two logs' neither is.
+ * Resolves a contradiction: the log `origin` dates the quoted tree at `made`, which is after `notAfter`. An independent
+ * clock outweighs a log's clock. If both times come from the same log, the later one is the safe upper bound. If they
+ * come from two logs, neither can be used.
  */
 function withoutDoubt(notAfter: TimeBound, origin: string, made: number): TimeBound | undefined {
   if (notAfter.independent) return notAfter;
   return notAfter.names.includes(origin) ? { ...notAfter, time: made } : undefined;
 }
 
-/** @throws VERIFY_AFTER when it is of another tree than the quoted one, MALFORMED_NOTE, MALFORMED_CHECKPOINT */
+/** @throws VERIFY_AFTER if the note is not the quoted checkpoint; MALFORMED_NOTE, MALFORMED_CHECKPOINT */
 function readNote(bytes: Uint8Array, after: QuotedCheckpoint): Note {
   const note = parseNote(bytes);
   const { origin, size, rootHash } = parseCheckpoint(note.text);
@@ -87,7 +88,10 @@ function readNote(bytes: Uint8Array, after: QuotedCheckpoint): Note {
   });
 }
 
-/** The generation of the log's keys that all signed the note; none when no trusted key did. @throws VERIFY_AFTER when one is missing */
+/**
+ * The generation of the log's trusted keys that signed the note; undefined if no trusted key signed it.
+ * @throws VERIFY_AFTER if only some keys of a generation signed
+ */
 function signingLog(note: Note, { origin, size }: QuotedCheckpoint, trust: Trust): TrustedLog | undefined {
   const generations = trust.logs.filter(
     (log) => log.origin === origin && log.stolenSince === undefined && size <= (log.lastSize ?? size),
@@ -99,7 +103,11 @@ function signingLog(note: Note, { origin, size }: QuotedCheckpoint, trust: Trust
   return log;
 }
 
-/** When the log says that it made the tree, or a trusted witness saw it before. @throws VERIFY_AFTER */
+/**
+ * The time at which the log says it built the tree, or the time at which a trusted witness saw it if that is earlier.
+ * Undefined if the log states no time.
+ * @throws VERIFY_AFTER
+ */
 async function timeOf(note: Note, log: TrustedLog, { witnesses }: Trust): Promise<number | undefined> {
   const keys = [...log.verifierKeys, ...witnesses];
   const { cosignatures } = await checkNote(note, keys).catch(signatureAs("VERIFY_AFTER"));

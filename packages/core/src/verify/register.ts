@@ -1,4 +1,7 @@
-/** Of an extract from a register: did every step since the first registration obey the rules that were in force, and is it in the log? */
+/**
+ * Checks an extract from a register: is every step since the first registration in the log, and did it obey the rules
+ * in force at the time?
+ */
 import {
   checkAnchor,
   describeLedger,
@@ -18,11 +21,11 @@ import type { Check } from "./report.ts";
 import { type Finding, isoTime, step } from "./step.ts";
 import { missing } from "./tree.ts";
 
-/** What a finding rests on. */
+/** What this check's result relies on. */
 const signed = "the register's rules and the parties' signatures";
 const basis = `${signed}; the notary's own rules engine decided, and no ledger took part`;
 
-/** Something that an entry's proof lacks, as opposed to what is wrong with it. */
+/** Thrown when an entry's proof is incomplete, as opposed to invalid. */
 class Open extends Error {}
 
 function describeErasure({ record, digests, order, time }: Erasure): string {
@@ -30,7 +33,10 @@ function describeErasure({ record, digests, order, time }: Erasure): string {
   return ` ${what} of ${record} erased on ${new Date(time * 1000).toISOString().slice(0, 10)} by the order with SHA-256 ${order}.`;
 }
 
-/** @param standingOf what the proof of a step's entry comes to @param ledgers those that may vouch for registers */
+/**
+ * @param verifyEntry verifies the proof of one step's log entry
+ * @param ledgers the ledgers that are trusted for registers
+ */
 export async function examineRegister(
   proof: ProofFile,
   origin: string | undefined,
@@ -83,7 +89,10 @@ export async function examineRegister(
   return [await step("register", basis, check)];
 }
 
-/** Whether the ledger has the record as the history makes it. @throws VERIFY_ANCHOR_*, VERIFY_REGISTER */
+/**
+ * Checks that the ledger holds the version of the record that the history produces.
+ * @throws VERIFY_ANCHOR_*, VERIFY_REGISTER
+ */
 async function checkLedger(
   { address, checkpoint, proof }: ExpectedVersion,
   ledgers: readonly TrustedLedger[],

@@ -1,6 +1,7 @@
 /**
- * Which state of a proof may still be believed? Where the trust file says that something has become weak, only the one
- * that a renewal covered in time. Each renewal must in turn be covered before its own means became weak (RFC 4998 §5.3).
+ * Which version of a proof can still be trusted? If the trust file says that an algorithm or key has become weak, only
+ * a version that a renewal covered before that date. Each renewal must itself be renewed before its own algorithms and
+ * keys became weak (RFC 4998 §5.3).
  */
 import { equalBytes } from "../bytes.ts";
 import { encodeCbor } from "../cose/cbor.ts";
@@ -28,10 +29,10 @@ export interface ProofState {
   readonly checks: readonly Check[];
 }
 
-/** Somebody's word that a renewal existed by a time. */
+/** Evidence from a key holder or a time stamp authority that a renewal existed by a certain time. */
 interface Dated {
   readonly renewal: CheckedRenewal;
-  /** A key's name, or a token. */
+  /** The name of the key, or the time stamp token. */
   readonly by: string | Uint8Array;
   readonly who: string;
   readonly time: number;
@@ -39,7 +40,7 @@ interface Dated {
 }
 
 /**
- * The proof as it is now, then its states that renewals cover as the trust file asks.
+ * Returns the proof as it is now, followed by its earlier states whose renewals satisfy the trust file.
  * @throws as `checkRenewals`
  */
 export async function examineRenewals(proof: ProofFile, context: RenewalContext): Promise<ProofState[]> {
@@ -58,7 +59,10 @@ export async function examineRenewals(proof: ProofFile, context: RenewalContext)
   return [{ proof, trust: withoutWeakRoots(trust, rules), checks }, ...renewed];
 }
 
-/** From the latest rule back, the newest renewal that meets it: that leaves the most for earlier rules. */
+/**
+ * Matches rules to renewals, starting with the latest rule. Each rule takes the newest renewal that meets it, which
+ * leaves the most renewals for the earlier rules.
+ */
 async function follow(
   line: readonly CheckedRenewal[],
   rules: readonly RenewalRule[],
@@ -71,7 +75,8 @@ async function follow(
     const outer = last[0]?.renewal;
     for (const renewal of line.slice(outer === undefined ? 0 : line.indexOf(outer))) {
       const dated = fits(renewal, rule) ? await datesOf(renewal, rule, timeStampRoots) : [];
-      // A renewal does not cover its own seal: of that, only what met the later rule is still good.
+      // A renewal does not protect its own seal. If it is used for two rules, only those signatures and tokens count
+      // that also met the later rule.
       const good = dated.filter(({ by }) => renewal !== outer || last.some((one) => one.by === by));
       if (good[0] === undefined) continue;
       last = good;
@@ -82,7 +87,7 @@ async function follow(
   return met;
 }
 
-/** The words on a renewal's time that meet the rule; authorities first. */
+/** The time stamps and signatures that date the renewal as the rule requires; time stamps come first. */
 async function datesOf(renewal: CheckedRenewal, rule: RenewalRule, roots: readonly Uint8Array[]): Promise<Dated[]> {
   const { seal, keys } = renewal;
   const dates: Dated[] = [];
@@ -109,7 +114,7 @@ async function coveredState(proof: ProofFile, met: readonly Dated[], context: Re
   const { renewal, time } = met.at(-1) as Dated;
   const { covered } = renewal;
   const trust = withoutWeakRoots(context.trust, unmet(context.trust.renewals ?? [], met));
-  // What was renewed before a log's keys were stolen is not the thief's.
+  // A proof that was renewed before the log's keys were stolen cannot have been made by the thief.
   const logs = trust.logs.map((log) => (time < (log.stolenSince ?? 0) ? { ...log, stolenSince: undefined } : log));
   // A later statement counts whenever it was made. Segments and hardware evidence are bound to the statement by hashes.
   const { hardware, status } = proof.evidence;

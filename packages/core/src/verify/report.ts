@@ -1,4 +1,4 @@
-/** The report of a verification: the verdict, and every check with the trust that it rests on. */
+/** The report of a verification: the verdict, and every check with what it relies on. */
 import type { QuotedCheckpoint, Relation } from "../statement/statement.ts";
 
 /**
@@ -42,17 +42,17 @@ export type CheckName =
   | "status"
   | "later";
 
-/** One step. `unknown` never counts as a pass. */
+/** The result of one check. `unknown` never counts as a pass. */
 export interface Check {
   readonly name: CheckName;
   readonly status: "pass" | "fail" | "unknown";
   /** What was found, in a sentence for people. */
   readonly detail: string;
-  /** What the outcome rests on: "mathematics", "the trust file", "the log's own clock". */
+  /** What the result relies on: "mathematics", "the trust file", "the log's own clock". */
   readonly trust: string;
   /** The values in `detail`, for programs with their own texts: a block's number, a tree's size. */
   readonly facts?: Readonly<Record<string, string | number>>;
-  /** For a failure: its error code and what the error knew, to show to an expert. */
+  /** For a failed check: its error code and, in `evidence`, the error's data for an expert to inspect. */
   readonly code?: string;
   readonly evidence?: Readonly<Record<string, unknown>>;
 }
@@ -63,14 +63,14 @@ export interface TimeBound {
   readonly time: number;
   /** Who says so: "witness example.org/w1", "the log's own clock". */
   readonly basis: string;
-  /** What kind of clock that is, and what it is called: the same for programs. */
+  /** The kind of clock and, in `names`, its name: `basis` in a form for programs. */
   readonly source: "log" | "witnesses" | "ledger" | "authority";
   readonly names: readonly string[];
   /** Whether that is independent of the log's operator. */
   readonly independent: boolean;
 }
 
-/** A later statement that counts. */
+/** A proven later statement that supersedes or revokes the verified one. */
 export interface LaterStatement {
   readonly kind: Relation["kind"];
   readonly issuer: string;
@@ -84,14 +84,14 @@ export interface LaterStatement {
 export interface VouchedBy {
   /**
    * - `trust_file`: the reader's trust file names the signer's key, or the authority that certified it
-   * - `authority`: a certificate does, of an authority that the log alone accepted
-   * - `log`: the log alone, which enrolled the key
+   * - `authority`: a certificate names the signer, but only the log trusts its authority
+   * - `log`: only the log, which enrolled the key
    * - `nobody`
    */
   readonly signer: "trust_file" | "authority" | "log" | "nobody";
   /** As `TimeBound.source`. */
   readonly time: TimeBound["source"] | "nobody";
-  /** Whether neither rests on the log's operator. */
+  /** Whether both signer and time are confirmed without relying on the log's operator. */
   readonly independent: boolean;
 }
 
@@ -99,7 +99,7 @@ export interface Report {
   readonly verdict: Verdict;
   /** One sentence for people. */
   readonly summary: string;
-  /** The grade of the verdict; absent when the proof cannot be read. */
+  /** Who confirms the signer and the time; absent when the proof cannot be read. */
   readonly vouchedBy?: VouchedBy;
   readonly checks: readonly Check[];
   readonly statement?: {
@@ -122,16 +122,21 @@ export interface Report {
   };
   /** When it was registered, by the clock of that log alone: whole seconds since 1970. */
   readonly registeredAt?: number;
-  /** It existed by then: the earliest time that something trusted vouches for. */
+  /** Upper bound: the earliest time by which a trusted source confirms that the entry existed. */
   readonly notAfter?: TimeBound;
-  /** It was signed after then: the time of the checkpoint that the statement quotes. */
+  /** Lower bound on the time of signing: the time of the checkpoint that the statement quotes. */
   readonly notBefore?: TimeBound;
-  /** A status proof shows that nothing had superseded or revoked it by then: whole seconds since 1970. */
+  /**
+   * A status proof shows that nothing had superseded or revoked the statement at this time: whole seconds since 1970.
+   */
   readonly currentAsOf?: number;
-  /** Of a redacted file: what is proven of the recording that its original parts are from. Its `statement` names who recorded it. */
+  /**
+   * For a redacted file: the report on the recording that its original parts come from. Its `statement` names who
+   * recorded it.
+   */
   readonly source?: Report;
   readonly later: readonly LaterStatement[];
 }
 
-/** The report on a record's status proof. `superseded`: the record has a step that the question did not know. */
+/** The report on a record's status proof. `superseded`: the record has a newer step than the one asked about. */
 export type RecordStatusReport = Pick<Report, "verdict" | "summary" | "checks" | "currentAsOf">;

@@ -1,18 +1,22 @@
-/** The recording that a redacted file was made from, as a check of that file. */
+/** Turns the report on the original recording into one check of the redacted file that was made from it. */
 import type { Check, Report } from "./report.ts";
 
 export interface Source {
   readonly report: Report;
-  /** Whether the redacted file is the one that was signed: else nothing is said of what it holds. */
+  /** Whether the redacted file is the one that was signed. If not, its segments are not compared with the recording. */
   readonly isSame: boolean;
 }
 
-/** One check for all that is proven of the recording. @param problem the first check that prevents a better verdict on it */
+/**
+ * Summarises the report on the original recording as one check.
+ * @param problem the first check that prevents a better verdict on the recording
+ */
 export function sourceCheck({ report, isSame }: Source, problem: Check | undefined): Check[] {
   const { verdict, summary, statement } = report;
   const common = { name: "source", trust: "the recording's proof" } as const;
   const detail = `The recording that it was made from: ${problem?.detail ?? summary}`;
-  // The recording's statement may itself take back an earlier one; later ones about it count for the file as well.
+  // Here the recording's statement is itself a revocation of an earlier one. Later statements that revoke the recording
+  // are handled by the caller, which counts them for the redacted file too.
   if (verdict === "revoked" && report.later.length === 0) return [{ ...common, status: "unknown", detail }];
   switch (verdict) {
     case "invalid":

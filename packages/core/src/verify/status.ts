@@ -1,4 +1,7 @@
-/** As of when is it proven that nothing came later, about a statement or a record? (docs/format/map.md) */
+/**
+ * Checks status proofs, which show that a statement or a record was still current at a certain time
+ * (docs/format/map.md).
+ */
 import { equalBytes } from "../bytes.ts";
 import { keyThumbprint } from "../cose/key.ts";
 import { AttestryError } from "../errors.ts";
@@ -26,15 +29,15 @@ import { type Finding, isoTime, mathematics, step } from "./step.ts";
 import { examineTree, missing } from "./tree.ts";
 
 export interface StatusProofs {
-  /** From the proof file, which an invalid one makes invalid as a whole. */
+  /** From inside the proof file. If it is invalid, the whole file is invalid. */
   readonly carried: Uint8Array | undefined;
   /** From the notary. */
   readonly given: Uint8Array | undefined;
 }
 
 /**
- * The check `status` of a statement that no later one is known to supersede or revoke. Its facts: `asOf` in seconds,
- * and `wanted: 0` where the verdict does not depend on it.
+ * The `status` check, for a statement that is not known to be superseded or revoked. Its facts are `asOf` in seconds,
+ * and `wanted: 0` if the verdict does not depend on the check.
  * @param now whole seconds since 1970
  */
 export async function examineStatus(earlier: Earlier, { carried, given }: StatusProofs, now: number): Promise<Check> {
@@ -56,13 +59,13 @@ export async function examineStatus(earlier: Earlier, { carried, given }: Status
   };
 }
 
-/** A record, and its newest step as the asker knows it. */
+/** A record, and the newest step of it that the caller knows. */
 export interface RecordQuestion extends RecordName {
-  /** Index of that step's entry. Left out: the record is to have none, and so not to exist. */
+  /** Index of that step's entry. Omit it to check that the record has no step, that is, does not exist. */
   readonly lastEntry?: number | undefined;
 }
 
-/** The check `status` of a record; the failed check `later` when the proof shows a later step. */
+/** Returns the `status` check of a record, or a failed `later` check if the proof shows a newer step. */
 export async function examineRecord(
   bytes: Uint8Array,
   question: RecordQuestion,
@@ -94,7 +97,7 @@ export async function examineRecord(
   return check.status === "pass" ? checkAge(check, trust, now) : check;
 }
 
-/** Whole seconds since 1970. */
+/** The time up to which a `status` check proves currency, in whole seconds since 1970. */
 export function asOf({ facts }: Check): number | undefined {
   return facts?.["asOf"] as number | undefined;
 }
@@ -125,15 +128,15 @@ async function checkEntry(bytes: Uint8Array, { statement, origin, trust }: Earli
 
 interface ExaminedRoot {
   readonly stated: StatedRoot;
-  /** The tree of the statement's receipt. */
+  /** The tree named in the receipt of the statement that publishes the map's root. */
   readonly tree: { readonly size: number; readonly root: Uint8Array };
-  /** What the trust asks for, and the receipt lacks. */
+  /** A check of that receipt that the trust file requires and that did not pass. */
   readonly lacking: Check | undefined;
-  /** The passed check that says so, as of the root's time. */
+  /** Makes a passing result which says that `what` was true at the root's time. */
   finding(what: string): Finding;
 }
 
-/** @throws when it is not valid, whatever is trusted */
+/** @throws if the root's proof is invalid regardless of the trust file */
 async function examineRoot({ root }: StatusProof, trust: Trust): Promise<ExaminedRoot> {
   const proof = parseProofFile(root);
   const [receipt] = proof.receipts;
@@ -149,7 +152,7 @@ async function examineRoot({ root }: StatusProof, trust: Trust): Promise<Examine
   const open = [signature, ...checks].filter(({ status }) => status !== "pass");
   const broken = open.find(({ status, code }) => status === "fail" && code !== "VERIFY_UNTRUSTED");
   if (broken !== undefined) throw new AttestryError("VERIFY_INCLUSION", broken.detail);
-  // The log cannot date its word later than others saw it.
+  // The root cannot be newer than the time at which others saw it, whatever the log claims.
   const time = Math.min(stated.time, ...[...times, ownClock ?? stated].map((bound) => bound.time));
   return {
     stated,

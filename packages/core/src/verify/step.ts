@@ -3,23 +3,26 @@ import { isAttestryError } from "../errors.ts";
 import type { Check, CheckName } from "./report.ts";
 
 export interface Finding {
-  /** Left out: pass. */
+  /** Omitted if the check passed. */
   readonly status?: "unknown";
   readonly detail: string;
   readonly trust: string;
   readonly facts?: NonNullable<Check["facts"]>;
 }
 
-/** ISO 8601; a time beyond what dates can hold, as text. */
+/** Formats a time as ISO 8601, or as a number of seconds if it is outside the range of `Date`. */
 export function isoTime(seconds: number): string {
   const date = new Date(seconds * 1000);
   return Number.isNaN(date.getTime()) ? `second ${seconds}` : date.toISOString();
 }
 
-/** What proves itself by calculation alone. */
+/** The `trust` of a check that needs only calculation and relies on nobody. */
 export const mathematics = "mathematics";
 
-/** An AttestryError becomes a failed check that carries its code and data; any other error is a fault of ours and is thrown on. */
+/**
+ * Runs one check. An AttestryError becomes a failed check with its code and data; any other error is a bug and is
+ * rethrown.
+ */
 export async function step(name: CheckName, trust: string, run: () => Finding | Promise<Finding>): Promise<Check> {
   try {
     return { name, status: "pass", ...(await run()) };

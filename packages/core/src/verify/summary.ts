@@ -48,7 +48,7 @@ export function summarise(
   }
 }
 
-/** The check has the reason in the words of the format. */
+/** A summary for a proof that cannot be parsed. The technical reason is in the `format` check. */
 export function summariseUnreadable({ code, message }: AttestryError): string {
   return code.startsWith("MALFORMED_") ? noProof : message;
 }

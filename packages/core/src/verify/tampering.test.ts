@@ -33,7 +33,9 @@ interface Notarised {
   readonly checkpointAfter: Uint8Array;
 }
 
-/** A proof with everything in it: cosigned, anchored in a sealed block, time-stamped, and of a statement that quotes a checkpoint. */
+/**
+ * A proof with every kind of evidence: cosignatures, an anchor in a sealed block, a time stamp and a quoted checkpoint.
+ */
 async function notarised(): Promise<Notarised> {
   const log = testLog("log.example.gov/1", 1_790_000_000);
   const issuer = testSigner();
@@ -67,7 +69,7 @@ async function notarised(): Promise<Notarised> {
 const passes = (report: Report, name: string): boolean =>
   report.checks.some((check) => check.name === name && check.status === "pass");
 
-test("a proof with any one byte changed is never verified, shows no earlier time, and its changed evidence counts for nothing", async () => {
+test("changing any one byte of a proof never gives verified or an earlier time, and the changed evidence is not counted", async () => {
   const { proof, trust, anchor, token, checkpointAfter } = await notarised();
   const original = await verify({ proof, digest, trust });
   assert.equal(original.verdict, "verified", original.summary);
@@ -85,7 +87,7 @@ test("a proof with any one byte changed is never verified, shows no earlier time
     if (isWithin(at, anchor)) assert.ok(!passes(report, "anchors"), what);
     if (isWithin(at, token)) assert.ok(!passes(report, "time_stamps"), what);
     if (isWithin(at, checkpointAfter)) assert.ok(!passes(report, "not_before"), what);
-    // An anchor of an unknown kind may be of a later version. It proves nothing, and the proof holds without it.
+    // An anchor of an unknown kind may come from a later version. It is ignored, and the proof verifies without it.
     const isOtherKind = at >= kindAt && at < kindAt + "evm".length && report.verdict === "verified";
     if (isOtherKind) assert.equal(report.checks.find(({ name }) => name === "anchors")?.status, "unknown", what);
     else assert.ok(["invalid", "untrusted", "incomplete"].includes(report.verdict), what);
@@ -96,7 +98,7 @@ test("a proof with any one byte changed is never verified, shows no earlier time
   });
 });
 
-test("no byte of a time stamp can be changed so that the proof passes without it", async () => {
+test("changing any byte of a time stamp never lets the proof pass as if the stamp were absent", async () => {
   const { proof, trust, token } = await notarised();
   const start = Buffer.from(proof).indexOf(token);
   const passed: number[] = [];

@@ -1,4 +1,4 @@
-/** What becomes of time stamps that may be good and cannot be checked, and of those that were made to cost much. */
+/** Time stamps that may be valid but cannot be checked, and time stamps crafted to be expensive to check. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { generateKeys, type Issued, issue } from "../../test-kit/certificates.ts";
@@ -32,7 +32,7 @@ const imprint = imprintOf(parseNote(receipt.evidence.checkpoint).text);
 const root = await issue({ subject: "CN=Root", ca: {} });
 const otherRoot = await issue({ subject: "CN=Other root", ca: {} });
 
-/** A key of a kind that no certificate here is checked with. */
+/** A key type that the certificate checker does not support. */
 async function strangeKeys(): Promise<CryptoKeyPair> {
   const strange = (await crypto.subtle.generateKey("Ed448", true, ["sign", "verify"])) as CryptoKeyPair;
   return { ...(await generateKeys("P-256")), publicKey: strange.publicKey };
@@ -44,7 +44,10 @@ async function judge(token: Uint8Array, roots: readonly Issued[]): Promise<Repor
   return verify({ proof, digest, trust: { ...log.trust, timeStampRoots: roots.map(({ der }) => der) } });
 }
 
-/** That a token of the checkpoint is told to be uncheckable with these roots, and one of other data to be wrong all the same. */
+/**
+ * Asserts that, with these roots, a token for the checkpoint is reported as uncheckable and a token for other data
+ * still fails.
+ */
 async function cannotBeChecked(parts: Parts, ...roots: readonly Issued[]): Promise<void> {
   const { verdict, checks, notAfter } = await judge(await makeToken({ imprint, ...parts }), roots);
   const check = checks.find(({ name }) => name === "time_stamps");
@@ -55,7 +58,7 @@ async function cannotBeChecked(parts: Parts, ...roots: readonly Issued[]): Promi
   assert.equal((await judge(ofOtherData, roots)).verdict, "invalid");
 }
 
-test("a time stamp that is signed in a way not known here proves nothing and spoils nothing", async () => {
+test("a time stamp with an unsupported signature algorithm is ignored", async () => {
   const edwards = await issueAuthority({ by: root, kind: "Ed25519" });
   const strange = await issueAuthority({ by: root, keys: await strangeKeys() });
   const sha3 = derSequence(derOid("2.16.840.1.101.3.4.2.8"));
@@ -66,14 +69,14 @@ test("a time stamp that is signed in a way not known here proves nothing and spo
   await cannotBeChecked({ authority: strange }, root);
 });
 
-test("a time stamp under a CA with a key of a kind not known here proves nothing and spoils nothing", async () => {
+test("a time stamp under a CA with an unsupported key type is ignored", async () => {
   const keys = await strangeKeys();
   const strange = await issue({ subject: "CN=Strange", by: root, keys, ca: {} });
   const authority = await issueAuthority({ by: strange });
   await cannotBeChecked({ authority, certificates: [authority.der, strange.der] }, otherRoot);
 });
 
-test("where there is no WebCrypto, as in a page over http, a time stamp signed with RSA is one that cannot be checked", async (t) => {
+test("without WebCrypto, as on a page served over http, an RSA time stamp is reported as uncheckable", async (t) => {
   const rsaRoot = await issue({ subject: "CN=RSA root", ca: {}, kind: "RSA 2048" });
   const authority = await issueAuthority({ by: rsaRoot, kind: "RSA 2048" });
   const underEcdsa = await issueAuthority({ by: root, kind: "RSA 2048" });
@@ -83,7 +86,7 @@ test("where there is no WebCrypto, as in a page over http, a time stamp signed w
   await cannotBeChecked({ authority: underEcdsa }, root);
 });
 
-test("certificates that all seem to have issued each other are not checked without end", async (t) => {
+test("checking terminates for certificates that all claim to have issued each other", async (t) => {
   const [wrong, right] = await Promise.all([generateKeys("RSA 2048"), generateKeys("RSA 2048")]);
   const ca = { subject: "CN=Namesake", kind: "RSA 2048", ca: {} } as const;
   const last = await issue({ ...ca, keys: right });

@@ -24,19 +24,19 @@ export interface TreeFinding {
   readonly receipt: Receipt;
   readonly origin: string;
   readonly checks: readonly Check[];
-  /** Whether the entry is in the tree of a trusted log, be it witnessed or not. */
+  /** Whether the entry is in the tree of a trusted log, with or without cosignatures. */
   readonly included: boolean;
-  /** Whether its witnesses have cosigned it as well: then the entry is in that log for good. */
+  /** Whether the required witnesses have also cosigned the tree, so that the log can no longer drop the entry. */
   readonly sound: boolean;
   /** Anchors and time stamps of the receipt's checkpoint. */
   readonly anchorChecks: readonly Check[];
-  /** Times by which the entry was in the tree, from others than the log; none when the tree itself is in doubt. */
+  /** Times by which parties other than the log saw the entry's tree; empty unless `included`. */
   readonly times: readonly TimeBound[];
-  /** The same by the log's own clock. */
+  /** The time by which the entry was in the tree according to the log's own clock. */
   readonly ownClock: TimeBound | undefined;
 }
 
-/** Checks one receipt for the entry with that leaf hash. Never throws for what the receipt holds. */
+/** Checks one receipt for the entry with that leaf hash. A bad receipt gives failed checks, never an exception. */
 export async function examineTree(receipt: Receipt, leafHash: Uint8Array, trust: Trust): Promise<TreeFinding> {
   const origin = receipt.claims.iss ?? "";
   const witnessed: TimeBound[] = [];
@@ -44,7 +44,7 @@ export async function examineTree(receipt: Receipt, leafHash: Uint8Array, trust:
   const root = inclusion.status === "pass" ? receiptRoot(receipt, leafHash) : undefined;
   const note = readNote(receipt);
   const log = trustedLog(receipt, note, trust);
-  // Signature checks run side by side: they are what takes the time.
+  // Signature checks are the slow part, so they run concurrently.
   const [signed, checkpoint, witnesses] = await Promise.all([
     step("receipt", mathematics, () => checkReceiptSignature(receipt, root)),
     step("checkpoint", mathematics, () => checkCheckpoint(receipt, note, root, log)),
@@ -64,7 +64,7 @@ export async function examineTree(receipt: Receipt, leafHash: Uint8Array, trust:
     sound: checks.every(passed),
     anchorChecks: anchors.checks,
     times: included ? times : [],
-    // A thief can sign a true tree again, with another time.
+    // Whoever stole the keys can sign a genuine tree again with another time, so the log's clock does not count.
     ownClock: included && log?.stolenSince === undefined ? ownClock(receipt, origin) : undefined,
   };
 }
@@ -107,7 +107,9 @@ async function checkReceiptSignature(receipt: Receipt, root: Uint8Array | undefi
   return { detail: "The log signed the root that the entry's path leads to.", trust: mathematics };
 }
 
-/** The note beside the receipt; an error for one that cannot be read, so that its own check reports it. */
+/**
+ * Parses the checkpoint attached to the receipt. A parse error is returned, so that the `checkpoint` check reports it.
+ */
 function readNote(receipt: Receipt): Note | AttestryError | undefined {
   if (receipt.evidence.checkpoint === undefined) return undefined;
   try {
@@ -150,10 +152,13 @@ async function checkCheckpoint(
   return { detail: `The log signed the checkpoint of the same tree (${how}).`, trust: mathematics };
 }
 
-/** The generation of the log's keys that the receipt and its checkpoint are signed with; if none, one to say so against. */
+/**
+ * The generation of the log's keys that signed the receipt and its checkpoint. If none did, the closest match, so that
+ * the checks can report how the receipt differs from it.
+ */
 function trustedLog(receipt: Receipt, note: Note | AttestryError | undefined, trust: Trust): TrustedLog | undefined {
   const generations = trust.logs.filter((log) => log.origin === receipt.claims.iss);
-  // Where keys are named twice, the entry that limits them counts.
+  // If the same keys are listed twice, the listing that marks them as replaced or stolen takes precedence.
   const named = generations
     .filter((log) => namesReceiptKey(log, receipt))
     .sort((a, b) => Number(isInUse(a)) - Number(isInUse(b)));
@@ -198,8 +203,8 @@ async function checkWitnesses(
 }
 
 /**
- * The time by which a quorum had cosigned. Fewer witnesses than that are not to be believed, so one of them alone does not set
- * the time, neither to an earlier one nor before the others have signed.
+ * The time at which the quorum of cosignatures was complete. Fewer witnesses than the quorum are not trusted, so they
+ * cannot establish an earlier time.
  */
 function quorumTime(cosignatures: readonly Cosignature[], trust: Trust): TimeBound[] {
   const inOrder = cosignatures.toSorted((a, b) => a.timestamp - b.timestamp);
@@ -212,7 +217,9 @@ function quorumTime(cosignatures: readonly Cosignature[], trust: Trust): TimeBou
   return [{ time, basis, source: "witnesses", names, independent: true }];
 }
 
-/** A note's signature that does not match, under the code that says whose it should have been. */
+/**
+ * Returns an error handler that rethrows a note's signature failure under `code`, which says whose signature failed.
+ */
 export function signatureAs(code: ErrorCode): (error: unknown) => never {
   return (error) => {
     if (!isAttestryError(error) || error.code !== "VERIFY_SIGNATURE") throw error;
@@ -220,7 +227,7 @@ export function signatureAs(code: ErrorCode): (error: unknown) => never {
   };
 }
 
-/** Those of the keys that a signature of the note is said to be by. */
+/** The keys that the note's signature lines name. The signatures are not verified here. */
 export function knownSigners(note: Note | AttestryError | undefined, keys: readonly VerifierKey[]): VerifierKey[] {
   if (note === undefined || note instanceof AttestryError) return [];
   return keys.filter(({ name, keyId }) =>

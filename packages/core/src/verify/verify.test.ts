@@ -66,7 +66,7 @@ test("the first entry of a log, whose inclusion path is empty, is verified", asy
   assert.equal((await verify({ proof: await log.proof(index), digest, trust: log.trust })).verdict, "verified");
 });
 
-test("another content is altered, and a proof without its file is incomplete", async () => {
+test("different content gives altered, and a proof without its file gives incomplete", async () => {
   const { log, index } = await notarised();
   const proof = await log.proof(index);
   assert.equal((await verify({ proof, digest: sha256(encodeUtf8("deed 4712")), trust: log.trust })).verdict, "altered");
@@ -84,7 +84,7 @@ test("a log that nothing vouches for is untrusted, even when all its signatures 
   }
 });
 
-test("an issuer that the trust file names is held to the key that it names", async () => {
+test("an issuer listed in the trust file must use the listed key", async () => {
   const { log, issuer, index } = await notarised();
   const proof = await log.proof(index);
   const name = thumbprintUri(keyThumbprint(issuer.publicKey));
@@ -96,7 +96,7 @@ test("an issuer that the trust file names is held to the key that it names", asy
   assert.equal((await verify({ proof, digest, trust: strict })).verdict, "untrusted");
 });
 
-test("an issuer that calls itself by another key's thumbprint is not believed", async () => {
+test("an issuer whose name is the thumbprint of another key is not trusted", async () => {
   const log = testLog("log.example.gov/1", time);
   const [issuer, victim] = [testSigner(), testSigner()];
   const index = log.append(await signStatement({ ...claimsOf(victim) }, issuer));
@@ -105,7 +105,7 @@ test("an issuer that calls itself by another key's thumbprint is not believed", 
   assert.equal(report.checks.find(({ name }) => name === "issuer")?.code, "VERIFY_ISSUER");
 });
 
-test("witnesses: a quorum gives an independent time; fewer leave the verdict open; a forged cosignature is invalid", async () => {
+test("witnesses: a quorum gives an independent time; fewer make the verdict incomplete; a forged cosignature is invalid", async () => {
   const { log, index } = await notarised();
   const [early, late, absent] = [
     testWitness("w1.example", time + 10),
@@ -145,7 +145,7 @@ test("witnesses: a quorum gives an independent time; fewer leave the verdict ope
   );
 });
 
-test("a statement that its issuer superseded or revoked is so reported, with the reason; others' attempts are not counted", async () => {
+test("a statement superseded or revoked by its issuer is reported so, with the reason; attempts by others are ignored", async () => {
   const { log, issuer, index, target } = await notarised();
   const stranger = testSigner();
   const replace = log.append(
@@ -189,7 +189,7 @@ test("a later statement counts only when it is proven itself and about this entr
   }
 });
 
-test("that nobody was asked for later statements is said, and does not make the proof fail", async () => {
+test("the report says if nobody was asked for later statements, and the proof still verifies", async () => {
   const { log, index } = await notarised();
   const report = await verify({ proof: await log.proof(index), digest, trust: log.trust });
   assert.equal(report.verdict, "verified");
@@ -208,7 +208,7 @@ test("a receipt or checkpoint that is left out makes the verdict incomplete, nev
   assert.equal((await verify({ proof: encodeSign1(sign1), digest, trust: log.trust })).verdict, "incomplete");
 });
 
-test("a checkpoint of another tree, or with a log signature stripped, does not go with the receipt", async () => {
+test("a checkpoint of another tree, or with a log signature stripped, does not match the receipt", async () => {
   const { log, issuer, index } = await notarised();
   const older = parseSign1(await log.proof(index));
   log.append(await signStatement(claimsOf(issuer), issuer));
@@ -227,7 +227,7 @@ test("a checkpoint of another tree, or with a log signature stripped, does not g
   }
 });
 
-test("one broken receipt is not outvoted by a good one", async () => {
+test("one invalid receipt makes the proof invalid even beside a valid one", async () => {
   const { log, index } = await notarised();
   const sign1 = parseSign1(await log.proof(index));
   const good = (sign1.unprotected.get(394) as Uint8Array[])[0] as Uint8Array;

@@ -1,5 +1,5 @@
 /**
- * `verify()`: the only place that turns steps into a verdict. It reads top to bottom as the policy; unknown never
+ * `verify()`: the only place that turns checks into a verdict. It reads top to bottom as the policy; unknown never
  * becomes a pass, and an unreachable server never looks like a forgery.
  */
 
@@ -29,16 +29,19 @@ export interface VerifyOptions {
   /** SHA-256 of the file: 32 bytes. Left out when there is no file to compare; the verdict is then at best `incomplete`. */
   readonly digest?: Uint8Array | undefined;
   /**
-   * What `compareRecording` found, for content that is a part of a recording: its hash alone is nowhere signed. For a redacted file what
-   * `compareRedacted` found.
+   * For a part of a recording, whose own hash was never signed: the result of `compareRecording`. For a redacted file:
+   * the result of `compareRedacted`.
    */
   readonly segments?: SegmentsReport | undefined;
-  /** Hashes the file again, where the trust asks for a renewal of its content. */
+  /** Hashes the file with another algorithm. Needed if the trust file requires a renewal that covers the content. */
   readonly rehash?: RenewalContext["rehash"];
   readonly trust: Trust;
   /** Proof files of later statements about the entry, in addition to those in the proof. */
   readonly later?: readonly Uint8Array[] | undefined;
-  /** The same from another log that has the entry. One that cannot be counted leaves the verdict open. */
+  /**
+   * Later statements from another log that also has the entry. One that cannot be proven makes the verdict
+   * `incomplete`.
+   */
   readonly laterElsewhere?: readonly Uint8Array[] | undefined;
   /** Who was asked for later statements: "the notary at https://… , at tree size 12". Left out when nobody was. */
   readonly askedForLater?: string | undefined;
@@ -46,11 +49,11 @@ export interface VerifyOptions {
   readonly status?: Uint8Array | undefined;
   /** Whole seconds since 1970, for the age of status proofs. Default: this machine's clock. */
   readonly now?: number | undefined;
-  /** Of a redacted file: the same about the recording that it was made from. */
+  /** For a redacted file: later statements and the status proof of the recording that it was made from. */
   readonly source?: Pick<VerifyOptions, Since> | undefined;
 }
 
-/** The options that tell what happened after the registration. */
+/** The options that describe what happened after the registration. */
 export type Since = "later" | "laterElsewhere" | "askedForLater" | "status";
 
 export interface RecordStatusOptions extends RecordQuestion, Pick<VerifyOptions, "trust" | "now"> {
@@ -58,7 +61,7 @@ export interface RecordStatusOptions extends RecordQuestion, Pick<VerifyOptions,
   readonly proof: Uint8Array;
 }
 
-/** Steps whose failure makes the proof invalid, whatever is trusted. */
+/** Checks whose failure makes the proof invalid, regardless of the trust file. */
 const hard: readonly CheckName[] = [
   "format",
   "issuer_key",
@@ -75,7 +78,10 @@ const hard: readonly CheckName[] = [
   "source",
   "status",
 ];
-/** Codes of such steps that say no more than that nobody trusted vouches for it: a key may have changed since. */
+/**
+ * Failures of those checks that only mean that no trusted party vouches for the proof, for example because a key has
+ * changed since. They give `untrusted`, not `invalid`.
+ */
 const unvouched: readonly string[] = [
   "VERIFY_UNTRUSTED",
   "VERIFY_ANCHOR_LEDGER",
@@ -83,7 +89,7 @@ const unvouched: readonly string[] = [
   "VERIFY_ANCHOR_SEALS",
   "VERIFY_ANCHOR_MEMBERS",
 ];
-/** Steps that may stay unknown without making the verdict incomplete: the verdict says what it does not cover. */
+/** Checks that may be `unknown` without making the verdict incomplete; the report still lists them. */
 const optional: readonly CheckName[] = ["not_before", "anchors", "time_stamps", "later"];
 
 /**
@@ -99,7 +105,7 @@ export async function verify(options: VerifyOptions): Promise<Report> {
   try {
     states = await statesOf(parseProofFile(options.proof), options);
   } catch (error) {
-    // An error of `rehash` is not the proof's.
+    // An error thrown by `rehash`, such as an unreadable file, says nothing about the proof and is rethrown.
     if (isAttestryError(error) && !/^(USAGE|CONFLICT|UNAVAILABLE|NOT_FOUND)/.test(error.code)) return unreadable(error);
     throw error;
   }
@@ -128,7 +134,10 @@ function clock(): number {
   return Math.floor(Date.now() / 1000);
 }
 
-/** The proof as it is, then as renewals cover it; each with the trust after the key changes that it carries. */
+/**
+ * The proof as it is now, then the earlier states that its renewals cover. Each comes with the trust that results from
+ * following the changes of log keys that it contains.
+ */
 async function statesOf(proof: ProofFile, options: VerifyOptions): Promise<ProofState[]> {
   const isPlain = proof.evidence.renewals === undefined && !options.trust.renewals?.length;
   const states = isPlain
@@ -146,14 +155,18 @@ async function verifyState({ proof, trust, checks: renewals }: ProofState, given
   const options = { ...given, trust, renewals };
   const content = await step("content", mathematics, () => checkContent(proof, options));
   if (proof.source === undefined) return conclude(proof, content, options);
-  // What is the recording's is told from the file, so only of the one that was signed.
+  // The original recording's segments are looked up in the redacted file, so this is done only if that file is the one
+  // that was signed.
   const isSame = content.status === "pass";
   const kept = isSame ? await step("content", mathematics, () => checkKept(options.segments)) : content;
   const source = await conclude(proof.source.proof, kept, { ...options.source, trust, now: options.now });
   return conclude(proof, content, options, { report: source, isSame });
 }
 
-/** @param source of a redacted file */
+/**
+ * Runs the remaining checks and builds the report.
+ * @param source for a redacted file, the result for the recording that it was made from
+ */
 async function conclude(
   proof: ProofFile,
   content: Check,
@@ -174,7 +187,7 @@ async function conclude(
   const standing = (candidate: ProofFile): Promise<LaterStatus> => standingOf(candidate, trust);
   const { checks: since, later: own, isOpen } = await examineLater(earlier, candidates, standing);
   const later = [...own, ...(source?.report.later ?? [])];
-  // What few proofs need is loaded for those alone, here and below.
+  // Checks that few proofs need are imported on demand, here and below.
   const register =
     proof.statement.extract === undefined
       ? []
@@ -235,12 +248,15 @@ interface Examined {
   readonly notBefore: TimeBound | undefined;
 }
 
-/** All checks but those of the content and of later statements. */
+/**
+ * Runs the checks of signature, log, issuer, time, hardware evidence and anchors. None needs the file or later
+ * statements.
+ */
 async function examineProof(proof: ProofFile, given: Trust): Promise<Examined> {
-  // A later statement, or a source, may be under newer keys than the proof that it comes with.
+  // A later statement, or the source of a redacted file, may use newer log keys than the proof that contains it.
   const trust = (await readProofKeys(proof).catch(() => [])).reduce(followKeys, withAllThefts(given));
   const target = leafHash(proof.statement.entry);
-  // Signature checks take the time, so the issuer's runs beside the log's.
+  // Signature checks are the slow part, so the issuer's and the log's run concurrently.
   const [{ issuerKey, signature, key }, ...trees] = await Promise.all([
     examineSignature(proof),
     ...proof.receipts.map((receipt) => examineTree(receipt, target, trust)),
@@ -265,7 +281,7 @@ async function examineProof(proof: ProofFile, given: Trust): Promise<Examined> {
     return { detail: `It existed by ${isoTime(notAfter.time)}.${clockOff}`, trust: notAfter.basis, facts };
   });
   const anchors = trees.flatMap(({ anchorChecks }) => anchorChecks);
-  // Each step comes after those that it depends on, since a summary shows the first problem.
+  // Each check is listed after those that it depends on, because the summary shows the first problem.
   const hardware =
     proof.statement.recording === undefined
       ? []
@@ -274,7 +290,10 @@ async function examineProof(proof: ProofFile, given: Trust): Promise<Examined> {
   return { checks, tree, registered: ownTime(trees, tree), notAfter, notBefore };
 }
 
-/** What is optional for the verdict on a statement takes nothing from a later one either. */
+/**
+ * Verifies the proof of a later statement or a register step. Checks that are optional for the main statement are
+ * optional here too.
+ */
 async function standingOf(later: ProofFile, trust: Trust): Promise<LaterStatus> {
   const { checks, tree } = await examineProof(later, trust);
   const lacking = checks.filter(
@@ -284,14 +303,14 @@ async function standingOf(later: ProofFile, trust: Trust): Promise<LaterStatus> 
   const common = { origin: tree?.origin, index: tree?.receipt.index ?? -1, broken: checks.find(isBroken) };
   const detail = (failed[0] ?? lacking[0])?.detail ?? "";
   if (lacking.length === 0) return { status: "proven", detail, ...common };
-  // What stolen keys signed may be true, and must not look forged.
+  // A statement signed with log keys that were stolen may be genuine, so it is reported as open, not as forged.
   if (failed[0]?.evidence?.["stolenSince"] !== undefined && !common.broken)
     return { status: "open", detail, ...common };
   if (tree?.included !== true || failed.some(isRefuting)) return { status: "refuted", detail, ...common };
   return { status: failed.length === 0 ? "open" : "unvouched", detail, ...common };
 }
 
-/** All but this: that nobody trusted says whose key it is. */
+/** Every failed check refutes the statement, except one: that no trusted party confirms who owns the issuer's key. */
 function isRefuting({ name, code }: Check): boolean {
   return name !== "issuer" || code === "VERIFY_ISSUER";
 }
@@ -301,7 +320,10 @@ function worstBroken(trees: readonly TreeFinding[]): TreeFinding | undefined {
   return trees.find(({ checks }) => checks.some(isBroken));
 }
 
-/** The earliest independent time, of whichever receipt; without any, the earliest by the own clock of the log that the verdict is about. */
+/**
+ * The earliest independent time from any receipt. If there is none, the earliest time on the clock of the log that the
+ * verdict is about.
+ */
 function earliest(trees: readonly TreeFinding[], tree: TreeFinding | undefined): TimeBound | undefined {
   const [first] = trees.flatMap(({ times }) => times).sort(byTime);
   return first ?? ownTime(trees, tree);
@@ -315,7 +337,7 @@ function byTime(a: TimeBound, b: TimeBound): number {
   return a.time - b.time;
 }
 
-/** Whether a claimed time can be, between what is proven; clocks differ. */
+/** Whether the claimed time lies between the proven bounds, allowing for differences between clocks. */
 function isWithin(claimed: number, notBefore: TimeBound | undefined, notAfter: TimeBound | undefined): boolean {
   const { time: earliest } = notBefore ?? { time: Number.NEGATIVE_INFINITY };
   const { time: latest } = notAfter ?? { time: Number.POSITIVE_INFINITY };
@@ -334,16 +356,16 @@ function verdictOf(
   if (later.some(({ kind }) => kind === "revokes")) return "revoked";
   if (later.length > 0) return "superseded";
   if (isLaterOpen || checks.some(isOpen)) return "incomplete";
-  // A revocation has the same content hash: its proof must not look like that of a valid record.
+  // A revocation has the same content hash as the statement that it revokes, so its proof must not give `verified`.
   return relation?.kind === "revokes" ? "revoked" : "verified";
 }
 
-/** Whether the check makes the proof invalid, whatever is trusted. */
+/** Whether the check makes the proof invalid, regardless of the trust file. */
 function isBroken({ name, status, code }: Check): boolean {
   return status === "fail" && hard.includes(name) && !unvouched.includes(code ?? "");
 }
 
-/** Whether it may hold, and nothing that is trusted vouches for the log, the issuer or a ledger's block. */
+/** Whether the check failed only because no trusted party vouches for the log, the issuer or a ledger's block. */
 function isUnvouched(check: Check): boolean {
   const { name, status } = check;
   return status === "fail" && !isBroken(check) && name !== "content" && name !== "later";

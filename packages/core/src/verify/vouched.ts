@@ -1,10 +1,10 @@
-/** The grade of a verdict: who says whose key signed, and by whose clock the entry existed. */
+/** Grades a verdict: who confirms the signer's identity, and whose clock confirms the time. */
 import type { Check, TimeBound, VouchedBy } from "./report.ts";
 
 export function gradeOf(checks: readonly Check[], notAfter: TimeBound | undefined): VouchedBy {
   const passed = (name: Check["name"]): Check | undefined =>
     checks.find((check) => check.name === name && check.status === "pass");
-  // Whoever forges a proof can forge a log too: keys that only the proof names prove nothing.
+  // A forger can also invent a log, so log keys that are known only from the proof itself prove nothing.
   const isLogNamed = passed("log") !== undefined && passed("log")?.facts?.["by"] !== "proof";
   const signer = signerOf(passed("issuer"), isLogNamed);
   const time = notAfter === undefined || (notAfter.source === "log" && !isLogNamed) ? "nobody" : notAfter.source;
