@@ -50,12 +50,12 @@ test("killed at any moment, nothing that was acknowledged is lost, and no gap is
 test("while the line is cut it records on; when it is back, one entry covers all that was missed", async (t) => {
   const folder = temporaryFolder(t);
   const made = testDevice({ folder });
-  made.line.isCut = true;
+  made.link.isCut = true;
   const content = noise(400_000);
   await made.device.record({ pieces: piecesOf(content, 10_000), segment: { unit: "bytes", size: 10_000 } }, running);
   assert.equal((await readRecording(folder)).proof.receipts.length, 0);
   assert.equal((await made.device.settle(1))?.code, "UNAVAILABLE_SERVER");
-  made.line.isCut = false;
+  made.link.isCut = false;
   await finish(made);
   assert.deepEqual(made.troubles, ["UNAVAILABLE_SERVER"]);
   assert.deepEqual(made.registered, [42], "40 segments, start and end, in one entry");
@@ -180,13 +180,13 @@ test("a file that its camera changed when it finished it keeps the newer proof, 
     await made.device.record({ pieces: piecesOf(content, 1000), segment, path: file }, running);
   };
   const recordingOf = (file: string): ProofFile => parseProofFile(readFileSync(`${file}.proof`));
-  made.line.isCut = true; // so that the newest is registered first
+  made.link.isCut = true; // so that the newest is registered first
   await record(path, noise(5000, 1));
   const { previous: before } = startOf(recordingOf(path).recording as Recording);
   const changed = noise(5000, 2);
   await record(path, changed);
   await record(next, noise(5000, 3));
-  made.line.isCut = false;
+  made.link.isCut = false;
   await finish(made);
   const { recording, statement, receipts } = recordingOf(path);
   assert.equal(receipts.length, 1);

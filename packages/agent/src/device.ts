@@ -13,7 +13,7 @@ import {
   parseStatement,
   type QuotedCheckpoint,
 } from "@attestry/core";
-import { keepEvidence } from "./attest/keep.ts";
+import { openEvidenceStore } from "./attest/evidence-store.ts";
 import type { Attester } from "./attester.ts";
 import type { Piece, SegmentSize } from "./cutter.ts";
 import { type Clock, openRecorder, type Recorder, type RecorderOptions } from "./recorder.ts";
@@ -30,7 +30,7 @@ export interface DeviceOptions {
   /** The signer. Called each time, since a device may learn its name late. */
   identity(): Identity;
   readonly attester: Attester;
-  readonly line: NotaryConnection;
+  readonly connection: NotaryConnection;
   readonly clock: Clock;
   /** A checkpoint for the start to quote; undefined when offline. */
   newestCheckpoint(): Promise<QuotedCheckpoint | undefined>;
@@ -89,9 +89,9 @@ const tickEvery = 100;
 
 /** @throws CONFLICT_LOCKED when another process records under that name into that folder, UNAVAILABLE_STORAGE */
 export function openDevice(options: DeviceOptions): Device {
-  const { name, folder, identity, clock, line } = options;
+  const { name, folder, identity, clock, connection } = options;
   const spool = openSpool(join(folder, `.${name}.spool`));
-  const evidence = keepEvidence(join(folder, `.${name}.evidence`), options.attester, options.onTrouble);
+  const evidence = openEvidenceStore(join(folder, `.${name}.evidence`), options.attester, options.onTrouble);
   const notes = new Map<number, Uint8Array>();
   const tally = createTally(clock);
   const onMark = (mark: Mark): void => tally.onMark(mark);
@@ -119,7 +119,7 @@ export function openDevice(options: DeviceOptions): Device {
     evidence.drop(start);
   }
 
-  const registrar = createRegistrar(line, identity, {
+  const registrar = createRegistrar(connection, identity, {
     onRegistered(head, proof) {
       tally.onReceipt(clock.elapsed() - head.since);
       const note = quotedNote(proof);

@@ -75,10 +75,10 @@ const longestRest = 100;
 /** Milliseconds until a write to a full disk is retried. */
 const retryFull = 1000;
 
-/** @param standing a start mark that is not in the spool yet, or the state from the spool */
-export async function openRecorder(options: RecorderOptions, standing: StartMark | ResumeState): Promise<Recorder> {
-  const isNew = "kind" in standing;
-  const { marks, running } = isNew ? { marks: [], running: createHash("sha256") } : standing;
+/** @param resumeFrom a start mark that is not in the spool yet, or the state from the spool */
+export async function openRecorder(options: RecorderOptions, resumeFrom: StartMark | ResumeState): Promise<Recorder> {
+  const isNew = "kind" in resumeFrom;
+  const { marks, running } = isNew ? { marks: [], running: createHash("sha256") } : resumeFrom;
   const { spool, recording, clock, segment, identity } = options;
   const content = options.keeps ? await open(recording.path, "r+") : undefined;
   const frontier = createFrontier();
@@ -177,7 +177,7 @@ export async function openRecorder(options: RecorderOptions, standing: StartMark
     return false;
   }
 
-  if (isNew) add(standing);
+  if (isNew) add(resumeFrom);
   return {
     get isFull() {
       return maxMarks - frontier.size < fullAt;

@@ -51,7 +51,11 @@ export interface Backlog {
 const pace = 800;
 const [firstWait, longestWait] = [250, 30_000];
 
-export function createRegistrar(line: NotaryConnection, identity: () => Identity, events: RegistrarEvents): Registrar {
+export function createRegistrar(
+  connection: NotaryConnection,
+  identity: () => Identity,
+  events: RegistrarEvents,
+): Registrar {
   const open = new Map<number, Head>();
   /** The number of registered marks of each open recording. */
   const done = new Map<number, number>();
@@ -78,7 +82,7 @@ export function createRegistrar(line: NotaryConnection, identity: () => Identity
     sent = head;
     let proof: Uint8Array;
     try {
-      proof = await registerHead(line, identity, head);
+      proof = await registerHead(connection, identity, head);
     } catch (error) {
       open.set(id, { ...(open.get(id) ?? head), since: head.since });
       throw error;
@@ -157,18 +161,18 @@ export function createRegistrar(line: NotaryConnection, identity: () => Identity
  * signed while the clock was ahead, or before the name was known, is signed again.
  */
 async function registerHead(
-  line: NotaryConnection,
+  connection: NotaryConnection,
   identity: () => Identity,
   { statement, hasEnded }: Head,
 ): Promise<Uint8Array> {
   try {
-    return await line.register(statement, hasEnded);
+    return await connection.register(statement, hasEnded);
   } catch (error) {
     if (!isAttestryError(error)) throw error;
     const { issuer, issuedAt } = parseStatement(statement);
-    const time = error.code === "POLICY_CLAIMS" ? await line.time() : issuedAt;
+    const time = error.code === "POLICY_CLAIMS" ? await connection.time() : issuedAt;
     const isSame = time === issuedAt && issuer === identity().issuer;
     if (time === undefined || isSame || error.facts.retry) throw error;
-    return line.register(await signAgain(statement, identity(), time), hasEnded);
+    return connection.register(await signAgain(statement, identity(), time), hasEnded);
   }
 }

@@ -23,25 +23,25 @@ export async function resume(spooled: Spooled, options: Options): Promise<void> 
     ...{ size: parseStatement(signed).recording?.size ?? 0, since: clock.elapsed() },
   });
   if (statement !== undefined && hasEnded) return onHead(known(statement));
-  const standing =
+  const resumeFrom =
     statement === undefined ? await unsigned(path, options) : await signed(spool.marks(id), path, statement);
-  if (standing === undefined) {
+  if (resumeFrom === undefined) {
     if (statement === undefined) spool.remove(id);
     // The content was removed or changed meanwhile. Existing signatures stay valid; only content from the source is
     // ever signed.
     else onHead(known(statement));
     return;
   }
-  const start = "kind" in standing ? standing : (standing.marks[0] as StartMark);
+  const start = "kind" in resumeFrom ? resumeFrom : (resumeFrom.marks[0] as StartMark);
   const after = statement === undefined ? undefined : parseStatement(statement).after;
-  const { offset, from } = "kind" in standing ? endOf(undefined) : endOf(standing.marks.at(-1));
+  const { offset, from } = "kind" in resumeFrom ? endOf(undefined) : endOf(resumeFrom.marks.at(-1));
   // What is left is less than one segment, or the rest of a file.
   const segment = { unit: start.unit, size: start.unit === "bytes" ? 1024 * 1024 : 2000 };
   const recording = { id, path, subject, contentType };
   const makeRoom = async (): Promise<boolean> => false;
   const parts = { spool, recording, segment, identity, after, clock };
   const settings = { ...parts, makeRoom, onHead, onMark: () => {}, keeps: false };
-  const recorder = await openRecorder(settings, standing);
+  const recorder = await openRecorder(settings, resumeFrom);
   recorder.gap("interrupted", Math.max(from, clock.now() - start.time));
   for await (const bytes of createReadStream(path, { start: offset, highWaterMark: 1024 * 1024 }))
     await recorder.write({ bytes: bytes as Uint8Array });

@@ -20,10 +20,10 @@ export interface TestDevice {
   readonly registered: number[];
   readonly recorded: Recorded[];
   readonly troubles: string[];
-  readonly line: TestLine;
+  readonly link: TestLink;
 }
 
-export interface TestLine {
+export interface TestLink {
   isCut: boolean;
   /** Milliseconds that a request takes to the notary, and its answer back. */
   delay: number;
@@ -42,7 +42,7 @@ export function testDevice({ folder, clock = systemClock, step = () => {}, makeR
   const log = testLog("log.example.gov/1", logTime);
   const signer = testSigner();
   const [registered, recorded, troubles]: [number[], Recorded[], string[]] = [[], [], []];
-  const line: TestLine = { isCut: false, delay: 0 };
+  const link: TestLink = { isCut: false, delay: 0 };
   const sign = (data: Uint8Array): Promise<Uint8Array> => {
     step("sign");
     return signer.sign(data);
@@ -62,17 +62,17 @@ export function testDevice({ folder, clock = systemClock, step = () => {}, makeR
       signer: { publicKey: signer.publicKey, sign },
       issuer: "https://police.example.gov",
     }),
-    line: {
+    connection: {
       async register(statement) {
         step("register");
-        await sleep(line.delay);
-        if (line.isCut) throw new AttestryError("UNAVAILABLE_SERVER");
+        await sleep(link.delay);
+        if (link.isCut) throw new AttestryError("UNAVAILABLE_SERVER");
         const { recording, issuedAt = 0, subject } = parseStatement(statement);
         if (issuedAt > logTime + 300) throw new AttestryError("POLICY_CLAIMS"); // as a notary does
         const proof = await log.proof(log.append(statement));
         registered.push(recording?.size ?? 0);
         step("registered", `${subject} ${recording?.size}`);
-        await sleep(line.delay);
+        await sleep(link.delay);
         return proof;
       },
       time: async () => logTime,
@@ -92,7 +92,7 @@ export function testDevice({ folder, clock = systemClock, step = () => {}, makeR
     onProof: (one) => void recorded.push(one),
     onTrouble: (error) => void troubles.push(error.code),
   });
-  return { device, registered, recorded, troubles, line };
+  return { device, registered, recorded, troubles, link };
 }
 
 /** Gives content in pieces, each some milliseconds after the one before. */

@@ -14,7 +14,7 @@ const filler = join(folder, ".filler");
 if (room !== undefined) fill(Number(room));
 let [steps, refused] = [0, 0];
 flushCompileCache(); // a killed one would not leave its cache behind
-const { device, line } = testDevice({
+const { device, link } = testDevice({
   folder,
   clock: { now: () => (logTime + Number(clock)) * 1000, elapsed: () => performance.now() },
   async makeRoom() {
@@ -27,14 +27,14 @@ const { device, line } = testDevice({
     if (++steps === Number(killAt)) process.kill(process.pid, "SIGKILL");
   },
 });
-line.isCut = way === "cut";
-if (way === "slow") line.delay = 40;
+link.isCut = way === "cut";
+if (way === "slow") link.delay = 40;
 writeSync(1, "began\n");
 const resuming = device.resume();
 const pieces = piecesOf(noise(contentLength, Number(seed)), 20_000, 5);
 await device.record({ pieces, segment: { unit: "bytes", size: 40_000 } }, new AbortController().signal);
 await resuming;
-if (!line.isCut) await device.settle(10_000);
+if (!link.isCut) await device.settle(10_000);
 await device.close();
 
 /** Leaves so many bytes on the disk, beside what the recorder keeps free for thumbprints. */

@@ -25,7 +25,7 @@ const reasons: Readonly<Record<string, string>> = {
  * `error` as an AttestryError that names the file: UNAVAILABLE_STORAGE when there is no space, CONFLICT_FILE_CHANGED,
  * otherwise USAGE_FILE.
  */
-export function fileError(error: unknown, path: string, doing: string): AttestryError {
+export function fileError(error: unknown, path: string, action: string): AttestryError {
   if (isAttestryError(error)) return error;
   const errno = errnoOf(error);
   const data = { path };
@@ -35,7 +35,7 @@ export function fileError(error: unknown, path: string, doing: string): Attestry
   }
   const code: ErrorCode = errno === "ENOSPC" || errno === "EDQUOT" ? "UNAVAILABLE_STORAGE" : "USAGE_FILE";
   const reason = reasons[errno] ?? (error instanceof Error ? error.message : String(error));
-  return new AttestryError(code, `${path} cannot be ${doing}: ${reason}.`, { data, cause: error });
+  return new AttestryError(code, `${path} cannot be ${action}: ${reason}.`, { data, cause: error });
 }
 
 /** Any thrown value as an AttestryError; FATAL_INTERNAL for unexpected ones. */

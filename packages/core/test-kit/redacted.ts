@@ -78,11 +78,11 @@ export function redacted(own: Uint8Array, ...fragments: readonly Uint8Array[]): 
 }
 
 export const changedHeader: Uint8Array = header(track(1, 1), track(2, 5));
-export const inTurn: readonly Uint8Array[] = seconds.flatMap((at) => [
+export const interleaved: readonly Uint8Array[] = seconds.flatMap((at) => [
   first[at] as Uint8Array,
   blurred[at] as Uint8Array,
 ]);
-export const good: Uint8Array = redacted(changedHeader, ...inTurn);
+export const good: Uint8Array = redacted(changedHeader, ...interleaved);
 
 /** As the camera signs it. */
 export const head: RecordingHead = ((): RecordingHead => {

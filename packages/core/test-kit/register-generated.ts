@@ -9,7 +9,7 @@ import { nameOf } from "./register-people.ts";
 import { missingOf, type Stage } from "./register-stage.ts";
 
 /** One application: what is tried, by whom, and whether those sign who are asked to. */
-export interface Turn {
+export interface Move {
   readonly what: number;
   readonly who: readonly [number, number, number];
   readonly share: readonly [number, number];
@@ -30,7 +30,7 @@ export interface Played {
 }
 
 /** Turns as they come, the same for the same seed of fast-check. */
-export const anyTurn: fc.Arbitrary<Turn> = fc.record({
+export const anyMove: fc.Arbitrary<Move> = fc.record({
   what: fc.nat(1000),
   who: fc.tuple(fc.nat(1000), fc.nat(1000), fc.nat(1000)),
   share: fc.tuple(fc.integer({ min: 1, max: 7 }), fc.integer({ min: 1, max: 7 })),
@@ -45,7 +45,7 @@ const officials = ["officer", "senior", "surveyor"];
 type Idea = Pick<HistoryStep, "step" | "change" | "order" | "lifts">;
 
 /** What the turn asks for on this record. */
-function ideas(record: RecordState, other: RecordState, { who, share }: Turn, place: number): Idea[] {
+function ideas(record: RecordState, other: RecordState, { who, share }: Move, position: number): Idea[] {
   const [a, b, c] = who.map((one) => people[one % people.length]) as [string, string, string];
   const holders = record.holders.map(({ party }) => nameOf(party));
   const giver = holders[who[0] % Math.max(1, holders.length)] ?? a;
@@ -87,11 +87,11 @@ function ideas(record: RecordState, other: RecordState, { who, share }: Turn, pl
       step: "split",
       change: [
         "close",
-        `open ${place}a for ${same}${all(kept)}; P${place}a ${half}`,
-        `open ${place}b for ${b} 1/1${all(entries)}; P${place}b ${(land.area ?? 0) - half - (who[2] % 5 === 0 ? 9 : 0)}`,
+        `open ${position}a for ${same}${all(kept)}; P${position}a ${half}`,
+        `open ${position}b for ${b} 1/1${all(entries)}; P${position}b ${(land.area ?? 0) - half - (who[2] % 5 === 0 ? 9 : 0)}`,
       ],
     },
-    { step: "merge", change: ["close", `close ${other.number}`, `open ${place}m for ${same}${all(both)}; ${sum}`] },
+    { step: "merge", change: ["close", `close ${other.number}`, `open ${position}m for ${same}${all(both)}; ${sum}`] },
   ];
 }
 
@@ -102,7 +102,7 @@ interface Applied {
 }
 
 /** Plays the turns on three titles of an empty register, and tells `check` of every answer. */
-export async function playTurns(stage: Stage, turns: readonly Turn[], check: (played: Played) => void): Promise<void> {
+export async function playMoves(stage: Stage, moves: readonly Move[], check: (played: Played) => void): Promise<void> {
   const opening = { step: "take-over", by: "keeper", answer: "registered" } as const;
   await stage.play({ ...opening, change: ["open jointly A, B, C; P1 400", "add mortgage X 100"] });
   await stage.play({ ...opening, on: "T2", change: ["open A 1/2, B 1/2; P2 100", "add mortgage Y 100"] });
@@ -115,17 +115,17 @@ export async function playTurns(stage: Stage, turns: readonly Turn[], check: (pl
     return decision;
   };
   let day = 0;
-  for (const turn of turns) {
-    day += turn.days;
+  for (const move of moves) {
+    day += move.days;
     // Time has passed: what waits is looked at again, in the order of arrival.
-    for (const again of turn.days > 0 ? stage.waiting : []) {
+    for (const again of move.days > 0 ? stage.waiting : []) {
       const application = applied.get(again) as Applied;
       await answer({ again, day, answer: "", ...orderOf(application.event) }, application);
     }
-    const event = makeEvent(stage, turn, day);
+    const event = makeEvent(stage, move, day);
     const application: Applied = { event, signed: new Set(event.by.split(", ")) };
-    applied.set(stage.place, application);
-    await playOut(stage.place, application, turn, answer);
+    applied.set(stage.position, application);
+    await playOut(stage.position, application, move, answer);
   }
 }
 
@@ -133,16 +133,16 @@ function heldBy({ holders }: RecordState): string {
   return JSON.stringify(holders);
 }
 
-function makeEvent(stage: Stage, turn: Turn, day: number): HistoryStep {
+function makeEvent(stage: Stage, move: Move, day: number): HistoryStep {
   // Closed titles are tried as well, now and then.
-  const tried = [...stage.records.values()].filter(({ state }) => state === "open" || turn.who[0] % 7 === 0);
-  const record = tried[turn.record % tried.length] as RecordState;
+  const tried = [...stage.records.values()].filter(({ state }) => state === "open" || move.who[0] % 7 === 0);
+  const record = tried[move.record % tried.length] as RecordState;
   // Most useful for a merge: another title of the same people.
   const other = tried.find((one) => one !== record && heldBy(one) === heldBy(record)) ?? tried.at(-1) ?? record;
-  const possible = ideas(record, other, turn, stage.place);
-  const idea = possible[turn.what % possible.length] as Idea;
-  const applicant = people[turn.who[1] % people.length] as string;
-  const by = turn.signing === 0 ? [applicant] : [applicant, ...officials];
+  const possible = ideas(record, other, move, stage.position);
+  const idea = possible[move.what % possible.length] as Idea;
+  const applicant = people[move.who[1] % people.length] as string;
+  const by = move.signing === 0 ? [applicant] : [applicant, ...officials];
   return { ...idea, on: record.number, day, by: by.join(", "), answer: "" };
 }
 
@@ -154,7 +154,7 @@ function orderOf({ order }: HistoryStep): Pick<HistoryStep, "order"> {
 async function playOut(
   again: number,
   application: Applied,
-  turn: Turn,
+  move: Move,
   answer: (next: HistoryStep | AgainStep, application: Applied) => Promise<Decision>,
 ): Promise<void> {
   const { event, signed } = application;
@@ -162,7 +162,7 @@ async function playOut(
   for (let round = 0; round < 3; round++) {
     const asked: readonly string[] = missingOf(await answer(next, application)).split(", ");
     const others = asked.filter((name) => people.some((one) => one === name) && !signed.has(name));
-    const willing = turn.signing % 4 === 1 ? others.slice(1) : others;
+    const willing = move.signing % 4 === 1 ? others.slice(1) : others;
     if (willing.length === 0) return;
     for (const name of willing) signed.add(name);
     next = { again, by: willing.join(", "), answer: "", ...orderOf(event) };

@@ -52,7 +52,7 @@ export interface PlayedStep extends LedgerStep {
 export const logName = "the log";
 
 /** What is the log's alone to decide: whose turn it is. */
-const turns: readonly string[] = ["EARLIER", "RESERVED", "OBJECTION"];
+const priorityReasons: readonly string[] = ["EARLIER", "RESERVED", "OBJECTION"];
 /** A ledger does not tell a stranger from somebody who is not enough. */
 const strangers: readonly string[] = ["STRANGER", "OWN_REQUEST"];
 const unsigned: readonly string[] = ["APPROVALS", "RESTRICTED", "LAPSED"];
@@ -75,12 +75,12 @@ export function ledgerEngine(ledger: PlayedLedger): RegisterEngine {
       if (rules.steps[step.name]?.notice !== 0 && !announced.has(hash)) await ledger.announce(own.name, hash, now);
       announced.add(hash);
       const reason = reasonOf(decision);
-      const isTurn = turns.includes(reason);
-      const log = isTurn ? [] : [await signApproval(hash, signer(logName))];
+      const isPriority = priorityReasons.includes(reason);
+      const log = isPriority ? [] : [await signApproval(hash, signer(logName))];
       const answer = await ledger.take({ ...sent, approvals: [...application.approvals, ...log] });
       const isSame = strangers.includes(reason)
         ? unsigned.includes(answer ?? "")
-        : answer === (isTurn ? "LOG" : reason || undefined);
+        : answer === (isPriority ? "LOG" : reason || undefined);
       if (!isSame)
         throw new Error(`${ledger.name} says ${answer ?? "yes"} to "${step.name}", the engine ${reason || "yes"}`);
       if (decision.decision === "register") await checkHeads(ledger, rules, decision);

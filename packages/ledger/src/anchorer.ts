@@ -158,10 +158,10 @@ async function advance(options: AnchorerOptions, memory: Memory, record: AnchorR
     const { place } = position;
     if (position.state === "final") return await finish(options, memory, { ...record, place });
     if (record.state === "included" && record.place?.id === place.id) return;
-    await keep(options, memory, { ...record, state: "included", place });
+    await save(options, memory, { ...record, state: "included", place });
   } catch (error) {
     if (!isAttestryError(error) || error.code !== "CONFLICT_ANCHOR") throw error;
-    await keep(options, memory, { ...withoutPlace(record), state: "lost", problem: error.message });
+    await save(options, memory, { ...withoutPlace(record), state: "lost", problem: error.message });
   }
 }
 
@@ -174,15 +174,15 @@ async function finish(
   const { problem: _, ...anchor } = record;
   try {
     const proven = await options.ledger.collectProof(anchor, record.place, record.journal);
-    await keep(options, memory, { ...anchor, state: "final", ...proven });
+    await save(options, memory, { ...anchor, state: "final", ...proven });
   } catch (error) {
     if (isAttestryError(error) && error.data["reason"] === "not-final") {
       if (record.state !== "included" || record.problem !== undefined)
-        await keep(options, memory, { ...anchor, state: "included" });
+        await save(options, memory, { ...anchor, state: "included" });
       return;
     }
     const { message } = describe(error);
-    if (record.problem !== message) await keep(options, memory, { ...anchor, state: "included", problem: message });
+    if (record.problem !== message) await save(options, memory, { ...anchor, state: "included", problem: message });
   }
 }
 
@@ -194,15 +194,15 @@ async function submit(options: AnchorerOptions, memory: Memory, record: AnchorRe
     journal: record.journal,
     save: async (journal) => {
       stored = { ...stored, journal };
-      await keep(options, memory, stored);
+      await save(options, memory, stored);
     },
   });
   const known = memory.unfinished.find(({ size }) => size === record.size);
-  if (known?.state !== "submitted") await keep(options, memory, stored);
+  if (known?.state !== "submitted") await save(options, memory, stored);
 }
 
 /** Stores the record, then reports it. */
-async function keep(options: AnchorerOptions, memory: Memory, record: AnchorRecord): Promise<void> {
+async function save(options: AnchorerOptions, memory: Memory, record: AnchorRecord): Promise<void> {
   await options.store.put(record);
   const before = memory.unfinished.find(({ size }) => size === record.size);
   if (before !== undefined) memory.counts[before.state] -= 1;

@@ -24,14 +24,14 @@ export function App(): VNode | null {
   const [shown, setShown] = useState<Shown>();
   const [failed, setFailed] = useState(false);
   const main = useRef<HTMLElement>(null);
-  const turn = useRef(0);
+  const latestRequest = useRef(0);
 
   const show = useCallback(async (moved: boolean): Promise<void> => {
-    turn.current += 1;
-    const own = turn.current;
+    latestRequest.current += 1;
+    const own = latestRequest.current;
     try {
       const next = await open(currentLanguage());
-      if (turn.current !== own) return; // the user has navigated on meanwhile
+      if (latestRequest.current !== own) return; // the user has navigated on meanwhile
       document.documentElement.lang = next.language;
       document.title = `${next.title} | ${siteName}`;
       setFailed(false);

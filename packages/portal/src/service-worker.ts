@@ -48,8 +48,8 @@ async function openPage(request: Request): Promise<Response> {
   try {
     return await fetch(request);
   } catch (error) {
-    const kept = await caches.match("/");
-    if (kept !== undefined) return kept;
+    const cached = await caches.match("/");
+    if (cached !== undefined) return cached;
     throw error;
   }
 }

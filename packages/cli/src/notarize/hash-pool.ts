@@ -13,7 +13,7 @@ import { asAttestryError, fileError } from "../errors.ts";
 import { hashFile } from "../files/hash-file.ts";
 import type { FoundFile } from "../files/walk.ts";
 import type { GroupResult, SigningContext, WorkerData, WorkerMessage } from "./hash-worker.ts";
-import type { ProofStatus } from "./standing.ts";
+import type { ProofStatus } from "./proof-status.ts";
 
 /** A file with its hash, or with the error. */
 export interface HashOutcome {
@@ -223,7 +223,7 @@ function outcomesOf(files: readonly FoundFile[], result: GroupResult): HashOutco
       const digest = result.digests.subarray(slot * 32, slot * 32 + 32);
       if (statements === undefined) return { file, size, digest };
       const end = start + (statementLengths?.[slot] ?? 0);
-      const statement = result.standings?.[slot] ?? statements.subarray(start, end);
+      const statement = result.proofStatuses?.[slot] ?? statements.subarray(start, end);
       start = end;
       return { file, size, digest, statement };
     }

@@ -7,7 +7,7 @@ import { parentPort, workerData } from "node:worker_threads";
 import type { QuotedCheckpoint } from "@attestry/core";
 import { readAndHash } from "../files/read-and-hash.ts";
 import type { FoundFile } from "../files/walk.ts";
-import type { ProofStatus } from "./standing.ts";
+import type { ProofStatus } from "./proof-status.ts";
 import type { StatementOptions, stateFile } from "./thumbprint.ts";
 
 /** What a thread needs to sign statements. All of it can be posted to a thread. */
@@ -30,7 +30,7 @@ export interface GroupResult {
   /** Length of each file's statement; 0 if it needs none, or could not be hashed. */
   readonly statementLengths?: Uint32Array;
   /** For files without a statement: the state of their proofs. */
-  readonly standings?: readonly (Exclude<ProofStatus, "open"> | undefined)[];
+  readonly proofStatuses?: readonly (Exclude<ProofStatus, "open"> | undefined)[];
   /** Milliseconds of work, without waiting for the signing key. */
   readonly took: number;
 }
@@ -106,7 +106,7 @@ async function stateGroup(
   files: readonly FoundFile[],
   { digests, failures }: Hashed,
   state: State,
-): Promise<Pick<GroupResult, "statements" | "statementLengths" | "standings">> {
+): Promise<Pick<GroupResult, "statements" | "statementLengths" | "proofStatuses">> {
   const failed = new Set(failures.map(({ slot }) => slot));
   const statementLengths = new Uint32Array(files.length);
   const found: (Exclude<ProofStatus, "open"> | undefined)[] = [];
@@ -120,7 +120,7 @@ async function stateGroup(
       made.push(statement);
     }
   }
-  return { statements: join(made), statementLengths, standings: found };
+  return { statements: join(made), statementLengths, proofStatuses: found };
 }
 
 /** Separate buffers, which can be transferred to another thread. */

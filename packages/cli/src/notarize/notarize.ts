@@ -13,8 +13,8 @@ import { keepCopy, writeFileWhole } from "../files/write-file.ts";
 import { loadKeys } from "../settings/load-keys.ts";
 import { type HashOutcome, hashFiles } from "./hash-pool.ts";
 import type { SigningContext } from "./hash-worker.ts";
+import { proofStatus, refusal, type Wanted } from "./proof-status.ts";
 import { endsTheRun, registerAs } from "./registration.ts";
-import { refusal, standingOf, type Wanted } from "./standing.ts";
 import {
   optionsFor,
   proofPathFor,
@@ -147,8 +147,8 @@ async function sign(outcome: HashOutcome, options: NotarizeOptions, settle: Sett
 }
 
 /** The result for a file whose proof is of other content or differs from the options. */
-export function refused(standing: "differs" | "changed", file: FoundFile, proofPath: string, wanted: Wanted): Outcome {
-  return { status: standing, proofPath, error: refusal(standing, file, proofPath, wanted) };
+export function refused(status: "differs" | "changed", file: FoundFile, proofPath: string, wanted: Wanted): Outcome {
+  return { status, proofPath, error: refusal(status, file, proofPath, wanted) };
 }
 
 /** For the hashing threads; undefined when the key cannot be used there. */
@@ -223,7 +223,7 @@ export function writeProof(
 ): Extract<Outcome, { status: "notarized" | "failed" }> {
   const proofPath = proofPathFor(file, out);
   try {
-    const wasDamaged = existsSync(proofPath) && standingOf(proofPath, digest, {}) === "open";
+    const wasDamaged = existsSync(proofPath) && proofStatus(proofPath, digest, {}) === "open";
     const kept = keepCopy(proofPath);
     writeFileWhole(proofPath, proof);
     const earlier = { ...(kept === undefined ? {} : { kept }), ...(wasDamaged ? { wasDamaged } : {}) };

@@ -26,11 +26,11 @@ export async function findOtherEntries(notary: NotaryClient, statement: Statemen
     throw new AttestryError("USAGE", `The notary has more than ${maxLookedUp} entries of this content. Add --only.`);
   const withdrawn = new Set(entries.flatMap(({ relation }) => (relation === undefined ? [] : [relation.target])));
   const own = encodeHex(leafHash(entry));
-  const standing = entries.filter(
+  const candidates = entries.filter(
     ({ leafHash: leaf, relation }) => leaf !== own && relation?.kind !== "revokes" && !withdrawn.has(leaf),
   );
   const others: OtherEntry[] = [];
-  for (const { index, leafHash: leaf } of standing.toSorted((a, b) => a.index - b.index)) {
+  for (const { index, leafHash: leaf } of candidates.toSorted((a, b) => a.index - b.index)) {
     const { statement: other } = parseProofFile(await notary.proofFile(index));
     // a revocation is permanent, so the notary's summary is not enough
     const isSame = equalBytes(other.digest, digest) && other.issuer === issuer;

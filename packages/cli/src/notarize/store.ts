@@ -24,8 +24,8 @@ import {
   refused,
   writeProof,
 } from "./notarize.ts";
+import { proofStatus } from "./proof-status.ts";
 import { endsTheRun, explainRefusal, waitAfter } from "./registration.ts";
-import { standingOf } from "./standing.ts";
 import { storeSegments } from "./store-segments.ts";
 import { optionsFor, proofPathFor, signDigest, wantedOf } from "./thumbprint.ts";
 import type { Journal, JournalEntry } from "./uploads.ts";
@@ -112,11 +112,11 @@ async function store(storing: Storing): Promise<Outcome> {
   if (force !== true && relation === undefined && existsSync(proofPath)) {
     const wanted = wantedOf(options, connection.identity);
     const { digest } = await hashFile(file.path); // before anything is sent
-    const standing = standingOf(proofPath, digest, wanted);
-    if (standing === "changed" || standing === "differs") return refused(standing, file, proofPath, wanted);
-    if (standing === "proven" && encodeHex(digest) === known?.stored)
+    const status = proofStatus(proofPath, digest, wanted);
+    if (status === "changed" || status === "differs") return refused(status, file, proofPath, wanted);
+    if (status === "proven" && encodeHex(digest) === known?.stored)
       return { status: "already", proofPath, digest, object: known.id };
-    needsProof = standing !== "proven" || readProof(proofPath).statement.issuer !== connection.identity.issuer;
+    needsProof = status !== "proven" || readProof(proofPath).statement.issuer !== connection.identity.issuer;
   }
   const error = needsProof ? proofPathProblem(proofPath) : undefined;
   if (error !== undefined) return { status: "failed", error };
@@ -159,7 +159,7 @@ interface Uploaded {
 async function upload(storing: Storing, known: JournalEntry | undefined): Promise<Uploaded> {
   const { file, parts, options, connection } = storing;
   const { vault } = connection;
-  const begun = known === undefined ? undefined : await standing(vault, known);
+  const begun = known === undefined ? undefined : await uploadState(vault, known);
   if (begun === "committed") return { entry: known as JournalEntry, digest: await parts.finish() };
   const entry = begun === undefined ? await begin(storing) : (known as JournalEntry);
   try {
@@ -182,7 +182,7 @@ async function upload(storing: Storing, known: JournalEntry | undefined): Promis
 }
 
 /** An upload's state; "committed" when it may be an object already; undefined when it does not exist any more. */
-async function standing(vault: VaultClient, known: JournalEntry): Promise<UploadState | "committed" | undefined> {
+async function uploadState(vault: VaultClient, known: JournalEntry): Promise<UploadState | "committed" | undefined> {
   try {
     return await patiently(() => vault.upload(known.id));
   } catch (error) {
@@ -245,7 +245,7 @@ async function statementFor(
   }
   const proofPath = proofPathFor(file, options.out);
   const renew = options.force === true || options.relation !== undefined;
-  if (!renew && standingOf(proofPath, digest, {}) === "proven") {
+  if (!renew && proofStatus(proofPath, digest, {}) === "proven") {
     const { statement } = readProof(proofPath);
     if (statement.issuer === connection.identity.issuer) return { statement: statement.entry, isProven: true };
   }

@@ -11,7 +11,7 @@ import { mediaType } from "../files/media-type.ts";
 import { besideFile } from "../files/proof-location.ts";
 import type { FoundFile } from "../files/walk.ts";
 import type { Identity } from "../settings/identity.ts";
-import { type ProofStatus, standingOf, type Wanted } from "./standing.ts";
+import { type ProofStatus, proofStatus, type Wanted } from "./proof-status.ts";
 
 /** The issuer, and the checkpoint to quote. */
 export interface StatementContext {
@@ -45,8 +45,8 @@ export async function stateFile(
 ): Promise<Uint8Array | Exclude<ProofStatus, "open">> {
   const options = optionsFor(file, common);
   if (!options.force && options.relation === undefined) {
-    const standing = standingOf(proofPathFor(file, options.out), digest, wantedOf(options, stating.identity));
-    if (standing !== "open" && !(standing === "changed" && options.renewChanged)) return standing;
+    const status = proofStatus(proofPathFor(file, options.out), digest, wantedOf(options, stating.identity));
+    if (status !== "open" && !(status === "changed" && options.renewChanged)) return status;
   }
   const contentType = options.contentType ?? mediaType(file.path);
   return signDigest(digest, stating, { ...options, ...(contentType && { contentType }) });

@@ -117,7 +117,7 @@ function open(
   makeRoom: () => Promise<boolean>,
 ): Device {
   return openDevice({
-    ...{ name, folder, line: connection, identity: connection.identity, attester, clock: systemClock, stores: store },
+    ...{ name, folder, connection, identity: connection.identity, attester, clock: systemClock, stores: store },
     ...{ newestCheckpoint: connection.newestCheckpoint, writeProof: writeRecordingProof, makeRoom },
     ...{ onProof: report.onProof, onTrouble: report.onTrouble },
   });

@@ -108,12 +108,12 @@ async function isToBeSigned(
   rules: Rules,
   drafts: readonly Step[],
 ): Promise<boolean> {
-  const kept = parseStep(decodeBase64Url(step));
-  const asked = drafts.find(({ record }) => record === kept.record);
-  if (asked === undefined || kept.ledger === undefined || !missing.some(({ as }) => as === "order")) return false;
+  const stored = parseStep(decodeBase64Url(step));
+  const asked = drafts.find(({ record }) => record === stored.record);
+  if (asked === undefined || stored.ledger === undefined || !missing.some(({ as }) => as === "order")) return false;
   const record = recordStateOf(await client.record(asked.register, asked.record));
-  const draft = { ...asked, version: kept.version, applicant: kept.applicant }; // the notary applies, as the keeper
-  return isAsAsked(kept, { rules, record, others: [], draft });
+  const draft = { ...asked, version: stored.version, applicant: stored.applicant }; // the notary applies, as the keeper
+  return isAsAsked(stored, { rules, record, others: [], draft });
 }
 
 async function endFreezes(client: RegisterClient, register: string, record: string): Promise<Change[]> {

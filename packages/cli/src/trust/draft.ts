@@ -44,11 +44,11 @@ export async function draftTrustFile(contact: Contact, options: DraftOptions): P
   const enrolled = options.issuers || issuerRoots ? await notary.listIssuers() : [];
   const named = enrolled.filter(({ kind, revokedAt }) => options.issuers && kind === "key" && revokedAt === undefined);
   const roots = (issuerRoots ?? []).map((der) => encodeBase64Url(sha256(der)));
-  const isKept = ({ kind }: EnrolledIssuer): boolean =>
+  const isCarriedOver = ({ kind }: EnrolledIssuer): boolean =>
     kind === "key" ? !options.issuers && "issuers" in earlier : !issuerRoots && "issuerRoots" in earlier;
   leftOut.push(
     ...enrolled
-      .filter((one) => !named.includes(one) && !roots.includes(one.thumbprint) && !isKept(one))
+      .filter((one) => !named.includes(one) && !roots.includes(one.thumbprint) && !isCarriedOver(one))
       .map(issuerLeftOut),
   );
   const targets = status.anchoring?.places ?? [];

@@ -31,15 +31,15 @@ export async function reachNotaryForMany(options: NotaryClientOptions): Promise<
   const reached = await reachNotary(options);
   if ("error" in reached) return reached;
   const { notary } = reached;
-  const inTurn = createQueue();
+  const enqueue = createQueue();
   const stateOf = gatherStates(createSend(options));
   return {
     ...reached,
     notary: {
       ...notary,
-      proofFile: (index) => inTurn(() => notary.proofFile(index)),
-      statusProof: (index, maxAge) => inTurn(() => notary.statusProof(index, maxAge)),
-      find: (query) => inTurn(() => notary.find(query)),
+      proofFile: (index) => enqueue(() => notary.proofFile(index)),
+      statusProof: (index, maxAge) => enqueue(() => notary.statusProof(index, maxAge)),
+      find: (query) => enqueue(() => notary.find(query)),
     },
     async isUnchanged({ index, leafHash }) {
       const state = await stateOf(index);

@@ -18,7 +18,7 @@ export function createSha256(): Hasher {
 // Checking a key costs tens of microseconds and providers cache by the object, while proofs of one issuer and one log bring
 // the same few keys over and over.
 const recentKeys = new Map<string, PublicKey>();
-const recentKeysKept = 256;
+const keyCacheSize = 256;
 
 /**
  * Checks that the bytes are a key of that algorithm: right length, on the curve, not of small order. Keeps a copy of them.
@@ -37,7 +37,7 @@ export function publicKey(algorithm: Algorithm, bytes: Uint8Array): PublicKey {
     throw new AttestryError("MALFORMED_KEY", `The bytes are not a valid ${algorithm} key.`);
   }
   const [oldest] = recentKeys.keys();
-  if (recentKeys.size >= recentKeysKept && oldest !== undefined) recentKeys.delete(oldest);
+  if (recentKeys.size >= keyCacheSize && oldest !== undefined) recentKeys.delete(oldest);
   recentKeys.set(name, key);
   return key;
 }

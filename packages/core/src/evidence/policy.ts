@@ -18,7 +18,7 @@ export function acceptCode(appraisal: Appraisal, trusted: readonly TrustedCode[]
     throw new AttestryError("VERIFY_EVIDENCE_CODE", `The trust file does not name the measured code, ${code}.`, {
       data,
     });
-  const accepted = named.find((entry) => isKept(appraisal, entry));
+  const accepted = named.find((entry) => isFirmwareAccepted(appraisal, entry));
   if (accepted === undefined) throw tooOld(appraisal);
   return accepted;
 }
@@ -42,7 +42,7 @@ function measuresBoot({ platform, registers = {} }: Appraisal): boolean {
 }
 
 /** A TPM's PCRs measure the firmware too. Where a token has no TCB level, the service's policy has checked it. */
-function isKept({ platform, level, firmware, saidBy }: Appraisal, entry: TrustedCode): boolean {
+function isFirmwareAccepted({ platform, level, firmware, saidBy }: Appraisal, entry: TrustedCode): boolean {
   if (level !== undefined) return level === "UpToDate" || entry.levels.includes(level);
   if (firmware === undefined) return platform === "tpm" || saidBy !== undefined;
   const least = entry.firmware ?? [];

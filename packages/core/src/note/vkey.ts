@@ -46,7 +46,7 @@ export function encodeVerifierKey(name: string, key: PublicKey, type: SignatureT
 
 // Proofs of one log bring the same few keys over and over, and a post-quantum one is long.
 const recentKeys = new Map<string, VerifierKey>();
-const recentKeysKept = 64;
+const keyCacheSize = 64;
 
 /** @throws MALFORMED_KEY; also when the key ID is not the one that the name, type and key give, or the type is not supported. */
 export function parseVerifierKey(text: string): VerifierKey {
@@ -54,7 +54,7 @@ export function parseVerifierKey(text: string): VerifierKey {
   if (known !== undefined) return known;
   const key = readVerifierKey(text);
   const [oldest] = recentKeys.keys();
-  if (recentKeys.size >= recentKeysKept && oldest !== undefined) recentKeys.delete(oldest);
+  if (recentKeys.size >= keyCacheSize && oldest !== undefined) recentKeys.delete(oldest);
   recentKeys.set(text, key);
   return key;
 }

@@ -11,7 +11,7 @@ import {
   good,
   head,
   header,
-  inTurn,
+  interleaved,
   kept,
   numberBytes,
   original,
@@ -49,15 +49,15 @@ test("nothing that its signer put into a channel passes as original", async () =
   ];
   const [a, b, c] = first as [Uint8Array, Uint8Array, Uint8Array];
   const cases: [string, Uint8Array, number[], number[]][] = [
-    ["a second put in", redacted(changedHeader, ...inTurn, fragment(1, 3, 99)), [], [1, 2]],
+    ["a second put in", redacted(changedHeader, ...interleaved, fragment(1, 3, 99)), [], [1, 2]],
     ["a second replaced", redacted(changedHeader, a, fragment(1, 1, 99), c, ...blurred), [], [1, 2]],
     ["another order", redacted(changedHeader, b, a, c, ...blurred), [], [1, 2]],
     ["a second repeated", redacted(changedHeader, a, a, b, c, ...blurred), [], [1, 2]],
-    ["another description", redacted(header(track(1, 7), track(2, 5)), ...inTurn), [], [1, 2]],
-    ["two tracks of one number", redacted(header(track(1, 1), track(1, 7), track(2, 5)), ...inTurn), [], []],
-    ["a second header", redacted(changedHeader, ...inTurn, header(track(1, 7))), [], []],
-    ["another original header", concatBytes(changedHeader, box("free", changedHeader), ...inTurn), [], []],
-    ["no header", concatBytes(...inTurn), [], []],
+    ["another description", redacted(header(track(1, 7), track(2, 5)), ...interleaved), [], [1, 2]],
+    ["two tracks of one number", redacted(header(track(1, 1), track(1, 7), track(2, 5)), ...interleaved), [], []],
+    ["a second header", redacted(changedHeader, ...interleaved, header(track(1, 7))), [], []],
+    ["another original header", concatBytes(changedHeader, box("free", changedHeader), ...interleaved), [], []],
+    ["no header", concatBytes(...interleaved), [], []],
     ["cut in a fragment", good.subarray(0, -1), [], []],
   ];
   for (const [what, content, parts, altered] of cases) {
@@ -68,7 +68,7 @@ test("nothing that its signer put into a channel passes as original", async () =
 
 test("a track that the recording has not is named as added", async () => {
   const own = header(track(1, 1), track(2, 5), track(9, 1));
-  const report = await compareRedacted(kept, contentOf(redacted(own, ...inTurn, fragment(9, 0, 50))));
+  const report = await compareRedacted(kept, contentOf(redacted(own, ...interleaved, fragment(9, 0, 50))));
   assert.deepEqual(report.parts, [{ from: 0, to: 3, channel: 1 }]);
   assert.deepEqual(report.added, [{ from: 0, to: 1, channel: 3 }]);
 });

@@ -143,6 +143,6 @@ export function describeAmendment(before: Rules, next: Rules): string[] {
 
 function isOwnAffair(before: Rules, next: Rules): boolean {
   const others = ({ officials: { keeper: _, ...rest } }: Rules): string => JSON.stringify(Object.entries(rest).sort());
-  const isLedgerKept = before.ledger === undefined || JSON.stringify(before.ledger) === JSON.stringify(next.ledger);
-  return next.ownRules === before.ownRules && isLedgerKept && others(before) === others(next);
+  const isSameLedger = before.ledger === undefined || JSON.stringify(before.ledger) === JSON.stringify(next.ledger);
+  return next.ownRules === before.ownRules && isSameLedger && others(before) === others(next);
 }

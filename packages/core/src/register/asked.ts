@@ -13,8 +13,8 @@ export interface AskedFor {
 }
 
 /** The notary adds the arrival and the ledger commitment. They are recomputed here. */
-export function isAsAsked(kept: Step, { draft, ...known }: AskedFor): boolean {
-  const step: Step = { ...kept, ledger: undefined };
+export function isAsAsked(stored: Step, { draft, ...known }: AskedFor): boolean {
+  const step: Step = { ...stored, ledger: undefined };
   if (stepHash({ ...step, at: draft.at }) !== stepHash(draft)) return false;
-  return stepHash(commitStep({ ...known, step, now: kept.at.time })) === stepHash(kept);
+  return stepHash(commitStep({ ...known, step, now: stored.at.time })) === stepHash(stored);
 }

@@ -8,11 +8,11 @@ import { checkCommitment } from "./ledger/commitment.ts";
 import { longestWait, withLedgerVersions } from "./ledger/version.ts";
 import { findMissing, isConcerned, listMissing, type Missing, readSigning, type Signing } from "./needs.ts";
 import type { SealedOrder } from "./order.ts";
+import { findEarlier, findReservation, findStops, withoutUsed } from "./priority.ts";
 import { type RefusalReason, Refused, refuse, type WaitReason } from "./reasons.ts";
 import type { Party, RecordState } from "./record.ts";
 import type { Rules, StepRule } from "./rules.ts";
 import { changeHash, type Step } from "./step.ts";
-import { findEarlier, findReservation, findStops, withoutUsed } from "./turn.ts";
 
 export interface Question {
   /** The rules in force; the step must name them. */

@@ -172,11 +172,11 @@ function expectedVersion(
   proof: Uint8Array | undefined,
 ): ExpectedVersion | undefined {
   if (rules === undefined || (record.ledger === undefined && proof === undefined)) return undefined;
-  const kept = ledgerRecord({ ...rules, ledger: record.ledger }, record);
+  const onLedger = ledgerRecord({ ...rules, ledger: record.ledger }, record);
   const origin = recordSubject(record.register, record.number);
   return {
     address: record.ledger,
-    checkpoint: { origin, size: kept.version, rootHash: decodeHex(headOf(kept)) },
+    checkpoint: { origin, size: onLedger.version, rootHash: decodeHex(headOf(onLedger)) },
     proof,
   };
 }

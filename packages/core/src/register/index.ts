@@ -78,6 +78,7 @@ export { encodeOrder, fallenOrders, type Order, orderHash, parseOrder, type Seal
 export { checkPass, encodePass, passHash, passSeconds } from "./pass.ts";
 export { type Assertion, isPasskeyApproval, type PasskeyApproval, passkeyApproval, passkeyKeys } from "./passkey.ts";
 export { type Application, embeddedEngine, type RegisterEngine } from "./port.ts";
+export { recordsOf } from "./priority.ts";
 export { type RefusalReason, refusals, type WaitReason, waits } from "./reasons.ts";
 export * from "./record.ts";
 export {
@@ -109,7 +110,6 @@ export {
 } from "./step.ts";
 export { closedSubject, logSubjectOf } from "./subject.ts";
 export { inOrder, type Successor, succeed } from "./succeed.ts";
-export { recordsOf } from "./turn.ts";
 export { decideUnexamined } from "./unexamined.ts";
 export { hashesIn, type NamedValue, parcelsIn, partiesIn, valuesIn } from "./verbs.ts";
 export {

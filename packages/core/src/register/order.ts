@@ -88,8 +88,8 @@ export function findOrder(
  */
 export function fallenOrders(record: RecordState, orders: readonly SealedOrder[]): { order: string; tell: Party[] }[] {
   return record.reliances.flatMap(({ order, parties }) => {
-    const isStanding = orders.some((one) => one.order.number === order && one.state === "in force");
+    const isInForce = orders.some((one) => one.order.number === order && one.state === "in force");
     const holders = record.holders.map(({ party }) => party);
-    return isStanding ? [] : [{ order, tell: [...new Set([...parties, ...holders])] }];
+    return isInForce ? [] : [{ order, tell: [...new Set([...parties, ...holders])] }];
   });
 }

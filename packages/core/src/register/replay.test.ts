@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { type Played, playTurns } from "../../test-kit/register-generated.ts";
+import { type Played, playMoves } from "../../test-kit/register-generated.ts";
 import { Stage } from "../../test-kit/register-stage.ts";
 import { type Application, embeddedEngine, type RegisterEngine } from "./port.ts";
 import { encodeRegisteredStep } from "./registered.ts";
@@ -30,7 +30,7 @@ async function replayed(stage: Stage, steps: readonly Uint8Array[]): Promise<Rep
 test("the registered steps lead to the same records again, whatever had to wait for what", async () => {
   const { engine, steps } = recording();
   let last: Played | undefined;
-  const turns = Array.from({ length: 60 }, (_, at) => ({
+  const moves = Array.from({ length: 60 }, (_, at) => ({
     what: at * 7,
     who: [at * 3, at * 5 + 1, at * 11] as const,
     share: [1, 2] as const,
@@ -38,7 +38,7 @@ test("the registered steps lead to the same records again, whatever had to wait 
     signing: 3,
     days: at % 4 === 0 ? 16 : 0,
   }));
-  await playTurns(new Stage(engine), turns, (played) => {
+  await playMoves(new Stage(engine), moves, (played) => {
     last = played;
   });
   assert.ok(last !== undefined && steps.length > 10, `${steps.length} steps`);

@@ -5,11 +5,11 @@
 import { AttestryError } from "../errors.ts";
 import { rulesFor } from "./amendment.ts";
 import { decide } from "./engine.ts";
+import { recordsOf } from "./priority.ts";
 import type { RecordState } from "./record.ts";
 import { checkRegisteredStep, parseRegisteredStep, type RegisteredStep } from "./registered.ts";
 import type { Rules } from "./rules.ts";
 import { parseStep, type Step } from "./step.ts";
-import { recordsOf } from "./turn.ts";
 import { parcelsIn } from "./verbs.ts";
 
 export interface Replay {

@@ -284,7 +284,7 @@ test("each kind of damage to an anchor has its own error code, and the proof is 
     under([encodeEvmAnchor({ ...anchor, ...change })], ledger);
   const { header, accountProof, storageProof, contract } = anchor;
   const timeChanged = withField(header, 11, (field) => flipped(field, 3));
-  const sealChanged = flipped(header, -70); // in the last seal, before which 43 bytes end the header
+  const sealChanged = flipped(header, -70); // inside the last seal
 
   assert.deepEqual(await under([encodeUtf8("an anchor")]), ["invalid", "fail", "MALFORMED_ANCHOR"]);
   for (const change of [{ size: 3 }, { origin: "log.example.gov/2" }, { rootHash: digest }])

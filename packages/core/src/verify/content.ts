@@ -37,7 +37,7 @@ function checkPart(segments: SegmentsReport | undefined): Finding {
  * Checks that a redacted file contains signed segments of the recording that it was made from.
  * @param segments the result of `compareRedacted`
  */
-export function checkKept(segments: SegmentsReport | undefined): Finding {
+export function checkOriginalSegments(segments: SegmentsReport | undefined): Finding {
   if (segments === undefined)
     return missing("What is original in the file was not looked for: that takes the file itself, not a stream.");
   if (!segments.parts?.length) return missing("Nothing in the file can be shown to be as it was recorded.");

@@ -52,7 +52,7 @@ interface Candidate {
   readonly statement: LaterStatement;
   /** Leaf hash of its entry, in hexadecimal. */
   readonly entry: string;
-  readonly standing: LaterStatus;
+  readonly verification: LaterStatus;
 }
 
 /**
@@ -74,19 +74,19 @@ type From = "carried" | "given" | "elsewhere";
 export async function examineLater(
   earlier: Earlier,
   { asked, ...proofs }: Record<From, readonly Uint8Array[]> & { asked: AskedForLater },
-  standingOf: (proof: ProofFile) => Promise<LaterStatus>,
+  verifyLater: (proof: ProofFile) => Promise<LaterStatus>,
 ): Promise<LaterFinding> {
   const examine = (from: From): Promise<Examined[]> =>
-    Promise.all(proofs[from].map((bytes) => examineCandidate(bytes, { ...earlier, from }, standingOf)));
+    Promise.all(proofs[from].map((bytes) => examineCandidate(bytes, { ...earlier, from }, verifyLater)));
   const [own, others] = [await examine("carried"), await examine("given")];
   const results = [...own, ...others, ...(await examine("elsewhere"))].map(({ result }) => result);
   const ignored = results.filter((result) => typeof result === "string");
   const candidates = results.filter((result) => typeof result !== "string");
-  const proven = candidates.filter(({ standing }) => standing.status === "proven");
+  const proven = candidates.filter(({ verification }) => verification.status === "proven");
   // The same statement may have come both in the proof file and from the notary.
   const counted = new Map(proven.map(({ entry, statement }) => [entry, statement]));
   const later = [...counted.values()];
-  const open = candidates.find(({ standing }) => standing.status !== "proven");
+  const open = candidates.find(({ verification }) => verification.status !== "proven");
   // If the answer contains an invalid statement, it does not show that there is no later statement.
   const answered = others.some(({ broken }) => broken !== undefined) ? undefined : asked;
   const damaged = own.find(({ broken }) => broken !== undefined)?.broken;
@@ -116,7 +116,7 @@ function damage({ code, detail }: NonNullable<Examined["broken"]>): Check {
 async function examineCandidate(
   bytes: Uint8Array,
   earlier: Earlier & { readonly from: From },
-  standingOf: (proof: ProofFile) => Promise<LaterStatus>,
+  verifyLater: (proof: ProofFile) => Promise<LaterStatus>,
 ): Promise<Examined> {
   let candidate: ProofFile;
   try {
@@ -125,13 +125,13 @@ async function examineCandidate(
     if (!isAttestryError(error)) throw error;
     return { result: "one cannot be read", broken: { code: error.code, detail: "it cannot be read." } };
   }
-  const standing = await standingOf(candidate);
-  return { result: weigh(candidate.statement, standing, earlier), broken: standing.broken };
+  const verification = await verifyLater(candidate);
+  return { result: weigh(candidate.statement, verification, earlier), broken: verification.broken };
 }
 
 function weigh(
   candidate: Statement,
-  standing: LaterStatus,
+  verification: LaterStatus,
   earlier: Earlier & { readonly from: From },
 ): Candidate | string {
   const { relation, issuer, issuedAt, entry } = candidate;
@@ -144,17 +144,17 @@ function weigh(
   const mayDoSo = issuer === earlier.statement.issuer || earlier.trust.revokers.includes(issuer);
   if (!mayDoSo) return `one is by ${issuer}, who is neither the issuer nor named for this in the trust file`;
   const { kind, reason } = relation;
-  const statement = { kind, issuer, reason, issuedAt, index: standing.index };
-  const found = { statement, entry: encodeHex(leafHash(entry)), standing };
-  if (earlier.from === "elsewhere" && standing.broken === undefined) {
-    if (standing.status !== "refuted" && isSameIssuer(candidate, standing, earlier)) return found;
-    const detail = `Nothing confirms that the log ${standing.origin} succeeds ${earlier.origin}. Ask the agency for its newest trust file.`;
-    return { ...found, standing: { ...standing, status: "open", detail } };
+  const statement = { kind, issuer, reason, issuedAt, index: verification.index };
+  const found = { statement, entry: encodeHex(leafHash(entry)), verification };
+  if (earlier.from === "elsewhere" && verification.broken === undefined) {
+    if (verification.status !== "refuted" && isSameIssuer(candidate, verification, earlier)) return found;
+    const detail = `Nothing confirms that the log ${verification.origin} succeeds ${earlier.origin}. Ask the agency for its newest trust file.`;
+    return { ...found, verification: { ...verification, status: "open", detail } };
   }
   // A proof file must prove the later statements that it contains, so a refuted one in it is not ignored.
-  if (standing.status === "refuted") return earlier.from === "carried" ? found : `one by ${issuer} is not proven`;
-  if (!isSameIssuer(candidate, standing, earlier))
-    return `one is in the log ${standing.origin}, which cannot identify ${issuer} for ${earlier.origin}`;
+  if (verification.status === "refuted") return earlier.from === "carried" ? found : `one by ${issuer} is not proven`;
+  if (!isSameIssuer(candidate, verification, earlier))
+    return `one is in the log ${verification.origin}, which cannot identify ${issuer} for ${earlier.origin}`;
   return found;
 }
 
@@ -181,7 +181,7 @@ function laterCheck(
     `${issuer} ${kind === "revokes" ? "revoked" : "superseded"} it: ${reason}.`;
   if (first !== undefined) return { name, status: "fail", detail: `${said(first)}${remark}`, trust };
   if (open !== undefined) {
-    const detail = `${said(open.statement)} That is not proven yet: ${open.standing.detail}${remark}`;
+    const detail = `${said(open.statement)} That is not proven yet: ${open.verification.detail}${remark}`;
     return { name, status: "unknown", detail, trust };
   }
   if (asked !== undefined)

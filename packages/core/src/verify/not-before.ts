@@ -58,7 +58,7 @@ export async function examineNotBefore(
       const existed = `the entry existed by ${isoTime(notAfter.time)}, by ${notAfter.basis}`;
       return open(`which that log's clock dates ${isoTime(made)}, and ${existed}: a clock was wrong`);
     }
-    const time = Math.min(made, notAfter?.time ?? made); // their clocks may be two
+    const time = Math.min(made, notAfter?.time ?? made); // the two times may come from different clocks
     const basis = `the own clock of the log ${log.origin}`;
     notBefore = { time, basis, source: "log", names: [log.origin], independent: false };
     const facts = { origin: after.origin, size: after.size, time };

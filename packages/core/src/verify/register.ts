@@ -40,7 +40,7 @@ function describeErasure({ record, digests, order, time }: Erasure): string {
 export async function examineRegister(
   proof: ProofFile,
   origin: string | undefined,
-  standingOf: (proof: ProofFile) => Promise<LaterStatus>,
+  verifyEntry: (proof: ProofFile) => Promise<LaterStatus>,
   ledgers: readonly TrustedLedger[] = [],
 ): Promise<Check[]> {
   const { statement, evidence } = proof;
@@ -49,15 +49,15 @@ export async function examineRegister(
   const { history } = evidence;
   const prove: ProveEntry = async (bytes, digest) => {
     const entry = parseProofFile(bytes);
-    const standing = await standingOf(entry);
+    const verification = await verifyEntry(entry);
     const { subject, contentType } = entry.statement;
     if (!equalBytes(entry.statement.digest, digest)) throw new AttestryError("VERIFY_DIGEST");
-    if (standing.origin !== origin)
+    if (verification.origin !== origin)
       throw new AttestryError("VERIFY_REGISTER", "A step is in another log than the extract.");
-    if (standing.status === "open") throw new Open(standing.detail);
-    if (standing.status !== "proven")
-      throw new AttestryError("VERIFY_REGISTER", `A step is not proven: ${standing.detail}`);
-    return { index: standing.index, issuer: entry.statement.issuer, subject, contentType };
+    if (verification.status === "open") throw new Open(verification.detail);
+    if (verification.status !== "proven")
+      throw new AttestryError("VERIFY_REGISTER", `A step is not proven: ${verification.detail}`);
+    return { index: verification.index, issuer: entry.statement.issuer, subject, contentType };
   };
   const check = async (): Promise<Finding> => {
     if (history === undefined)

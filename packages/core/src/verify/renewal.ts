@@ -46,15 +46,15 @@ interface Dated {
 export async function examineRenewals(proof: ProofFile, context: RenewalContext): Promise<ProofState[]> {
   const { trust } = context;
   const rules = (trust.renewals ?? []).toSorted((a, b) => b.before - a.before);
-  const lines = checkRenewals(proof);
+  const chains = checkRenewals(proof);
   const fits = ({ covered, hash, content }: CheckedRenewal, rule: RenewalRule): boolean =>
     (rule.hash ?? hash) === hash &&
     hasSame(proof, covered, [label.history, label.source]) &&
     (!rule.content || (content !== undefined && isSamePart(proof, covered, context.digest)));
-  const followed = await Promise.all(lines.map((line) => follow(line, rules, fits)));
+  const followed = await Promise.all(chains.map((chain) => follow(chain, rules, fits)));
   const best = followed.sort((a, b) => b.length - a.length);
   const enough = best.filter((met) => met.length > 0 && !unmet(rules, met).some(isForAll));
-  const checks = [describePresent(unmet(rules, enough.length > 0 ? [] : (best[0] ?? [])), lines)];
+  const checks = [describePresent(unmet(rules, enough.length > 0 ? [] : (best[0] ?? [])), chains)];
   const renewed = await Promise.all(enough.map((met) => coveredState(proof, met, context)));
   return [{ proof, trust: withoutWeakRoots(trust, rules), checks }, ...renewed];
 }
@@ -64,7 +64,7 @@ export async function examineRenewals(proof: ProofFile, context: RenewalContext)
  * leaves the most renewals for the earlier rules.
  */
 async function follow(
-  line: readonly CheckedRenewal[],
+  chain: readonly CheckedRenewal[],
   rules: readonly RenewalRule[],
   fits: (renewal: CheckedRenewal, rule: RenewalRule) => boolean,
 ): Promise<Dated[]> {
@@ -73,7 +73,7 @@ async function follow(
   for (const [at, rule] of rules.entries()) {
     const { timeStampRoots } = withoutWeakRoots(rule, unmet(rules.slice(0, at + 1), met));
     const outer = last[0]?.renewal;
-    for (const renewal of line.slice(outer === undefined ? 0 : line.indexOf(outer))) {
+    for (const renewal of chain.slice(outer === undefined ? 0 : chain.indexOf(outer))) {
       const dated = fits(renewal, rule) ? await datesOf(renewal, rule, timeStampRoots) : [];
       // A renewal does not protect its own seal. If it is used for two rules, only those signatures and tokens count
       // that also met the later rule.
@@ -102,7 +102,7 @@ async function datesOf(renewal: CheckedRenewal, rule: RenewalRule, roots: readon
         time: time + Math.ceil(accuracy),
       });
     } catch (error) {
-      if (!isAttestryError(error)) throw error; // any other token dates nothing
+      if (!isAttestryError(error)) throw error; // an invalid or untrusted token proves no time
     }
   }
   for (const key of keys.filter((one) => rule.keys.includes(one)))
@@ -150,12 +150,12 @@ async function describeMet({ renewal, rule, who, time }: Dated, { rehash }: Rene
   return { name: "renewal", status: "pass", detail, trust: `${who}, named by the trust file`, facts: { hash, time } };
 }
 
-function describePresent(open: readonly RenewalRule[], lines: readonly (readonly CheckedRenewal[])[]): Check {
+function describePresent(open: readonly RenewalRule[], chains: readonly (readonly CheckedRenewal[])[]): Check {
   const unknown = { name: "renewal", status: "unknown", trust: "nothing" } as const;
   const rule = open.find(isForAll);
   if (rule !== undefined) {
     const what = `a renewal${rule.content ? " of proof and file" : ""} from before ${isoTime(rule.before)}`;
-    const has = lines.length === 0 ? "the proof has none" : "none of the proof's renewals meets that rule";
+    const has = chains.length === 0 ? "the proof has none" : "none of the proof's renewals meets that rule";
     return {
       ...unknown,
       detail: `The trust file asks for ${what}, and ${has}. The notary may have one: attestry proof refresh.`,

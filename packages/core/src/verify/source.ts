@@ -26,7 +26,7 @@ export function sourceCheck({ report, isSame }: Source, problem: Check | undefin
     case "incomplete":
       return isSame || problem?.name !== "content" ? [{ ...common, status: "unknown", detail }] : [];
     case "altered":
-      return []; // the file is not the one that was signed, which another check says
+      return []; // the `content` check already reports that this is not the signed file
     default: {
       const who = `signed by ${statement?.issuer}, as the recording ${statement?.subject}`;
       return [{ ...common, status: "pass", detail: `What is original in it was ${who}.` }];

@@ -121,7 +121,7 @@ test("garbage, and a proof that is cut short anywhere, is invalid with a code", 
         const report = await verify({ proof: bytes, digest, trust });
         assert.equal(report.verdict, "invalid");
         assert.match(report.checks[0]?.code ?? "", /^(MALFORMED_|VERIFY_ALGORITHM)/);
-        assert.doesNotMatch(report.summary, /CBOR|byte \d/); // words for people; the check has the format's
+        assert.doesNotMatch(report.summary, /CBOR|byte \d/); // technical details belong in the check
       },
     ),
     { numRuns: runs(2000) },

@@ -10,7 +10,7 @@ import type { SegmentsReport } from "../recording/differences.ts";
 import { type ProofFile, parseProofFile } from "../statement/proof-file.ts";
 import type { Relation } from "../statement/statement.ts";
 import type { Trust } from "../trust.ts";
-import { checkContent, checkKept } from "./content.ts";
+import { checkContent, checkOriginalSegments } from "./content.ts";
 import { examineIssuer, examineSignature } from "./issuer.ts";
 import { examineLater, type LaterStatus } from "./later.ts";
 import { clocksDiffer, examineNotBefore } from "./not-before.ts";
@@ -158,8 +158,8 @@ async function verifyState({ proof, trust, checks: renewals }: ProofState, given
   // The original recording's segments are looked up in the redacted file, so this is done only if that file is the one
   // that was signed.
   const isSame = content.status === "pass";
-  const kept = isSame ? await step("content", mathematics, () => checkKept(options.segments)) : content;
-  const source = await conclude(proof.source.proof, kept, { ...options.source, trust, now: options.now });
+  const original = isSame ? await step("content", mathematics, () => checkOriginalSegments(options.segments)) : content;
+  const source = await conclude(proof.source.proof, original, { ...options.source, trust, now: options.now });
   return conclude(proof, content, options, { report: source, isSame });
 }
 
@@ -184,14 +184,14 @@ async function conclude(
     asked: options.askedForLater,
   };
   const earlier = { statement: proof.statement, origin: core.tree?.origin, trust };
-  const standing = (candidate: ProofFile): Promise<LaterStatus> => standingOf(candidate, trust);
-  const { checks: since, later: own, isOpen } = await examineLater(earlier, candidates, standing);
+  const verifyOther = (candidate: ProofFile): Promise<LaterStatus> => verifyOtherProof(candidate, trust);
+  const { checks: since, later: own, isOpen } = await examineLater(earlier, candidates, verifyOther);
   const later = [...own, ...(source?.report.later ?? [])];
   // Checks that few proofs need are imported on demand, here and below.
   const register =
     proof.statement.extract === undefined
       ? []
-      : await (await import("./register.ts")).examineRegister(proof, core.tree?.origin, standing, trust.registers);
+      : await (await import("./register.ts")).examineRegister(proof, core.tree?.origin, verifyOther, trust.registers);
   const proofs = { carried: proof.evidence.status, given: options.status };
   const status =
     later.length > 0 || (proofs.carried ?? proofs.given ?? trust.maxStatusAge) === undefined
@@ -294,7 +294,7 @@ async function examineProof(proof: ProofFile, given: Trust): Promise<Examined> {
  * Verifies the proof of a later statement or a register step. Checks that are optional for the main statement are
  * optional here too.
  */
-async function standingOf(later: ProofFile, trust: Trust): Promise<LaterStatus> {
+async function verifyOtherProof(later: ProofFile, trust: Trust): Promise<LaterStatus> {
   const { checks, tree } = await examineProof(later, trust);
   const lacking = checks.filter(
     (check) => isOpen(check) || (check.status === "fail" && !optional.includes(check.name)),

@@ -13,7 +13,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { fileURLToPath } from "node:url";
 import { AttestryError, decodeHex } from "@attestry/core";
 import { backOff, pause } from "@attestry/core/retry";
-import type { Listening, SaveAnswer, SaveRequest } from "./anvil-keeper.ts";
+import type { Listening, SaveAnswer, SaveRequest } from "./anvil-watchdog.ts";
 
 export interface AnvilOptions {
   /**
@@ -65,8 +65,8 @@ export async function startAnvil(options: AnvilOptions = {}): Promise<Anvil> {
   watch();
 
   function watch(): void {
-    node.keeper.once("exit", () => void restart());
-    if (node.keeper.exitCode !== null) void restart();
+    node.watchdog.once("exit", () => void restart());
+    if (node.watchdog.exitCode !== null) void restart();
   }
 
   async function restart(): Promise<void> {
@@ -85,7 +85,7 @@ export async function startAnvil(options: AnvilOptions = {}): Promise<Anvil> {
     url: `http://127.0.0.1:${port}`,
     chainId: anvilChainId,
     get pid() {
-      return hasEnded(node.keeper) ? undefined : node.pid;
+      return hasEnded(node.watchdog) ? undefined : node.pid;
     },
     save: async () => (options.folder === undefined ? undefined : node.save()),
     close: async () => {
@@ -96,7 +96,7 @@ export async function startAnvil(options: AnvilOptions = {}): Promise<Anvil> {
 }
 
 interface RunningNode extends Listening, Pick<Anvil, "save"> {
-  readonly keeper: ChildProcess;
+  readonly watchdog: ChildProcess;
 }
 
 // Old states are kept for a few blocks, in memory: by default, anvil writes each of them into the home folder.
@@ -106,29 +106,29 @@ async function runNode({ folder, port = 0, moreArguments = [] }: AnvilOptions): 
   const file = folder === undefined ? "" : join(folder, "chain.json");
   if (folder !== undefined) {
     await mkdir(folder, { recursive: true });
-    await awaitFormerKeeper(file);
+    await awaitFormerWatchdog(file);
   }
   const load = existsSync(file) ? ["--load-state", file] : [];
   const programArguments = ["--port", String(port), ...nodeArguments, ...load, ...moreArguments];
-  const keeperFile = fileURLToPath(new URL("./anvil-keeper.ts", import.meta.url));
-  const keeper = spawn(process.execPath, [keeperFile, file, findProgram(), ...programArguments], {
+  const watchdogFile = fileURLToPath(new URL("./anvil-watchdog.ts", import.meta.url));
+  const watchdog = spawn(process.execPath, [watchdogFile, file, findProgram(), ...programArguments], {
     stdio: ["ignore", "ignore", "ignore", "ipc"],
     windowsHide: true,
     detached: process.platform !== "win32", // otherwise Ctrl-C would end the node before the processes that use it
   });
-  const ended = once(keeper, "exit").then(() => {
+  const ended = once(watchdog, "exit").then(() => {
     const where = port === 0 ? "" : ` Is port ${port} in use?`;
     throw new AttestryError("UNAVAILABLE_LEDGER", `The local ledger (anvil) cannot be started.${where}`);
   });
-  const listening = once(keeper, "message").then(([message]) => message as Listening);
+  const listening = once(watchdog, "message").then(([message]) => message as Listening);
   const { pid, port: found } = await Promise.race([listening, ended]);
   ended.catch(() => {});
-  keeper.unref();
-  keeper.channel?.unref();
-  return { keeper, pid, port: found, save: createSaver(keeper) };
+  watchdog.unref();
+  watchdog.channel?.unref();
+  return { watchdog, pid, port: found, save: createSaver(watchdog) };
 }
 
-function createSaver(keeper: ChildProcess): Anvil["save"] {
+function createSaver(watchdog: ChildProcess): Anvil["save"] {
   const waiting = new Map<number, PromiseWithResolvers<void>>();
   let nextId = 0;
   function settle({ id, failure }: SaveAnswer): void {
@@ -136,16 +136,16 @@ function createSaver(keeper: ChildProcess): Anvil["save"] {
     if (failure === undefined) waiting.get(id)?.resolve();
     else waiting.get(id)?.reject(new AttestryError("UNAVAILABLE_LEDGER", message));
     waiting.delete(id);
-    if (waiting.size === 0) keeper.channel?.unref();
+    if (waiting.size === 0) watchdog.channel?.unref();
   }
   const fail = (id: number): void => settle({ id, failure: "Its process has ended." });
-  keeper.on("message", (answer) => settle(answer as SaveAnswer));
-  keeper.once("disconnect", () => [...waiting.keys()].forEach(fail));
+  watchdog.on("message", (answer) => settle(answer as SaveAnswer));
+  watchdog.once("disconnect", () => [...waiting.keys()].forEach(fail));
   return () => {
     const [id, saved] = [nextId++, Promise.withResolvers<void>()];
     waiting.set(id, saved);
-    keeper.channel?.ref();
-    keeper.send({ id } satisfies SaveRequest, (error) => error && fail(id));
+    watchdog.channel?.ref();
+    watchdog.send({ id } satisfies SaveRequest, (error) => error && fail(id));
     return saved.promise;
   };
 }
@@ -154,18 +154,18 @@ function hasEnded({ exitCode, signalCode }: ChildProcess): boolean {
   return exitCode !== null || signalCode !== null;
 }
 
-async function stop({ keeper }: RunningNode): Promise<void> {
-  if (hasEnded(keeper)) return;
-  keeper.ref();
-  const exited = once(keeper, "exit");
-  keeper.disconnect();
+async function stop({ watchdog }: RunningNode): Promise<void> {
+  if (hasEnded(watchdog)) return;
+  watchdog.ref();
+  const exited = once(watchdog, "exit");
+  watchdog.disconnect();
   await exited;
 }
 
 const formerTimeout = 20_000;
 
 /** A keeper whose own parent was killed saves the chain before it ends. */
-async function awaitFormerKeeper(file: string): Promise<void> {
+async function awaitFormerWatchdog(file: string): Promise<void> {
   const read = (): Promise<number> => readFile(`${file}.keeper`, "utf8").then(Number, () => 0);
   const former = await read();
   const deadline = Date.now() + formerTimeout;

@@ -7,7 +7,7 @@ import { type Consortium, type LogKey, readConsortium } from "./consortium.ts";
 import { type Address, encodeDeployment, keyCoordinates } from "./contract.ts";
 import { refuse } from "./refusal.ts";
 import { openRpc } from "./rpc.ts";
-import { handTo, sendAhead, transact } from "./transact.ts";
+import { broadcast, sendAhead, transact } from "./transact.ts";
 
 export interface DeployOptions {
   /** The node's JSON-RPC address, http or https. */
@@ -55,7 +55,7 @@ export async function deployContract(options: DeployOptions): Promise<Deployment
   });
   const sending = { rpc: openRpc(url), chainId, account, data: async () => data };
   const previous = waiting && (await sendAhead(sending));
-  if (waiting && previous) await handTo(waiting.urls, previous).then(waiting.start);
+  if (waiting && previous) await broadcast(waiting.urls, previous).then(waiting.start);
   const { block, gasUsed, created } = await transact({ ...sending, previous });
   if (created === undefined) throw refuse("refused", "The node created no contract.");
   return { contract: parseAddress(created), block, gasUsed };

@@ -40,7 +40,7 @@ export function sendAhead(sending: Omit<Sending, "previous" | "save">): Promise<
 }
 
 /** Sends a transaction to other nodes, which would otherwise receive it late or never. Their failures are ignored. */
-export async function handTo(urls: readonly string[], { raw }: SentTransaction): Promise<void> {
+export async function broadcast(urls: readonly string[], { raw }: SentTransaction): Promise<void> {
   await Promise.allSettled(urls.map((url) => openRpc(url, 1000).ask("eth_sendRawTransaction", [raw])));
 }
 

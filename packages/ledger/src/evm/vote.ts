@@ -11,7 +11,7 @@ import {
 } from "./consortium.ts";
 import { type ContractAt, encodeCall, type Hex, readContract } from "./contract.ts";
 import type { SentTransaction } from "./send.ts";
-import { handTo, sendAhead, transact } from "./transact.ts";
+import { broadcast, sendAhead, transact } from "./transact.ts";
 
 export interface Vote {
   readonly action: ConsortiumAction;
@@ -49,14 +49,14 @@ async function propose(at: ContractAt, { action, accounts, others = [] }: Vote):
   // An id follows from the action and the number of proposals so far: an approval sent ahead is for this action, or fails.
   const answer = await at.rpc.ask("eth_call", [{ from: first.address, to: at.contract, data }, "latest"]);
   const proposal = await sendAhead(call(first, data));
-  await handTo(others, proposal);
+  await broadcast(others, proposal);
   const ahead = new Map<EvmAccount, SentTransaction | undefined>();
   if ("result" in answer) {
     const approval = encodeCall("approve", [answer.result as Hex]);
     for (const account of approving.slice(0, Math.floor(members.length / 2))) {
       ahead.set(account, await sendAhead({ ...call(account, approval), gas: gasOfApproval }).catch(ignoreRefusal));
     }
-    await Promise.all([...ahead.values()].map((sent) => sent && handTo(others, sent)));
+    await Promise.all([...ahead.values()].map((sent) => sent && broadcast(others, sent)));
   }
   const id = proposalIn(await transact({ ...call(first, data), previous: proposal }, pollMs));
   const approval = encodeCall("approve", [id]);

@@ -77,13 +77,13 @@ export function openChannel(options: ChannelOptions): Channel {
     readBlock: async (number) => parse(await readFrom("GetBlockByNumber", String(number))),
     height: async () => decode(ledger.BlockchainInfo, await readFrom("GetChainInfo")).getHeight() - 1,
     async send(call) {
-      let doing = "have the anchor endorsed";
+      let action = "have the anchor endorsed";
       try {
         const transaction = await gateway.newProposal(call.bytes).endorse(deadline());
-        doing = "submit the anchor to the orderers";
+        action = "submit the anchor to the orderers";
         await transaction.submit(deadline());
       } catch (error) {
-        throw explain(error, doing, host);
+        throw explain(error, action, host);
       }
     },
     close,

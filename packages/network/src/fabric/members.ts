@@ -104,7 +104,7 @@ async function issueCard(
   );
   const person = async (name: "admin" | "notary", unit: string): Promise<string> =>
     (await issue(folder, name, { organisation, name, unit }, ca, before?.[name])).certificate;
-  return keepCard(folder, {
+  return saveCard(folder, {
     ...before,
     name: organisation,
     organisation: mspIdOf(organisation),
@@ -154,10 +154,10 @@ export async function replaceNodeKeys(folder: string, organisation: string, name
   const [ca, tls] = [await open("ca", card.authority), await open("tls-ca", card.tlsAuthority)];
   const revoked = [...(card.revoked ?? []), revokeCertificates(await issuedTo(folder, organisation, old), ca)];
   const made = { ...old, ...(await issueNode({ folder, organisation, ca, tls }, name)) };
-  return keepCard(folder, { ...card, nodes: card.nodes.map((node) => (node === old ? made : node)), revoked });
+  return saveCard(folder, { ...card, nodes: card.nodes.map((node) => (node === old ? made : node)), revoked });
 }
 
-export async function keepCard(folder: string, card: FabricCard): Promise<FabricCard> {
+export async function saveCard(folder: string, card: FabricCard): Promise<FabricCard> {
   await writeJson(pathsOf(folder).card(card.name), card);
   return card;
 }

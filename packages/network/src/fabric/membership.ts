@@ -15,11 +15,11 @@ import { blockFile, type FabricNetwork, latestFile, openFabric, writeBlock } fro
 import {
   createMember,
   type FabricCard,
-  keepCard,
   openCard,
   readKey,
   renewCertificates,
   replaceNodeKeys,
+  saveCard,
 } from "./members.ts";
 import { readCard } from "./read-card.ts";
 import { withPorts } from "./trial.ts";
@@ -50,7 +50,7 @@ export const membership: Required<Membership> = {
     await writeBlock(latestFile({ path, isTrial }), latestBlock);
     const made = await createMember(path, member);
     const [card = made] = isTrial ? await withPorts([made]) : [];
-    for (const one of [...cards, card]) await keepCard(path, one);
+    for (const one of [...cards, card]) await saveCard(path, one);
     return { network: idOf({ firstBlock }), card };
   },
 
@@ -62,7 +62,7 @@ export const membership: Required<Membership> = {
     const clients = await openClients(network);
     checkAuthority(card, (await readChannel(clients)).configuration.ordering.get(card.organisation)?.authorities);
     const ballot = await vote(network, clients, (tree) => changesFor(network.channel, tree, card), carried);
-    await keepCard(network.path, card);
+    await saveCard(network.path, card);
     return ballot;
   },
 

@@ -11,7 +11,7 @@ import { portNames } from "./addresses.ts";
 import type { Chaincode } from "./chaincode.ts";
 import { makeFirstBlock } from "./first-block.ts";
 import { blockFile, type FabricNetwork, openFabric, ownNodes, writeBlock } from "./folder.ts";
-import { type FabricCard, keepCard } from "./members.ts";
+import { type FabricCard, saveCard } from "./members.ts";
 import { programsOf } from "./programs.ts";
 
 export const homeVariable = "ATTESTRY_FABRIC_HOME";
@@ -41,7 +41,7 @@ export async function startTrial(given: FabricNetwork, chaincode: Chaincode): Pr
   const home = await findHome();
   if (!given.isTrial) {
     const members = await withPorts(given.members);
-    for (const card of members) await keepCard(path, card);
+    for (const card of members) await saveCard(path, card);
     await writeBlock(blockFile(path, "trial"), makeFirstBlock(given.channel, members));
     await rm(blockFile(path, "trial-latest"), { force: true });
   }

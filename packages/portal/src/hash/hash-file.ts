@@ -41,17 +41,17 @@ export function hashFile(file: Blob, { onBytes, signal }: HashOptions = {}): Pro
     if (signal?.aborted === true) return reject(signal.reason);
     const worker = spare ?? start();
     spare = undefined;
-    const giveUp = (): void => {
+    const abandon = (): void => {
       worker.terminate();
       reject(signal?.reason);
     };
     const end = (settle: () => void): void => {
-      signal?.removeEventListener("abort", giveUp);
+      signal?.removeEventListener("abort", abandon);
       if (spare === undefined) spare = worker;
       else worker.terminate();
       settle();
     };
-    signal?.addEventListener("abort", giveUp, { once: true });
+    signal?.addEventListener("abort", abandon, { once: true });
     worker.onmessage = ({ data }: MessageEvent<HashMessage>) => {
       if ("bytes" in data) onBytes?.(data.bytes);
       else if ("hash" in data) end(() => resolve(data.hash));

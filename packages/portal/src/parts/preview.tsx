@@ -32,13 +32,13 @@ interface PreviewProps {
 
 export function Preview({ words, file }: PreviewProps): VNode {
   const [read, setRead] = useState<{ readonly of: File; readonly shown: Blob | string | undefined }>();
-  const giveUp = (): void => setRead({ of: file, shown: undefined });
-  useEffect(() => void readStart(file).then((shown) => setRead({ of: file, shown }), giveUp), [file]);
+  const abandon = (): void => setRead({ of: file, shown: undefined });
+  useEffect(() => void readStart(file).then((shown) => setRead({ of: file, shown }), abandon), [file]);
   const shown = read?.of === file ? read.shown : "";
   return (
     <figure class="preview">
       {typeof shown === "string" && <pre>{shown}</pre>}
-      {shown instanceof Blob && <Media words={words} blob={shown} onError={giveUp} />}
+      {shown instanceof Blob && <Media words={words} blob={shown} onError={abandon} />}
       {shown === undefined && (
         <p>
           <Icon name="file" size={48} /> {words.noPreview}

@@ -19,16 +19,16 @@ export function openCollateralCache(folder: string): Fetch {
   return async (url, header = "") => {
     const { origin } = new URL(url);
     const path = join(folder, createHash("sha256").update(`${url}\n${header}`).digest("hex"));
-    const kept = read(path);
-    const isFresh = kept !== undefined && Date.now() - kept.time < freshFor && Date.now() >= kept.time;
-    if (isFresh || (kept !== undefined && performance.now() < (silent.get(origin) ?? 0))) return kept;
+    const cached = read(path);
+    const isFresh = cached !== undefined && Date.now() - cached.time < freshFor && Date.now() >= cached.time;
+    if (isFresh || (cached !== undefined && performance.now() < (silent.get(origin) ?? 0))) return cached;
     try {
       const fetched = await fetchOnce(url, header);
       write(path, fetched);
       return fetched;
     } catch (error) {
       silent.set(origin, performance.now() + retryDelay);
-      if (kept !== undefined) return kept;
+      if (cached !== undefined) return cached;
       const { message, cause } = error as Error & { cause?: Error };
       throw unavailable(`Collateral cannot be fetched from ${origin}: ${cause?.message ?? message}.`, error);
     }

@@ -87,7 +87,7 @@ export function sealedHash(header: EvmHeader, kind: BftKind, data: BftExtraData)
 
 // One anchor covers many entries, and recovering a key takes about a millisecond.
 const recentSealers = new Map<string, string | undefined>();
-const recentSealersKept = 1024;
+const sealerCacheSize = 1024;
 
 /** The address (hexadecimal) whose key made that seal over that hash; undefined when none did. */
 function recoverSealer(hash: Uint8Array, seal: Uint8Array): string | undefined {
@@ -95,7 +95,7 @@ function recoverSealer(hash: Uint8Array, seal: Uint8Array): string | undefined {
   if (recentSealers.has(name)) return recentSealers.get(name);
   const sealer = recoverAddress(hash, seal);
   const [oldest] = recentSealers.keys();
-  if (recentSealers.size >= recentSealersKept && oldest !== undefined) recentSealers.delete(oldest);
+  if (recentSealers.size >= sealerCacheSize && oldest !== undefined) recentSealers.delete(oldest);
   recentSealers.set(name, sealer);
   return sealer;
 }

@@ -34,7 +34,7 @@ export interface Tree {
 }
 
 const tileHeight = 8;
-const tilesKept = 64;
+const tileCacheSize = 64;
 
 export async function openTree(send: Send, { size, rootHash }: Head): Promise<Tree> {
   async function fetchTile(level: number, index: number): Promise<ExpandedTile> {
@@ -49,11 +49,11 @@ export async function openTree(send: Send, { size, rootHash }: Head): Promise<Tr
   const edge = await readEdge(size, fetchTile);
   if (!equalBytes(rootOf(size, edge), rootHash))
     throw new Alarm("tile", `The tiles that the notary serves do not lead to its checkpoint of size ${size}.`);
-  const kept = new Map<string, ExpandedTile>();
+  const cache = new Map<string, ExpandedTile>();
 
   async function tileAt(level: number, index: number): Promise<ExpandedTile> {
     const name = tilePath(level, index, fullWidth);
-    const known = tileWidth(level, index, size) < fullWidth ? edge[level] : kept.get(name);
+    const known = tileWidth(level, index, size) < fullWidth ? edge[level] : cache.get(name);
     if (known !== undefined) return known;
     const [tile, above] = await Promise.all([
       fetchTile(level, index),
@@ -61,8 +61,8 @@ export async function openTree(send: Send, { size, rootHash }: Head): Promise<Tr
     ]);
     if (!equalBytes(tile.rows[tileHeight] as Uint8Array, nodeFromTile(above, 0, index)))
       throw new Alarm("tile", `The notary serves a ${name} that its checkpoint of size ${size} does not cover.`);
-    if (kept.size >= tilesKept) kept.clear();
-    kept.set(name, tile);
+    if (cache.size >= tileCacheSize) cache.clear();
+    cache.set(name, tile);
     return tile;
   }
 

@@ -3,8 +3,8 @@ import { examine, type Question } from "../engine.ts";
 import { type LedgerChange, ledgerChange } from "../ledger/change.ts";
 import { type LedgerRecord, ledgerRecord } from "../ledger/record.ts";
 import { findOfficers } from "../needs.ts";
+import { withoutUsed } from "../priority.ts";
 import type { Party, RecordState } from "../record.ts";
-import { withoutUsed } from "../turn.ts";
 
 export interface LedgerStep {
   /** The records as stored on the ledger: the step's own, if it exists, and others that the step closes. */

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 import fc from "fast-check";
 import { forgeries, tryForgery } from "../../../../core/test-kit/register-forgeries.ts";
-import { anyTurn, playTurns } from "../../../../core/test-kit/register-generated.ts";
+import { anyMove, playMoves } from "../../../../core/test-kit/register-generated.ts";
 import { histories } from "../../../../core/test-kit/register-histories.ts";
 import { ledgerEngine } from "../../../../core/test-kit/register-ledger.ts";
 import { firstDay, playHistory, rulesFor, Stage } from "../../../../core/test-kit/register-stage.ts";
@@ -50,8 +50,8 @@ test("a sale with four approvals takes at most 150,000 gas", async (t) => {
 test("the contract answers generated histories as the engine does, with the same reasons", async () => {
   const answers = new Set<string>();
   await fc.assert(
-    fc.asyncProperty(fc.array(anyTurn, { minLength: 8, maxLength: 24 }), async (turns) =>
-      playTurns(await createStage(), turns, ({ decision, event }) =>
+    fc.asyncProperty(fc.array(anyMove, { minLength: 8, maxLength: 24 }), async (moves) =>
+      playMoves(await createStage(), moves, ({ decision, event }) =>
         answers.add(decision.decision === "register" ? event.step : decision.reason),
       ),
     ),

@@ -1,6 +1,6 @@
 /** Backup metrics for Prometheus, and alerts for failed or missing backups. */
 import type { Alert } from "../deployment.ts";
-import { turnMinutes } from "./turns.ts";
+import { slotMinutes } from "./slots.ts";
 
 /** Seconds since 1970, with the label `node`. A backup that has started and not succeeded has failed, however it ended. */
 export const backupMetrics = {
@@ -31,7 +31,7 @@ export function watchTimer(nodes: readonly string[]): WatchedBackups {
   return {
     nodes,
     scrape: { job_name, static_configs: [{ targets: ["127.0.0.1:9100"] }] },
-    pause: `time() - ${started} < ${60 * turnMinutes}`,
+    pause: `time() - ${started} < ${60 * slotMinutes}`,
     source: "prometheus-node-exporter",
     log: "journalctl --unit ledger-backup",
   };

@@ -21,7 +21,7 @@ import { yaml } from "../machines.ts";
 import { systemdFiles } from "../systemd.ts";
 import { backupMetrics } from "./alerts.ts";
 import { stateFolder } from "./script.ts";
-import { copyMinutes, turnOf } from "./turns.ts";
+import { backupTimeOf, copyMinutes } from "./slots.ts";
 
 const home = mkdtempSync(join(tmpdir(), "attestry backups-"));
 after(() => rmSync(home, { recursive: true, force: true }));
@@ -50,13 +50,13 @@ function write(file: string, text: string): void {
 
 test("no two nodes have the same turn, and a node keeps its own when others come and go", () => {
   const nodes = Array.from({ length: 50 }, (_, at) => ({ name: `member-${at}-1` }));
-  const times = nodes.map(({ name }) => turnOf(nodes, name)).map(({ hour, minute }) => 60 * hour + minute);
+  const times = nodes.map(({ name }) => backupTimeOf(nodes, name)).map(({ hour, minute }) => 60 * hour + minute);
   for (const [at, time] of times.entries()) {
     for (const other of times.slice(at + 1))
       assert.ok(Math.min(Math.abs(time - other), 1440 - Math.abs(time - other)) > copyMinutes);
   }
-  const { hour, minute } = turnOf(deployment.nodes, "court-1");
-  assert.deepEqual(turnOf([...deployment.nodes.slice(1), ...nodes.slice(4)], "court-1"), { hour, minute });
+  const { hour, minute } = backupTimeOf(deployment.nodes, "court-1");
+  assert.deepEqual(backupTimeOf([...deployment.nodes.slice(1), ...nodes.slice(4)], "court-1"), { hour, minute });
 
   const onAzure = describe();
   const template = String(azureFiles(onAzure.deployment, onAzure.plan, {}).files["court/mainTemplate.json"]);

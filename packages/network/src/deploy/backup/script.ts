@@ -2,7 +2,7 @@
 import { type Machine, openPorts } from "../machines.ts";
 import { shellScript } from "../shell.ts";
 import { backupMetrics, textfileFolder } from "./alerts.ts";
-import { keptBackups } from "./turns.ts";
+import { retainedBackups } from "./slots.ts";
 
 /** Shell commands, which may use `$name` and `$data` of the current part. */
 export interface Copier {
@@ -43,7 +43,7 @@ export function backupScript(copier: Copier, own: readonly Machine[], others: re
   // Every kind tolerates (n - 1) / 3 of its n nodes being down, and this node counts as the first.
   const mayBeAway = Math.max(0, Math.floor(others.length / 3) - 1);
   return shellScript("backup.sh", {
-    KEPT: keptBackups,
+    KEPT: retainedBackups,
     RESERVE: reserve,
     STATE: stateFolder,
     METRICS: textfileFolder,

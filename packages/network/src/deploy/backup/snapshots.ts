@@ -1,7 +1,7 @@
 /** Backups in a cluster: a CronJob for each node takes snapshots of its disks while it runs (snapshot.storage.k8s.io/v1). */
 import type { Machine } from "../machines.ts";
 import { cronJobOf } from "./alerts.ts";
-import { keptBackups, turnOf } from "./turns.ts";
+import { backupTimeOf, retainedBackups } from "./slots.ts";
 
 /** Kubernetes publishes kubectl without a shell, so the job speaks to the API itself. */
 const image = "node:26.10.0-slim";
@@ -39,7 +39,7 @@ for (const program of process.argv.slice(2)) {
     await sleep(10_000);
   }
   const { items } = await call("GET", "?labelSelector=ledger-backup%3D" + program);
-  const kept = items.filter((one) => one.status?.readyToUse).map((one) => one.metadata.name).sort().slice(-${keptBackups});
+  const kept = items.filter((one) => one.status?.readyToUse).map((one) => one.metadata.name).sort().slice(-${retainedBackups});
   for (const { metadata } of items) if (!kept.includes(metadata.name)) await call("DELETE", "/" + metadata.name);
   console.log(name + " is ready.");
 }
@@ -72,7 +72,7 @@ export function snapshotObjects(member: string, own: readonly Machine[], all: re
 
 /** @param shared names the account and the script */
 function cronJob({ name, programs }: Machine, all: readonly Machine[], shared: string): object {
-  const { hour, minute } = turnOf(all, name);
+  const { hour, minute } = backupTimeOf(all, name);
   const container = {
     name: "snapshot",
     image,

@@ -4,7 +4,7 @@ import { type Machine, publicFiles } from "../machines.ts";
 import { shellScript } from "../shell.ts";
 import { textfileFolder } from "./alerts.ts";
 import { backupScript, type Copier, stateFolder } from "./script.ts";
-import { copyMinutes, turnOf } from "./turns.ts";
+import { backupTimeOf, copyMinutes } from "./slots.ts";
 
 export const backupFolder = "/var/backups/ledger";
 
@@ -21,7 +21,7 @@ export function timerFiles(
   all: readonly Machine[],
   staysHere = false,
 ): MadeFiles {
-  const { hour, minute } = turnOf(all, own[0]?.name ?? "");
+  const { hour, minute } = backupTimeOf(all, own[0]?.name ?? "");
   const time = [hour, minute].map((part) => String(part).padStart(2, "0")).join(":");
   const others = all.filter((one) => !own.includes(one));
   return publicFiles({

@@ -2,9 +2,9 @@
 import type { AdministrativeAction } from "@attestry/core/client";
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
-import { useDoing } from "../../doing.ts";
 import { Failure } from "../../parts/failure.tsx";
 import { Time } from "../../parts/time.tsx";
+import { useAction } from "../../use-action.ts";
 import type { AdminContext } from "./context.ts";
 import { Name, useReading } from "./parts.tsx";
 
@@ -15,7 +15,7 @@ export function Actions({ context }: { readonly context: AdminContext }): VNode 
   const { value: newest, problem } = useReading(() => context.access.listActions(pageSize));
   const [older, setOlder] = useState<readonly AdministrativeAction[]>([]);
   const [isAll, setAll] = useState(false);
-  const { busy, error, run } = useDoing();
+  const { busy, error, run } = useAction();
   const actions = [...(newest ?? []), ...older];
   const more = (): Promise<boolean> =>
     run(async () => {

@@ -1,7 +1,6 @@
 /** The audit of everything that the notary stores: starts it, and shows the last result, grouped by record. */
 import type { AuditFinding, AuditReport, AuditState } from "@attestry/core/client";
 import type { VNode } from "preact";
-import { useDoing } from "../../doing.ts";
 import { Failure } from "../../parts/failure.tsx";
 import { Hash } from "../../parts/hash.tsx";
 import { Icon } from "../../parts/icons.tsx";
@@ -9,6 +8,7 @@ import { Progress } from "../../parts/progress.tsx";
 import { Rows } from "../../parts/rows.tsx";
 import { formatBytes } from "../../parts/size.ts";
 import { Time } from "../../parts/time.tsx";
+import { useAction } from "../../use-action.ts";
 import { useCount } from "./anchoring.tsx";
 import type { AdminContext, AdminWords } from "./context.ts";
 import { Name, useReading } from "./parts.tsx";
@@ -21,7 +21,7 @@ export function AuditSection({ context }: { readonly context: AdminContext }): V
     () => context.access.audit(),
     ({ running }) => (running === undefined ? 15_000 : 500),
   );
-  const { busy, error, run } = useDoing();
+  const { busy, error, run } = useAction();
   const begin = async (): Promise<void> => {
     if (await run(() => context.access.startAudit())) again();
   };

@@ -2,9 +2,9 @@
 import { isOfForm, type RecordClass, recordClassName } from "@attestry/core/client";
 import type { VNode } from "preact";
 import { useRef, useState } from "preact/hooks";
-import { useDoing } from "../../doing.ts";
 import { Failure } from "../../parts/failure.tsx";
 import { ChoiceField, TextField } from "../../parts/field.tsx";
+import { useAction } from "../../use-action.ts";
 import type { AdminContext, AdminWords } from "./context.ts";
 
 export interface ClassFormProps {
@@ -27,7 +27,7 @@ export function ClassForm({ context, classes, onDone }: ClassFormProps): VNode {
   const [keep, setKeep] = useState<Keep>("days");
   const [amount, setAmount] = useState("");
   const [isChecked, setChecked] = useState(false);
-  const { busy, error, run } = useDoing();
+  const { busy, error, run } = useAction();
   const form = useRef<HTMLFormElement>(null);
   const name = which === isNewClass ? parseName(typedName, classes) : which;
   const retention = parseRetention(keep, amount);

@@ -28,9 +28,9 @@ export function Devices({ context }: { readonly context: AdminContext }): VNode 
     () => context.devices.list(),
     () => every,
   );
-  const [turn, setTurn] = useState(0);
+  const [reloads, setReloads] = useState(0);
   const changed = (): void => {
-    setTurn(turn + 1);
+    setReloads(reloads + 1);
     again();
   };
   const active = devices?.filter(({ revokedAt }) => revokedAt === undefined) ?? [];
@@ -40,12 +40,12 @@ export function Devices({ context }: { readonly context: AdminContext }): VNode 
     <>
       <p>{words.intro}</p>
       {problem && <Failure words={context.words} error={problem} />}
-      <Done context={context} turn={turn} />
+      <Done context={context} reloads={reloads} />
       {devices && active.length === 0 && <p>{words.none}</p>}
       {active.length > 0 && <Fleet words={words} devices={active} />}
       {context.may("access:manage") && <NewDevice context={context} />}
       {mayRevoke && active.length > 0 && (
-        <Maker key={turn} title={words.revoke}>
+        <Maker key={reloads} title={words.revoke}>
           <RevokeDevice context={context} names={active.map(({ name }) => name)} onDone={changed} />
         </Maker>
       )}

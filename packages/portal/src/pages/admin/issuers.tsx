@@ -9,21 +9,21 @@ import {
 import type { EnrolledIssuer } from "@attestry/core/client";
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
-import { useDoing } from "../../doing.ts";
 import { Failure } from "../../parts/failure.tsx";
 import { TextField } from "../../parts/field.tsx";
 import { FileDrop } from "../../parts/file-drop.tsx";
 import { Key } from "../../parts/rows.tsx";
 import { Time } from "../../parts/time.tsx";
+import { useAction } from "../../use-action.ts";
 import type { AdminContext } from "./context.ts";
 import { Act, Done, Maker, Name, useReading } from "./parts.tsx";
 
 export function Issuers({ context }: { readonly context: AdminContext }): VNode {
   const words = context.words.issuers;
   const { value: issuers, problem, again } = useReading(() => context.notary.listIssuers());
-  const [turn, setTurn] = useState(0);
+  const [reloads, setReloads] = useState(0);
   const changed = (): void => {
-    setTurn(turn + 1);
+    setReloads(reloads + 1);
     again();
   };
   const active = issuers?.filter(({ revokedAt }) => revokedAt === undefined) ?? [];
@@ -32,9 +32,9 @@ export function Issuers({ context }: { readonly context: AdminContext }): VNode 
     <>
       <p>{words.intro}</p>
       {problem && <Failure words={context.words} error={problem} />}
-      <Done context={context} turn={turn} />
+      <Done context={context} reloads={reloads} />
       {context.may("issuer:manage") && (
-        <Maker key={turn} title={words.add}>
+        <Maker key={reloads} title={words.add}>
           <Enrol context={context} onDone={changed} />
         </Maker>
       )}
@@ -109,7 +109,7 @@ function Enrol({ context, onDone }: { readonly context: AdminContext; onDone(): 
   const [what, setWhat] = useState("");
   const [name, setName] = useState("");
   const [wrong, setWrong] = useState(false);
-  const { busy, error, run } = useDoing();
+  const { busy, error, run } = useAction();
   const submit = async (event: Event): Promise<void> => {
     event.preventDefault();
     const enrolled = parseEnrolled(what);

@@ -2,11 +2,11 @@
 import { AttestryError } from "@attestry/core";
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
-import { useDoing } from "../../doing.ts";
 import { Failure } from "../../parts/failure.tsx";
 import { ChoiceField, TextField } from "../../parts/field.tsx";
 import { Icon } from "../../parts/icons.tsx";
 import { fetchAs, type Session } from "../../session.ts";
+import { useAction } from "../../use-action.ts";
 import { useCount } from "./anchoring.tsx";
 import type { AdminContext, AdminWords } from "./context.ts";
 import { useReading } from "./parts.tsx";
@@ -94,7 +94,7 @@ function Plan({ context, kinds }: { readonly context: AdminContext; readonly kin
   const [target, setTarget] = useState("none");
   const [isChecked, setChecked] = useState(false);
   const [advice, setAdvice] = useState<Advice>();
-  const { busy, error, run } = useDoing();
+  const { busy, error, run } = useAction();
   const targets = kinds.find(({ name }) => name === kind)?.targets ?? [];
   const offered = ["none", ...targets.flatMap((one) => (one === "azure" ? [one, withNotary] : [one]))];
   const chosen = offered.includes(target) ? target : "none";

@@ -2,10 +2,10 @@
 import { type DeviceCode, isOfForm, tokenName } from "@attestry/core/client";
 import type { VNode } from "preact";
 import { useRef, useState } from "preact/hooks";
-import { useDoing } from "../../doing.ts";
 import { Failure } from "../../parts/failure.tsx";
 import { TextField } from "../../parts/field.tsx";
 import { useShell } from "../../shell.ts";
+import { useAction } from "../../use-action.ts";
 import type { AdminContext } from "./context.ts";
 import { Maker } from "./parts.tsx";
 import { Secret } from "./secret.tsx";
@@ -43,7 +43,7 @@ function CodeForm({ context, onDone }: { readonly context: AdminContext; onDone(
   const words = context.words.devices;
   const [typed, setTyped] = useState("");
   const [isChecked, setChecked] = useState(false);
-  const { busy, error, run } = useDoing();
+  const { busy, error, run } = useAction();
   const form = useRef<HTMLFormElement>(null);
   const name = typed.trim();
   const isWrong = !isOfForm(name, tokenName);

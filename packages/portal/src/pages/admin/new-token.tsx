@@ -2,9 +2,9 @@
 import type { AccessToken } from "@attestry/core/client";
 import type { VNode } from "preact";
 import { useRef, useState } from "preact/hooks";
-import { useDoing } from "../../doing.ts";
 import { Failure } from "../../parts/failure.tsx";
 import { TextField } from "../../parts/field.tsx";
+import { useAction } from "../../use-action.ts";
 import type { AdminContext, AdminWords } from "./context.ts";
 
 type Role = keyof AdminWords["roles"];
@@ -34,7 +34,7 @@ export function NewToken({ context, onDone }: NewTokenProps): VNode {
   const words = context.words.tokens;
   const [typed, setTyped] = useState<Typed>({ kind: "token", name: "", certificate: "", roles: [], day: inAYear() });
   const [wrong, setWrong] = useState<Wrong>({});
-  const { busy, error, run } = useDoing();
+  const { busy, error, run } = useAction();
   const form = useRef<HTMLFormElement>(null);
   const set = (change: Partial<Typed>): void => {
     setTyped((last) => ({ ...last, ...change }));

@@ -1,11 +1,11 @@
 /** Shared by the sections: reloading after a change, actions with a confirmation, and their results. */
 import type { ComponentChildren, VNode } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
-import { useDoing } from "../../doing.ts";
 import { Failure } from "../../parts/failure.tsx";
 import { TextField } from "../../parts/field.tsx";
 import { Icon } from "../../parts/icons.tsx";
 import { type Remote, useRemote } from "../../remote.ts";
+import { useAction } from "../../use-action.ts";
 import type { AdminContext, AdminWords } from "./context.ts";
 
 export interface Reading<T> extends Remote<T> {
@@ -15,7 +15,7 @@ export interface Reading<T> extends Remote<T> {
 
 /** @param every milliseconds until the next automatic reload, depending on the last answer */
 export function useReading<T>(load: () => Promise<T>, every?: (value: T) => number | undefined): Reading<T> {
-  const [turn, setTurn] = useState(0);
+  const [reloads, setReloads] = useState(0);
   const [pace, setPace] = useState<number>();
   const last = useRef<T>(undefined);
   const ask = async (): Promise<T> => {
@@ -23,21 +23,21 @@ export function useReading<T>(load: () => Promise<T>, every?: (value: T) => numb
     setPace(every?.(value));
     return value;
   };
-  const { value, problem, at } = useRemote(ask, String(turn), pace);
+  const { value, problem, at } = useRemote(ask, String(reloads), pace);
   last.current = value ?? last.current;
-  return { value: last.current, problem, at, again: () => setTurn((count) => count + 1) };
+  return { value: last.current, problem, at, again: () => setReloads((count) => count + 1) };
 }
 
-/** Reports success, and takes the focus from the closed form. @param turn a new value for each message */
-export function Done({ context, turn }: { readonly context: AdminContext; readonly turn: number }): VNode {
+/** Reports success, and takes the focus from the closed form. @param reloads a new value for each message */
+export function Done({ context, reloads }: { readonly context: AdminContext; readonly reloads: number }): VNode {
   const notice = useRef<HTMLParagraphElement>(null);
   const { words } = context;
   useEffect(() => {
-    if (turn > 0) notice.current?.focus();
-  }, [turn]);
+    if (reloads > 0) notice.current?.focus();
+  }, [reloads]);
   return (
     <p class="done" tabIndex={-1} ref={notice} role="status">
-      {turn > 0 && (
+      {reloads > 0 && (
         <>
           <Icon name="check" size={20} /> {words.done}{" "}
           {context.may("action:read") ? <a href="/admin/actions">{words.record}</a> : words.record}.
@@ -68,7 +68,7 @@ export interface ActProps {
 export function Act({ words, id, label, of, title, text, ask, children, danger = true, act, onDone }: ActProps): VNode {
   const [asking, setAsking] = useState(false);
   const [typed, setTyped] = useState("");
-  const { busy, error, run } = useDoing();
+  const { busy, error, run } = useAction();
   const form = useRef<HTMLFormElement>(null);
   const button = useRef<HTMLButtonElement>(null);
   const was = useRef(false);

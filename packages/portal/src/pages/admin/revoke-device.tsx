@@ -2,9 +2,9 @@
 import type { EnrolledIssuer } from "@attestry/core/client";
 import type { VNode } from "preact";
 import { useRef, useState } from "preact/hooks";
-import { useDoing } from "../../doing.ts";
 import { Failure } from "../../parts/failure.tsx";
 import { ChoiceField, TextField } from "../../parts/field.tsx";
+import { useAction } from "../../use-action.ts";
 import type { AdminContext } from "./context.ts";
 
 export interface RevokeDeviceProps {
@@ -19,7 +19,7 @@ export function RevokeDevice({ context, names, onDone }: RevokeDeviceProps): VNo
   const [lost, setLost] = useState("");
   const [reason, setReason] = useState("");
   const [wrong, setWrong] = useState<string>();
-  const { busy, error, run } = useDoing();
+  const { busy, error, run } = useAction();
   const form = useRef<HTMLFormElement>(null);
   const name = names.includes(which) ? which : ""; // somebody else may have revoked it meanwhile
   const submit = async (event: Event): Promise<void> => {

@@ -10,16 +10,16 @@ import { Roles } from "./tokens.tsx";
 export function Sessions({ context }: { readonly context: AdminContext }): VNode {
   const words = context.words.sessions;
   const { value: sessions, problem, again } = useReading(() => context.access.listSessions());
-  const [turn, setTurn] = useState(0);
+  const [reloads, setReloads] = useState(0);
   const changed = (): void => {
-    setTurn(turn + 1);
+    setReloads(reloads + 1);
     again();
   };
   return (
     <>
       <p>{words.intro}</p>
       {problem && <Failure words={context.words} error={problem} />}
-      <Done context={context} turn={turn} />
+      <Done context={context} reloads={reloads} />
       <ul class="listed">
         {sessions?.toReversed().map(({ id, name, roles, provider, isOwn, startedAt, seenAt }) => (
           <li key={id} class="listed__one">

@@ -15,10 +15,10 @@ import { Secret } from "./secret.tsx";
 export function Tokens({ context }: { readonly context: AdminContext }): VNode {
   const words = context.words.tokens;
   const { value: tokens, problem, again } = useReading(() => context.access.listTokens());
-  const [turn, setTurn] = useState(0);
+  const [reloads, setReloads] = useState(0);
   const [secret, setSecret] = useState<{ readonly name: string; readonly token: string }>();
   const changed = (): void => {
-    setTurn(turn + 1);
+    setReloads(reloads + 1);
     again();
   };
   const made = ({ name, token }: AccessToken & { readonly token?: string }): void => {
@@ -31,11 +31,11 @@ export function Tokens({ context }: { readonly context: AdminContext }): VNode {
     <>
       <p>{words.intro}</p>
       {problem && <Failure words={context.words} error={problem} />}
-      <Done context={context} turn={turn} />
+      <Done context={context} reloads={reloads} />
       {secret !== undefined && (
         <Secret key={secret.token} words={words} {...secret} onClose={() => setSecret(undefined)} />
       )}
-      <Maker key={turn} title={words.add}>
+      <Maker key={reloads} title={words.add}>
         <NewToken context={context} onDone={made} />
       </Maker>
       {tokens && active.length === 0 && <p>{words.none}</p>}

@@ -12,11 +12,11 @@ import type { AdminContext, AdminWords } from "./context.ts";
 import { Act, Done, Maker, Name, useReading } from "./parts.tsx";
 
 export function VaultSection({ context }: { readonly context: AdminContext }): VNode {
-  const [turn, setTurn] = useState(0);
-  const changed = (): void => setTurn(turn + 1);
+  const [reloads, setReloads] = useState(0);
+  const changed = (): void => setReloads(reloads + 1);
   return (
     <>
-      <Done context={context} turn={turn} />
+      <Done context={context} reloads={reloads} />
       {context.may("class:read") && <Classes context={context} onChange={changed} />}
       {context.may("vault:manage") && <Keys context={context} onChange={changed} />}
       {context.may("vault:manage") && <Sweep context={context} onChange={changed} />}
@@ -27,7 +27,7 @@ export function VaultSection({ context }: { readonly context: AdminContext }): V
 function Classes({ context, onChange }: PartProps): VNode {
   const words = context.words.vault;
   const { value: classes, problem, again } = useReading(() => context.vault.recordClasses());
-  const [turn, setTurn] = useState(0);
+  const [reloads, setReloads] = useState(0);
   const retention = useRetention(words);
   return (
     <>
@@ -55,12 +55,12 @@ function Classes({ context, onChange }: PartProps): VNode {
         </table>
       )}
       {classes && context.may("vault:manage") && (
-        <Maker key={turn} title={words.change}>
+        <Maker key={reloads} title={words.change}>
           <ClassForm
             context={context}
             classes={classes}
             onDone={() => {
-              setTurn(turn + 1);
+              setReloads(reloads + 1);
               again();
               onChange();
             }}

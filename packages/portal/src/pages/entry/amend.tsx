@@ -3,7 +3,6 @@ import { decodeHex, encodeBase64Url, encodeHex, type Signer, type Statement, tid
 import type { VNode } from "preact";
 import { useRef, useState } from "preact/hooks";
 import { notary } from "../../api.ts";
-import { useDoing } from "../../doing.ts";
 import { Failure } from "../../parts/failure.tsx";
 import { ChoiceField, TextField } from "../../parts/field.tsx";
 import { FileDrop } from "../../parts/file-drop.tsx";
@@ -12,6 +11,7 @@ import { Panel } from "../../parts/panel.tsx";
 import { Problem } from "../../parts/problem.tsx";
 import { useRemote } from "../../remote.ts";
 import { fetchSession } from "../../session.ts";
+import { useAction } from "../../use-action.ts";
 import { openDatabase } from "../notarize/database.ts";
 import { findOwnKey } from "../notarize/own-key.ts";
 import { findCopies, signAmendment, submitAmendment } from "./amendment.ts";
@@ -50,7 +50,7 @@ function Form({ words, statement, signer, onDone }: AmendProps & { readonly sign
   const [typed, setTyped] = useState("");
   const [isTried, setTried] = useState(false);
   const [version, setVersion] = useState<Version>();
-  const { busy, error, run } = useDoing();
+  const { busy, error, run } = useAction();
   /** A second try sends the same statements: the first may have arrived. */
   const signed = useRef(new Map<string, Uint8Array[]>());
   const copies = useRemote(() => findCopies(statement), "copies").value ?? [];

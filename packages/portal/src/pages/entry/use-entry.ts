@@ -32,14 +32,14 @@ export interface EntryView {
 
 export function useEntry(index: number): EntryView {
   const [state, setState] = useState<EntryState>({});
-  const turn = useRef(0);
+  const latestRequest = useRef(0);
 
   const check = useCallback(
     async (isAsked: boolean, file?: File): Promise<void> => {
-      turn.current += 1;
-      const own = turn.current;
+      latestRequest.current += 1;
+      const own = latestRequest.current;
       const show = (next: EntryState): void => {
-        if (turn.current === own) setState(next); // a later question has replaced this one
+        if (latestRequest.current === own) setState(next); // a later question has replaced this one
       };
       let hash: string | undefined;
       if (file !== undefined) {
@@ -58,7 +58,7 @@ export function useEntry(index: number): EntryView {
     setState({});
     void check(false);
     return () => {
-      turn.current += 1;
+      latestRequest.current += 1;
     };
   }, [check]);
 

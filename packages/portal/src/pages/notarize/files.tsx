@@ -7,10 +7,10 @@ import type { Session } from "../../session.ts";
 import type { NotarizeWords } from "./context.ts";
 import { Items } from "./items.tsx";
 import type { Journal, StoreRequest } from "./journal.ts";
-import { KeepFields } from "./keep.tsx";
 import type { OwnKey } from "./own-key.ts";
 import { lacksNumber, type RecordChoice, RecordFields, subjectOf } from "./record-fields.tsx";
 import { type FilteredFiles, sortOut } from "./sort-out.ts";
+import { StoreFields } from "./store.tsx";
 import { useWork } from "./use-work.ts";
 
 type Words = NotarizeWords["files"];
@@ -72,7 +72,7 @@ export function Files({ words, ownKey, issuer, journal, session }: FilesProps): 
             onGoOn={() => take([])}
             onCancel={() => setWaiting([])}
           />
-          {vault !== undefined && <KeepFields words={words.keep} vault={vault} keep={keep} onChange={setKeep} />}
+          {vault !== undefined && <StoreFields words={words.keep} vault={vault} keep={keep} onChange={setKeep} />}
           <FileDrop
             label={words.drop}
             action={words.choose}

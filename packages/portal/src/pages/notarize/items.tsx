@@ -8,8 +8,8 @@ import { useShell } from "../../shell.ts";
 import { createZip } from "../../zip.ts";
 import type { NotarizeWords } from "./context.ts";
 import type { Item } from "./item.ts";
-import { KeepLine } from "./keep.tsx";
-import { type ItemStatus, standingOf } from "./standing.ts";
+import { type ItemStatus, itemStatus } from "./item-status.ts";
+import { StoreLine } from "./store.tsx";
 import type { WorkView } from "./use-work.ts";
 
 type Words = NotarizeWords["files"];
@@ -21,13 +21,13 @@ export interface ItemsProps {
 }
 
 export function Items({ words, view, session }: ItemsProps): VNode {
-  const { items, trouble, decide, clear, giveUp } = view;
+  const { items, trouble, decide, clear, abandon } = view;
   const registered = items.filter((item) => item.state === "registered");
   const toKeep = registered.filter(({ keep }) => keep !== undefined);
   const kept = toKeep.filter(({ keep }) => keep?.object !== undefined);
-  const unfinished = items.filter((item) => standingOf(item) === "unfinished");
+  const unfinished = items.filter((item) => itemStatus(item) === "unfinished");
   const signedOut = unfinished.filter(isSignedOut);
-  const undecided = items.filter((item) => standingOf(item) === "undecided");
+  const undecided = items.filter((item) => itemStatus(item) === "undecided");
   const refused = items.filter((item) => lookOf(item) === "refused");
   // Items that need the user come first: among hundreds of files they would not be found.
   const ordered = new Set([...refused, ...unfinished, ...undecided, ...items.toReversed()]);
@@ -112,9 +112,9 @@ export function Items({ words, view, session }: ItemsProps): VNode {
           <button
             type="button"
             class="usa-button usa-button--outline"
-            onClick={() => confirm(words.unfinished.question(unfinished.length)) && giveUp()}
+            onClick={() => confirm(words.unfinished.question(unfinished.length)) && abandon()}
           >
-            {words.unfinished.giveUp}
+            {words.unfinished.abandon}
           </button>
         )}
         <p>{words.clearNote}</p>
@@ -125,7 +125,7 @@ export function Items({ words, view, session }: ItemsProps): VNode {
 
 const decisions = ["earlier", "again"] as const;
 
-const lookOf = (item: Item): ItemStatus => (item.state === "registered" && !item.holds ? "refused" : standingOf(item));
+const lookOf = (item: Item): ItemStatus => (item.state === "registered" && !item.holds ? "refused" : itemStatus(item));
 
 const isSignedOut = (item: Item): boolean => item.state === "registered" && item.course === "signed out";
 
@@ -175,11 +175,11 @@ interface LineProps {
 function Line({ words, item, decide, mayRead }: LineProps): VNode {
   const { language } = useShell();
   const { name, state } = item;
-  const standing = lookOf(item);
-  const earlier = item.state === "signed" && standing === "undecided" ? item.earlier : undefined;
+  const status = lookOf(item);
+  const earlier = item.state === "signed" && status === "undecided" ? item.earlier : undefined;
   return (
-    <li class={`items__one items__one--${standing.replace(" ", "-")}`} data-state={state}>
-      <Icon key={standing} name={icons[standing]} /> {/* drawn anew: Chromium leaves the old colour */}
+    <li class={`items__one items__one--${status.replace(" ", "-")}`} data-state={state}>
+      <Icon key={status} name={icons[status]} /> {/* drawn anew: Chromium leaves the old colour */}
       <div class="items__words">
         <p class="items__name">{name}</p>
         {earlier === undefined ? (
@@ -193,7 +193,7 @@ function Line({ words, item, decide, mayRead }: LineProps): VNode {
             , <Time at={earlier.registeredAt} day />, {earlier.issuer}
           </p>
         )}
-        {item.state === "registered" && <KeepLine words={words.keep} item={item} mayRead={mayRead} />}
+        {item.state === "registered" && <StoreLine words={words.keep} item={item} mayRead={mayRead} />}
         {item.state === "reading" && (
           <progress aria-label={`${words.states.reading}: ${name}`} max={1} value={item.share} />
         )}

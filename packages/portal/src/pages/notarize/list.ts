@@ -4,7 +4,7 @@
  */
 import { setOpenFiles } from "../../work.ts";
 import type { Item, SendBlocker } from "./item.ts";
-import { type ItemStatus, standingOf } from "./standing.ts";
+import { type ItemStatus, itemStatus } from "./item-status.ts";
 
 /** The contents of the list. */
 export interface ListState {
@@ -24,7 +24,7 @@ export interface List {
   setListed(names: readonly string[]): void;
   readonly items: readonly Item[];
   /** Removes the items in that state. @returns them */
-  take(...standings: readonly ItemStatus[]): Item[];
+  take(...statuses: readonly ItemStatus[]): Item[];
   /** Calls back with the state, now and after each change. @returns the function that ends this */
   watch(listen: (state: ListState) => void): () => void;
   close(): void;
@@ -42,7 +42,7 @@ export function createList(): List {
     clearTimeout(timer);
     timer = undefined;
     const now = state();
-    setOpenFiles(now.items.filter((item) => standingOf(item) === "under way").length);
+    setOpenFiles(now.items.filter((item) => itemStatus(item) === "under way").length);
     for (const listen of listeners) listen(now);
   };
   const tellSoon = (): void => {
@@ -69,8 +69,8 @@ export function createList(): List {
     get items() {
       return [...items.values()];
     },
-    take(...standings) {
-      const taken = [...items.values()].filter((item) => standings.includes(standingOf(item)));
+    take(...statuses) {
+      const taken = [...items.values()].filter((item) => statuses.includes(itemStatus(item)));
       for (const { id } of taken) items.delete(id);
       tell();
       return taken;

@@ -6,13 +6,13 @@ import { decodeHex, defaultSubject, type QuotedCheckpoint, signStatement } from 
 import type { NotaryClient } from "@attestry/core/client";
 import type { Entered } from "./content.ts";
 import type { Pending } from "./item.ts";
+import { itemStatus } from "./item-status.ts";
 import type { Decision, Dropped, JournalEntry, Signed, StoreRequest } from "./journal.ts";
-import type { Keeper } from "./keeper.ts";
 import { createOutbox, type OutboxParts } from "./outbox.ts";
 import type { OwnKey } from "./own-key.ts";
 import { sampleOf } from "./sample.ts";
-import { standingOf } from "./standing.ts";
 import { thisTab } from "./tab.ts";
+import type { Uploader } from "./uploader.ts";
 
 export interface NotarizerParts extends OutboxParts {
   readonly key: OwnKey;
@@ -22,7 +22,7 @@ export interface NotarizerParts extends OutboxParts {
   hash(file: File, onShare: (share: number) => void): Promise<string>;
   /** The item with that content and record number; undefined for any number. */
   find(digest: Uint8Array, subject: string | undefined): Entered | undefined;
-  readonly keeper: Pick<Keeper, "offer" | "withdraw" | "claim" | "keep" | "keepToo">;
+  readonly uploader: Pick<Uploader, "offer" | "withdraw" | "claim" | "store" | "alsoStore">;
   /** Called for a file that belongs to an earlier item. */
   onGone(id: number): void;
   /** Called for a file that was already in the list. */
@@ -37,7 +37,7 @@ export interface Notarizer {
   /** Resumes statements that were held back. */
   decide(held: readonly Signed[], decision: Decision): void;
   /** Stops asking for these files. */
-  giveUp(ids: readonly number[]): void;
+  abandon(ids: readonly number[]): void;
   /** Whether a file is not signed yet: it would have to be dropped again. */
   readonly isReading: boolean;
   close(): void;
@@ -52,7 +52,7 @@ interface Waiting {
 }
 
 export function createNotarizer(parts: NotarizerParts): Notarizer {
-  const { key, issuer, journal, keeper, onItem } = parts;
+  const { key, issuer, journal, uploader, onItem } = parts;
   const queue: Waiting[] = [];
   /** The items whose files must be dropped again. */
   const missing = new Map<number, Dropped>();
@@ -109,10 +109,10 @@ export function createNotarizer(parts: NotarizerParts): Notarizer {
     show("reading");
     const hash = await parts.hash(file, (share) => show("reading", share)).catch(() => undefined);
     if (hash === undefined) return void fail("unreadable");
-    if (keeper.claim(hash, file)) return void forget(id);
+    if (uploader.claim(hash, file)) return void forget(id);
     const digest = decodeHex(hash);
     const earlier = parts.find(digest, entry.subject);
-    if (earlier !== undefined && (keep === undefined || keeper.keepToo(earlier, keep, file))) {
+    if (earlier !== undefined && (keep === undefined || uploader.alsoStore(earlier, keep, file))) {
       parts.onListed(name);
       return void forget(id);
     }
@@ -129,7 +129,7 @@ export function createNotarizer(parts: NotarizerParts): Notarizer {
       const statement = await signStatement(claims, key);
       const signed: Signed = { id, name, size, state: "signed", statement, digest, ...(keep && { keep, tab }) };
       await journal.write(signed);
-      if (keep !== undefined) keeper.offer(id, file);
+      if (keep !== undefined) uploader.offer(id, file);
       onItem(signed);
       return signed;
     } catch {
@@ -151,11 +151,11 @@ export function createNotarizer(parts: NotarizerParts): Notarizer {
     },
     resume(entries) {
       outbox.send(
-        entries.filter((entry) => entry.state === "signed").filter((entry) => standingOf(entry) !== "undecided"),
+        entries.filter((entry) => entry.state === "signed").filter((entry) => itemStatus(entry) !== "undecided"),
       );
       for (const entry of entries) {
         if (entry.state === "dropped") missing.set(entry.id, entry);
-        if (entry.state === "registered") keeper.keep(entry);
+        if (entry.state === "registered") uploader.store(entry);
       }
     },
     decide(held, decision) {
@@ -164,7 +164,7 @@ export function createNotarizer(parts: NotarizerParts): Notarizer {
       void journal.write(...decided).catch(() => {}); // at worst the next visit asks again
       outbox.send(decided);
     },
-    giveUp(ids) {
+    abandon(ids) {
       for (const id of ids) missing.delete(id);
     },
     get isReading() {

@@ -18,7 +18,7 @@ import { backOff } from "@attestry/core/retry";
 import { findEarlier } from "./earlier.ts";
 import type { Item, SendBlocker } from "./item.ts";
 import type { Journal, Refused, Registered, Signed } from "./journal.ts";
-import type { Keeper } from "./keeper.ts";
+import type { Uploader } from "./uploader.ts";
 
 /** Statements in one request. */
 const batchLength = 100;
@@ -29,7 +29,7 @@ export interface OutboxParts {
   readonly notary: Pick<NotaryClient, "register" | "receiptKey" | "find" | "proofFile">;
   /** The trust for checking the notary's receipts. */
   readonly trust: () => Trust;
-  readonly keeper: Pick<Keeper, "withdraw" | "keep">;
+  readonly uploader: Pick<Uploader, "withdraw" | "store">;
   /** Called with each change of an item. */
   onItem(item: Item): void;
   /** Called when sending fails, and with undefined when it works again. */
@@ -42,7 +42,7 @@ export interface Outbox {
 }
 
 /** Sends everything that waits in a few requests, with retries while the notary is unreachable. */
-export function createOutbox({ notary, journal, trust, keeper, onItem, onTrouble }: OutboxParts): Outbox {
+export function createOutbox({ notary, journal, trust, uploader, onItem, onTrouble }: OutboxParts): Outbox {
   const waiting = new Set<Signed>();
   /** Those whose content the log did not have. */
   const fresh = new WeakSet<Signed>();
@@ -110,8 +110,8 @@ export function createOutbox({ notary, journal, trust, keeper, onItem, onTrouble
     await journal.write(entry);
     waiting.delete(signed);
     onItem(entry);
-    if (entry.state === "registered") keeper.keep(entry);
-    else keeper.withdraw(entry.id);
+    if (entry.state === "registered") uploader.store(entry);
+    else uploader.withdraw(entry.id);
   }
 
   return {

@@ -64,7 +64,7 @@ export function RecordFields({ words, record, waiting, onChange, onGoOn, onCance
             <p class="usa-alert__text">{words.noNumber.text}</p>
             <p class="buttons">
               <button type="button" class="usa-button" onClick={onGoOn}>
-                {words.noNumber.goOn(waiting)}
+                {words.noNumber.proceed(waiting)}
               </button>
               <button type="button" class="usa-button usa-button--outline" onClick={onCancel}>
                 {words.noNumber.cancel}

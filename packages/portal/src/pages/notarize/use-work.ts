@@ -3,11 +3,11 @@ import { useLayoutEffect, useState } from "preact/hooks";
 import type { ListState } from "./list.ts";
 import { type Work, type WorkContext, workFor } from "./work.ts";
 
-export interface WorkView extends ListState, Pick<Work, "vault" | "add" | "decide" | "clear" | "giveUp"> {}
+export interface WorkView extends ListState, Pick<Work, "vault" | "add" | "decide" | "clear" | "abandon"> {}
 
 export function useWork(context: WorkContext): WorkView {
   const work = workFor(context); // synchronous: a file that is dropped on the displayed list must find it
   const [state, setState] = useState<ListState>({ items: [], listed: [] });
   useLayoutEffect(() => work.watch(setState), [work]);
-  return { ...state, vault: work.vault, add: work.add, decide: work.decide, clear: work.clear, giveUp: work.giveUp };
+  return { ...state, vault: work.vault, add: work.add, decide: work.decide, clear: work.clear, abandon: work.abandon };
 }

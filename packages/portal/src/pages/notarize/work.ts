@@ -10,13 +10,13 @@ import { checkKeys, trustFrom } from "../../verify/trust.ts";
 import { trustInput } from "../../verify/trust-store.ts";
 import { findContent } from "./content.ts";
 import type { Item, UploadProgress } from "./item.ts";
+import { itemStatus } from "./item-status.ts";
 import type { Decision, Journal, JournalEntry, Registered, StoreRequest } from "./journal.ts";
-import { createKeeper } from "./keeper.ts";
 import { createList, type List } from "./list.ts";
 import { createNotarizer, type NotarizerParts } from "./notarizer.ts";
 import type { OwnKey } from "./own-key.ts";
-import { standingOf } from "./standing.ts";
 import { otherTabs } from "./tab.ts";
+import { createUploader } from "./uploader.ts";
 
 export interface WorkContext {
   readonly key: OwnKey;
@@ -36,13 +36,13 @@ export interface Work {
   /** Removes finished and refused items, and those whose content was registered before. */
   clear(): void;
   /** Removes unfinished items: their files are not needed any more. Registered entries remain. */
-  giveUp(): void;
+  abandon(): void;
   readonly watch: List["watch"];
 }
 
 interface Running extends Work {
   /** To be called when the user may have signed in again. */
-  goOn(): void;
+  resume(): void;
   close(): void;
 }
 
@@ -61,7 +61,7 @@ export function workFor(context: WorkContext): Work {
     session.permissions,
   ]);
   if (current?.id === id) {
-    if (isNewSession) current.work.goOn();
+    if (isNewSession) current.work.resume();
     return current.work;
   }
   current?.work.close();
@@ -74,7 +74,7 @@ function startWork({ key, issuer, journal, session: own }: WorkContext): Running
   let listed: readonly string[] = [];
   const vault = may(own, "object:store") ? vaultClient() : undefined;
   const onItem = (entry: Registered, course?: UploadProgress): void => list.show(entry.id, withCourse(entry, course));
-  const keeper = vault && createKeeper({ vault, mayFind: may(own, "object:read"), journal, onItem });
+  const uploader = vault && createUploader({ vault, mayFind: may(own, "object:read"), journal, onItem });
   const trust = () => trustFrom(trustInput());
   const notarizer =
     issuer === undefined
@@ -84,7 +84,7 @@ function startWork({ key, issuer, journal, session: own }: WorkContext): Running
           issuer,
           journal,
           notary: createSignerClient({ url: location.origin, checkKeys: (shown) => checkKeys(shown, trust()) }),
-          keeper: keeper ?? noKeeper,
+          uploader: uploader ?? noUploader,
           trust,
           hash,
           find: (digest, subject) => findContent(list.items, digest, subject),
@@ -101,16 +101,16 @@ function startWork({ key, issuer, journal, session: own }: WorkContext): Running
     notarizer?.resume(entries);
   });
   const warn = (event: BeforeUnloadEvent): void => {
-    if (notarizer?.isReading === true || keeper?.isBusy === true) event.preventDefault();
+    if (notarizer?.isReading === true || uploader?.isBusy === true) event.preventDefault();
   };
   addEventListener("beforeunload", warn);
   /** The user may have signed in again in another tab, and returned to this one. */
   const look = async (): Promise<void> => {
-    if (keeper?.isSignedOut !== true) return;
+    if (uploader?.isSignedOut !== true) return;
     const now = await fetchSession().catch(() => undefined);
     if (now?.signedIn !== true || now.name !== own.name) return; // the custody record must not contain another user's name
     session = now;
-    keeper.goOn();
+    uploader.resume();
   };
   addEventListener("focus", look);
   return {
@@ -122,7 +122,7 @@ function startWork({ key, issuer, journal, session: own }: WorkContext): Running
       notarizer?.add(files, subjectOf, keep);
     },
     decide(ids, decision) {
-      const held = list.items.filter((item) => standingOf(item) === "undecided" && ids.includes(item.id));
+      const held = list.items.filter((item) => itemStatus(item) === "undecided" && ids.includes(item.id));
       notarizer?.decide(
         held.filter((item) => item.state === "signed"),
         decision,
@@ -130,14 +130,14 @@ function startWork({ key, issuer, journal, session: own }: WorkContext): Running
     },
     clear() {
       const ids = list.take("done", "refused", "undecided").map(({ id }) => id);
-      for (const id of ids) keeper?.withdraw(id);
+      for (const id of ids) uploader?.withdraw(id);
       void journal.forget(ids);
     },
-    giveUp() {
+    abandon() {
       const items = list.take("unfinished");
       const ids = items.map(({ id }) => id);
-      notarizer?.giveUp(ids);
-      keeper?.giveUp(ids);
+      notarizer?.abandon(ids);
+      uploader?.abandon(ids);
       const registered = items
         .filter((item) => item.state === "registered")
         .map(({ keep: _keep, course: _course, ...entry }) => entry);
@@ -145,12 +145,12 @@ function startWork({ key, issuer, journal, session: own }: WorkContext): Running
       void journal.forget(ids).then(() => journal.write(...registered));
     },
     watch: list.watch,
-    goOn: () => keeper?.goOn(),
+    resume: () => uploader?.resume(),
     close() {
       removeEventListener("beforeunload", warn);
       removeEventListener("focus", look);
       notarizer?.close();
-      keeper?.close();
+      uploader?.close();
       list.close();
     },
   };
@@ -159,7 +159,7 @@ function startWork({ key, issuer, journal, session: own }: WorkContext): Running
 /** Items of earlier visits that no other tab is processing. */
 async function readJournal(journal: Journal): Promise<JournalEntry[]> {
   const [entries, others] = await Promise.all([journal.read(), otherTabs()]);
-  const isOver = (entry: JournalEntry): boolean => ["done", "refused"].includes(standingOf(entry));
+  const isOver = (entry: JournalEntry): boolean => ["done", "refused"].includes(itemStatus(entry));
   return entries.filter((entry) => !others.has(entry.tab ?? "") || isOver(entry));
 }
 
@@ -174,12 +174,12 @@ function withCourse(entry: Registered, course: UploadProgress | undefined): Item
 }
 
 /** When the vault accepts nothing. */
-const noKeeper: NotarizerParts["keeper"] = {
+const noUploader: NotarizerParts["uploader"] = {
   offer() {},
   withdraw() {},
   claim: () => false,
-  keep() {},
-  keepToo: () => true,
+  store() {},
+  alsoStore: () => true,
 };
 
 /**

@@ -1,9 +1,9 @@
 /** Lets a party show their passkey, to see what is not public. */
 import { isPublicRegister } from "@attestry/core/register";
 import type { VNode } from "preact";
-import { useDoing } from "../../doing.ts";
 import { Failure } from "../../parts/failure.tsx";
 import { useRemote } from "../../remote.ts";
+import { useAction } from "../../use-action.ts";
 import { fetchRules } from "./api.ts";
 import { Elsewhere } from "./elsewhere.tsx";
 import { currentPass, forgetPass, signPass } from "./pass.ts";
@@ -18,7 +18,7 @@ export interface IdentifyProps {
 }
 
 export function Identify({ terms, register, always = false }: IdentifyProps): VNode | null {
-  const { busy, error, run } = useDoing();
+  const { busy, error, run } = useAction();
   const { value: rules } = useRemote(() => fetchRules(register), register);
   const { identify: words } = terms;
   const hasPass = currentPass() !== undefined;

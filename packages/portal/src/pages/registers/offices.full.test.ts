@@ -25,7 +25,7 @@ async function choose(page: Page, words: typeof en, record: string, step: string
 }
 
 /** Applies with the form that is open, and approves. */
-async function send(page: Page, words: typeof en, becomes = words.standing.registered): Promise<void> {
+async function send(page: Page, words: typeof en, becomes = words.progress.registered): Promise<void> {
   await page.locator("input[type=file]").last().setInputFiles(paper);
   await page.locator(".outlook .approvals").waitFor();
   await page.getByRole("button", { name: words.apply.send, exact: true }).click();

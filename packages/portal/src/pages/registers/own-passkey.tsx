@@ -1,9 +1,9 @@
 /** Creates a passkey, or finds one that was created on another device. */
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
-import { useDoing } from "../../doing.ts";
 import { Failure } from "../../parts/failure.tsx";
 import { TextField } from "../../parts/field.tsx";
+import { useAction } from "../../use-action.ts";
 import { Elsewhere } from "./elsewhere.tsx";
 import { canSignAt, findPasskey, makePasskey, type OwnPasskey } from "./passkeys.ts";
 import type { Terms } from "./terms.ts";
@@ -17,7 +17,7 @@ export interface NewPasskeyProps {
 
 export function NewPasskey({ terms, page, onPasskey }: NewPasskeyProps): VNode {
   const { passkey: words } = terms;
-  const { busy, error, run } = useDoing();
+  const { busy, error, run } = useAction();
   const [name, setName] = useState("");
   if (!canSignAt(page)) return <Elsewhere words={terms.elsewhere} page={page} />;
   const get = (how: (name: string) => Promise<OwnPasskey>) => (): Promise<boolean> =>

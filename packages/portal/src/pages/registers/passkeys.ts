@@ -24,8 +24,8 @@ const storageKey = "attestry.passkeys";
 /** Those that were made or used in this browser, the latest first. */
 export function ownPasskeys(): OwnPasskey[] {
   try {
-    const kept: unknown = JSON.parse(localStorage.getItem(storageKey) ?? "[]");
-    return Array.isArray(kept) ? kept.filter(isOwnPasskey) : [];
+    const stored: unknown = JSON.parse(localStorage.getItem(storageKey) ?? "[]");
+    return Array.isArray(stored) ? stored.filter(isOwnPasskey) : [];
   } catch {
     return [];
   }

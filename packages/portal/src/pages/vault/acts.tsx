@@ -2,15 +2,15 @@
 import type { RecordClass, VaultObject } from "@attestry/core/client";
 import type { ComponentChildren, VNode } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
-import { useDoing } from "../../doing.ts";
 import { Failure } from "../../parts/failure.tsx";
 import { ChoiceField, TextField } from "../../parts/field.tsx";
 import { Icon } from "../../parts/icons.tsx";
 import { Time } from "../../parts/time.tsx";
 import { useRemote } from "../../remote.ts";
+import { useAction } from "../../use-action.ts";
 import { Confirm } from "./confirm.tsx";
 import type { VaultContext } from "./context.ts";
-import { isForever, standingOf } from "./state.tsx";
+import { isForever, retentionState } from "./state.tsx";
 import { isText } from "./use.tsx";
 
 type ActName = "hold" | "release" | "reclassify" | "erase";
@@ -87,7 +87,7 @@ function ActForm({ context, object, name, choice, barred, act, confirm = false, 
   const [purpose, setPurpose] = useState("");
   const [wrong, setWrong] = useState(false);
   const [asking, setAsking] = useState(false);
-  const { busy, error, run } = useDoing();
+  const { busy, error, run } = useAction();
   const form = useRef<HTMLFormElement>(null);
   const typed = { what: what.trim(), purpose: purpose.trim() };
   const carryOut = (): void => {
@@ -182,7 +182,7 @@ function Reclassify({ context, object, onDone }: ActsProps): VNode | null {
 
 function Erase({ context, object, onDone }: ActsProps): VNode {
   const { heldText, foreverText, retainedText } = context.words.acts.erase;
-  const standing = standingOf(object);
+  const protection = retentionState(object);
   const retained = isForever(object.retainUntil) ? (
     foreverText
   ) : (
@@ -190,7 +190,7 @@ function Erase({ context, object, onDone }: ActsProps): VNode {
       {retainedText} <Time at={object.retainUntil ?? ""} />.
     </>
   );
-  const barred = standing === "held" ? heldText : standing === "retained" ? retained : undefined;
+  const barred = protection === "held" ? heldText : protection === "retained" ? retained : undefined;
   const act = ({ what, purpose }: Typed) => context.vault.erase(object.id, what, purpose);
   return <ActForm context={context} object={object} name="erase" barred={barred} act={act} confirm onDone={onDone} />;
 }

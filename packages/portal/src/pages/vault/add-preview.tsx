@@ -2,9 +2,9 @@
 import type { ObjectLabel, VaultObject } from "@attestry/core/client";
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
-import { useDoing } from "../../doing.ts";
 import { readPreview } from "../../label.ts";
 import { Failure } from "../../parts/failure.tsx";
+import { useAction } from "../../use-action.ts";
 import type { VaultContext } from "./context.ts";
 import { addressOf } from "./receive.ts";
 import { kindOf } from "./viewer.tsx";
@@ -16,7 +16,7 @@ export interface AddPreviewProps {
 }
 
 export function AddPreview({ context: { words, vault, may }, object, onAdded }: AddPreviewProps): VNode | null {
-  const { busy, error, run } = useDoing();
+  const { busy, error, run } = useAction();
   const [isUnplayable, setUnplayable] = useState(false);
   if (!may("object:classify") || !["video", "audio"].includes(kindOf(object))) return null;
   const add = async (): Promise<void> => {

@@ -11,7 +11,7 @@ import { Time } from "../../parts/time.tsx";
 import { type Remote, useRemote } from "../../remote.ts";
 import { Acts } from "./acts.tsx";
 import type { VaultContext } from "./context.ts";
-import { recordName, StandingBanner } from "./state.tsx";
+import { RetentionBanner, recordName } from "./state.tsx";
 import { Timeline } from "./timeline.tsx";
 import { Use } from "./use.tsx";
 import { formatLength, useLabel } from "./use-label.ts";
@@ -46,7 +46,7 @@ export function Recording({ context, reference }: RecordingProps): VNode {
       {!value && !problem && <p role="status">{words.loading}</p>}
       {object !== undefined && (
         <>
-          <StandingBanner words={words.state} object={object} erasure={erasure} />
+          <RetentionBanner words={words.state} object={object} erasure={erasure} />
           {object.state === "whole" && <Use context={context} object={object} onUsed={added} />}
           <Facts context={context} object={object} />
         </>

@@ -7,11 +7,16 @@ import { Time } from "../../parts/time.tsx";
 import type { VaultWords } from "./context.ts";
 
 type Words = VaultWords["state"];
-export type Standing = "whole" | "held" | "retained" | "erased";
+export type RetentionState = "whole" | "held" | "retained" | "erased";
 
-const icons: Readonly<Record<Standing, IconName>> = { whole: "check", held: "lock", retained: "lock", erased: "dash" };
+const icons: Readonly<Record<RetentionState, IconName>> = {
+  whole: "check",
+  held: "lock",
+  retained: "lock",
+  erased: "dash",
+};
 
-export function standingOf({ state, holds, retainUntil }: VaultObject): Standing {
+export function retentionState({ state, holds, retainUntil }: VaultObject): RetentionState {
   if (state === "erased") return "erased";
   if (holds.length > 0) return "held";
   return retainUntil !== undefined && Date.parse(retainUntil) > Date.now() ? "retained" : "whole";
@@ -28,32 +33,32 @@ export function recordName({ subject, hash }: Pick<VaultObject, "subject" | "has
 }
 
 export function StateTag({ words, object }: { readonly words: Words; readonly object: VaultObject }): VNode {
-  const standing = standingOf(object);
+  const retention = retentionState(object);
   return (
-    <p class={`standing standing--${standing}`}>
-      <Icon name={icons[standing]} size={20} />
-      {words[standing]}
+    <p class={`state-tag state-tag--${retention}`}>
+      <Icon name={icons[retention]} size={20} />
+      {words[retention]}
     </p>
   );
 }
 
-interface StandingBannerProps {
+interface RetentionBannerProps {
   readonly words: Words;
   readonly object: VaultObject;
   /** The event that erased it, if the user may see custody. */
   readonly erasure: CheckedEvent["given"] | undefined;
 }
 
-export function StandingBanner({ words, object, erasure }: StandingBannerProps): VNode {
+export function RetentionBanner({ words, object, erasure }: RetentionBannerProps): VNode {
   const { holds, retainUntil, entryIndex } = object;
-  const standing = standingOf(object);
+  const retention = retentionState(object);
   return (
-    <section class={`banner banner--${standing}`} data-standing={standing} aria-labelledby="standing">
-      <Icon name={icons[standing]} size={32} />
+    <section class={`banner banner--${retention}`} data-retention={retention} aria-labelledby="retention">
+      <Icon name={icons[retention]} size={32} />
       <div>
-        <h2 id="standing">{words[standing]}</h2>
-        {standing === "whole" && <p>{words.wholeText}</p>}
-        {standing === "held" && (
+        <h2 id="retention">{words[retention]}</h2>
+        {retention === "whole" && <p>{words.wholeText}</p>}
+        {retention === "held" && (
           <>
             <p>{words.heldText}</p>
             <p>
@@ -61,8 +66,8 @@ export function StandingBanner({ words, object, erasure }: StandingBannerProps):
             </p>
           </>
         )}
-        {standing !== "erased" && <Retention words={words} until={retainUntil} />}
-        {standing === "erased" && (
+        {retention !== "erased" && <Retention words={words} until={retainUntil} />}
+        {retention === "erased" && (
           <>
             <p>
               {words.erasedAt} <Time at={object.erasedAt ?? ""} />.{" "}

@@ -21,7 +21,7 @@ interface Wish {
   readonly way: "view" | "download" | "export" | "package";
   readonly purpose: string;
   /** Each request is separate. */
-  readonly turn: number;
+  readonly attempt: number;
 }
 
 export function Use({ context, object, onUsed }: UseProps): VNode | null {
@@ -39,7 +39,7 @@ export function Use({ context, object, onUsed }: UseProps): VNode | null {
   const ask = (way: Wish["way"]): void => {
     const text = purpose.trim();
     setWrong(!isText(text));
-    if (isText(text)) setWish((last) => ({ way, purpose: text, turn: (last?.turn ?? 0) + 1 }));
+    if (isText(text)) setWish((last) => ({ way, purpose: text, attempt: (last?.attempt ?? 0) + 1 }));
     else document.querySelector<HTMLElement>("#purpose")?.focus();
   };
   const view = (): void => ask(isShown ? "view" : "download");
@@ -85,10 +85,17 @@ export function Use({ context, object, onUsed }: UseProps): VNode | null {
         )}
       </form>
       {wish?.way === "view" && (
-        <Viewer key={wish.turn} context={context} object={object} purpose={wish.purpose} onUsed={onUsed} />
+        <Viewer key={wish.attempt} context={context} object={object} purpose={wish.purpose} onUsed={onUsed} />
       )}
       {wish !== undefined && wish.way !== "view" && (
-        <Copy key={wish.turn} context={context} object={object} way={wish.way} purpose={wish.purpose} onUsed={onUsed} />
+        <Copy
+          key={wish.attempt}
+          context={context}
+          object={object}
+          way={wish.way}
+          purpose={wish.purpose}
+          onUsed={onUsed}
+        />
       )}
     </section>
   );

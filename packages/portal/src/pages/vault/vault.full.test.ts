@@ -64,7 +64,7 @@ test("a recording is found by record number, by the file itself, by state, and d
   await screenshot(page, "vault-list-desktop");
   await page.getByRole("link", { name: "Stored earlier" }).click();
   await page.getByText("2 on this page").waitFor();
-  await page.locator(".found__one", { hasText: "Case 26-1147" }).locator(".standing--held").waitFor();
+  await page.locator(".found__one", { hasText: "Case 26-1147" }).locator(".state-tag--held").waitFor();
   await page.getByRole("link", { name: "Newest", exact: true }).click();
   await page.getByText("20 on this page").waitFor();
   await page.getByLabel("Record number").fill("Unit 3");
@@ -297,7 +297,7 @@ test("a custodian holds, releases, reclassifies and erases by order; erasing nee
   const { id, hash, entryIndex } = await server.store(randomBytes(500), { subject: "Case 9", recordClass: "bodycam" });
   const kept = await server.store(randomBytes(500), { subject: "Birth 1", recordClass: "bodycam" });
   const page = await enter(t, server, ["custodian"], `/vault/${id}`);
-  await page.locator(".banner[data-standing=whole]").waitFor();
+  await page.locator(".banner[data-retention=whole]").waitFor();
   const panel = (name: string) => page.locator(`.act[data-act=${name}]`);
   const fill = async (name: string, order: string | undefined, why: string): Promise<void> => {
     await panel(name).locator("summary").click();
@@ -312,7 +312,7 @@ test("a custodian holds, releases, reclassifies and erases by order; erasing nee
   await panel("hold").getByLabel("Order").fill("case 26-1147");
   await panel("hold").locator("button[type=submit]").click();
   await page.locator(".done:focus", { hasText: "The hold is placed." }).waitFor();
-  await page.locator(".banner[data-standing=held]", { hasText: "case 26-1147" }).waitFor();
+  await page.locator(".banner[data-retention=held]", { hasText: "case 26-1147" }).waitFor();
   await panel("erase").locator("summary").click();
   await panel("erase").getByText("A legal hold prevents erasure.").waitFor();
   assert.equal(await panel("erase").locator("form").count(), 0);
@@ -321,7 +321,7 @@ test("a custodian holds, releases, reclassifies and erases by order; erasing nee
   await checkAccessibility(page);
   await screenshot(page, "vault-held-desktop");
   await fill("release", undefined, "case closed");
-  await page.locator(".banner[data-standing=whole]").waitFor();
+  await page.locator(".banner[data-retention=whole]").waitFor();
   await fill("erase", "order 77", "expungement");
   const dialog = page.getByRole("dialog");
   await dialog.getByText("Nobody can restore it").waitFor();
@@ -335,7 +335,7 @@ test("a custodian holds, releases, reclassifies and erases by order; erasing nee
   await panel("erase").locator("button[type=submit]").click();
   await dialog.getByLabel("I have read the order").check();
   await dialog.getByRole("button", { name: "Erase permanently" }).click();
-  const tombstone = page.locator(".banner[data-standing=erased]");
+  const tombstone = page.locator(".banner[data-retention=erased]");
   await tombstone.getByText("can no longer be read: its key was destroyed on").waitFor();
   await tombstone.getByText("By the order “order 77”.").waitFor();
   await tombstone.getByRole("link", { name: `Signed fingerprint, registration ${entryIndex}` }).waitFor();
@@ -350,7 +350,7 @@ test("a custodian holds, releases, reclassifies and erases by order; erasing nee
   await tombstone.getByRole("link", { name: /^Its erasure/ }).click();
   await page.waitForURL(/\/entry\/\d+$/);
   await page.goto(`${server.url}/vault?state=erased`);
-  await page.locator(".found__one .standing--erased").waitFor();
+  await page.locator(".found__one .state-tag--erased").waitFor();
   await page.goto(`${server.url}/vault/${hash}`);
   await tombstone.waitFor();
 
@@ -359,7 +359,7 @@ test("a custodian holds, releases, reclassifies and erases by order; erasing nee
   await panel("reclassify").getByLabel("Record class").selectOption("births (forever)");
   await panel("reclassify").getByLabel("Purpose").fill("it is a birth");
   await panel("reclassify").locator("button[type=submit]").click();
-  await page.locator(".banner[data-standing=retained]", { hasText: "It can never be erased." }).waitFor();
+  await page.locator(".banner[data-retention=retained]", { hasText: "It can never be erased." }).waitFor();
   await act(page, "reclassified").getByText("Kept forever").waitFor();
   await panel("erase").locator("summary").click();
   await panel("erase").getByText("This record class is kept forever.").waitFor();
@@ -502,7 +502,7 @@ test("in Spanish, on a phone, by keyboard alone: found, played, held, released, 
   await checkFocusShows(page);
   await page.keyboard.press("Space");
   await page.locator(".done:focus", { hasText: "La retención está levantada." }).waitFor();
-  await page.locator(".banner[data-standing=whole]").waitFor();
+  await page.locator(".banner[data-retention=whole]").waitFor();
   await act(page, "released").getByText("caso cerrado").waitFor();
 
   await tabTo(page, ".act[data-act=reclassify] summary");
@@ -516,7 +516,7 @@ test("in Spanish, on a phone, by keyboard alone: found, played, held, released, 
   await page.keyboard.type("es un plano");
   await page.keyboard.press("Enter");
   await page.locator(".done:focus", { hasText: "La clase documental está cambiada." }).waitFor();
-  await page.locator(".banner[data-standing=retained]").waitFor();
+  await page.locator(".banner[data-retention=retained]").waitFor();
   await act(page, "reclassified").getByText("es un plano").waitFor();
   await act(page, "reclassified").getByText("plans").waitFor();
   await agreement(page, "holds").waitFor();

@@ -56,7 +56,7 @@ export const words = {
     noNumber: {
       text: "Nothing is registered yet: the record number is missing. Enter it, or choose None.",
       cancel: "Cancel",
-      goOn: (count: number): string => (count === 1 ? "Register the file" : `Register ${count} files`),
+      proceed: (count: number): string => (count === 1 ? "Register the file" : `Register ${count} files`),
     },
     twice: {
       question: (count: number): string =>
@@ -81,7 +81,7 @@ export const words = {
     unfinished: {
       text: (count: number): string =>
         `${count === 1 ? "One file is" : `${count} files are`} not finished. Drop ${count === 1 ? "it" : "them"} here again, or the whole folder: finished files are not registered twice.`,
-      giveUp: "Discard unfinished files",
+      abandon: "Discard unfinished files",
       question: (count: number): string =>
         count === 1
           ? "One file is not finished. Discard it? Completed registrations remain."

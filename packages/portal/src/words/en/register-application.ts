@@ -12,7 +12,7 @@ export const words = {
   record: (number: string): string => `Record ${number}`,
   application: (number: number): string => `Application ${number}`,
   lodged: "received",
-  standing: {
+  progress: {
     yours: "Your approval is needed",
     waiting: "Pending",
     received: "It counts once the applicant has approved it.",

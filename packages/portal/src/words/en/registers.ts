@@ -69,14 +69,14 @@ export const words = {
     decidedBy: (ledger?: RecordOnLedger): string => {
       if (ledger === undefined) return "the rules engine of this notary alone. No ledger takes part.";
       const { chainId, contract, state, block } = ledger;
-      const standing = {
+      const onLedger = {
         "in force": `The contract has this version of the record${block === undefined ? "" : `, since block ${block}`}.`,
         absent: "The record is not on the ledger yet; it is added with its next change or extract.",
         ahead: "The contract has later changes of this record. What you see here is out of date.",
         different: "The contract’s copy of this record differs. Ask the register before you rely on it.",
         unreachable: "The ledger cannot be reached now.",
       }[state];
-      return `the rules engine of this notary, and the register’s contract on a ledger (chain ${chainId}, ${contract}). ${standing}`;
+      return `the rules engine of this notary, and the register’s contract on a ledger (chain ${chainId}, ${contract}). ${onLedger}`;
     },
     apply: "Apply for a change",
     invite: (name: string): string => `Add the passkey of ${name}`,

@@ -63,7 +63,7 @@ export const words: typeof en = {
     noNumber: {
       text: "Aún no se registró nada: falta el número del documento. Escríbalo o elija Ninguno.",
       cancel: "Cancelar",
-      goOn: (count) => (count === 1 ? "Registrar el archivo" : `Registrar ${count} archivos`),
+      proceed: (count) => (count === 1 ? "Registrar el archivo" : `Registrar ${count} archivos`),
     },
     twice: {
       question: (count) =>
@@ -88,7 +88,7 @@ export const words: typeof en = {
     unfinished: {
       text: (count) =>
         `${count === 1 ? "Un archivo no está terminado. Suéltelo" : `${count} archivos no están terminados. Suéltelos`} aquí otra vez, o la carpeta entera: lo ya hecho no se asienta dos veces.`,
-      giveUp: "Renunciar a lo no terminado",
+      abandon: "Renunciar a lo no terminado",
       question: (count) =>
         count === 1
           ? "Un archivo no está terminado. ¿Renunciar a él? Lo registrado sigue registrado."

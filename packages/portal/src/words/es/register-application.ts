@@ -12,7 +12,7 @@ export const words: typeof en = {
   record: (number) => `Inscripción ${number}`,
   application: (number) => `Solicitud ${number}`,
   lodged: "recibida el",
-  standing: {
+  progress: {
     yours: "Esto le espera a usted",
     waiting: "Todavía sin decidir",
     received: "Cuenta desde que la aprueba quien hace la solicitud.",

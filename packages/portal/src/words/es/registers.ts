@@ -70,14 +70,14 @@ export const words: typeof en = {
       if (ledger === undefined)
         return "solo el motor de reglas de este servicio. No interviene ninguna cadena de bloques.";
       const { chainId, contract, state, block } = ledger;
-      const standing = {
+      const onLedger = {
         "in force": `El contrato tiene esta versión de la inscripción${block === undefined ? "" : `, desde el bloque ${block}`}.`,
         absent: "La inscripción aún no consta allí; llegará con su próximo cambio o extracto.",
         ahead: "El contrato tiene cambios posteriores de esta inscripción. Lo que ve aquí está desactualizado.",
         different: "El contrato tiene esta inscripción de otra forma. Pregunte al registro antes de confiar en ella.",
         unreachable: "Ahora no se puede acceder a la cadena de bloques.",
       }[state];
-      return `el motor de reglas de este servicio y el contrato del registro en una cadena de bloques (cadena ${chainId}, ${contract}). ${standing}`;
+      return `el motor de reglas de este servicio y el contrato del registro en una cadena de bloques (cadena ${chainId}, ${contract}). ${onLedger}`;
     },
     apply: "Solicitar un cambio",
     invite: (name) => `Añadir la llave de acceso de ${name}`,

@@ -29,9 +29,9 @@ import { Documents } from "./documents.tsx";
 import { Exactly } from "./exactly.tsx";
 import { type Loaded, loadApplication } from "./load.ts";
 import { Objections } from "./objections.tsx";
+import { Progress } from "./progress.tsx";
 import { SayingNo } from "./saying-no.tsx";
 import { Sign } from "./sign.tsx";
-import { Standing } from "./standing.tsx";
 import "../../../style/registers.scss";
 
 export function Page({ words, route }: PageProps<ApplicationWords>): VNode {
@@ -114,10 +114,10 @@ function Shown({ words, shown, heading, onChanged }: ShownProps): VNode {
   const isYours = (needs: readonly Missing[]): boolean => needs.flatMap(asked).some(people.isYou);
   const concerned = new Set([...[...needed, ...missing].flatMap(asked), step.applicant]);
   // If this browser knows no passkey, the visitor is assumed to be a required approver.
-  const turn = own.length === 0 || isYours(missing) ? "yours" : isYours(needed) ? "done" : "others";
+  const whoSigns = own.length === 0 || isYours(missing) ? "yours" : isYours(needed) ? "done" : "others";
   return (
     <>
-      <Standing words={words} application={application} isYours={isYours(missing)} heading={heading} />
+      <Progress words={words} application={application} isYours={isYours(missing)} heading={heading} />
       {application.state === "registered" && isForOthers(step) && <Freezes terms={terms} links={record?.links} />}
       {isOpen && (
         <Warnings
@@ -146,7 +146,7 @@ function Shown({ words, shown, heading, onChanged }: ShownProps): VNode {
         />
       )}
       <Documents words={words.documents} hashes={step.instruments} />
-      {isOpen && <Sign words={words} shown={shown} concerned={concerned} turn={turn} onSigned={onChanged} />}
+      {isOpen && <Sign words={words} shown={shown} concerned={concerned} whoSigns={whoSigns} onSigned={onChanged} />}
       {isOpen && (
         <SayingNo
           words={words}

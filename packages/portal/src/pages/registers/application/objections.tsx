@@ -1,10 +1,10 @@
 /** Open objections to an application. A registrar can dismiss one as unfounded or resolved. */
 import type { ApplicationState } from "@attestry/core/client";
 import type { VNode } from "preact";
-import { useDoing } from "../../../doing.ts";
 import { Failure } from "../../../parts/failure.tsx";
 import { Time } from "../../../parts/time.tsx";
 import { may, type Session } from "../../../session.ts";
+import { useAction } from "../../../use-action.ts";
 import { registersAs } from "../api.ts";
 import type { ApplicationWords, DisplayContext } from "../context.ts";
 import { Who } from "../who.tsx";
@@ -26,7 +26,7 @@ export function Objections({
   onDone,
   ...telling
 }: ObjectionsProps): VNode | null {
-  const { busy, error, run } = useDoing();
+  const { busy, error, run } = useAction();
   const { objections = [] } = application;
   if (objections.length === 0) return null;
   const { objected } = words;

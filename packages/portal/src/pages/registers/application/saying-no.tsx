@@ -4,10 +4,10 @@
  */
 import { type AnswerKind, answerHash, type Party, stepHash } from "@attestry/core/register";
 import type { VNode } from "preact";
-import { useDoing } from "../../../doing.ts";
 import { Failure } from "../../../parts/failure.tsx";
 import { Icon } from "../../../parts/icons.tsx";
 import { may, type Session } from "../../../session.ts";
+import { useAction } from "../../../use-action.ts";
 import { registers, registersAs } from "../api.ts";
 import type { ApplicationWords } from "../context.ts";
 import { canSignAt, ownPasskeys, signWithPasskey } from "../passkeys.ts";
@@ -27,7 +27,7 @@ export interface SayingNoProps {
 }
 
 export function SayingNo({ words, shown, session, concerned, isAsked, onDone }: SayingNoProps): VNode | null {
-  const { busy, error, run } = useDoing();
+  const { busy, error, run } = useAction();
   const { application, step, rules } = shown;
   const own = ownPasskeys().map(({ party }) => party);
   const isRegistrar = session !== undefined && may(session, "register:decide");

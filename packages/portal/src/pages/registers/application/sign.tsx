@@ -1,8 +1,8 @@
 /** The approval: one button, and the passkey that signs the step on this page. */
 import { type Party, stepHash } from "@attestry/core/register";
 import type { VNode } from "preact";
-import { useDoing } from "../../../doing.ts";
 import { Failure } from "../../../parts/failure.tsx";
+import { useAction } from "../../../use-action.ts";
 import { registers } from "../api.ts";
 import type { ApplicationWords } from "../context.ts";
 import { Elsewhere } from "../elsewhere.tsx";
@@ -15,12 +15,12 @@ export interface SignProps {
   /** The possible approvers, among whom the passkey's owner is looked up. */
   readonly concerned: ReadonlySet<Party>;
   /** Whether the person at this device must approve, has approved, or is not involved. */
-  readonly turn: "yours" | "done" | "others";
+  readonly whoSigns: "yours" | "done" | "others";
   onSigned(): Promise<void>;
 }
 
-export function Sign({ words, shown, concerned, turn, onSigned }: SignProps): VNode {
-  const { busy, error, run } = useDoing();
+export function Sign({ words, shown, concerned, whoSigns, onSigned }: SignProps): VNode {
+  const { busy, error, run } = useAction();
   const { application, step, rules } = shown;
   const { sign } = words;
   if (!canSignAt(rules.page)) return <Elsewhere words={words.terms.elsewhere} page={rules.page} />;
@@ -32,16 +32,16 @@ export function Sign({ words, shown, concerned, turn, onSigned }: SignProps): VN
     });
   return (
     <section class="sign" aria-labelledby="sign">
-      <h2 id="sign">{sign[turn].heading}</h2>
-      <p>{sign[turn].text}</p>
+      <h2 id="sign">{sign[whoSigns].heading}</h2>
+      <p>{sign[whoSigns].text}</p>
       {error && <Failure words={words} error={error} />}
       <button
         type="button"
-        class={turn === "yours" ? "usa-button usa-button--big" : "usa-button usa-button--outline"}
+        class={whoSigns === "yours" ? "usa-button usa-button--big" : "usa-button usa-button--outline"}
         disabled={busy}
         onClick={approve}
       >
-        {turn === "yours" ? sign.go : sign.another}
+        {whoSigns === "yours" ? sign.go : sign.another}
       </button>
     </section>
   );

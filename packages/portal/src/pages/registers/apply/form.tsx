@@ -14,10 +14,10 @@ import {
 } from "@attestry/core/register";
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
-import { useDoing } from "../../../doing.ts";
 import { Failure } from "../../../parts/failure.tsx";
 import { TextField } from "../../../parts/field.tsx";
 import { useShell } from "../../../shell.ts";
+import { useAction } from "../../../use-action.ts";
 import { registers } from "../api.ts";
 import { applicationHref } from "../hrefs.ts";
 import { NewPasskey } from "../own-passkey.tsx";
@@ -44,7 +44,7 @@ const somebody: Party = "f".repeat(64);
 export function ApplyForm(props: ApplyFormProps): VNode {
   const { words, form, rules, record } = props;
   const { navigate } = useShell();
-  const { busy, error, run } = useDoing();
+  const { busy, error, run } = useAction();
   const [passkey, setPasskey] = useState(() => ownPasskeys()[0]);
   const [draft, setDraft] = useState<Draft>(() => begin(props, passkey?.party));
   const [refused, setRefused] = useState<string>();

@@ -2,10 +2,10 @@
 import type { RegisterRecord } from "@attestry/core/client";
 import type { VNode } from "preact";
 import { useEffect, useState } from "preact/hooks";
-import { useDoing } from "../../../doing.ts";
 import { Failure } from "../../../parts/failure.tsx";
 import type { Session } from "../../../session.ts";
 import { useShell } from "../../../shell.ts";
+import { useAction } from "../../../use-action.ts";
 import { registersAs } from "../api.ts";
 import type { RegisterWords } from "../context.ts";
 
@@ -17,7 +17,7 @@ export interface ExtractProps {
 
 export function Extract({ words, record: { register, number }, session }: ExtractProps): VNode {
   const { language } = useShell();
-  const { busy, error, run } = useDoing();
+  const { busy, error, run } = useAction();
   const [issued, setIssued] = useState<{ readonly pdf: string; readonly proof: string }>();
   useEffect(() => () => Object.values(issued ?? {}).forEach(URL.revokeObjectURL), [issued]);
   const issue = (): Promise<boolean> =>

@@ -82,7 +82,7 @@ function Found({ words, record, rules, isStaff }: FoundProps): VNode {
   const last = steps.at(-1);
   return (
     <>
-      <p class="standing">
+      <p class="state-tag">
         <span class="usa-tag">{say(terms.states, record.state)}</span> {words.record.version(record.version)}
         {last && (
           <>

@@ -3,11 +3,11 @@ import type { RulesProposal } from "@attestry/core/client";
 import { compareRules, type Party, parseRules, type RulesDifference } from "@attestry/core/register";
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
-import { useDoing } from "../../../doing.ts";
 import { Failure } from "../../../parts/failure.tsx";
 import { Hash } from "../../../parts/hash.tsx";
 import { Time } from "../../../parts/time.tsx";
 import { useRemote } from "../../../remote.ts";
+import { useAction } from "../../../use-action.ts";
 import type { words as en } from "../../../words/en/register-work.ts";
 import { fetchRules, registers } from "../api.ts";
 import { canSignAt, signWithPasskey } from "../passkeys.ts";
@@ -19,12 +19,12 @@ export interface ProposalsProps {
 }
 
 export function Proposals({ words, register }: ProposalsProps): VNode | null {
-  const [turn, setTurn] = useState(0);
+  const [reloads, setReloads] = useState(0);
   const { value } = useRemote(async () => {
     const [proposals, rules] = await Promise.all([registers.proposals(register), fetchRules(register)]);
     return { proposals, rules };
-  }, `${register} ${turn}`);
-  const { busy, error, run } = useDoing();
+  }, `${register} ${reloads}`);
+  const { busy, error, run } = useAction();
   if (value === undefined || value.proposals.length === 0) return null;
   const { proposals, rules } = value;
   const inOffice = new Set<Party>(rules.amend.flat().flatMap((office) => rules.officials[office] ?? []));
@@ -32,7 +32,7 @@ export function Proposals({ words, register }: ProposalsProps): VNode | null {
     run(async () => {
       const { draft } = parseRules(text); // worked out here, from the text itself
       await registers.approveRules(register, draft, await signWithPasskey(draft, inOffice));
-      setTurn(turn + 1);
+      setReloads(reloads + 1);
     });
   const { proposed, terms } = words;
   return (

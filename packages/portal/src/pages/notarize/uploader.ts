@@ -13,7 +13,7 @@ import type { UploadProgress } from "./item.ts";
 import type { Journal, Registered, StoreProgress, StoreRequest } from "./journal.ts";
 import { thisTab } from "./tab.ts";
 
-export interface KeeperParts {
+export interface UploaderParts {
   readonly vault: Pick<
     VaultClient,
     "beginUpload" | "labelUpload" | "upload" | "append" | "cancelUpload" | "commit" | "find"
@@ -25,7 +25,7 @@ export interface KeeperParts {
   onItem(entry: Registered, course?: UploadProgress): void;
 }
 
-export interface Keeper {
+export interface Uploader {
   /** Announces the file of an entry that will follow. */
   offer(id: number, file: File): void;
   /** Withdraws it: the entry will not follow. */
@@ -33,13 +33,13 @@ export interface Keeper {
   /** Accepts the file if an entry waits for it. @returns whether one does */
   claim(hash: string, file: File): boolean;
   /** Starts or resumes an entry's upload, at once or when its file is available. */
-  keep(entry: Registered): void;
+  store(entry: Registered): void;
   /** Stores the file with its existing entry. @returns false when that entry is not known yet */
-  keepToo(earlier: Entered, wish: StoreRequest, file: File): boolean;
+  alsoStore(earlier: Entered, wish: StoreRequest, file: File): boolean;
   /** Resumes uploads that were paused because the session had ended. */
-  goOn(): void;
+  resume(): void;
   /** Stops storing these. */
-  giveUp(ids: readonly number[]): void;
+  abandon(ids: readonly number[]): void;
   /** Whether files wait for the user to sign in. */
   readonly isSignedOut: boolean;
   /** Whether uploads are running: their files would have to be dropped again. */
@@ -55,7 +55,7 @@ const pieceLength = 4 * 1024 * 1024;
 const purpose = "storing";
 const longestPause = 30_000;
 
-export function createKeeper(parts: KeeperParts): Keeper {
+export function createUploader(parts: UploaderParts): Uploader {
   const files = new Map<number, File>();
   const waiting = new Map<number, Wanted>();
   const queue: { readonly entry: Wanted; readonly file: File }[] = [];
@@ -132,7 +132,7 @@ export function createKeeper(parts: KeeperParts): Keeper {
       if (entry !== undefined) takeUp(entry, file);
       return entry !== undefined;
     },
-    keepToo(earlier, wish, file) {
+    alsoStore(earlier, wish, file) {
       if (earlier.state === "signed") return earlier.keep !== undefined;
       if (earlier.keep !== undefined && earlier.keep.refused === undefined) return true;
       const statement = statementOf(earlier);
@@ -141,13 +141,13 @@ export function createKeeper(parts: KeeperParts): Keeper {
       takeUp({ id, name, size, state, index, isNew, proof, holds, keep }, file);
       return true;
     },
-    goOn() {
+    resume() {
       for (const entry of [...waiting.values()]) {
         const file = files.get(entry.id);
         if (file !== undefined) takeUp(entry, file);
       }
     },
-    giveUp(ids) {
+    abandon(ids) {
       for (const id of ids) {
         const upload = waiting.get(id)?.keep.upload;
         waiting.delete(id);
@@ -158,7 +158,7 @@ export function createKeeper(parts: KeeperParts): Keeper {
     get isSignedOut() {
       return [...waiting.keys()].some((id) => files.has(id));
     },
-    keep(entry) {
+    store(entry) {
       if (!isWanted(entry)) return;
       const file = files.get(entry.id);
       files.delete(entry.id);
@@ -182,7 +182,7 @@ function isWanted(entry: Registered): entry is Wanted {
 
 /** One attempt: resumes at the vault's offset, and ends when there is an object. */
 async function send(
-  { vault, mayFind, onItem }: KeeperParts,
+  { vault, mayFind, onItem }: UploaderParts,
   entry: () => Wanted,
   file: File,
   note: (keep: StoreProgress) => Promise<void>,

@@ -1,5 +1,5 @@
 /**
- * Runs anvil as long as the parent process lives, and saves its chain: `node anvil-keeper.ts FILE PROGRAM [ARGUMENT…]`,
+ * Runs anvil as long as the parent process lives, and saves its chain: `node anvil-watchdog.ts FILE PROGRAM [ARGUMENT…]`,
  * with an IPC channel, which receives the node's process id and port once it listens. The channel closes when the
  * parent ends, even if it was killed; the chain is then saved a last time. With an empty FILE nothing is saved. The
  * process id of this process is in FILE.keeper, so that the next one can wait for its end.

@@ -9,7 +9,7 @@ import type { StoreRequest } from "./journal.ts";
 
 type Words = NotarizeWords["files"]["keep"];
 
-export interface KeepFieldsProps {
+export interface StoreFieldsProps {
   readonly words: Words;
   readonly vault: Pick<VaultClient, "recordClasses">;
   /** Undefined: files are not stored there. */
@@ -17,7 +17,7 @@ export interface KeepFieldsProps {
   onChange(keep: StoreRequest | undefined): void;
 }
 
-export function KeepFields({ words, vault, keep, onChange }: KeepFieldsProps): VNode {
+export function StoreFields({ words, vault, keep, onChange }: StoreFieldsProps): VNode {
   const { value: classes = [] } = useRemote(() => vault.recordClasses(), "classes");
   return (
     <div class="keep">
@@ -44,7 +44,7 @@ export function KeepFields({ words, vault, keep, onChange }: KeepFieldsProps): V
   );
 }
 
-export interface KeepLineProps {
+export interface StoreLineProps {
   readonly words: Words;
   readonly item: Item & { readonly state: "registered" };
   /** Whether the vault's page would show it. */
@@ -52,7 +52,7 @@ export interface KeepLineProps {
 }
 
 /** Empty for a file that is not stored there. */
-export function KeepLine({ words, item, mayRead }: KeepLineProps): VNode | null {
+export function StoreLine({ words, item, mayRead }: StoreLineProps): VNode | null {
   const { keep, course, name } = item;
   if (keep === undefined) return null;
   if (keep.object !== undefined)

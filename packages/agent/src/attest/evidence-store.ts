@@ -6,7 +6,7 @@ import { AttestryError, nameEvidence, type PublicKey, parseMark, type QuotedChec
 import { syncFolderSync } from "@attestry/files";
 import type { Attester } from "../attester.ts";
 
-export interface EvidenceKeeper {
+export interface EvidenceStore {
   /** Gets evidence for a new recording. Returns the name for its start mark; `none` without evidence. */
   make(key: PublicKey, after: QuotedCheckpoint | undefined): Promise<string>;
   /** The evidence that a recording's start mark names. */
@@ -16,11 +16,11 @@ export interface EvidenceKeeper {
 }
 
 /** @param onTrouble called when evidence cannot be written; the recording continues without it */
-export function keepEvidence(
+export function openEvidenceStore(
   folder: string,
   attester: Attester,
   onTrouble: (error: AttestryError) => void,
-): EvidenceKeeper {
+): EvidenceStore {
   const pathOf = (name: string): string => join(folder, name.split(":").at(-1) ?? name);
   const pathOfStart = (start: Uint8Array | undefined): string | undefined => {
     const mark = start === undefined ? undefined : parseMark(start);

@@ -2,14 +2,14 @@
 import { encodeUtf8, sha256 } from "@attestry/core";
 
 /** Daily backups that a node keeps. */
-export const keptBackups = 7;
+export const retainedBackups = 7;
 
 /** A node is stopped for no longer than `copyMinutes`; the rest of its turn is for its start. */
-export const turnMinutes = 25;
+export const slotMinutes = 25;
 export const copyMinutes = 20;
 
 /** More than a plan has nodes. */
-const turns = Math.floor((24 * 60) / turnMinutes);
+const slots = Math.floor((24 * 60) / slotMinutes);
 
 /** UTC */
 export interface TimeOfDay {
@@ -21,13 +21,13 @@ export interface TimeOfDay {
  * Members write their files on different days, so the time is derived from the node's name, not its position in the
  * plan. On a collision, the node that is later in the plan takes the next free slot.
  */
-export function turnOf(nodes: readonly { readonly name: string }[], node: string): TimeOfDay {
+export function backupTimeOf(nodes: readonly { readonly name: string }[], node: string): TimeOfDay {
   const taken = new Set<number>();
   for (const { name } of nodes) {
-    let turn = Buffer.from(sha256(encodeUtf8(name))).readUInt32BE() % turns;
-    while (taken.has(turn)) turn = (turn + 1) % turns;
-    if (name === node) return { hour: Math.floor((turn * turnMinutes) / 60), minute: (turn * turnMinutes) % 60 };
-    taken.add(turn);
+    let slot = Buffer.from(sha256(encodeUtf8(name))).readUInt32BE() % slots;
+    while (taken.has(slot)) slot = (slot + 1) % slots;
+    if (name === node) return { hour: Math.floor((slot * slotMinutes) / 60), minute: (slot * slotMinutes) % 60 };
+    taken.add(slot);
   }
   throw new Error(`${node} is not in the plan`);
 }

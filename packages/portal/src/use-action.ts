@@ -9,7 +9,7 @@ export interface ActionState {
   run(act: () => Promise<unknown>): Promise<boolean>;
 }
 
-export function useDoing(): ActionState {
+export function useAction(): ActionState {
   const [busy, setBusy] = useState(false);
   const [error, setError] = useState<AttestryError>();
   return {

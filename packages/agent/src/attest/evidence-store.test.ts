@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { encodeEvidenceBundle, encodeMark } from "@attestry/core";
 import { testSigner } from "../../../core/test-kit/log.ts";
-import { keepEvidence } from "./keep.ts";
+import { openEvidenceStore } from "./evidence-store.ts";
 
 test("evidence outlives the process until its proof is written; without room for it the recording has none", async (t) => {
   const folder = mkdtempSync(join(tmpdir(), "attestry-keep-"));
@@ -13,7 +13,7 @@ test("evidence outlives the process until its proof is written; without room for
   const evidence = encodeEvidenceBundle({ kind: "tpm", parts: new Map([["key", new Uint8Array(9)]]) });
   const attester = { kind: "tpm", attest: async () => evidence };
   const troubles: string[] = [];
-  const open = (path: string) => keepEvidence(path, attester, ({ code }) => troubles.push(code));
+  const open = (path: string) => openEvidenceStore(path, attester, ({ code }) => troubles.push(code));
   const { publicKey } = testSigner();
   const name = await open(join(folder, "kept")).make(publicKey, undefined);
   const start = encodeMark({ kind: "start", time: 0, unit: "bytes", evidence: name });

@@ -6,7 +6,7 @@ import type { ApplicationWords } from "../context.ts";
 import { Notice } from "../notice.tsx";
 import { whyRefused } from "../terms.ts";
 
-export interface StandingProps {
+export interface ProgressProps {
   readonly words: ApplicationWords;
   readonly application: ApplicationState;
   /** Whether an approval is missing that the person at this device can give. */
@@ -14,30 +14,30 @@ export interface StandingProps {
   readonly heading: { current: HTMLHeadingElement | null };
 }
 
-export function Standing({ words, application, isYours, heading }: StandingProps): VNode {
-  const { standing, terms } = words;
+export function Progress({ words, application, isYours, heading }: ProgressProps): VNode {
+  const { progress, terms } = words;
   const { state, reason = "", until } = application;
   if (state === "registered")
     return (
-      <Notice tone="good" heading={standing.registered} focus={heading}>
-        <p>{standing.registeredText}</p>
+      <Notice tone="good" heading={progress.registered} focus={heading}>
+        <p>{progress.registeredText}</p>
       </Notice>
     );
   if (state === "refused")
     return (
-      <Notice tone="bad" heading={standing.refused} focus={heading}>
+      <Notice tone="bad" heading={progress.refused} focus={heading}>
         <p>{whyRefused(terms, application)}</p>
-        <p>{standing.refusedText}</p>
+        <p>{progress.refusedText}</p>
       </Notice>
     );
   const isNew = state === "received";
   const why = Object.hasOwn(terms.waits, reason) ? terms.waits[reason as keyof typeof terms.waits] : undefined;
   return (
-    <Notice tone="open" heading={isYours ? standing.yours : standing.waiting} focus={heading}>
-      <p>{isNew ? (isYours ? standing.receivedYours : standing.received) : why}</p>
+    <Notice tone="open" heading={isYours ? progress.yours : progress.waiting} focus={heading}>
+      <p>{isNew ? (isYours ? progress.receivedYours : progress.received) : why}</p>
       {until !== undefined && (
         <p>
-          {reason === "NOTICE" ? standing.notice : standing.until} <Time at={until} day />.
+          {reason === "NOTICE" ? progress.notice : progress.until} <Time at={until} day />.
         </p>
       )}
     </Notice>

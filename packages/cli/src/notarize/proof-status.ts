@@ -26,7 +26,7 @@ export interface Wanted {
 export type ProofStatus = "proven" | "differs" | "changed" | "open";
 
 /** According to the proof's content; its signatures are checked by `verify`. */
-export function standingOf(proofPath: string, digest: Uint8Array, wanted: Wanted): ProofStatus {
+export function proofStatus(proofPath: string, digest: Uint8Array, wanted: Wanted): ProofStatus {
   const statement = statementAt(proofPath);
   if (statement === undefined) return "open";
   if (!equalBytes(statement.digest, digest)) return "changed";
@@ -35,20 +35,20 @@ export function standingOf(proofPath: string, digest: Uint8Array, wanted: Wanted
 
 /** Why a file is not registered again, and how to do it anyway. */
 export function refusal(
-  standing: "differs" | "changed",
+  status: "differs" | "changed",
   file: { readonly path: string },
   proofPath: string,
   wanted: Wanted,
 ): AttestryError {
   const data = { path: file.path, proof: proofPath };
   const path = quoted(file.path);
-  if (standing === "changed" && resolve(dirname(proofPath)) !== resolve(dirname(file.path))) {
+  if (status === "changed" && resolve(dirname(proofPath)) !== resolve(dirname(file.path))) {
     const why = "it changed since, or the proof belongs to a file of the same name in another folder";
     const next = "If it changed, notarize it alone with --force; otherwise use another --out for its folder";
     const message = `${proofPath} is a proof of other content than ${file.path}, which was not notarized: ${why}. ${next}.`;
     return new AttestryError("VERIFY_DIGEST", message, { data });
   }
-  if (standing === "changed") {
+  if (status === "changed") {
     const message = `${file.path} changed since its proof (${proofPath}), and was not notarized again. If the change is intended: attestry notarize ${path} --force, or --supersedes ${quoted(proofPath)} --reason WHY.`;
     return new AttestryError("VERIFY_DIGEST", message, { data });
   }

@@ -4,7 +4,7 @@ import type { Item } from "./item.ts";
 /** "unfinished" needs the user: to drop the file again, or to sign in. So does "undecided": to say whether it is registered again. */
 export type ItemStatus = "under way" | "unfinished" | "undecided" | "done" | "refused";
 
-export function standingOf(item: Item): ItemStatus {
+export function itemStatus(item: Item): ItemStatus {
   switch (item.state) {
     case "waiting":
     case "reading":
