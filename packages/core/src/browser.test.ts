@@ -1,4 +1,7 @@
-/** What must hold in a browser, told in Node: nothing of `node:` is imported, and verify() works with its provider. */
+/**
+ * Browser requirements, tested in Node: no `node:` module is imported, and verify() works with the browsers' crypto
+ * provider.
+ */
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { registerHooks } from "node:module";
@@ -47,7 +50,7 @@ for (const [name, path] of Object.entries(packageJson.exports)) {
   });
 }
 
-test("the walk sees Node's modules where there are some", () => {
+test("the import walk detects Node's modules where they are imported", () => {
   const specifiers = [...reachable(new URL("./crypto/node.ts", source).href).values()].flat();
   assert.ok(specifiers.includes("node:crypto"));
 });

@@ -6,7 +6,7 @@ import { AttestryError, errorCatalogue } from "./errors.ts";
 
 const page = readFileSync(join(import.meta.dirname, "../../../docs/errors.md"), "utf8");
 
-test("docs/errors.md says of every code what the catalogue says, and names no others", () => {
+test("docs/errors.md describes every code as the catalogue does, and no other code", () => {
   const rows = [...page.matchAll(/^\| `([A-Z_0-9]+)` \| (\d+) \| (yes|no) \| (\d) \| (.+) \|$/gm)];
   const written = Object.fromEntries(
     rows.map(([, code, status, retry, exit, meaning]) => [

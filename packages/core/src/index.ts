@@ -1,4 +1,6 @@
-/** `@attestry/core`: formats, proofs, policy and `verify()`. What a court's expert reads, and nothing else. */
+/**
+ * `@attestry/core`: formats, proofs, policy and `verify()`. It holds only the code that a court's expert must review.
+ */
 
 export {
   checkAnchor,

@@ -3,7 +3,7 @@ import { test } from "node:test";
 import fc from "fast-check";
 import { repeatedMember } from "./json.ts";
 
-test("a member that stands twice in one object is found at any depth, however its name is written", () => {
+test("a member that occurs twice in one object is found at any depth, however its name is written", () => {
   for (const text of [
     '{"quorum":1,"quorum":0}',
     '{"quorum" :1, "a": {}, "quorum"\n:1}',
@@ -17,7 +17,7 @@ test("a member that stands twice in one object is found at any depth, however it
   assert.equal(repeatedMember('{"":1,"":2}'), "");
 });
 
-test("in no JSON that a program writes is there any", () => {
+test("JSON.stringify never produces a duplicate member", () => {
   const law = fc.property(fc.json(), (text) => {
     assert.equal(repeatedMember(text), undefined);
     assert.equal(repeatedMember(JSON.stringify(JSON.parse(text), undefined, 2)), undefined);

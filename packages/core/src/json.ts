@@ -1,6 +1,6 @@
 /**
- * A member that an object in this text has twice; the text must be JSON. `JSON.parse` silently takes the last of them,
- * and a reader may have seen the first.
+ * Finds a member name that occurs twice in one object of this JSON text. `JSON.parse` silently takes the last one,
+ * while a person may have read the first.
  */
 export function repeatedMember(text: string): string | undefined {
   const open: Set<string>[] = [];

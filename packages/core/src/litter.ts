@@ -1,4 +1,4 @@
-/** What systems and programs put into people's folders. */
+/** Recognises files that operating systems and programs leave in users' folders. */
 
 /** Files that Finder, Explorer and office programs create beside users' files. */
 const litter = /^(\.DS_Store|\._.*|Thumbs\.db|ehthumbs\.db|desktop\.ini|~\$.*|\.~lock\..*#)$/i;

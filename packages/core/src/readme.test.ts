@@ -7,7 +7,7 @@ import * as core from "./index.ts";
 
 const readme = readFileSync(join(import.meta.dirname, "../../../README.md"), "utf8");
 
-test("the README's example runs as it stands, and says who signed", async () => {
+test("the README's example runs unchanged, and says who signed", async () => {
   const [, code] =
     /<!-- example: run by packages\/core\/src\/readme\.test\.ts -->\n```ts\n([\s\S]+?)```/.exec(readme) ?? [];
   assert.ok(code !== undefined, "the README has no example any more");

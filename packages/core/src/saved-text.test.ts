@@ -5,7 +5,7 @@ import { spellingsOf, tidyText } from "./typed-text.ts";
 
 const text = '{"name": "M\u00fcller"}\r\n';
 
-test("a text is the same however an editor marks and encodes it", () => {
+test("a text is decoded the same with any Unicode encoding and byte order mark", () => {
   const utf16 = Buffer.from(text, "utf16le");
   const forms = {
     "UTF-8": Buffer.from(text),
@@ -20,7 +20,7 @@ test("a text is the same however an editor marks and encodes it", () => {
   assert.equal(decodeSavedText(Buffer.from("\ufffd")), "\ufffd", "a character that is there is no damage");
 });
 
-test("what is in an older code page is refused with its line, and read where only ASCII matters", () => {
+test("text in a legacy code page is refused with its line number, unless only ASCII matters", () => {
   const bytes = Buffer.from("one\ntwo\nM\u00fcller", "latin1");
   assert.throws(() => decodeSavedText(bytes), { code: "MALFORMED_REQUEST", message: /^Line 3 .* encoding UTF-8\.$/ });
   assert.equal(decodeSavedText(bytes, "replace"), "one\ntwo\nM\ufffdller");

@@ -30,7 +30,7 @@ const refuses = (change: object, jsonPath: string): void =>
     JSON.stringify(change),
   );
 
-test("a trust file says whom to believe", () => {
+test("a trust file lists the trusted parties", () => {
   const trust = parseTrustFile(JSON.stringify(file));
   assert.equal(trust.logs[0]?.origin, "log.example.gov/1");
   assert.equal(trust.logs[0]?.verifierKeys.length, 2);
@@ -47,19 +47,19 @@ test("a trust file that names no issuers leaves enrollment to the log; one with 
   assert.equal(issuers.length, 1);
 });
 
-test("a member that stands twice is refused by its name, since the last one would override what a reader saw first", () => {
+test("a member that occurs twice is refused by name, since the last one would override what a reader saw first", () => {
   const text = JSON.stringify(file).replace(/}$/, ',"quorum":0}');
   assert.equal(JSON.parse(text).quorum, 0);
   assert.throws(() => parseTrustFile(text), { code: "MALFORMED_TRUST_FILE", message: /the member "quorum" twice/ });
 });
 
-test("witnesses that are named without a quorum are all asked for", () => {
+test("if witnesses are listed without a quorum, all of them are required", () => {
   const { quorum, ...others } = file;
   assert.equal(parseTrustFile(JSON.stringify(others)).quorum, 1);
   assert.equal(quorum, 1);
 });
 
-test("a mistake is refused and its place named; nothing is skipped over", () => {
+test("a mistake is refused with its location, never skipped", () => {
   refuses({ log: [] }, "the file");
   refuses({ quorum: 2 }, "quorum");
   refuses({ quorum: -1 }, "quorum");
@@ -101,7 +101,7 @@ test("code that may sign recordings is named by its measurement, and a misspelt 
   refuses({ evidence: [{ ...code, roots: ["nonsense"] }] }, "evidence[0].roots");
 });
 
-test("a witness has a key of its own: neither one of another name, which would count twice, nor a log's", () => {
+test("a witness's key must not be another witness's, which would count twice, or a log's", () => {
   const { publicKey } = witness;
   const alias = encodeVerifierKey("w2.example", publicKey, signatureType.ed25519Cosignature);
   refuses({ witnesses: [witness.text, alias] }, "witnesses[0]");
@@ -113,7 +113,7 @@ test("a witness has a key of its own: neither one of another name, which would c
   assert.equal(trust.quorum, 1, "two keys of one witness are one witness");
 });
 
-test("any text is a trust file or a refusal", () => {
+test("any text is either parsed as a trust file or refused", () => {
   fc.assert(
     fc.property(fc.oneof(fc.string(), fc.json()), (text) => {
       try {
@@ -126,7 +126,7 @@ test("any text is a trust file or a refusal", () => {
   );
 });
 
-test("a contract that keeps a register vouches for no checkpoint, and one for checkpoints for no record", () => {
+test("a contract trusted for a register is not trusted for checkpoints, and vice versa", () => {
   const evm = (name: string, digit: string) => ({ kind: "evm", name, chainId: 1, contract: `0x${digit.repeat(40)}` });
   const file = { ledgers: [evm("anchors", "a")], registers: [evm("land", "b")] };
   const { ledgers, registers = [] } = parseTrustFile(JSON.stringify(file));

@@ -23,7 +23,7 @@ const unseen = [
   "\ud800",
 ];
 
-test("what nobody sees is found in a name, and names of all scripts are seen", () => {
+test("invisible characters in a name are detected, and names in all scripts are accepted", () => {
   for (const character of unseen) assert.ok(!isAllSeen(`log.example.gov${character}/2026`), JSON.stringify(character));
   for (const name of [
     "",
@@ -46,7 +46,7 @@ test("what nobody sees is found in a name, and names of all scripts are seen", (
     assert.ok(isAllSeen(name), name);
 });
 
-test("no name that people are shown may hold what nobody sees", () => {
+test("no displayed name may contain invisible characters", () => {
   const { publicKey } = testWitness("w1.example", 0).verifierKey;
   const rootHash = new Uint8Array(32);
   const [head, signature] = [{ size: 1, index: 0, path: [] }, new Uint8Array(64)];
@@ -70,7 +70,7 @@ test("no name that people are shown may hold what nobody sees", () => {
   }
 });
 
-test("a record and a reason may name people as Japanese registers write them, and an issuer's name is never told apart so", () => {
+test("variation selectors are allowed in a subject and a reason, but not in an issuer's name", () => {
   const claims = { issuer: "https://clerk.example.gov", issuedAt: 1, digest: new Uint8Array(32) };
   const relation = { kind: "supersedes", target: claims.digest } as const;
   const name = "葛\u{e0100}城市";
@@ -78,7 +78,7 @@ test("a record and a reason may name people as Japanese registers write them, an
   assert.throws(() => checkClaims({ ...claims, subject: "deed", issuer: name }), { code: "MALFORMED_STATEMENT" });
 });
 
-test("a certificate's name is written with what nobody sees in numbers", () => {
+test("invisible characters in a certificate's name are escaped", () => {
   const textOf = (name: string): string => {
     const dn = derSequence(derSet(derSequence(derOid("2.5.4.3"), derText(name))));
     return parseDistinguishedName(new DerReader(dn).element()).text;

@@ -102,7 +102,7 @@ export async function signedVideo(parts: CredentialParts): Promise<Buffer> {
     const store = await makeStore(assertion("c2pa.hash.bmff.v3", value), parts);
     return [start, box("uuid", id, Buffer.alloc(4), text("manifest\0"), Buffer.alloc(8), store), ...others];
   };
-  // the credentials are as long with any hash, so the places of the others are known
+  // The credentials have the same length with any hash, so the other boxes' positions are known.
   let at = Buffer.concat((await build(Buffer.alloc(32))).slice(0, 2)).length;
   const hashed = others.flatMap((other) => {
     const offset = Buffer.alloc(8);

@@ -71,7 +71,7 @@ export function sealHeader(
   return encodeTestHeader({ ...header, extraData: encodeExtraData({ ...data, seals }, kind) });
 }
 
-/** Nodes as `eth_getProof` gives them: without those that stand in their parents. */
+/** Nodes as `eth_getProof` gives them: without those embedded in their parents. */
 export async function trieProof(trie: MerklePatriciaTrie, key: Uint8Array): Promise<Uint8Array[]> {
   const nodes = await createMerkleProof(trie, key);
   return nodes.filter((node, at) => at === 0 || node.length >= 32);

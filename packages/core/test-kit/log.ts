@@ -70,7 +70,7 @@ export interface TestLog {
   ): Promise<Uint8Array>;
 }
 
-/** A log whose clock stands at `time` (whole seconds), with new keys or those of `signerOf`. */
+/** A log whose clock is fixed at `time` (whole seconds), with new keys or those of `signerOf`. */
 export function testLog(
   origin: string,
   time: number,

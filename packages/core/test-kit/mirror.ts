@@ -1,4 +1,4 @@
-/** For tests: what anybody can make of a statement that an ECDSA key signed. */
+/** For tests: makes the twin of an ECDSA-signed statement, which needs no key. */
 import { encodeSign1, parseSign1, parseStatement } from "../src/index.ts";
 
 const orders = {
@@ -6,7 +6,7 @@ const orders = {
   ES384: 0xffffffffffffffffffffffffffffffffffffffffffffffffc7634d81f4372ddf581a0db248b0a77aecec196accc52973n,
 } as const;
 
-/** The same statement with the other signature that holds: (r, n − s). */
+/** The same statement with the other valid signature: (r, n − s). */
 export function mirror(statement: Uint8Array): Uint8Array {
   const { algorithm } = parseStatement(statement);
   if (algorithm === "EdDSA") throw new Error("Ed25519 has one signature.");

@@ -26,12 +26,12 @@ export function logSigner(name: string, seed: number): NoteSigner {
   return createNoteSigner(name, ed25519Signer(seed), signatureType.ed25519);
 }
 
-/** A witness's Ed25519 key, whose clock stands at `time`. */
+/** A witness's Ed25519 key, whose clock is fixed at `time`. */
 export function witnessSigner(name: string, seed: number, time: number): NoteSigner {
   return createNoteSigner(name, ed25519Signer(seed), signatureType.ed25519Cosignature, () => time);
 }
 
-/** An ML-DSA-44 key of a log or witness, whose clock stands at `time`. */
+/** An ML-DSA-44 key of a log or witness, whose clock is fixed at `time`. */
 export function postQuantumSigner(name: string, seed: number, time: number): NoteSigner {
   return createNoteSigner(name, mlDsaSigner(seed), signatureType.mlDsaCosignature, () => time);
 }

@@ -36,7 +36,7 @@ const defaults = {
 /** A folder to run openssl in, with functions that take and give bytes. */
 export interface OpensslFolder {
   readonly folder: string;
-  /** Runs openssl; throws with its words when it fails. */
+  /** Runs openssl; throws with its error output when it fails. */
   run(...args: string[]): string;
   write(name: string, content: Uint8Array | string): void;
   read(name: string): Uint8Array;

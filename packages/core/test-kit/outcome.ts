@@ -1,4 +1,4 @@
-/** For tests: what came of an appraisal or a check, in a word. */
+/** For tests: the outcome of an appraisal or a check, as one word. */
 import assert from "node:assert/strict";
 import { isAttestryError } from "../src/index.ts";
 
@@ -10,7 +10,7 @@ export function codeOf(action: Promise<unknown>): Promise<string> {
   );
 }
 
-/** Runs each case in turn, and compares what came of it with the code beside it. */
+/** Runs the cases in order, and compares each outcome with its expected code. */
 export async function assertOutcomes(cases: Record<string, readonly [string, () => Promise<unknown>]>): Promise<void> {
   for (const [name, [expected, action]] of Object.entries(cases)) assert.equal(await codeOf(action()), expected, name);
 }

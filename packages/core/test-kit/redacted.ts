@@ -72,7 +72,7 @@ const whole = ((): Recording => {
 /** The recording without the marks of its second channel. */
 export const kept: Recording = selectMarks(whole, ({ mark }) => mark.kind === "segment" && mark.channel !== 2);
 
-/** The redacted file: its own header, the original one, and fragments in turn. */
+/** The redacted file: its own header, the original one, and interleaved fragments. */
 export function redacted(own: Uint8Array, ...fragments: readonly Uint8Array[]): Uint8Array {
   return concatBytes(own, box("free", original), ...fragments);
 }

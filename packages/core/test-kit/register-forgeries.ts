@@ -1,6 +1,6 @@
 /**
- * What somebody could send to a ledger who has the notary's own keys and officers', and is bound by no rules engine. Each ledger refuses it,
- * for the same reason.
+ * Forged steps that an attacker with the notary's and the officers' keys could send straight to a ledger, bypassing the
+ * rules engine. Every ledger must refuse each for the same reason.
  */
 import {
   decide,
@@ -190,7 +190,7 @@ function withEntry(said: Partial<LedgerEntry>): (record: LedgerRecord) => Partia
   return ({ rights }) => ({ rights: [...rights, { party: party("thief"), ...entry }] });
 }
 
-/** Why the ledger does not take it; undefined when it has. */
+/** Why the ledger refuses the forgery; undefined if it accepts it. */
 export async function tryForgery(
   ledger: PlayedLedger,
   rules: Rules,

@@ -8,7 +8,7 @@ import type { AgainStep, HistoryStep } from "./register-histories.ts";
 import { nameOf } from "./register-people.ts";
 import { missingOf, type Stage } from "./register-stage.ts";
 
-/** One application: what is tried, by whom, and whether those sign who are asked to. */
+/** One application: what is tried, by whom, and whether the required approvers sign. */
 export interface Move {
   readonly what: number;
   readonly who: readonly [number, number, number];
@@ -19,7 +19,7 @@ export interface Move {
   readonly days: number;
 }
 
-/** What happened at one answer, for checks that hold whatever was asked. */
+/** The state around one decision, for checking invariants. */
 export interface Played {
   readonly event: HistoryStep;
   readonly decision: Decision;
@@ -29,7 +29,7 @@ export interface Played {
   readonly stage: Stage;
 }
 
-/** Turns as they come, the same for the same seed of fast-check. */
+/** Random moves, reproducible from fast-check's seed. */
 export const anyMove: fc.Arbitrary<Move> = fc.record({
   what: fc.nat(1000),
   who: fc.tuple(fc.nat(1000), fc.nat(1000), fc.nat(1000)),
@@ -101,7 +101,7 @@ interface Applied {
   readonly signed: Set<string>;
 }
 
-/** Plays the turns on three titles of an empty register, and tells `check` of every answer. */
+/** Plays the moves on three titles of an empty register, and calls `check` with every decision. */
 export async function playMoves(stage: Stage, moves: readonly Move[], check: (played: Played) => void): Promise<void> {
   const opening = { step: "take-over", by: "keeper", answer: "registered" } as const;
   await stage.play({ ...opening, change: ["open jointly A, B, C; P1 400", "add mortgage X 100"] });
@@ -117,7 +117,7 @@ export async function playMoves(stage: Stage, moves: readonly Move[], check: (pl
   let day = 0;
   for (const move of moves) {
     day += move.days;
-    // Time has passed: what waits is looked at again, in the order of arrival.
+    // Time has passed, so waiting applications are decided again in order of arrival.
     for (const again of move.days > 0 ? stage.waiting : []) {
       const application = applied.get(again) as Applied;
       await answer({ again, day, answer: "", ...orderOf(application.event) }, application);

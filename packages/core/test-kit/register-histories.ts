@@ -37,7 +37,7 @@ export interface HistoryStep {
 
 /** An application that waited is decided again, perhaps with more signatures. */
 export interface AgainStep extends Partial<Omit<HistoryStep, "change">> {
-  /** The place in the history of the application, from 0 on. */
+  /** The application's position in the history, starting at 0. */
   readonly again: number;
   readonly answer: string;
 }
@@ -49,7 +49,7 @@ export interface ExtractCheck {
   readonly reads: "current" | "outdated" | "revoked";
 }
 
-/** An order that the record rests on has fallen: who is told. */
+/** An order that the record relies on is no longer in force: who must be notified. */
 export interface FallenCheck {
   readonly on?: string;
   readonly told: string;

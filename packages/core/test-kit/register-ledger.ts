@@ -1,6 +1,6 @@
 /**
- * Engines that ask a ledger, for the conformance suite. The log in them is one that was taken over: whatever could come of a step at all, it
- * signs and sends, so the ledger alone has to say no, and with the engine's own reason.
+ * Engines that ask a ledger, for the conformance suite. They simulate a compromised log that signs and sends every step
+ * it can build, so the ledger alone must refuse, with the same reason as the engine.
  */
 import { encodeHex, sha256 } from "../src/index.ts";
 import {
@@ -33,9 +33,9 @@ export interface PlayedLedger {
   readonly name: string;
   /** Takes a record over as it stands. */
   adopt(rules: Rules, record: LedgerRecord): Promise<void>;
-  /** Tells that a step is coming which anybody may object to first. */
+  /** Announces a step that has a notice period for objections. */
   announce(record: LedgerRecord["name"], step: string, now: number): Promise<void>;
-  /** Why it does not take the step; undefined when it has taken it. */
+  /** Why the ledger refuses the step; undefined if it accepts it. */
   take(sent: PlayedStep): Promise<LedgerReason | undefined>;
   headOf(record: LedgerRecord["name"], version: number): Promise<string | undefined>;
 }
@@ -51,9 +51,9 @@ export interface PlayedStep extends LedgerStep {
 /** The log whose key lets steps onto the ledger. */
 export const logName = "the log";
 
-/** What is the log's alone to decide: whose turn it is. */
+/** Reasons about priority, which only the log decides. */
 const priorityReasons: readonly string[] = ["EARLIER", "RESERVED", "OBJECTION"];
-/** A ledger does not tell a stranger from somebody who is not enough. */
+/** A ledger does not distinguish an application by an outsider from one with too few approvals. */
 const strangers: readonly string[] = ["STRANGER", "OWN_REQUEST"];
 const unsigned: readonly string[] = ["APPROVALS", "RESTRICTED", "LAPSED"];
 

@@ -29,7 +29,7 @@ import type { AgainStep, History, HistoryStep } from "./register-histories.ts";
 import { nameOf, names, party, signer } from "./register-people.ts";
 import { digestOf, findEntry, readChange } from "./register-words.ts";
 
-/** Recorders of deeds decide nothing: a register that a rule file alone makes. */
+/** A register of deeds, which examines nothing. It shows that a rule file alone can define a register. */
 const deedRules = JSON.stringify({
   register: "deeds",
   version: 1,
@@ -131,7 +131,7 @@ export class Stage {
     return this.start + (Math.floor(this.day / 5) * 7 + (this.day % 5)) * 86_400;
   }
 
-  /** The place that the next event has in the history. */
+  /** The position of the next event in the history. */
   get place(): number {
     return this.lodged.length;
   }

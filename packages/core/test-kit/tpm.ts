@@ -2,7 +2,7 @@
 import { createHash, type KeyObject, sign } from "node:crypto";
 import type { TpmEvidence } from "../src/evidence/tpm/tpm.ts";
 
-/** @param magic a TPM signs what begins with its own only if it made those bytes itself */
+/** @param magic the TPM's prefix; a TPM signs data with that prefix only if it generated the data itself */
 export function tpmQuote(key: KeyObject, data: Uint8Array, magic = "ff544347"): Omit<TpmEvidence, "key"> {
   const hex = (text: string): Buffer => Buffer.from(text, "hex");
   const sized = (bytes: Uint8Array): Buffer => Buffer.concat([Buffer.of(0, bytes.length), bytes]);

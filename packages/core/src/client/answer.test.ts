@@ -28,7 +28,7 @@ const statementOf = (name: string, signer = issuers[0] ?? testSigner()): Promise
     signer,
   );
 
-/** Statements of two issuers in turn, in a tree with others before and between them. */
+/** Alternating statements of two issuers, in a tree with other entries before and between them. */
 const statements: Uint8Array[] = [];
 const indexes: number[] = [];
 for (let at = 0; at < 40; at++) {
@@ -76,7 +76,7 @@ function encodeAnswer(given: readonly Entry[], checkpoints: readonly Uint8Array[
   );
 }
 
-test("the proofs of a batch are those that are put together each for itself, and verify", async () => {
+test("the proofs of a batch equal those built one by one, and verify", async () => {
   const registrations = await readAnswer(encodeAnswer(entries), statements, keys, undefined);
   for (const [at, registration] of registrations.entries()) {
     assert.ok("proof" in registration);
@@ -93,7 +93,7 @@ test("the proofs of a batch are those that are put together each for itself, and
   }
 });
 
-test("a notary that answers with what does not hold is found out, wherever in the batch it is", async () => {
+test("an invalid answer from the notary is detected at any position in the batch", async () => {
   const forged = await testSigner().sign(encodeUtf8("root"));
   const strange = testLog("log.example.gov/1", time);
   strange.append(await statementOf("strange"));

@@ -106,7 +106,7 @@ export async function readAnswer(
   return registrations;
 }
 
-/** A tree whose signatures hold, as receipts name it. */
+/** A tree with valid signatures, as receipts name it. */
 interface CheckedTree {
   /** Index of its checkpoint in the answer. */
   readonly position: number;
@@ -153,7 +153,7 @@ async function checkTree(receipt: Receipt, position: number, note: Uint8Array, k
   };
 }
 
-/** Makes proof files. Statements of one signer have the same beside them, which is encoded once. */
+/** Makes proof files. The evidence attached to one signer's statements is the same, so it is encoded once. */
 function proofWrapper(
   shown: ShownCheckpoint | undefined,
 ): (statement: Uint8Array, receipt: Receipt, tree: CheckedTree) => Uint8Array {
@@ -181,7 +181,7 @@ function proofWrapper(
   };
 }
 
-/** Bytes of memory for proof files: some forty of the usual kind. */
+/** The size of a shared buffer in bytes: about forty typical proof files. */
 const proofsLength = 256 * 1024;
 
 function isSameTree(quoted: QuotedCheckpoint | undefined, { origin, size, rootHash }: QuotedCheckpoint): boolean {

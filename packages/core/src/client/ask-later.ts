@@ -53,10 +53,7 @@ export async function askLater(notary: NotaryClient, status: NotaryStatus, verif
   }
 }
 
-/**
- * Sends the notary the checkpoints in a proof that are newer than its own. If it lacks one, it knows from then on that
- * it is behind.
- */
+/** Sends the notary those checkpoints of a proof that are newer than its own, so that it learns that it is behind. */
 export async function showNewer(notary: NotaryClient, status: NotaryStatus, proof: ProofFile): Promise<void> {
   const receipts = [...proof.receipts, ...(await statusReceipts(proof))];
   const [newest] = receipts
@@ -92,7 +89,7 @@ async function findInSuccessor(
   return undefined;
 }
 
-/** Whether the proof holds and shows that the log has the entry, under keys that are trusted. */
+/** Whether the proof is valid and shows that the log has the entry, under trusted keys. */
 export function isInLog({ verdict, checks }: Report): boolean {
   const needed: readonly Check["name"][] = ["inclusion", "receipt", "checkpoint", "log"];
   const passed = (name: Check["name"]): boolean =>

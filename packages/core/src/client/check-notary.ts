@@ -89,7 +89,7 @@ export function checkNotary(reached: Reached | undefined, pins: Pins, trust: Tru
   const known = saved.map((one) => (shown ? followPin(one, shown) : one));
   const pin = known.find(({ origin }) => origin === shown?.origin);
   const isSame = pin !== undefined && shown !== undefined && showsPin(pin, shown);
-  // Keys that only a proof had named get the notary that shows them now as their source.
+  // If the pinned keys came only from a proof, record the notary that now shows them as their source.
   const logs = known.flatMap((one) => pinnedLog(one === pin && isSame ? { ...one, source: undefined } : one));
   const warnings: Warning[] = [];
   const source = `the notary at ${reached?.url}`;

@@ -1,4 +1,4 @@
-/** Devices that record: enrolling them by a code, and how each is. */
+/** Recording devices: enrolls them with a code, and reports their health. */
 import { encodeBase64Url } from "../bytes.ts";
 import { encodeCoseKey } from "../cose/key.ts";
 import type { PublicKey } from "../crypto/index.ts";
@@ -17,7 +17,7 @@ export interface DeviceClient {
   list(): Promise<readonly DeviceState[]>;
 }
 
-/** @throws USAGE for an address that is none; every call POLICY_UNAUTHORISED, POLICY_FORBIDDEN */
+/** @throws USAGE for an invalid address; every call POLICY_UNAUTHORISED, POLICY_FORBIDDEN */
 export function createDeviceClient(options: HttpOptions): DeviceClient {
   const send = createSend(options);
   return {

@@ -4,7 +4,7 @@ import { createNotaryClient } from "./index.ts";
 
 const entry = { index: 7, leafHash: "00", hash: "00" };
 
-/** A notary that gives these pages in turn, the last one for ever; and the cursors that it was asked with. */
+/** A notary that returns these pages in order and then repeats the last one; also the cursors that it received. */
 function scripted(pages: readonly object[]) {
   const cursors: (string | null)[] = [];
   const answer: typeof fetch = async (url) => {
@@ -14,7 +14,7 @@ function scripted(pages: readonly object[]) {
   return { notary: createNotaryClient({ url: "http://127.0.0.1:1", fetch: answer }), cursors };
 }
 
-test("an empty page that goes on does not mean that there is nothing", async () => {
+test("an empty page with a cursor does not end the search", async () => {
   const { notary, cursors } = scripted([
     { entries: [], next: "900" },
     { entries: [], next: "400" },
@@ -24,18 +24,18 @@ test("an empty page that goes on does not mean that there is nothing", async () 
   assert.deepEqual(cursors, [null, "900", "400"]);
 });
 
-test("nothing is found only once all was looked through", async () => {
+test("a search reports no result only after the last page", async () => {
   const { notary } = scripted([{ entries: [], next: "900" }, { entries: [] }]);
   assert.deepEqual(await notary.find({ limit: 1 }), { entries: [] });
 });
 
-test("a page with entries is given as it is, to go on from", async () => {
+test("a page with entries is returned unchanged, with its cursor", async () => {
   const { notary, cursors } = scripted([{ entries: [entry], next: "5" }]);
   assert.deepEqual(await notary.find({ limit: 1, cursor: "9" }), { entries: [entry], next: "5" });
   assert.deepEqual(cursors, ["9"]);
 });
 
-test("a server that goes on and on is out of reach, and no content is called unknown for it", async () => {
+test("a server that pages without end counts as unavailable, not as lacking the content", async () => {
   const { notary } = scripted([{ entries: [], next: "900" }]);
   await assert.rejects(notary.find({ limit: 1 }), { code: "UNAVAILABLE_SERVER" });
 });

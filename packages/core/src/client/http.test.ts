@@ -1,4 +1,4 @@
-/** What a refusal becomes, by who may have given it. */
+/** How HTTP error responses become errors, depending on whether a notary or a gateway sent them. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { createNotaryClient, createVaultClient } from "./index.ts";
@@ -10,7 +10,7 @@ function answering(body: string | null, type: string, status = 404) {
   return { url: "http://127.0.0.1:1", fetch: async () => new Response(body, { status, headers }) };
 }
 
-test("only a notary's own problem says that there is no such thing; a gateway's 404 says nothing of the log", async () => {
+test("only a notary's own problem document means not found; a gateway's 404 does not", async () => {
   const said = '{"status":404,"code":"NOT_FOUND","detail":"The log has no entry 1."}';
   for (const [body, type, code] of [
     [said, problem, "NOT_FOUND"],
@@ -36,7 +36,7 @@ test("an answer to HEAD has no body, and its type says whether it is a notary's"
     await assert.rejects(createVaultClient(answering(null, type)).upload("x"), { code }, type);
 });
 
-test("a refusal keeps its code, its words and what the notary knew", async () => {
+test("an error response keeps its code, message and data", async () => {
   const body = '{"code":"POLICY_RETAINED","detail":"A hold.","data":{"holds":["case 8"]}}';
   await assert.rejects(createNotaryClient(answering(body, problem, 409)).status(), {
     code: "POLICY_RETAINED",
@@ -46,7 +46,7 @@ test("a refusal keeps its code, its words and what the notary knew", async () =>
   await assert.rejects(createNotaryClient(answering("busy", "", 503)).status(), { code: "UNAVAILABLE_SERVER" });
 });
 
-test("a certificate that is not accepted is said to be that, and not that the notary is away", async () => {
+test("a refused TLS certificate is reported as such, not as an unreachable notary", async () => {
   const failing = (code: string) => ({
     url: "https://notary.example",
     fetch: async (): Promise<Response> => {

@@ -64,7 +64,7 @@ interface Opened {
   readonly base: URL;
 }
 
-/** An answer whose status is good; the body is still to be read. */
+/** Returns a response with a success status and an unread body. */
 function createOpen(options: HttpOptions): (exchange: Exchange, signal: AbortSignal) => Promise<Opened> {
   const base = parseBase(options.url);
   const send = options.fetch ?? fetch;

@@ -49,7 +49,10 @@ export interface JudgeContext {
   readonly rehash?: VerifyOptions["rehash"];
   /** Asked about the blocks of anchors. */
   readonly ledgers?: readonly LedgerNode[] | undefined;
-  /** Whether a proof may name the keys of a log that nothing else is known of. Its verdict says that nobody vouches for them. */
+  /**
+   * Whether to use the keys inside a proof for an otherwise unknown log. The verdict then says that nobody vouches for
+   * them.
+   */
   readonly takesKeysOfProofs?: boolean | undefined;
 }
 
@@ -178,7 +181,7 @@ async function judgeProof(
   // The notary knows only the statement, and not which parts of a file are of a recording.
   const isWholeFile = proof?.source === undefined && (proof?.recording === undefined || isWhole(proof.recording));
   if (news.inherited !== undefined && proofFrom === "file" && isWholeFile && isOfUnknownLog(proof, report, trust)) {
-    // Whoever knows only the successor gets the verdict that the file would get without its proof.
+    // A verifier that trusts only the successor log gets the same verdict as if the file had come without a proof.
     const answer = await judgeProof(news.inherited, "notary", { digest, segments }, context, notary);
     if (answer.report !== undefined && isSettled(answer.report)) return answer;
   }
@@ -231,7 +234,7 @@ function tryParse(bytes: Uint8Array): ProofFile | undefined {
 
 interface GatheredTrust {
   readonly trust: Trust;
-  /** Of logs that the proof alone names: pinned if the proof is valid under them. */
+  /** Keys of logs that only the proof names. They are pinned if the proof is valid under them. */
   readonly newKeys: readonly LogKeys[];
   readonly warnings: Warning[];
 }
@@ -275,7 +278,10 @@ function outcomeOf(report: Report, { ownEntry, ended, hasFile }: Beside): Outcom
   return verdict;
 }
 
-/** Whether it was registered while its issuer was still enrolled. The log's own clock counts: it is the log that says when that ended. */
+/**
+ * Whether it was registered while its issuer was still enrolled. The log's own clock is good enough here, because the
+ * end of the enrollment is also the log's claim.
+ */
 function isBefore({ registeredAt, notAfter }: Report, { at }: Withdrawal): boolean {
   const registered = Math.min(registeredAt ?? Number.POSITIVE_INFINITY, notAfter?.time ?? Number.POSITIVE_INFINITY);
   return registered <= Date.parse(at) / 1000;

@@ -1,4 +1,6 @@
-/** `@attestry/core/client/judge`: what verifying with a notary's help takes, without the clients of everything else that a notary does. */
+/**
+ * `@attestry/core/client/judge`: verification with a notary's help, without the clients of the notary's other features.
+ */
 
 export {
   askLater,

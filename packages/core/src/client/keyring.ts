@@ -12,8 +12,9 @@ export interface ShownKeys {
 export interface Keyring {
   keys(): Promise<LogKeys>;
   /**
-   * What `read` makes of an answer under the log's keys; under those that the notary shows now, when another key signed the answer.
-   * @throws what `read` and `check` throw; VERIFY_UNTRUSTED when the notary is that of another log now
+   * Calls `read` with the cached keys. If another key signed the answer, fetches the notary's current keys and tries
+   * again.
+   * @throws what `read` and `check` throw; VERIFY_UNTRUSTED if the notary now serves another log
    */
   read<Value>(read: (keys: LogKeys) => Promise<Value>): Promise<Value>;
 }
@@ -26,7 +27,7 @@ const pause = 60_000;
 /** Errors for signatures by keys that are not known, in whole or in part. */
 const byAnother: readonly ErrorCode[] = ["VERIFY_UNTRUSTED", "VERIFY_CHECKPOINT", "VERIFY_KEY_MISMATCH"];
 
-/** @param check throws what keys are refused for */
+/** @param check throws if the keys must be refused */
 export function createKeyring(fetch: () => Promise<ShownKeys>, check?: (status: NotaryStatus) => void): Keyring {
   let known: Promise<ShownKeys> | undefined;
   let renewal: { readonly shown: Promise<ShownKeys>; readonly at: number } | undefined;

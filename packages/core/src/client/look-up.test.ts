@@ -1,13 +1,13 @@
-/** Which entry of a content is its author's, by what each comes to: without a notary. */
+/** Tests which entry of a content counts as its author's, with scripted verdicts in place of a notary. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { encodeUtf8 } from "../bytes.ts";
 import { type Judgement, lookUp, maxLookedUp, type NotaryClient } from "./index.ts";
 
-/** An entry: its issuer, what it comes to and, when withdrawn, by which entry. */
+/** An entry: its issuer, its result and, if it was withdrawn, the withdrawing entry. */
 type Scripted = readonly [issuer: string, standing: Judgement<number>["standing"], by?: number];
 
-/** What is found for a log of these entries, all of one content; and the entries that were judged. */
+/** The look-up's result for a log of these entries, all of one content, and which entries it verified. */
 async function found(log: readonly Scripted[]) {
   const judged: number[] = [];
   const notary = {
@@ -28,7 +28,7 @@ async function found(log: readonly Scripted[]) {
   return { ...result, judged };
 }
 
-test("the earliest entry that is proven is the author's; those that are not are passed over, and told for want of better", async () => {
+test("the earliest proven entry is the author's; an unproven one is returned only if none is proven", async () => {
   assert.deepEqual(await found([]), { others: [], withdrawn: [], tooMany: false, judged: [] });
   const passed = await found([
     ["x", "open"],
@@ -43,7 +43,7 @@ test("the earliest entry that is proven is the author's; those that are not are 
   assert.deepEqual([open.answer, open.judged], [0, [0, 1]]);
 });
 
-test("what the author withdrew nobody else brings back, and who tries is named", async () => {
+test("another issuer cannot reinstate what the author withdrew, and is named if they try", async () => {
   const withdrawn = await found([
     ["clerk", "withdrawn", 1],
     ["clerk", "withdrawn"],
@@ -55,7 +55,7 @@ test("what the author withdrew nobody else brings back, and who tries is named",
   assert.deepEqual([withdrawn.answer, withdrawn.others, withdrawn.judged], [0, ["mallory", "eve"], [0, 1, 2, 4, 5]]);
 });
 
-test("what the author registered twice and withdrew once stands, and the other is told", async () => {
+test("if the author registered twice and withdrew once, the valid entry counts and the withdrawn one is reported", async () => {
   const twice = await found([
     ["clerk", "stands"],
     ["clerk", "withdrawn", 3],
@@ -65,7 +65,7 @@ test("what the author registered twice and withdrew once stands, and the other i
   assert.deepEqual(twice, { answer: 0, others: [], withdrawn: [1], tooMany: false, judged: [0, 1, 3] });
 });
 
-test("the author's own later entry answers for what was withdrawn, an earlier one does not", async () => {
+test("a later entry by the author replaces a withdrawn one, but an earlier entry does not", async () => {
   const again = [
     ["clerk", "withdrawn", 3],
     ["clerk", "stands"],
@@ -86,7 +86,7 @@ test("the author's own later entry answers for what was withdrawn, an earlier on
   );
 });
 
-test("others' many entries hide no earlier one, up to a bound that is told", async () => {
+test("many entries by others do not hide an earlier one, and reaching the limit is reported", async () => {
   const flood = (count: number): Scripted[] => [
     ["clerk", "stands"],
     ...Array<Scripted>(count).fill(["mallory", "stands"]),

@@ -1,8 +1,10 @@
-/** A record as the rules engine wants it, out of what a notary says of it: so that a step can be looked at before it is asked for. */
+/**
+ * Converts a notary's JSON record to the rules engine's type, so that a step can be previewed before it is submitted.
+ */
 import type { RecordState } from "../register/index.ts";
 import type { RegisterRecord } from "./api-types.ts";
 
-/** The record as the rules engine wants it, out of what the notary says of it. */
+/** Converts a notary's JSON record to the rules engine's type. */
 export function recordStateOf(record: RegisterRecord): RecordState {
   const { register, number, version, state, holders, entries, parcels, fields, steps, ledger } = record;
   const last = steps.at(-1);

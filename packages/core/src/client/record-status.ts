@@ -95,7 +95,7 @@ async function askStatus(
   maxStatusAge: number,
 ): Promise<{ readonly status?: Uint8Array; readonly why?: string }> {
   try {
-    // Half the age leaves room for the way here, and for clocks that differ.
+    // Ask for half the allowed age, to leave room for transit time and clock differences.
     const maxAge = Math.max(10, Math.floor(maxStatusAge / 2));
     return { status: await notary.statusProof(parseProofFile(current).receipts[0]?.index ?? 0, maxAge) };
   } catch (error) {
@@ -104,7 +104,10 @@ async function askStatus(
   }
 }
 
-/** It may be a successor that the trust does not confirm. Its silence shows nothing, but a revocation there must be told. */
+/**
+ * The other log may be a successor that the trust does not confirm. Finding nothing there proves nothing, but a
+ * revocation there must be reported.
+ */
 async function askOtherLog(proof: ProofFile, { notary, status }: ReachedNotary): Promise<Partial<RecordStatus>> {
   try {
     const inherited = await findInherited(notary, status, proof);

@@ -1,6 +1,6 @@
 /**
- * A notary's registers: what a record says, applications with the signatures on them, extracts, and records out of older registers.
- * Reading what is public and signing applications take no token.
+ * A client for a notary's registers: records, applications and their signatures, extracts, and imports from older
+ * registers. Reading public data and signing applications need no token.
  */
 import { decodeBase64, encodeBase64Url } from "../bytes.ts";
 import { AttestryError } from "../errors.ts";
@@ -36,18 +36,24 @@ export interface RegisterClient {
   record(register: string, number: string): Promise<RegisterRecord>;
   /** Numbers of the records that somebody is a holder of, or that a parcel is in; a thousand at most. */
   find(register: string, by: { readonly holder: string } | { readonly parcel: string }): Promise<readonly string[]>;
-  /** By a number or a parcel, or how it begins; by a whole place; by a holder's name for those who may see names. Fifty at most. */
+  /**
+   * Searches by record or parcel number or a prefix of one, by exact place name, or, if the caller may see names, by a
+   * holder's name. Returns at most fifty.
+   */
   search(register: string, text: string): Promise<readonly FoundRecord[]>;
   importRecords(
     register: string,
     given: { readonly records: readonly OldRecord[]; readonly source?: Hash; readonly dryRun?: boolean },
   ): Promise<ImportAnswer>;
-  /** @param step as `encodeStep` gives it; its arrival is the notary's to fill in */
+  /** @param step the result of `encodeStep`; the notary fills in its arrival */
   apply(register: string, step: Uint8Array, values: readonly RegisterValue[]): Promise<ApplicationState>;
   application(register: string, application: number): Promise<ApplicationState>;
   applications(register: string, query?: ApplicationQuery): Promise<ApplicationPage>;
   approve(register: string, application: number, approval: Approval): Promise<ApplicationState>;
-  /** @param approval by somebody whose approval is asked for (of a "refusal"); without it, it takes the role registrar */
+  /**
+   * @param approval a signature of the "refusal" by somebody whose approval the step needs; without it the role
+   * registrar is required
+   */
   refuse(register: string, application: number, reason: string, approval?: Approval): Promise<ApplicationState>;
   /** The application waits until the objection is taken back, set aside, or overruled by a court. */
   object(register: string, application: number, objection: SignedAnswer): Promise<ApplicationState>;
@@ -58,21 +64,23 @@ export interface RegisterClient {
   /** A court's order. Sending it again is safe. */
   order(register: string, given: NewCourtOrder): Promise<CourtOrder>;
   readOrder(register: string, number: string): Promise<CourtOrder>;
-  /** The court ends its order; what was done by it stays. */
+  /** The court ends its order; steps already taken under it remain in force. */
   endOrder(register: string, number: string, withdrawal: SignedAnswer): Promise<CourtOrder>;
   /** Changes of the rules, and of who is in office, that wait for approvals. */
   proposals(register: string): Promise<readonly RulesProposal[]>;
   /** The next version of a rule file, or the first one of a new register. */
   proposeRules(register: string, text: string): Promise<RulesChange>;
-  /** Other people in these offices, instead of those who are in them. */
+  /** Proposes new holders for these offices, replacing the current ones. */
   proposeOfficials(register: string, officials: Readonly<Record<string, readonly Party[]>>): Promise<RulesChange>;
-  /** @param id of the proposal: what the approval is of */
+  /** @param id the proposal's id, which is what the approval signs */
   approveRules(register: string, id: Hash, approval: Approval): Promise<RulesChange>;
-  /** As `proposeOfficials`, of one office; gives all registers. @throws POLICY_FORBIDDEN when it waits for approvals */
+  /**
+   * As `proposeOfficials` for one office; returns all registers. @throws POLICY_FORBIDDEN if the change needs approvals
+   */
   appoint(register: string, office: string, parties: readonly Party[]): Promise<readonly RegisterSummary[]>;
   /** The newest first, a hundred at most. */
   news(register: string, query?: NewsQuery): Promise<readonly RegisterNews[]>;
-  /** Has the notary tell that address of each application; it must answer with the challenge that it is sent first. */
+  /** Subscribes a webhook to news of each application. The address must first echo a challenge. */
   follow(register: string, url: string, record?: string): Promise<NewFollow>;
   unfollow(register: string, follow: NewFollow): Promise<void>;
   /** @param file SHA-256 of the extract @throws NOT_FOUND when this notary has not issued it */
@@ -91,7 +99,7 @@ export interface RegisterClientOptions extends HttpOptions {
   readonly pass?: (() => Promise<string | undefined>) | undefined;
 }
 
-/** @throws USAGE for an address that is none; every call POLICY_UNAUTHORISED, POLICY_FORBIDDEN, NOT_FOUND, UNAVAILABLE_* */
+/** @throws USAGE for an invalid address; every call POLICY_UNAUTHORISED, POLICY_FORBIDDEN, NOT_FOUND, UNAVAILABLE_* */
 export function createRegisterClient(options: RegisterClientOptions): RegisterClient {
   const sendPlainly = createSend(options);
   const send: Send = async (exchange) => {

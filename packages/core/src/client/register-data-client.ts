@@ -13,11 +13,11 @@ export interface RegisterDataClient {
     number: string,
     request?: CredentialRequest,
   ): Promise<{ readonly credential: string; readonly proof: Uint8Array }>;
-  /** For good: the values are nowhere else in the notary. */
+  /** Erases the values permanently: the notary has no other copy. */
   erase(register: string, number: string, request: ErasureRequest): Promise<ErasureAnswer>;
 }
 
-/** @throws USAGE for an address that is none; every call POLICY_UNAUTHORISED, POLICY_FORBIDDEN, NOT_FOUND, UNAVAILABLE_* */
+/** @throws USAGE for an invalid address; every call POLICY_UNAUTHORISED, POLICY_FORBIDDEN, NOT_FOUND, UNAVAILABLE_* */
 export function createRegisterDataClient(options: HttpOptions): RegisterDataClient {
   const send = createSend(options);
   const at = (register: string, rest: string): string => `/v1/registers/${encodeURIComponent(register)}${rest}`;

@@ -85,7 +85,8 @@ export class CborWriter {
   text(text: string): void {
     this.reserve(9 + 3 * text.length); // UTF-8 takes at most three bytes a UTF-16 unit
     const start = this.length;
-    // The head comes first and holds the length in bytes: most often that of the text, and otherwise known after one try.
+    // The head precedes the text and holds its length in bytes. That usually equals the number of characters; otherwise
+    // a second pass uses the measured length.
     for (let length = text.length; ; this.length = start) {
       this.head(3, length);
       const { written } = textEncoder.encodeInto(text, this.bytes.subarray(this.length));
@@ -127,7 +128,7 @@ export class CborWriter {
  * string. The length of no enclosing byte string may depend on it.
  */
 export function encodeAround(encode: (string: Uint8Array) => Uint8Array): readonly [Uint8Array, Uint8Array] {
-  // Two encodings that have the same around it differ first where it begins.
+  // The two encodings first differ where the byte string begins.
   const [without, other] = [encode(new Uint8Array()), encode(new Uint8Array(1))];
   const at = without.findIndex((byte, i) => byte !== other[i]);
   return [without.subarray(0, at), without.subarray(at + headLength(0))];

@@ -60,12 +60,12 @@ test("bytes that decode encode back to themselves; all other bytes are refused w
   );
 });
 
-test("the largest and smallest integers that a number holds exactly are kept", () => {
+test("the largest and smallest integers that a number holds exactly round-trip", () => {
   for (const value of [Number.MAX_SAFE_INTEGER, -Number.MAX_SAFE_INTEGER])
     assert.equal(decodeCbor(encodeCbor(value)), value);
 });
 
-test("tags are kept", () => {
+test("tags round-trip", () => {
   assert.deepEqual(decodeCbor(Uint8Array.fromHex("d28101")), new Tagged(18, [1]));
   assert.deepEqual(encodeCbor(new Tagged(18, [1])), Uint8Array.fromHex("d28101"));
 });
@@ -90,7 +90,7 @@ test("refuses every second way to write the same value (RFC 8949 §4.2.1)", () =
   refuses("bfff");
 });
 
-test("map keys may stand in any order where the caller keeps the bytes", () => {
+test("map keys may be in any order if the caller allows it", () => {
   const bytes = Uint8Array.fromHex("a202010102");
   assert.deepEqual(decodeCbor(bytes, { keyOrder: "any" }), new Map([[2, 1], [1, 2]])); // biome-ignore format: one line reads better
   refuses("a201010102", { keyOrder: "any" });
@@ -131,12 +131,12 @@ test("refuses deep nesting instead of overflowing the stack", () => {
   refuses(`${"81".repeat(17)}01`);
 });
 
-test("a length that promises more than there is takes no memory", () => {
+test("a declared length beyond the input allocates no memory", () => {
   refuses("9b000fffffffffffff");
   refuses("bb000fffffffffffff");
 });
 
-test("refuses more items than anything of ours has, each of which takes far more memory than its one byte", () => {
+test("refuses more items than any of our formats has, since each takes far more memory than its one byte", () => {
   const items = (count: number) => Uint8Array.fromHex(`9a${count.toString(16).padStart(8, "0")}${"a0".repeat(count)}`);
   assert.equal((decodeCbor(items(131_071)) as CborValue[]).length, 131_071);
   refuses(items(131_072).toHex());

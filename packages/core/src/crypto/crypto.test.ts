@@ -101,7 +101,7 @@ for (const [name, provider] of Object.entries(providers)) {
   });
 
   for (const algorithm of algorithms) {
-    test(`${name}: ${algorithm} signatures of node:crypto hold, over no data and over much`, async () => {
+    test(`${name}: ${algorithm} signatures of node:crypto verify, over empty and long data`, async () => {
       const { key, sign } = keys[algorithm];
       for (const size of [0, 1, 70_000]) {
         const message = new Uint8Array(size).fill(7);
@@ -205,7 +205,7 @@ for (const [algorithm, curve, digest] of [
       try {
         return liftX(x);
       } catch {
-        // no point there; the next
+        // There is no point with this x; try the next.
       }
     }
   }
@@ -247,7 +247,7 @@ for (const [algorithm, curve, digest] of [
     assert.equal(await answer(keyOf(Q), data, signature(r, 999n)), false);
   });
 
-  test(`${algorithm}: a signature whose two summands are the same point holds`, async () => {
+  test(`${algorithm}: a signature whose two summands are the same point verifies`, async () => {
     const t = 31337n;
     const r = Fn.create(Point.BASE.multiply(t).toAffine().x);
     const s = Fn.mul(Fn.mul(2n, e), Fn.inv(t));
@@ -306,7 +306,7 @@ const torsion = Array.from({ length: 8 }, (_, i) =>
   Point.fromHex("26e8958fc2b227b045c3f489f2ef98f0d5dfac05d3c63339b13802886d53fc05").multiplyUnsafe(BigInt(i)),
 );
 
-test("EdDSA: the first example of RFC 8032 §7.1 holds", async () => {
+test("EdDSA: the first example of RFC 8032 §7.1 verifies", async () => {
   const bytes = decodeHex("d75a980182b10ab7d54bfed3c964073a0ee172f3daa62325af021a68f707511a");
   const signature = decodeHex(
     "e5564300c360ac729086e2cc806e828a84877f1eb8e5d974d873e065224901555fb8821590a33bacc61e39701cf9b46bd25bf5f0595bbe24655141438e7a100b",
@@ -324,7 +324,7 @@ test("EdDSA: S must be below the group order", async () => {
     assert.equal(await answer(key, data, withS(bad)), false);
 });
 
-test("EdDSA: a signature that only holds times the cofactor fails everywhere alike", async () => {
+test("EdDSA: a signature that is valid only with the cofactor fails in every provider", async () => {
   const [a, r] = [12345n, 67890n];
   const A = Point.BASE.multiply(a);
   const R = Point.BASE.multiply(r);
@@ -334,7 +334,7 @@ test("EdDSA: a signature that only holds times the cofactor fails everywhere ali
   }
 });
 
-test("EdDSA: a nonce point of small order, or one encoded past the field, is refused everywhere alike", async () => {
+test("EdDSA: a nonce point of small order, or one encoded past the field, is refused by every provider", async () => {
   const a = 12345n;
   const A = Point.BASE.multiply(a);
   for (const R of torsion) assert.equal(await answer(edKey(A), data, edSign(R, 0n, A, a)), false);

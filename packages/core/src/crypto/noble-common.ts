@@ -1,4 +1,7 @@
-/** What browsers get from noble in any case: Web Crypto hashes neither synchronously nor in pieces, and few have ML-DSA. */
+/**
+ * The primitives that browsers always take from noble: Web Crypto cannot hash synchronously or incrementally, and few
+ * browsers have ML-DSA.
+ */
 import { sha256 } from "@noble/hashes/sha2.js";
 import { ml_dsa44 } from "@noble/post-quantum/ml-dsa.js";
 import type { CryptoProvider, Hasher, PublicKey } from "./port.ts";

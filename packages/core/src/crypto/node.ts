@@ -41,8 +41,8 @@ function canImport(key: PublicKey): boolean {
 }
 
 /**
- * Every 1,312 bytes are an ML-DSA-44 key, so a Node that cannot import one lacks the algorithm (before 24.6). noble then
- * stands in, except in FIPS mode.
+ * Any 1,312 bytes are a valid ML-DSA-44 key, so a Node that cannot import one lacks the algorithm (before 24.6). noble
+ * then stands in, except in FIPS mode.
  */
 function needsNoble(key: PublicKey): boolean {
   return key.algorithm === "ML-DSA-44" && !canImport(key) && getFips() === 0;
@@ -53,7 +53,7 @@ const plain = (buffer: Buffer): Uint8Array => new Uint8Array(buffer.buffer, buff
 
 export const provider: CryptoProvider = strictProvider({
   sha256(data: Uint8Array): Uint8Array {
-    // As text of one byte a character: a Buffer has memory outside V8's heap, and takes twice as long.
+    // Latin-1 text is used because a Buffer is allocated outside V8's heap and takes twice as long.
     const digest = hash("sha256", data, "latin1");
     const bytes = new Uint8Array(32);
     for (let at = 0; at < bytes.length; at++) bytes[at] = digest.charCodeAt(at);

@@ -1,4 +1,6 @@
-/** Whose an ECDSA signature can be (SEC 1 §4.1.6): passkeys sign, and do not say with which key. */
+/**
+ * Recovers public keys from an ECDSA signature (SEC 1 §4.1.6), because a passkey's assertion does not include its key.
+ */
 import { p256 } from "@noble/curves/nist.js";
 import { type PublicKey, publicKey, sha256 } from "./index.ts";
 

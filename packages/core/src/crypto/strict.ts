@@ -1,4 +1,6 @@
-/** What all providers refuse alike, before their libraries see it: these differ in what they throw at and what they let pass. */
+/**
+ * Input checks shared by all providers. Their libraries differ in which bad input they throw on and which they accept.
+ */
 import { isOnEd25519, isStrongEd25519 } from "./ed25519.ts";
 import { type CryptoProvider, type PublicKey, publicKeyLength, signatureLength } from "./port.ts";
 

@@ -1,4 +1,4 @@
-// Browsers whose Web Crypto is missing or answers otherwise. What it answers where it is used: `crypto.test.ts`.
+// Browsers whose Web Crypto is missing or gives different answers. `crypto.test.ts` covers a working Web Crypto.
 import assert from "node:assert/strict";
 import { generateKeyPairSync, sign } from "node:crypto";
 import { test } from "node:test";

@@ -20,7 +20,7 @@ const probe = {
   valid:
     "f47e49f9d07ad2c1606b4d94067c41f9777d4ffda709b71da1d88628fce34d854e49392a90a66bc0017edde8993f29a33be60683ec06f91c18884cd4aef40a05",
   invalid: [
-    // holds only times the cofactor
+    // valid only with the cofactor
     "586666666666666666666666666666666666666666666666666666666666666621859bbe34c768befb0d74d4027961453375ca81ee6cc4cd06e69812c5e45f00",
     // S + L
     "f47e49f9d07ad2c1606b4d94067c41f9777d4ffda709b71da1d88628fce34d853b1d2f87aa097e18d81ad58b783908b83be60683ec06f91c18884cd4aef40a15",
@@ -50,7 +50,8 @@ async function choose(): Promise<CryptoProvider> {
   return valid === true && !invalid.includes(true) ? native : (await import("./noble.ts")).provider;
 }
 
-// At once, so that an open page works without the network. A failed download is the error of each check, never its answer.
+// Loaded immediately, so that an open page works offline. If the download fails, each check throws and does not answer
+// false.
 const chosen = choose();
 chosen.catch(() => {});
 

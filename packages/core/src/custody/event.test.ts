@@ -60,7 +60,7 @@ test("an event is read back as it was written, and is the same bytes again", () 
   );
 });
 
-test("bytes that are read are the only ones of their event; all others are refused with one code", () => {
+test("each event has exactly one encoding; all other bytes are refused with one code", () => {
   const mutated = fc.tuple(event, fc.nat(), fc.integer({ min: 1, max: 255 })).map(([value, at, flip]) => {
     const bytes = encodeCustodyEvent(value);
     bytes[at % bytes.length] = (bytes[at % bytes.length] ?? 0) ^ flip;
@@ -118,7 +118,7 @@ test("an event with a field too many, too few or of another act is refused", () 
   assert.throws(() => parseCustodyEvent(encodeCbor([])), isCorrupt);
 });
 
-test("the example of docs/format/custody.md is what it says", () => {
+test("the example in docs/format/custody.md is correct", () => {
   const page = readFileSync(join(import.meta.dirname, "../../../../docs/format/custody.md"), "utf8");
   const [, hex = "", hash] = /```\n((?:[0-9a-f]+\n)+)\n([0-9a-f]{64})\n```/.exec(page) ?? [];
   const bytes = Buffer.from(hex.replaceAll("\n", ""), "hex");

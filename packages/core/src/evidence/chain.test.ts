@@ -17,7 +17,7 @@ function check(chain: readonly Issued[]): Promise<void> {
   return checkMakerChain(atLeastOne(parsed, "The chain"), { at: noon("2026-06-01"), roots: rootsOf(root.der) });
 }
 
-test("a maker's chain holds only if each certificate is valid and was issued by the next, up to a trusted key", async () => {
+test("a manufacturer's chain is accepted only if each certificate is valid and issued by the next, up to a trusted key", async () => {
   await check([leaf, ca, root]);
   const through = async (issuer: Issued, ...above: Issued[]) => [await leafUnder(issuer), issuer, ...above];
   const otherRoot = await issue({ subject: root.subject, ca: {} });

@@ -32,13 +32,13 @@ test("code is accepted by measurement and boot registers, at the levels that the
   assert.equal(outcome({ level: "OutOfDate" }, { levels: ["OutOfDate"] }), "agent 1");
 });
 
-test("AMD ranks no levels, so that every component of the firmware has its least version", () => {
+test("AMD has no TCB levels, so each firmware component is checked against a minimum version", () => {
   const snp = { platform: "sev-snp", registers: {}, firmware: [4, 0, 24, 200] };
   const found = { platform: "sev-snp", registers: {}, level: undefined } as const;
   assert.equal(outcome({ ...found, firmware: [4, 0, 24, 219] }, snp), "agent 1");
   assert.equal(outcome({ ...found, firmware: [5, 0, 23, 219] }, snp), "VERIFY_EVIDENCE_LEVEL");
   assert.equal(outcome({ ...found, firmware: [1, 4, 0, 24, 219] }, snp), "VERIFY_EVIDENCE_LEVEL");
-  // On Azure the measurement is that of the paravisor: what it booted is in the TPM.
+  // On Azure the measurement is the paravisor's; the TPM's PCRs measure what it booted.
   const azure = { ...found, firmware: [4, 0, 24, 219], registers: { pcr4: "04".repeat(32) } };
   assert.equal(outcome(azure, snp), "VERIFY_EVIDENCE_CODE");
   assert.equal(outcome(azure, { ...snp, registers: { pcr4: "04".repeat(32) } }), "agent 1");

@@ -41,7 +41,10 @@ function measuresBoot({ platform, registers = {} }: Appraisal): boolean {
   return platform !== "tpm" && Object.keys(registers).some(isBootRegister);
 }
 
-/** A TPM's PCRs measure the firmware too. Where a token has no TCB level, the service's policy has checked it. */
+/**
+ * Whether the machine's firmware is recent enough for the trust file's entry. A TPM's PCRs measure the firmware too. If
+ * a token has no TCB level, the service's policy has checked it.
+ */
 function isFirmwareAccepted({ platform, level, firmware, saidBy }: Appraisal, entry: TrustedCode): boolean {
   if (level !== undefined) return level === "UpToDate" || entry.levels.includes(level);
   if (firmware === undefined) return platform === "tpm" || saidBy !== undefined;

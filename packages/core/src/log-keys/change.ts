@@ -21,7 +21,9 @@ export interface KeyChangeClaims {
   readonly rootHash: Uint8Array;
   /** Whole seconds since 1970, by the log's clock. */
   readonly time: number;
-  /** From when on somebody else may have had the old keys, or any before them. Undefined for a planned change. */
+  /**
+   * The time from which somebody else may have had the old keys, or any earlier ones. Undefined for a planned change.
+   */
   readonly stolenSince?: number | undefined;
 }
 
@@ -55,7 +57,7 @@ export async function signKeyChange(
 }
 
 /**
- * Reads all key changes of a log, oldest first. That they hold says nothing about whose keys these are.
+ * Reads all key changes of a log, oldest first. Valid signatures do not show who owns the keys.
  * @throws MALFORMED_KEY; VERIFY_SIGNATURE when a signature is wrong, or a change is missing before another
  */
 export async function checkKeyChanges(list: readonly Uint8Array[]): Promise<KeyChange[]> {

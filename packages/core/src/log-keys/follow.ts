@@ -1,6 +1,6 @@
 /**
- * How trust follows a log's key changes: only forwards, only from keys that are not known to be replaced, and never
- * out of stolen ones, whose signature says nothing about who made the next.
+ * Extends trust along a log's key changes. It moves only forwards, only from keys that are not known to be replaced,
+ * and never from stolen keys, because the thief could have signed the change.
  */
 
 import { equalBytes } from "../bytes.ts";
@@ -12,7 +12,7 @@ import type { Trust, TrustedLog } from "../trust.ts";
 import { type Generation, generationsOf, type KeyHistory, readKeyHistory } from "./history.ts";
 import { isInUse } from "./pins.ts";
 
-/** The trust after these changes; the same where they start from no trusted keys. */
+/** The trust after these changes; unchanged if they do not start from trusted keys. */
 export function followKeys(given: Trust, history: KeyHistory): Trust {
   const trust = withAllThefts(given);
   if (history.earlierKeys === undefined) return trust;
@@ -24,7 +24,8 @@ export function followKeys(given: Trust, history: KeyHistory): Trust {
   if (start === undefined || generationOf(start) < 0) return trust;
   const [known, ...later] = generations.slice(generationOf(start));
   const marked = trust.logs.map((log) => withEnd(log, generations[generationOf(log)]));
-  // What the trust says of a later generation stands, and nothing is followed out of one that it has ended.
+  // An existing trust entry for a later generation takes precedence, and changes are not followed from a generation
+  // that the trust marks as replaced or stolen.
   const isOpen = known?.stolenSince === undefined && !trust.logs.some((log) => generationOf(log) > generationOf(start));
   const basis = `${start.basis}, by way of the log's signed key changes`;
   const { isNamedByProof } = start;
@@ -32,7 +33,7 @@ export function followKeys(given: Trust, history: KeyHistory): Trust {
   return withAllThefts({ ...trust, logs: [...marked, ...added] });
 }
 
-/** Keys that were stolen are so under every name: a successor log has those of its predecessor. */
+/** Marks stolen keys as stolen for every log that uses them, since a successor log has its predecessor's keys. */
 export function withAllThefts(trust: Trust): Trust {
   if (trust.logs.every(({ stolenSince }) => stolenSince === undefined)) return trust;
   const logs = trust.logs.map((log) => {

@@ -43,7 +43,7 @@ export function keyHistoryOf(changes: readonly KeyChange[]): KeyHistory | undefi
   const last = changes.at(-1);
   if (last === undefined) return undefined;
   const earlierKeys = changes.map(({ origin, from, size }, at): Generation => {
-    // Whoever got at a notary's keys may have got at its backups too.
+    // Whoever stole a notary's keys may also have its backups, and so its earlier keys.
     const thefts = changes.slice(at).flatMap(({ stolenSince }) => stolenSince ?? []);
     const stolen = thefts.length > 0 && { stolenSince: new Date(Math.min(...thefts) * 1000).toISOString() };
     return { ...namesOf(origin, from), lastSize: size, ...stolen };
@@ -56,7 +56,10 @@ export function generationsOf({ earlierKeys = [], ...newest }: KeyHistory): Gene
   return [...earlierKeys, newest];
 }
 
-/** What people compare to confirm a log's keys: 64 hexadecimal digits. It covers the earlier keys, so that no theft can be kept back. */
+/**
+ * What people compare to confirm a log's keys: 64 hexadecimal digits. It covers the earlier keys, so that no theft can
+ * be concealed.
+ */
 export function keysFingerprint(history: KeyHistory): string {
   const generations = generationsOf(history).map(
     ({ verifierKeys, receiptKey, lastSize = null, stolenSince = null }) => [

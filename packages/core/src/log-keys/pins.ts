@@ -3,8 +3,8 @@ import type { TrustedLog } from "../trust.ts";
 import type { Generation, KeyHistory } from "./history.ts";
 
 /**
- * The pin after the key changes that a notary shows; the same object when they change nothing. It moves on to the
- * notary's keys, unless its own were stolen: then it says so, and stays.
+ * The pin after the key changes that a notary shows; the same object when they change nothing. The pin advances to the
+ * notary's keys. If the pinned keys were stolen, it records the theft and does not advance.
  */
 export function followPin<Saved extends KeyHistory>(pin: Saved, shown: KeyHistory): Saved {
   if (shown.earlierKeys === undefined || !isInUse(pin)) return pin;

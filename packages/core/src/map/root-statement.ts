@@ -30,7 +30,10 @@ export function readStatedRoot(
   return { ...mapRoot, root: digest, covered: after, time: issuedAt };
 }
 
-/** Whether lost entries may have been about this one: it was inherited, or signed before and handed in again. */
+/**
+ * Whether a lost entry may have referred to this one: it was inherited from the predecessor log, or signed before the
+ * loss and submitted again.
+ */
 export function precedesLoss(loss: Loss | undefined, index: number, { issuedAt = 0 }: Statement): boolean {
   return loss !== undefined && (index < loss.index || issuedAt < loss.time);
 }

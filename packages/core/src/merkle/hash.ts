@@ -24,7 +24,7 @@ export function leafHash(entry: Uint8Array): Uint8Array {
 
 /** SHA-256(01 ‖ left ‖ right). Both must be 32 bytes. */
 export function nodeHash(left: Uint8Array, right: Uint8Array): Uint8Array {
-  // A shorter one would leave bytes of the call before in the buffer.
+  // A shorter hash would leave bytes from the previous call in the buffer.
   if (left.length !== hashLength || right.length !== hashLength) {
     throw new AttestryError(
       "FATAL_INTERNAL",

@@ -109,7 +109,7 @@ test("a consistency proof with any byte changed fails", () => {
   );
 });
 
-test("an inclusion proof holds for no other index of its tree", () => {
+test("an inclusion proof is valid for no other index of its tree", () => {
   for (let size = 1; size <= 40; size++) {
     for (let index = 0; index < size; index++) {
       const proof = inclusion(index, size);
@@ -146,7 +146,7 @@ test("a proof with a hash too many or too few is refused", () => {
   }
 });
 
-test("sizes that are no whole numbers, or do not fit a number, are refused", () => {
+test("sizes that are not safe integers, are refused", () => {
   const one = inclusion(0, 1);
   const grown = consistency(1, 1);
   for (const bad of [-1, 0.5, Number.NaN, Number.POSITIVE_INFINITY, 2 ** 53]) {
@@ -170,7 +170,7 @@ test("hashes that do not have 32 bytes are refused", () => {
   }
 });
 
-test("the empty tree begins every tree, under its own root only", () => {
+test("the empty tree is a prefix of every tree, but only with the empty root hash", () => {
   checkConsistency(consistency(0, 5));
   checkConsistency(consistency(0, 0));
   assert.throws(() => checkConsistency({ ...consistency(0, 5), root1: leaf(0) }), { code: "VERIFY_CONSISTENCY" });
@@ -213,7 +213,7 @@ function refusal(act: () => void): AttestryError {
   return assert.fail("nothing was refused");
 }
 
-test("of many proofs of one tree each is judged as it is alone, whichever were judged before", () => {
+test("checking many proofs of one tree gives the same results as checking each alone, in any order", () => {
   const asked = fc.array(
     fc.record({
       index: fc.nat(),

@@ -74,8 +74,8 @@ interface KnownNode {
 }
 
 /**
- * Checks many proofs of one tree, each as `checkInclusion` does. Neighbours soon meet: from a node that led to the root by the same
- * hashes before, nothing is hashed again.
+ * Checks many proofs of one tree, each as `checkInclusion` does. Paths of neighbouring leaves soon merge, and hashing
+ * stops at a node that already led to the root by the same hashes.
  * @throws VERIFY_INCLUSION
  */
 export function inclusionChecker(size: number, root: Uint8Array): (proof: Omit<InclusionProof, "size">) => void {

@@ -193,7 +193,7 @@ test("an entry bundle that is not exactly its width of entries is refused", () =
   assert.throws(() => encodeEntryBundle([new Uint8Array(0x10000)]), { code: "MALFORMED_TILE" });
 });
 
-test("any bytes are an entry bundle that encodes to them again, or are refused", () => {
+test("any bytes either round-trip as an entry bundle or are refused", () => {
   const bytes = fc.oneof(
     fc.uint8Array(),
     fc.array(fc.constantFrom(0, 0, 1, 2), { maxLength: 20 }).map((list) => Uint8Array.from(list)),
@@ -239,7 +239,7 @@ test("a full tile gives its 511 nodes, a partial one those that are complete", (
   }
 });
 
-test("bytes that are no tile are refused", () => {
+test("bytes that are not a tile are refused", () => {
   for (const length of [0, 1, 31, 33, 8191, 8193, 8224, 16_384]) {
     assert.throws(() => expandTile(new Uint8Array(length)), { code: "MALFORMED_TILE" }, String(length));
   }
@@ -256,7 +256,7 @@ test("roots and proofs read from tiles equal those of the naive tree, whatever t
   }
 });
 
-test("a reader outlives the tree's growth, reads a tile again only for what it lacks, and keeps few tiles", () => {
+test("a reader works while the tree grows, rereads a tile only for missing nodes, and caches few tiles", () => {
   let current = 1;
   const reads: string[] = [];
   const read = tileReader((level, index) => {

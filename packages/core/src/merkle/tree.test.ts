@@ -85,7 +85,7 @@ test("trees larger than 2^32 leaves prove like small ones", () => {
   );
 });
 
-test("a frontier goes on from any size, and names each subtree that a leaf completes", () => {
+test("a frontier resumes from any size, and reports each subtree that a leaf completes", () => {
   fc.assert(
     fc.property(fc.nat(max), fc.nat(40), (size, more) => {
       const end = Math.min(max, size + more);

@@ -112,13 +112,13 @@ test("a tree size is plain decimal, as large as a number holds exactly", () => {
   }
 });
 
-test("a checkpoint has at most 16,384 characters, since each of its signatures takes reading it", () => {
+test("a checkpoint has at most 16,384 characters, since each of its signatures is checked over the whole text", () => {
   const text = (length: number) => `example.com/log\n5\n${root}\n`.padEnd(length - 1, "x").concat("\n");
   assert.equal(parseCheckpoint(text(16_384)).extensions.length, 1);
   assert.throws(() => parseCheckpoint(text(16_385)), { code: "MALFORMED_CHECKPOINT" });
 });
 
-test("what could not be read again is not written", () => {
+test("a checkpoint that could not be parsed again is not encoded", () => {
   const good = { origin: "example.com/log", size: 5, rootHash: new Uint8Array(32), extensions: [] };
   for (const bad of [
     { origin: "" },
@@ -137,7 +137,7 @@ test("what could not be read again is not written", () => {
   }
 });
 
-test("any text is a checkpoint that is written as it was read, or is refused", () => {
+test("any text either round-trips as a checkpoint or is refused", () => {
   const good = `example.com/log\n5\n${root}\n`;
   const near = fc
     .tuple(fc.nat(good.length), fc.string({ maxLength: 2 }))

@@ -12,7 +12,7 @@ import { signatureType, type VerifierKey } from "./vkey.ts";
 const timestampLength = 8;
 
 /**
- * Signs a checkpoint's text as of `timestamp` (seconds since 1970), giving timestamp ‖ signature. What the signature says is
+ * Signs a checkpoint's text as of `timestamp` (seconds since 1970), giving timestamp ‖ signature. The signature asserts
  * that the signer knows no larger consistent tree of that log; with ML-DSA-44 a timestamp of 0 leaves that out.
  * @throws MALFORMED_CHECKPOINT when the text is not a checkpoint, or for ML-DSA-44 its origin has more than 255 bytes.
  */

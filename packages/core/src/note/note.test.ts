@@ -113,7 +113,7 @@ test("any byte of text or signature changed fails", async () => {
   );
 });
 
-test("a signature that stands twice counts once, and both lines are checked", async () => {
+test("a signature that occurs twice counts once, and both lines are checked", async () => {
   const { signatures } = await signNote(text, [witness]);
   const [one] = signatures as [NoteSignature];
   assert.deepEqual((await checkNote({ text, signatures: [one, one] }, keys)).verified, [witness.verifierKey]);
@@ -126,7 +126,7 @@ test("a signature that stands twice counts once, and both lines are checked", as
   }
 });
 
-test("two times under one key are both given", async () => {
+test("two cosignatures by one key both report their times", async () => {
   const later = await signNote(text, [witnessSigner("witness.example/w1", 3, 1_700_000_009)]);
   const note = { text, signatures: [...(await signNote(text, [witness])).signatures, ...later.signatures] };
   const { verified, cosignatures } = await checkNote(note, keys);
@@ -144,7 +144,7 @@ test("a witness's lines below a checkpoint make a note again", async () => {
   assert.deepEqual(verified, [log.verifierKey, witness.verifierKey]);
 });
 
-test("signature lines alone are refused when they are none, or cut short", async () => {
+test("signature lines alone are refused when they are malformed or truncated", async () => {
   const answer = encodeSignatureLines((await signNote(text, [witness])).signatures);
   for (const bad of [
     "",
@@ -225,7 +225,7 @@ test("bytes that are not UTF-8 are refused", () => {
   }
 });
 
-test("what could not be read again is neither signed nor written", async () => {
+test("a note that could not be parsed again is neither signed nor encoded", async () => {
   const signature = { name: "a", keyId: new Uint8Array(4), signature: Uint8Array.of(1) };
   for (const bad of ["", "no newline", "a\tb\n", "a\rb\n", "\ud800\n"]) {
     assert.throws(() => encodeNote({ text: bad, signatures: [signature] }), { code: "MALFORMED_NOTE" });
@@ -239,7 +239,7 @@ test("what could not be read again is neither signed nor written", async () => {
   assert.throws(() => encodeNote({ text: "a\n", signatures: [] }), { code: "MALFORMED_NOTE" });
 });
 
-test("any text is a note that is written as it was read, or is refused", () => {
+test("any text either round-trips as a note or is refused", () => {
   const good = `text\n\n${line}`;
   const near = fc
     .tuple(fc.nat(good.length), fc.string({ maxLength: 2 }))

@@ -72,7 +72,7 @@ for (const [what, text] of Object.entries(refused)) {
   });
 }
 
-test("names that could not stand in a signature line are refused", () => {
+test("names that are not allowed in a signature line are refused", () => {
   const bad = [
     "",
     " ",
@@ -109,7 +109,7 @@ test("an ML-DSA-44 key's name fits the length byte that its signatures cover", (
   assert.equal(createVerifierKey("é".repeat(128), ed, 1).name.length, 128);
 });
 
-test("any text is a verifier key that is written as it was read, or is refused", () => {
+test("any text either round-trips as a verifier key or is refused", () => {
   const near = fc
     .tuple(fc.nat(good.length), fc.string({ maxLength: 3 }))
     .map(([at, s]) => good.slice(0, at) + s + good.slice(at + 1));

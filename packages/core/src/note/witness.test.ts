@@ -87,7 +87,7 @@ test("a request that a witness would refuse is not written", () => {
   }
 });
 
-test("any bytes are a request that is written as it was read, or are refused", () => {
+test("any bytes either round-trip as a request or are refused", () => {
   const good = `old 1\n${root}\n\n${note}`;
   const near = fc
     .tuple(fc.nat(good.length), fc.string({ maxLength: 2 }))

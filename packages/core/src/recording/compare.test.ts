@@ -24,7 +24,7 @@ test("whole content is intact", async () => {
   assert.deepEqual(await boxRangesIn(whole.content), {});
 });
 
-test("each thing that can be done to a recording is named with its seconds", async () => {
+test("each kind of change to a recording is reported with its time range", async () => {
   const other = noise(length, 7);
   const cases: [string, readonly Uint8Array[], object][] = [
     ["a second removed", [seconds(0, 4), seconds(5, 10)], { missing: [{ from: 4, to: 5 }] }],
@@ -59,7 +59,7 @@ test("each thing that can be done to a recording is named with its seconds", asy
   for (const [what, parts, expected] of cases) assert.deepEqual(await boxRangesIn(...parts), expected, what);
 });
 
-test("a cut in the middle of segments names them from the first to the last that was cut into", async () => {
+test("a cut through segments is reported from the first to the last affected segment", async () => {
   const { content } = whole;
   assert.deepEqual(await boxRangesIn(content.subarray(0, 2.5 * length), content.subarray(6.25 * length)), {
     missing: [{ from: 2, to: 7 }],
@@ -77,7 +77,7 @@ test("segments of a few bytes are found again too", async () => {
   assert.deepEqual(missing, [{ from: 10, to: 15 }]);
 });
 
-test("whichever bytes are changed or taken out, the segments around them are named and no other", async () => {
+test("for any changed or removed bytes, exactly the affected segments are reported", async () => {
   const place = fc.tuple(fc.nat(10 * length - 1), fc.nat(2 * length));
   await fc.assert(
     fc.asyncProperty(place, fc.boolean(), async ([at, many], isCut) => {
@@ -92,8 +92,8 @@ test("whichever bytes are changed or taken out, the segments around them are nam
 });
 
 for (const length of [100_000, 100]) {
-  test(`a proof made to be slow is given up in time, and then proves nothing (segments of ${length} bytes)`, async () => {
-    // Every place of the content looks like the beginning of every segment, and none is there.
+  test(`a proof crafted to be slow is abandoned in time and proves nothing (segments of ${length} bytes)`, async () => {
+    // Every position in the content matches every segment's fingerprint, but no segment is there.
     const zeros = new Uint8Array(4_000_000);
     const { recording } = testRecording(new Uint8Array(400 * length), length);
     const marks = recording.marks.map(({ index, mark }) => ({

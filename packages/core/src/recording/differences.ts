@@ -93,7 +93,10 @@ export function nameDifferences(
   return { missing: spans(missing), altered: spans(altered), moved: spans(moved), repeated: spans(repeated), added };
 }
 
-/** Of each channel, its segments with their positions among its own, so that neighbours are known. One without numbers where there are none. */
+/**
+ * Each channel's segments with their positions within that channel, so that neighbours are known. A recording without
+ * channels has one unnumbered list.
+ */
 function positionsInChannels(
   channels: readonly (number | undefined)[],
 ): { readonly channel: number | undefined; readonly numbers?: ReadonlyMap<number, number> }[] {

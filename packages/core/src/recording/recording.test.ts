@@ -48,7 +48,7 @@ function partOf(from: number, to: number): Recording {
   );
 }
 
-test("a recording's proof is an ordinary proof of its whole content, with all marks beside it", async () => {
+test("a recording's proof is an ordinary proof of its whole content, with all marks attached", async () => {
   const { trust, proof } = await proven();
   const { verdict } = await verify({ proof: proof(recording), digest: sha256(content), trust });
   assert.equal(verdict, "verified");
@@ -56,14 +56,14 @@ test("a recording's proof is an ordinary proof of its whole content, with all ma
   assert.equal((await verify({ proof: proof(), digest: sha256(content), trust })).verdict, "verified");
 });
 
-test("versions that know nothing of recordings find the marks under a label that they pass over", async () => {
+test("the marks are under a label that versions without recordings ignore", async () => {
   const { proof } = await proven();
   const labels = [...parseProofFile(proof(recording)).statement.unprotected.keys()];
   assert.ok(labels.includes(-65_601));
   assert.ok([...parseProofFile(proof(partOf(2, 4))).statement.unprotected.keys()].includes("attestry/recording-part"));
 });
 
-test("a part proves itself without the rest, and only by its segments", async () => {
+test("a part verifies without the rest of the recording, but only by comparing its segments", async () => {
   const { trust, proof } = await proven();
   const file = proof(partOf(3, 6));
   const part = content.subarray(3 * length, 6 * length);

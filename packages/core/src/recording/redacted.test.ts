@@ -43,7 +43,7 @@ test("original and changed channels are told apart, with their seconds", async (
   assert.deepEqual(added, []);
 });
 
-test("nothing that its signer put into a channel passes as original", async () => {
+test("nothing that the redactor put into a channel passes as original", async () => {
   const channels = (spans: SegmentsReport["parts"] = []): (number | undefined)[] => [
     ...new Set(spans.map(({ channel }) => channel)),
   ];
@@ -66,7 +66,7 @@ test("nothing that its signer put into a channel passes as original", async () =
   }
 });
 
-test("a track that the recording has not is named as added", async () => {
+test("a track that the recording lacks is reported as added", async () => {
   const own = header(track(1, 1), track(2, 5), track(9, 1));
   const report = await compareRedacted(kept, contentOf(redacted(own, ...interleaved, fragment(9, 0, 50))));
   assert.deepEqual(report.parts, [{ from: 0, to: 3, channel: 1 }]);
@@ -118,7 +118,7 @@ async function proven(): Promise<{
   };
 }
 
-test("one proof says who signed the redacted file, and who the recording", async () => {
+test("one proof says who signed the redacted file, and who signed the recording", async () => {
   const { judge } = await proven();
   const { verdict, summary, statement, source } = await judge(good);
   assert.equal(verdict, "verified");
@@ -140,14 +140,14 @@ test("the verdict needs the file, the recording's proof and its log", async () =
   }
 });
 
-test("a recording that was revoked since takes the redacted file with it", async () => {
+test("revoking a recording also revokes its redacted file", async () => {
   const { judge, revocation } = await proven();
   const { verdict, summary } = await judge(good, undefined, { source: { later: [revocation] } });
   assert.equal(verdict, "revoked");
   assert.match(summary, /^The recording that it was made from was .* revoked by .*: wrong camera$/);
 });
 
-test("a redacted file is made from a recording, and from no redacted file", async () => {
+test("the source of a redacted file must be a recording, not another redacted file", async () => {
   const { proof, source } = await proven();
   const parsed = parseProofFile(proof);
   const receipts = parsed.receipts.map((receipt) => withTreeEvidence(receipt, {}));

@@ -139,7 +139,7 @@ function nameTracks(
   const isOriginal = (id: number): boolean => isSameTrack(own, original, id) && !touched.has(id);
 
   const secondsOf = ({ track }: Fragment, ticks: number): number => ticks / (own.tracks.get(track)?.timescale || 1);
-  // A recording begins at 0, whatever its camera had counted by then.
+  // A recording's time starts at 0, whatever the camera's own counter was.
   const first = fragments.find(({ segment }) => segment !== undefined);
   const began = first === undefined ? 0 : secondsOf(first, first.from) - (first.segment?.from ?? 0) / 1000;
   const spans = new Map<number, (Span & { readonly channel: number })[]>();

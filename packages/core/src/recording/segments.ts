@@ -59,7 +59,10 @@ export function joinSpans(spans: readonly (Span & { readonly channel: number })[
   return [...parts.values()].flat();
 }
 
-/** Seconds between two segments of a channel that follow one another: its fragments end when the last of all does. */
+/**
+ * The largest gap in seconds between consecutive segments of a channel. Small gaps occur because a fragment ends only
+ * when its longest track does.
+ */
 const apart = 0.25;
 
 /** The first and last of each run of consecutive segments; a header has no duration and is left out. */

@@ -24,7 +24,7 @@ function refusal(isOnLedger: boolean, change: (file: RuleFile) => void): string 
   }
 }
 
-test("states and kinds of entries keep their places once a ledger knows them by these", () => {
+test("states and kinds of entries cannot be reordered once a ledger refers to them by position", () => {
   const changes: [where: RegExp, (file: RuleFile) => void][] = [
     [/states: "open" has another position/, (file) => file.states.reverse()],
     [/entries: "mortgage" has another position/, (file) => (file.entries = { caution: {}, ...file.entries })],

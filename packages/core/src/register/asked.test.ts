@@ -1,4 +1,4 @@
-// Nobody signs what a notary put in the place of what they asked for, with a ledger or without one.
+// A party must not sign a step that the notary substituted for the requested one, with or without a ledger.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { rulesFor } from "../../test-kit/register-stage.ts";
@@ -10,7 +10,7 @@ import type { Step } from "./step.ts";
 const [ana, ben] = ["a".repeat(64), "b".repeat(64)];
 const ledger = { chainId: 31337, contract: "c".repeat(40) };
 
-test("a notary fills in the arrival and what the ledger is to do, and changes nothing else", () => {
+test("a notary may fill in only the arrival and the ledger commitment", () => {
   for (const rules of [rulesFor("land"), rulesFor("land", ledger)]) {
     const record: RecordState = {
       register: "land",

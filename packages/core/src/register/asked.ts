@@ -6,7 +6,7 @@ import { type Step, stepHash } from "./step.ts";
 
 export interface AskedFor {
   readonly rules: Rules;
-  /** As they were when it was asked for: the step's own record, and others that it closes. */
+  /** The records as they were at the time of the request: the step's own, and others that it closes. */
   readonly record: RecordState | undefined;
   readonly others?: readonly RecordState[] | undefined;
   readonly draft: Step;

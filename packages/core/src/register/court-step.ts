@@ -25,7 +25,7 @@ export interface OrderedStep {
   readonly order: Order;
 }
 
-/** The records that an order freezes, of which its links say `land/4711`. */
+/** The records that an order freezes. Its links name them in the form `land/4711`. */
 export function frozenBy(links: readonly Link[]): { register: string; number: string }[] {
   return links.flatMap(({ kind, record = "" }) => {
     const [, register, number] = /^([^/]+)\/(.+)$/.exec(record) ?? [];
@@ -59,7 +59,7 @@ export function isForOthers({ register, name, change }: Step): boolean {
   return register === courtRegister && (endings.includes(name) || linksOf(change).length > 0);
 }
 
-/** What the court's step asks for of this record: to freeze it, or to end its own freeze. Undefined: nothing. */
+/** The step that the court's step requires on this record: adding its freeze or ending it. Undefined if none. */
 export function orderedBy(step: Step, record: RecordState): OrderedStep | undefined {
   if (step.register !== courtRegister) return undefined;
   const mark = markOf(step.register, step.record);

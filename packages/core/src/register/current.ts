@@ -8,7 +8,7 @@ export function current(record: RecordState, now: number): RecordState {
   return entries.length === record.entries.length ? record : { ...record, entries };
 }
 
-/** The number of the application that made the entry: what came first goes first. */
+/** The number of the application that created the entry. Lower numbers have priority. */
 export function arrivalOf({ id }: Entry): Arrival["number"] {
   return Number.parseInt(id, 10);
 }

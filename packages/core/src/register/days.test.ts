@@ -4,7 +4,7 @@ import { deadline } from "./days.ts";
 
 const at = (text: string): number => Date.parse(text) / 1000;
 
-test("time limits run on working days alone, to the same time of the day", () => {
+test("deadlines count only working days, and end at the same time of day", () => {
   const friday = at("2026-12-18T16:30:00Z");
   assert.equal(deadline(friday, 0, []), friday);
   assert.equal(deadline(friday, 1, []), at("2026-12-21T16:30:00Z"));

@@ -60,7 +60,7 @@ const title = registered(
   apply(undefined, "take-over", [{ verb: "open", holders: [{ party: anna, share: [1, 1] }] }], [keeper]),
 );
 
-test("a share is transferred when who loses it, who takes it and an officer have signed", () => {
+test("a share is transferred once the transferor, the transferee and an officer have signed", () => {
   const change: Change[] = [{ verb: "move", from: { party: anna }, to: { party: ben }, share: [1, 3] }];
   const waiting = apply(title, "transfer", change, [anna]);
   assert.deepEqual(waiting.decision === "wait" && [waiting.reason, waiting.missing], [
@@ -73,7 +73,7 @@ test("a share is transferred when who loses it, who takes it and an officer have
   ]);
 });
 
-test("what a step would do is known before anybody signs, and so is whose approval it needs", () => {
+test("a step's effect and required approvals can be previewed before anybody signs", () => {
   const step: Step = {
     register: "land",
     rules: rules.hash,
@@ -93,7 +93,7 @@ test("what a step would do is known before anybody signs, and so is whose approv
   assert.equal(old.decision === "refuse" && old.reason, "VERSION");
 });
 
-test("a step that opens a record asks for another number where there is one", () => {
+test("opening a record under a number that is in use is refused with advice to choose another", () => {
   const again = apply(title, "register", [{ verb: "open", holders: [{ party: anna, share: [1, 1] }] }], [officer]);
   assert.match(refused(again), /^STATE: There is a record \S+ already, .* Choose another number/);
 });
@@ -103,13 +103,13 @@ test("where one of several approvals is enough, the answer says so", () => {
   assert.equal(listMissing(missing, rules.steps["lift"] as StepRule), "holder or order, officer");
 });
 
-test("nobody gives more than they have", () => {
+test("nobody can transfer a larger share than they hold", () => {
   const change: Change[] = [{ verb: "move", from: { party: ben }, to: { party: anna }, share: [1, 3] }];
   const refused = apply(title, "transfer", change, [anna, ben, officer]);
   assert.deepEqual(refused.decision === "refuse" && refused.reason, "PARTY");
 });
 
-test("a mortgage gets the last rank, and only its holder lets it go", () => {
+test("a mortgage gets the last rank, and only its holder can release it", () => {
   const charge: Change[] = [{ verb: "add", kind: "mortgage", party: bank, amount: 100 }];
   const charged = registered(apply(title, "charge", charge, [anna, officer]));
   assert.deepEqual(charged.entries, [{ id: "2.0", kind: "mortgage", party: bank, amount: 100, rank: 1 }]);
@@ -148,7 +148,7 @@ test("each wrong application is refused with its own reason and what to do", () 
   assert.match(refused(apply(sold, "transfer", sale, [anna], { version: 1 })), /^VERSION: .*at version 2/);
 });
 
-test("whoever stole one officer's key moves no title, whatever step they try", () => {
+test("a thief with one officer's key cannot transfer a title by any step", () => {
   const thief = party("7");
   const take: Change[] = [{ verb: "move", from: { party: anna }, to: { party: thief }, share: [1, 1] }];
   for (const [name, { from }] of Object.entries(rules.steps)) {
@@ -158,7 +158,7 @@ test("whoever stole one officer's key moves no title, whatever step they try", (
   }
 });
 
-test("nobody gets another name on a record without agreeing to it", () => {
+test("a party's name on a record cannot be changed without their approval", () => {
   const name: Change = { verb: "set", field: nameFieldOf(anna), digest: party("9") };
   const notice: Change = { verb: "add", kind: "notice", party: ben };
   assert.match(refused(apply(title, "notify", [notice, name], [ben, officer])), /^CHANGE: .* does not change the name/);
@@ -166,7 +166,7 @@ test("nobody gets another name on a record without agreeing to it", () => {
   assert.equal(registered(apply(title, "notify", [notice, own], [ben, officer])).fields.length, 1);
 });
 
-test("who came from an older register gets a key in their name's place, with all that they hold", () => {
+test("a party imported by name can be given a key, which takes over all their rights", () => {
   const byName = partyByName(new Uint8Array(16), "A. Moreau");
   const old = registered(
     apply(undefined, "take-over", [{ verb: "open", holders: [{ party: byName, share: [1, 1] }] }], [keeper]),
@@ -197,7 +197,7 @@ test("an order is carried out once, and only when the court has signed it", () =
   assert.equal(carryOut(bought, orders).decision, "wait", "the old order does not move it again");
 });
 
-test("a court that signs a step orders it, and what it froze no owner sells", () => {
+test("a court's signature on a step counts as an order, and an owner cannot sell a frozen title", () => {
   const freeze: Change[] = [{ verb: "add", kind: "freeze", party: court }];
   assert.equal(apply(title, "freeze", freeze, [anna, officer]).decision, "wait");
   const frozen = registered(apply(title, "freeze", freeze, [court, officer]));
@@ -210,12 +210,12 @@ test("a court that signs a step orders it, and what it froze no owner sells", ()
   assert.equal(apply(title, "carry-out-order", sale, [court]).decision, "wait", "an officer enters it");
 });
 
-test("an objection holds a step up until a court has decided", () => {
+test("an objection blocks a step until a court has decided", () => {
   const decision = apply(title, "transfer", sale, [anna, ben, officer], {}, [], [bank]);
   assert.equal(decision.decision === "wait" && decision.reason, "OBJECTION");
 });
 
-test("two offices are two people, whoever holds both", () => {
+test("a step that needs two offices needs two people, even if one person holds both", () => {
   const byName = partyByName(new Uint8Array(16), "A. Moreau");
   const old = registered(
     apply(undefined, "take-over", [{ verb: "open", holders: [{ party: byName, share: [1, 1] }] }], [keeper]),
@@ -225,7 +225,7 @@ test("two offices are two people, whoever holds both", () => {
   assert.equal(waiting.decision === "wait" && waiting.missing.length, 1);
 });
 
-test("a piece of land is in one open title", () => {
+test("a parcel can be in only one open title", () => {
   const land = (number: string): Change[] => [
     { verb: "open", holders: [{ party: anna, share: [1, 1] }], parcels: [{ number }] },
   ];

@@ -35,7 +35,7 @@ export interface History {
   readonly values: readonly { readonly salt: Uint8Array; readonly field: string; readonly value: string }[];
   /** What lawful orders have erased of them, each with the proof of its entry. */
   readonly erasures?: readonly { readonly erasure: Uint8Array; readonly proof: Uint8Array }[] | undefined;
-  /** The proof that its ledger has the record as it is: an anchor. */
+  /** An anchor that proves that the ledger holds this version of the record. */
   readonly ledger?: Uint8Array | undefined;
 }
 

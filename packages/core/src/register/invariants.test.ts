@@ -1,6 +1,6 @@
 /**
- * What people would sue over, held against thousands of generated histories, valid and invalid. The checks know nothing of how the engine
- * comes to its answers: they compare the records before and after.
+ * Checks the properties that owners and lenders rely on against thousands of generated histories, valid and invalid.
+ * The checks are independent of the engine: they compare the records before and after each step.
  */
 import assert from "node:assert/strict";
 import { test } from "node:test";
@@ -35,7 +35,7 @@ function partOf(record: RecordState, name: string): number {
     .reduce((sum, { share }) => sum + share[0] / share[1], 0);
 }
 
-/** The records that a record lives on in: itself, or those that were opened out of it. */
+/** The record itself, or the successors that were opened from it. */
 function successors({ before, after }: Played, record: RecordState): RecordState[] {
   const same = after.get(record.number) as RecordState;
   if (same.state === "open") return [same];

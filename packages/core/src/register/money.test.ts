@@ -21,7 +21,7 @@ test("amounts are read as people write them, to the last cent", () => {
     assert.deepEqual(parseMoney(text, chosen), { amount, currency }, text);
 });
 
-test("what is no amount, or could be another one, is told apart", () => {
+test("invalid and ambiguous amounts are refused with different reasons", () => {
   for (const [text, chosen, problem] of [
     ["a lot", "EUR", "unreadable"],
     ["-5", "EUR", "unreadable"],

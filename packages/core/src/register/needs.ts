@@ -100,7 +100,7 @@ export function isConcerned(signing: Signing): boolean {
   });
 }
 
-/** All who must approve for the word to be met; undefined where one of several is enough. */
+/** Everybody who must approve to satisfy this word of `needs`; undefined if one of several is enough. */
 function everybody({ step, outcome, losers, takers }: Signing, word: string): readonly Party[] | undefined {
   const { before, ended } = outcome;
   if (word === "losers") return [...losers];

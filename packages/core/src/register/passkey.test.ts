@@ -11,12 +11,12 @@ const phone = testSigner("ES256");
 
 const approve = (said?: Said): PasskeyApproval => approveByPhone(phone, page, hash, said);
 
-test("a phone's approval counts as its holder's, also when the browser says more than it must", async () => {
+test("a passkey's approval counts for its holder, even if the client data has extra members", async () => {
   for (const client of [{}, { other_keys_can_be_added_here: "do not compare clientDataJSON against a template" }])
     assert.deepEqual(await checkApprovals(hash, [approve({ client })], page), [partyOf(phone.publicKey)]);
 });
 
-test("what was signed elsewhere, for something else or by nobody who unlocked the phone is no approval", async () => {
+test("a signature for another page, for another hash or without user verification is not an approval", async () => {
   const refused = { code: "VERIFY_SIGNATURE" };
   const others: Said[] = [
     { client: { challenge: "AAAA" } },
@@ -36,7 +36,7 @@ test("what was signed elsewhere, for something else or by nobody who unlocked th
   await assert.rejects(checkApprovals(hash, [forged], page), refused);
 });
 
-test("a passkey that this browser has not made is known by what it signs", () => {
+test("a passkey created in another browser is identified from its signature", () => {
   for (let at = 0; at < 8; at++) {
     const keys = passkeyKeys(assertion(phone, page, hash));
     assert.ok(keys.some((key) => partyOf(key) === partyOf(phone.publicKey)));

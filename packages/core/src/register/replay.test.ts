@@ -7,7 +7,7 @@ import { encodeRegisteredStep } from "./registered.ts";
 import { createReplay, type Replay } from "./replay.ts";
 import { encodeStep } from "./step.ts";
 
-/** The engine, and what a notary would have put into the log of all that it allowed. */
+/** The engine, wrapped to collect each allowed step as a notary would log it. */
 function recording(): { engine: RegisterEngine; steps: Uint8Array[] } {
   const steps: Uint8Array[] = [];
   const decide = async (application: Application): ReturnType<RegisterEngine["decide"]> => {
@@ -27,7 +27,7 @@ async function replayed(stage: Stage, steps: readonly Uint8Array[]): Promise<Rep
   return replay;
 }
 
-test("the registered steps lead to the same records again, whatever had to wait for what", async () => {
+test("replaying the registered steps gives the same records, whichever steps had to wait", async () => {
   const { engine, steps } = recording();
   let last: Played | undefined;
   const moves = Array.from({ length: 60 }, (_, at) => ({

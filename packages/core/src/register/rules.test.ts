@@ -50,7 +50,7 @@ test("people are put in office by a new version of the rules", () => {
   assert.throws(() => appoint(land, { officer: ["a thumbprint"] }), { code: "MALFORMED_RULES" });
 });
 
-test("a rule file that contradicts itself is refused with the place and the cure", () => {
+test("a rule file that contradicts itself is refused with the error's location and a fix", () => {
   assert.match(
     withStep("transfer", { needs: ["taker", "officer"] }),
     /steps\.transfer: "move" can take a right away, so it needs "losers"/,
@@ -93,7 +93,7 @@ test("a rule file that contradicts itself is refused with the place and the cure
   );
 });
 
-test("what is no rule file is refused with the place", () => {
+test("input that is not a rule file is refused with the error's location", () => {
   assert.match(refusalOf("{"), /the file: it is not JSON/);
   assert.match(refusalOf("[]"), /the file: it is not an object/);
   assert.match(refusalOf(land.replace('"days": 20,', '"days": 20, "days": 30,')), /has the member "days" twice/);

@@ -7,7 +7,7 @@ const part: fc.Arbitrary<Share> = fc
   .tuple(fc.integer({ min: 1, max: 1_000_000 }), fc.integer({ min: 1, max: 1_000_000 }))
   .map(([a, b]) => share([BigInt(Math.min(a, b)), BigInt(Math.max(a, b))]));
 
-test("what is given and taken back leaves the same share, in lowest terms", () => {
+test("adding and then subtracting a share gives the original, in lowest terms", () => {
   fc.assert(
     fc.property(part, part, (one, other) => {
       assert.ok(isShare(one));
@@ -16,13 +16,13 @@ test("what is given and taken back leaves the same share, in lowest terms", () =
   );
 });
 
-test("three heirs have exactly all, and so have seven with eleven parts each", () => {
+test("the shares of three heirs add up to exactly one, also when divided by seven and eleven", () => {
   assert.ok(isWhole(sum(Array.from({ length: 3 }, (): Share => [1, 3]))));
   assert.ok(isWhole(sum(Array.from({ length: 77 }, (): Share => [1, 77]))));
   assert.ok(!isWhole(sum(Array.from({ length: 3 }, (): Share => [33_333_333, 100_000_000]))));
 });
 
-test("shares too fine to be kept are refused, and never rounded", () => {
+test("shares too small to be stored are refused, and never rounded", () => {
   const fine = BigInt(Number.MAX_SAFE_INTEGER);
   assert.deepEqual(share([1n, fine]), [1, Number.MAX_SAFE_INTEGER]);
   assert.throws(() => share([1n, fine + 2n]), /too small to store/);

@@ -1,4 +1,4 @@
-/** Shares: fractions of whole numbers, in lowest terms. Percentages cannot hold three heirs. */
+/** Shares: fractions of whole numbers, in lowest terms. Percentages cannot represent thirds exactly. */
 import { refuse } from "./reasons.ts";
 
 /** Numerator and denominator, in lowest terms; 0 < numerator ≤ denominator ≤ 2^53 − 1. */

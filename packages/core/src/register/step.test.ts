@@ -51,7 +51,7 @@ test("a step is read back as it was written", () => {
   );
 });
 
-test("what a step says to a ledger's contract stands at its very beginning", () => {
+test("a step's ledger commitment is at the start of its encoding", () => {
   fc.assert(
     fc.property(step, ledger, (value, ledger) => {
       const start = `aa625458583c${ledger.chainId.toString(16).padStart(16, "0")}${ledger.contract}${ledger.change}`;
@@ -62,7 +62,7 @@ test("what a step says to a ledger's contract stands at its very beginning", () 
   );
 });
 
-test("bytes that are read are the only ones of their step; all others are refused with one code", () => {
+test("each step has exactly one encoding; all other bytes are refused with one code", () => {
   const mutated = fc.tuple(step, fc.nat(), fc.integer({ min: 1, max: 255 })).map(([value, at, flip]) => {
     const bytes = encodeStep(value);
     bytes[at % bytes.length] = (bytes[at % bytes.length] ?? 0) ^ flip;
@@ -86,7 +86,7 @@ test("bytes that are read are the only ones of their step; all others are refuse
 const page = join(import.meta.dirname, "../../../../docs/format/register.md");
 const noPage = existsSync(page) ? false : "the documentation is not here";
 
-test("the example of docs/format/register.md is what it says", { skip: noPage }, () => {
+test("the example in docs/format/register.md is correct", { skip: noPage }, () => {
   const written = readFileSync(page, "utf8");
   const [, hex = "", hash] = /```\n((?:[0-9a-f]+\n)+)\n([0-9a-f]{64})\n```/.exec(written) ?? [];
   const bytes = decodeHex(hex.replaceAll("\n", ""));
@@ -108,7 +108,7 @@ test("docs/format/register.md lists every reason with its meaning, and no others
   assert.deepEqual(Object.fromEntries(rows.map(([, code, meaning]) => [code, meaning])), { ...refusals, ...waits });
 });
 
-test("a step that lacks something, says more or says it wrongly is refused by name", () => {
+test("a missing, extra or malformed member of a step is refused by name", () => {
   const good: Step = {
     register: "land",
     rules: "0".repeat(64),

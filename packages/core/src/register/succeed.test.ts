@@ -1,4 +1,4 @@
-// What a split leaves to the records that follow: names, burdens and particulars, each with who has to agree.
+// What successors inherit in a split (names, burdens and fields), and who must approve each.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { rulesFor } from "../../test-kit/register-stage.ts";
@@ -45,7 +45,7 @@ function look(record: RecordState, ...successors: Successor[]): ReturnType<typeo
 const whole = { number: "1a", parcels: [{ number: "P1a", area: 400 }] };
 const part = { number: "1b", parcels: [{ number: "P1b", area: 260 }] };
 
-test("names pass on to the parts with those who are on them, and a part has particulars of its own", () => {
+test("a split passes the parties' names on to the successors, and each successor has its own fields", () => {
   const buyer = { name: nameFieldOf(ben), digest: digest(5) };
   const sold = { ...part, holders: [{ party: ben, share: [1, 1] }] as const, fields: [buyer, { name: "place", digest: digest(6) }] }; // biome-ignore format: one line
   const found = look(title, whole, sold);
@@ -57,7 +57,7 @@ test("names pass on to the parts with those who are on them, and a part has part
   assert.ok(!found.missing.some(({ party }) => party === bank), "the bank has as much as before");
 });
 
-test("a lender agrees before a part is free of their mortgage, and before they stand there under another name", () => {
+test("a lender must approve if a successor is released from their mortgage or lists them under another name", () => {
   for (const change of [{ released: ["3.0"] }, { fields: [{ name: nameFieldOf(bank), digest: digest(7) }] }]) {
     const found = look(title, whole, { ...part, ...change });
     assert.ok(found.decision === "possible", JSON.stringify(found));
@@ -65,7 +65,7 @@ test("a lender agrees before a part is free of their mortgage, and before they s
   }
 });
 
-test("of a sum in another currency nobody can say that it is the smaller one", () => {
+test("an amount in another currency never counts as smaller", () => {
   const isAsked = (currency: string): boolean => {
     const second: Entry = { ...mortgage, id: "3.1", party: ben, rank: 2, amount: 50 };
     const third: Entry = { ...mortgage, id: "3.2", party: "e".repeat(64), rank: 3, amount: 80, currency };

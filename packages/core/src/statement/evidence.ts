@@ -8,7 +8,7 @@ import { AttestryError } from "../errors.ts";
 import { encodeKccs, parseKccs } from "./kccs.ts";
 import { label } from "./labels.ts";
 
-/** What proves whose the key is. It travels in the unprotected header, and is believed only once it is checked. */
+/** Evidence of who owns the key. It is in the unprotected header, and is untrusted until checked. */
 export interface Evidence {
   /** The issuer's raw key; its thumbprint must be the statement's `kid`. */
   readonly coseKey?: PublicKey;
@@ -22,7 +22,7 @@ export interface Evidence {
   readonly hardware?: Uint8Array;
   /** Each has the proof as it was, under newer algorithms (docs/format/renewal.md). */
   readonly renewals?: readonly Uint8Array[];
-  /** Proves as of when nothing came later (docs/format/map.md). */
+  /** A status proof: at a stated time, no later statement had superseded or revoked this one (docs/format/map.md). */
   readonly status?: Uint8Array | undefined;
   /** In a notary's answer: why it may not know all later statements, as a sentence. It means nothing in a saved proof. */
   readonly laterUnknown?: string | undefined;

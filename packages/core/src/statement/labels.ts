@@ -19,7 +19,10 @@ export const label = {
   receipts: 394,
   vds: 395,
   vdp: 396,
-  /** What an earlier entry is to this one: [kind, leaf hash, reason]. Attestry's own; see docs/format/README.md. */
+  /**
+   * How this statement relates to an earlier entry: [kind, leaf hash, reason]. Attestry's own; see
+   * docs/format/README.md.
+   */
   relation: "attestry/relation",
   /** A checkpoint that the issuer had seen when signing: [origin, tree size, root hash]. Attestry's own. */
   after: "attestry/after",
@@ -30,7 +33,10 @@ export const label = {
   also: "attestry/also",
   /** Of the statement of a map's root: [the notary's own keys, public registers, lost entries]; see docs/format/map.md. */
   mapRoot: "attestry/map-root",
-  /** Beside the statement: a status proof. An integer, since versions that do not know it conclude no more than before. */
+  /**
+   * Beside the statement: a status proof. The label is an integer, which older versions ignore; that is safe, since
+   * they then claim no more than before.
+   */
   status: -65_630,
   /** Beside the statement, in a notary's answer: why it cannot tell that there are no further later statements. */
   laterUnknown: -65_631,
@@ -42,8 +48,9 @@ export const label = {
   /** The tree of a recording's segments: [size, root hash]. Attestry's own; see docs/format/recording.md. */
   recording: "attestry/recording",
   /**
-   * Beside the statement: the recording's marks. An integer of private use, since versions that know nothing of recordings pass over it
-   * and verify the whole content; of a part they refuse the text, for they would call a good part altered.
+   * Beside the statement: the recording's marks. The label is a private-use integer, which versions without recordings
+   * ignore while they verify the whole content. A part of a recording uses a text label, which they refuse, because
+   * they would otherwise report a valid part as altered.
    */
   recordingMarks: -65_601,
   recordingPart: "attestry/recording-part",

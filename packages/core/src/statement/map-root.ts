@@ -9,7 +9,7 @@ export interface MapRootClaim {
   readonly loss?: Loss | undefined;
 }
 
-/** The newest entry by which this log succeeded another that had more entries than it handed on. */
+/** The newest entry at which this log succeeded another log whose last entries were lost. */
 export interface Loss {
   readonly index: number;
   /** Whole seconds since 1970. */

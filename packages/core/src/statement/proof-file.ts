@@ -121,7 +121,7 @@ function parseSource(bytes: Uint8Array, { recording: own }: ProofFile): SourcePr
   return { bytes, proof: { ...proof, recording } };
 }
 
-/** Without reading the source's proof, so that none can be inside another without end. */
+/** Does not parse the source's proof, so that nesting cannot recurse without end. */
 function parseAlone(bytes: Uint8Array): { readonly proof: ProofFile; readonly source: Uint8Array | undefined } {
   if (bytes.length > maxProofFileLength) throw new AttestryError(code, "The file is too large for a proof file.");
   const sign1 = parseEnvelope(bytes, code);

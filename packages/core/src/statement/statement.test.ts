@@ -41,7 +41,10 @@ const signer = testSigner();
 
 const has = (code: ErrorCode) => (error: unknown) => isAttestryError(error) && error.code === code;
 
-/** A well-formed statement with its signed header changed; the signature no longer fits, which a parser does not look at. */
+/**
+ * A well-formed statement with its signed header changed; the signature no longer matches, but the parser does not
+ * check it.
+ */
 async function withHeader(change: (header: CborMap) => void): Promise<Uint8Array> {
   const sign1 = parseSign1(await signStatement(claims, signer));
   change(sign1.protectedHeader);
@@ -110,7 +113,7 @@ test("a file without a record number is named by its hash (RFC 6920 §8.1)", () 
   assert.equal(uri, "ni:///sha-256;f4OxZX_x_FO5LcGBSKHWXfwtSx-j1ncoSt3SABJtkGk");
 });
 
-test("a statement that lacks or bends a required header or claim is refused", async () => {
+test("a statement that has a missing or malformed required header or claim is refused", async () => {
   const claim = (key: number, value: CborValue | undefined) => (header: CborMap) => {
     const cwt = header.get(15) as CborMap;
     if (value === undefined) cwt.delete(key);
@@ -186,7 +189,7 @@ test("a quoted checkpoint that no parser would read is not signed", async () => 
     );
 });
 
-test("the note of a quoted checkpoint is read back; it is refused when too long, no bytes, or beside a statement that quotes none", async () => {
+test("the note of a quoted checkpoint is read back; it is refused if it is too long, not bytes, or attached to a statement that quotes none", async () => {
   const after = { origin: "log", size: 1, rootHash: digest };
   const bytes = (note: CborValue, more: Partial<StatementClaims> = { after }): Promise<Uint8Array> =>
     signStatement({ ...claims, ...more }, signer).then((signed) => {
@@ -313,7 +316,7 @@ test("every parser answers any bytes with a value or one of its own errors", asy
   );
 });
 
-test("receipts that share what they can are those that are encoded each for itself", () => {
+test("receipts encoded together equal those encoded one by one", () => {
   const number = fc.oneof(fc.maxSafeNat(), fc.nat(300), fc.constantFrom(23, 24, 255, 256, 65_535, 65_536, 2 ** 32));
   const entry = fc.record({
     index: number,

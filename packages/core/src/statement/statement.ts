@@ -248,7 +248,10 @@ function parseExtract(value: CborValue): ExtractedRecord {
   };
 }
 
-/** They choose the form of a character, as names in Japanese registers need (UTS #37); a key or an issuer is never known by one alone. */
+/**
+ * Variation selectors choose the form of a character, which names in Japanese registers need (UTS #37). They are not
+ * allowed in names that identify a key or an issuer.
+ */
 const variants = /\p{Variation_Selector}/gu;
 
 /** @throws MALFORMED_STATEMENT */

@@ -111,7 +111,7 @@ interface ScittVector {
   readonly failure_code?: string;
 }
 
-test("every vector of scitt-cose comes out as it says", { skip: noVectors }, async () => {
+test("every scitt-cose vector gives its expected result", { skip: noVectors }, async () => {
   const names = readdirSync(join(vectors, "scitt"));
   assert.ok(names.length >= 3);
   for (const name of names) {

@@ -7,7 +7,7 @@ import { parseTimeStampToken } from "./token.ts";
 
 const cases = join(import.meta.dirname, "../../../../../shared/cases/timestamps");
 const skip = existsSync(cases) ? false : "the tokens of real authorities are not beside this clone";
-test("tokens of real authorities hold, however they are encoded", { skip }, async () => {
+test("tokens of real authorities verify, however they are encoded", { skip }, async () => {
   const files = readdirSync(cases).filter((name) => name.endsWith(".tst"));
   assert.ok(files.length > 0);
   for (const file of files) {

@@ -55,7 +55,7 @@ before(async () => {
   other = await issueAuthority({ by: root });
 });
 
-test("openssl, the second opinion of these tests, tells a good token from a bad one", { skip: noOpenssl }, async () => {
+test("openssl, which these tests compare with, accepts a valid token and refuses an invalid one", { skip: noOpenssl }, async () => {
   const token = await makeToken({ authority });
   const stranger = await issue({ subject: "CN=Stranger", ca: {} });
   assert.deepEqual([opensslAccepts(token, [root.der]), opensslAccepts(token, [stranger.der])], [true, false]);
@@ -115,7 +115,7 @@ async function refuses(
   if (opensslToo !== false) assert.notEqual(opensslAccepts(token, roots), true, "openssl accepts it");
 }
 
-test("a token that holds gives its time, the authority's name, its policy and serial number", async () => {
+test("a valid token gives its time, the authority's name, its policy and serial number", async () => {
   assert.deepEqual(await accepts(), {
     time: stampedAt,
     accuracy: undefined,
@@ -169,7 +169,7 @@ test("the nonce that was sent must come back", async () => {
   await refuses("nonce", {}, { nonce: Uint8Array.of(0), opensslToo: false });
 });
 
-test("a stamp of a later time than can be is refused", async () => {
+test("a stamp later than the given upper bound is refused", async () => {
   await accepts({}, { at: stampedAt });
   await refuses("time", {}, { at: stampedAt - 1, opensslToo: false });
   await refuses("time", {}, { at: Number.NaN, opensslToo: false });
@@ -193,7 +193,7 @@ test("the chain must have been valid at the stamp's time, whatever came after", 
   );
 });
 
-test("the certificate must be critically for time stamps, and for nothing else", async () => {
+test("the certificate's extended key usage must be critical and allow only time stamping", async () => {
   const wrong = [
     [],
     [purposes(false, purpose.timeStamping)],
@@ -235,7 +235,7 @@ test("the signer must name its certificate, in either version of the attribute",
   await refuses("signing_certificate", { attributes: { [v2]: swapped }, certificates: [authority.der, root.der] });
 });
 
-test("further certificates that the signer names are those that its chain may be made of", async () => {
+test("if the signer names further certificates, only those may be used in its chain", async () => {
   const between = await issue({ subject: "CN=Between", by: root, ca: {} });
   const leaf = await issueAuthority({ by: between });
   const certificates = [leaf.der, between.der];
@@ -269,7 +269,7 @@ async function below(ca: Issued): Promise<Partial<Parts>> {
   return { authority: leaf, certificates: [ca.der, leaf.der] };
 }
 
-test("a chain is refused for names that its root excludes, and for algorithms and keys that are not looked into", async () => {
+test("a chain is refused for names that its root excludes, and for algorithms and keys that are not supported", async () => {
   const excluded = derSequence(derSet(derSequence(derOid("2.5.4.3"), derText("Time"))));
   const constraints = extension("2.5.29.30", true, derSequence(derContext(1, derSequence(derContext(4, excluded)))));
   const constrained = await issue({ subject: "CN=Narrow", ca: {}, extensions: [constraints] });
@@ -298,7 +298,7 @@ test("a chain is refused for names that its root excludes, and for algorithms an
   }
 });
 
-test("certificates come in any order, with or without the root, and with other ways to other roots", async () => {
+test("certificates come in any order, with or without the root, and with other paths to other roots", async () => {
   const between = await issue({ subject: "CN=Between", by: root, ca: {} });
   const leaf = await issueAuthority({ by: between });
   for (const certificates of [
@@ -333,7 +333,7 @@ test("a set of CAs that all issued each other is judged quickly", async () => {
   assert.ok(performance.now() - started < 60_000); // trying every order of them would take years
 });
 
-test("the signer's certificate must have come along, and may be named by its key", async () => {
+test("the signer's certificate must be included, and may be named by its key", async () => {
   await refuses("signer", { certificates: [other.der] });
   await refuses("signer", { certificates: [] });
   const keyId = new Uint8Array(parseSubjectKeyId(authority.der));
@@ -375,7 +375,7 @@ test("SHA-1 is refused wherever it decides something", async () => {
   );
 });
 
-test("digests and signatures that nobody knows are refused, and those that do not fit together", async () => {
+test("unknown digests and signature algorithms are refused, and so are mismatched ones", async () => {
   await refuses("unsupported_algorithm", { digestAlgorithm: derSequence(derOid("1.2.3")) });
   const unknownImprint = derSequence(derSequence(derOid("1.2.3")), derOctets(imprint.digest));
   await refuses("unsupported_algorithm", { imprint: unknownImprint }, { opensslToo: false });
@@ -436,7 +436,7 @@ const derSorted = (elements: readonly Uint8Array[]): Uint8Array[] => elements.to
 const twice = ([first, ...rest]: readonly Uint8Array[]): Uint8Array[] =>
   first === undefined ? [] : [first, first, ...rest];
 
-test("what no signature covers and no check needs is passed over", async () => {
+test("unsigned parts that no check needs are ignored", async () => {
   await accepts({ unsigned: derContext(1, derSequence(derOid("1.2.3"), derSet(derInteger(1)))) });
   await accepts({ revocation: derContext(1) });
   await accepts({ version: 1 });
@@ -455,7 +455,7 @@ test("a time stamp of another version or with an unknown critical extension is r
   await refuses("critical_extension", { authority: await issueAuthority({ by: root, extensions }) });
 });
 
-test("nothing follows where a part of a signed attribute should end", async () => {
+test("trailing data in a signed attribute is refused", async () => {
   const more = derInteger(1);
   const hash = derOctets(imprint.digest);
   const name = derElement(0xa4, parseCertificate(authority.der).raw.issuer);
@@ -482,7 +482,7 @@ test("ordering may be stated, also if it is false", async () => {
   await accepts({ infoRest: [Uint8Array.of(1, 1, 0)] });
 });
 
-test("nothing follows where a part of the time stamp should end", async () => {
+test("trailing data in a part of the time stamp is refused", async () => {
   const more = derInteger(1);
   const algorithm = derSequence(derOid("2.16.840.1.101.3.4.2.1"));
   const name = derElement(0x82, encodeUtf8("time.example"));
@@ -515,7 +515,7 @@ test("the name that an authority gives itself must be one of its certificate's",
   );
 });
 
-test("no byte of a token can change, go, come or be cut off unnoticed", async () => {
+test("changing, removing or inserting any byte of a token, or truncating it, is detected", async () => {
   const between = await issue({ subject: "CN=Between", by: root, ca: {} });
   const leaf = await issueAuthority({ by: between });
   const certificates = [leaf.der, between.der]; // a root that the verifier has is not needed, and could go unnoticed
@@ -548,7 +548,7 @@ test("no byte of a token can change, go, come or be cut off unnoticed", async ()
   await refused(concatBytes(token, Uint8Array.of(0)), "a byte after the end");
 });
 
-test("no part of a token can take one element more", async () => {
+test("an extra element in any part of a token is refused", async () => {
   const token = await makeToken({
     authority,
     infoRest: [derSequence(derInteger(1)), derInteger(77), infoExtension(false)],
@@ -575,7 +575,7 @@ function* withOneMore(elements: Uint8Array): Generator<Uint8Array> {
   }
 }
 
-test("bytes that are no token are refused as such, and roots that are none by their own code", async () => {
+test("bytes that are not a token, and malformed roots, are each refused with their own code", async () => {
   const law = fc.property(fc.uint8Array({ maxLength: 200 }), (bytes) => {
     assert.throws(
       () => parseTimeStampToken(bytes),

@@ -1,4 +1,4 @@
-/** Whether a time stamp token holds: RFC 3161 §2.2 and §2.4.2, RFC 5816, RFC 5652 §5.4 to §5.6. */
+/** Checks a time stamp token: RFC 3161 §2.2 and §2.4.2, RFC 5816, RFC 5652 §5.4 to §5.6. */
 import { equalBytes } from "../bytes.ts";
 import { type Certificate, parseCertificate } from "../x509/certificate.ts";
 import { DerReader, tag } from "../x509/der.ts";

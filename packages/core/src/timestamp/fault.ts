@@ -1,4 +1,4 @@
-/** How time stamps fail: bytes that are none (MALFORMED_TIME_STAMP), and tokens that break a rule (VERIFY_TIME_STAMP). */
+/** How time stamps fail: malformed bytes (MALFORMED_TIME_STAMP), and tokens that break a rule (VERIFY_TIME_STAMP). */
 import { AttestryError, isAttestryError } from "../errors.ts";
 import type { ChainFault } from "../x509/rules.ts";
 
@@ -21,7 +21,10 @@ export function fault(reason: TimeStampFault, message: string, subject?: string)
   return new AttestryError("VERIFY_TIME_STAMP", message, { data });
 }
 
-/** Of a kind that is not known here, beside parts that are: no authority makes such a token. */
+/**
+ * An unknown algorithm combined with known parts that contradict it. No authority makes such a token, so it is invalid
+ * and not just uncheckable.
+ */
 export function misfit(message: string): AttestryError {
   const data = { reason: "unsupported_algorithm" satisfies TimeStampFault, misfit: true };
   return new AttestryError("VERIFY_TIME_STAMP", message, { data });
@@ -41,7 +44,7 @@ export function reading<T>(parse: () => T): T {
   }
 }
 
-/** Runs what judges certificates; what it refuses becomes VERIFY_TIME_STAMP. */
+/** Runs a certificate check and converts its errors to VERIFY_TIME_STAMP. */
 export async function judging<T>(judge: () => T | Promise<T>): Promise<T> {
   try {
     return await judge();

@@ -33,7 +33,7 @@ for (const kind of ["RSA", "P-256", "P-384"] as const) {
       return checkTimeStamp({ token, imprint: request.imprint, roots: [authority.root], nonce: request.nonce });
     }
 
-    test("its tokens hold, over every digest, signed with every digest", async () => {
+    test("its tokens verify with every imprint digest and every signature digest", async () => {
       for (const over of digests) {
         for (const signerDigest of digests) {
           const settings = { signer_digest: signerDigest.replace("-", "").toLowerCase() };
@@ -49,7 +49,7 @@ for (const kind of ["RSA", "P-256", "P-384"] as const) {
       }
     });
 
-    test("its other settings make tokens that hold too", async () => {
+    test("its tokens verify with its other settings too", async () => {
       const settings = [
         { ess_cert_id_alg: "sha1" },
         { ess_cert_id_chain: "yes" },
@@ -96,7 +96,8 @@ for (const kind of ["RSA", "P-256", "P-384"] as const) {
       }
     });
 
-    // A bit of every byte, and every value of those that name the signature's algorithm: names are a digit apart.
+    // Changes one bit of every byte, and tries every value for the bytes that name the signature algorithm, since valid
+    // names differ by one digit.
     test("no changed byte of its tokens is accepted, but for the version and the other name of RSA", {
       skip: kind === "P-384" && "RSA and P-256 show it",
     }, async () => {

@@ -5,7 +5,7 @@ import { digestLength, encodeDigestAlgorithm, type Imprint } from "./digest.ts";
 
 export interface TimeStampRequest {
   readonly imprint: Imprint;
-  /** Big-endian; comes back in the token, which so cannot be an old one. */
+  /** Big-endian. It is echoed in the token, which shows that the token is fresh. */
   readonly nonce?: Uint8Array | undefined;
   /** Whether the token is to carry the authority's certificates; without them it cannot be checked. Default true. */
   readonly certReq?: boolean | undefined;

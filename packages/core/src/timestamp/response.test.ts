@@ -39,7 +39,7 @@ test("a grant gives its token, with modifications or without", () => {
   assert.deepEqual(parseTimeStampResponse(modified), { status: "grantedWithMods", token });
 });
 
-test("a refusal says which failure it is and gives the authority's words, without their control characters", () => {
+test("a refusal says which failure it is and gives the authority's message, without its control characters", () => {
   for (const [failure, bit] of Object.entries(failureBits)) {
     const bytes = new Uint8Array((bit >> 3) + 1);
     bytes[bit >> 3] = 0x80 >> (bit & 7);
@@ -77,7 +77,7 @@ test("an answer that is neither a token nor a refusal is malformed", () => {
   fc.assert(fc.property(fc.uint8Array(), (bytes) => code(bytes) === "MALFORMED_TIME_STAMP"));
 });
 
-test("a request is refused before it is sent when its parts are none", () => {
+test("a request with invalid parts is refused before it is sent", () => {
   const refused = (error: unknown) => isAttestryError(error) && error.code === "USAGE";
   const imprint = { algorithm: "SHA-256", digest: new Uint8Array(32) } as const;
   assert.throws(() => encodeTimeStampRequest({ imprint: { ...imprint, digest: new Uint8Array(20) } }), refused);

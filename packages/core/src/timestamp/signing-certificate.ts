@@ -76,7 +76,7 @@ function parseId(reader: DerReader, version: keyof typeof types): CertificateId 
   return { algorithm, hash, issuer, serialNumber };
 }
 
-// The default is SHA-256. Some write it out, which DER does not want and a signature covers.
+// The default is SHA-256. Some authorities write it out although DER forbids that; it is accepted because it is signed.
 function parseAlgorithm(reader: DerReader): DigestName {
   return reader.peek() === tag.sequence ? parseDigestAlgorithm(reader) : "SHA-256";
 }

@@ -119,7 +119,8 @@ function isSameKey(a: VerifierKey, b: VerifierKey): boolean {
 /** A policy file. Of a log or witness with keys of both kinds it names the Ed25519 ones, which every tool reads. */
 export function encodePolicy(policy: Omit<Policy, "urls">): string {
   const logs = [...Map.groupBy(policy.logs, ({ name }) => name).values()].flatMap(preferEd25519);
-  // A successor has its predecessor's key, and a policy may have each key once: the last one counts.
+  // A successor has its predecessor's key, and a policy may have each key once: only the last log with that key is
+  // written.
   const logLine = (key: VerifierKey): string =>
     `${logs.findLast((other) => isSameKey(other, key)) === key ? "" : "# "}log ${key.text}`;
   const lines = [...logs.map(logLine), ""];

@@ -85,7 +85,7 @@ test("an exported policy has a key once, although a successor has its predecesso
   );
 });
 
-test("a mistake in a policy or a trust file's groups is refused with its place", () => {
+test("a mistake in a policy or a trust file's groups is refused with its location", () => {
   for (const [lines, expected] of [
     ["", /has no quorum/],
     ["quorum z", /Line 5: No earlier line defines/],

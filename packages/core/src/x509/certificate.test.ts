@@ -51,7 +51,7 @@ const parts: Record<string, Uint8Array> = {
   extensions: tlv(0xa3, sequence(extension(keyUsage, hex("03020780"), hex("0101ff")))),
 };
 
-/** A certificate out of parts. Its signature is none, which parsing does not look at. */
+/** Builds a certificate from parts. Its signature is invalid, which parsing does not check. */
 function build(changed: typeof parts = {}, outer: Uint8Array = ecdsaWithSha256): Uint8Array {
   return sequence(sequence(...Object.values({ ...parts, ...changed })), outer, hex("03020000"));
 }
@@ -131,7 +131,7 @@ for (const kind of kinds) {
   });
 }
 
-test("a certificate put together by hand parses, so that what is refused below is refused for its one fault", () => {
+test("a hand-built certificate parses, so each case below is refused for its one fault", () => {
   const certificate = parseCertificate(build());
   assert.deepEqual(certificate.keyUsage, ["digitalSignature"]);
   assert.equal(certificate.serialNumber, "01");
@@ -205,7 +205,7 @@ test("parts that RFC 5280 rules out are refused", () => {
   refused(withExtensions(extension(altName, hex("3000"))), "no alternative names");
 });
 
-test("what real authorities write against RFC 5280 is read, and gives no right", () => {
+test("real authorities' deviations from RFC 5280 are parsed, but grant no extra rights", () => {
   assert.equal(parseCertificate(build({ serial: hex("0201ff") })).serialNumber, "-01");
   assert.equal(parseCertificate(build({ serial: hex("0202ff00") })).serialNumber, "-0100");
   const notCritical = withExtensions(extension("0603551d63", hex("0500"), hex("010100")));
@@ -224,7 +224,7 @@ test("what real authorities write against RFC 5280 is read, and gives no right",
   assert.deepEqual(critical("06022a03").unknownCritical, ["1.3.6.1.5.5.7.1.3"]);
 });
 
-test("times are of the calendar, and in the two forms of RFC 5280", () => {
+test("times must be valid dates in one of the two forms of RFC 5280", () => {
   const notBefore = (time: Uint8Array) => build({ validity: sequence(time, utcTime("270101000000Z")) });
   const seconds = (time: Uint8Array) => parseCertificate(notBefore(time)).notBefore;
   assert.equal(seconds(utcTime("491231235959Z")), Date.UTC(2049, 11, 31, 23, 59, 59) / 1000);

@@ -6,7 +6,7 @@ import { decodeAscii, parseDistinguishedName } from "./distinguished-name.ts";
 import { type Extensions, parseExtensions } from "./extensions.ts";
 import { parseSubjectKey, type SubjectKey } from "./subject-key.ts";
 
-/** What a certificate says. That it says so proves nothing: see `checkChain`. */
+/** A parsed certificate. Nothing in it is verified yet: see `checkChain`. */
 export interface Certificate extends Extensions {
   readonly der: Uint8Array;
   /** RFC 4514, for example `CN=Registrar,O=Kent County,C=US`. */

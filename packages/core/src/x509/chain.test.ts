@@ -84,14 +84,14 @@ before(async () => {
   leaf = await issue({ subject: "CN=Registrar", by: intermediate });
 });
 
-test("openssl, the second opinion of these tests, tells a good chain from a bad one", (t) => {
+test("openssl, which these tests compare with, accepts a valid chain and refuses an invalid one", (t) => {
   if (spawnSync("openssl", ["version"]).error !== undefined)
     return t.skip("no openssl: chains are judged without a second opinion");
   assert.equal(opensslAccepts(der([leaf, intermediate]), der([root]), at), true);
   assert.equal(opensslAccepts(der([leaf]), der([root]), at), false);
 });
 
-test("a chain holds with and without its root, and for every root that it leads to", async () => {
+test("a chain is valid with and without its root, and for every root that it leads to", async () => {
   await accepts([leaf, intermediate], [root]);
   await accepts([leaf, intermediate, root], [root]);
   const other = await issue({ subject: "CN=Other", ca: {} });
@@ -115,7 +115,7 @@ const cas: readonly KeyKind[] = [
 ];
 
 for (const kind of cas) {
-  test(`leafs of every kind hold under a CA with ${kind}`, async () => {
+  test(`leafs of every kind are valid under a CA with ${kind}`, async () => {
     const ca = await issue({ subject: "CN=CA", kind, ca: {} });
     for (const [leafKind, algorithm] of [
       ["P-256", "ES256"],
@@ -133,7 +133,7 @@ for (const kind of cas) {
   });
 }
 
-test("a CA of another kind of key does not vouch for what its namesake signed", async () => {
+test("a CA does not vouch for certificates signed by a CA with the same name and another key type", async () => {
   const kinds = ["P-256", "P-384", "P-521", "Ed25519", "RSA 2048", "RSA-PSS with SHA-256"] as const;
   const namesakes = await Promise.all(kinds.map((kind) => issue({ subject: "CN=CA", kind, ca: {} })));
   for (const by of namesakes) {
@@ -164,7 +164,7 @@ test("validity counts at the proven time, for each certificate, ends included", 
   }
 });
 
-test("a time that is no number never passes", async () => {
+test("a time that is NaN never passes", async () => {
   for (const time of [Number.NaN, Number.POSITIVE_INFINITY, Number.NEGATIVE_INFINITY, undefined as unknown as number]) {
     await assert.rejects(checkChain({ chain: der([leaf, intermediate]), roots: der([root]), at: time }), {
       code: "VERIFY_CERTIFICATE",
@@ -172,7 +172,7 @@ test("a time that is no number never passes", async () => {
   }
 });
 
-test("a chain holds if any root of that name does: one that was renewed, or one of another key", async () => {
+test("a chain is valid if it leads to any trusted root of that name, whether renewed or with another key", async () => {
   const expired = await issue({ subject: "CN=Root", ca: {}, keys: root.keys, notAfter: noon("2026-02-01") });
   const namesake = await issue({ subject: "CN=Root", ca: {} });
   await accepts([leaf, intermediate], [expired, namesake, root]);
@@ -190,7 +190,7 @@ test("a chain to a root that is not trusted is refused", async () => {
   await refuses([leaf], [root], "untrusted_root", { subject: "CN=Registrar" });
 });
 
-test("a chain that is shuffled, has gaps or holds strangers is refused", async () => {
+test("a chain that is shuffled, has gaps or contains unrelated certificates is refused", async () => {
   const stranger = await issue({ subject: "CN=Stranger", ca: {} });
   for (const chain of [
     [leaf, root, intermediate],
@@ -233,7 +233,7 @@ test("a CA must be allowed to sign certificates, if its use is restricted at all
   await accepts([await issue({ subject: "CN=Leaf", by: free }), free], [root]);
 });
 
-test("path lengths are kept, by intermediates and by the root", async () => {
+test("path length limits of intermediates and of the root are enforced", async () => {
   const zero = await issue({ subject: "CN=Zero", by: root, ca: { pathLength: 0 } });
   const below = await issue({ subject: "CN=Below", by: zero, ca: {} });
   await accepts([await issue({ subject: "CN=Leaf", by: zero }), zero], [root]);
@@ -345,7 +345,7 @@ test("an authority issues only for the names that its constraints allow", async 
   await refuses([await issue({ ...under, by: between }), between, permits], [root], "name_constraints");
 });
 
-test("a limit on DNS names holds for each way to name a host, and takes no crafted time", async () => {
+test("a DNS name constraint applies to every way of naming a host, and crafted names cannot slow it down", async () => {
   const constrain = (part: 0 | 1, ...limits: readonly string[]) => {
     const list = limits.map((limit) => derSequence(derElement(0x82, encodeUtf8(limit))));
     const value = derSequence(derContext(part, ...list));
@@ -383,7 +383,7 @@ test("broken hashes and short RSA keys are refused wherever a signature rests on
   await accepts([await issue({ subject: "CN=Leaf", by: { ...old, kind: "P-256" } })], [old]);
 });
 
-test("an RSA key that is too long to be worth its checks is refused", async () => {
+test("an RSA key that is too long to check quickly is refused", async () => {
   const kind = "RSA 2048";
   const keys = await generateKeys(kind);
   const n = Buffer.alloc(1025, 0x81).toString("base64url"); // 8,200 bits
@@ -415,7 +415,7 @@ test("no chain, and garbage in chain or roots, are malformed", async () => {
 });
 
 for (const kind of ["P-256", "Ed25519", "RSA 2048", "RSA-PSS with SHA-256"] as const) {
-  test(`any changed byte, anywhere in a chain of ${kind}, is refused and nothing but refused`, async () => {
+  test(`any changed byte, anywhere in a chain of ${kind}, is refused without any other kind of error`, async () => {
     const ca = await issue({ subject: "CN=Root", kind, ca: {} });
     const middle = await issue({ subject: "CN=Middle", kind, by: ca, ca: {} });
     const end = await issue({

@@ -55,7 +55,7 @@ export async function checkChain({ chain, roots, at, signs = "statements" }: Che
     throw certificateFault("path_length", leaf, `The chain has more than ${longestPath} certificates.`);
   const certificates = [leaf, ...chain.slice(1).map(parseCertificate)];
   checkNamesMeet(certificates);
-  // A root may have been renewed under the same name: the chain holds if it holds with any of them.
+  // A root may have been renewed under the same name: any of them may validate the chain.
   let failure: unknown;
   for (const path of pathsToRoots(certificates, roots.map(parseCertificate))) {
     try {
@@ -123,7 +123,8 @@ function checkLeaf(certificate: Certificate, signs: Signs): void {
       "Its key is not of an algorithm that signs statements.",
     );
   }
-  // §4.2.1.3: either bit is for signatures on data; certificates for legally binding signatures often have the second alone.
+  // §4.2.1.3: either bit is for signatures on data; certificates for legally binding signatures often have only
+  // nonRepudiation.
   if (!allows(certificate, "digitalSignature") && !allows(certificate, "nonRepudiation")) {
     throw certificateFault("key_usage", certificate, "It may not sign data.");
   }

@@ -9,7 +9,7 @@ const registrar = {
   subjectAltNames: { uri: ["urn:kent:deeds", "https://kent.gov/"], dns: ["deeds.kent.gov"], email: ["deeds@kent.gov"] },
 };
 
-test("a certificate speaks for its URIs, its DNS names with and without https, its subject and its common name", () => {
+test("a certificate is valid for its URIs, its DNS names with and without https, its subject and its common name", () => {
   assert.deepEqual(certificateNames(registrar), [
     "urn:kent:deeds",
     "https://kent.gov/",
@@ -21,7 +21,7 @@ test("a certificate speaks for its URIs, its DNS names with and without https, i
   for (const iss of certificateNames(registrar)) checkCertificateNames(registrar, iss);
 });
 
-test("it speaks for nobody else: names are compared whole and exactly", () => {
+test("it is valid for no other issuer name: names are compared whole and exactly", () => {
   const others = [
     "",
     "kent.gov",
@@ -57,7 +57,7 @@ test("the preferred name is the first URI, else the first DNS name as https, els
   assert.equal(preferredIssuerName(bare), "CN=Registrar,O=Kent County");
 });
 
-test("a certificate without names speaks for nobody, not even for the empty name", () => {
+test("a certificate without names is valid for no issuer, not even the empty name", () => {
   const nobody = {
     subject: "",
     commonName: undefined,

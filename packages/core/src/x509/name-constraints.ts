@@ -37,7 +37,10 @@ export function checkNameConstraints(authority: Certificate, below: readonly Cer
   }
 }
 
-/** Each name is compared with each constraint. A hundred names and five hundred constraints are below it. */
+/**
+ * Bounds the work, since each name is compared with each constraint. It allows a hundred names and five hundred
+ * constraints.
+ */
 const mostOctets = 2 ** 21;
 
 function lengthOf(names: Names): number {
@@ -78,8 +81,8 @@ function namesOf({ raw, subjectAltNames }: Certificate): DerElement[] {
 }
 
 /**
- * The hosts that it names by URIs and by its common name. `certificateNames` lets it speak for these as for its DNS names, so what limits
- * DNS names limits them too.
+ * The hosts that it names by URIs and by its common name. `certificateNames` accepts these as issuer names like its DNS
+ * names, so DNS name constraints apply to them too.
  */
 function hostsOf({ commonName = "", subjectAltNames }: Certificate): DerElement[] {
   return [commonName, ...subjectAltNames.uri.map((uri) => URL.parse(uri)?.hostname ?? "")]
@@ -103,7 +106,9 @@ function emailsOf(subject: DerElement): DerElement[] {
   return emails;
 }
 
-/** `unclear`: the answer for names that cannot be compared. It is the one that refuses. */
+/**
+ * `unclear` is the result for names that cannot be compared; the caller passes the value that refuses the certificate.
+ */
 function isWithin(name: DerElement, constraint: DerElement, unclear: boolean): boolean {
   if (name.tag === kind.directoryName) return isBelow(partsOf(name.value), partsOf(constraint.value));
   if (name.tag === kind.ip) return isInNetwork(name.value, constraint.value, unclear);

@@ -93,7 +93,7 @@ export async function checkRevocationList(list: RevocationList, issuer: Certific
 /** Seconds by which a log's clock may be behind that of whoever signed a list. */
 const clocksDiffer = 300;
 
-/** Whether what is signed anew again and again, such as a revocation list, was valid at that time. */
+/** Whether a periodically reissued document, such as a revocation list, was valid at that time. */
 export function isCurrent(at: number, from: number, to: number): boolean {
   return at >= from - clocksDiffer && at <= to;
 }

@@ -1,4 +1,7 @@
-/** What RFC 5280 §6.1 asks of each certificate on a path and of each two that meet there, however the path was found. */
+/**
+ * The checks that RFC 5280 §6.1 requires of each certificate on a path and of each issuer and subject pair, however the
+ * path was found.
+ */
 import { equalBytes } from "../bytes.ts";
 import { AttestryError } from "../errors.ts";
 import type { Certificate } from "./certificate.ts";
@@ -63,7 +66,7 @@ export function checkKeyLength(certificate: Certificate): void {
  */
 export function checkUsable(certificate: Certificate, at: number): void {
   const { notBefore, notAfter, unknownCritical } = certificate;
-  // written so that a time that is no number fails
+  // Negated so that a time of NaN fails.
   if (!(at >= notBefore)) throw certificateFault("not_yet_valid", certificate, "It was not valid yet at that time.");
   if (!(at <= notAfter)) throw certificateFault("expired", certificate, "It had expired by that time.");
   const [unknown] = unknownCritical;

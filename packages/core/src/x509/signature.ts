@@ -1,4 +1,7 @@
-/** Whether one certificate's key made the signature on another (RFC 5280 §6.1.3 a 1), and whether that counts for anything. */
+/**
+ * Whether one certificate's key made the signature on another (RFC 5280 §6.1.3 a 1), and whether its algorithm is
+ * strong enough.
+ */
 import { concatBytes } from "../bytes.ts";
 import { verifySignature } from "../crypto/index.ts";
 import type { Certificate } from "./certificate.ts";

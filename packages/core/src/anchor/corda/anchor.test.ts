@@ -19,7 +19,7 @@ const skip = lacksEvidence;
 const { transaction, checkpoint, id, ledger, trusted } = skip ? ({} as ReturnType<typeof notarisedSample>) : notarisedSample(); // biome-ignore format: one line
 const proof = skip ? new Uint8Array() : encodeCordaAnchor(transaction);
 
-test("an anchor that a real network notarised holds under the keys of its notary and members", { skip }, async () => {
+test("an anchor that a real network notarised verifies under the keys of its notary and members", { skip }, async () => {
   const { finality, signers, time, blockHash } = await checkAnchor(proof, checkpoint, [ledger]);
   assert.deepEqual([finality, encodeHex(blockHash)], ["sealed", id]);
   assert.deepEqual(signers, { members: ["O=County, L=Albany, C=US", "O=Court, L=Albany, C=US"] });
@@ -70,7 +70,7 @@ test("each damage has its own code", { skip }, async () => {
   await assert.rejects(checkAnchor(proof, other, [ledger]), { code: "VERIFY_ANCHOR_CHECKPOINT" });
 });
 
-test("a schema that calls a type's fields otherwise than Corda is refused: members did not see it so", { skip }, () => {
+test("a schema that names a type's fields differently from Corda is refused, since the members signed other fields", { skip }, () => {
   const window = transaction.groups[5] as ShownComponent;
   const field = "0080c562000000000004";
   const [before = "", from = "", rest = ""] = encodeHex(window.bytes).split(field);
@@ -83,7 +83,7 @@ test("a schema that calls a type's fields otherwise than Corda is refused: membe
   });
 });
 
-test("a signature that this version or this runtime cannot check makes no proof invalid", { skip }, async (t) => {
+test("a signature that this version or this runtime cannot check does not make the proof invalid", { skip }, async (t) => {
   const [first, ...others] = transaction.signatures as [TransactionSignature, ...TransactionSignature[]];
   const examine = async (scheme: string, key: Uint8Array): Promise<unknown> => {
     const signed = Uint8Array.fromHex(encodeHex(first.signed).replace(/540[34]/, scheme));
@@ -135,7 +135,7 @@ test("a trust file names a Corda network strictly", { skip }, () => {
   assert.throws(() => parseTrustFile(JSON.stringify({ registers: [trusted] })), { code: "MALFORMED_TRUST_FILE" });
 });
 
-test("an anchor reads back to what was written, and what is cut short or has more is refused", { skip }, () => {
+test("an anchor round-trips, and truncated or extended bytes are refused", { skip }, () => {
   assert.deepEqual(parseCordaAnchor(proof).transaction.groups, transaction.groups);
   for (const bytes of [proof.subarray(1), proof.subarray(0, -1), new Uint8Array([...proof, 0])])
     assert.throws(() => parseCordaAnchor(bytes), { code: "MALFORMED_ANCHOR" });

@@ -13,9 +13,9 @@ export interface CordaLedger {
   readonly kind: "corda";
   /** A display name. */
   readonly name: string;
-  /** It vouches for the time, and that the log has one history there. */
+  /** The notary service. It vouches for the time, and that the network holds only one history of the log. */
   readonly notary: CordaParty;
-  /** They vouch that the rules of anchors were kept, which a notary need not check. */
+  /** The members vouch that the anchor contract's rules were followed, which the notary service need not check. */
   readonly members: readonly CordaParty[];
   /** How many of the members must have signed. */
   readonly quorum: number;

@@ -1,4 +1,7 @@
-/** Tears a transaction off: shows the anchor and its time window, and hides everything else behind hashes. */
+/**
+ * Builds a Corda tear-off: a transaction that shows the anchor and its time window, and hides everything else behind
+ * hashes.
+ */
 import { AttestryError } from "../../errors.ts";
 import {
   componentGroup,

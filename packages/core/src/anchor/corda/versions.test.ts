@@ -21,7 +21,7 @@ for (const { version, kind, trusted, proof } of samples) {
   const { ledgers } = parseTrustFile(JSON.stringify({ ledgers: [trusted] }));
   const check = (anchor: Uint8Array) => checkAnchor(anchor, { origin, size, rootHash }, ledgers);
 
-  test(`an anchor of the CorDapp's version ${version} holds, and is written as "${kind}"`, async () => {
+  test(`an anchor of the CorDapp's version ${version} verifies, and is written as "${kind}"`, async () => {
     const { finality, signers } = await check(bytes);
     assert.deepEqual([finality, signers?.["members"]?.length], ["sealed", 2]);
     assert.deepEqual(encodeCordaAnchor(transaction), bytes);

@@ -40,7 +40,7 @@ async function refuses(run: () => unknown, code: string, what?: string): Promise
 }
 
 for (const consensus of ["qbft", "ibft", "istanbul"] as const) {
-  test(`an anchor in a sealed ${consensus.toUpperCase()} block holds with no trust but the validators`, async () => {
+  test(`an anchor in a sealed ${consensus.toUpperCase()} block verifies when only the validators are trusted`, async () => {
     const ledger = testLedger(consensus);
     const bytes = encodeEvmAnchor(await ledger.anchor(checkpoint, time));
     const found = await checkEvmAnchor(parseEvmAnchor(bytes), checkpoint, [ledger.trusted]);
@@ -55,7 +55,7 @@ for (const consensus of ["qbft", "ibft", "istanbul"] as const) {
 }
 
 for (const { consensus, chainId, contract, proof } of realAnchors) {
-  test(`an anchor in a block that real nodes sealed holds under their addresses: GoQuorum, ${consensus}`, async () => {
+  test(`an anchor in a block that real nodes sealed verifies under their addresses: GoQuorum, ${consensus}`, async () => {
     const validators = [0, 1, 2, 3].map((n) => addressOf(validatorKey(n)));
     const at = { chainId, contract: Uint8Array.fromHex(contract) };
     const ledger: EvmLedger = { kind: "evm", name: "real", ...at, validators, basis: "the test" };
@@ -80,7 +80,7 @@ for (const { consensus, chainId, contract, proof } of realAnchors) {
   });
 }
 
-test("an anchor holds for a pinned block, and without validators or blocks its block is unproven", async () => {
+test("an anchor verifies for a pinned block, and without validators or blocks its block is unproven", async () => {
   const finality = async (...ledgers: EvmLedger[]): Promise<AnchorFinding["finality"]> =>
     (await checkEvmAnchor(anchor, checkpoint, ledgers)).finality;
   assert.equal(await finality(pinned), "pinned");
@@ -91,7 +91,7 @@ test("an anchor holds for a pinned block, and without validators or blocks its b
   await refuses(() => finality(others), "VERIFY_ANCHOR_HEADER", "other blocks are pinned");
 });
 
-test("of several generations of a ledger's validators, one must have sealed the block", async () => {
+test("a block must be sealed by one of the ledger's trusted validator sets", async () => {
   const former = trusting({ validators: [5, 6, 7, 8].map(validatorKey).map(addressOf) });
   const fewer = trusting({ validators: (sealed.validators ?? []).slice(0, 3) });
   const found = await checkEvmAnchor(anchor, checkpoint, [former, fewer, sealed]);
@@ -153,7 +153,7 @@ test("each kind of damage has its own code", async () => {
   await refuses(() => check({ storageProof: [...storage, ...storage] }), "VERIFY_ANCHOR_STORAGE");
   await refuses(() => check({ storageProof: accounts }), "VERIFY_ANCHOR_STORAGE");
 
-  // Everything holds, and the contract says something else: another root, or nothing, for that origin and size.
+  // All proofs are valid, but the contract stores another root, or none, for that origin and size.
   for (const claim of [{ rootHash: other.rootHash }, { size: 70_001 }, { origin: other.origin }]) {
     const lie = { ...anchor, ...claim };
     await refuses(() => checkEvmAnchor(lie, { ...checkpoint, ...claim }, [sealed]), "VERIFY_ANCHOR_STORAGE");
@@ -162,7 +162,7 @@ test("each kind of damage has its own code", async () => {
   await refuses(() => check(elsewhere, [{ ...sealed, ...elsewhere }]), "VERIFY_ANCHOR_ACCOUNT");
 });
 
-test("a root hash that begins with zeros is stored shorter, and holds", async () => {
+test("a root hash that begins with zeros is stored shorter, and verifies", async () => {
   for (const rootHash of [checkpoint.rootHash.with(0, 0), new Uint8Array(32).fill(1, 31)]) {
     const shorter = { ...checkpoint, rootHash };
     const found = await checkEvmAnchor(await qbft.anchor(shorter), shorter, [sealed]);
@@ -228,7 +228,7 @@ test("with its validators trusted, an anchor with any one byte changed is refuse
   for (const code of ["HEADER", "SEALS", "ACCOUNT", "STORAGE"]) assert.ok(codes.has(`VERIFY_ANCHOR_${code}`), code);
 });
 
-test("with its block pinned, an anchor with one byte changed is refused or says the same", async () => {
+test("with its block pinned, an anchor with one byte changed is refused or gives the same result", async () => {
   const ledger = trusting({ blockHashes: [await pin()] });
   const good = await checkEvmAnchor(parseEvmAnchor(encoded), checkpoint, [ledger]);
   const same: number[] = [];

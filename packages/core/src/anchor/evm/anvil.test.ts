@@ -1,4 +1,4 @@
-/** A real Ethereum node (anvil) is asked for headers and `eth_getProof`: what it answers must hold. */
+/** Checks that the headers and `eth_getProof` answers of a real Ethereum node (anvil) verify. */
 import assert from "node:assert/strict";
 import { type ChildProcess, spawn } from "node:child_process";
 import { join } from "node:path";
@@ -34,7 +34,7 @@ async function startNode(t: TestContext, hardfork: string): Promise<Rpc> {
   };
 }
 
-/** Sends a transaction and has a block made of it: a node that mines by itself answers before it has. */
+/** Sends a transaction and mines a block explicitly: with automatic mining the node answers before the block exists. */
 async function mine(rpc: Rpc, transaction: Record<string, string | undefined>): Promise<Json> {
   const hash = await rpc("eth_sendTransaction", transaction);
   await rpc("evm_mine");
@@ -110,7 +110,7 @@ for (const [hardfork, fields] of Object.entries({ cancun: 20, prague: 21, osaka:
   });
 }
 
-test("what eth_getProof gives is an anchor that holds, and shows what is not stored", async (t) => {
+test("an anchor built from eth_getProof verifies, and the proof also shows when a value is absent", async (t) => {
   const rpc = await startNode(t, "osaka");
   const [from] = (await rpc("eth_accounts")) as unknown as string[];
   const to = (await mine(rpc, { from, data: createCode }))["contractAddress"] ?? "";

@@ -193,7 +193,7 @@ for (const kind of bftKinds) {
     refusesSeals(sealedBy([]));
   });
 
-  test(`${kind.toUpperCase()}: a seal that stands twice or is a stranger's does not count, and spoils the block as on the chain`, () => {
+  test(`${kind.toUpperCase()}: a duplicate seal or one by a non-validator makes the block invalid, as on the chain`, () => {
     const [a, b, c] = keys as [Uint8Array, Uint8Array, Uint8Array];
     refusesSeals(sealedBy([a, b, b]));
     refusesSeals(sealedBy([a, b, stranger]));
@@ -202,7 +202,7 @@ for (const kind of bftKinds) {
     refusesSeals(sealedBy([...keys, stranger]));
   });
 
-  test(`${kind.toUpperCase()}: seals of another round, block or chain are of another header`, () => {
+  test(`${kind.toUpperCase()}: seals of another round, block or chain do not match the header`, () => {
     const { seals } = parseExtraData(parseHeader(sealedBy(keys.slice(0, 3))).extraData, kind);
     const withSeals = (header: object, extra: Partial<BftExtraData>): Uint8Array =>
       sealHeader(header, kind, { validators: addresses, seals, ...extra }, []);
@@ -303,7 +303,7 @@ test("a thousand seals are refused before any is recovered", () => {
   assert.ok(process.cpuUsage(start).user < 300_000);
 });
 
-test("a header of no BFT chain is told from one", () => {
+test("a non-BFT header is distinguished from a BFT header", () => {
   const extraData = encodeExtraData(besu, "qbft");
   const qbft = parseHeader(encodeTestHeader({ extraData }));
   assert.equal(bftKind(qbft), "qbft");

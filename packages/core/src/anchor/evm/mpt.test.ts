@@ -36,7 +36,7 @@ async function trieOf(entries: Entries): Promise<MerklePatriciaTrie> {
   return trie;
 }
 
-// Few different bytes make long common paths: extensions, branches with values, and nodes that stand in their parents.
+// Few different bytes make long common paths: extensions, branches with values, and nodes embedded in their parents.
 const denseByte = fc.constantFrom(0x00, 0x01, 0x10, 0x11, 0xff);
 const anyKey = fc.oneof(
   fc.array(denseByte, { minLength: 1, maxLength: 4 }).map((bytes) => Uint8Array.from(bytes)),
@@ -92,7 +92,7 @@ test("a proof with any byte changed, a node missing, added, doubled or moved is 
   );
 });
 
-test("a proof never shows of another key what is not so", async () => {
+test("a proof never yields a wrong answer for another key", async () => {
   await fc.assert(
     fc.asyncProperty(anyEntries, anyKey, fc.nat(), async (entries, other, which) => {
       const trie = await trieOf(entries);
@@ -128,7 +128,7 @@ test("the empty trie holds nothing, and its proof needs no node", () => {
   refuses({ root: new Uint8Array(32), key: hex("12"), proof: [] });
 });
 
-// A trie made by hand: keys 1234 and 1235 share an extension (1, 2, 3), and 1236 adds what stands in the branch itself.
+// A trie made by hand: keys 1234 and 1235 share an extension (1, 2, 3), and 1236 adds a node embedded in the branch.
 const leaf = (path: string, value: string): RlpItem => [hex(path), hex(value)];
 const long = "ab".repeat(40);
 const none = new Uint8Array();
@@ -142,7 +142,7 @@ function proofOf(key: string, ...nodes: RlpItem[]): TrieProof {
   return { root: keccak_256(proof[0] ?? none), key: hex(key), proof };
 }
 
-test("extensions, branches, their values and the nodes that stand in them are followed", () => {
+test("extensions, branches, their values and the nodes embedded in them are followed", () => {
   const longLeaf = leaf("20", long); // even path, no nibbles left
   const inner = branch({ 4: keccak_256(encodeRlp(longLeaf)), 5: leaf("20", "cc") });
   const root: RlpItem = [hex("1123"), keccak_256(encodeRlp(inner))];

@@ -33,7 +33,7 @@ async function refuses(found: Promise<unknown>, ...codes: readonly string[]): Pr
   await assert.rejects(found, (error) => isAttestryError(error) && codes.includes(error.code) && error.message !== "");
 }
 
-test("an anchor holds with no trust but the channel's first configuration, and names who vouches", async () => {
+test("an anchor verifies when only the channel's first configuration is trusted, and names who vouches for it", async () => {
   const found = await check();
   assert.deepEqual([found.time, found.blockNumber, found.finality, found.ledger], [time, 7, "sealed", trusted]);
   const all = ["Clerk", "County", "Court", "Recorder"];
@@ -83,7 +83,7 @@ test("no byte of an anchor can be changed", async () => {
     assert.ok(codes.has(code), `${code} among ${[...codes]}`);
 });
 
-test("two transactions run together into one have the same hash, and are refused", async () => {
+test("two transactions concatenated into one have the same hash, and are refused", async () => {
   const [one = new Uint8Array(), two = new Uint8Array()] = anchor.block.transactions;
   const together = Uint8Array.from([...one, ...two]);
   const glued: FabricBlock = { ...anchor.block, transactions: [together] };
@@ -120,7 +120,7 @@ test("a certificate is revoked by its own issuer's list, and not by its serial n
   assert.deepEqual(await endorsers(second), ["Clerk", "County", "Court", "Recorder"]);
 });
 
-test("an organization with more authorities than are worth trying is refused", () => {
+test("an organization with more authorities than the limit is refused", () => {
   const configure = (count: number) => {
     const further = (der: Uint8Array) => new Array<Uint8Array>(count).fill(der);
     const crowded = members.map((member) => ({ ...member, authorities: further(member.authority.der) }));
@@ -163,7 +163,7 @@ test("a transaction that did not take effect, or stored something else, proves n
   await refuses(check({ block, transaction: 0 }), "VERIFY_ANCHOR_TRANSACTION");
 });
 
-test("a member that joined later vouches, as far as the orderers before signed the change", async () => {
+test("a member that joined later counts if the previous orderers signed the configuration change", async () => {
   const joined = { ...options, members: [...members.slice(1), await createTestMember("Assessor")] };
   const change = configurationBlock(joined, 3, sha256(Uint8Array.of(3)));
   const signed = await signBlock(change, options, 3);

@@ -103,7 +103,8 @@ function readOrganisations(group: ProtoMessage): Map<string, Organisation> {
   const organisations = readMap(group.list(2), (value) => {
     const msp = parseProto(readValues(readGroup(value)).get("MSP") ?? new Uint8Array(), code);
     const config = parseProto(msp.bytes(2), code);
-    // With anonymous credentials (Idemix, type 1) nobody can tell whose signature it is: it counts, and vouches for nothing.
+    // With anonymous credentials (Idemix, type 1) the signer cannot be identified. The organization counts as a member,
+    // but its signatures vouch for nothing.
     if (msp.number(1) !== 0)
       return [config.text(1), { authorities: [], revocationLists: [], peerUnit: undefined }] as const;
     const units = parseProto(config.bytes(11), code);

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { parseProto } from "./protobuf.ts";
 
-test("a message that is nothing but parts takes no longer than its length asks for", () => {
+test("a message of nothing but tiny fields is parsed in linear time", () => {
   const parts = 500_000; // as many as an anchor of the greatest length can have
   const bytes = new Uint8Array(2 * parts).map((_, at) => (at % 2 === 0 ? 0x0a : 0));
   const begun = performance.now();

@@ -113,7 +113,7 @@ function parseTime(value: Uint8Array): number {
     const { time } = JSON.parse(decodeUtf8(value, code)) as { readonly time?: unknown };
     if (typeof time === "number" && Number.isSafeInteger(time) && time > 0) return time;
   } catch {
-    // not JSON: the same answer
+    // Not JSON: treated like a value that does not match.
   }
   throw refuse("The value that the chaincode stored has no time.");
 }

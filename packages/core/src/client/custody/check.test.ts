@@ -8,7 +8,7 @@ import { checkCustodyEvent, readCustody } from "./check.ts";
 
 const objectId = "aebagbafaydqqcikbmga2dqpca";
 
-/** What a notary says of an event: the bytes count, whatever stands beside them. */
+/** An event as a notary lists it. Only its bytes count, not the fields beside them. */
 function listed(sequence: number, about: { objectId?: string; who?: string } = {}): CustodyEntry {
   const event = encodeCustodyEvent({
     objectId,
@@ -53,7 +53,7 @@ test("what an event says is read from its bytes, not from what the notary adds",
   assert.equal(read?.event?.who, "clerk");
 });
 
-test("an event that cannot be right is broken without the log being asked", async () => {
+test("an inconsistent event is reported as broken without asking the log", async () => {
   const [read] = readCustody(objectId, { issuer: "notary", events: [listed(3)] });
   const notary = { proofFile: () => assert.fail("it was asked") };
   assert.ok(read);

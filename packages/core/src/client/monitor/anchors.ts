@@ -86,7 +86,8 @@ async function checkOne(
     const checks = await examine(log, anchor, rootHash, context);
     const failed = checks.find(({ status }) => status === "fail");
     if (failed !== undefined) return report("alarm", `is not valid: ${failed.detail}`);
-    // Several ledgers may have anchored one tree; their times tell the proofs apart. In doubt the weakest counts.
+    // Several ledgers may have anchored one tree; their times tell the proofs apart. If several still match, the
+    // weakest result counts.
     const own = checks.filter(({ facts }) => facts?.["time"] === Date.parse(anchor.time ?? "") / 1000);
     const candidates = own.length > 0 ? own : checks;
     const check = candidates.find(({ status }) => status !== "pass") ?? candidates[0];
@@ -97,7 +98,9 @@ async function checkOne(
   }
 }
 
-/** A proof has the first anchors that cover its entry, so that of a tree's last entry has the tree's own. */
+/**
+ * A proof contains the first anchors that cover its entry, so the proof of a tree's last entry has that tree's anchors.
+ */
 async function examine(
   log: ServedLog,
   { size, kind }: AnchorSummary,
@@ -113,7 +116,7 @@ async function examine(
     .flatMap((one) => one.checks)
     .filter(({ name }) => name === (kind === "ledger" ? "anchors" : "time_stamps"));
   const [warning] = asked?.warnings ?? [];
-  // Whoever names a node expects its word.
+  // If the user named a ledger node, a missing answer from it must be reported.
   if (warning !== undefined && checks.length > 0 && checks.every(({ status }) => status === "unknown"))
     throw new AttestryError("UNAVAILABLE_LEDGER", warning);
   return checks;

@@ -99,7 +99,8 @@ function createKeyFinder(log: ServedLog): (statement: Statement, index: number) 
 
   async function fetchKey(statement: Statement, index: number): Promise<IssuerKey | undefined> {
     const proof = await log.proofOf(index).catch((error: unknown) => {
-      // A proof that the notary can never build must not hide all entries after it. Anything else may pass.
+      // A proof that the notary can never build must not block all later entries. Other errors may be temporary and are
+      // rethrown.
       if (!isAttestryError(error) || error.code !== "FATAL_CORRUPT") throw error;
     });
     if (!proof) return undefined;
@@ -143,7 +144,7 @@ function watch(watched: WatchedIssuer, examined: readonly Examined[], observed: 
   return { ...watched, keys: [...keys] };
 }
 
-/** A reader takes these for the same name, so an impostor could use any. */
+/** Normalises spellings that a reader would take for the same name, since an impostor could use any of them. */
 function spelling(name: string): string {
   return tidyText(name.normalize("NFKC")).toLowerCase().replace(/\/$/, "");
 }

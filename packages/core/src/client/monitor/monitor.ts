@@ -91,7 +91,7 @@ export async function monitorLog(options: MonitorOptions): Promise<MonitorPass> 
   return { verdict: has("alarm") ? "alarm" : has("unknown") ? "incomplete" : "consistent", observed, state, hasMore };
 }
 
-/** Yields the state each time that more is known. */
+/** Yields the new state after each piece of progress. */
 async function* examineLog(options: MonitorOptions, observed: Observed): AsyncGenerator<MonitorState> {
   const { state: before, trust = emptyTrust, policy, ledgers, mostListed = 10_000 } = options;
   const source = await openSource(options);
@@ -106,7 +106,7 @@ async function* examineLog(options: MonitorOptions, observed: Observed): AsyncGe
   const keys = checkKeys(status, options, observed);
   const saved = before === undefined ? await readStart(options.from, source) : headOf(before.checkpoint);
 
-  // What others have seen is gathered before the checkpoint, so a log that is growing has all of it.
+  // Cosignatures are gathered before the checkpoint is fetched, so that an honest, growing log covers all of them.
   const cosigned = await gatherCosigned(source, policy, observed);
   const anchors = await listAnchors(source, before?.anchored ?? [], observed);
   const head = await fetchHead(source, Math.max(...[saved, ...cosigned, ...anchors].map((one) => one?.size ?? 0)));

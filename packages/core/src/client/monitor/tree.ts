@@ -25,7 +25,7 @@ type Head = Pick<QuotedCheckpoint, "size" | "rootHash">;
 /** Methods throw an `Alarm` for data that the checkpoint does not cover, and the errors of `Send`. */
 export interface Tree {
   readonly size: number;
-  /** Whether that tree is the beginning of this one. */
+  /** Whether that tree is a prefix of this one. */
   startsWith(head: Head): Promise<boolean>;
   /** The root hash of the tree of the first `size` entries. */
   rootAt(size: number): Promise<Uint8Array>;

@@ -13,7 +13,7 @@ import { checkExtends, readSignedHead, type ServedLog, type SignedHead, type Sou
 import { entryRange, type Observed, reasonOf } from "./result.ts";
 
 export interface SeenHead extends SignedHead {
-  /** Begins a sentence about it. */
+  /** Names the checkpoint's source, at the start of a message. */
   readonly whose: string;
 }
 
@@ -89,7 +89,7 @@ export async function checkWitnesses(
   if (keys.length === 0) return void observed.notCovered.push("Cosignatures: the log has no witness.");
   if (rule.witnesses.length === 0) observed.notCovered.push("Who the witnesses are: only the notary names them.");
 
-  // Largest first: whoever cosigned a tree has cosigned its beginning.
+  // Largest tree first: a cosignature of a tree also covers its prefixes.
   const signers: VerifierKey[] = [];
   let covered = 0;
   for (const head of [log.head, ...seen].sort((a, b) => b.size - a.size)) {

@@ -15,7 +15,7 @@ function sampleOf(report: string, certificate: string, authorities = "ask-ark-mi
   return [sample(`snp/${report}`), { certificates, revocations: undefined }, options] as const;
 }
 
-test("real reports say what they measured, on which firmware, and whether it could be debugged", {
+test("real reports give their measurement, firmware version and debug flag", {
   skip: lacksEvidence,
 }, async () => {
   const good = await appraiseSnpReport(...sampleOf("report2.bin", "report2-vcek.der"));
@@ -29,7 +29,7 @@ test("real reports say what they measured, on which firmware, and whether it cou
   assert.equal(leased.vmpl, 1);
 });
 
-test("no byte of a real report can be changed, nor the certificate of another chip be put beside it", {
+test("a real report is refused with any byte changed, or with another chip's certificate", {
   skip: lacksEvidence,
 }, async () => {
   const [report, collateral] = sampleOf("report2.bin", "report2-vcek.der");
@@ -39,7 +39,7 @@ test("no byte of a real report can be changed, nor the certificate of another ch
   assert.equal(await codeOf(appraiseSnpReport(report, other, options)), "VERIFY_EVIDENCE_SIGNATURE");
 });
 
-test("AMD's revocation list is one of that time, and names no certificate of the chain", async () => {
+test("AMD's revocation list must be valid at that time and name no certificate of the chain", async () => {
   const from = Date.parse("2026-06-01") / 1000;
   const platform = await amdPlatform(from);
   const roots = new Set([keyName(parseCertificate(platform.root).subjectKey)]);

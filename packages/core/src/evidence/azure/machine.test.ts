@@ -8,7 +8,7 @@ import { appraiseAzureMachine } from "./machine.ts";
 
 const roots = new Set(makersRoots["azure-vm"]);
 
-test("a real confidential machine shows its hardware, what it started, and the caller's data", {
+test("a real confidential machine shows its hardware, what it booted, and the caller's data", {
   skip: lacksEvidence,
 }, async () => {
   const options = { at: Date.parse("2026-01-01") / 1000, roots };
@@ -25,7 +25,7 @@ test("a real confidential machine shows its hardware, what it started, and the c
   assert.deepEqual(tdx.missing, ["Intel's collateral"]);
 });
 
-test("no part of it can be changed, or be another machine's", { skip: lacksEvidence }, async () => {
+test("its evidence is refused if any part is changed or taken from another machine", { skip: lacksEvidence }, async () => {
   const options = { at: Date.parse("2026-01-01") / 1000, roots };
   const [own, other] = [azureSample("snp-evidence-v2"), azureSample("snp-evidence-genoa")];
   const refuses = async (change: Partial<typeof own>): Promise<void> =>

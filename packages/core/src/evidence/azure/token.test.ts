@@ -9,7 +9,7 @@ import { encodeBase64Url, encodeUtf8 } from "../../index.ts";
 import { keyName, parseMakerChain } from "../chain.ts";
 import { appraiseToken } from "./token.ts";
 
-test("a real token holds while it is valid, under the service's key that the trust file names", {
+test("a real token verifies within its validity period, under the service's key that the trust file names", {
   skip: lacksEvidence,
 }, async () => {
   const evidence = tokenSample();
@@ -50,7 +50,7 @@ function vbsReport(imageId: Buffer, authorId: Buffer, flags = 0): Uint8Array {
   return new Uint8Array(bytes);
 }
 
-test("a VBS enclave is known by the service's word, and its report must be of the same enclave", async () => {
+test("a VBS enclave is accepted by the service's token, and its report must name the same enclave", async () => {
   const service = await issue({ subject: "CN=https://attest.example", kind: "RSA 2048" });
   const certificates = encodeUtf8(pem(service.der));
   const roots = new Set(parseMakerChain(certificates).map(({ subjectKey }) => keyName(subjectKey)));

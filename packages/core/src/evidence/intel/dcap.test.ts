@@ -40,7 +40,7 @@ test("real quotes get the verdict that Intel's collateral of their time gives", 
   );
 });
 
-test("without collateral nothing is said of the machine's state", { skip: lacksEvidence }, async () => {
+test("without collateral the machine's TCB level is unknown", { skip: lacksEvidence }, async () => {
   const at = Date.parse("2026-03-05") / 1000;
   const google = sample("tdx/google-quote-v4.bin").subarray(0, -39); // the sample has text after the quote
   for (const quote of [google, sample("tdx/quote-v5.bin")]) {
@@ -67,7 +67,7 @@ test("no byte of a real quote or its collateral can be changed", { skip: lacksEv
     }
 });
 
-test("real collateral says nothing before it was issued or after it expired", { skip: lacksEvidence }, async () => {
+test("real collateral is refused before it was issued or after it expired", { skip: lacksEvidence }, async () => {
   const { collateral, at } = intelSample("sgx/collateral.json");
   for (const days of [-1, 60]) {
     const options = { at: at + days * 86_400, roots };
@@ -80,7 +80,7 @@ const code = new Uint8Array(48).fill(1);
 const data = new Uint8Array(64).fill(2);
 
 for (const kind of ["sgx", "tdx"] as const)
-  test(`a ${kind} machine is held against all that Intel says of it`, async () => {
+  test(`a ${kind} machine is checked against every part of Intel's collateral`, async () => {
     const platform = await testPlatform(kind, from);
     const enclave = { code: code.subarray(0, kind === "sgx" ? 32 : 48), data };
     const options = { at: from + 3600, roots: new Set([keyName(parseCertificate(platform.root).subjectKey)]) };
@@ -104,7 +104,7 @@ for (const kind of ["sgx", "tdx"] as const)
       ["VERIFY_EVIDENCE_PLATFORM", () => appraise({ signer: "machine" })],
       ["VERIFY_EVIDENCE_PLATFORM", () => appraise({ info: { fmspc: "000000000000" } })],
       ["MALFORMED_EVIDENCE", () => appraise({ info: { tcbLevels: undefined } })],
-      // The root's list in the place of the one that would name the machine.
+      // The root's revocation list in place of the list that would name the machine.
       ["VERIFY_CERTIFICATE", () => appraise({}, { pckRevocations: collateral.rootRevocations })],
       ["VERIFY_CERTIFICATE", () => appraiseQuote(quote, collateral, { ...options, roots })],
     ];

@@ -41,7 +41,10 @@ export async function appraiseQuote(
   return { ...said, level, advisories, missing: [] };
 }
 
-/** The machine's key signed the quoting enclave's report, this names the attestation key, and that signed the quote. */
+/**
+ * Checks the chain of signatures: the machine's key signed the quoting enclave's report, the report names the
+ * attestation key, and that key signed the quote.
+ */
 async function checkSignatures(
   { signed, signature, attestationKey, quotingEnclave: qe }: Quote,
   machine: Certificate,

@@ -1,4 +1,7 @@
-/** What the samples of real cameras do not have: groups that a later message vouches for, lists that are left out, frames that were moved. */
+/**
+ * Cases that the samples from real cameras lack: groups covered by a later message, omitted hash lists, and moved
+ * frames.
+ */
 import assert from "node:assert/strict";
 import { createHash, KeyObject, sign } from "node:crypto";
 import { test } from "node:test";
@@ -82,7 +85,7 @@ for (const [name, mode, signatures] of [
   ["a signature vouches for two groups", { every: 2 }, 2],
   ["the hashes of single frames are left out", { hasLists: false }, 4],
 ] as const) {
-  test(`ONVIF Media Signing where ${name}: what was moved, put in or cut out is told`, async () => {
+  test(`ONVIF Media Signing where ${name}: moved, inserted and removed frames are reported`, async () => {
     const units = film(mode);
     assert.deepEqual(await check(units), { signatures, good: signatures, ...whole });
     const moved = units.toSpliced(7, 2, units[8] as Buffer, units[7] as Buffer);
@@ -97,7 +100,7 @@ for (const [name, mode, signatures] of [
 }
 
 for (const hasLists of [true, false]) {
-  test(`a film whose ${hasLists ? "lists" : "groups"} fit nothing is given up`, async () => {
+  test(`the search is abandoned for a film whose ${hasLists ? "lists" : "groups"} match nothing`, async () => {
     const unsigned = Array.from({ length: 9000 }, (_, at) => Buffer.from([0x41, 0x80, at >> 8, at & 255, 0x80]));
     const hashes = Array.from({ length: hasLists ? 1000 : 8000 }, (_, at) => sha256(Buffer.of(at >> 8, at & 255)));
     const vain = Array<Buffer>(30).fill(messageOf(4, hashes, hasLists, true));
@@ -127,7 +130,7 @@ function mp4Of(units: readonly Buffer[]): Buffer {
 const report = (units: readonly Buffer[], roots: readonly Uint8Array[] = []) =>
   findCameraSignature(contentOf(mp4Of(units)), { roots, at: noon("2026-06-01") });
 
-test("a file is reported as good only while every signature holds and every frame is as it was signed", async () => {
+test("a file is reported as good only while every signature is valid and every frame is as it was signed", async () => {
   const units = film();
   assert.equal((await report(units))?.status, "good");
   const message = Buffer.from(units[11] as Buffer);

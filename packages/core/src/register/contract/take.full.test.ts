@@ -1,4 +1,7 @@
-/** What a ledger decides on what little it knows, held against the engine. The contract passes the same (packages/ledger). */
+/**
+ * Compares a ledger's decisions, made from its limited data, with the engine's. The contract passes the same tests
+ * (packages/ledger).
+ */
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import fc from "fast-check";

@@ -38,7 +38,10 @@ export interface LedgerStepContext {
   readonly announced?: number | undefined;
 }
 
-/** The records' next versions; the first version of a record that the ledger has already is for the caller to refuse. @throws NotTaken */
+/**
+ * The records' next versions. The caller must refuse a first version of a record that the ledger already has. @throws
+ * NotTaken
+ */
 export function takeStep(taking: LedgerStepContext): LedgerRecord[] {
   const { rules, change, signed, now, log } = taking;
   const rule = Object.values(rules.steps)[change.step];

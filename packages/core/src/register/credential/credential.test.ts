@@ -41,7 +41,7 @@ test("born before 2008 is shown without the date", async () => {
   await assert.rejects(discloseOnly(shown, ["name"]), { code: "MALFORMED_CREDENTIAL" });
 });
 
-test("what was changed, added or signed by somebody else is told", async () => {
+test("a changed, extended or foreign-signed credential is reported", async () => {
   const whole = await issueCredential({ ...about, claims: claimsOf(birth) }, notary);
   const [signed = "", state = "", name = "", ...rest] = whole.split("~");
   const forge = (part: string, from: string, to: string): string =>

@@ -109,7 +109,7 @@ export async function readCredential(text: string): Promise<ShownCredential> {
     },
   });
   try {
-    // The log decides its times: a wrong local clock must not make it look forged.
+    // Validity times are not checked against the local clock, which may be wrong; the log proves the time.
     const { payload } = await instance.verify(text.trim(), { skewSeconds: Number.MAX_SAFE_INTEGER });
     const [, body = ""] = text.split(".");
     return { ...contentOf(payload, parseJson(body)), signer: encodeHex(keyThumbprint(key)) };

@@ -29,13 +29,13 @@ export async function checkBinding(content: Content, extent: Store, { assertions
   if (only?.box === undefined) return unknown;
   const hash = asMap(readCbor(cborIn(only.box)), "The hash of the content", code);
   const digest = digestNames.get(textOf(hash.get("alg")) ?? only.alg ?? "");
-  // fragments have hashes of their own, and the file has none (§18.6.3)
+  // A fragmented file has a hash for each fragment and none for the whole file (§18.6.3).
   if (digest === undefined || (hash.get("hash") ?? null) === null) return unknown;
   const isOfBytes = only.label === "c2pa.hash.data";
   const found = isOfBytes
     ? await compareBytes(content, extent, hash, digest)
     : await compareBoxes(content, hash, digest);
-  // so may the parts of a file (§18.9)
+  // With several bindings, each may cover only a part of the file (§18.9).
   return !found.isSame && bindings.length > 1 ? unknown : found;
 }
 

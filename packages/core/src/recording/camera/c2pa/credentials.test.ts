@@ -27,7 +27,7 @@ for (const [kind, make, extent] of [
   ["a video", signedVideo, "\x07".repeat(9)],
   ["a picture", signedPicture, "\t".repeat(9)],
 ] as const) {
-  test(`${kind} tells who signed it, with what and when, and whether it is as it was signed`, async () => {
+  test(`${kind} reports who signed it, with which program and when, and whether it is unchanged`, async () => {
     const file = await make({ signer });
     const told = "Signed with Camera 7. Made at 2026-05-04 10:11 UTC, according to the file itself.";
     assert.deepEqual(await look(file), {
@@ -82,7 +82,7 @@ test("a changed claim or assertion, and one that nobody signed, are named", asyn
   assert.match(added.detail, /changed: a\.stranger\./);
 });
 
-test("what the signature does not cover is never called as signed", async () => {
+test("content that the signature does not cover is never reported as signed", async () => {
   const exclusions: CborValue[] = [new Map([["xpath", "/mdat"]])];
   const file = await signedVideo({ signer, exclusions, leaves: ["mdat"] });
   for (const one of [file, changed(file, "\x07".repeat(9))]) {
@@ -109,7 +109,7 @@ test("what the signature does not cover is never called as signed", async () => 
   );
 });
 
-test("a time stamp is told when it is of this signature, and who vouches for it", async () => {
+test("a time stamp is reported, with who vouches for it, if it belongs to this signature", async () => {
   const authority = await issueAuthority();
   const stamped =
     (spoil: number): Required<CredentialParts>["unprotected"] =>
@@ -132,7 +132,7 @@ test("a time stamp is told when it is of this signature, and who vouches for it"
   assert.doesNotMatch((await look(await signedVideo({ signer, unprotected: stamped(1) })))?.detail ?? "", /Time stamp/);
 });
 
-test("credentials that cannot be read are open, and say why", async () => {
+test("unreadable credentials give the status open, with the reason", async () => {
   const file = await signedVideo({ signer });
   const start = box("ftyp", Buffer.from("isom"));
   const own = file.subarray(start.length, file.indexOf("moov") - 4);
