@@ -132,7 +132,7 @@ export class Stage {
   }
 
   /** The position of the next event in the history. */
-  get place(): number {
+  get position(): number {
     return this.lodged.length;
   }
 

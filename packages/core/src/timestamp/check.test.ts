@@ -55,7 +55,9 @@ before(async () => {
   other = await issueAuthority({ by: root });
 });
 
-test("openssl, which these tests compare with, accepts a valid token and refuses an invalid one", { skip: noOpenssl }, async () => {
+test("openssl, which these tests compare with, accepts a valid token and refuses an invalid one", {
+  skip: noOpenssl,
+}, async () => {
   const token = await makeToken({ authority });
   const stranger = await issue({ subject: "CN=Stranger", ca: {} });
   assert.deepEqual([opensslAccepts(token, [root.der]), opensslAccepts(token, [stranger.der])], [true, false]);

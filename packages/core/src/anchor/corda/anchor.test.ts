@@ -19,7 +19,9 @@ const skip = lacksEvidence;
 const { transaction, checkpoint, id, ledger, trusted } = skip ? ({} as ReturnType<typeof notarisedSample>) : notarisedSample(); // biome-ignore format: one line
 const proof = skip ? new Uint8Array() : encodeCordaAnchor(transaction);
 
-test("an anchor that a real network notarised verifies under the keys of its notary and members", { skip }, async () => {
+test("an anchor that a real network notarised verifies under the keys of its notary and members", {
+  skip,
+}, async () => {
   const { finality, signers, time, blockHash } = await checkAnchor(proof, checkpoint, [ledger]);
   assert.deepEqual([finality, encodeHex(blockHash)], ["sealed", id]);
   assert.deepEqual(signers, { members: ["O=County, L=Albany, C=US", "O=Court, L=Albany, C=US"] });
@@ -70,7 +72,9 @@ test("each damage has its own code", { skip }, async () => {
   await assert.rejects(checkAnchor(proof, other, [ledger]), { code: "VERIFY_ANCHOR_CHECKPOINT" });
 });
 
-test("a schema that names a type's fields differently from Corda is refused, since the members signed other fields", { skip }, () => {
+test("a schema that names a type's fields differently from Corda is refused, since the members signed other fields", {
+  skip,
+}, () => {
   const window = transaction.groups[5] as ShownComponent;
   const field = "0080c562000000000004";
   const [before = "", from = "", rest = ""] = encodeHex(window.bytes).split(field);
@@ -83,7 +87,9 @@ test("a schema that names a type's fields differently from Corda is refused, sin
   });
 });
 
-test("a signature that this version or this runtime cannot check does not make the proof invalid", { skip }, async (t) => {
+test("a signature that this version or this runtime cannot check does not make the proof invalid", {
+  skip,
+}, async (t) => {
   const [first, ...others] = transaction.signatures as [TransactionSignature, ...TransactionSignature[]];
   const examine = async (scheme: string, key: Uint8Array): Promise<unknown> => {
     const signed = Uint8Array.fromHex(encodeHex(first.signed).replace(/540[34]/, scheme));

@@ -31,7 +31,9 @@ test("an organization with anonymous credentials is in the channel, and vouches 
   assert.deepEqual(counts, [1, 1, 0]);
 });
 
-test("signatures of a real orderer, client and peer verify, and each block names the one before", { skip }, async () => {
+test("signatures of a real orderer, client and peer verify, and each block names the one before", {
+  skip,
+}, async () => {
   const [first, ...blocks] = readBlockFile(
     read("internal/ledgerutil/testdata/sample_prod/ledgersData/chains/chains/mychannel/blockfile_000000"),
   );

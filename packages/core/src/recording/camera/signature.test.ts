@@ -17,7 +17,9 @@ const read = (name: string): Buffer | undefined => {
 const [video, other, ca] = ["signed-h264.mp4", "signed-h265.mp4", "ca.pem"].map(read);
 const options = { roots: [], at: Date.parse("2025-06-01") / 1000 };
 
-test("a camera's signature is reported, and so is a changed frame", { skip: video ? false : "no samples here" }, async () => {
+test("a camera's signature is reported, and so is a changed frame", {
+  skip: video ? false : "no samples here",
+}, async () => {
   const whole = await findCameraSignature(contentOf(video as Buffer), options);
   assert.equal(whole?.status, "good");
   assert.match(whole.detail, /^256 of 256 frames are as the camera signed them\. Its certificate: .*; no trust file/);
