@@ -43,11 +43,11 @@ async function finish({ device, troubles }: TestDevice): Promise<void> {
   await device.close();
 }
 
-test("killed at any moment, nothing that was acknowledged is lost, and no gap is hidden", async (t) => {
+test("after a kill at any moment, nothing acknowledged is lost and no gap is hidden", async (t) => {
   await killRecorders({ kills: 12, seed: 7, folder: temporaryFolder(t) }); // scripts/kill-recorder.ts does it hundreds of times
 });
 
-test("while the line is cut it records on; when it is back, one entry covers all that was missed", async (t) => {
+test("recording continues offline; after reconnecting, one entry covers the whole backlog", async (t) => {
   const folder = temporaryFolder(t);
   const made = testDevice({ folder });
   made.link.isCut = true;
@@ -67,7 +67,7 @@ for (const [what, years] of [
   ["ahead", 1],
   ["behind", -1],
 ] as const) {
-  test(`a clock that is a year ${what} keeps nothing from being registered, and no second from being counted`, async (t) => {
+  test(`a clock that is a year ${what} affects neither registration nor measured durations`, async (t) => {
     const folder = temporaryFolder(t);
     const time = (logTime + years * 365 * 86_400) * 1000;
     const made = testDevice({ folder, clock: { now: () => time, elapsed: () => performance.now() } });
@@ -84,7 +84,7 @@ for (const [what, years] of [
   });
 }
 
-test("a full disk drops what may go; when nothing may, the gap is signed and the thumbprints are kept", async (t) => {
+test("a full disk frees what may be deleted; if nothing may, a gap is signed and the thumbprints are still stored", async (t) => {
   let [folder, isMounted] = ["", false];
   t.after(() => void (isMounted && execFileSync("umount", [folder]))); // before the folder is removed
   folder = temporaryFolder(t);
@@ -127,7 +127,7 @@ test("a full disk drops what may go; when nothing may, the gap is signed and the
   );
 });
 
-test("a second recorder under the same name is refused, and what the first records goes on", async (t) => {
+test("a second recorder under the same name is refused, and the first keeps recording", async (t) => {
   const folder = temporaryFolder(t);
   const first = testDevice({ folder });
   assert.throws(() => testDevice({ folder }), { code: "CONFLICT_LOCKED" });
@@ -136,7 +136,7 @@ test("a second recorder under the same name is refused, and what the first recor
   assert.ok((await readRecording(folder)).segments.isIntact);
 });
 
-test("what is longer than a proof has room for goes on in the next recording, which names the one before", async (t) => {
+test("content too long for one proof continues in a new recording that names its predecessor", async (t) => {
   const folder = temporaryFolder(t);
   const made = testDevice({ folder });
   const content = noise(60_000);
@@ -158,7 +158,7 @@ test("what is longer than a proof has room for goes on in the next recording, wh
   assert.deepEqual(startOf(after.recording).previous, frontier.root());
 });
 
-test("of a file, however long, there is one recording", async (t) => {
+test("a file of any length is one recording", async (t) => {
   const folder = temporaryFolder(t);
   const path = join(folder, "flight.tlog");
   const content = noise(300_000);
@@ -170,7 +170,7 @@ test("of a file, however long, there is one recording", async (t) => {
   assert.ok(segments.isIntact && segments.total > 40_000 && segments.total < 50_000);
 });
 
-test("a file that its camera changed when it finished it keeps the newer proof, and its place in the row", async (t) => {
+test("a file that its camera rewrites on finishing gets the newer proof and keeps its position in the chain", async (t) => {
   const folder = temporaryFolder(t);
   const [path, next] = [join(folder, "one.mov"), join(folder, "two.mov")];
   const made = testDevice({ folder });

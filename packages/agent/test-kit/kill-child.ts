@@ -1,6 +1,6 @@
 /**
- * Records into a folder, after ending what was left there, and is killed at the nth step: `node kill-child.ts FOLDER SEED N CLOCK LINE ROOM`. What
- * the log acknowledged goes to standard output at once.
+ * Resumes what was left in a folder, records into it, and is killed at the nth step: `node kill-child.ts FOLDER SEED N
+ * CLOCK LINK ROOM`. Each acknowledgement by the log is printed at once.
  */
 import { rmSync, statfsSync, writeFileSync, writeSync } from "node:fs";
 import { flushCompileCache } from "node:module";

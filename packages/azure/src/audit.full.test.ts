@@ -31,7 +31,7 @@ after(() => Promise.all(emulators.map((emulator) => emulator.stop())));
 
 type Context = { after(clean: () => void | Promise<void>): void };
 
-/** A catalogue on the local disk, and what an administrator of the storage does behind its back. */
+/** A catalogue on the local disk, and ways for a storage administrator to tamper with the objects. */
 function fixture(
   t: Context,
   openObjects: () => Promise<ObjectStore>,

@@ -1,4 +1,5 @@
-// What real accounts do and the emulator does not: a proxy before it answers as Azure's documentation says.
+// Behaviour of real accounts that the emulator lacks. A proxy in front of the emulator answers as Azure's documentation
+// says.
 import assert from "node:assert/strict";
 import { once } from "node:events";
 import { writeFileSync } from "node:fs";
@@ -18,7 +19,7 @@ import { loadSdk } from "./sdk.ts";
 type Instead = { readonly status: number; readonly xml: string } | undefined;
 const refusal = (status: number, code: string): Instead => ({ status, xml: `<Error><Code>${code}</Code></Error>` });
 
-test("Azure Blob: accounts as agencies have them", { skip: missing ?? false }, async (t) => {
+test("Azure Blob: account settings that agencies use", { skip: missing ?? false }, async (t) => {
   const emulator = await startBlobEmulator("--inMemoryPersistence");
   t.after(() => emulator.stop());
   let intercept: ((request: IncomingMessage) => Instead) | undefined;
@@ -62,7 +63,7 @@ test("Azure Blob: accounts as agencies have them", { skip: missing ?? false }, a
     );
   });
 
-  await t.test("folders of a hierarchical namespace are no findings, and go with their objects", async () => {
+  await t.test("folders of a hierarchical namespace are not reported as findings, and are removed with their objects", async () => {
     const [options, id] = [fixture(), newObjectId()];
     const store = await openBlobStore(options);
     await storeObject(store, id, [randomSegment(10)]);

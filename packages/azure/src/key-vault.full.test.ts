@@ -9,7 +9,7 @@ import { type KeyVaultOptions, openKeyVault } from "./key-vault.ts";
 
 let vaults = 0;
 
-/** Azure Government is another address and another resource in the challenge, and nothing else. */
+/** Azure Government differs only in its address and in the resource named in the challenge. */
 function createFixture(cloud = "vault.usgovcloudapi.net"): { fake: FakeVault; options: KeyVaultOptions } {
   const fake = createFakeVault("records", `https://${cloud}`);
   const client = { httpClient: fake.transport, retryOptions: { maxRetries: 0 } };

@@ -1,4 +1,4 @@
-// A notary whose vault.json names Azure: from the file to where keys and objects are.
+// A notary whose vault.json names Azure: checks that keys and objects end up where the file says.
 import assert from "node:assert/strict";
 import { existsSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
@@ -100,7 +100,7 @@ test("a vault moves from its keyring to Key Vault and back, and opens what was s
   await (await storeAndReadAll()).close();
   assert.deepEqual(await Array.fromAsync(auditData({ data })), []);
 
-  // Once all is wrapped anew, the earlier keys may go.
+  // Once all data keys are rewrapped, the earlier keys can be removed.
   configure({ keys });
   const server = await startVaultServer(t, { data });
   await server.ask("POST", "/v1/vault/keys/rotate", { body: { forget: true } });

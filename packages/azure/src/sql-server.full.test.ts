@@ -13,7 +13,7 @@ import { connectSqlServer } from "./sql-server.ts";
 
 const skip = hasSdk("tedious") ? {} : { skip: "the driver for SQL Server is not installed: npm run setup:azure" };
 
-/** What a server of ours says when it is opened: SQL Server 2022, and durable. */
+/** What the test server answers to the opening query: SQL Server 2022, with durable commits. */
 function opening({ text }: Asked): Reply | undefined {
   if (text.includes("SERVERPROPERTY")) return { rows: [[16, 3, 0]] };
   return /^(set|SET) /.test(text) ? {} : undefined;
@@ -115,7 +115,7 @@ test("a deadlock victim retries, a limited number of times", skip, async (t) => 
   assert.equal(asked, 3);
   deadlocks = 2;
   assert.deepEqual(await database.transaction((querier) => querier.query("UPDATE 2")), [[1]]);
-  // What runs in a session may be half done: it is its caller's to repeat.
+  // Work in a session may be half done, so only its caller may repeat it.
   let runs = 0;
   deadlocks = 1;
   const session = database.session((querier) => {
@@ -168,7 +168,7 @@ test("after a lost connection reads are retried and writes are not", skip, async
   cuts = 2;
   assert.deepEqual(await database.read("SELECT 1"), [[1]]);
   assert.deepEqual(asked, ["UPDATE 1", "SELECT 1", "SELECT 1", "SELECT 1"]);
-  // All that sat idle were cut, as by a restart of the server.
+  // All idle connections were cut, as by a restart of the server.
   await Promise.all(Array.from({ length: 8 }, () => database.read("SELECT 2")));
   server.hangUp();
   assert.deepEqual(await database.read("SELECT 3"), [[1]]);

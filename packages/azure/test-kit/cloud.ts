@@ -1,6 +1,6 @@
 /**
- * Azure as a notary meets it, for tests that start one: Key Vault under its own name and over TLS, behind a proxy that leads nowhere else,
- * and the managed identity that gives tokens. All of it listens on this machine, on free ports.
+ * A simulated Azure for tests that start a notary: Key Vault under its own name and over TLS, behind a proxy that leads
+ * nowhere else, and the managed identity that gives tokens. All of it listens on this machine, on free ports.
  */
 import { KeyObject } from "node:crypto";
 import { once } from "node:events";
@@ -12,7 +12,10 @@ import { getCACertificates, setDefaultCACertificates } from "node:tls";
 import { issue, pem } from "../../core/test-kit/certificates.ts";
 import { type FakeVault, fakeToken } from "./key-vault.ts";
 
-/** What ends with a test file: Microsoft's library keeps the address of the identity that it has met first. */
+/**
+ * A scope that lasts for a test file, because Microsoft's library caches the address of the first identity that it
+ * uses.
+ */
 type Scope = { after(clean: () => void | Promise<void>): void };
 
 /** Serves vaults by their host names, which end in ".vault.azure.net" and may be added later. */

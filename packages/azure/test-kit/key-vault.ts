@@ -1,6 +1,7 @@
 /**
- * A small stand-in for the REST API of Azure Key Vault (api-version 7.x: Get Key, wrapKey, unwrapKey, and the challenge for a token),
- * as a transport of Microsoft's library or behind a server. It shows that our side speaks to the library; it is no proof of the service.
+ * A small stand-in for the REST API of Azure Key Vault (api-version 7.x: Get Key, wrapKey, unwrapKey, and the challenge
+ * for a token), as a transport of Microsoft's library or behind a server. It tests our use of the library, not the real
+ * service.
  */
 import {
   constants,

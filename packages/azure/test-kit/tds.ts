@@ -136,7 +136,10 @@ function serve(socket: Socket, stream: Duplex, options: TdsOptions, logins: stri
 
 interface Encrypted {
   readonly inner: Duplex;
-  /** Until the client's first word after it, the handshake travels inside packets (§3.2.5.2); then it is the other way round. */
+  /**
+   * Until the client's first message after the handshake, TLS travels inside TDS packets (§3.2.5.2); from then on TDS
+   * travels inside TLS.
+   */
   isReady: boolean;
 }
 
@@ -260,7 +263,7 @@ function tokens({ columns = [], rows, affected = rows?.length ?? 0, error }: Rep
 
 type Value = NonNullable<Reply["rows"]>[number][number];
 
-/** Each column has the type of its first value that is one. */
+/** Each column takes the type of its first non-null value. */
 function metadata(rows: NonNullable<Reply["rows"]>, names: readonly string[]): Buffer {
   const width = rows[0]?.length ?? names.length;
   const columns = Array.from({ length: width }, (_, at) => {

@@ -1,4 +1,4 @@
-// `attestry audit` over what a notary keeps beside its log: whatever was changed or removed there behind its back is named.
+// `attestry audit` on the data that a notary stores outside its log: every change or removal there is reported.
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { cpSync, existsSync, readFileSync, rmSync, writeFileSync } from "node:fs";
@@ -19,7 +19,7 @@ function edit(data: string, file: string, sql: string): void {
 interface Tampering {
   readonly what: string;
   readonly tamper: (data: string) => void;
-  /** Record, problem, and what the sentence says: what it should be, and what to do. */
+  /** A finding's record and problem, and what its message says about the expected value and the remedy. */
   readonly expected: readonly [record: string, problem: string, says: RegExp];
 }
 
@@ -175,7 +175,7 @@ function remove(data: string, file: string): void {
   for (const end of ["", "-wal", "-shm"]) rmSync(join(data, file + end), { force: true });
 }
 
-/** A notary with a witness and a ledger, at which administrators did what they do; it has stopped. */
+/** A stopped notary with a witness, a ledger, and a history of administrative actions. */
 async function notaryWithHistory(t: TestContext): Promise<string> {
   const home = temporaryHome(t);
   const first = await startNotary(t, home, ["--no-ledger"]);

@@ -25,7 +25,7 @@ async function notarize(home: string, { url, data }: Pick<RunningNotary, "url" |
   return run(["notarize", name, "--server", url, "--data", data], { home });
 }
 
-/** How many seconds the newest checkpoint is of the future. */
+/** How many seconds the newest checkpoint's time lies in the future. */
 async function checkpointAhead(url: string): Promise<number> {
   const { checkpointTime } = (await (await fetch(`${url}/v1/status`)).json()) as Json;
   return (Date.parse(checkpointTime) - Date.now()) / 1000;
@@ -58,7 +58,7 @@ describe("a clock that is ahead", { concurrency: 1 }, () => {
     assert.match(values[0].error.message, /^The clock is 3\d\d\d seconds ahead of that of the witness at 127/);
   });
 
-  test("has signed: the log is refused with a remedy, continues with a record of it, and passes the audit", async (t) => {
+  test("that has already signed a checkpoint: the log is refused with a remedy, can continue with a record of the error, and passes the audit", async (t) => {
     const home = temporaryHome(t);
     const wrong = await startNotary(t, home, ["--no-ledger"], ahead); // a new log, and nobody to ask
     assert.equal((await notarize(home, wrong, "a.txt")).code, 0);

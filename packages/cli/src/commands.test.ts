@@ -18,7 +18,7 @@ test("a quick test runs each command, except the one that needs npm's registry",
   assert.equal(untested.join(), "install");
 });
 
-test("every command loads and explains itself", async (t) => {
+test("every command loads and has help", async (t) => {
   const helps = await runEach(
     commands.map(({ name }) => [name, "--help"]),
     { home: temporaryHome(t) },

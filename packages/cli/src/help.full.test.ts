@@ -119,7 +119,7 @@ test("an invalid value is refused before any request, with its option, the accep
     [["find", "00"], /"00" is neither an existing file nor a SHA-256 hash/],
     [["vault", "list", "00"], /"00" is neither a file, .*\(64 hexadecimal digits\) .* id \(26 letters and digits\)/],
   ];
-  // nobody listens at that address: what went there would end with 3
+  // Nothing listens at this address, so a command that sent a request would exit with 3.
   const env = { ATTESTRY_SERVER: "http://127.0.0.1:1", ATTESTRY_TOKEN: "t" };
   const ran = await runEach(
     wrong.map(([args]) => args),

@@ -28,7 +28,7 @@ function folder(name: string, files: readonly string[]): { home: string } {
   return { home: join(home, name) };
 }
 
-test("nothing is registered whose proof cannot be written, or whose time every verdict would contradict", async () => {
+test("nothing is registered if its proof cannot be written, or if the clock is too slow for any verdict to accept its time", async () => {
   const long = "x".repeat(252);
   const here = folder("first", ["deed", "taken", long]);
   const before = await treeSize();
@@ -217,7 +217,7 @@ test("many files are asked about at once, with the reports that asking one by on
   for (const wrong of ["", "-1", `${"1,".repeat(128)}1`]) assert.equal((await ask(wrong)).status, 400);
 });
 
-test("a notary whose keys are known as stolen cannot say that nothing was revoked, in a batch either", async () => {
+test("a notary whose keys are known as stolen is not believed that nothing was revoked, even in a batch", async () => {
   const here = folder("stolen", ["deed"]);
   await run(["notarize", "deed", ...notaryArgs], here);
   await run(["trust", "new", "--out", "trust.json", ...notaryArgs], here);

@@ -71,7 +71,7 @@ describe("a log restored from an older copy", { concurrency: 1 }, () => {
     await assertStopped(home, behind, 1, /seen this log with 2 entries, but this copy has 1/);
     assert.equal((await run(["verify", "a.txt", "--server", behind.url, "--data", behind.data], { home })).code, 0);
     await behind.stop();
-    // What the witnesses have shown is remembered: that they are away makes the copy no newer.
+    // The witnesses' evidence is remembered, so the copy stays refused when they are unreachable.
     for (const { stop } of witnesses) stop();
     const alone = await startNotary(t, home, options);
     await assertStopped(home, alone, 1, /seen this log with 2 entries/);

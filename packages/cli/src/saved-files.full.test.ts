@@ -1,4 +1,4 @@
-/** What people saved with their editors and mail programmes, typed and exported, as the commands take it. */
+/** Commands accept files as people's editors and mail programs save them, and text as people type or export it. */
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { cpSync, existsSync, mkdirSync, readFileSync, renameSync, writeFileSync } from "node:fs";

@@ -52,7 +52,9 @@ export async function serveAuthority(
   return { url: `http://127.0.0.1:${(server.address() as AddressInfo).port}/tsr`, close };
 }
 
-/** The contract that an operator's commands deploy on that node for the notary's log; its account has money from then on. */
+/**
+ * Deploys the contract for the notary's log on that node with the operator's commands, and funds the notary's account.
+ */
 export async function deployFor(home: string, node: Anvil, notary: RunningNotary): Promise<string> {
   const account = (await run(["ledger", "account", "--data", notary.data], { home })).stdout.trim();
   await ask(node.url, "anvil_setBalance", account, "0x8ac7230489e80000"); // 10 ether

@@ -21,7 +21,7 @@ export interface RunOptions {
   readonly ownProcess?: boolean;
 }
 
-/** What ends some time and tidies up then: a test by its context, or all of a file's. */
+/** Something that runs clean-up functions when it ends: one test, or all tests of a file. */
 export interface Scope {
   after(done: () => void | Promise<void>): void;
 }
@@ -67,7 +67,7 @@ function needsOwnProcess(args: readonly string[], { ownProcess, program, input, 
 }
 
 function environment({ home, env }: RunOptions): NodeJS.ProcessEnv {
-  // On a terminal, Node's test runner asks all below it for colours.
+  // On a terminal, Node's test runner sets FORCE_COLOR for its child processes.
   const ours = /^(ATTESTRY_.*|FORCE_COLOR|COLUMNS)$/;
   const clean = Object.fromEntries(Object.entries(process.env).filter(([name]) => !ours.test(name)));
   return { ...clean, HOME: home, NODE_COMPILE_CACHE: codeCache, NO_COLOR: "1", ...env };

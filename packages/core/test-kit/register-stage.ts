@@ -138,7 +138,7 @@ export class Stage {
 
   /** Places of the applications that wait. */
   get waiting(): number[] {
-    return [...this.lodged.keys()].filter((place) => this.lodged[place]?.isOpen);
+    return [...this.lodged.keys()].filter((position) => this.lodged[position]?.isOpen);
   }
 
   /** So that places in a history count every event. */

@@ -1,4 +1,7 @@
-/** Starts a local chain, says its address and process id on a line each, and waits to be killed: `node anvil-parent.ts FOLDER`. */
+/**
+ * Starts a local chain, prints its address and process id on a line each, and waits to be killed: `node anvil-parent.ts
+ * FOLDER`.
+ */
 import { startAnvil } from "../src/evm/anvil.ts";
 
 const { url, pid } = await startAnvil({ folder: process.argv[2] as string });

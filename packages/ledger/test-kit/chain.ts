@@ -11,7 +11,7 @@ export interface Chain extends Anvil {
   readonly rpc: Rpc;
   /** Makes `count` blocks. */
   mine(count?: number): Promise<void>;
-  /** What the node would do with one call more than JSON-RPC has: anvil_*, evm_*. */
+  /** Calls one of the node's non-standard methods: anvil_*, evm_*. */
   control(method: string, ...parameters: unknown[]): Promise<unknown>;
 }
 

@@ -16,7 +16,7 @@ export interface EvmSetting {
   readonly contract: string;
   /** A driver of its own, as a restarted notary has it. */
   ledger(more?: Partial<EvmLedgerOptions>): Ledger;
-  /** How often the contract told of an anchor of that size; of any size when it is left out. */
+  /** How many events the contract emitted for anchors of that size, or of any size if it is omitted. */
   countAnchors(size?: number): Promise<number>;
 }
 

@@ -7,7 +7,10 @@ import { awaitFinality } from "./await-finality.ts";
 import { rootOf } from "./chain.ts";
 
 export interface LedgerFixture {
-  /** Where the log of that origin and key may anchor. Nothing is included, and nothing final, but by the two calls below. */
+  /**
+   * A ledger on which the log with that origin and key may anchor. Anchors are included and finalized only by the two
+   * calls below.
+   */
   readonly ledger: Ledger;
   readonly origin: string;
   readonly signForLedger: Signer;
@@ -56,7 +59,7 @@ export function testLedger(driver: string, create: () => Promise<LedgerFixture>)
       return target;
     };
 
-    test("takes an anchor from absent over included to final, and proves it to core", async () => {
+    test("takes an anchor from absent through included to final, and proves it to core", async () => {
       const target = nextTarget();
       assert.deepEqual(await ledger.readAnchor(target), { state: "absent" });
       await ledger.submitAnchor(target, submission());
@@ -129,7 +132,7 @@ export function testLedger(driver: string, create: () => Promise<LedgerFixture>)
       await assert.rejects(ledger.collectProof(nextTarget(), place), { code: "UNAVAILABLE_LEDGER" });
     });
 
-    test("waits for finality no longer than it may, be it looking or resting", async () => {
+    test("stops waiting for finality at its time limit, whether polling or pausing", async () => {
       const target = nextTarget();
       await ledger.submitAnchor(target, submission());
       for (const [moment, pollMs] of [
@@ -152,7 +155,7 @@ export function testLedger(driver: string, create: () => Promise<LedgerFixture>)
       }
     });
 
-    test("reports that it is well", async () => {
+    test("reports that it is healthy", async () => {
       const health = await ledger.health();
       assert.deepEqual(health.problems, []);
       assert.equal(health.block > 0, fixture.hasBlocks ?? true);

@@ -16,7 +16,7 @@ import {
 import type { RegisterLedger, SentStep, TakenStep } from "../src/register-ledger.ts";
 
 export interface MemoryRegisterLedger extends RegisterLedger {
-  /** Anybody sends once more all that was ever sent. Gives how many the ledger has taken of it. */
+  /** Sends everything that was ever sent once more, as anybody could. Returns how many steps the ledger accepted. */
   replay(): number;
 }
 

@@ -18,11 +18,11 @@ export interface Sale {
   readonly record: LedgerRecord;
   readonly step: PlayedStep;
   readonly hash: Hash;
-  /** The call that takes the step. @param until how long the log lets it in */
+  /** The call that takes the step. @param until when the log's admission expires */
   encode(step?: PlayedStep, until?: number): Promise<Hex>;
 }
 
-/** "A" sells to the one who is the thief elsewhere. @param put what else is on the title */
+/** "A" sells to the party that other tests use as the thief. @param put further entries on the title */
 export async function openSale(
   { chain, deploy, open }: RegisterChain,
   put: (rules: Rules) => Partial<LedgerRecord> = () => ({}),

@@ -22,7 +22,7 @@ test("nothing starts on a clock that was set back, or on a full disk", async (t)
   await assert.rejects(startNetwork(path), /has 100 MiB free, and the nodes need 512\. Free some space/);
 });
 
-test("status tells a split network and another chain from a node that catches up", () => {
+test("status distinguishes a split network and another chain from a node that is catching up", () => {
   const whole = { origin: "0xaa", count: 5, needed: 4 };
   const node = { url: null, origin: "0xaa", peers: 4 };
   assert.equal(problemOf({ ...node, peers: 1 }, 0, whole), undefined, "blocks come through its one peer");

@@ -10,7 +10,7 @@ import { createNetwork, openFolder } from "./network.ts";
 import { formatPlan } from "./plan.ts";
 import { makePlan } from "./read-plan.ts";
 
-test("an invitation in the place of a request, and the other way round, is named as the wrong file", async (t) => {
+test("an invitation given as a request, or the reverse, is reported as the wrong file", async (t) => {
   const folder = mkdtempSync(join(tmpdir(), "attestry-members-"));
   t.after(() => rmSync(folder, { recursive: true, force: true }));
   const [path, invitation, request] = ["n", "invitation.json", "request.json"].map((name) => join(folder, name));
@@ -23,14 +23,14 @@ test("an invitation in the place of a request, and the other way round, is named
   await assert.rejects(joinNetwork({ invitation: request ?? "", ...joining }), /request\.json is not an invitation/);
 });
 
-test("who invites before the plan says where the nodes answer is told what to add", async (t) => {
+test("inviting before the plan has the nodes' addresses gives an error that says what to add", async (t) => {
   const folder = mkdtempSync(join(tmpdir(), "attestry-members-"));
   t.after(() => rmSync(folder, { recursive: true, force: true }));
   await createNetwork(folder, makePlan({ kind: "quorum", members: ["county", "court"] }));
   await assert.rejects(writeInvitation(folder, join(folder, "i.json")), /network\.yaml where this machine reaches/);
 });
 
-test("an invitation does not say which addresses the newcomer's machine asks", async (t) => {
+test("an invitation cannot choose the addresses that the newcomer's machine contacts", async (t) => {
   const folder = mkdtempSync(join(tmpdir(), "attestry-members-"));
   t.after(() => rmSync(folder, { recursive: true, force: true }));
   const there = join(folder, "there");

@@ -24,7 +24,7 @@ test("a plan reads back as it was written, also when an editor on Windows saved 
   assert.deepEqual(parsePlan(`\uFEFF${text.replaceAll("\n", "\r\n")}`, "network.yaml"), plan);
 });
 
-test("what is wrong with a plan is said, and where", () => {
+test("an error in a plan is reported with its location", () => {
   const text = formatPlan(makePlan(options));
   for (const [wrong, message] of [
     [text.replace("kind: quorum", "kind: hashgraph"), /"hashgraph" is not a kind of network/],

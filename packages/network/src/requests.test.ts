@@ -1,4 +1,4 @@
-/** Nobody but a member changes its nodes. No node runs here: a request that is refused never gets as far as one. */
+/** Only a member can change its own nodes. No node runs in these tests, since a refused request never reaches one. */
 import assert from "node:assert/strict";
 import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -72,7 +72,7 @@ for (const kind of ["quorum", "fabric"]) {
   });
 }
 
-test("a signed request names no key or node of another, gets no more nodes, and keeps to who may join", async () => {
+test("a signed request cannot name another member's key or node, add nodes, or bypass the list of who may join", async () => {
   const { ours, theirs, stranger, refuses } = await foldersOf("quorum", "claims");
   const cardOf = (folder: string, member: string) => readJson<MemberCard>(pathsOf(folder).card(member));
   const asks = async (folder: string, name: string, nodes: MemberCard["nodes"]): Promise<void> => {

@@ -10,8 +10,8 @@ const plan = (kind: string, nodes: number, regions: number) =>
     regions: Array.from({ length: regions }, (_, at) => `r${at}`),
   });
 
-test("QBFT: what the loss of a node and of a region leaves", () => {
-  // validators, regions, goes on without the largest region
+test("QBFT: whether the network survives the loss of a node and of a region", () => {
+  // Validators, regions, and whether the network survives the loss of its largest region.
   for (const [nodes, regions, goesOn] of [
     [4, 3, false],
     [4, 4, true],

@@ -1,4 +1,7 @@
-/** Programs that stand in for a distribution's. Each is a process that tells the test how it was started; the test serves for it. */
+/**
+ * Stand-ins for a distribution's programs. Each is a process that reports how it was started; the test then answers
+ * requests in its place.
+ */
 import { once } from "node:events";
 import { mkdirSync, writeFileSync } from "node:fs";
 import { type AddressInfo, createServer } from "node:net";

@@ -1,7 +1,7 @@
 /** Where a process listens, on Linux. */
 import { existsSync, readdirSync, readFileSync, readlinkSync } from "node:fs";
 
-/** The addresses of a process's sockets that wait for others, as proc_net(5) writes them. */
+/** The addresses of a process's listening sockets, in the form of proc_net(5). */
 export function listeningAt(pid: number): string[] {
   const own = readdirSync(`/proc/${pid}/fd`).flatMap((fd) => {
     try {

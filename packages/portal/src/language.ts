@@ -15,7 +15,7 @@ export function chooseLanguage(language: Language): void {
   try {
     localStorage.setItem(key, language);
   } catch {
-    // without storage only the address keeps it
+    // Without storage, only the address keeps the choice.
   }
   const url = new URL(location.href);
   url.searchParams.set("lang", language);

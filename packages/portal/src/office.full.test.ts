@@ -37,7 +37,7 @@ interface Office {
 test("a day at the office", async (t) => {
   if ((await openBrowser(t)) === undefined) return;
   const office = await openOffice(t);
-  await t.test("fifty scans: progress and proofs are in sight, litter is left out", () => fiftyScans(office));
+  await t.test("fifty scans: progress and proofs are visible, and system files are skipped", () => fiftyScans(office));
   await t.test("a missing number and a second registration are asked about", () => questions(office));
   await t.test("a citizen sees signer, record, date and the file, on paper too", () => result(office));
   await t.test("the QR code's page names record and agency; a wrong address is a page", () => qrCode(office));
@@ -86,7 +86,10 @@ async function inSight(locator: Locator): Promise<void> {
   );
 }
 
-/** No script sees into the browser's viewer. A picture of it is a few hundred bytes until a page is drawn. */
+/**
+ * Scripts cannot look into the browser's PDF viewer. A screenshot of it has only a few hundred bytes until a page is
+ * drawn.
+ */
 async function showsPdf(page: Page, picture: string): Promise<void> {
   await page.getByRole("link", { name: "Open the file" }).waitFor();
   if (!(await page.evaluate(() => navigator.pdfViewerEnabled))) return;

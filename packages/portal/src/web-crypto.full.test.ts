@@ -23,7 +23,7 @@ async function outcomeOf(page: Page, ...files: TestFile[]): Promise<string | nul
 
 for (const isSecure of [true, false]) {
   const where = isSecure ? "a secure page" : "a page over plain HTTP";
-  test(`${where} tells a file from a changed one and a forged proof, and loads only the code that it needs`, async (t) => {
+  test(`${where} distinguishes a file from a changed one and a forged proof, and loads only the code that it needs`, async (t) => {
     const server = await startPortal(t);
     const { file, proof } = await register(server);
     const wire = await startWire(t, server.url);
@@ -40,7 +40,7 @@ for (const isSecure of [true, false]) {
   });
 }
 
-test("files are hashed alike on both sides of the size up to which the browser does it", async (t) => {
+test("files get the same hash just below and above the size limit for Web Crypto", async (t) => {
   const server = await startPortal(t);
   const page = await openPage(t, server.url);
   if (page === undefined) return;
@@ -53,7 +53,7 @@ test("files are hashed alike on both sides of the size up to which the browser d
 });
 
 for (const code of ["hash-blob", "noble"]) {
-  test(`when ${code} cannot be downloaded there is no verdict, and a reload mends it`, async (t) => {
+  test(`when ${code} cannot be downloaded there is no verdict, and a reload fixes it`, async (t) => {
     const server = await startPortal(t);
     const { file, proof } = await register(server);
     const url = new URL(server.url);

@@ -1,6 +1,6 @@
 /**
- * What the portal's tests stand on: the built portal, served by a real notary, opened in a real Chromium. One browser for each
- * test file; a context of its own (storage, service worker, language) for each page that a test opens.
+ * The fixture of the portal's tests: the built portal, served by a real notary, opened in a real Chromium. One browser
+ * for each test file; a context of its own (storage, service worker, language) for each page that a test opens.
  */
 import assert from "node:assert/strict";
 import { mkdirSync, readFileSync } from "node:fs";
@@ -22,11 +22,11 @@ export const widths = { phone: { width: 360, height: 740 }, desktop: { width: 12
 
 export interface OpenOptions extends BrowserContextOptions {
   readonly width?: keyof typeof widths;
-  /** Lets the portal's service worker run; otherwise tests meet the network alone. */
+  /** Lets the portal's service worker run; by default all requests go to the network. */
   readonly serviceWorker?: boolean;
 }
 
-/** Milliseconds until what is waited for counts as not coming; a busy machine takes its time. */
+/** The time-out of waits in milliseconds, long enough for a busy machine. */
 const patience = 60_000;
 
 /** A name of this machine under which pages are not secure contexts, unlike `localhost`. */
@@ -43,16 +43,16 @@ export async function openBrowser(t: TestContext): Promise<Browser | undefined> 
     return undefined;
   }
   if (browser === undefined) {
-    // Debian's Chromium cannot put up its sandbox as root, as tests in containers are.
+    // Debian's Chromium cannot start its sandbox as root, and tests in containers run as root.
     const sandbox = process.getuid?.() === 0 ? ["--no-sandbox"] : [];
-    // A test may call for the collector of garbage, which otherwise comes when it likes.
+    // Lets a test trigger garbage collection, which otherwise runs at unpredictable times.
     const args = [...sandbox, "--js-flags=--expose-gc", `--host-resolver-rules=MAP ${plainHost} 127.0.0.1`];
     browser = chromium.launch({ executablePath, args, timeout: patience });
   }
   return browser;
 }
 
-/** A notary with the portal at its front door. Closed when the test ends. */
+/** A notary that serves the portal. Closed when the test ends. */
 export async function startPortal(t: TestContext, options: Partial<ServerOptions> = {}): Promise<TestServer> {
   await buildIfNeeded();
   return startTestServer(t, { portal: distFolder, ...options });
@@ -164,7 +164,7 @@ export async function tabTo(page: Page, selector: string, most = 40): Promise<vo
   assert.fail(`the keyboard does not reach ${selector}`);
 }
 
-/** What has the focus is seen to have it (WCAG 2.2, 2.4.7 and 2.4.13). */
+/** Checks that the focused element has a visible focus indicator (WCAG 2.2, 2.4.7 and 2.4.13). */
 export async function checkFocusShows(page: Page): Promise<void> {
   const outline = await page.evaluate(() => {
     const focused = document.activeElement;

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { crc32 } from "node:zlib";
 
-/** Reads the directory at the end, and each file where that says. */
+/** Reads the central directory, and each file at the offset that it gives. */
 export function readZip(zip: Uint8Array): { name: string; content: Uint8Array }[] {
   const view = new DataView(zip.buffer, zip.byteOffset, zip.byteLength);
   const end = zip.length - 22;

@@ -7,7 +7,7 @@ import { encodeEvidenceBundle, encodeMark } from "@attestry/core";
 import { testSigner } from "../../../core/test-kit/log.ts";
 import { openEvidenceStore } from "./evidence-store.ts";
 
-test("evidence outlives the process until its proof is written; without room for it the recording has none", async (t) => {
+test("evidence survives a restart until its proof is written; on a full disk the recording has no evidence", async (t) => {
   const folder = mkdtempSync(join(tmpdir(), "attestry-keep-"));
   t.after(() => rmSync(folder, { recursive: true, force: true }));
   const evidence = encodeEvidenceBundle({ kind: "tpm", parts: new Map([["key", new Uint8Array(9)]]) });

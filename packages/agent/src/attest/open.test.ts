@@ -49,7 +49,7 @@ for (const kind of ["sgx", "tdx"] as const)
     assert.equal(service.asked.length, length, "collateral is kept for the next recording");
   });
 
-test("tdx: without a line the quote comes alone, and why is told", { skip: lacksPipes }, async (t) => {
+test("tdx: offline, the quote is returned without collateral and the reason is reported", { skip: lacksPipes }, async (t) => {
   const platform = await testPlatform("tdx", now - 3600);
   const { path: from } = tsmFolder(t, "tdx_guest", (data) => platform.quote({ code, data }));
   const { url: collateral } = await serve(t, () => undefined);
@@ -86,7 +86,7 @@ test("sev-snp: the report comes with the chip's certificates, the host's or AMD'
   assert.equal(service.asked.filter((path) => path.includes("SPL")).length, 1, "the host's table is enough");
 });
 
-test("what the machine lacks is told before anything is recorded", { skip: lacksPipes }, async (t) => {
+test("missing hardware is reported before anything is recorded", { skip: lacksPipes }, async (t) => {
   const platform = await testPlatform("tdx", now - 3600);
   const quote = (data: Uint8Array): Uint8Array => platform.quote({ code, data });
   const amd = tsmFolder(t, "sev_guest", quote).path;

@@ -24,7 +24,7 @@ test("a TPM quotes the signing key, and on an Azure machine the hardware vouches
     (error) => isAttestryError(error) && /docs\/evidence\.md/.test(error.message),
   );
 
-  // As docs/evidence.md has it.
+  // The commands of docs/evidence.md.
   tpm.run("tpm2_createek", "-c", "0x81010001", "-G", "rsa");
   const kinds = ["-G", "rsa", "-g", "sha256", "-s", "rsassa"];
   tpm.run("tpm2_createak", "-C", "0x81010001", "-c", "ak.ctx", ...kinds, "-u", "ak.pem", "-f", "pem");

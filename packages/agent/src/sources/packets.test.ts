@@ -7,7 +7,7 @@ import { packetFormatOf, splitPackets } from "./packets.ts";
 
 const evidence = join(import.meta.dirname, "../../../../../shared/evidence");
 
-/** Five packets of the sample, a second apart by what they say themselves, with some bytes of none in the middle. */
+/** Five packets of the sample with timestamps a second apart, and some junk bytes in the middle. */
 const samples = [
   { file: "mavlink/battery_status.tlog", length: 56, timeAt: 0 },
   { file: "klv/st0601-dynamic.bin", length: 114, timeAt: 19 },
@@ -20,7 +20,7 @@ for (const { file, length, timeAt } of samples) {
   } catch {
     // the samples are not part of the project
   }
-  test(`${file}: packets are kept whole, and say their times`, {
+  test(`${file}: packets are not split, and their timestamps are read`, {
     skip: sample ? false : "no samples here",
   }, async () => {
     const packets = Array.from({ length: 5 }, (_, second) => {
@@ -42,7 +42,7 @@ for (const { file, length, timeAt } of samples) {
   });
 }
 
-test("what only begins like a packet is not taken for a log", () => {
+test("data that only begins like a packet is not detected as a log", () => {
   const text = Buffer.from("12345678\xfd0000000000000000000000000000000000000000000000000000000000000000000", "latin1");
   assert.equal(packetFormatOf(text, "notes.txt"), undefined);
 });

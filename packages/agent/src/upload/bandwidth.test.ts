@@ -3,7 +3,7 @@ import { test } from "node:test";
 import type { VaultClient } from "@attestry/core/client";
 import { withinBandwidth } from "./bandwidth.ts";
 
-test("uploads take no more of the line than was allowed, and lose no byte", async () => {
+test("uploads stay within the bandwidth limit and lose no byte", async () => {
   const sent: Uint8Array[] = [];
   const vault = {
     async append(_id: string, offset: number, content: Uint8Array) {

@@ -11,7 +11,7 @@ import { until } from "../../../server/test-kit/postgres/until.ts";
 import { run, runJson, temporaryHome } from "../../test-kit/program.ts";
 import { readProof, relationTo } from "../files/proof.ts";
 
-test("a move: the keys travel apart, and only the new folder registers", async (t) => {
+test("when moving a notary, the keys are transferred separately and only the new folder registers", async (t) => {
   const home = temporaryHome(t);
   const old = await startTestServer(t);
   await old.notary.register([await old.issuer.statement()]);
@@ -73,19 +73,19 @@ test("the newest copy is lost", async (t) => {
   await notarize("lost");
   const restore = (...more: string[]) => runJson(["restore", "--from", "backup", ...more], { home });
 
-  await t.test("a ledger shows it, and the copy registers nothing", async (t) => {
+  await t.test("a ledger reveals the loss, and the older copy registers nothing", async (t) => {
     const { url, contract } = old.notary.status.anchoring.places[0]?.about ?? {};
     const { values } = await restore("--data", "stale", "--ledger", String(url), "--contract", String(contract));
     assert.deepEqual([values[0].missing, values[0].registers], [{ from: 2, to: 2 }, false]);
     await assert.rejects((await startCopy(t, { data: join(home, "stale") })).notary.checkReady(), /lacks the log's/);
   });
 
-  await t.test("a witness without an answer is not taken for one that has seen no more", async () => {
+  await t.test("an unreachable witness does not count as confirming the copy", async () => {
     const { code, values } = await restore("--data", "open", "--witness", `${witness.url}/nowhere`);
     assert.deepEqual([code, values[0].registers], [3, false]);
   });
 
-  await t.test("a successor names its predecessor, takes lost entries in, and answers for old proofs", async (t) => {
+  await t.test("a successor names its predecessor, accepts lost entries again, and answers for old proofs", async (t) => {
     const sources = ["--witness", `${witnesses[0]?.verifierKeys[0]}=${witness.url}`, "--proofs", "scans"];
     const { code, values, stdout } = await restore("--data", "new", "--successor", "log.example/2", ...sources);
     assert.equal(code, 0, stdout);

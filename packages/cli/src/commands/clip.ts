@@ -1,4 +1,7 @@
-/** `attestry clip`: cuts a part out of a recording, with a proof of its own; puts channels that were redacted in their place. */
+/**
+ * `attestry clip`: cuts a part out of a recording, with a proof of its own; can replace channels with redacted
+ * versions.
+ */
 import { existsSync, rmSync } from "node:fs";
 import { resolve } from "node:path";
 import {

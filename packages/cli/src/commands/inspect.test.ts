@@ -7,7 +7,7 @@ import { extension, issue, pem } from "../../../core/test-kit/certificates.ts";
 import { testSigner } from "../../../core/test-kit/log.ts";
 import { run, temporaryHome } from "../../test-kit/program.ts";
 
-test("inspect shows a certificate and not the one that it contains as PEM, and no time where none is stated", async (t) => {
+test("inspect shows the certificate itself, not one embedded in it as PEM, and shows no time if none is stated", async (t) => {
   const inner = await issue({ subject: "CN=Inner" });
   const extensions = [extension("1.2.3.4", false, encodeUtf8(`\n${pem(inner.der)}`))];
   const outer = await issue({ subject: "CN=Outer", extensions });

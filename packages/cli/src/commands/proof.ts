@@ -186,8 +186,8 @@ async function refreshOne(
   const faultOf = (proof: Uint8Array): Promise<string | undefined> => findFault(proof, [before, fresh], options);
   const fault = await faultOf(fetched);
   if (fault !== undefined) throw new AttestryError("VERIFY_UNTRUSTED", `The notary's proof is refused: ${fault}`);
-  // A damaged proof is replaced as a whole. One by keys that were stolen since keeps its witnesses, anchors and segments,
-  // and so does one of an earlier log: nobody else may have those.
+  // A damaged proof is replaced as a whole. A proof signed with keys that were since stolen, or by an earlier log,
+  // keeps its cosignatures, anchors and segments, because nobody else may have them.
   const isOutdated = hasNewerKeys(fresh, before) || before.receipts.some(({ claims }) => !isOfLog(fresh, claims.iss));
   const held = (await faultOf(bytes)) === undefined || (report.verdict !== "invalid" && isOutdated);
   const merged = !held ? fetched : hasMore(fresh, before) ? mergeProofs(before, fresh) : bytes;

@@ -41,7 +41,8 @@ async function resubmit({ output }: Context, options: Options, given: readonly s
   }
 
   async function register(held: readonly HeldProof[]): Promise<void> {
-    // An older copy of the same log must learn what it lacks, and not give out the indexes again.
+    // If the notary runs on an older copy of the same log, it must learn that it lacks entries, so that it does not
+    // reuse their indexes.
     const own = held.flatMap(({ proof }) => proof.receipts).filter(({ claims }) => claims.iss === origin);
     const checkpoint = own.sort((a, b) => b.size - a.size)[0]?.evidence.checkpoint;
     if (checkpoint !== undefined) await notary.compareCheckpoint(checkpoint);
@@ -80,7 +81,7 @@ async function resubmit({ output }: Context, options: Options, given: readonly s
 const notarysOwn =
   "The notary made this statement about its own data. If it is lost, repeat the act, or ask for a new extract.";
 
-/** Its hash in the log would claim an act that the notary has no record of. */
+/** The notary's own events are not resubmitted: the log would then claim an action that the notary has no record of. */
 function isNotarysOwn({ contentType = "", extract }: Statement): boolean {
   return (
     extract !== undefined || /^application\/vnd\.attestry\.(custody|action|register-|succession)/.test(contentType)

@@ -6,7 +6,10 @@ import { fileError } from "../errors.ts";
 import { fault } from "../file-fault.ts";
 import { writeFileWhole } from "./write-file.ts";
 
-/** About as long as a proof. Only writing tells: a share's permissions and a full disk show in no mode. */
+/**
+ * A sample about as long as a proof. Only a real write is reliable: file modes show neither a share's permissions nor a
+ * full disk.
+ */
 const sample = new Uint8Array(8192);
 
 /**
@@ -29,7 +32,7 @@ export function checkWritable(path: string, tried: Set<string> = new Set()): voi
   }
 }
 
-/** Why a proof could not be written there, with the cure; undefined when it can. */
+/** Why a proof could not be written there, with a remedy; undefined when it can. */
 export function proofPathProblem(path: string, tried?: Set<string>): AttestryError | undefined {
   try {
     checkWritable(path, tried);

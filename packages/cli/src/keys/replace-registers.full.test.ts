@@ -74,7 +74,7 @@ function ciphertexts(data: string): Buffer[] {
   return rows.map(({ sealed }) => Buffer.from(sealed as Uint8Array));
 }
 
-test("names, searches, followers, erasures and backups outlast the key; the old one opens nothing", async (t) => {
+test("names, searches, webhooks, erasures and backups still work with the new key; the old key decrypts nothing", async (t) => {
   const home = temporaryFolder(t);
   const [data, location] = [join(home, "notary"), join(home, "backup")];
   const first = await startOffice(t, { data });
@@ -111,7 +111,7 @@ test("names, searches, followers, erasures and backups outlast the key; the old 
   assert.match(String(await findingsOf({ data })), /lacks the key/);
 });
 
-test("killed within the transaction or just after it, the names open, and the next run finishes", async (t) => {
+test("after a kill during or just after the transaction, names can still be decrypted, and the next run finishes", async (t) => {
   const first = await startOffice(t, {});
   await fill(first);
   await first.server.close();

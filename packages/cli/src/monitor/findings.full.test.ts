@@ -60,7 +60,7 @@ function changing(path: RegExp, change: (bytes: Uint8Array) => Uint8Array | Resp
 const flip = (bytes: Uint8Array): Uint8Array => bytes.with(-1, (bytes.at(-1) ?? 0) ^ 1);
 const away = (): Response => new Response("", { status: 503 });
 
-test("a growing log is followed over the ends of tiles; each entry is told once, and nothing changed is believed", async (t) => {
+test("a growing log is followed across tile boundaries; each entry is reported once, and altered data is detected", async (t) => {
   const server = await startTestServer(t);
   const issuers = [server.issuer.name];
   let pass = await look(server, { issuers });
@@ -95,7 +95,7 @@ test("a growing log is followed over the ends of tiles; each entry is told once,
     assert.deepEqual([found(ended), ended.state?.next], [[finding], next], `${path}: ${said(ended)}`);
   }
 
-  // An entry and its tile that agree with each other are still not the checkpoint's.
+  // An entry and a tile that match each other must still match the checkpoint.
   const others = Array<Uint8Array>(256).fill(parseStatement(await server.issuer.statement()).entry);
   const swapped = changing(/tile\/(0|entries)\/000$/, ({ length }) =>
     length === 8192 ? concatBytes(...others.map((one) => leafHash(one))) : encodeEntryBundle(others),
@@ -186,7 +186,7 @@ test("a planned change of keys is followed; after a theft only a new trust file 
   assert.equal((await look(third)).observed.read?.signatures, 4);
 });
 
-test("entries and anchors that an honest notary would not have are named", async () => {
+test("entries and anchors that an honest notary would not have are reported", async () => {
   const log = testLog("log.example.gov", now());
   const [clerk, stranger, hidden] = [createIssuer(), createIssuer(), createIssuer()];
   const issuer = "https://clerk.example.gov";

@@ -24,7 +24,7 @@ async function monitor(options: string, url = notary.url): Promise<Json> {
   return { code, ...values[0] };
 }
 
-test("each run tells what is new, in a signed report that names the one before it", async () => {
+test("each run reports what is new, in a signed report that names the one before it", async () => {
   const { about } = await covered(notary.url, deed.index + 1);
   write("pass", "secret");
   const own = "--state a.json --name auditor.example --passphrase-file pass";
@@ -61,7 +61,7 @@ test("each run tells what is new, in a signed report that names the one before i
   );
 });
 
-test("an alarm ends with 1 and is remembered; what cannot be checked ends with 3", async (t) => {
+test("an alarm exits with 1 and is remembered; a check that cannot be made exits with 3", async (t) => {
   write("trust", '{"logs":[]}');
   write("policy", `witness w ${testWitness("w", 1).verifierKey.text}\nquorum w\n`);
   write("deed.proof", deed.proof);

@@ -96,7 +96,7 @@ describe("a Fabric network", { skip: lacksFabric, timeout: 900_000 }, () => {
     return request;
   };
 
-  test("a founder takes in a second member, whose own signature its orderer needs", async () => {
+  test("a founder admits a second member, who must also sign for its own orderer", async () => {
     const request = await askToJoin("court");
     assert.match((await startNetwork(at("court"))).next ?? "", /yet to accept/);
     const first = await acceptMember(at("county"), request);
@@ -114,7 +114,7 @@ describe("a Fabric network", { skip: lacksFabric, timeout: 900_000 }, () => {
     assert.deepEqual(await orderers(), ["CountyMSP", "CourtMSP"]);
   });
 
-  test("a third joins by the signatures of both, and orders only once it follows", async () => {
+  test("a third member joins with the signatures of both, and orders blocks only once it has caught up", async () => {
     const first = await acceptMember(at("county"), await askToJoin("health"));
     assert.deepEqual(counts(first), ["health in the channel: 1/2", "the orderer health-1: 1/2"]);
     assert.deepEqual(counts(await acceptMember(at("county"), first.ballot ?? "")), counts(first), "nobody votes twice");
@@ -143,7 +143,7 @@ describe("a Fabric network", { skip: lacksFabric, timeout: 900_000 }, () => {
       assert.doesNotMatch(readFileSync(file, "utf8"), /PRIVATE/);
   });
 
-  test("a peer that is down is named at home and by the others, and comes back without its disk", async () => {
+  test("a peer that is down is reported by its owner and by the others, and recovers after losing its disk", async () => {
     await stopProcess(at("health/nodes/health-1-peer"));
     assert.match((await problems("health")).join(), /health-1: Its peer does not run\. Start it/);
     await eventually(
@@ -223,7 +223,7 @@ describe("a Fabric network", { skip: lacksFabric, timeout: 900_000 }, () => {
     const read = (path: string) => async () => (await fetch(`${notary.url}/v1/${path}`)).text();
     await eventually(read("status"), (status) => /"configuration":"0x[0-9a-f]{64}"/.test(status));
     await t.test(
-      "and anchors on Fabric's own nodes",
+      "a notary anchors on Fabric's own nodes",
       { skip: real === undefined && "$ATTESTRY_FABRIC_HOME names no distribution of Fabric" },
       async () => {
         writeFileSync(at("deed.txt"), "deed\n");

@@ -37,7 +37,7 @@ test("without a terminal, new names the options that it needs", async (t) => {
   assert.deepEqual([code, /Give --kind and --members/.test(stderr)], [2, true]);
 });
 
-test("new says which regions got a node, and files what to do with them", async (t) => {
+test("new says which regions got a node, and files says what to do with the files", async (t) => {
   const home = temporaryHome(t);
   const made = await run(["network", "new", "n", "--kind", "quorum", "--members", "a,b", "--regions", "x,y,z"], {
     home,

@@ -91,7 +91,10 @@ function readColumns(
   return { rows: table.rows, fileColumn, subjectColumn, width: table.columns.length };
 }
 
-/** The usual names as the first line with both spells them: they tell the head from the titles above it. */
+/**
+ * Finds the usual column names in the first line that has both, as spelt there. That line is the header; lines above it
+ * are titles.
+ */
 function namesIn(bytes: Uint8Array): string[] {
   for (const line of decodeSavedText(bytes.subarray(0, 65_536), "replace").split(/[\r\n]/)) {
     const cells = line.split(/[,;\t|"]/);

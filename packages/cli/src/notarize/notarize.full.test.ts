@@ -234,7 +234,7 @@ describe("notarize", { concurrency: 2 }, () => {
     elsewhere.close();
   });
 
-  /** Stands between the command and the notary; `interfere` may spoil an exchange. */
+  /** A proxy between the command and the notary; `interfere` may disrupt an exchange. */
   async function proxy(
     interfere: (body: Buffer, forward: () => Promise<void>, drop: () => void) => Promise<void>,
   ): Promise<Server & { url: string }> {

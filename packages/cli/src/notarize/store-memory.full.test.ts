@@ -1,4 +1,5 @@
-// What `notarize --store` takes of the notary's memory: no more for many files than for few, small or large, one by one or at once.
+// The notary's memory use during `notarize --store` must not grow with the number of files, whether small or large,
+// sequential or concurrent.
 import assert from "node:assert/strict";
 import { randomBytes } from "node:crypto";
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
@@ -17,7 +18,7 @@ async function residentBytes({ url }: RunningNotary): Promise<number> {
   return Number(/^attestry_resident_bytes (\S+)$/m.exec(metrics)?.[1]);
 }
 
-/** The most that the notary took while it worked, above what it had before. */
+/** The notary's peak memory during the work, minus what it used before. */
 async function growth<T>(notary: RunningNotary, work: () => Promise<T>): Promise<{ grown: number; result: T }> {
   const before = await residentBytes(notary);
   let most = before;

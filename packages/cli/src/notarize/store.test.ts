@@ -16,7 +16,10 @@ let { notary, notaryArgs } = started;
 
 const hashOf = (content: string | Uint8Array): string => createHash("sha256").update(content).digest("hex");
 
-/** A line between the command and the notary that is cut after so many bytes went up, as often as it says. */
+/**
+ * A proxy between the command and the notary that cuts the connection after so many uploaded bytes, the given number of
+ * times.
+ */
 async function startBadLine(
   t: { after(done: () => void): void },
   target: () => string,
@@ -159,7 +162,7 @@ describe("the vault from the command line", { concurrency: 1 }, () => {
     while (seen <= 10_000_000) await sleep(20);
     child.kill("SIGKILL");
     await once(child, "exit");
-    // the journal is by server: the address must be the same for the upload to be gone on with
+    // The journal is keyed by server, so the upload resumes only at the same address.
     const journal = readdirSync(join(notary.data, "uploads")).map((name) => join(notary.data, "uploads", name));
     const open = journal.find((path) => readFileSync(path, "utf8").includes("long.mp4")) ?? "";
     const { id } = JSON.parse(readFileSync(open, "utf8"));

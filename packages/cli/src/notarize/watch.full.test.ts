@@ -61,7 +61,7 @@ async function stop(child: ChildProcess, signal: NodeJS.Signals = "SIGINT"): Pro
   return child.exitCode;
 }
 
-/** A line to a notary that is away until it is said where it is. */
+/** A proxy to a notary. It refuses connections until it is given the notary's address. */
 async function startLine(
   t: TestContext,
 ): Promise<{ url: string; hasRefused(times: number): Promise<void>; connectTo(target: string): void }> {
@@ -190,7 +190,7 @@ describe("watch", { concurrency: 4 }, () => {
       said += piece;
     });
     writeFileSync(join(folder, "a.pdf"), "outage");
-    // JSON output says nothing of outages: that it asked twice and went on shows that it came through one
+    // JSON output does not mention outages, so two refused attempts followed by success show that it survived one.
     await line.hasRefused(2);
     assert.equal(existsSync(join(folder, "a.pdf.proof")), false);
     assert.equal(child.exitCode, null);

@@ -111,7 +111,7 @@ test("messages of MQTT topics are kept in order, also those that came while the 
   assert.equal((await verified("topics", "bus-9")).answer.verdict, "verified");
 });
 
-test("what is wrong in the file is told with its place, before anything is recorded", async () => {
+test("an error in the file is reported with its location before anything is recorded", async () => {
   const wrong: [string, RegExp][] = [
     [configured("a", []), /a\.json: "sources" is missing: a list like/],
     [configured("b", [{ name: "x", source: "-" }]), /source 1: standard input cannot be a source here/],
@@ -134,7 +134,7 @@ test("what is wrong in the file is told with its place, before anything is recor
   }
 });
 
-test("a damaged spool is put aside, and the recorder goes on", async () => {
+test("a damaged spool is renamed, and the recorder continues", async () => {
   const path = configured("damaged", [{ name: "bus", source: feedUrl, every: "1s" }]);
   mkdirSync(join(home, "damaged"));
   writeFileSync(join(home, "damaged/.bus.spool"), "this is no database".repeat(100));

@@ -11,7 +11,7 @@ const { home, notary, notaryArgs } = await startSuite(["--no-ledger"]);
 const now = Math.floor(Date.now() / 1000);
 const signer = await issue({ subject: "CN=Camera 7", notBefore: now - 3600, notAfter: now + 3600 });
 
-test("a recorded video and a registered photo keep their content credentials, and the report tells them", async () => {
+test("a recorded video and a registered photo keep their content credentials, and the report shows them", async () => {
   const video = await signedVideo({ signer });
   writeFileSync(join(home, "drive.mp4"), video);
   writeFileSync(join(home, "deed.jpg"), await signedPicture({ signer }));

@@ -1,4 +1,4 @@
-/** Letting a device in by a code, as a technician does, and the list of all devices. */
+/** Enrolling a device with a code, as a technician does, and listing all devices. */
 import assert from "node:assert/strict";
 import { once } from "node:events";
 import { readdirSync, statSync } from "node:fs";
@@ -10,7 +10,7 @@ const { suite, home, notary } = await startSuite(["--no-ledger"]);
 const admin = ["--server", notary.url, "--data", notary.data];
 const device = ["--server", notary.url, "--data", join(home, "device")];
 
-test("a code enrolls one device, which records, stores and says how it is, until it is revoked", async () => {
+test("a code enrolls one device, which records, stores and reports its health, until it is revoked", async () => {
   const { values } = await runJson(["devices", "add", "cam-7", ...admin], { home });
   const enrolled = await run(["devices", "enroll", values[0].code, ...device], { home });
   assert.match(enrolled.stdout, /This device is cam-7 at /);
@@ -50,7 +50,7 @@ test("a code enrolls one device, which records, stores and says how it is, until
   assert.match(before.stdout, /the device was taken back\); this was registered before, and stays good/);
 });
 
-test("a time that comes too late for the key is not said to count", async () => {
+test("a revocation time is not reported as applied if the key was already revoked as of another time", async () => {
   const { values } = await runJson(["devices", "add", "cam-8", ...admin], { home });
   const own = ["--server", notary.url, "--data", join(home, "cam-8")];
   assert.equal((await run(["devices", "enrol", values[0].code, ...own], { home })).code, 0);

@@ -17,7 +17,7 @@ function ffmpeg(...args: readonly string[]): string {
 }
 
 describe("video", { skip }, () => {
-  test("a part of a video that is cut out plays, and names its seconds", async () => {
+  test("an excerpt of a video plays, and its proof gives its time range", async () => {
     const picture = [
       "-f",
       "lavfi",
@@ -54,7 +54,7 @@ describe("video", { skip }, () => {
     assert.deepEqual(frames("part.txt"), frames("original.txt"));
   });
 
-  test("video that comes more quickly than it plays is named by its own seconds", async () => {
+  test("video that arrives faster than it plays is timed by its own timestamps", async () => {
     const picture = ["-f", "lavfi", "-i", "testsrc=size=160x120:rate=10", "-t", "20", "-c:v", "libx264"];
     const flags = ["-preset", "ultrafast", "-g", "10", "-movflags", "+frag_keyframe+empty_moov+default_base_moof"];
     ffmpeg(...picture, ...flags, "made.mp4");
@@ -68,7 +68,7 @@ describe("video", { skip }, () => {
     assert.deepEqual([values[0]?.from, values[0]?.to], [10, 14], stderr);
   });
 
-  test("of three cameras one is left out and two seconds are cut out; the rest proves itself and plays", async () => {
+  test("an excerpt without one of three cameras and without two seconds verifies and plays", async () => {
     const pictures = [1, 2, 3].flatMap((size) => ["-f", "lavfi", "-i", `testsrc=size=${size * 64}x48:rate=10`]);
     const tracks = [0, 1, 2].flatMap((input) => ["-map", `${input}:v`]);
     const encoder = ["-t", "8", "-c:v", "libx264", "-preset", "ultrafast", "-g", "10"];
@@ -93,7 +93,7 @@ describe("video", { skip }, () => {
     assert.equal(frames.length, 60);
   });
 
-  test("tracks that cannot be signed apart are told of", async () => {
+  test("tracks that cannot be signed apart cause a warning", async () => {
     const pictures = ["-f", "lavfi", "-i", "testsrc=s=64x48:r=10", "-map", "0", "-map", "0", "-t", "1"];
     const flags = "+frag_keyframe+empty_moov+default_base_moof";
     ffmpeg(...pictures, "-c:v", "libx264", "-movflags", flags, "together.mp4");
@@ -108,7 +108,7 @@ describe("video", { skip }, () => {
     assert.match(notes.join("\n"), /^The tracks are not in separate fragments.*$/);
   });
 
-  test("a blurred channel is handed out among original ones, in one file with one proof that tells them apart", async () => {
+  test("a file with one blurred channel among original ones has one proof that distinguishes them", async () => {
     const pictures = ["testsrc", "testsrc2", "mandelbrot"].flatMap((name) => [
       "-f",
       "lavfi",

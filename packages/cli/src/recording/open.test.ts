@@ -1,4 +1,4 @@
-// What is said of a recording that has not ended, by the files beside it.
+// The note about a recording that has not ended, derived from the files beside it.
 import assert from "node:assert/strict";
 import { chmodSync, mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";

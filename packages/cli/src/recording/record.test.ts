@@ -30,7 +30,7 @@ async function verified(file: string, ...options: string[]): Promise<Json> {
   return values[0];
 }
 
-test("what comes on standard input is kept as it came, and verifies with all of its segments", async () => {
+test("standard input is stored unchanged, and verifies with all of its segments", async () => {
   const { file, code } = await recorded("whole");
   assert.equal(code, 0);
   assert.deepEqual(readFileSync(file), Buffer.from(content));
@@ -42,7 +42,7 @@ test("what comes on standard input is kept as it came, and verifies with all of 
   assert.ok(notBefore === undefined || Date.parse(notBefore.time) <= Date.now());
 });
 
-test("what was cut out or changed is named with its place, in JSON and in a sentence", async () => {
+test("removed or changed content is reported with its position, in JSON and in a sentence", async () => {
   const { file } = await recorded("cut");
   const cut = join(home, "cut.bin");
   writeFileSync(cut, Buffer.concat([content.subarray(0, 3 * 65536), content.subarray(5 * 65536)]));
@@ -62,7 +62,7 @@ test("what was cut out or changed is named with its place, in JSON and in a sent
   assert.match(stdout, /ALTERED\. This is not the recording as it was signed\. Altered: byte 393216 to byte 458752\./);
 });
 
-test("a part proves itself, says from where it is, and a change in it is named", async () => {
+test("an excerpt verifies and gives its position, and a change in it is reported", async () => {
   const { file } = await recorded("clip");
   const part = join(home, "part.bin");
   const { values, code } = await runJson(["clip", file, "--from", "130k", "--to", "256k", "--out", part], { home });
@@ -81,7 +81,7 @@ test("a part proves itself, says from where it is, and a change in it is named",
   assert.deepEqual([again.code, /is there already/.test(again.stderr)], [2, true]);
 });
 
-test("of a file that is there only the proof is written, and a changed recording gives no part", async () => {
+test("for an existing file only the proof is written, and no excerpt is cut from a changed recording", async () => {
   const file = join(home, "dashcam.bin");
   writeFileSync(file, content);
   const folder = join(home, "proofs");
@@ -111,7 +111,7 @@ test("of a file that is there only the proof is written, and a changed recording
   assert.match(stderr, /was changed in this part/);
 });
 
-test("a file that is copied into the folder is named by its own seconds, not by those of the copy", async (t) => {
+test("a file that is copied into the folder is timed by its own timestamps, not by the time of copying", async (t) => {
   const [camera, out] = [join(home, "camera"), join(home, "camera-proofs")];
   mkdirSync(camera);
   const child = start(["record", camera, "--name", "drone", "--out", out, ...notaryArgs], { home });
@@ -133,7 +133,7 @@ test("a file that is copied into the folder is named by its own seconds, not by 
   assert.deepEqual([segments.unit, segments.altered], ["seconds", [{ from: 30, to: 32 }]]);
 });
 
-test("without a line it records all the same, and the next run registers it", async (t) => {
+test("it records while offline, and the next run registers it", async (t) => {
   const cut = createServer((line) => line.destroy());
   await once(cut.listen(0, "127.0.0.1"), "listening");
   t.after(() => cut.close());
@@ -176,7 +176,7 @@ test("after a power cut the next run proves what is on the disk, and says that i
   assert.match(summary, /Nothing was recorded at byte \d+ for up to [\d.]+ s \(the recorder did not run\)\.$/);
 });
 
-test("what cannot be is told before anything is recorded", async () => {
+test("invalid settings are reported before anything is recorded", async () => {
   const out = ["--name", "x", "--out", join(home, "none")];
   const wrong: [string[], RegExp][] = [
     [["record", "nowhere", ...out, ...notaryArgs], /nowhere cannot be recorded: the file does not exist/],

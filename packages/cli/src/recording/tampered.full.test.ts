@@ -1,4 +1,4 @@
-/** What was done to a recording is named with its seconds, each thing by its name. */
+/** Each kind of tampering with a recording is reported by name, with its time range. */
 import assert from "node:assert/strict";
 import { copyFileSync, readdirSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
@@ -18,7 +18,7 @@ const log = Buffer.concat(
 );
 const from = (first: number, last: number): Buffer => log.subarray(first * 440, last * 440);
 
-test("removed, reordered, repeated, replaced, cut at either end", async () => {
+test("removed, reordered, repeated, replaced and truncated segments are reported", async () => {
   const path = (name: string): string => join(home, `${name}.tlog`);
   writeFileSync(path("whole"), log);
   const recorded = await run(["record", path("whole"), "--name", "drone", "--out", home, ...notaryArgs], { home });
@@ -47,7 +47,7 @@ test("removed, reordered, repeated, replaced, cut at either end", async () => {
   }
 });
 
-test("a recording that was taken out of the row is missed, and the first of a device is not", async () => {
+test("a recording missing from the chain is reported, but a device's first recording needs no predecessor", async () => {
   const out = join(home, "row");
   for (const input of ["one", "two", "three"])
     await run(["record", "-", "--name", "cam", "--out", out, ...notaryArgs], { home, input: Buffer.from(input) });
@@ -59,6 +59,6 @@ test("a recording that was taken out of the row is missed, and the first of a de
   for (const name of [second, `${second}.proof`]) rmSync(join(out, name));
   const { stderr } = await run(verify, { home });
   assert.match(stderr, /The recording that the device made before .* is not among these files\./);
-  // Within one second, the first name is the beginning of the others.
+  // For recordings started in the same second, the first name is a prefix of the others.
   assert.ok(stderr.includes(`${third} is not`) && !stderr.includes(`${first} is not`), stderr);
 });

@@ -1,4 +1,4 @@
-/** Recordings on their way into the vault when the power fails. */
+/** Uploads of recordings to the vault that a power cut interrupts. */
 import assert from "node:assert/strict";
 import { once } from "node:events";
 import { existsSync, readdirSync, readFileSync } from "node:fs";
@@ -10,7 +10,7 @@ import { runJson, start, startSuite } from "../../test-kit/program.ts";
 
 const { suite, home, notary, notaryArgs } = await startSuite(["--no-ledger"]);
 
-test("an upload that was cut off goes on where it stopped when the recorder is started again", async () => {
+test("an interrupted upload resumes where it stopped when the recorder restarts", async () => {
   const out = join(home, "recordings");
   const common = ["--name", "cam", "--out", out, "--store", ...notaryArgs];
   const first = start(["record", "-", ...common, "--bandwidth", "200k"], { home });

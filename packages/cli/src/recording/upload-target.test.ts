@@ -7,7 +7,7 @@ import { temporaryHome } from "../../test-kit/program.ts";
 import { openJournal } from "../notarize/uploads.ts";
 import { openUploadTarget } from "./upload-target.ts";
 
-test("a full disk loses the oldest recording that the vault has, never a proof, nor what the vault lacks", (t) => {
+test("a full disk deletes the oldest uploaded recording, never a proof or a recording that the vault lacks", (t) => {
   const folder = temporaryHome(t);
   const [data, server] = [temporaryHome(t), "http://notary.invalid"];
   const journal = openJournal(data, server);

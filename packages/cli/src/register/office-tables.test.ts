@@ -11,7 +11,7 @@ import { type Gathered, gatherRecords } from "./records.ts";
 
 const tableOf = (text: string) => readTable(new TextEncoder().encode(text), { wanted: [] });
 
-test("an area is in square meters, whatever its unit, and however the column writes decimals", () => {
+test("an area is converted to square meters from any unit and with any decimal mark", () => {
   const area = (text: string, column = [text]): unknown => {
     const read = parseArea(text, decimalMarkOf(column));
     return typeof read === "object" ? read.why.replace(/^its area /, "") : read;
@@ -43,7 +43,7 @@ test("an area is proposed with the column of its unit, and without one only wher
   assert.equal(proposeMapping(tableOf("PARCEL_NUM,Shape_STArea\n02-022-003,26636.07\n")).area, undefined);
 });
 
-test("a unit in a column's head counts for its numbers", () => {
+test("a unit in a column's header applies to its numbers", () => {
   const read = (text: string, more: object = {}) => {
     const table = tableOf(text);
     const { records, refused } = gatherRecords(table, { ...proposeMapping(table), ...more });
@@ -57,7 +57,7 @@ test("a unit in a column's head counts for its numbers", () => {
   assert.deepEqual(read("no,owner,LotSqFt\n1,Ana,1000\n", { area: ["LotSqFt"] }), [[["1/1"], 93]]);
 });
 
-test("a title's own number goes before that of its land, and land before whatever only sounds like it", () => {
+test("a title's number column is preferred to a parcel's, and a parcel's to columns with only a similar name", () => {
   const { number, parcel } = proposeMapping(
     tableOf("Hausnummer;Nummer;Eigentümer;Flurstück;Fläche\n3;4711;A;P1;600\n"),
   );
@@ -68,7 +68,7 @@ test("a title's own number goes before that of its land, and land before whateve
   assert.match(gatherRecords(none, proposeMapping(none)).refused[0]?.why ?? "", /no column is mapped to the number/);
 });
 
-test("days are kept in one way; where the month could be the day, the file is not guessed about", () => {
+test("dates are stored in one format, and an ambiguous order of day and month is not guessed", () => {
   assert.deepEqual(
     ["2008-11-10", "10.11.2008", "1/2/2008", "30.02.2008", "10.11.08", "2008-11-10T00:00:00Z"].map((text) =>
       parseDay(text, "day-month-year"),
@@ -110,7 +110,7 @@ test("a table of births has a record in each row, with the fields that its rules
   );
 });
 
-test("what other programs have left in a cell is no part of a name, and a shortened number is none", () => {
+test("control characters in a cell are removed from names, and a number that a spreadsheet shortened is refused", () => {
   const table = tableOf('no,who\n1,"\u001b[32mAna\u001b[0m\nMüller\u0000"\n1.2E+15,B\n');
   const { records, refused } = gatherRecords(table, { number: ["no"], holder: ["who"] });
   assert.equal(records[0]?.record.holders[0]?.name, "Ana Müller");

@@ -25,7 +25,7 @@ async function key(name: string): Promise<string> {
   return path;
 }
 
-/** The keys of officer, senior and judge, who come into office with the first test that needs them. */
+/** The keys of officer, senior and judge, who are appointed by the first test that needs them. */
 async function officers(): Promise<readonly [officer: string, senior: string, judge: string]> {
   if (offices.size === 0) {
     for (const office of ["officer", "senior", "court"]) offices.set(office, await key(office));
@@ -35,7 +35,7 @@ async function officers(): Promise<readonly [officer: string, senior: string, ju
   return [...offices.values()] as [string, string, string];
 }
 
-/** The first applies, on the paper `deed.txt`, and the others approve. */
+/** The first party applies, with `deed.txt` as the instrument, and the others approve. */
 async function applyAs(
   home: string,
   number: string,
@@ -108,7 +108,7 @@ test("another table is mapped by what the dry run proposes", async (t) => {
   assert.deepEqual([holders[0].name, fields[0].name, fields[0].value], ["Ä. Müller", "Lage", "Am Bach 3"]);
 });
 
-test("a share is sold when all have signed whom the rules name; the extract proves it, and the older one is outdated", async (t) => {
+test("a share is sold once all parties that the rules require have signed; the extract proves it, and the older one is outdated", async (t) => {
   const home = temporaryHome(t);
   writeFileSync(join(home, "titles.csv"), "number,holder,share\n8301,A. Moreau,1/1\n");
   writeFileSync(join(home, "deed.txt"), "one half of 8301 to B. Diaz");
@@ -131,7 +131,7 @@ test("a share is sold when all have signed whom the rules name; the extract prov
 
   const sale = ["--from", "A. Moreau", "--to", buyer, "--name", "B. Diaz", "--share", "1/2"];
   const sold = await apply("transfer", owner, ...sale);
-  // A second one on the same version: one wins, the other is told.
+  // A second sale of the same version: one succeeds, and the other is refused with a reason.
   const second = await apply("transfer", owner, ...sale);
   assert.deepEqual([second.state, second.reason], ["waiting", "EARLIER"]);
   assert.equal((await approve(sold.application, buyer)).reason, "APPROVALS");
@@ -157,7 +157,7 @@ test("a share is sold when all have signed whom the rules name; the extract prov
   assert.equal(old.values[0].verdict, "superseded");
   assert.match(old.values[0].summary, /no longer current: land \S+ has changed since/);
 
-  // The history is part of the proof: neither can it be left out, nor that of another record stand in for it.
+  // The history is part of the proof: it can neither be omitted nor be replaced by another record's.
   writeFileSync(join(home, "swapped.pdf"), readFileSync(join(home, "new.pdf")));
   writeFileSync(join(home, "swapped.pdf.proof"), readFileSync(join(home, "old.pdf.proof")));
   const swapped = await runJson(["verify", "swapped.pdf", "--offline", "--data", notary.data], { home });
@@ -196,7 +196,7 @@ test("a mortgage ends only when its lender signs; an officer may refuse an appli
   assert.deepEqual([corrected.state, corrected.reason], ["waiting", "NOTICE"]);
 });
 
-test("what a court froze is not sold; the sale that waited goes through once it is free, and the extract proves all", async (t) => {
+test("a frozen title cannot be sold; the waiting sale is registered once the freeze ends, and the extract proves every step", async (t) => {
   const home = temporaryHome(t);
   writeFileSync(join(home, "titles.csv"), "number,holder,share\n8501,E. Okoye,1/1\n");
   writeFileSync(join(home, "deed.txt"), "an order, and a deed");
@@ -241,7 +241,7 @@ test("the rules and who is in office change only with the approval of those in o
   assert.equal((await register(home, "rules", "land")).officials.officer.length, 2);
 });
 
-test("a rule file makes a register of another kind, and one that contradicts itself makes none", async (t) => {
+test("a rule file defines a new kind of register, and a contradictory one is refused", async (t) => {
   const home = temporaryHome(t);
   const clerk = await key("vehicles-clerk");
   const thumbprint = (await register(home, "rules", "land")).officials.officer[0];

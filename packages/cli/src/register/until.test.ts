@@ -12,7 +12,7 @@ test("an order lasts through its last day, an entry until the day begins; a time
       assert.equal(end(text), seconds("2030-12-31T10:30:00Z"), text);
 });
 
-test("what could be two days, or is none, is refused", () => {
+test("an ambiguous or invalid date is refused", () => {
   for (const end of [endOfOrder, endOfEntry])
     for (const text of ["01.03.2027", "01/03/2027", "2027-02-30", "12", "2027-03-01T10:00"])
       assert.throws(() => end(text), { code: "USAGE", message: /^--until takes/ }, text);

@@ -1,4 +1,4 @@
-/** Renews files with their proofs. No proof is written before the seal is there. */
+/** Renews files with their proofs. No proof is written until the renewal has been signed or time-stamped. */
 import { statSync } from "node:fs";
 import { AttestryError, emptyTrust, equalBytes, parseProofFile, verify } from "@attestry/core";
 import { checkRenewals, encodeRenewal, renewalLeaf, renewalTree, withRenewal } from "@attestry/core/renewal";

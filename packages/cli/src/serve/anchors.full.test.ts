@@ -135,7 +135,7 @@ describe("anchors on the command line", { concurrency: 2 }, () => {
     assert.match(await refresh(plain.url), /^= a\.txt\.proof: nothing new \(1 ledger anchor, 0 time stamps\)\n$/);
     assert.deepEqual(readFileSync(join(home, "a.txt.proof")), before);
 
-    // A damaged proof is mended, and no damage is kept.
+    // A damaged proof is replaced, and none of its damage is carried over.
     writeFileSync(join(home, "a.txt.proof"), withDamagedAnchor(parseProofFile(before)));
     assert.match(await refresh(plain.url), /^✓ a\.txt\.proof: refreshed \(0 ledger anchors, 0 time stamps\)\n$/);
   });

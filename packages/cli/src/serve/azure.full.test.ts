@@ -1,4 +1,4 @@
-/** The settings that the Azure template gives to a notary are those of the program: a notary starts here with the very same ones. */
+/** Checks that the program accepts the Azure template's settings, by starting a notary with exactly those. */
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { once } from "node:events";
@@ -15,7 +15,7 @@ import { makePlan } from "../../../network/src/read-plan.ts";
 import { parseVaultConfig } from "../../../server/src/vault/config.ts";
 import { startNotary, temporaryHome } from "../../test-kit/program.ts";
 
-/** As the template fills them in, but for the address of sign-in: `own` is the test's. */
+/** The settings as the template fills them in, except for the sign-in address: `own` is the test's server. */
 const valuesWith = (own: string): Readonly<Record<keyof typeof marks, string>> => ({
   image: "agency.azurecr.us/attestry:0.1.0",
   vault: "https://agency.vault.usgovcloudapi.net/",
@@ -29,7 +29,7 @@ const valuesWith = (own: string): Readonly<Record<keyof typeof marks, string>> =
 
 test("a notary starts with the template's settings", { timeout: 120_000 }, async (t) => {
   const home = temporaryHome(t);
-  // It stands for the member's nodes and for Entra ID: nothing else is asked.
+  // This server stands in for the member's nodes and for Entra ID, the only services that are contacted.
   const server = createServer((_request, response) => void response.writeHead(503).end()).listen(0, "127.0.0.1");
   await once(server, "listening");
   t.after(() => {

@@ -9,7 +9,7 @@ import { test } from "node:test";
 import { issue, makeAuthority, parseCertificate, privateKeyOf } from "../../../network/src/corda/certificates.ts";
 import { run, temporaryHome } from "../../test-kit/program.ts";
 
-test("a bridge's own authority is trusted when it stands below the token, and not otherwise", async (t) => {
+test("a bridge's own certificate authority is trusted only if it follows the token in the file", async (t) => {
   const home = temporaryHome(t);
   const authority = makeAuthority("county");
   const own = issue(authority, "county-1", "bridge");
@@ -33,7 +33,7 @@ test("a bridge's own authority is trusted when it stands below the token, and no
   assert.match((await ask(`secret\n${parseCertificate(authority.certificate)}`)).stdout, /"Bearer secret"/);
 });
 
-test("the CorDapp's source is written into a new folder, and over nothing", async (t) => {
+test("the CorDapp's source is written into a new folder, and never overwrites files", async (t) => {
   const home = temporaryHome(t);
   const write = () => run(["ledger", "cordapp", "our anchors"], { home });
   assert.match((await write()).stdout, /mvn --file 'our anchors' package/);

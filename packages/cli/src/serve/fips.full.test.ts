@@ -25,7 +25,7 @@ test("in FIPS mode a notary with encrypted keys registers and stores; its data o
   assert.match(audit.stdout, /^✓ No inconsistencies.* 1 stored object/);
 });
 
-test("in FIPS mode keys under scrypt are refused, and the named cure works", { skip }, async (t) => {
+test("in FIPS mode keys under scrypt are refused, and the suggested remedy works", { skip }, async (t) => {
   const home = temporaryHome(t);
   const outside = { ...env, OPENSSL_CONF: "" };
   await (await startNotary(t, home, ["--no-ledger"], outside)).stop();

@@ -43,7 +43,7 @@ test("a notary continues while the disk of its log file is full", {
   const home = temporaryHome(t);
   const full = openSync("/dev/full", "w");
   t.after(() => closeSync(full));
-  // a real key: of 32 random bytes every second is no point of the curve, and refused
+  // A real key is needed: half of all random 32-byte strings are not curve points and are refused.
   const { x = "" } = generateKeyPairSync("ed25519").publicKey.export({ format: "jwk" });
   const key = Buffer.concat([Buffer.of(4), Buffer.from(x, "base64url")]);
   const id = createHash("sha256").update("w.example\n").update(key).digest("hex").slice(0, 8);

@@ -18,7 +18,7 @@ const noLodestar = await findLodestar().then(
   () => "there is no Lodestar: scripts/get-lodestar.sh gets one",
 );
 
-test("stake is a choice of ethereum alone, which stays, and real machines get Besu", async (t) => {
+test("proof of stake is offered only for ethereum and cannot be changed later, and real machines get Besu", async (t) => {
   const path = join(temporaryHome(t), "n");
   const options = { kind: "ethereum", members: ["county"], settings: { consensus: "stake" } };
   assert.throws(() => makePlan({ ...options, kind: "quorum" }), /quorum has no choice of consensus/);

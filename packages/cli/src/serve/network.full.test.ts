@@ -11,7 +11,7 @@ import { listeningAt } from "../../../network/test-kit/sockets.ts";
 import { notarize } from "../../test-kit/anchors.ts";
 import { type Json, run, runJson, type Scope, startNotary, temporaryHome } from "../../test-kit/program.ts";
 
-test("a plan is made, and each thing that keeps it from running is said with its cure", async (t) => {
+test("a plan is made, and each obstacle to running it is reported with its remedy", async (t) => {
   const home = temporaryHome(t);
   const members = ["--members", "County Court,police,state"];
   const made = await runJson(["network", "new", "n", "--kind", "quorum", ...members, "--regions", "east,west"], {
@@ -75,7 +75,7 @@ test("a notary anchors while nodes die, a disk is lost, the network is split, a 
     for (const { name } of nodes) assert.deepEqual(listeningAt(processOf(name).pid), ["0100007F"], "127.0.0.1 alone");
   }
 
-  // The two sides forget each other. The larger one goes on, and the other follows when it is connected again.
+  // The two sides are disconnected. The larger one continues, and the other catches up after reconnecting.
   const alone = processOf("state-1").ipc;
   for (const { ipc } of ["county-1", "court-1", "police-1"].map(processOf)) {
     await callIpc(ipc, "admin_removePeer", [(await readPeers(alone)).self]);

@@ -20,7 +20,7 @@ function node(name: string, down: Set<string>): LedgerConfig {
   return { name, kind: "ledger", everyMs: 1, everyEntries: 1, open };
 }
 
-test("the next node takes over, and stays; a refusal is no reason to ask another", async () => {
+test("the next node takes over and stays in use; a refusal does not cause a failover", async () => {
   const down = new Set(["a"]);
   const log = { origin: "log" } as Parameters<LedgerConfig["open"]>[0];
   const { ledger } = await overNodes([node("a", down), node("b", down), node("c", down)]).open(log);

@@ -41,7 +41,7 @@ test("whatever program saved it, a table has the same rows", () => {
   }
 });
 
-test("a row is named by the line where it begins, also after cells of several lines", () => {
+test("a row is identified by the line where it begins, also after multi-line cells", () => {
   const { rows } = readTable(utf8('Title\n\nnumber,holder,share\n1,"A\nB",1/1\n2,C,1/1\n'), { wanted });
   assert.deepEqual(
     rows.map(({ row }) => row),
@@ -49,7 +49,7 @@ test("a row is named by the line where it begins, also after cells of several li
   );
 });
 
-test("what is not sure is asked for, with what it would read", () => {
+test("what cannot be detected reliably is asked for, with a sample of the result", () => {
   const refused = (bytes: Uint8Array, says: RegExp): void =>
     assert.throws(
       () => readTable(bytes, { wanted }),
@@ -90,7 +90,7 @@ test("shares are read as people write them, and never by guessing", () => {
     assert.match(String(parseShare(text)), says, text);
 });
 
-test("rows of one number are one record; where one of them cannot be taken, the others are not either", () => {
+test("rows with one number form one record, and one bad row rejects them all", () => {
   const text = "number,holder,share\n1,A,1/2\n2,C,1/1\n1,B,half\n,D,1/1\n3,,1/1\n";
   const { records, refused } = gatherRecords(readTable(utf8(text), { wanted }), usual);
   assert.deepEqual(records, [{ rows: [3], record: { number: "2", holders: [{ name: "C", share: [1, 1] }] } }]);
@@ -155,7 +155,7 @@ test("Berlin's addresses, in an older code page", (t) => {
   assert.equal(table.rows[0]?.cells[table.columns.indexOf("STN")], "Otto-Braun-Straße");
 });
 
-test("outlines without a number make no titles", (t) => {
+test("outlines without a number are not imported as titles", (t) => {
   const bytes = officeFile(t, "ch-parcels-without-numbers.geojson");
   if (bytes === undefined) return;
   const table = readTable(bytes, { wanted: [] });

@@ -1,4 +1,4 @@
-/** What the notary is asked when a proof is verified, and by whose word: not by that of who edited the proof file, or stands between. */
+/** What the notary is asked during verification. Neither an edited proof file nor a proxy may steer the questions. */
 import assert from "node:assert/strict";
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { createServer } from "node:http";
@@ -36,7 +36,7 @@ function about({ leaf }: Entered, kind: Relation["kind"], reason: string): Relat
   return { kind, target: leaf, reason };
 }
 
-/** Puts receipts of nothing, which name these entries of the log, before the genuine one. */
+/** Puts fake receipts that name these log entries before the genuine one. */
 function putDecoys(path: string, indexes: readonly number[]): void {
   const proof = parseProofFile(readFileSync(path));
   const decoys = indexes.map((index) =>
@@ -98,7 +98,7 @@ describe("asking the notary", { concurrency: 2 }, () => {
   test("the keys of an invalid proof are not pinned", async () => {
     const { home, file } = await entered("not noted", clerk);
     const proof = parseProofFile(readFileSync(`${file}.proof`));
-    // The log's part is whole; the issuer's signature is not under the key that came along.
+    // The log's receipt is valid, but the issuer's signature does not match the attached key.
     const other = parseProofFile((await mallory.enter("not noted either")).proof);
     const receipts = proof.receipts.map((receipt) => withTreeEvidence(receipt, {}));
     const evidence = { ...proof.evidence, ...other.evidence };
@@ -125,7 +125,7 @@ describe("asking the notary", { concurrency: 2 }, () => {
       await mallory.enter("spam", { relation: about(deed, "supersedes", `spam ${at}`), subject: `spam ${at}` });
     const { code, values } = await verify(notary.url);
     assert.deepEqual([code, values[0].verdict, values[0].later[0].reason], [1, "revoked", "judgment 26-1"]);
-    // Whoever keeps that question from the notary makes the answer open, not good.
+    // If a proxy blocks that question, the check is unknown, not passed.
     const through = async (path: string): Promise<Uint8Array | undefined> =>
       path.includes("relatesTo") ? undefined : new Uint8Array(await (await fetch(notary.url + path)).arrayBuffer());
     const kept = await verify(await serve(t, through, ""));
@@ -133,7 +133,7 @@ describe("asking the notary", { concurrency: 2 }, () => {
   });
 });
 
-/** Something that answers what it has, and the rest with a bare 404 or JSON. */
+/** A server that gives the listed answers, and otherwise a bare 404 or JSON. */
 async function serve(
   t: TestContext,
   answer: (path: string) => Promise<string | Uint8Array | undefined> | string | undefined,

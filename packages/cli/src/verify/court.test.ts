@@ -1,4 +1,4 @@
-/** The whole way, from a file to a court that asks nobody; and what the court sees of every byte that was changed on the way. */
+/** End to end: from a file to offline verification in court, and what the court sees when any byte was changed. */
 import assert from "node:assert/strict";
 import { once } from "node:events";
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
@@ -32,7 +32,7 @@ import {
 
 const content = (file: string): string => `content of ${file}`;
 
-/** Notarized, cosigned, anchored, stamped; every process that had to do with it has ended. */
+/** A file that was notarized, cosigned, anchored and time-stamped. All processes involved have ended. */
 async function dossier(t: TestContext): Promise<{ home: string; proof: Buffer; blockTime: number }> {
   const home = temporaryHome(t);
   const openssl = opensslFolder();
@@ -112,7 +112,7 @@ async function dossier(t: TestContext): Promise<{ home: string; proof: Buffer; b
 
 const validatorKeys = [0, 1, 2, 3].map(validatorKey);
 
-/** The proof as it would be, were its anchor in the same state on a QBFT chain of those validators. */
+/** The proof as it would be if its anchor were on a QBFT chain with those validators and the same state. */
 function sealAnew(bytes: Uint8Array): Buffer {
   const proof = parseProofFile(bytes);
   const validators = validatorKeys.map(addressOf);
@@ -127,7 +127,7 @@ function sealAnew(bytes: Uint8Array): Buffer {
   return Buffer.from(encodeProofFile({ ...proof, receipts }));
 }
 
-/** Runs a command on a machine whose network is gone, and sees that it does not even try. */
+/** Runs a command without a network, and asserts that it does not even try to connect. */
 async function offline(home: string, args: readonly string[]): Promise<Ran & { readonly values: Json[] }> {
   writeFileSync(
     join(home, "no-network.cjs"),
@@ -166,7 +166,7 @@ test("a record is proven offline, and each changed byte is refused for the right
   const sealedReceipt = parseProofFile(sealed).receipts.find(({ evidence }) => evidence.anchors !== undefined);
   const { header } = parseEvmAnchor(sealedReceipt?.evidence.anchors?.[0] ?? new Uint8Array());
 
-  /** The last place of a part in the proof, from the part's end where `at` is negative. */
+  /** Changes a byte in the last occurrence of a part of the proof. A negative `at` counts from the part's end. */
   const change = (part: Uint8Array, at: number, bytes = proof): Buffer => {
     const start = bytes.lastIndexOf(part);
     assert.ok(start > 0 && part.length > 0, "the part stands in the proof");
@@ -175,7 +175,9 @@ test("a record is proven offline, and each changed byte is refused for the right
     changed[offset] = (changed[offset] ?? 0) ^ 1;
     return changed;
   };
-  /** In a line of the note that begins so: a character of the signature that stays one when its last bit changes. */
+  /**
+   * In the note's line with that prefix: a signature character that is still valid base64 when its last bit is flipped.
+   */
   const inSignature = (name: string): number => {
     const line = note.lastIndexOf(`\n\u2014 ${name} `) + 1;
     const at = note.subarray(line + 60).findIndex((char) => /[B-Yb-y]/.test(String.fromCharCode(char)));

@@ -1,4 +1,4 @@
-/** The verdict on a file without a proof, where several have registered its content. */
+/** The verdict on a file without a proof, when several issuers have registered its content. */
 import assert from "node:assert/strict";
 import { once } from "node:events";
 import { mkdirSync, writeFileSync } from "node:fs";
@@ -29,7 +29,7 @@ function about({ leaf }: Entered, kind: Relation["kind"]): { readonly relation: 
 }
 
 describe("looking up a file without its proof", { concurrency: 2 }, () => {
-  test("what its first issuer revoked stays revoked when others register it, who are named", async () => {
+  test("content revoked by its first issuer stays revoked when others register it, and they are named", async () => {
     const deed = await clerk.enter("masked");
     await mallory.enter("masked", { subject: "before the revocation" });
     await clerk.enter("masked", about(deed, "revokes"));

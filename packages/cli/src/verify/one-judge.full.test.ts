@@ -1,4 +1,4 @@
-/** The command line and the portal's page say the same of the same file: each case is asked of both. */
+/** The command line and the portal must give the same verdict: each case runs against both. */
 import assert from "node:assert/strict";
 import { writeFileSync } from "node:fs";
 import { createServer, request } from "node:http";
@@ -83,11 +83,11 @@ interface Front {
   readonly url: string;
   /** Whoever answers from now on. */
   target: string;
-  /** Answers instead of the notary, where it gives something. */
+  /** An answer to send in place of the notary's, if it returns one. */
   instead(path: string, body: Buffer): Buffer | number | undefined;
 }
 
-/** What stands between a reader and notaries: for those that are exchanged, or damaged. */
+/** A proxy between the verifier and notaries, which can switch the notary or damage its answers. */
 async function startFront(t: TestContext, target: string): Promise<Front> {
   const server = createServer((incoming, outgoing) => {
     const url = new URL(incoming.url ?? "/", front.target);

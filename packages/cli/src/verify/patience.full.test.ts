@@ -21,7 +21,7 @@ function createNotary(): { asked: string[]; send: typeof fetch } {
   return { asked, send };
 }
 
-test("a silent notary is waited for once; one that answers other requests is asked further", async () => {
+test("a silent notary is waited for once; one that answers other requests is still asked", async () => {
   const { asked, send } = createNotary();
   const ask = patientFetch(() => {}, send);
   const timeOut = async (meanwhile?: () => Promise<unknown>): Promise<void> => {

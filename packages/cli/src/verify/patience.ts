@@ -1,4 +1,7 @@
-/** Waiting for a notary: a slow one gets its time for each request, and a silent one gets it once, not once a file. */
+/**
+ * Time-outs for a notary: a slow one gets the full time for each request, and a silent one is waited for only once, not
+ * once per file.
+ */
 import { AttestryError } from "@attestry/core";
 
 /** Milliseconds after which the user is told what the program waits for. */

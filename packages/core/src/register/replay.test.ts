@@ -50,7 +50,7 @@ test("a sale that waited for a freeze to end is replayed after it", async () => 
   const stage = new Stage(engine);
   const answer = "";
   await stage.play({ step: "take-over", by: "keeper", change: ["open A 1/1"], answer });
-  const sale = stage.place;
+  const sale = stage.position;
   await stage.play({ step: "transfer", by: "A, officer", change: ["A gives B 1/1"], answer });
   await stage.play({ step: "freeze", by: "X, officer", change: ["add freeze court"], order: "in force", answer });
   await stage.play({ again: sale, by: "B", answer });

@@ -52,7 +52,7 @@ describe("the Corda driver over a bridge", { skip: lacksEvidence }, () => {
     assert.deepEqual(begun, []);
   });
 
-  test("what can never be anchored is said", async () => {
+  test("an anchor that can never succeed is reported as such", async () => {
     const refused = [
       [{ ...target, rootHash: rootOf(1) }, "other-root"],
       [{ ...target, size: target.size - 1 }, "superseded"],
@@ -62,7 +62,7 @@ describe("the Corda driver over a bridge", { skip: lacksEvidence }, () => {
     }
   });
 
-  test("an anchor is begun after the journal is stored, and why the last one failed is told", async () => {
+  test("an anchor is sent after the journal is stored, and the last attempt's failure is reported", async () => {
     const next = { ...target, size: target.size + 1 };
     const full = new Error("disk full");
     await assert.rejects(open().submitAnchor(next, { ...submission, save: () => Promise.reject(full) }), full);

@@ -164,7 +164,7 @@ async function stop({ watchdog }: RunningNode): Promise<void> {
 
 const formerTimeout = 20_000;
 
-/** A keeper whose own parent was killed saves the chain before it ends. */
+/** Waits for the previous watchdog: if its parent was killed, it saves the chain before it ends. */
 async function awaitFormerWatchdog(file: string): Promise<void> {
   const read = (): Promise<number> => readFile(`${file}.keeper`, "utf8").then(Number, () => 0);
   const former = await read();

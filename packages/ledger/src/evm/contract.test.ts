@@ -104,7 +104,7 @@ const refused = (reason: string) => ({ code: "POLICY_LEDGER", data: { reason } }
 const superseded = { code: "CONFLICT_ANCHOR", data: { reason: "superseded" } };
 
 test("every line of the driver's ABI is one of the compiled contract's", () => {
-  // The compiled one also has Solidity's own types, and says what goes without saying.
+  // The compiled ABI also has Solidity's internal types, and spells out default values.
   const plain = (item: unknown): string =>
     JSON.stringify(item, (key, value) =>
       value === "" || value === false || key === "internalType" ? undefined : sorted(value),
@@ -119,7 +119,7 @@ function sorted(value: unknown): unknown {
 }
 
 describe("anchoring", () => {
-  test("keeps the latest checkpoint and the history, and tells of each anchor in an event", async () => {
+  test("keeps the latest checkpoint and the history, and emits an event for each anchor", async () => {
     await anchor(target(5));
     const { block } = await anchor(target(9));
     assert.deepEqual(await readContract(at, "latest", [originHash(origin)]), [9n, toHex(rootOf(9))]);
@@ -139,7 +139,7 @@ describe("anchoring", () => {
     assert.equal(await chain.control("eth_getStorageAt", at.contract, slot, "latest"), toHex(rootOf(7)));
   });
 
-  test("is for writers alone: no stranger, and no member that is not one", async () => {
+  test("is allowed only for writers, not for outsiders or for members that are not writers", async () => {
     await assert.rejects(anchor(target(5), { by: stranger }), refused("not-a-writer"));
     await assert.rejects(anchor(target(5), { by: a }), refused("not-a-writer"));
   });
@@ -148,7 +148,7 @@ describe("anchoring", () => {
     await assert.rejects(anchor({ ...target(5), origin: "other.example/log" }), refused("log-unregistered"));
   });
 
-  test("refuses a size that does not grow, be the root the same or another", async () => {
+  test("refuses a size that does not grow, whether or not the root is the same", async () => {
     await assert.rejects(anchor(target(0)), superseded);
     await anchor(target(5));
     await assert.rejects(anchor(target(5)), superseded);
@@ -177,7 +177,7 @@ describe("anchoring", () => {
     await assert.rejects(anchor(good, { signature: nothing }), refused("log-key"));
   });
 
-  test("refuses the second form that every ECDSA signature has", async () => {
+  test("refuses the malleable twin of an ECDSA signature", async () => {
     const { r, s } = await signForContract(log, encodeAnchorMessage(at, target(5)));
     const order = 0xffffffff00000000ffffffffffffffffbce6faada7179e84f3b9cac2fc632551n;
     const high: Hex = `0x${(order - BigInt(s)).toString(16).padStart(64, "0")}`;
@@ -185,7 +185,7 @@ describe("anchoring", () => {
     await anchor(target(5), { signature: { r, s } });
   });
 
-  test("what the log signs is made by the driver as the contract makes it", async () => {
+  test("the driver computes the message that the log signs as the contract does", async () => {
     const message = encodeAnchorMessage(at, target(5));
     const args = [originHash(origin), 5n, toHex(rootOf(5))] as const;
     assert.equal(await readView("anchorMessage", "bytes32, uint64, bytes32", args), toHex(message));
@@ -205,7 +205,7 @@ describe("the log's key", () => {
     await anchor(target(5), { signer: next });
   });
 
-  test("does not change without it, for a stranger, or to something that is no key", async () => {
+  test("does not change without that consent, at an outsider's request, or to an invalid key", async () => {
     const rotation = { origin, present: log, next: next.publicKey };
     await assert.rejects(rotateLogKey(at, writer, { ...rotation, present: next }), refused("log-key"));
     await assert.rejects(rotateLogKey(at, stranger, rotation), refused("not-a-writer"));
@@ -256,7 +256,7 @@ describe("the members", () => {
     assert.equal((await approveProposal(at, c, four.id)).executed, true);
   });
 
-  test("alone propose and approve", async () => {
+  test("are the only ones who can propose and approve", async () => {
     const { id } = await proposeAction(at, a, addNewcomer);
     for (const outsider of [writer, stranger]) {
       await assert.rejects(proposeAction(at, outsider, addNewcomer), refused("not-a-member"));
@@ -271,14 +271,14 @@ describe("the members", () => {
     await assert.rejects(approveProposal(at, c, toHex(rootOf(1))), refused("UnknownProposal"));
   });
 
-  test("have thirty days for it", async () => {
+  test("have thirty days to decide", async () => {
     const { id } = await proposeAction(at, a, addNewcomer);
     await chain.control("evm_increaseTime", 30 * 24 * 3600 + 1);
     await chain.mine();
     await assert.rejects(approveProposal(at, b, id), refused("ProposalLapsed"));
   });
 
-  test("no longer count once removed, not even what they approved before, and not when they are back", async () => {
+  test("stop counting once removed, and so do their earlier approvals, even if they rejoin", async () => {
     const { id } = await proposeAction(at, c, addNewcomer);
     assert.equal(await decide({ kind: "remove-member", member: c.address }), true);
     assert.equal(await readContract(at, "approvalsOf", [id]), 0n);
@@ -308,7 +308,7 @@ describe("the members", () => {
     await anchor(target(6));
   });
 
-  test("take all their writers along when they go, and nobody else's", async () => {
+  test("lose all their own writers when they leave, and nobody else's", async () => {
     const second = await fundedAccount(chain, "second writer of a");
     await decide({ kind: "add-writer", member: a.address, account: second.address });
     await decide({ kind: "add-writer", member: b.address, account: b.address });
@@ -321,7 +321,7 @@ describe("the members", () => {
     await anchor(target(5), { by: b });
   });
 
-  test("are never gone altogether", async () => {
+  test("cannot all be removed", async () => {
     const alone = await deploy({ members: [a.address], writers: [] });
     await assert.rejects(proposeAction(alone, a, { kind: "remove-member", member: a.address }), refused("LastMember"));
     const renounce = encodeOther("renounceRole(bytes32,address)", [roleOf("MEMBER_ROLE"), a.address]);
@@ -329,7 +329,7 @@ describe("the members", () => {
     await assert.rejects(deploy({ members: [], writers: [] }), refused("LastMember"));
   });
 
-  test("cannot be got around: no role is granted and no list is changed by a call", async () => {
+  test("cannot be bypassed: no direct call grants a role or changes a list", async () => {
     const writerRole = roleOf("WRITER_ROLE");
     for (const by of [a, writer]) {
       const grant = encodeOther("grantRole(bytes32,address)", [writerRole, stranger.address]);
@@ -347,7 +347,7 @@ describe("the members", () => {
     }
   });
 
-  test("cannot decide what makes no sense", async () => {
+  test("cannot execute an invalid proposal", async () => {
     const senseless: ConsortiumAction[] = [
       { kind: "add-member", member: b.address },
       { kind: "add-member", member: zeroAddress },
@@ -362,7 +362,7 @@ describe("the members", () => {
     await assert.rejects(decide({ kind: "set-log-key", origin, key }), refused("InvalidKey"));
   });
 
-  test("a writer can give itself up", async () => {
+  test("a writer can resign", async () => {
     await resignRole(at, writer, "writer");
     assert.deepEqual((await readConsortium(at)).writers, []);
     await assert.rejects(resignRole(at, writer, "writer"), refused("not-a-writer"));
@@ -371,7 +371,7 @@ describe("the members", () => {
 });
 
 describe("a contract that replaces another", () => {
-  test("has its members, writers and logs, and goes on from where each log stood", async () => {
+  test("has its members, writers and logs, and continues each log from its last size", async () => {
     await anchor(target(5));
     const { url, chainId } = chain;
     const { contract } = await deployContract({ url, chainId, account: b, replaces: at.contract });

@@ -1,4 +1,6 @@
-/** What happens to anchors on the way, on real nodes: each test breaks one thing and sees the anchor arrive, once. */
+/**
+ * Faults while anchoring, on real nodes: each test breaks one thing and checks that the anchor arrives exactly once.
+ */
 import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
 import { once } from "node:events";
@@ -64,7 +66,7 @@ async function readPool(chain: Chain, account: Address): Promise<Record<string, 
 const nonceOf = async (chain: Chain, account: Address): Promise<number> =>
   Number(await chain.control("eth_getTransactionCount", account, "latest"));
 
-/** A transaction that the notary knows nothing of; of its own account, unless another is named. */
+/** Sends a transaction unknown to the notary, from the notary's account unless another is given. */
 async function sendForeign(setting: EvmSetting, nonce: number, gwei: bigint, from = setting.account): Promise<Hex> {
   const fee = gwei * 1_000_000_000n;
   const raw = await from.signTransaction({
@@ -125,11 +127,12 @@ test("a node that is killed and has lost its newest blocks: the anchor is made a
   assert.equal(await setting.countAnchors(), 1);
 });
 
-/** Resolves with the record of an anchor that was taken away, once it is included again. */
+/** Resolves with the record of an anchor that a reorganization removed, once it is included again. */
 async function madeAgain(notary: Notary): Promise<AnchorRecord> {
   const record = await eventually(
     () => notary.status().newest,
-    // Between the look at the contract and the look for its block the anchor may go: then it is included elsewhere for a moment.
+    // The anchor may be removed between reading the contract and finding its block; it then briefly appears in another
+    // block.
     (newest) =>
       newest?.state === "included" && notary.changes.indexOf("5 included") < notary.changes.lastIndexOf("5 submitted"),
   );
@@ -190,7 +193,7 @@ test("a transaction that the node drops is sent again, as it was", async (t) => 
   assert.equal(await setting.countAnchors(), 1);
 });
 
-/** Another address of the node, at which `before` happens before a request is passed on. */
+/** A proxy to the node that runs `before` ahead of each request. */
 async function startProxy(t: TestContext, node: string, before: (method: string) => Promise<void>): Promise<string> {
   const proxy = createServer(async (request, response) => {
     const body = await text(request);
@@ -203,7 +206,7 @@ async function startProxy(t: TestContext, node: string, before: (method: string)
   return `http://127.0.0.1:${(proxy.address() as AddressInfo).port}`;
 }
 
-test("a transaction that the node drops between two questions about it is sent again, as it was", async (t) => {
+test("a transaction that the node drops between two queries is sent again unchanged", async (t) => {
   const setting = await createSetting();
   const { chain } = setting;
   t.after(chain.close);
@@ -354,7 +357,7 @@ test("a nonce gap below a transaction is filled, and the transaction does no har
   assert.equal(await setting.countAnchors(), 1);
 });
 
-test("a reorganization that takes the anchor away: it is submitted again, and final once", async (t) => {
+test("after a reorganization removes the anchor, it is submitted again and becomes final once", async (t) => {
   const { setting, chain, notary } = await begin(t, { finality: 3 });
   await chain.mine(5);
   notary.size = 5;

@@ -1,4 +1,4 @@
-/** The whole way of an anchor on real chains of others' making: GoQuorum's QBFT and IBFT, geth's proof of stake. */
+/** Anchoring end to end on real third-party chains: GoQuorum's QBFT and IBFT, and geth's proof of stake. */
 import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
 import { checkEvmAnchor, isAttestryError, parseEvmAnchor, type Signer, type TrustedLedger } from "@attestry/core";
@@ -101,7 +101,7 @@ test("geth, proof of stake: an anchor is final when its block is finalized", {
     const block = (await rpc.call("eth_getBlockByNumber", ["finalized", false])) as { number: string };
     return Number(block.number);
   };
-  // A block for each payment, until the chain says so itself.
+  // Each payment makes a block; repeat until the chain reports the anchor's block as finalized.
   await eventually(
     async () => {
       await pay("0x1");

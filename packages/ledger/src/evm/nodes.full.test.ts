@@ -48,7 +48,7 @@ async function startScene(t: TestContext) {
   };
 }
 
-test("a node that proves its head alone: anchors are proved there, and cost no calls until a block is final", async (t) => {
+test("with a node that proves only its head, anchors are proved there and cost no calls until a block is final", async (t) => {
   const { chain, calls, start, finalize } = await startScene(t);
   const notary = await start();
   notary.size = 1;

@@ -30,7 +30,7 @@ async function deploy() {
 
 const action = { kind: "add-member", member: e.address } as const;
 
-test("a majority that is at hand decides in one block", { timeout: 120_000 }, async () => {
+test("a majority whose accounts are available decides in one block", { timeout: 120_000 }, async () => {
   const at = await deploy();
   const voting = voteTogether(at, { action, accounts: [a, b, c, d] });
   await awaitPending(3);

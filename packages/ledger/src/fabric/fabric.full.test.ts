@@ -154,7 +154,7 @@ describe("where a channel fails", { skip: lacksFabric }, () => {
     });
   }
 
-  test("what was sent is not sent again before its time", async () => {
+  test("a pending transaction is not sent again before its time-out", async () => {
     const target = nextTarget();
     const ledger = setting.ledger();
     await ledger.submitAnchor(target, submission());
@@ -164,14 +164,14 @@ describe("where a channel fails", { skip: lacksFabric }, () => {
     await setting.network.order();
   });
 
-  test("orderers that are away are a matter of waiting; peers that refuse, of somebody's acting", async () => {
+  test("unreachable orderers are a temporary error; refusing peers need an operator", async () => {
     const { network } = setting;
     const ledger = setting.ledger();
     const target = nextTarget();
     network.fault = "orderers-away";
     await assert.rejects(ledger.submitAnchor(target, submission()), { code: "UNAVAILABLE_LEDGER" });
     network.fault = "peers-refuse";
-    // Again and again, with the journal too: what is wrong stays to be seen.
+    // The error stays the same on each retry, with or without the journal.
     await assert.rejects(ledger.submitAnchor(target, submission(saved.at(-1))), {
       code: "POLICY_LEDGER",
       data: { reason: "refused" },

@@ -130,7 +130,7 @@ export async function startChaincode(
   };
 }
 
-/** The service says at which port it listens in its debugging messages alone. */
+/** The service reveals its port only in its debug output. */
 async function startProcess(
   environment: Readonly<Record<string, string>>,
 ): Promise<{ process: ReturnType<typeof spawn>; port: string }> {

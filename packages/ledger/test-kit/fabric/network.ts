@@ -1,6 +1,6 @@
 /**
- * For tests: a stand-in for a channel's peers, gateway and orderers. It speaks Fabric's real messages with the real client and
- * the real chaincode, and its members sign with real keys. It is not Fabric: it checks what this file says it checks.
+ * For tests: a stand-in for a channel's peers, gateway and orderers. It speaks Fabric's real messages with the real
+ * client and the real chaincode, and its members sign with real keys. It enforces only the rules that this file names.
  */
 import { concatBytes, encodeHex, encodeUtf8, sha256 } from "@attestry/core";
 import { encodeProto, type FabricBlock, fabricBlockHash, type ProtoMessage, parseProto } from "@attestry/core/fabric";

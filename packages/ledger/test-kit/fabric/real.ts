@@ -1,4 +1,7 @@
-/** For tests: the port's contract on a channel that others run. Its orderers cannot be held back, so what is sent to them is. */
+/**
+ * For tests: runs the port's contract on an existing channel. Its orderers cannot be paused, so the transactions sent
+ * to them are held back instead.
+ */
 import assert from "node:assert/strict";
 import { randomUUID } from "node:crypto";
 import { checkAnchor } from "@attestry/core";

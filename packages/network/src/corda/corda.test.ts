@@ -77,7 +77,7 @@ describe("a Corda network of three members", { skip, timeout: 1_800_000 }, () =>
     };
   });
 
-  test("a token of somebody else is refused, and what to do is said", async () => {
+  test("another member's token is refused with a remedy", async () => {
     const stranger = createCordaLedger({ name: "Corda", url: access.url, token: "guessed" });
     await assert.rejects(stranger.health(), { code: "POLICY_LEDGER", data: { reason: "token" } });
   });
@@ -104,7 +104,7 @@ describe("a Corda network of three members", { skip, timeout: 1_800_000 }, () =>
     }
   });
 
-  test("a larger size under the log's name and another key is not in the log's way", async () => {
+  test("a larger size anchored under the log's name with another key does not block the log", async () => {
     for (const [signForLedger, size] of [
       [createLogSigner("another"), 1_000_000],
       [signer, 1],

@@ -1,4 +1,4 @@
-/** Members come and go, without a node. With real ones: scripts/corda.full.test.ts. */
+/** Members joining and leaving, without nodes. For real nodes see scripts/corda.full.test.ts. */
 import assert from "node:assert/strict";
 import { mkdtempSync, readdirSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -76,7 +76,7 @@ test("a card with a second notary, another notary's key or an address that its n
   await refuses(police, founders, await makeKeys(police, makeMember({ member: "police", nodes: 1 }), new Set(), true));
 });
 
-test("any member can leave but the notary's, and the others are named who have to follow", async (t) => {
+test("any member but the notary's can leave, and the members who must act on it are named", async (t) => {
   const { police } = await setUp(t);
   await assert.rejects(removeMember(police, "county"), { code: "USAGE", message: /runs the network's only notary/ });
   assert.match(String((await removeMember(police, "court")).next), /These members do the same: county\.$/);

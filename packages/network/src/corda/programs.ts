@@ -44,7 +44,7 @@ export const opened: readonly string[] = [
   ...["lang", "lang.reflect", "lang.invoke", "util", "time", "io", "nio"].map((name) => `java.base/java.${name}`),
 ].map((name) => `--add-opens=${name}=ALL-UNNAMED`);
 
-/** Code that never waits in a flow, which Quasar need not look at. */
+/** Code that never suspends a flow, so Quasar need not instrument it. */
 export const plainCode: string =
   "antlr**;bftsmart**;co.paralleluniverse**;com.codahale**;com.esotericsoftware**;com.fasterxml**;com.google**;com.typesafe**;" +
   "com.zaxxer**;io.atomix**;io.github**;io.netty**;jdk**;kotlin**;net.bytebuddy**;net.i2p**;org.apache**;org.bouncycastle**;" +

@@ -28,7 +28,7 @@ export async function startCorda(network: NetworkFolder): Promise<StartedNetwork
   refuseSecondCopy(network);
   const programs = await findPrograms();
   if (!hasCards(network) && !existsSync(loggingFile(network))) {
-    // An earlier version planned it, and it has never run.
+    // An earlier version planned this network, and it has never run.
     await rm(join(network.path, "nodes"), { recursive: true, force: true });
     await makeFounders(network);
   }

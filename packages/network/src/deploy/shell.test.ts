@@ -8,7 +8,7 @@ import { shellScript } from "./shell.ts";
 const cwd = join(import.meta.dirname, "..");
 const skip = spawnSync("shellcheck", ["--version"]).error !== undefined && "shellcheck is not installed";
 
-test("ShellCheck accepts every script as it stands, before it is filled in", { skip }, () => {
+test("ShellCheck accepts every script before it is filled in", { skip }, () => {
   const scripts = globSync("**/*.sh", { cwd });
   const { status, stdout, stderr } = spawnSync("shellcheck", ["--severity=warning", ...scripts], {
     cwd,

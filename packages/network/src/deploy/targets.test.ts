@@ -71,13 +71,13 @@ test("a plan without hosts is a trial in one cluster, which opens nothing to the
   assert.doesNotMatch(read("cluster/court/ledger.yaml"), /LoadBalancer|county-1/);
 });
 
-test("a trial of geth goes on as Besu, and a member's own folder gives the same files", async () => {
+test("a trial of geth is deployed as Besu, and a member's own folder gives the same files", async () => {
   const own = join(home, "ethereum/systemd/court/network");
   assert.equal((await openFolder(own)).plan.kind, "quorum");
   assert.deepEqual((await writeFiles(own, "systemd", join(home, "ethereum/systemd"), { dryRun: true })).written, []);
 });
 
-test("a member's folder is never called unused, and the trial does not overwrite it once it has started", async () => {
+test("a member's folder is never reported as unused, and the trial does not overwrite it once it has started", async () => {
   const out = join(home, "ethereum/compose");
   writeFileSync(join(out, "court/network/contract.json"), "{}");
   const { left, keep } = await writeFiles(join(out, "court/network"), "compose", out);
@@ -85,7 +85,7 @@ test("a member's folder is never called unused, and the trial does not overwrite
   await assert.rejects(writeFiles(join(home, "networks/ethereum"), "compose", out), /court.network has started/);
 });
 
-test("a key at an earlier place is unused only if the network's folder has it", async () => {
+test("a key at an earlier path is reported as unused only if the network's folder has a copy", async () => {
   mkdirSync(join(home, "earlier/keys"), { recursive: true });
   writeFileSync(join(home, "earlier/keys/court-1.key"), read("networks/quorum/keys/court/court-1.key"));
   writeFileSync(join(home, "earlier/keys/state-1.key"), "12".repeat(32));

@@ -69,7 +69,7 @@ export const ethereum: NetworkKind = {
   targets,
 };
 
-/** No competing fork can win once every signer has had a turn. */
+/** No competing fork can win once every signer has signed a block on top. */
 async function open(folder: NetworkFolder, member?: string): Promise<EvmAccess> {
   const access = await openAccess(await openCards(folder), member);
   return { ...access, finality: nodesOf(folder.plan).length };

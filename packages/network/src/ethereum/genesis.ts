@@ -16,13 +16,13 @@ interface Genesis {
 
 export function makeGenesis(plan: Plan, cards: readonly MemberCard[]): Genesis {
   const signers = cards.flatMap(({ nodes }) => nodes.map(({ validator }) => validator.toLowerCase().slice(2)));
-  // 32 bytes of vanity, the signers in ascending order, and 65 bytes for a signature, which the first block lacks
+  // 32 bytes of vanity, the signers in ascending order, and 65 bytes for a signature, which the first block lacks.
   const extraData = `0x${"00".repeat(32)}${signers.sort().join("")}${"00".repeat(65)}`;
   const clique = { period: settingsOf(plan).blockPeriod, epoch: 30_000 };
   return genesisOf(plan, cards, { clique }, { extraData, difficulty: "0x1" });
 }
 
-/** After the merge (EIP-3675) from the start; Shanghai is the last fork that this Lodestar speaks. */
+/** Proof of stake (EIP-3675) from the first block. Shanghai is the last fork that this version of Lodestar supports. */
 export function makeStakeGenesis(plan: Plan, cards: readonly MemberCard[]): Genesis {
   const merged = { mergeNetsplitBlock: 0, terminalTotalDifficulty: 0, terminalTotalDifficultyPassed: true };
   return genesisOf(plan, cards, { ...merged, shanghaiTime: 0 }, { difficulty: "0x0" });

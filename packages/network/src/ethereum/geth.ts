@@ -167,7 +167,8 @@ async function connectNodes(running: readonly ProcessRecord[], others: readonly 
       ),
     );
   await Promise.all(running.flatMap(({ ipc }) => others.map((address) => callIpc(ipc, "admin_addPeer", [address]))));
-  // Two that dial each other at once refuse each other, and try again after half a minute. On a busy machine one way takes a while.
+  // Two nodes that dial each other at once refuse each other and retry after half a minute, so one direction goes
+  // first. On a busy machine that takes a while.
   await dial((from, to) => from < to);
   if (await areConnected(running, 10_000)) return;
   await dial((from, to) => from > to);

@@ -32,7 +32,7 @@ test("members with a folder each", { skip: noGeth, timeout: 300_000 }, async (t)
   await startNetwork(at("county"));
   await admit("court");
 
-  await t.test("one who did not invite the newcomer can vote for it", () => admit("health"));
+  await t.test("a member that did not invite the newcomer can vote for it", () => admit("health"));
 
   await t.test("a log with a new key does not ask them to approve its old one", async () => {
     const access = await openMember(at("county"));

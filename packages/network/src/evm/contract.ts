@@ -69,7 +69,7 @@ export function dismissAccount(at: ContractAt, { name, account }: MemberCard): P
   return decide(at, [[`${name} out of the anchors' contract`, action]]);
 }
 
-/** Each account votes on all of them at once: nobody has to come back for the next one. */
+/** Each account votes on all proposals at once, so no member has to return for the next one. */
 async function decide(
   { network, url, urls, contract }: ContractAt,
   wanted: readonly (readonly [what: string, action: ConsortiumAction])[],

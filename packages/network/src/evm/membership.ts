@@ -32,7 +32,7 @@ export async function replace({ path, plan }: NetworkFolder, node: { name: strin
   return { chainId: settingsOf(plan).chainId, card };
 }
 
-/** By the member's account (EIP-191): no such signature is a transaction. */
+/** Requests are signed by the member's account under EIP-191, so no such signature is a valid transaction. */
 export const requests: RequestSigner = {
   async sign({ path }, member, raw) {
     return (await openAccountFile(evmPathsOf(path).account(member))).signMessage({ message: { raw } });
@@ -58,7 +58,7 @@ export interface Voting {
   readonly access: EvmAccess;
   /** Its nodes. */
   readonly voters: readonly Voter[];
-  /** What lets the newcomer's nodes connect, where they are not. */
+  /** Instructions for connecting the newcomer's nodes, if they are not connected. */
   readonly howToConnect: string;
 }
 
@@ -89,7 +89,7 @@ export async function accept(
   await writeJson(pathsOf(network.path).card(member.name), replaced.length === 0 ? card : { ...card, replaced });
   const { access, voters, howToConnect } = await open();
   const connected = new Set((await Promise.all(voters.map((voter) => voter.peers()))).flat());
-  // A newcomer whose nodes are voted in votes on the rest itself, and no node is its own peer.
+  // Once its nodes are voted in, a newcomer votes on the rest itself. A node is not its own peer.
   const validators = (await voters[0]?.validators()) ?? [];
   const missing = card.nodes.find(
     ({ id, validator }) => !connected.has(id) && !validators.includes(validator.toLowerCase()),

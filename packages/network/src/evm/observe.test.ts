@@ -12,7 +12,7 @@ const voter = {
   makerOf: async (block: number) => validators[block % 3] ?? "",
 } as unknown as Voter;
 
-test("another member's node is judged by its blocks, once it has had its turns", async () => {
+test("another member's node is judged by its blocks, once it was due to produce some", async () => {
   assert.equal(await judgeByBlocks(voter, "0xa"), undefined);
   assert.match((await judgeByBlocks(voter, "0xd")) ?? "", /none of the last 10 blocks/);
   assert.equal(await judgeByBlocks(voter, "0xe"), undefined, "it has just joined");

@@ -91,7 +91,7 @@ export function signLow(data: Uint8Array, key: KeyObject): Uint8Array {
     const parts = new DerReader(signature).inside();
     parts.unsigned();
     const s = parts.unsigned();
-    // Half the order begins with 7fffffff: what is below that is surely lower.
+    // Half the order begins with 7fffffff, so an s that is shorter or begins lower is certainly low.
     if (s.length < 32 || (s[0] ?? 0) < 0x7f) return signature;
   }
 }

@@ -64,7 +64,10 @@ function mapParts<From, To>(parts: Named<From>, change: (part: From, name: strin
   return Object.fromEntries(Object.entries(parts).map(([name, part]) => [name, change(part, name)]));
 }
 
-/** Each member gets the same bytes for the same group. @param known what it has at the same version is only named */
+/**
+ * Each member gets the same bytes for the same group. @param known parts that it has at the same version are only
+ * referenced
+ */
 export function buildGroup(group: Group, known?: Group): configtx.ConfigGroup {
   return build(configtx.ConfigGroup, {
     version: group.version,

@@ -91,7 +91,7 @@ test("each member's folder has its own keys alone, and a change of addresses mak
 const validators = join(import.meta.dirname, "../../../../.nodes/validators/bin");
 const skip = !existsSync(validators) && "no validators of compose and Kubernetes files: .ci/tools installs them";
 
-test("validators of others accept compose and Kubernetes files", { skip }, () => {
+test("third-party validators accept the Compose and Kubernetes files", { skip }, () => {
   const inFolder = { cwd: folder, encoding: "utf8" } as const;
   const projects = namesIn("compose").filter((name) => name.endsWith("compose.yaml")).map((name) => join("compose", name)); // biome-ignore format: one line
   assert.equal(projects.length, 4);

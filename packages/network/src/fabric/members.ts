@@ -57,7 +57,10 @@ export async function readKey(folder: string, member: string, what: string): Pro
   }
 }
 
-/** Issues a certificate with a new key, which it keeps; or, given the one `before`, with the key that is there. */
+/**
+ * Issues a certificate for a new key and saves the key; or, given `before`, renews that certificate for the existing
+ * key.
+ */
 async function issue(folder: string, what: string, subject: Subject, by?: Issued, before?: string): Promise<Issued> {
   const member = subject.organisation;
   if (before !== undefined)
@@ -141,7 +144,7 @@ async function issuedTo(folder: string, member: string, node: FabricNodeCard): P
   return [...new Set([...(existsSync(file) ? await readJson<string[]>(file) : []), node.orderer, node.peer])];
 }
 
-/** New keys for one node; what the old ones could sign with is revoked. @throws NOT_FOUND */
+/** Makes new keys for one node, and revokes the old keys' certificates. */
 export async function replaceNodeKeys(folder: string, organisation: string, name: string): Promise<FabricCard> {
   const card = await openCard(folder, organisation);
   const old = card.nodes.find((node) => node.name === name);

@@ -123,7 +123,7 @@ test("nodes on real machines need addresses", async (t) => {
   });
 });
 
-test("validators of others accept compose and Kubernetes files", { skip: noValidators }, async (t) => {
+test("third-party validators accept the Compose and Kubernetes files", { skip: noValidators }, async (t) => {
   const folder = folderOf(t);
   const [trial, real] = [await networkOf(join(folder, "a"), false), await networkOf(join(folder, "b"), true)];
   await writeFiles(trial, "compose", join(folder, "trial"));

@@ -1,4 +1,7 @@
-/** Three organizations with a node each take in a fourth, replace a lost node, and let one go: each votes from its own folder. */
+/**
+ * Three organizations with a node each admit a fourth, replace a lost node, and remove a member: each votes from its
+ * own folder.
+ */
 import assert from "node:assert/strict";
 import { cpSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";

@@ -91,7 +91,7 @@ test("a stand-in for Besu", { timeout: 300_000 }, async (t) => {
     assert.deepEqual(await startNetwork(path), started);
   });
 
-  await t.test("a new version comes node by node, and one that is too old stops none", async () => {
+  await t.test("a new version is rolled out node by node, and one that is too old stops no node", async () => {
     await install("25.2.0");
     await assert.rejects(restartNodes(path), /has version 25\.2\.0, and the network needs 25\.11\.0/);
     assert.ok(await runningProcess(pathsOf(path).node("county-1")));
@@ -101,7 +101,7 @@ test("a stand-in for Besu", { timeout: 300_000 }, async (t) => {
     assert.deepEqual(events, ["stop 26.8.0", "start 26.9.0", "stop 26.8.0", "start 26.9.0"]);
   });
 
-  await t.test("on real machines it changes one node's files, and the next only while all are well", async () => {
+  await t.test("on real machines it changes one node's files, and the next only while all are healthy", async () => {
     await stopNetwork(path);
     const network = await openFolder(path);
     await writePlan(

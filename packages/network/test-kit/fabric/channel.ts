@@ -1,6 +1,6 @@
 /**
- * A channel that takes updates by the rules of Fabric's `common/configtx`. It reads all with Fabric's own message classes, and shares
- * no code with what it tests. It is not Fabric: it checks what this file says it checks.
+ * A channel that takes updates by the rules of Fabric's `common/configtx`. It reads all with Fabric's own message
+ * classes, and shares no code with what it tests. It enforces only the rules that this file names.
  */
 import assert from "node:assert/strict";
 import { createHash, verify, X509Certificate } from "node:crypto";

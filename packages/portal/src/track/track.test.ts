@@ -31,12 +31,12 @@ test("a feed's vehicles are found by name, message after message", () => {
   assert.deepEqual(track?.positions[1], { latitude: 47, longitude: -122, offset: feed.length, time: undefined });
 });
 
-test("a drone's camera tells where it was, and when", () => {
+test("a drone camera's metadata gives positions and times", () => {
   assert.deepEqual(rounded(new Uint8Array([...camera, 6, ...camera])), [["", "60.1768 128.4268", "60.1768 128.4268"]]);
   assert.equal(readTracks(camera)[0]?.positions[0]?.time, Date.UTC(2009, 0, 12, 22, 8, 22));
 });
 
-test("a drone's video tells it as well, beside the pictures", () => {
+test("the same metadata is found inside a drone's video", () => {
   const packet = (start: number, stream: number, payload: Uint8Array): Uint8Array => {
     const stuffing = 188 - 4 - payload.length; // an adaptation field fills what is left over
     const field = stuffing === 0 ? [] : [stuffing - 1, ...new Array(stuffing - 1).fill(0)];
@@ -63,7 +63,7 @@ test("a flight log's positions are found, also behind damaged bytes, and a log w
   assert.deepEqual(readTracks(new Uint8Array(bad)), []);
 });
 
-test("points of GPX and GeoJSON are found, and boxes are none", () => {
+test("points of GPX and GeoJSON are found, and bounding boxes are ignored", () => {
   const gpx = `<?xml version="1.0"?><gpx><trk><trkseg><trkpt lat="40.4" lon="-3.7"><time>2026-12-18T16:44:00Z</time></trkpt>
     <trkpt lon='-3.8' lat='40.5'/></trkseg></trk></gpx>`;
   assert.deepEqual(rounded(textOf(gpx)), [["", "40.4000 -3.7000", "40.5000 -3.8000"]]);
@@ -73,7 +73,7 @@ test("points of GPX and GeoJSON are found, and boxes are none", () => {
   assert.deepEqual(rounded(textOf(json)), [["", "40.4000 -3.7000", "40.5000 -3.8000"]]);
 });
 
-test("messages of a vehicle's topics tell where it was, whatever else they say", () => {
+test("positions are found in a vehicle's MQTT messages, whatever else they contain", () => {
   const payloads = [
     '{"gps":{"Lat":40.4,"Lng":-3.7,"speed":12}}',
     "doors open",

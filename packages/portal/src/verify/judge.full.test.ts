@@ -1,4 +1,4 @@
-/** What the page concludes with a notary that answers, is away, or is somebody else: without a browser. */
+/** The page's verdicts with a notary that answers, is unreachable or is an impostor, tested without a browser. */
 import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
 import { isAttestryError, sha256 } from "@attestry/core";

@@ -9,7 +9,7 @@ import type { TestFile } from "../../test-kit/records.ts";
 import { judge } from "./judge.ts";
 import { findRecording } from "./recording.ts";
 
-test("a file is compared only where it differs; that is followed, and can be given up", async (t) => {
+test("a file is compared only if it differs; the comparison reports progress and can be cancelled", async (t) => {
   const server = await startTestServer(t);
   const seconds = Array.from({ length: 8 }, () => new Uint8Array(randomBytes(5000)));
   const taken = seconds.map((bytes) => ({ bytes, seconds: 1 }));
@@ -35,7 +35,7 @@ test("a file is compared only where it differs; that is followed, and can be giv
   await assert.rejects(stopped, /given up/);
 });
 
-test("nothing is said of a recording by a proof that nobody vouches for, nor of a file that cannot be read", async (t) => {
+test("no recording details are shown for an untrusted proof or an unreadable file", async (t) => {
   const [server, stranger] = [await startTestServer(t), await startTestServer(t)];
   const taken = [{ bytes: new Uint8Array(randomBytes(5000)), seconds: 1 }];
   const { file, proof } = await registerRecording(stranger, taken, { name: "cam-7" });

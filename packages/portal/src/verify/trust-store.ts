@@ -48,7 +48,7 @@ export function removeTrustFile(): void {
   try {
     localStorage.removeItem(fileKey);
   } catch {
-    // what could not be stored does not exist
+    // If storage fails, nothing is pinned.
   }
 }
 

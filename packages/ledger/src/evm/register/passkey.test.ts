@@ -1,4 +1,7 @@
-/** Passkeys in the contract, on a real node: what browsers and phones make, and what they would make elsewhere. */
+/**
+ * Passkeys in the contract, on a real node: signatures as browsers and phones make them, including ones made for other
+ * pages.
+ */
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 import { type Approval, type Hash, partyOf, type RegisterEngine, stepHash } from "@attestry/core/register";
@@ -29,7 +32,7 @@ function byPhone(approvals: readonly Approval[], hash: Hash, said?: Said): Appro
   });
 }
 
-/** The other signature that is as good, when this one has the lower s. */
+/** The equally valid signature with the high s, if this one has the low s. */
 function withHighS(approval: Approval): Approval {
   const s = BigInt(toHex(approval.signature.subarray(32)));
   const high = s > order / 2n ? s : order - s;
@@ -62,11 +65,11 @@ test("a sale with four approvals, two of them by passkeys, takes at most 170,000
   assert.ok(started.gasUsed <= 170_000, `${started.gasUsed} gas`);
 });
 
-test("what a phone signed elsewhere, for something else, or unasked is refused", async () => {
+test("a passkey signature for another page, for another hash or without user presence is refused", async () => {
   const sale = await openSale(started, undefined, page);
   const call = await sale.encode({ ...sale.step, approvals: byPhone(sale.step.approvals, sale.hash) });
   const { x } = keyCoordinates(signer("A"));
-  /** The seller's approval is replaced as somebody could who is bound by no encoder. */
+  /** Replaces the seller's approval with raw data, as an attacker who bypasses the encoder could. */
   const refusalOf = (said: Said, sent: { page?: string; host?: Hex } = {}): Promise<string | undefined> => {
     const { authenticator, client, signature } = approveByPhone(signer("A"), page, sale.hash, said);
     const [begins = ""] = /^.*?"origin":"[^"]*"/.exec(Buffer.from(client).toString()) ?? [];

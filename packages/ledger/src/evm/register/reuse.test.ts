@@ -1,4 +1,4 @@
-/** What has been signed for a step, sent again or otherwise: anybody may send to the contract, and sees what others send. */
+/** Replays and misuses of a step's signatures. Anybody can call the contract, and can see others' calls. */
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 import { encodeHex, sha256 } from "@attestry/core";
@@ -66,7 +66,7 @@ test("approvals are for one step, one contract, one chain and one version of the
   assert.equal(await send(contract, onNext, firstDay), "LOG", "for the next version");
 });
 
-test("the log lets a step in for a while, for the rules in force and for the record as it is", async () => {
+test("the log admits a step only for a limited time, for the rules in force and for the record's current version", async () => {
   const { send } = started;
   const { rules, contract, ledger, record, step, encode } = await openSale(started);
   const replace = (name: string): Promise<string | undefined> => {
@@ -109,7 +109,7 @@ test("the log lets a step in for a while, for the rules in force and for the rec
   assert.equal(await send(contract, call, firstDay), "LOG", "other people are in office");
 });
 
-test("rules that were in force once come back with the same words, and nothing takes the place of newer ones", async () => {
+test("earlier rules can be installed again as a new version, but an old version cannot replace a newer one", async () => {
   const { contract, rules } = await openSale(started);
   const load = (next: Rules): Promise<string | undefined> =>
     started.send(
@@ -122,7 +122,7 @@ test("rules that were in force once come back with the same words, and nothing t
   assert.equal(await load({ ...rules, version: rules.version + 1, terms: "7".repeat(64), steps: turned }), undefined);
 });
 
-test("what is no signature by a key of the curve counts for nothing", async () => {
+test("an invalid signature, or one by a key that is not on the curve, does not count", async () => {
   const { contract, encode } = await openSale(started);
   const call = await encode();
   const order = "0xffffffff00000000ffffffffffffffffbce6faada7179e84f3b9cac2fc632551";
@@ -143,7 +143,7 @@ test("what is no signature by a key of the curve counts for nothing", async () =
     });
     assert.equal(await started.send(contract, altered, firstDay), "SIGNATURE", JSON.stringify(said));
   }
-  // The point at infinity, and one beside the curve, are keys of parties that nobody is: even so they sign nothing.
+  // The point at infinity and a point off the curve have party ids, but must not be able to sign.
   for (const key of [
     { x: zero, y: zero },
     { x: one, y: one },
@@ -160,14 +160,14 @@ test("what is no signature by a key of the curve counts for nothing", async () =
   }
 });
 
-test("what strangers sign is not sent, and costs nothing", async () => {
+test("outsiders' approvals are not sent, and cost no gas", async () => {
   const { step, hash, encode } = await openSale(started);
   const strangers = await Promise.all(Array.from({ length: 9 }, () => signApproval(hash, testSigner("ES256"))));
   const [with_, without] = [await encode({ ...step, approvals: [...step.approvals, ...strangers] }), await encode()];
   assert.equal(with_.length, without.length);
 });
 
-test("which reservations have served, the log says, and not who sends the step", async () => {
+test("the log, not the step's sender, says which reservations were used", async () => {
   const id = 65_540n;
   const { contract, step, encode } = await openSale(started, ({ entries }) => {
     const kind = Object.keys(entries).indexOf("reservation");
@@ -184,13 +184,13 @@ test("which reservations have served, the log says, and not who sends the step",
   assert.equal(await started.send(contract, call, firstDay), undefined);
 });
 
-test("a signature that no contract can check keeps no step out", async () => {
+test("a signature that the contract cannot check does not block the step", async () => {
   const { ledger, step, hash } = await openSale(started);
   const stranger = await signApproval(hash, testSigner("EdDSA"));
   assert.equal(await ledger.take({ ...step, approvals: [...step.approvals, stranger] }), undefined);
 });
 
-test("one officer cannot enter a death that never was; two can, with the log", async () => {
+test("one officer cannot register a false death; two officers and the log can", async () => {
   const later = (): Partial<LedgerRecord> => ({ holders: [{ party: party("thief"), parts: 1n }] });
   for (const [by, answer] of [["thief, officer", "APPROVALS"], ["thief, officer, senior"]] as const) {
     const { rules, ledger, record } = await openSale(started);
@@ -198,7 +198,7 @@ test("one officer cannot enter a death that never was; two can, with the log", a
   }
 });
 
-test("a title is taken over once, as the log has it, and by the log alone", async () => {
+test("a title is imported only once, only as the log has it, and only by the log", async () => {
   const { chain, send } = started;
   const { table, contract, record } = await openSale(started);
   const address = { chainId: chain.chainId, contract };

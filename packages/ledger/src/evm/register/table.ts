@@ -28,7 +28,7 @@ export interface Page {
 export const noPage: Page = { host: `0x${nobody}`, page: "" };
 
 const words = ["", "losers", "owner", "taker", "holder", "applicant", "order"];
-/** An office's bit: below it are the words of `needs` that the contract works out. */
+/** The bit of the first office. Lower bits are for the words of `needs` that the contract computes. */
 const firstOffice = 16;
 const most = { states: 15, kinds: 16, steps: 128, offices: 48, needs: 8, choices: 2 } as const;
 

@@ -48,7 +48,7 @@ test("the form gives every parameter of its template, and no other", () => {
   }
 });
 
-/** Each output names an element that there is: no schema finds a misspelt one. */
+/** Checks that each output names an existing element, since no schema detects a misspelt one. */
 function checkElements({ basics, steps, outputs }: Schema): void {
   const known = new Set([
     ...basics.map(({ name }: Schema) => `basics('${name}')`),

@@ -48,7 +48,7 @@ function write(file: string, text: string): void {
   writeFileSync(file, text, { mode: 0o755 });
 }
 
-test("no two nodes have the same turn, and a node keeps its own when others come and go", () => {
+test("no two nodes have the same backup slot, and a node keeps its slot when others join or leave", () => {
   const nodes = Array.from({ length: 50 }, (_, at) => ({ name: `member-${at}-1` }));
   const times = nodes.map(({ name }) => backupTimeOf(nodes, name)).map(({ hour, minute }) => 60 * hour + minute);
   for (const [at, time] of times.entries()) {
@@ -186,7 +186,7 @@ test("kubernetes: the job takes a snapshot, and deletes its own beyond a week", 
   assert.equal([...snapshots.values()].at(-1).spec.source.persistentVolumeClaimName, "data-court-1-0");
 });
 
-test("Prometheus tells of a backup that failed, is stale or was never made, and not of a node that is being copied", {
+test("Prometheus alerts on a failed, stale or missing backup, but not on a node that is stopped for its backup", {
   skip: spawnSync("promtool", ["--version"]).error !== undefined && "promtool is not installed",
 }, () => {
   write(join(home, "rules.yml"), String(systemd?.["court/court-1/monitoring/rules.yml"]));

@@ -39,7 +39,7 @@ export const stake: NetworkKind = {
   targets,
 };
 
-/** A new beacon chain takes four epochs, and the one before it may have left three. */
+/** A new beacon chain takes four epochs to finalize, and the previous one may have left three epochs unfinalized. */
 const mostOpenBlocks = 8 * slotsPerEpoch;
 
 async function observe(network: NetworkFolder, node: MemberNode): Promise<Observation> {

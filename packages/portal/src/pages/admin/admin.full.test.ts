@@ -1,4 +1,4 @@
-// The page `admin`: each section's whole story, in a real browser against a real notary.
+// The page `admin`: each section end to end, in a real browser against a real notary.
 import assert from "node:assert/strict";
 import { KeyObject } from "node:crypto";
 import { writeFileSync } from "node:fs";
@@ -45,7 +45,7 @@ interface Wanted extends OpenOptions {
   readonly at: string;
 }
 
-/** The page of somebody who came by the link that the notary shows at its start. */
+/** A page signed in through the link that the notary prints at its start. */
 async function enter(t: TestContext, { server: options, at, ...rest }: Wanted): Promise<AdminContext> {
   const server = await startPortal(t, options);
   const page = await openPage(t, server.makePortalLink(), rest);
@@ -57,7 +57,7 @@ async function enter(t: TestContext, { server: options, at, ...rest }: Wanted): 
 
 const row = (page: Page, text: string): Locator => page.locator(".listed__one", { hasText: text });
 const clientOf = (server: TestServer) => createAccessClient({ url: server.url, token: server.token });
-/** A name that would run as a script, and turn the text after it around, where it was not taken as text. */
+/** A name that would run as a script and reverse the following text, if it were not treated as plain text. */
 const hostile = "<img src=x onerror=alert(1)> \u202egnp.exe";
 
 async function look(page: Page, name: string): Promise<void> {
@@ -205,7 +205,7 @@ test("an administrator sees who is signed in and signs somebody out", async (t) 
   await checkAccessibility(page);
 });
 
-test("an issuer is enrolled by its root certificate, and whom the root vouches for may register", async (t) => {
+test("an issuer is enrolled by its root certificate, and holders of its certificates may register", async (t) => {
   if ((await openBrowser(t)) === undefined) return;
   const { server, page } = await enter(t, { at: "/issuers" });
   const validity = { notBefore: now() - 3600, notAfter: now() + 3600 };

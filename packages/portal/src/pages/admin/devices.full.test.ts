@@ -1,4 +1,4 @@
-// An administrator lets recorders in, sees which has a problem, and revokes a lost one.
+// An administrator enrolls recorders, sees which has a problem, and revokes a lost one.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { createDeviceClient, type DeviceReport, type DeviceState } from "@attestry/core/client";
@@ -11,7 +11,7 @@ const well: DeviceReport = {
   ...{ uploads: 0, uploadBytes: 0, diskFree: 90, diskSize: 100 },
 };
 
-test("a recorder's state follows from when it was heard of, and from what it said", () => {
+test("a recorder's state follows from the time and content of its last report", () => {
   const now = Date.parse(well.time);
   const ago = (hours: number): string => new Date(now - hours * 3_600_000).toISOString();
   const judge = (device: Partial<DeviceState>): string[] => {
@@ -30,7 +30,7 @@ test("a recorder's state follows from when it was heard of, and from what it sai
   assert.deepEqual(judge({ lastSeen: ago(0), report: { ...well, problems: ["Refused."] } }), ["trouble", "other"]);
 });
 
-test("a code lets a recorder in, the one with a problem comes first, and a lost one is revoked as of a time", async (t) => {
+test("a code enrolls a recorder, the one with a problem comes first, and a lost one is revoked as of a time", async (t) => {
   if ((await openBrowser(t)) === undefined) return;
   const server = await startPortal(t);
   const page = await openPage(t, server.makePortalLink());

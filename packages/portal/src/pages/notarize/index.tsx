@@ -120,7 +120,7 @@ function useKept(): Kept | "none" | undefined {
   return kept;
 }
 
-/** Belongs to the tab: work that continues on other pages uses them too. */
+/** One per tab, because work that continues on other pages uses the key and the journal too. */
 let opened: Promise<Kept> | undefined;
 
 async function open(): Promise<Kept> {

@@ -25,7 +25,7 @@ interface Workplace {
   readonly page: Page;
 }
 
-/** The page of somebody who came by the link that the notary shows at its start. */
+/** A page signed in through the link that the notary prints at its start. */
 async function enter(t: TestContext, options: OpenOptions = {}, query = ""): Promise<Workplace> {
   const server = await startPortal(t);
   const page = await openPage(t, server.makePortalLink(), options);
@@ -169,7 +169,7 @@ test("a tab that is lost half way loses nothing: what was signed is registered o
   await page.getByText("The notary cannot be reached.").waitFor();
   await page.locator(".items__one[data-state=signed]").nth(1).waitFor();
   await checkAccessibility(page);
-  // The answer to the first sending is lost with the tab: the notary has the entries, the page does not know.
+  // The answer to the first request is lost with the tab: the notary has the entries, but the page does not know.
   isAway = false;
   await answered;
   const registered = server.notary.status.head.size;
@@ -234,7 +234,7 @@ test("fifty scans with a reload half way: the page names the missing files, and 
   await dropPaths(page.locator(".file-drop"), paths.slice(0, 7));
   await page.getByText("7 of 7 registered").waitFor();
   let isHeld = true;
-  // What is signed quotes it: without an answer nothing is signed.
+  // Statements quote the checkpoint, so nothing is signed while this request is unanswered.
   await page.route("**/log/checkpoint", (route) => (isHeld ? undefined : route.continue()));
   await dropPaths(page.locator(".file-drop"), paths.slice(7));
   await page.locator(".items__one[data-state=reading]").waitFor();
@@ -312,7 +312,7 @@ test("a file that is dropped while the page loads is not lost", async (t) => {
 test("in Spanish, on a phone, by keyboard alone", async (t) => {
   if ((await openBrowser(t)) === undefined) return;
   const { page } = await enter(t, { width: "phone" }, "?lang=es");
-  // Listened for from the start: the browser takes its time to begin to tell.
+  // The listener is added early, because the browser is slow to start reporting file choosers.
   const chooser = new Promise<FileChooser>((resolve) => page.once("filechooser", resolve));
   await tabTo(page, "#issuer-name");
   await checkFocusShows(page);

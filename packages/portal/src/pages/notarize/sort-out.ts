@@ -9,7 +9,10 @@ export interface FilteredFiles {
   readonly litter: readonly string[];
 }
 
-/** A proof has a proof's name, and its file beside it or a proof's first bytes: `brochure.proof` may be a record. */
+/**
+ * A file counts as a proof if it has a proof's name and either its file is beside it or it begins like a proof.
+ * `brochure.proof` may be an ordinary record.
+ */
 export async function sortOut(dropped: readonly File[]): Promise<FilteredFiles> {
   const kept = dropped.filter((file) => !isLitter(file));
   const names = new Set(kept.map(({ name }) => name.normalize("NFC")));

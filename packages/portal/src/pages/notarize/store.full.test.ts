@@ -1,4 +1,4 @@
-/** Files that are notarized and kept in the vault as well: what a lost tab, a lost answer and a session's end leave of it. */
+/** Files that are notarized and also stored in the vault, with a closed tab, a lost response and an ended session. */
 import assert from "node:assert/strict";
 import { randomBytes } from "node:crypto";
 import { writeFileSync } from "node:fs";
@@ -202,7 +202,7 @@ test("work continues while other pages of the portal are open, which link to it"
   if (signedIn === undefined) return;
   const { server, page } = signedIn;
   const held = Promise.withResolvers<void>();
-  // What is signed quotes the checkpoint: until it is there, nothing is signed.
+  // Statements quote the checkpoint, so nothing is signed until it arrives.
   await page.route("**/log/checkpoint", async (route) => {
     await held.promise;
     await route.continue();

@@ -1,4 +1,4 @@
-// What a registrar of births does all day: in the browser, with a passkey.
+// The daily work of a registrar of births: in the browser, with a passkey.
 import assert from "node:assert/strict";
 import { generateKeyPairSync } from "node:crypto";
 import { test } from "node:test";
@@ -20,7 +20,7 @@ async function look(page: Page, name: string): Promise<void> {
 
 const paper = testFile("paper.txt", new TextEncoder().encode("signed and sealed\n"));
 
-test("births are declared, noted on, certified and closed after an adoption, and others come into office", async (t) => {
+test("births are declared, annotated, certified and closed after an adoption, and new officials are appointed", async (t) => {
   if ((await openBrowser(t)) === undefined) return;
   await buildIfNeeded();
   const { server, anybody, registrar, officer, senior, judge } = await startRegister(t, { portal: distFolder }); // biome-ignore format: one line
@@ -102,7 +102,7 @@ test("births are declared, noted on, certified and closed after an adoption, and
   await desk.getByRole("link", { name: "B18" }).waitFor(); // for registrars alone
   await assert.rejects(anybody.record("births", "B17"), { code: "NOT_FOUND" });
 
-  // Other people come into office with the approval of those who are in it.
+  // New officials are appointed with the approval of the current ones.
   await registrar.proposeOfficials("births", { clerk: [clerk, judge.party] });
   await desk.goto(`${site}/registers/births/work`);
   await desk.getByText("this person is appointed").waitFor();

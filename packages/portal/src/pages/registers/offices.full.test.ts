@@ -1,4 +1,4 @@
-// What courts, lenders and owners ask of a register, each to its end: in the browser, with a passkey.
+// The steps that courts, lenders and owners take in a register, end to end: in the browser, with a passkey.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { Locator, Page } from "playwright-core";
@@ -33,7 +33,7 @@ async function send(page: Page, words: typeof en, becomes = words.progress.regis
   await page.getByRole("heading", { name: becomes }).first().waitFor();
 }
 
-test("courts, lenders and owners have their way by themselves", async (t) => {
+test("courts, lenders and owners complete their steps in the browser", async (t) => {
   if ((await openBrowser(t)) === undefined) return;
   await buildIfNeeded();
   let late = 120 * day;
@@ -87,7 +87,7 @@ test("courts, lenders and owners have their way by themselves", async (t) => {
   });
 
   await t.test(
-    "a lender lets a mortgage go, an owner has a mistake corrected, a court freezes and frees",
+    "a lender releases a mortgage, an owner has a mistake corrected, and a court freezes and unfreezes a title",
     async (t) => {
       const [owner, lender] = [passkeyHolder(), passkeyHolder()];
       const whole = [1, 1] as const;

@@ -22,7 +22,7 @@ test("an outline in degrees and one in metres are drawn in metres, north up, wit
   assert.equal(inMetres?.width.toFixed(3), "1.000");
 });
 
-test("what is no area is not drawn", () => {
+test("a geometry that is not an area is not drawn", () => {
   const line = [
     [1, 1],
     [1, 2],

@@ -41,7 +41,7 @@ function remember(passkey: OwnPasskey): void {
     const others = ownPasskeys().filter(({ party }) => party !== passkey.party);
     localStorage.setItem(storageKey, JSON.stringify([passkey, ...others]));
   } catch {
-    // it works without; the page then cannot say "you"
+    // Passkeys work without storage; the page then cannot say "you".
   }
 }
 

@@ -27,7 +27,7 @@ export function createPeople({ record, joined = [], step, values = [], own = [] 
     try {
       known.set(hashOfValue(decodeBase64Url(salt), field, value), value);
     } catch {
-      // a link that was cut off
+      // The link was truncated.
     }
   }
   const records = [...(record === undefined ? [] : [record]), ...joined];

@@ -49,7 +49,7 @@ async function startLand(t: TestContext): Promise<TestServer> {
   return server;
 }
 
-test("anybody finds a title by its number or parcel, and sees what holds; names are for registrars", async (t) => {
+test("anybody finds a title by its number or parcel, and sees its current state; only registrars see names", async (t) => {
   if ((await openBrowser(t)) === undefined) return;
   const server = await startLand(t);
   const page = await openPage(t, server.url);
@@ -92,7 +92,7 @@ test("anybody finds a title by its number or parcel, and sees what holds; names 
   await look(registrar, "register-record-phone-es");
 });
 
-test("who does not agree says why: an objection holds an application up, and a registrar ends both", async (t) => {
+test("an objection gives a reason and blocks the application, and a registrar ends both", async (t) => {
   if ((await openBrowser(t)) === undefined) return;
   await buildIfNeeded();
   let late = 25 * 86_400_000; // what is applied for now was applied for weeks ago
@@ -147,7 +147,7 @@ test("who does not agree says why: an objection holds an application up, and a r
   await registrar.getByText("the claim is not signed").waitFor();
 });
 
-test("a form that the record has overtaken keeps what was typed, and says who cannot approve yet", async (t) => {
+test("when the record changes under an open form, the form keeps what was typed and says who cannot approve yet", async (t) => {
   if ((await openBrowser(t)) === undefined) return;
   await buildIfNeeded();
   const { server, registrar, apply, officer } = await startRegister(t, { portal: distFolder });
@@ -184,7 +184,7 @@ test("a form that the record has overtaken keeps what was typed, and says who ca
   await phone.getByRole("heading", { name: "Your approval is needed" }).waitFor();
   await phone.getByText("Cleo Okafor").first().waitFor();
 
-  // It stays, too, when its step has become impossible: the mortgage was discharged meanwhile.
+  // The form also stays when its step has become impossible: the mortgage was discharged meanwhile.
   const charged = {
     holders: [{ name: "C. Diaz", share: [1, 1] }],
     entries: [{ kind: "mortgage", key: owner.party }],

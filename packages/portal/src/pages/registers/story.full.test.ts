@@ -1,5 +1,5 @@
-// The whole story of a title: from an office's table to a sale that everybody approves on their phone, a court's freeze, and an extract that
-// says what it still is worth.
+// A title end to end: import from an office's table, a sale that everybody approves by phone, a court's freeze, and an
+// extract that shows whether it is still current.
 import assert from "node:assert/strict";
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
@@ -71,7 +71,7 @@ test("a title is sold by phones alone, frozen by a court, and its extract says w
   const [officer, senior, court] = [await makePasskey(olga, "Olga"), await makePasskey(sam, "Sam"), await makePasskey(judge, "Judge")]; // biome-ignore format: one line
   await client.proposeOfficials("land", { officer: [officer], senior: [senior], court: [court] });
 
-  // Each owner stands at the desk once, and has the title in their hand from then on.
+  // Each owner comes to the desk once to be identified, and controls the title by phone from then on.
   await olga.goto(`${site}/registers/land/records/KT4711`);
   for (const [owner, name] of [
     [ana, "Ana Moreau"],

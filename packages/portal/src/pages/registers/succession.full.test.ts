@@ -1,4 +1,4 @@
-// Land is divided and joined on the owner's phone; whoever holds an old number in their hand finds what became of it.
+// Land is split and merged on the owner's phone, and an old record number leads to its successors.
 import assert from "node:assert/strict";
 import { generateKeyPairSync } from "node:crypto";
 import { test } from "node:test";
@@ -22,7 +22,7 @@ const square = (east: number, width: number): object => {
   const corners = [[0, 0], [width, 0], [width, 20], [0, 20], [0, 0]].map(([x = 0, y = 0]) => [2_600_000 + east + x, 1_200_000 + y]); // biome-ignore format: one line
   return { type: "Polygon", coordinates: [corners] };
 };
-/** As an office has it: the parcel's number stands under a name of the office's own. */
+/** A survey file as an office has it: the parcel number is in a property with the office's own name. */
 const survey = testFile(
   "survey.geojson",
   new TextEncoder().encode(

@@ -15,7 +15,7 @@ import {
   tabTo,
 } from "../../../test-kit/browser.ts";
 
-/** A log that has grown for half an hour and was anchored, whose one witness cosigns and whose other one is away. */
+/** A log that has grown for half an hour and was anchored. One witness cosigns, and the other is unreachable. */
 async function startGrown(t: TestContext): Promise<TestServer> {
   const data = temporaryFolder(t);
   const { vkey, origin, heads } = await grow(t, data);
@@ -62,7 +62,7 @@ async function grow(t: TestContext, data: string): Promise<Grown> {
   return { vkey: verifierKeys[0] ?? "", origin, heads };
 }
 
-/** Anchors as two places would have made them: of every other tree, after some seconds. */
+/** Anchors as two ledgers would have made them: for every second tree, after a few seconds. */
 async function anchor(data: string, origin: string, heads: Grown["heads"]): Promise<void> {
   const store = openSqliteAnchorStore(data);
   const places = { "chain 1337 0x5FbDB2315678afecb367f032d93F642f64180aa3": 9, "tsa stamps.example.org/tsa": 2 };

@@ -1,4 +1,4 @@
-/** The vault's page in a real browser: finding, playing, taking out, custody, orders; and what each role is not shown. */
+/** The vault's page in a real browser: search, playback, export, custody, orders; and what each role is not shown. */
 import assert from "node:assert/strict";
 import { randomBytes } from "node:crypto";
 import { globSync, readFileSync, writeFileSync } from "node:fs";
@@ -259,7 +259,7 @@ test("a copy too large for the browser is not saved, and the page shows the comm
   const { id, hash } = await server.store(randomBytes(5000), { subject: "Deed 4711", type: "application/pdf" });
   const page = await enter(t, server, ["custodian"], `/vault/${id}`);
   await purpose(page).fill("court order 12");
-  // A blob that cannot be read back, which is how a full store shows: its file was changed since.
+  // A full blob store shows as a blob that cannot be read back. This simulates one by changing the blob's file.
   const path = join(temporaryFolder(t), "lost.bin");
   writeFileSync(path, randomBytes(5000));
   await page.evaluate(() => {

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { sortDropped } from "./inputs.ts";
 
-test("a proof is told from its file as people bring them", async () => {
+test("dropped files are sorted into the file and its proof, whatever their names and order", async () => {
   const bytes = Buffer.concat([Buffer.of(0xd2, 0x84, 0x58), Buffer.alloc(90)]);
   const deed = new File(["deed"], "contro\u0302le.txt");
   const brochure = new File(["page 1"], "brochure.proof");

@@ -10,7 +10,7 @@ test("the verify page works by keyboard alone", async (t) => {
   const { file } = await register(server);
   const page = await openPage(t, server.url);
   if (page === undefined) return;
-  // Listened for from the start: the browser takes its time to begin to tell.
+  // The listener is added early, because the browser is slow to start reporting file choosers.
   const chooser = new Promise<FileChooser>((resolve) => page.once("filechooser", resolve));
   await page.keyboard.press("Tab");
   assert.equal(await page.evaluate(() => document.activeElement?.textContent), "Skip to main content");

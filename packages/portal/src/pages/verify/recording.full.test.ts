@@ -1,4 +1,7 @@
-/** A recording on the verify page: what is missing, altered, moved, repeated, put in or not recorded is named with its seconds. */
+/**
+ * A recording on the verify page: missing, altered, moved, repeated, added and unrecorded parts are shown with their
+ * time ranges.
+ */
 import assert from "node:assert/strict";
 import { randomBytes } from "node:crypto";
 import { test } from "node:test";
@@ -34,7 +37,7 @@ async function told(page: Page): Promise<Record<string, string>> {
   return { outcome: outcome ?? "", ...Object.fromEntries(items) };
 }
 
-test("what happened to a recording is named with its seconds, and told apart from what was never recorded", async (t) => {
+test("changes to a recording are shown with their time ranges, and distinguished from gaps in recording", async (t) => {
   const server = await startPortal(t);
   const page = await openPage(t, server.url);
   if (page === undefined) return;
@@ -119,7 +122,7 @@ test("of a redacted recording the page says what is original, and who changed th
   await screenshot(page, "verify-recording-redacted");
 });
 
-test("a part of a flight log shows its track, and the place that is chosen", async (t) => {
+test("a part of a flight log shows its track, and the selected position", async (t) => {
   const server = await startPortal(t);
   const page = await openPage(t, server.url);
   if (page === undefined) return;

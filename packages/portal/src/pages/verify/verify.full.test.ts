@@ -50,8 +50,8 @@ async function installTrust(page: Page, { notary }: TestServer, more: object): P
 const wordsOf = { en, es } as const;
 
 /**
- * A verdict looks right to a person only if somebody looks: this makes the pictures, in English on a desktop and in Spanish on a
- * phone, and holds the page to WCAG in each, and at every width in both.
+ * Takes screenshots for a person to review, in English on a desktop and in Spanish on a phone, and checks WCAG in each
+ * language at every width.
  */
 async function examine(page: Page, name: string): Promise<void> {
   const { outcome } = await verdict(page);
@@ -72,7 +72,7 @@ async function examine(page: Page, name: string): Promise<void> {
   }
 }
 
-/** Has the page fetch its words in the other language, which it cannot once the notary is away. */
+/** Loads the other language's texts now, because the page cannot fetch them once the notary is stopped. */
 async function loadBothLanguages(page: Page): Promise<void> {
   for (const language of ["es", "en"]) {
     await page.locator(`.site-header__languages [lang=${language}]`).click();

@@ -21,7 +21,8 @@ test("the first load of the verify page is at most 120 kB of script and style, t
   if (page === undefined) return;
   const ready = await page.evaluate(() => Math.round(performance.now()));
   const painted = await page.evaluate(() => performance.getEntriesByName("first-contentful-paint")[0]?.startTime);
-  // The workers are fetched when the browser is idle. After a verdict they have been, however busy the machine is.
+  // The workers are fetched when the browser is idle. Waiting for a verdict makes sure that they were, even on a busy
+  // machine.
   await page.locator(".file-drop input").first().setInputFiles(sparseFile(t, 1).path);
   await page.locator(".verdict").waitFor();
   const weighed = wire.transfers.filter(({ type }) => /javascript|css/.test(type));
@@ -45,7 +46,7 @@ interface Told {
   readonly heard: readonly string[];
 }
 
-/** Has the page itself note all that it says of its progress, which may be over before anyone outside has looked. */
+/** Makes the page record its own progress messages, which may be gone before the test can read them. */
 async function noteProgress(page: Page): Promise<() => Promise<Told>> {
   await page.evaluate(() => {
     const told = { shown: new Set<string>(), heard: new Set<string>() };
@@ -84,7 +85,8 @@ test("a large file is hashed with accessible progress and constant memory", asyn
   await page.locator(".verdict").waitFor(); // what the page takes for any file, it has
   await page.getByRole("button", { name: "Start over" }).click();
   const told = await noteProgress(page);
-  // What is kept counts here. How long garbage waits depends on the machine's load; the bench measures that.
+  // Only retained memory is measured here. Uncollected garbage depends on the machine's load; the benchmark measures
+  // that.
   await page.evaluate(collectEvery, 500);
   await Promise.all(page.workers().map((worker) => worker.evaluate(collectEvery, 500)));
   const peak = peakMemory(page, page.locator(".verdict").waitFor({ timeout: 600_000 }));

@@ -16,6 +16,6 @@ export function rememberCurrency(currency: string): void {
   try {
     if (currency !== "") localStorage.setItem(storageKey, currency);
   } catch {
-    // it is chosen again next time
+    // Without storage the user chooses the currency again next time.
   }
 }

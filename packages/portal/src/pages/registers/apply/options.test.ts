@@ -1,4 +1,4 @@
-// Forms come from rule files: those that ship, and one that nobody has thought of.
+// Forms are generated from rule files, both the shipped ones and a custom one.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { type RegisterRecord, recordStateOf } from "@attestry/core/client";
@@ -74,7 +74,7 @@ test("every rule file that ships has a form for each step that one record is eno
   }
 });
 
-test("when a joint owner dies, the others get the share; a fraction that is none is told", () => {
+test("when a joint owner dies, the others get the share; an invalid fraction is reported", () => {
   const rules = parseRules(landRules);
   const forms = findForms(rules, title);
   const given = { rules, record: title, applicant: ben };
@@ -115,7 +115,7 @@ test("when a joint owner dies, the others get the share; a fraction that is none
   assert.deepEqual([...readDraft(bank, { ...given, form: transfer }).wrong], ["whose", "amount"]);
 });
 
-test("an entry stands on its last day, which pages and documents call the same", (t) => {
+test("an entry is valid through its last day, and pages and documents show the same day", (t) => {
   const { TZ } = process.env;
   t.after(() => {
     if (TZ === undefined) delete process.env["TZ"];

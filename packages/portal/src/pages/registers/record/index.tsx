@@ -172,7 +172,7 @@ function Particulars({
   const { language } = useShell();
   const { parcels, fields } = record;
   const { record: said, terms } = words;
-  // The map shows them.
+  // Outlines are shown on the map, not in this list.
   const told = fields.filter(({ name }) => name !== "outline" && name !== "geometry");
   if (parcels.length + told.length === 0) return null;
   return (

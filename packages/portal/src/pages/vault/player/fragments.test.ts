@@ -4,7 +4,7 @@ import { test } from "node:test";
 import { encodeFragments } from "../../../../test-kit/media.ts";
 import { beginOf, readHeader } from "./fragments.ts";
 
-test("a camera's video tells its codec and when each second begins; anything else tells nothing", (t) => {
+test("codec and start times are read from a camera's video; other content gives none", (t) => {
   const video = encodeFragments(3);
   if (video === undefined) return t.skip("needs ffmpeg: install Debian's package `ffmpeg`");
   const header = readHeader(video.header);

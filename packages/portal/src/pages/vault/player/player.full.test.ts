@@ -1,4 +1,7 @@
-/** A recording in the vault, as an officer sees it: it plays from where its strip is pressed, and only what is watched is read. */
+/**
+ * A recording in the vault, as an officer sees it: it plays from the position that is clicked on its strip, and only
+ * what is watched is read.
+ */
 import assert from "node:assert/strict";
 import { randomBytes } from "node:crypto";
 import { type TestContext, test } from "node:test";
@@ -55,7 +58,7 @@ async function enter(t: TestContext, server: VaultServer, id: string): Promise<P
 const position = (page: Page): Promise<number> =>
   page.locator("video").evaluate((video: HTMLVideoElement) => video.currentTime);
 
-test("a recording plays as a whole, over a gap, from where its strip is pressed; what is not watched is not read", async (t) => {
+test("a recording plays as a whole, over a gap, from the position clicked on its strip; unwatched parts are not read", async (t) => {
   const video = encodeFragments(90);
   if (video === undefined) return t.skip("needs ffmpeg: install Debian's package `ffmpeg`");
   const server = await startVault(t);
@@ -144,7 +147,7 @@ test("a flight log shows its strip, its track with the second that is chosen, an
   await screenshot(page, "vault-track-phone");
 });
 
-test("a recording that was changed before it was stored names its seconds once it is compared", async (t) => {
+test("a recording that was changed before it was stored shows the changed seconds once it is compared", async (t) => {
   const server = await startVault(t);
   if (server === undefined) return;
   const seconds = Array.from({ length: 10 }, () => new Uint8Array(randomBytes(3000)));
