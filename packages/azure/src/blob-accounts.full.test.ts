@@ -63,17 +63,20 @@ test("Azure Blob: account settings that agencies use", { skip: missing ?? false 
     );
   });
 
-  await t.test("folders of a hierarchical namespace are not reported as findings, and are removed with their objects", async () => {
-    const [options, id] = [fixture(), newObjectId()];
-    const store = await openBlobStore(options);
-    await storeObject(store, id, [randomSegment(10)]);
-    const { BlockBlobClient } = loadSdk<typeof Blobs>("@azure/storage-blob");
-    const folder = new BlockBlobClient(options.connectionString, options.container, id);
-    await folder.upload("", 0, { metadata: { hdi_isfolder: "true" } });
-    assert.deepEqual(await store.check(), []);
-    await store.remove(id);
-    assert.equal(await folder.exists(), false);
-  });
+  await t.test(
+    "folders of a hierarchical namespace are not reported as findings, and are removed with their objects",
+    async () => {
+      const [options, id] = [fixture(), newObjectId()];
+      const store = await openBlobStore(options);
+      await storeObject(store, id, [randomSegment(10)]);
+      const { BlockBlobClient } = loadSdk<typeof Blobs>("@azure/storage-blob");
+      const folder = new BlockBlobClient(options.connectionString, options.container, id);
+      await folder.upload("", 0, { metadata: { hdi_isfolder: "true" } });
+      assert.deepEqual(await store.check(), []);
+      await store.remove(id);
+      assert.equal(await folder.exists(), false);
+    },
+  );
 
   await t.test("a busy account is asked until it answers, or the time is up", async (t) => {
     const [store, id] = [await openBlobStore(fixture()), newObjectId()];

@@ -1,4 +1,7 @@
-/** The check of content credentials (C2PA): the library of those who wrote the standard signs files, and says the same of them as ours. */
+/**
+ * Checks content credentials (C2PA): the standard's reference library signs files, and its verdicts must agree with
+ * ours.
+ */
 import { KeyObject } from "node:crypto";
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";

@@ -1,4 +1,4 @@
-/** The check of hardware evidence: a verifier in Rust says the same of quotes and collateral, good and bad, as ours. */
+/** Checks hardware evidence: a verifier in Rust must agree with ours on good and bad quotes and collateral. */
 import { existsSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { isAttestryError } from "@attestry/core";

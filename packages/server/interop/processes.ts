@@ -21,7 +21,7 @@ export interface RunOptions {
 export interface Started {
   /** The first line of standard output, as JSON. */
   readonly hello: unknown;
-  /** Asks it to end in the way given, kills it after 30 seconds, and gives what else it wrote to standard output. */
+  /** Stops the program in the given way, kills it after 30 seconds, and returns the rest of its standard output. */
   stop(how: "SIGTERM" | "end of input"): Promise<string>;
 }
 
@@ -37,7 +37,7 @@ function kill(child: Child): void {
   try {
     if (child.pid !== undefined) process.kill(-child.pid, "SIGKILL");
   } catch {
-    // it has ended by itself
+    // It has already ended.
   }
 }
 

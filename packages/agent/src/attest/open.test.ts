@@ -49,7 +49,9 @@ for (const kind of ["sgx", "tdx"] as const)
     assert.equal(service.asked.length, length, "collateral is kept for the next recording");
   });
 
-test("tdx: offline, the quote is returned without collateral and the reason is reported", { skip: lacksPipes }, async (t) => {
+test("tdx: offline, the quote is returned without collateral and the reason is reported", {
+  skip: lacksPipes,
+}, async (t) => {
   const platform = await testPlatform("tdx", now - 3600);
   const { path: from } = tsmFolder(t, "tdx_guest", (data) => platform.quote({ code, data }));
   const { url: collateral } = await serve(t, () => undefined);

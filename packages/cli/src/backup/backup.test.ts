@@ -85,38 +85,41 @@ test("the newest copy is lost", async (t) => {
     assert.deepEqual([code, values[0].registers], [3, false]);
   });
 
-  await t.test("a successor names its predecessor, accepts lost entries again, and answers for old proofs", async (t) => {
-    const sources = ["--witness", `${witnesses[0]?.verifierKeys[0]}=${witness.url}`, "--proofs", "scans"];
-    const { code, values, stdout } = await restore("--data", "new", "--successor", "log.example/2", ...sources);
-    assert.equal(code, 0, stdout);
-    assert.deepEqual(values[0].seenBy[1], { who: `the witness at ${witness.url}`, treeSize: 3, isHeld: false });
-    assert.deepEqual(values[0].lostProofs, [{ path: "scans/lost.proof", index: 2, subject: "record 17" }]);
-    const { url, notary } = await startCopy(t, { data: join(home, "new"), anchoring: chainOf(join(home, "new")) });
-    const { after } = (await notary.entry(2)).statement;
-    assert.deepEqual([after?.origin, after?.size], [first.origin, 3]);
+  await t.test(
+    "a successor names its predecessor, accepts lost entries again, and answers for old proofs",
+    async (t) => {
+      const sources = ["--witness", `${witnesses[0]?.verifierKeys[0]}=${witness.url}`, "--proofs", "scans"];
+      const { code, values, stdout } = await restore("--data", "new", "--successor", "log.example/2", ...sources);
+      assert.equal(code, 0, stdout);
+      assert.deepEqual(values[0].seenBy[1], { who: `the witness at ${witness.url}`, treeSize: 3, isHeld: false });
+      assert.deepEqual(values[0].lostProofs, [{ path: "scans/lost.proof", index: 2, subject: "record 17" }]);
+      const { url, notary } = await startCopy(t, { data: join(home, "new"), anchoring: chainOf(join(home, "new")) });
+      const { after } = (await notary.entry(2)).statement;
+      assert.deepEqual([after?.origin, after?.size], [first.origin, 3]);
 
-    const again = await run(["resubmit", "scans", "--server", url], { home });
-    assert.match(again.stdout, /lost.proof: entry 3\n.*1 registered again, 1 there already, 0 refused/);
-    const proof = readProof(join(home, "scans/lost"));
-    const relation = relationTo(proof, "revokes", "a mistake");
-    await createNotaryClient({ url }).register([await statement({ issuer: "the clerk", relation })]);
-    const files = ["scans/kept", "scans/lost", values[0].successor.announcement];
-    const verified = await runJson(["verify", ...files, "--server", url], { home });
-    assert.deepEqual(
-      verified.values.map(({ verdict }) => verdict),
-      ["verified", "revoked", "verified"],
-    );
-    await until(() => notary.status.anchoring.places[0]?.newestFinal !== undefined);
+      const again = await run(["resubmit", "scans", "--server", url], { home });
+      assert.match(again.stdout, /lost.proof: entry 3\n.*1 registered again, 1 there already, 0 refused/);
+      const proof = readProof(join(home, "scans/lost"));
+      const relation = relationTo(proof, "revokes", "a mistake");
+      await createNotaryClient({ url }).register([await statement({ issuer: "the clerk", relation })]);
+      const files = ["scans/kept", "scans/lost", values[0].successor.announcement];
+      const verified = await runJson(["verify", ...files, "--server", url], { home });
+      assert.deepEqual(
+        verified.values.map(({ verdict }) => verdict),
+        ["verified", "revoked", "verified"],
+      );
+      await until(() => notary.status.anchoring.places[0]?.newestFinal !== undefined);
 
-    // Somebody who has pinned only the successor.
-    const newcomer = ["--server", url, "--data", "newcomer"];
-    await run(["verify", values[0].successor.announcement, ...newcomer], { home });
-    assert.equal((await run(["proof", "refresh", "scans", ...newcomer], { home })).code, 0);
-    for (const name of ["scans/kept", "scans/lost"]) {
-      const { receipts } = readProof(join(home, name));
-      assert.equal(receipts[0]?.claims.iss, "log.example/2");
-      assert.ok(receipts.some(({ claims, evidence }) => claims.iss === first.origin && evidence.anchors?.length));
-    }
-  });
+      // Somebody who has pinned only the successor.
+      const newcomer = ["--server", url, "--data", "newcomer"];
+      await run(["verify", values[0].successor.announcement, ...newcomer], { home });
+      assert.equal((await run(["proof", "refresh", "scans", ...newcomer], { home })).code, 0);
+      for (const name of ["scans/kept", "scans/lost"]) {
+        const { receipts } = readProof(join(home, name));
+        assert.equal(receipts[0]?.claims.iss, "log.example/2");
+        assert.ok(receipts.some(({ claims, evidence }) => claims.iss === first.origin && evidence.anchors?.length));
+      }
+    },
+  );
   await old.close();
 });

@@ -41,8 +41,8 @@ export interface GuardParts extends Omit<IssuerProofParts, "issuer" | "history" 
 const interval = 1000;
 
 /**
- * Admits nobody while the log is too damaged to prove anything. Returns what stops it.
- * @param interrupted ids whose revocation a crash kept from their rows
+ * Admits nobody while the log is too damaged to prove anything. Returns a function that stops the guard.
+ * @param interrupted ids of issuers whose revocation is in the log but, because of a crash, not in their rows
  */
 export async function guardIssuers(parts: GuardParts, interrupted: Set<string>): Promise<() => void> {
   const { issuers, issuer, now, logger } = parts;
@@ -67,7 +67,7 @@ export async function guardIssuers(parts: GuardParts, interrupted: Set<string>):
       else mismatches.clear("access", `the issuer ${stored.id}`);
       if (proved === undefined) continue;
       all.push(proved);
-      // Other notaries of the database have no other proof. A full disk must not keep the notary from starting.
+      // The seal is the only proof that other notaries of the database have. A full disk must not prevent the start.
       if (row === "unsealed") await replace({ ...proved, seal: await seal(proved) }).catch(warn);
     }
     const ids = new Set(rows.map(({ id }) => id));

@@ -1,4 +1,4 @@
-// Signing in through a real OpenID provider, as a browser does it, and everything that a wrong provider or visitor may try.
+// Signing in through a real OpenID provider, as a browser does it, and attacks by a malicious provider or visitor.
 import assert from "node:assert/strict";
 import { generateKeyPairSync } from "node:crypto";
 import { writeFileSync } from "node:fs";

@@ -63,7 +63,7 @@ export function createActionLog({ store, issuer, history, now, kept }: ActionLog
     const known = await history();
     const event = encodeAction({ action, who, time, facts, details, kept: kept() });
     const sequence = await store.addAction(event);
-    // Every action states a fact: then one whose event is lost is known to have revoked nothing else.
+    // Every action states a fact, so that if its event is lost, the log still shows that it revoked nothing else.
     const about = { contentType: actionContentType, subject: actionSubject, facts: padFacts(states, 1) };
     const { index } = await issuer.register(event, about);
     if (states.length > 0 && !(await issuer.state.indexesOf(actionContentType, actionSubject)).includes(index)) {

@@ -18,7 +18,10 @@ export interface RecoveryParts {
 /** No token can have this name. */
 const start: Principal = { name: "notary (start)", kind: "local", roles: new Set(["administrator"]) };
 
-/** The actions that are in the log, but may not have been carried out. The others are forgotten: they never were. */
+/**
+ * The actions that are in the log, but may not have been carried out. Pending actions that never reached the log are
+ * dropped.
+ */
 export async function findInterrupted(store: AccessStore, history: History): Promise<RecordedAction[]> {
   const interrupted: RecordedAction[] = [];
   for (const { sequence, event } of await store.listPendingActions()) {

@@ -36,7 +36,7 @@ export function createSealCheck(keys: readonly PublicKey[]): IsSealed {
   };
 }
 
-/** The first member keeps it apart from everything else that the key signs. */
+/** The first member is a domain separator, so that a seal cannot be confused with anything else that the key signs. */
 function encodeContent(content: SealedContent): Uint8Array {
   return encodeCbor(["attestry seal", ...content.map((field) => field ?? null)]);
 }

@@ -64,7 +64,7 @@ for (const [driver, open] of [
     assert.equal(await again.findCredential("token", "CN=a"), undefined, "a certificate's name is no token");
   });
 
-  test(`${driver}: ids and tokens are used once for good, names and certificates until they are revoked`, async (t) => {
+  test(`${driver}: ids and tokens can never be reused; names and certificates can after a revocation`, async (t) => {
     const { store } = await withStore(t);
     await store.addCredential(credential("a"));
     await store.addCredential(credential("c", { kind: "certificate", key: "CN=c" }));
@@ -106,7 +106,7 @@ for (const [driver, open] of [
     assert.equal(await again.findSession("a"), undefined);
   });
 
-  test(`${driver}: an invitation outlasts a restart, and lets one in`, async (t) => {
+  test(`${driver}: an invitation survives a restart, and can be used once`, async (t) => {
     const { store, reopen } = await withStore(t);
     const invitation = { key: "hash of a code", name: "cam-7", by: "ana", as: "session", expiresAt: 500 } as const;
     await store.addInvitation({ ...invitation, key: "old", expiresAt: 90 }, 80);
@@ -118,7 +118,7 @@ for (const [driver, open] of [
     assert.equal(await (await reopen()).findInvitation(invitation.key), undefined);
   });
 
-  test(`${driver}: actions are listed once they are in the log, and only others can be forgotten`, async (t) => {
+  test(`${driver}: actions are listed once they are in the log, and only pending ones can be dropped`, async (t) => {
     const { store, reopen } = await withStore(t);
     const [first, second, third] = [
       await store.addAction(Uint8Array.of(1)),

@@ -92,7 +92,10 @@ export interface AccessStore {
   findInvitation(key: string): Promise<Invitation | undefined>;
   /** All, including expired ones that are not removed yet. */
   listInvitations(): Promise<Invitation[]>;
-  /** Whether it was there: of two that come with the same code, one is let in. Durable when it resolves. */
+  /**
+   * Removes one, and returns whether it existed, so that only one of two requests with the same code succeeds. Durable
+   * when it resolves.
+   */
   removeInvitation(key: string): Promise<boolean>;
 
   /** Stores an event, and returns its sequence number. Durable when it resolves. */

@@ -36,7 +36,7 @@ import { timeStampAuthority } from "./time-stamps.ts";
 const account = createAccount(anvilAccountKey);
 const soon = { everyMs: 100, finality: 0 } as const;
 const nowhere = "http://127.0.0.1:1";
-/** Where the first contract of that account comes to stand on any chain. */
+/** The address of that account's first contract, which is the same on any chain. */
 const firstContract = "0x5FbDB2315678afecb367f032d93F642f64180aa3";
 
 let chain: Anvil;

@@ -16,12 +16,12 @@ async function stamp(): Promise<KeptProof> {
   return { ...checkpoint, ledger: "tsa tsa.example/", kind: "authority", proof };
 }
 
-// The ledger has no validators: seals can be checked only by who names those that may seal.
+// The ledger has no validators here, because seals can be checked only against a trusted list of validators.
 for (const [what, make] of [
   ["anchor", () => keptAnchor(checkpoint, undefined, testLedger("qbft", 0))],
   ["time stamp", stamp],
 ] as const) {
-  test(`${what}: one that nobody vouches for holds, and with any byte changed or of another head it does not`, async () => {
+  test(`${what}: an untrusted one passes, but not with a changed byte or for another head`, async () => {
     const record = await make();
     const { proof = new Uint8Array() } = record;
     const check = createProofCheck();

@@ -29,7 +29,7 @@ export interface LedgerWorkerOptions {
   readHead(): CurrentHead;
   /** The log's ES256 key. */
   readonly signer: Signer;
-  /** Called with what a ledger has of the log, or was sent: `Continuity.check`. */
+  /** Called with the ledger's newest head of the log, or with one that was sent to it: `Continuity.check`. */
   check(seen: SeenHead, who: string): Promise<unknown>;
   /** Whether another worker has opened a ledger of that name. */
   isOpen(name: string): boolean;

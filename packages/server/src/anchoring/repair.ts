@@ -1,4 +1,4 @@
-/** Mends `anchors.db`: invalid anchors go, and valid ones that it lacks come from a backup's copy. */
+/** Repairs `anchors.db`: removes invalid anchors, and takes missing valid ones from a backup's copy. */
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import type { KeepEvidence, Repaired } from "../db/mending.ts";

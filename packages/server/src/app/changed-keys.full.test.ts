@@ -1,4 +1,4 @@
-/** A client that runs on while the keys of the log behind its notary's address change. */
+/** A long-running client, while the keys of the log at its notary's address change. */
 import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
 import { AttestryError, type QuotedCheckpoint, verify } from "@attestry/core";

@@ -39,7 +39,7 @@ async function startCapped(t: TestContext, data: string): Promise<{ url: string;
   return { url, peak: () => (child.send("peak") && next()) as Promise<number> };
 }
 
-/** A web server that answers every challenge, and tells of the first other message at the path `/owner`. */
+/** A web server that answers every challenge, and reports the first other message at the path `/owner`. */
 async function startHooks(t: TestContext) {
   const told = Promise.withResolvers<string>();
   const counts = { challenges: 0 };

@@ -63,7 +63,7 @@ export interface ServerOptions
   readonly alertNetworks?: readonly string[];
   /** What strangers may have stored in the registers; default: docs/limits.md. */
   readonly strangerLimits?: StrangerLimits;
-  /** Registers whose steps have to be taken by the first of the ledgers, too: "land". */
+  /** Registers whose steps the first configured ledger must also accept: "land". */
   readonly ledgerRegisters?: readonly string[] | undefined;
   /** Allows another address or a first ledger to end the pending applications of registers. */
   readonly endPendingApplications?: boolean | undefined;

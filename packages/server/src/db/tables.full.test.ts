@@ -19,7 +19,7 @@ async function connect(t: TestContext, url?: string): Promise<Storage> {
 
 testMigrations("PostgreSQL", connect, postgres.skip);
 
-test("of notaries that start at once, one runs each migration", { skip }, async (t) => {
+test("when several notaries start at once, only one runs each migration", { skip }, async (t) => {
   const url = await (await postgres.server()).createDatabase();
   const notaries = await Promise.all([1, 2, 3, 4].map(() => connect(t, url)));
   let runs = 0;

@@ -1,4 +1,4 @@
-/** The pages of an extract from a register: what a record says, how it came to say so, and how to check that. */
+/** The pages of an extract from a register: the record's content, its history, and how to verify it. */
 import type { RegisterRecord } from "@attestry/core/client";
 import { formatMoney, type Money } from "@attestry/core/register";
 import { encode } from "uqr";
@@ -13,7 +13,7 @@ export interface ExtractOptions {
   readonly record: RegisterRecord;
   /** The register's title, as its rule file has it. */
   readonly title: string;
-  /** Whether the record is in a state in which it holds. */
+  /** Whether the record's state is one in which it is valid. */
   readonly isInForce: boolean;
   /** The log's. */
   readonly origin: string;

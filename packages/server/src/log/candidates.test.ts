@@ -37,7 +37,7 @@ test("the work depends on the rare key, whether it is the first or the second", 
   }
 });
 
-test("frequent keys that never meet end at a limit of work", async () => {
+test("a search for frequent keys without a common entry stops at its work limit", async () => {
   const { found, before, rows } = await search([
     [2, 0],
     [2, 1],

@@ -19,7 +19,7 @@ export interface CandidateRange {
   readonly limit: number;
 }
 
-/** The most look-ups of one search, so that frequent keys that never meet do not delay others. */
+/** The most look-ups of one search, so that frequent keys without a common entry do not delay others. */
 const maxLookUps = 200;
 /** Rows of a look-up, after a key's first. */
 const rowsAtOnce = 256;

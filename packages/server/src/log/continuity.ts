@@ -89,7 +89,8 @@ export async function createContinuity({ store, signer, path, logger }: Continui
   async function checkNote(note: Uint8Array, who: string): Promise<boolean> {
     const seen = await signer.readKept(note);
     const change = signer.keyChanges.at(-1);
-    // The change settled the tree up to there, and whoever has replaced keys must not be able to stop the log.
+    // The key change fixed the tree up to its size. Somebody who holds the replaced keys must not be able to stop the
+    // log with another checkpoint.
     if (change !== undefined && seen.size > 0 && seen.size <= change.size && !(await holds(seen, change))) {
       logger.error(
         { size: seen.size },

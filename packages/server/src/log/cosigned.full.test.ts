@@ -1,4 +1,4 @@
-/** Cosigned checkpoints that were damaged where they are kept. */
+/** Cosigned checkpoints that were damaged in storage. */
 import assert from "node:assert/strict";
 import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
@@ -9,7 +9,7 @@ import { bytesOf, startTestServer, type TestServer, temporaryFolder, trustIn } f
 import { auditData } from "../app/audit/data-folder.ts";
 import { startWitness } from "../witness/server.ts";
 
-/** A notary whose entry 0 two witnesses cosigned: the note as it is kept, and what puts another in its place. */
+/** A notary whose entry 0 two witnesses cosigned. Returns the stored note, and a function that replaces it. */
 async function makeCosigned(t: TestContext) {
   const data = temporaryFolder(t);
   const { notary, close } = await startTestServer(t, { data });

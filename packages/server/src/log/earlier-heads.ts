@@ -36,7 +36,8 @@ export function createEarlierHeads(signer: HeadSigner, reader: LogReader): Earli
     const path = await reader.consistencyPath(head.size, size);
     try {
       await signer.check(head);
-      // The old signatures alone would let their thief, with access to the storage, have any tree signed.
+      // The old head must also be consistent with the current tree. Otherwise a thief of the old keys with access to
+      // the storage could get any tree signed again.
       checkConsistency({ size1: head.size, root1: head.rootHash, size2: size, root2: rootHash, path });
     } catch (cause) {
       const message = `The stored head of size ${head.size} is damaged. Run attestry audit.`;

@@ -1,4 +1,4 @@
-/** Tells of many entries whether later statements may be about them, without building their proofs. */
+/** Reports for many entries whether later statements may refer to them, without building their proofs. */
 import { encodeHex } from "@attestry/core";
 import type { EntryState } from "@attestry/core/client";
 import type { Currency } from "./currency.ts";

@@ -109,7 +109,7 @@ test("the log admits a step only for a limited time, for the rules in force and 
   assert.equal(await send(contract, call, firstDay), "LOG", "other people are in office");
 });
 
-test("earlier rules can be installed again as a new version, but an old version cannot replace a newer one", async () => {
+test("rules are refused unless they are newer, and a new version with the same terms must have the same table", async () => {
   const { contract, rules } = await openSale(started);
   const load = (next: Rules): Promise<string | undefined> =>
     started.send(

@@ -4,7 +4,7 @@ import { encodeBase64Url, sha256 } from "@attestry/core";
 import type { Finding } from "../../log/audit/finding.ts";
 import { checkIssuers } from "./issuers.ts";
 
-test("a revocation that was set to another time is named: what was registered before it stays good", () => {
+test("a revocation whose time was edited is reported, since statements registered before that time stay valid", () => {
   const material = new Uint8Array(3);
   const id = encodeBase64Url(sha256(material));
   const find = (at: number): Finding[] => {

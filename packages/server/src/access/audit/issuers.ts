@@ -16,7 +16,7 @@ export interface IssuerAuditParts {
   readonly ownName: string;
   /** Whether actions and mark cover every legitimate enrollment and revocation; not when notaries share a database. */
   readonly isWhole: boolean;
-  /** Ids of the rows whose seal holds. Once there is one, every enrollment has one. */
+  /** Ids of the rows with a valid seal. Once one row has a seal, every enrollment must have one. */
   readonly sealed?: ReadonlySet<string>;
   /** The name of the issuers' store in messages. */
   readonly location: string;

@@ -19,7 +19,7 @@ export interface SealAuditParts {
 
 const cure = "The notary does not believe it. Run attestry repair.";
 
-/** Adds inconsistencies to `found`, and returns the ids of the issuers whose seal holds. */
+/** Adds inconsistencies to `found`, and returns the ids of the issuers whose seal is valid. */
 export async function checkSeals(parts: SealAuditParts, found: Finding[]): Promise<{ sealed: Set<string> }> {
   const { access, isSealed, stated, location } = parts;
   const hasEnded = (what: Ended): boolean => stated.has(encodeHex(stateEnding(what, 0).name));

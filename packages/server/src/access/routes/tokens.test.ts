@@ -73,7 +73,7 @@ test("every route accepts exactly the roles that have its permission", async (t)
       const allowed = can({ roles: new Set([role]) }, permission);
       const init = method === "GET" ? withToken(token) : postJson({}, token);
       const response = await server.fetch(path, init);
-      // who is let in may still ask for what is not there, or in the wrong form
+      // An authorized request may still fail with "not found" or as malformed.
       if (allowed)
         assert.ok([200, 400, 404].includes(response.status), `${role} ${method} ${path}: ${response.status}`);
       else assert.deepEqual([response.status, await codeOf(response)], [403, "POLICY_FORBIDDEN"], `${role} ${path}`);

@@ -16,8 +16,8 @@ export interface History {
   /** The entries whose events are not here. */
   readonly lost: readonly number[];
   /**
-   * The newest of them that states no facts, as in the first releases: it may have revoked whatever was added before
-   * it. -1 when there is none.
+   * The index of the newest such action that states no facts, as in the first releases; -1 if there is none. It may
+   * have revoked anything that was added before it.
    */
   readonly unknownAt: number;
   /** Takes an action that this process has registered. */

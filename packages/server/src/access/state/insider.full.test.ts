@@ -1,4 +1,4 @@
-// Somebody writes access.db, issuers.db and notary.mark, while the notary runs or not. He gains no right.
+// An insider edits access.db, issuers.db and notary.mark, with the notary running or stopped, and gains no rights.
 import assert from "node:assert/strict";
 import { copyFileSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
@@ -42,7 +42,7 @@ async function setScene(t: TestContext) {
       const [outcome] = (await server.notary.register([await issuer.statement()])).outcomes;
       return outcome && "error" in outcome ? (outcome.error as { code: string }).code : undefined;
     },
-    /** Copies the files, and returns what puts them back. */
+    /** Copies the files, and returns a function that restores them. */
     async keep(...files: string[]) {
       const kept = temporaryFolder(t);
       const copy = (from: string, to: string) => () => {
@@ -139,7 +139,7 @@ test("a planted session or enrollment code lets nobody in, nor does one that has
   assert.deepEqual([await statusOf(cookie), await enroll(code)], [401, 401]);
 });
 
-test("a revocation that a crash kept from its row is completed, and is no mismatch", async (t) => {
+test("a revocation that a crash left out of its row is completed, and is not reported as a mismatch", async (t) => {
   const { sql, asAdministrator, whileStopped, keep, refusalOf, mismatches } = await setScene(t);
   const former = createIssuer();
   await asAdministrator("/v1/issuers", { key: keyOf(former) });

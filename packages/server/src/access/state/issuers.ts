@@ -26,8 +26,8 @@ export interface IssuerProof {
   /** What the row has to be; undefined when nothing proves its enrollment. */
   readonly proved: Proved<Issuer> | undefined;
   /**
-   * `unsealed`: right, but of the first releases. `believed`: such a row with a revocation that only the row records.
-   * `behind`: it lacks a revocation that may just be carried out.
+   * `unsealed`: a correct row from the first releases, which had no seals. `believed`: such a row with a revocation
+   * that only the row records. `behind`: it lacks a revocation that may be in progress.
    */
   readonly row: "sealed" | "unsealed" | "believed" | "behind" | "edited";
 }
@@ -65,7 +65,10 @@ export async function proveIssuer(parts: IssuerProofParts, row: Issuer, now: num
   return { proved, row: isBehind ? "behind" : "edited" };
 }
 
-/** By this notary's action, or by the fact that another notary's states. @param stored the row's, which may add details */
+/**
+ * The revocation according to this notary's action, or to the fact that another notary's action states.
+ * @param stored the row's revocation, which may add details
+ */
 export async function loggedRevocation(
   { issuer, history }: Pick<IssuerProofParts, "issuer" | "history">,
   id: string,
@@ -88,7 +91,9 @@ async function isRecent({ issuer }: IssuerProofParts, id: string, now: number): 
   return now - issuedAt <= actionDelay;
 }
 
-/** The row's time if it is as good as the action's: the first releases read the clock for each. */
+/**
+ * Prefers the row's time if it is close to the action's, because the first releases read the clock separately for each.
+ */
 function near(stored: number, logged: number | undefined): number {
   return logged === undefined || Math.abs(stored - logged) <= actionDelay ? stored : logged;
 }

@@ -40,7 +40,8 @@ async function openLocal(folder: string, log: AnchoredLog, host: (host: Register
     const { url } = anvil;
     const at = { url, chainId: anvilChainId, contract };
     await followLogKey(evm, await evm.connect(at), account, log);
-    // Each from an account of its own: on a chain that was lost and made anew, a register never finds another's address.
+    // Each register is deployed from its own account, so that on a recreated chain it never gets another register's
+    // address.
     const deployer = async (): Promise<EvmAccount> => {
       const fresh = evm.createAccount(randomBytes(32));
       await fundOnAnvil(anvil, fresh.address);

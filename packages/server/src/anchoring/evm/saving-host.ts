@@ -37,7 +37,8 @@ export function savingHost(host: RegisterHost, save: () => Promise<void>): Regis
         prove: (...version) => saved(() => ledger.prove(...version)),
         async read(...version) {
           const found = await ledger.read(...version);
-          // Otherwise all that a register has sent is on disk, and readers need not wait for the newest anchor.
+          // Unless a send is running or has failed, everything that a register sent is on disk, so readers need not
+          // wait for a save.
           return found !== undefined && (running > 0 || hasFailed) ? saved(async () => found) : found;
         },
       };

@@ -1,4 +1,4 @@
-// A mismatch or a failed audit shows everywhere, reaches the people on duty once, and lasts until it is mended.
+// A mismatch or a failed audit shows everywhere, is sent once to the people on duty, and lasts until it is repaired.
 import assert from "node:assert/strict";
 import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
@@ -53,7 +53,7 @@ test("administrators and auditors see what a mismatch concerns, and others only 
   await server.close();
 });
 
-test("mismatches are mailed once, and outlast a restart until they are mended", async (t) => {
+test("mismatches are mailed once, and survive a restart until they are repaired", async (t) => {
   const [smtp, data] = [await startMailServer(t), temporaryFolder(t)];
   smtp.configure(data);
   smtp.isDown = true;

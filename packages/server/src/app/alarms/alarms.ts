@@ -1,4 +1,7 @@
-/** Keeps mismatches and failed audits until they are mended, tells the people on duty, and counts them for Prometheus. */
+/**
+ * Keeps mismatches and failed audits until they are repaired, notifies the people on duty, and counts them for
+ * Prometheus.
+ */
 import type { Alarm, NotaryStatus } from "@attestry/core/client";
 import type { Logger } from "pino";
 import { Gauge, type Registry } from "prom-client";
@@ -36,14 +39,14 @@ const subjects: Readonly<Record<Alarm["kind"], string>> = {
 /** Milliseconds between looks for the result of an `attestry audit`, which runs in another process. */
 const lookEvery = 10_000;
 
-/** Open it before the features that check their data, so that what they find mended is forgotten. */
+/** Open it before the features that check their data, so that alarms about data that they find repaired are cleared. */
 export function openAlarms({ folder, mismatches, notices, registry, logger }: AlarmParts): Alarms {
   const saved = readSavedAlarms(folder);
   let { toldAudits } = saved;
   let last = readReport(folder.lastAudit);
   let told: Promise<unknown> = Promise.resolve();
   let written: Promise<void> = Promise.resolve();
-  // An alarm is saved after its notice, or a crash in between would leave it untold for good.
+  // An alarm is saved after its notice; otherwise a crash in between would mean that the notice is never sent.
   const write = createSaver(
     folder.alarms,
     async () => {

@@ -62,7 +62,7 @@ export function noteAuditResult(data: string, hasFailed: boolean): void {
     if (!hasFailed) rmSync(folder.failedAudit, { force: true });
     else if (!isWitnessFolder(folder)) writeFileSync(folder.failedAudit, ""); // readable, whoever runs the audit
   } catch {
-    // the exit code still tells whoever ran it
+    // The exit code still reports the result to whoever ran the audit.
   }
 }
 

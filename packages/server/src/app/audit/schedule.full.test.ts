@@ -81,7 +81,7 @@ test("a running notary audits itself: soon after the first start, then at the se
   assert.equal(next, "2026-11-23T00:10:00.000Z");
   assert.ok(told.every(({ level }) => level === 30));
   await auditing.close();
-  // a notary that was down when one was due makes up for it
+  // A notary that was stopped when an audit was due runs it after its start.
   pass(2 * day);
   const again = open(day);
   assert.equal(again.state().next, "2026-11-24T00:20:00.000Z");
@@ -114,7 +114,7 @@ test("a failed or incomplete audit is logged as an error and shown in the metric
   assert.deepEqual([failed?.level, failed?.findings], [50, 1]);
 });
 
-test("an audit gives way to the notary, but not so far that a busy one starves it", async (t) => {
+test("an audit runs at a lower priority than the notary, but a busy notary does not starve it", async (t) => {
   if (getPriority() > 8) return t.skip("the tests themselves run at a low priority");
   const { open, ended } = await prepare(t);
   const started: ChildProcess[] = [];

@@ -32,7 +32,7 @@ test("the backups of one notary", async (t) => {
   const location = at("backup");
   const segments = (id: string): string[] => globSync(`${location}/objects/*/${id}.*`);
 
-  await t.test("one that is taken under load has what was acknowledged before, and audits clean", async () => {
+  await t.test("a backup taken under load has everything acknowledged before it, and passes the audit", async () => {
     const acknowledged = server.notary.status.head.size;
     let isBusy = true;
     const repeat = async (act: (at: number) => Promise<unknown>): Promise<void> => {
@@ -65,7 +65,7 @@ test("the backups of one notary", async (t) => {
     await assert.rejects(createVaultClient(copy).upload(upload), { code: "NOT_FOUND" });
   });
 
-  await t.test("the next one writes only what changed; the one that is kept is whole", async () => {
+  await t.test("the next backup writes only what changed, and the retained snapshot is complete", async () => {
     await server.notary.register([await server.issuer.statement()]);
     const before = globSync(`${location}/chunks/*/*`);
     const { bytesWritten } = await backUp({ data, location, keep: 1 });
@@ -74,13 +74,16 @@ test("the backups of one notary", async (t) => {
     assert.ok(before.some((path) => !existsSync(path)));
   });
 
-  await t.test("an older copy cannot be backed up over a newer one, nor a folder restored over", async () => {
-    await assert.rejects(backUp({ data: at("busy"), location }), { code: "VERIFY_CONSISTENCY" });
-    await assert.rejects(restore({ location, data }), { code: "CONFLICT_EXISTS" });
-    await assert.rejects(backUp({ data, location: join(data, "backup") }), /is in the data folder/);
-    await assert.rejects(backUp({ data, location: at("other"), keysLocation: location }), /keys of another backup/);
-    await assert.rejects(backUp({ data, location, isFinal: true }), /The notary is running/);
-  });
+  await t.test(
+    "an older copy cannot be backed up over a newer one, and a restore does not overwrite a folder",
+    async () => {
+      await assert.rejects(backUp({ data: at("busy"), location }), { code: "VERIFY_CONSISTENCY" });
+      await assert.rejects(restore({ location, data }), { code: "CONFLICT_EXISTS" });
+      await assert.rejects(backUp({ data, location: join(data, "backup") }), /is in the data folder/);
+      await assert.rejects(backUp({ data, location: at("other"), keysLocation: location }), /keys of another backup/);
+      await assert.rejects(backUp({ data, location, isFinal: true }), /The notary is running/);
+    },
+  );
 
   await t.test("damage in the backup is named, keeps a notary from starting, and is repaired", async () => {
     const options = { location, data: at("damaged") };
@@ -95,7 +98,7 @@ test("the backups of one notary", async (t) => {
     assert.deepEqual(await findingsOf(options), []);
   });
 
-  await t.test("what was erased leaves the backup, and does not come back with an earlier snapshot", async (t) => {
+  await t.test("erased data is removed from the backup, and does not return with an earlier snapshot", async (t) => {
     await restore({ location, data: at("earlier"), prepare: true });
     await vault.erase(deed.id, "order 7", "expungement");
     await createRegisterDataClient({ url: server.url, token: server.token }).erase("land", "T-1", {

@@ -1,4 +1,4 @@
-/** Notaries over a database that fails over: what its standby did not have, and who says so. */
+/** Notaries on a database that fails over: entries that the standby lacks, and how the loss is detected. */
 import assert from "node:assert/strict";
 import { cpSync, rmSync } from "node:fs";
 import { join } from "node:path";
@@ -56,7 +56,7 @@ test("after failover to a lagging standby every notary refuses to write", skip, 
   await standby.promote();
   const promoted = database.replace(`:${primary.port}/`, `:${standby.port}/`);
 
-  // One that saw no more than the standby has goes on, until another says what it saw.
+  // A notary that saw no more than the standby has keeps writing, until another reports what it saw.
   const again = await startTestServer(t, { database: promoted, data: three });
   await assert.rejects(startTestServer(t, { database: promoted, data: two }), (error: Error) => {
     assert.match(error.message, /had 7 entries and now has 3.*Restore the newest copy/);
@@ -73,7 +73,7 @@ test("after failover to a lagging standby every notary refuses to write", skip, 
   assert.equal((await left.fetch("/v1/entries", postCbor([await left.issuer.statement()]))).status, 503);
   await left.close();
 
-  // Who gives up what is missing all the same.
+  // An operator who accepts the loss removes the evidence of it.
   for (const data of [one.data, two, three]) rmSync(join(data, "log.mark"));
   await standby.sql(database, "UPDATE attestry.log SET size = (SELECT MAX(size) FROM attestry.head)");
   const accepted = await startTestServer(t, { database: promoted, data: two });

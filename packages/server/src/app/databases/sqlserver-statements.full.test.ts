@@ -26,7 +26,7 @@ const others = [
   "SELECT idx FROM attestry.entry WHERE (idx > 1",
 ];
 
-// What the parser lets pass and SQL Server does not, and what it does and we do not want.
+// Constructs that the parser accepts but SQL Server does not, and SQL Server features that we avoid.
 const foreign =
   /\b(limit|returning|conflict|lateral|using|filter|excluded|unnest|ilike|true|false|merge|nolock|n?text|image)\b|::|\|\||\) *[<>=]+ *\(|distinct from/i;
 
@@ -80,7 +80,7 @@ from sqlfluff.core import Linter
 linter = Linter(dialect="tsql")
 json.dump(["; ".join(map(str, linter.parse_string(text).violations)) for text in json.load(sys.stdin)], sys.stdout)`;
 
-/** What the parser says against each; nothing against one that it understands. */
+/** The parser's errors for each statement; none if it is valid. */
 function parse(python: string, texts: readonly string[]): string[] {
   return JSON.parse(
     execFileSync(python, ["-c", program], { input: JSON.stringify(texts), encoding: "utf8" }),

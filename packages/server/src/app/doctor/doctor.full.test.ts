@@ -11,7 +11,7 @@ import { noteBackup } from "../../folder/last-backup.ts";
 import { type DoctorOptions, diagnose } from "./doctor.ts";
 import { type RunningNotary, runningChecks } from "./running.ts";
 
-/** What does not pass. Each warning and failure must have its cure. */
+/** The checks that do not pass. Each warning and failure must come with a remedy. */
 async function problemsOf(options: DoctorOptions): Promise<string[]> {
   const problems = (await diagnose(options)).filter(({ result }) => result === "warn" || result === "fail");
   assert.ok(problems.every(({ cure }) => cure));

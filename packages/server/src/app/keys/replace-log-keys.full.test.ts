@@ -102,17 +102,20 @@ test("planned changes", async (t) => {
   const thief = await startTestServer(t, { data: copy });
   const [inside, beyond] = [await notarize(thief), await notarize(thief)];
 
-  await t.test("trust in the first keys verifies old and new proofs offline, and the audit holds", async () => {
+  await t.test("trust in the first keys verifies old and new proofs offline, and the audit passes", async () => {
     for (const one of [old, fresh, await fetched(server, fresh)]) assert.equal(await verdict(one, trust), "verified");
     assert.deepEqual(await findings(data), []);
   });
-  await t.test("an old entry is proven under the new keys alone, with both its times", async () => {
-    const before = await verify({ ...old, trust });
-    const after = await verify({ ...(await fetched(server, old)), trust: trustIn(server.notary) });
-    assert.equal(after.verdict, "verified");
-    assert.ok(before.notBefore);
-    assert.deepEqual([after.notBefore, after.notAfter], [before.notBefore, before.notAfter]);
-  });
+  await t.test(
+    "an old entry is proven under the new keys alone, with its original and its new receipt time",
+    async () => {
+      const before = await verify({ ...old, trust });
+      const after = await verify({ ...(await fetched(server, old)), trust: trustIn(server.notary) });
+      assert.equal(after.verdict, "verified");
+      assert.ok(before.notBefore);
+      assert.deepEqual([after.notBefore, after.notAfter], [before.notBefore, before.notAfter]);
+    },
+  );
   await t.test("each change is an entry with a proof", async () => {
     for (const { size: index, bytes } of server.notary.keyChanges)
       assert.equal(await verdict(await fetched(server, { ...old, index, digest: sha256(bytes) }), trust), "verified");
@@ -159,7 +162,7 @@ test("planned changes", async (t) => {
     assert.equal(showsTrustedKeys(await ask(bare), trust), false);
     await assert.rejects(ask({ ...(await statusOf(thief)), keyChanges }), refusal("VERIFY_UNTRUSTED"));
   });
-  await t.test("whoever knows of the change follows no second one by the same keys", async (t) => {
+  await t.test("a verifier that knows of a change does not follow a second change by the same old keys", async (t) => {
     await thief.close();
     await replaceLogKeys({ data: copy });
     const rival = await startTestServer(t, { data: copy });
@@ -169,7 +172,7 @@ test("planned changes", async (t) => {
   });
 });
 
-test("after a theft nothing follows by itself, and old proofs count by way of the new keys", async (t) => {
+test("after a theft trust does not follow automatically, and old proofs count once the new keys sign them", async (t) => {
   const { data, copy, old, pin, trust } = await begin(t);
   const thief = await startTestServer(t, { data: copy });
   const forged = await notarize(thief);
@@ -241,7 +244,7 @@ test("a witness follows a planned change, waits for its operator after a theft, 
   assert.deepEqual(await findings(data), []);
 });
 
-test("an interrupted change is finished or forgotten, and keys and log of different ages are refused", async (t) => {
+test("an interrupted change is finished or forgotten, and keys that are older or newer than the log are refused", async (t) => {
   const { data, pin } = await begin(t);
   const before = copyOf(t, data);
   const keys = await replaceLogKeys({ data });

@@ -1,4 +1,4 @@
-/** Mends what is not a row: code that was put into a SQLite file, renewals, and the content of stored records. */
+/** Repairs data other than rows: code that was put into a SQLite file, renewals, and the content of stored records. */
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";

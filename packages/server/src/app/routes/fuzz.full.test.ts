@@ -120,7 +120,7 @@ test("POST /v1/entries: arrays of mutated statements and others", async () => {
   }
 });
 
-test("deep, long and lying CBOR", async () => {
+test("deeply nested CBOR, long CBOR, and CBOR with false lengths", async () => {
   for (const head of ["81", "a101", "d2", "c1", "9f", "5f", "bf"])
     await send(post("/v1/entries", "application/cbor")(Buffer.from(head.repeat(100_000), "hex")));
   for (const head of ["9b7fffffffffffffff", "5b7fffffffffffffff", "bb00ffffffffffffff", "9affffffff", "5affffffff"]) {
@@ -317,7 +317,7 @@ test("methods, content types and headers of any kind", async () => {
   );
 });
 
-test("the server is whole after all that: it registers, proves, and holds no body", async () => {
+test("the server still works after all that: it registers, proves, and retains no request body", async () => {
   assert.equal((await app.inject({ method: "GET", url: "/readyz" })).statusCode, 200);
   const { outcomes } = await notary.register([seeds[1] as Uint8Array]);
   assert.ok(outcomes.every((outcome) => !("error" in outcome)));

@@ -1,4 +1,6 @@
-/** How the portal's files are served: to every browser in its coding, cached for as long as they hold, under a strict policy. */
+/**
+ * How the portal's files are served: in each browser's best encoding, cached while unchanged, under a strict policy.
+ */
 import assert from "node:assert/strict";
 import { mkdirSync, writeFileSync } from "node:fs";
 import { request } from "node:http";

@@ -54,7 +54,7 @@ test("a server that may lose acknowledged data is refused", skip, async (t) => {
     await reload(`ALTER SYSTEM RESET ${setting}`);
     await until(async () => (await server.sql(url, `SHOW ${setting}`))[0]?.[0] === "on");
   }
-  // What a session may choose is chosen for it, whatever the database's default is.
+  // The session's own settings override the database's defaults.
   const [[name] = []] = await server.sql(url, "SELECT current_database()");
   await server.sql(url, `ALTER DATABASE ${String(name)} SET synchronous_commit = off`);
   const database = await openDatabase(url);

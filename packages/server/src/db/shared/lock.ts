@@ -1,4 +1,7 @@
-/** Locks that a session holds, so that notaries take turns. They are granted in the order of requests, and end with the session. */
+/**
+ * Session locks, so that one notary writes at a time. They are granted in the order of requests, and end with the
+ * session.
+ */
 import type { Database, Querier } from "./database.ts";
 
 export interface SessionLock {

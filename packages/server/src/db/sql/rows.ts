@@ -33,7 +33,7 @@ export async function putRows<DB, T extends keyof DB & string>(
   key: Key<DB[T]>,
   given: readonly DB[T][],
 ): Promise<void> {
-  // SQLite takes a key twice in one statement.
+  // SQLite accepts the same key twice in one statement; the other databases do not.
   const rows =
     on.dialect.name === "sqlite" ? (given as readonly Row[]) : [...byKey(key, given as readonly Row[]).values()];
   if (on.dialect.name === "sqlserver") {

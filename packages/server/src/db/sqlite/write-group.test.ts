@@ -1,4 +1,4 @@
-// Writes that come together are synced together; one that fails takes no other with it.
+// Concurrent writes are synced together, and one that fails does not affect the others.
 import assert from "node:assert/strict";
 import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
@@ -15,7 +15,7 @@ const schema: Schema<{ one: { value: number } }> = {
   migrations: [],
 };
 
-test("what was written is there for others once it is durable, and a write that fails leaves nothing", async (t) => {
+test("a write is visible to others once it is durable, and a failed write leaves nothing", async (t) => {
   const path = join(temporaryFolder(t), "one.db");
   using database = new DatabaseSync(path);
   using other = new DatabaseSync(path);

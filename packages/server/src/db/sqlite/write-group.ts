@@ -32,7 +32,7 @@ export function singleTransactions(database: DatabaseSync): Transactions {
 export function groupedTransactions(database: DatabaseSync, translate: (error: unknown) => unknown): Transactions {
   let group: PromiseWithResolvers<void> | undefined;
   let isWriting = false;
-  /** The group's time came while a transaction was open. */
+  /** Whether the group's commit became due while a transaction was open. */
   let isDue = false;
   let losses = 0;
   let loss: unknown;

@@ -42,7 +42,7 @@ async function use(pool: Pool, isGood: boolean = true): Promise<void> {
   pool.give(connection, isGood);
 }
 
-test("callers share a few connections in turn, and a failed one is replaced", async () => {
+test("callers share a few connections, and a failed one is replaced", async () => {
   const { pool, count } = counted();
   await Promise.all(Array.from({ length: 100 }, (_, at) => use(pool, at % 10 !== 0)));
   assert.equal(count.most, 3);

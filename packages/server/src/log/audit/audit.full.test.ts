@@ -77,7 +77,7 @@ function flip(db: DatabaseSync, table: string, column: string, where: string, at
   db.prepare(`UPDATE ${table} SET ${column} = ? WHERE ${where}`).run(value);
 }
 
-/** Puts another statement in the place of an entry, and its leaf hash in the tile. */
+/** Replaces an entry by another statement, and its leaf hash in the tile. */
 function forge(db: DatabaseSync, index: number): { hash: Uint8Array; keys: Uint8Array } {
   const { entry, leafHash: hash, keys } = sampleEntry("forged", 1_700_000_000);
   db.prepare("UPDATE entry SET entry = ? WHERE idx = ?").run(entry, index);
@@ -89,7 +89,7 @@ function forge(db: DatabaseSync, index: number): { hash: Uint8Array; keys: Uint8
   return { hash, keys };
 }
 
-// Each tampering with all that the audit must say of it, and nothing else.
+// Each tampering, with exactly the findings that the audit must report.
 const tamperings: { [what: string]: { tamper: (db: DatabaseSync) => void; finds: readonly string[] } } = {
   "a flipped byte in an entry": {
     tamper: (db) => flip(db, "entry", "entry", "idx = 431", 20),
@@ -295,7 +295,7 @@ const tamperings: { [what: string]: { tamper: (db: DatabaseSync) => void; finds:
 };
 
 for (const [what, { tamper, finds }] of Object.entries(tamperings)) {
-  test(`the audit names exactly what does not hold: ${what}`, async (t) => {
+  test(`the audit reports exactly what is wrong: ${what}`, async (t) => {
     assert.deepEqual((await auditAfter(t, tamper)).map(named), finds);
   });
 }
