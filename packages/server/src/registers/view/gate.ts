@@ -2,7 +2,7 @@
  * Authorizes a signed request before anything is answered that depends on the register. Whoever may not see an
  * application or order gets the answer for an unused number, whether their signature is valid or not.
  */
-import { isAttestryError } from "@attestry/core";
+import { AttestryError, isAttestryError } from "@attestry/core";
 import {
   checkApprovals,
   type Hash,
@@ -15,7 +15,7 @@ import {
 import { type Viewer, withParties } from "../audience/viewer.ts";
 import { type Application, hashOf } from "../state/application.ts";
 import { noApplication, type ReadContext } from "../state/context.ts";
-import { relationTo } from "./application.ts";
+import { type Relation, relationTo, showReason } from "./application.ts";
 
 export interface SignedRequest {
   readonly register: string;
@@ -40,16 +40,27 @@ export async function ifVisible<T>(
 ): Promise<[T, Viewer]> {
   const { rules } = context.rules.current(register);
   const signers = signed === undefined ? [] : [partyOf(readApproval(signed).key)];
-  if (!isPublicRegister(rules)) {
-    const isVisible = async (application: Application): Promise<boolean> => {
-      const known = await withSigner(rules, viewer, hashFor(hashOf(application)), signed);
-      return (await relationTo(context, rules, known, application)) !== undefined;
-    };
-    hashFor("0".repeat(64)); // a malformed reason is refused before the application is looked up
+  /** The application, if the viewer or a signer with a valid signature may see it. */
+  const find = async (): Promise<readonly [Application, Relation] | undefined> => {
     const application = await context.reader.readApplication(register, number);
-    if (application === undefined || !(await isVisible(application))) throw noApplication(register, number);
+    if (application === undefined) return undefined;
+    const known = await withSigner(rules, viewer, hashFor(hashOf(application)), signed);
+    const relation = await relationTo(context, rules, known, application);
+    return relation && [application, relation];
+  };
+  if (!isPublicRegister(rules)) {
+    hashFor("0".repeat(64)); // a malformed reason is refused before the application is looked up
+    if ((await find()) === undefined) throw noApplication(register, number);
   }
-  return [await operation(), withParties(viewer, signers)];
+  try {
+    return [await operation(), withParties(viewer, signers)];
+  } catch (error) {
+    const [application, relation] =
+      (isAttestryError(error) && error.code === "CONFLICT_EXISTS" && (await find())) || [];
+    if (application?.state !== "refused" || relation === undefined) throw error;
+    const { message } = showReason(application, application, relation);
+    throw new AttestryError("CONFLICT_EXISTS", `Application ${number} was already decided. It was refused: ${message}`);
+  }
 }
 
 /** The viewer, together with the signer if the signature is valid. */
