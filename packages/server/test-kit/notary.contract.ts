@@ -26,7 +26,7 @@ async function findingsOf(data: string, database: string): Promise<string[]> {
 export function testNotaries(kind: string, createDatabase: () => Promise<string>, reason: string | undefined): void {
   const skip = { skip: reason ?? false };
 
-  test(`${kind}: two notaries over one database are one log to whoever uses them`, skip, async (t) => {
+  test(`${kind}: two notaries over one database appear to clients as one log`, skip, async (t) => {
     const database = await createDatabase();
     const one = await startTestServer(t, { database });
     const two = await startTestServer(t, { database, data: folderWithKeysOf(t, one.data) });

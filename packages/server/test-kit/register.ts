@@ -72,7 +72,7 @@ export interface RegisterStage {
   readonly senior: Person;
   readonly surveyor: Person;
   readonly judge: Person;
-  /** Imports the title, and puts the owner's key in the place of the name. */
+  /** Imports the title, and replaces the owner's name by their key. */
   ownTitle(number: string, owner: Person, name?: string): Promise<void>;
   /** Lodges a step for the record's version, signed by the first; the others approve. */
   apply(asked: Asked, ...people: readonly Person[]): Promise<ApplicationState>;

@@ -4,7 +4,7 @@ import type { EntryState } from "@attestry/core/client";
 import type { Currency } from "./currency.ts";
 import type { Entries } from "./entries.ts";
 
-/** Few, so that one request leaves a database's other connections to registrations. */
+/** Kept low, so that one request leaves the other database connections free for registrations. */
 const atOnce = 4;
 
 /** In the given order; indexes from `size()` on are left out. @throws UNAVAILABLE_STORAGE, FATAL_CORRUPT */

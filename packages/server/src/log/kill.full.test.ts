@@ -41,7 +41,9 @@ interface Answer {
   readonly size: number;
 }
 
-/** Runs one process to its death and gives what it had acknowledged. Without a step it is killed from outside. */
+/**
+ * Runs one process until it is killed, and returns what it had acknowledged. Without a step it is killed from outside.
+ */
 async function runAndKill(folder: string, word: string, step: string | undefined): Promise<Answer[]> {
   const env = { ...process.env, KILL_AT: step ?? "", NODE_COMPILE_CACHE: compileCache };
   const running = spawn(process.execPath, [child, folder, word], { env, stdio: ["ignore", "pipe", "pipe"] });
@@ -65,7 +67,7 @@ function parseAnswer(line: string): Answer {
   return { index: Number(index), leafHash, size: Number(size) };
 }
 
-/** Every answer is provable, nothing else is wrong, and each head that was ever published begins the next. */
+/** Every answer is provable, nothing else is wrong, and each published head is a prefix of the next. */
 async function checkAfterKills(folder: string, answers: readonly Answer[]): Promise<void> {
   const store = openSqliteStore({ folder });
   const leaves = await checkWholeLog(store);

@@ -1,7 +1,7 @@
 /**
  * Writes batches of entries to the log, one at a time: gives each entry its index, extends the tree, signs the head and
- * makes all of it durable. If other processes write to the same log, it takes turns with them, and follows them while
- * it has nothing to write.
+ * makes all of it durable. If other processes write to the same log, it shares a lock with them, and follows their
+ * heads while it has nothing to write.
  */
 
 import { AttestryError, encodeHex, equalBytes, isAttestryError } from "@attestry/core";
@@ -172,7 +172,7 @@ export async function createLogWriter({
   };
 }
 
-/** How often a batch is rebuilt because other processes wrote first: they take turns, but turns are not enforced. */
+/** How often a batch is rebuilt because another process wrote first. Writers share a lock, but it is only advisory. */
 const maxAttempts = 10;
 
 function untilNoConflict<T>(attempt: () => Promise<T>): Promise<T> {

@@ -17,7 +17,7 @@ export interface Searched {
 /** One exact search, and where it goes on. */
 type Branch = Pick<EntryQuery, "subject" | "issuer" | "below">;
 
-/** The most entries that a page reads before it ends with a `next`, beyond the first look at each branch. */
+/** The most entries that a page reads before it ends with a `next`, not counting the first query of each branch. */
 const maxRead = 1000;
 /** With more matching issuers than this, the log is read in order. */
 const maxIssuers = 50;
@@ -42,7 +42,7 @@ export async function findLoosely(log: Searched, query: LooseQuery): Promise<Fou
   };
   for (const branch of branches) await advance(branch);
   for (let read = 0; ; read += step) {
-    // Below the branch that is least far, entries may still be missing.
+    // Entries may still be missing below the position of the branch that has advanced least.
     const behind = open.sort((a, b) => a.below - b.below).pop();
     const certain = found.filter(({ index }) => index >= (behind?.below ?? 0)).sort((a, b) => b.index - a.index);
     const entries = certain.slice(0, query.limit);

@@ -107,11 +107,11 @@ for (const [what, table, column, where, index] of [
   ["a head's note signature changed", "head", "note_signature", "size = 1", 0],
   ["a head's receipt signature changed", "head", "receipt_signature", "size = 1", 0],
 ] as const) {
-  test(`damage is told as the notary's own fault, with no proof that does not hold: ${what}`, async (t) => {
+  test(`damage is reported as the notary's own fault, and no invalid proof is returned: ${what}`, async (t) => {
     const { server, db, logged } = await startWithTwo(t);
     const row = db.prepare(`SELECT ${column} AS value FROM ${table} WHERE ${where}`).get();
     const value = row?.["value"] as Uint8Array;
-    // a tile is read once; its first hash is on the path of entry 1
+    // A tile is read only once; its first hash is on the path of entry 1.
     for (const at of table === "tile" ? [0] : [0, value.length >> 1, value.length - 1]) {
       const damaged = value.with(at, (value[at] as number) ^ 1);
       db.prepare(`UPDATE ${table} SET ${column} = ? WHERE ${where}`).run(damaged);

@@ -167,7 +167,7 @@ test("a missing or too short tile is named in the error", async () => {
   });
 });
 
-test("no tile is served with any of its hashes changed, and it is served again once that is mended", async () => {
+test("no tile is served with any of its hashes changed, and it is served again once it is repaired", async () => {
   for (const size of [1, 256, 257, 600, 65_536 + 300]) {
     const { source, tiles, head } = createTiles([size]);
     const proved = { store: source, reader: createLogReader(source) };

@@ -72,7 +72,7 @@ test("entries get consecutive indexes in the order of submission, and a durable 
   );
 });
 
-test("what is registered again gets the first one's index, in the log, in a batch, and in batches side by side", async (t) => {
+test("a repeated statement gets its first index, whether that is in the log, in the same batch or in a concurrent batch", async (t) => {
   const store = openStore(t);
   const sequencer = await openSequencer(store);
   const [a, b, c] = sampleEntries(3) as [AdmittedEntry, AdmittedEntry, AdmittedEntry];
@@ -248,7 +248,7 @@ test("a log with an invalid right edge is not opened", async (t) => {
   });
 });
 
-/** Submits until it is answered; a refusal must be one that invites to try again. */
+/** Submits until it succeeds; each error must be a retryable one. */
 async function submitUntilAnswered(sequencer: Sequencer, entries: readonly AdmittedEntry[]): Promise<Sequenced[]> {
   for (let attempt = 0; ; attempt++) {
     try {
@@ -261,7 +261,7 @@ async function submitUntilAnswered(sequencer: Sequencer, entries: readonly Admit
   }
 }
 
-/** Every entry is in the log once, where its submitter was told. */
+/** Every entry is in the log exactly once, at the index that its submitter was given. */
 async function checkAnswers(store: LogStore, answers: readonly Sequenced[], count: number): Promise<void> {
   const leaves = await checkWholeLog(store);
   for (const { index, leafHash, head } of answers) {

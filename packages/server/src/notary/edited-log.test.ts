@@ -77,7 +77,7 @@ test("after any edit of the log's rows, an answer is unchanged or refused", asyn
   }
 });
 
-test("an older copy tells the revocations that it has, and of nothing that it is current", async (t) => {
+test("an older copy reports the revocations that it has, but never says that an entry is current", async (t) => {
   const { server, proofs } = await startWithRevocation(t);
   await server.close();
   const data = temporaryFolder(t);

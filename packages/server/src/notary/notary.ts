@@ -92,12 +92,15 @@ export interface Notary
   readonly state: LogState;
   /**
    * Why this copy may lack entries of its log, in sentences for everybody; undefined when nothing suggests that. Such a
-   * notary says of nothing that it is current.
+   * notary never says that anything is current.
    */
   readonly behind: string | undefined;
   /** The same after the ledgers were asked, and a shared database's newest head was read. Never rejects. */
   checkBehind(): Promise<string | undefined>;
-  /** Sets where the map's roots get the registers of which every step names its records in the log. Default: none. */
+  /**
+   * Sets the function that lists, for the map's root statements, the registers whose steps always name their records in
+   * the log. Default: none.
+   */
   nameRegisters(list: () => Promise<readonly string[]>): void;
   /** Registers the map's root if it has changed, as the notary does every ten minutes. */
   registerRoot(): Promise<void>;

@@ -48,7 +48,7 @@ async function open(t: TestContext, data = temporaryFolder(t)) {
   return { data, clock, notary, own, trust, register, size: () => notary.status.head.size };
 }
 
-test("a status proof says as of when nothing came later, for as long as the trust file allows", async (t) => {
+test("a status proof states when no later statement existed, and counts for as long as the trust file allows", async (t) => {
   const { clock, register } = await open(t);
   const deed = await register();
   const [status, asOf] = [await deed.status(), clock.seconds];

@@ -43,7 +43,7 @@ test("a thousand notices are one mail, over STARTTLS and over implicit TLS", asy
   }
 });
 
-test("a notice outlasts a mail server that is down, and a restart", async (t) => {
+test("a notice survives a mail server outage, and a restart", async (t) => {
   const [smtp, data] = [await startMailServer(t), temporaryFolder(t)];
   smtp.configure(data);
   smtp.isDown = true;

@@ -1,4 +1,4 @@
-/** Tells people what happened, by mail or webhook (docs/notices.md). Any feature may use it. */
+/** Notifies people by mail or webhook (docs/notices.md). Any feature may use it. */
 import { AttestryError } from "@attestry/core";
 import type { Logger } from "pino";
 import type { DataFolder } from "../folder/data-folder.ts";

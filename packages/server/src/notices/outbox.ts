@@ -44,7 +44,7 @@ export interface OutboxParts {
 const usualTimes: OutboxTimes = { gather: 10_000, quiet: 600_000, retry: 5000 };
 const maxLines = 100;
 const maxLineLength = 500;
-/** Bundles to others than the people on duty are bounded in number and age. */
+/** Bundles for recipients other than the people on duty are limited in number and age. */
 const others = { most: 1000, longest: 3 * 86_400_000 };
 
 const text = Type.String();

@@ -117,7 +117,7 @@ export async function openRegisters({
   const renewals = createRuleRenewals(context, logger);
   let base = publicUrl ?? "";
   const alerts = createAlerts({ context, store, own: alertNetworks, base: () => base, logger });
-  // Closed from the last to the first: what starts transactions, the transactions, then the alerts that they wake.
+  // Closed in reverse order: first what starts transactions, then the transactions, then the alerts that they trigger.
   opening.defer(() => alerts.close());
   opening.defer(() => state.idle());
   opening.defer(() => ledgers.close());
@@ -132,7 +132,7 @@ export async function openRegisters({
   await reconsiderAll();
   opening.adopt(setInterval(reconsiderAll, interval).unref(), clearInterval);
   if (store.isShared) opening.defer(poll(rulesInterval, () => rules.refresh().then(key.checkCurrent)));
-  // Whoever runs another notary copies `keys/`, so the keyring is there from the start.
+  // The operator of a second notary copies `keys/`, so the keyring must exist from the start.
   if (store.isShared && (await store.readKey()) === undefined) await context.secrets();
   notary.nameRegisters(async () => {
     await rules.refresh();

@@ -1,6 +1,6 @@
 /**
- * The registers of a notary: the operations behind its HTTP routes. Whatever they tell of records, applications and
- * orders has passed the viewer's view, and has the type `Shown`.
+ * The registers of a notary: the operations behind its HTTP routes. All that they return about records, applications
+ * and orders is filtered for the viewer, and has the type `Shown`.
  */
 import { AttestryError } from "@attestry/core";
 import type {

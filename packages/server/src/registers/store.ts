@@ -65,7 +65,7 @@ export interface RegisterStore extends StoreMethods, Pick<Tables<RegisterTables>
   readonly isShared: boolean;
   /**
    * Runs a change while no other notary makes one; several of this one may run at the same time.
-   * @param catchUp runs first when another notary may have written since this one's last turn
+   * @param catchUp runs first when another notary may have written since this one's last change
    */
   inTurn<T>(change: () => Promise<T>, catchUp: () => Promise<void>): Promise<T>;
 }

@@ -78,7 +78,7 @@ test("rules that two notaries bring into force at the same moment are registered
   assert.deepEqual(versions, [first.version, first.version + 1]);
 });
 
-test("of two notaries that each make a contract for a register, both go by the one that its rules name", async (t) => {
+test("if two notaries each deploy a contract for a register, both use the one that its rules name", async (t) => {
   const { contexts } = await openContexts(t);
   const meet = meeting();
   const used = contexts.map(async (context, at) => {

@@ -93,7 +93,7 @@ test("a renewal counts if it is in time, by a named key and with the named hash;
     assert.equal(await verdict(once, other), "incomplete");
 });
 
-test("whoever can forge the old signatures can neither backdate a renewed proof nor borrow its renewal", async () => {
+test("somebody who can forge the old signatures can neither backdate a renewed proof nor reuse its renewal", async () => {
   const broken = testLog("log.example", hour(-1000));
   const logs = [...log.trust.logs, ...broken.trust.logs];
   const backdated = withRenewal(await broken.proof(broken.append(statement)), renewalOf(once));
@@ -112,7 +112,7 @@ test("a renewal with a changed byte does not count", async () => {
     );
 });
 
-test("another file with the same SHA-256 is found out by a renewal of the content", async () => {
+test("another file with the same SHA-256 is detected by a renewal of the content", async () => {
   const asked = rule(3, first, { content: true });
   const proof = await renew(plain, first, file);
   assert.equal(await verdict(proof, asked), "verified");

@@ -16,7 +16,7 @@ const text = encodeCheckpoint({ ...target, extensions: [] });
 const imprint = { algorithm: "SHA-256", digest: sha256(new TextEncoder().encode(text)) } as const;
 const nowhere = { block: 0, id: "", time: 0 };
 
-/** Has the target stamped; gives what the ledger asked to be kept, if it did. */
+/** Requests a stamp of the target; returns the journal that the ledger saved, if any. */
 async function submit(ledger: Ledger, journal?: string): Promise<string | undefined> {
   let saved: string | undefined;
   const save = async (kept: string): Promise<void> => {

@@ -77,7 +77,8 @@ export function createActs(parts: ActParts): Pick<Vault, "hold" | "release" | "e
         return { action: "erased", order };
       });
       const isGone = await discard(objects, (await lookUp.latest(object.id)).storageId); // ciphertext whose key is destroyed
-      // The erasure has happened, and the label's key is gone with it. Erasing again removes a label that stays.
+      // The erasure has happened, and the label's key is destroyed with it. If removing the label fails, erasing again
+      // removes it.
       await parts.catalogue
         .removeLabel(object.id)
         .catch((err: unknown) => parts.logger.warn({ err, id: object.id }, "an erased object's label was not removed"));

@@ -1,4 +1,5 @@
-// The notary's own key is replaced: what the earlier one signed holds, and whoever has either key later changes nothing of it.
+// After the notary's own key is replaced, what the earlier key signed stays valid, and a later holder of either key
+// cannot change it.
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { existsSync, renameSync } from "node:fs";

@@ -82,7 +82,7 @@ test("after any failed storage call a retry succeeds, and nothing is left over",
   const steps: string[] = [];
   reach = (step) => void steps.push(step);
   await play(0);
-  // Each call where it first comes, and where it comes last.
+  // The first and the last occurrence of each call.
   const faultPoints = steps.flatMap((step, at) =>
     steps.indexOf(step) === at || steps.lastIndexOf(step) === at ? [at] : [],
   );

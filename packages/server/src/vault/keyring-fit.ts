@@ -16,7 +16,7 @@ export function fitOfKeyring({ registersKeyring: path }: DataFolder, wrapped: Ui
   return ids.length > 1 ? "unfinished" : "fits";
 }
 
-/** Whether a key's id is that of a keyring, and the vault's does not have it. */
+/** Returns a test of whether a key id names a keyring key that the vault's keyring lacks. */
 export function lackedByVault({ vaultKeyring }: DataFolder): (id: string) => boolean {
   const held = listKeyIds(vaultKeyring);
   return (id) => id.startsWith("local:") && !held.includes(id);

@@ -26,7 +26,7 @@ after(() => rmSync(compileCache, { recursive: true, force: true }));
 const child = join(import.meta.dirname, "../../test-kit/vault/vault-child.ts");
 const content = sampleContent(2_200_000, 7);
 
-/** Runs one process, to its death at a step when one is given. Gives the lines that it printed. */
+/** Runs one process, which kills itself at the given step, if any. Returns the lines that it printed. */
 async function run(folder: string, step: string): Promise<string[]> {
   const env = { ...process.env, KILL_AT: step, NODE_COMPILE_CACHE: compileCache };
   const running = spawn(process.execPath, [child, folder], { env, stdio: ["ignore", "pipe", "pipe"] });
@@ -55,7 +55,7 @@ async function problems({ folder, catalogue, objects, keys, issuer }: TestVault)
   return found;
 }
 
-/** What was acknowledged holds, nothing is wrong, and whoever was interrupted can go on to the end. */
+/** Checks that acknowledged data survived, nothing is inconsistent, and the interrupted client can finish. */
 async function checkAfterKill(
   t: Parameters<typeof temporaryFolder>[0],
   folder: string,
@@ -114,7 +114,8 @@ test("a vault that is killed at any step loses nothing acknowledged, and continu
     counts.set(step, (counts.get(step) ?? 0) + 1);
     return `${step}:${counts.get(step)}`;
   });
-  // After each change: until the next one, every moment is the same. Of each kind where it first comes and where it comes last.
+  // Kills after each change, since the state is the same until the next one; of each kind of change, the first and the
+  // last occurrence.
   const changes = killPoints.filter(
     (point) => /^after /.test(point) && !/\.(read|list|stat|find|count|sign)/.test(point),
   );

@@ -1,4 +1,7 @@
-/** No key seals two different plaintexts under one nonce, whatever dies at whatever moment, and whatever bytes come afterwards. */
+/**
+ * No key encrypts two different plaintexts under one nonce, whenever a process crashes and whatever is uploaded
+ * afterwards.
+ */
 import assert from "node:assert/strict";
 import crypto, { type CipherGCM, createHash, type Hash, type KeyObject } from "node:crypto";
 import { syncBuiltinESMExports } from "node:module";
@@ -21,7 +24,10 @@ import type { Vault } from "./vault.ts";
 
 type Part = (bytes?: Uint8Array) => Buffer;
 
-/** Watches every encryption of this process. Gives how many (key, nonce) there were, and those that two plaintexts had. */
+/**
+ * Watches every encryption of this process. Returns the number of (key, nonce) pairs, and those used for two
+ * plaintexts.
+ */
 function watchNonces(t: TestContext): { count(): number; reused(): string[] } {
   const { createCipheriv } = crypto;
   const sealed = new Map<string, string>();
@@ -60,14 +66,20 @@ interface Process {
   isDead(): boolean;
 }
 
-/** What happens in one process: it dies at the call of a storage with that number, which is done or not, as are those under way. */
+/**
+ * The run of one process. It crashes at the storage call with that number; that call and those in progress may or may
+ * not take effect.
+ */
 interface Life {
   readonly calls: number;
-  /** One bit for each call that was under way at the death: whether it was done. */
+  /** One bit for each call in progress at the crash: whether it took effect. */
   readonly done: number;
   /** Bytes that its client sends, which nobody sent before or will again. */
   readonly bytes: number;
-  /** Whether the storages refuse from then on instead, and the process lives on and is asked again when they are back. */
+  /**
+   * If true, the process does not crash: the storages refuse calls from then on, and the request is repeated once they
+   * are back.
+   */
   readonly survives: boolean;
 }
 
@@ -118,7 +130,7 @@ interface Sent {
   counted: number;
 }
 
-/** Asks where the upload stands and sends bytes from there, twice. */
+/** Asks for the upload's offset and sends bytes from there, twice. */
 async function live({ vault, isDead }: Process, id: string, sent: Sent, bytes: Uint8Array): Promise<void> {
   for (let round = 0; round < 2 && !isDead(); round++) {
     const upload = await vault.upload(id).catch(unlessUnavailable);

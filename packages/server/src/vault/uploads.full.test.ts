@@ -164,7 +164,7 @@ for (const { length, last, where } of [
   { length: 10_000_000, last: 7, where: "with more to seal" },
   { length: 1_500_000, last: 0, where: "with nothing more to seal" },
 ])
-  test(`a writer that hung in the storage past its time, ${where}, stores nothing once another has taken over`, async (t) => {
+  test(`a writer that hung in the storage until its lock expired, ${where}, stores nothing once another has taken over`, async (t) => {
     const folder = temporaryFolder(t);
     const objects = { ...(await localLocation(folder).openObjects()), writesAtOnce: 8 };
     const vault = await openTestVault(t, { folder, objects });

@@ -1,6 +1,7 @@
 /**
- * `witness.mark`: how far the witness had come with each log, signed with its Ed25519 key. An older row of `witness.db` is
- * as validly signed as the newest, so only this shows that one was put back or deleted. It is up to a second behind.
+ * `witness.mark`: the size that the witness had cosigned for each log, signed with its Ed25519 key. An older row of
+ * `witness.db` is as validly signed as the newest, so only this shows that one was put back or deleted. It is up to a
+ * second behind.
  */
 
 import { existsSync, readFileSync } from "node:fs";

@@ -331,7 +331,7 @@ test("without a quorum answers are sent without cosignatures after the wait, and
   assert.match(metrics, /attestry_witness_refuses\{witness="[^"]+"\} 0/); // it is only away
 });
 
-test("a log that was put back to an older copy is told so by its witness, and registers nothing", async (t) => {
+test("a log that was put back to an older copy is detected by its witness, and registers nothing", async (t) => {
   const data = temporaryFolder(t);
   const first = await startTestServer(t, { data });
   const { verifierKeys } = first.notary;

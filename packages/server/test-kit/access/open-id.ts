@@ -105,7 +105,7 @@ function configuration(openId: OpenId, clients: readonly object[], claimsInIdTok
       accountId: sub,
       claims: async () => ({ ...openId.account, sub }),
     }),
-    // everybody agrees to everything
+    // Consent is granted automatically.
     async loadExistingGrant(ctx: GrantContext) {
       const { client, session, provider } = ctx.oidc;
       const grant = new provider.Grant({ clientId: client.clientId, accountId: session.accountId });

@@ -1,13 +1,13 @@
 /**
- * The one judge of a log after faults: rebuilds everything from the entries by the definitions of RFC 9162 §2.1.1, without the
- * code under test, and compares with all that is stored.
+ * Checks a whole log after faults: rebuilds everything from the entries by the definitions of RFC 9162 §2.1.1, without
+ * the code under test, and compares with all that is stored.
  */
 import assert from "node:assert/strict";
 import { createHash } from "node:crypto";
 import { entriesPerRun, type LogRows, type LogStore, splitKeys } from "../../src/log/store/log-store.ts";
 import { checkHead, checkNote, deriveEntry } from "./sample-log.ts";
 
-/** Gives the leaf hashes, in hexadecimal and in order. @throws AssertionError at the first thing that does not hold */
+/** Gives the leaf hashes, in hexadecimal and in order. @throws AssertionError at the first inconsistency */
 export async function checkWholeLog(store: LogStore): Promise<string[]> {
   const rows = await readAll(store);
   const leaves = rows.entries.map(({ entry }) => sha256(Buffer.of(0), entry));

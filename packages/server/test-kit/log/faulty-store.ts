@@ -13,7 +13,7 @@ export interface Fault {
 }
 
 export interface FaultyStore extends LogStore {
-  /** The next call of that step fails so; faults of one step wait for each other. */
+  /** Makes the next call of that step fail in that way; several faults of one step are queued. */
   failNext(fault: Fault): void;
   /** Faults that have not come to pass. */
   readonly waiting: readonly Fault[];

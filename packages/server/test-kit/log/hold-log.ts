@@ -1,4 +1,7 @@
-/** A process that opens the log of a folder, forgets it, says so, and lives on until it is killed. Run it with --expose-gc. */
+/**
+ * A process that opens the log of a folder, drops its reference to it, reports that, and runs until it is killed. Run
+ * it with --expose-gc.
+ */
 import { openSqliteStore } from "../../src/log/store/sqlite/log-store.ts";
 
 openSqliteStore({ folder: String(process.argv[2]) });

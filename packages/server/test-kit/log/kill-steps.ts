@@ -1,6 +1,6 @@
 /**
- * Kills the process at the step that KILL_AT names, as in "after commit:3": after the third commit. What SQLite is told is a step in
- * every thread that loads this; each thread counts its own.
+ * Kills the process at the step that KILL_AT names, as in "after commit:3": after the third commit. Each SQLite
+ * statement is a step, in every thread that loads this module; each thread counts its own.
  */
 import { DatabaseSync, StatementSync } from "node:sqlite";
 

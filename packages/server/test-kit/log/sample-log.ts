@@ -12,7 +12,7 @@ import type { AdmittedEntry, CurrentHead, Head, LogStore, SignedHead } from "../
 
 export const origin = "log.example/sample";
 
-/** Makes the entry that says so: found by its name, its topic, and the issuer that all have in common. */
+/** Makes a sample entry, which is indexed by its name, its topic, and the issuer that all samples share. */
 export function sampleEntry(name: string, issuedAt = 1_700_000_000, topic: string = name.slice(0, 1)): AdmittedEntry {
   const entry = encodeUtf8(`${issuedAt} ${topic} ${name}`);
   return { entry, leafHash: leafHash(entry), ...deriveEntry(entry) };

@@ -1,4 +1,4 @@
-/** A line to a server that loses its client and delivers what the client last sent later, as a network may. */
+/** A TCP proxy that drops its client and later delivers what the client last sent, as a network may. */
 import { once } from "node:events";
 import { type AddressInfo, connect, createServer, type Socket } from "node:net";
 

@@ -53,7 +53,7 @@ export function postgresForTests(settings: readonly string[] = []): PostgresForT
   };
 }
 
-/** A server for what is no test, to be stopped by the caller; undefined where none is installed. */
+/** A server for use outside tests, which the caller must stop; undefined if PostgreSQL is not installed. */
 export async function startPostgres(): Promise<Running | undefined> {
   const binaries = findBinaries();
   return binaries === undefined ? undefined : startServer(binaries, []);

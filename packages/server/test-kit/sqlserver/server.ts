@@ -13,7 +13,7 @@ export interface TestSqlServer {
   readonly skip: string | undefined;
   /** Its port on this machine, where tests may put themselves in between. */
   readonly port: number | undefined;
-  /** The database's address, with nothing of ours in it. Whoever had it before is done. */
+  /** The address of the database, emptied of our tables. Its previous user must have finished. */
   emptyDatabase(): Promise<string>;
   /** Runs statements as its administrator. */
   sql(...texts: string[]): Promise<void>;

@@ -58,7 +58,7 @@ export function sampleFacts(id: string, changes: Partial<ObjectFacts> = {}): Obj
   };
 }
 
-/** Brings an object into being as the vault does: an upload, its first event, the event settled. */
+/** Creates an object as the vault does: an upload, its first event, the event settled. */
 export async function addObject(catalogue: Catalogue, changes: Partial<ObjectFacts> = {}): Promise<ObjectFacts> {
   const upload = sampleUpload();
   const facts = sampleFacts(upload.id, changes);

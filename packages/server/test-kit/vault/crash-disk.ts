@@ -13,11 +13,11 @@ export type Cut = "before" | "half";
 
 export interface CrashDisk {
   /**
-   * Watches a folder: at that step, counted from 1, it calls `fall` and lets no more of that folder's calls end. So that none of
-   * them ends later, the folder should have another name when it is used again.
+   * Watches a folder. At that step, counted from 1, it calls `fall`, and no further call on that folder completes.
+   * Rename the folder before it is used again, so that none of them completes later.
    */
   arm(root: string, step: number, cut: Cut, fall: () => void): void;
-  /** Takes back changes that were not synced: of writes each with that probability, of names the last ones. */
+  /** Undoes changes that were not synced: each write with that probability, and the most recent changes of names. */
   loseUnsynced(probability: number): void;
   /** Watches nothing any more. */
   disarm(): Promise<void>;
@@ -71,7 +71,7 @@ export function tapDisk(attic: string): CrashDisk {
     handle.sync = async () => {
       await reach(armed);
       const covered = new Set(changes.filter((change) => change.target === target));
-      // Others go on meanwhile; a folder's sync is the slower one, so that nobody gets away with not waiting for it.
+      // Lets other calls run meanwhile. A folder's sync is made slower, so that code which fails to await it is caught.
       for (let turn = isFolder ? 30 : 3; turn > 0; turn--) await setImmediate();
       if (!armed.isDown) settle((change) => covered.has(change));
     };

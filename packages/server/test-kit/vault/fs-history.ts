@@ -1,4 +1,4 @@
-/** A history of calls to an object store that is cut off anywhere, and what must be there afterwards. */
+/** A sequence of calls to an object store that is interrupted at any point, and what must be stored afterwards. */
 import assert from "node:assert/strict";
 import { newAlignedMemory } from "../../src/vault/objects/fs-draft.ts";
 import { type ObjectStore, segmentLength } from "../../src/vault/objects/object-store.ts";
@@ -78,8 +78,9 @@ function replay(calls: readonly Call[]): Map<string, Expected> {
 }
 
 /**
- * Checks the whole store after so many calls were acknowledged and perhaps one more was begun: what was acknowledged is there, of
- * what was begun each piece is there as it was before, as it was to be, or (if it was to change) not at all; never a part of one.
+ * Checks the whole store after that many calls were acknowledged and perhaps one more was begun. Acknowledged data must
+ * be there. Each piece of the interrupted call must have its old value, its new value or, if it was to change, be
+ * absent; never a partial value.
  */
 export async function checkAfter(store: ObjectStore, acknowledged: number): Promise<void> {
   assert.deepEqual(await store.check(), []);

@@ -67,7 +67,7 @@ export function testKeyWrapper(driver: string, createFixture: (t: TestContext) =
     const { body } = parseWrapped(wrapped);
     for (let at = 0; at < wrapped.length; at += 1) {
       const changed = Uint8Array.from(wrapped, (byte, offset) => (offset === at ? byte ^ (1 << (at % 8)) : byte));
-      // Where the id stands, the change may make it the name of a key that is not here.
+      // A change inside the id may turn it into the name of a missing key.
       const codes = at < wrapped.length - body.length ? ["FATAL_CORRUPT", "UNAVAILABLE_KEYS"] : ["FATAL_CORRUPT"];
       await assert.rejects(
         wrapper.unwrap(changed, context),

@@ -1,4 +1,4 @@
-/** A line between a driver and its server that a test cuts: a TCP forwarder on loopback that dies and comes back. */
+/** A TCP proxy on loopback between a driver and its server, which a test can cut and restore. */
 import { once } from "node:events";
 import { type AddressInfo, connect, createServer, type Server, type Socket } from "node:net";
 

@@ -1,7 +1,7 @@
 /**
  * Tink's AES-GCM-HKDF streaming AEAD written down a second time for the tests: whole objects, every choice of
- * parameters, over WebCrypto (https://developers.google.com/tink/streaming-aead/aes_gcm_hkdf_streaming). The published
- * vectors are the measure of this one; this one is the measure of ours.
+ * parameters, over WebCrypto (https://developers.google.com/tink/streaming-aead/aes_gcm_hkdf_streaming). This one is
+ * tested against the published vectors, and ours against this one.
  */
 import { concatBytes } from "@attestry/core";
 

@@ -5,7 +5,7 @@ import type { Line } from "./line.ts";
 /** Where a test's objects are kept: `open` opens the same storage each time. */
 export interface ObjectFixture {
   open(): Promise<ObjectStore>;
-  /** What all stores of this fixture talk through, when there is a server to talk to: then `hasLine` is true. */
+  /** The proxy that all stores of this fixture connect through, if there is a server; then `hasProxy` is true. */
   readonly line?: Line;
 }
 

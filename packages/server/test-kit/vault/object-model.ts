@@ -1,4 +1,4 @@
-/** An object store as simple as can be, which the random histories of drivers are held against. */
+/** A minimal object store, with which drivers are compared on random histories. */
 export function createModel() {
   const objects = new Map<string, { sealed: number | undefined; segments: Map<number, Uint8Array> }>();
   return {

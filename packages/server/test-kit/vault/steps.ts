@@ -1,4 +1,4 @@
-/** Tells of every call of the vault's parts, before and after it, so that a test can fail there or kill the process. */
+/** Reports every call of the vault's parts, before and after it, so that a test can fail there or kill the process. */
 import { AttestryError } from "@attestry/core";
 import type { TestVault } from "./sample-vault.ts";
 
@@ -70,7 +70,7 @@ export async function playScenario({ vault, content, rotate, say, again }: Scena
   await again(() => vault.hold(id, "case 7", access));
   say("held", id);
   await again(() => vault.release(id, "case 7", access)).catch((error) => {
-    // Released already, when the answer did not come.
+    // It may be released already, if the earlier answer was lost.
     if (!(error instanceof AttestryError) || error.code !== "NOT_FOUND") throw error;
   });
   say("released", id);

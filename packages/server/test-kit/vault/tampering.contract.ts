@@ -41,7 +41,7 @@ interface Scene {
 /** Does it, and gives what undoes it. */
 type Tampering = (scene: Scene) => Promise<() => Promise<unknown>>;
 
-/** Everything that there is to say of a scene that was tampered with, in any order: record, problem, name, and where. */
+/** All findings expected for a tampered scene, in any order: record, problem, name and location. */
 type Expected = (scene: Scene) => readonly string[];
 
 export function testTampering(driver: string, createFixture: (t: TestContext) => Promise<TamperFixture>): void {
@@ -129,7 +129,7 @@ function holes({ dropSegment }: TamperFixture): [string, [Tampering, Expected]][
     await dropSegment(film.id, 1);
     return () => replaceObject(vault, film.id, whole);
   };
-  // A storage that can lose a single segment also sees for itself that there are fewer than it says.
+  // A storage that can lose a single segment also reports the missing segment in its own check.
   const expected: Expected = () => ["segment missing record B 1", "storage unreadable ?"];
   return [["a segment is removed and leaves a hole", [drop, expected]]];
 }

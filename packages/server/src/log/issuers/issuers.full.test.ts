@@ -110,7 +110,7 @@ test("certificates under an enrolled root register, and the proof carries their 
     trust: { ...trustIn(server.notary), issuerRoots: [root.der], acceptEnrolled: false },
   });
   assert.equal(report.verdict, "verified", report.summary);
-  // Once seen, the chain need not come along again: not now, and not after a restart.
+  // Once the notary has seen the chain, it need not be attached again, even after a restart.
   assert.equal(await codeOf(server, await statement({}, [chain[0] as Uint8Array])), "registered");
   await server.close();
   const again = await startTestServer(t, { data: server.data });
@@ -155,7 +155,7 @@ test("a statement with another certificate's chain is refused, and nothing is ca
   const [leaf] = kent.chain as [Uint8Array];
   const names = [{ type: "url", value: "https://kent.example" } as const];
   const other = await issue({ subject: "CN=Clerk", by: kent.root, names, ...validity });
-  // The clerk signs, names the registrar's certificate, and hands in the own one.
+  // The clerk signs and names the registrar's certificate, but attaches their own.
   const signer = signerOf(KeyObject.from(other.keys.privateKey));
   const parts = parseSign1(await signStatement(claimsOf("https://kent.example"), signer, { chain: [leaf] }));
   const forged = encodeSign1({ ...parts, unprotected: encodeEvidence({ chain: [other.der] }) });

@@ -22,7 +22,7 @@ export type EnrolledIssuer =
   | (Issuer & { readonly kind: "key"; readonly issuer: string; readonly key: PublicKey })
   | (Issuer & { readonly kind: "root" });
 
-/** Checks rows against what only the notary's own key can have written. */
+/** Checks rows against evidence that only the notary's own key can have made. */
 export interface IssuerGuard {
   /** The issuers that the rows stand for, without those that nothing proves. @param replace overwrites a row */
   prove(rows: readonly Issuer[], replace: IssuerStore["replace"]): Promise<Proved<Issuer>[]>;
@@ -32,7 +32,10 @@ export interface IssuerGuard {
 }
 
 export interface Issuers {
-  /** From then on only the issuers that it proves are known; none, if it rejects. Without one, rows are believed. */
+  /**
+   * From then on only the issuers that the guard proves are known; none, if it rejects. Without a guard, rows are
+   * trusted.
+   */
   guardWith(guard: IssuerGuard): Promise<void>;
   /** Reads and proves the rows again. */
   reload(): Promise<void>;

@@ -33,7 +33,7 @@ test("enrolments and revocations reach other processes", {
   const { publicKey } = createIssuer().signer;
   const { id } = await here.addKey(publicKey, "https://kent.example");
   await until(() => there.find(id)?.issuer === "https://kent.example");
-  // Enrolled at both at the same time: for the same issuer once, for different ones refused.
+  // Enrolled in both processes at once: for the same issuer it is stored once; for different issuers one is refused.
   const second = createIssuer().signer.publicKey;
   const both = await Promise.all([here.addKey(second, "https://a.example"), there.addKey(second, "https://a.example")]);
   assert.deepEqual(both[0], both[1]);

@@ -1,4 +1,7 @@
-/** What this process found to differ from the log. Each is refused by itself, and reported once. */
+/**
+ * The mismatches that this process has found between stored data and the log. Only the affected data is refused, and
+ * each mismatch is reported once.
+ */
 import { AttestryError } from "@attestry/core";
 import type { Logger } from "pino";
 

@@ -1,6 +1,6 @@
 /**
- * What the log says in the notary's own name: its events, and its facts. Features check their rows against this before
- * they serve them or act on them, and hand on only what is `Proved`.
+ * The notary's own events and facts according to the log. Features check their rows against this before they serve them
+ * or act on them, and pass on only what is `Proved`.
  *
  * A fact is a named value that changes over time, such as the hash of a row. Each version has a one-time name in the
  * log, and its value is masked, both by HMAC of a secret: readers of the log cannot link two versions, or guess a row.
@@ -110,7 +110,10 @@ export function createOwnState(log: LogState, keys: readonly PublicKey[], curren
 
   const indexesOf: OwnState["indexesOf"] = (kind, subject) => read((map, own) => listed(map, own, kind, subject));
 
-  /** An event with facts counts where they were stated; any other, where it is listed. */
+  /**
+   * The entries in which the statement may count. An event with facts counts at the entry that stated them; any other
+   * event counts where the map lists it.
+   */
   function candidatesOf({ facts: [first] = [], contentType = "", subject }: Statement): Promise<number[]> {
     if (first === undefined) return indexesOf(contentType, subject);
     return read((map, own) => [findFact(map, own, first.name)?.index ?? []].flat());
@@ -153,7 +156,7 @@ export function nextFact(secret: Uint8Array, fact: Pick<Fact, "name" | "version"
   return { name: oneTimeName, value: masked(value, mask) };
 }
 
-/** The facts and as many random ones as make their number a multiple of `count`, in the order of their names. */
+/** Adds random facts until their number is a multiple of `count`, and sorts all by name. */
 export function padFacts(facts: readonly StatedFact[], count: number): StatedFact[] {
   const random = (): StatedFact => ({ name: new Uint8Array(randomBytes(32)), value: new Uint8Array(randomBytes(32)) });
   const missing = Math.max(1, Math.ceil(facts.length / count)) * count - facts.length;
@@ -183,7 +186,7 @@ function findFact(
 
 type Blinded = ReturnType<typeof blind>;
 
-/** For a fact that was read: the first absent version, which the search has computed and a write needs. */
+/** For a fact that was read: its first unused version. The search has already computed it, and a write needs it. */
 const nextVersions = new WeakMap<object, Blinded>();
 
 /** Versions have no gaps, so the newest is found by doubling, then halving. */

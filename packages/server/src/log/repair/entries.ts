@@ -11,7 +11,7 @@ import { type Copies, headOf, keyed, type Model } from "./model.ts";
 export interface FoundEntries {
   /** Indexes of entries of which only the hash is left. */
   readonly lost: ReadonlySet<number>;
-  /** The first batch that leads to its head in no way. The model then ends before it. */
+  /** The first batch whose signed root cannot be reached from any source. The model ends before it. */
   readonly broken?: { readonly from: number; readonly to: number };
 }
 
@@ -25,7 +25,7 @@ interface Stored {
 
 const hashOf = (entry: Uint8Array | undefined): Uint8Array | undefined => entry && leafHash(entry);
 
-/** Where a leaf's hash may be taken from. The first way that leads to the signed root is right. */
+/** The possible sources of a leaf's hash. The first that leads to the signed root is correct. */
 const ways: readonly ((stored: Stored) => Uint8Array | undefined)[] = [
   ({ own }) => hashOf(own),
   ({ own, older, inTile }) => hashOf(older ?? own) ?? inTile,

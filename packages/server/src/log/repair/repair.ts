@@ -1,6 +1,6 @@
 /**
- * Mends the log's own tables. First a model is derived from what the log's keys signed; only if it reaches the newest
- * head that anything here knows of, the tables are made equal to it, in one transaction.
+ * Repairs the log's own tables. First a model is derived from what the log's keys signed. Only if the model reaches the
+ * newest known head are the tables made equal to it, in one transaction.
  */
 import { AttestryError, encodeHex, parseVerifierKey } from "@attestry/core";
 import { hasValues, type KeepEvidence, type Repaired } from "../../db/mending.ts";

@@ -13,7 +13,7 @@ const issuers = [createIssuer("P-256"), createIssuer("P-384"), createIssuer("ed2
 const [stranger] = issuers.slice(-1); // whose key nobody is told
 const keys = issuers.slice(0, 3).map(({ signer: { publicKey } }) => [keyThumbprint(publicKey), publicKey] as const);
 
-/** In turn: good, by a stranger, with a signature that is not its own, and no statement at all. */
+/** Samples that cycle through: valid, by an unknown key, with a wrong signature, and not a statement at all. */
 async function makeSamples(count: number): Promise<Uint8Array[]> {
   return Promise.all(
     Array.from({ length: count }, async (_, at) => {
@@ -34,7 +34,7 @@ function createPool(t: TestContext, threads?: number): CheckPool {
   return pool;
 }
 
-/** That each was answered with its own: so many samples, over and over, from the first one on. */
+/** Asserts that each statement got its own result, for that many samples repeated from the first. */
 function assertChecked(found: readonly CheckOutcome[], length = samples.length, first = 0): void {
   assert.equal(found.length, length);
   for (const [i, one] of found.entries()) {
@@ -103,7 +103,7 @@ test("running threads get new keys", async (t) => {
 test("large batches do not block the event loop", async (t) => {
   const pool = createPool(t);
   const all = Array.from({ length: 3000 }, (_, at) => samples[at % samples.length] as Uint8Array);
-  // Processor time: on a busy machine a thread that has work waits for its turn, and is no more idle for that.
+  // Measured in processor time: on a busy machine a thread with work may wait to be scheduled, which is not idleness.
   const spent = ({ user, system }: NodeJS.CpuUsage): number => Math.round((user + system) / 1000);
   const [own, whole] = [process.threadCpuUsage(), process.cpuUsage()];
   const found = await pool.check(all);

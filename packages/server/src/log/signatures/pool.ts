@@ -139,7 +139,8 @@ export function createCheckPool(count: number = availableParallelism()): CheckPo
     const isBusy = [...threads].some(({ chunks }) => chunks.length > 0);
     const isRush = isBusy || waiting >= rush;
     while (isRush && !closed && threads.size < count) start();
-    // Only much work waits for threads that are not ready: here it would hold up everything else.
+    // Only large amounts of work wait for threads that are still starting, because on this thread they would block
+    // everything else.
     const canWait = waiting >= chunkLength || [...threads].some(({ isReady }) => isReady);
     if (isRush && threads.size > 0 && canWait) dispatch();
     else checkHere(take(waiting));

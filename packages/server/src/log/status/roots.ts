@@ -1,6 +1,6 @@
 /**
- * Registers statements of the map's root (docs/format/map.md), and keeps the map as it was at the newest. That is done
- * for whoever asks, and otherwise rarely: an idle log does not grow.
+ * Registers statements of the map's root (docs/format/map.md), and keeps the map as it was at the newest. A root is
+ * registered on request and otherwise rarely, so an idle log does not grow.
  */
 import { setTimeout as pause } from "node:timers/promises";
 import { equalBytes, parseStatement, type Statement, signStatement, thumbprintUri } from "@attestry/core";

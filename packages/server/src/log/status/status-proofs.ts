@@ -1,4 +1,7 @@
-/** Status proofs (docs/format/map.md): as of when nothing came later, or a register had no such record. */
+/**
+ * Builds status proofs (docs/format/map.md), which show that at a stated time no later statement existed, or a register
+ * had no such record.
+ */
 import {
   AttestryError,
   encodeNote,
@@ -41,7 +44,7 @@ export function createStatusProofs(options: StatusProofsOptions): StatusProofs {
     if (behind !== undefined) throw new AttestryError("UNAVAILABLE_LOG", `${behind} It cannot tell what is current.`);
   }
 
-  /** The root's own receipt has no more than a verifier needs who knows the log. */
+  /** The root's receipt carries only what a verifier that already trusts the log needs. */
   async function encodeRoot({ index, statement, head }: RegisteredRoot): Promise<Uint8Array> {
     const receipt = encodeReceipt({
       protectedBytes: signer.receiptHeader(head),
@@ -60,7 +63,7 @@ export function createStatusProofs(options: StatusProofsOptions): StatusProofs {
     maxAge: number,
     index?: number,
   ): Promise<Uint8Array> {
-    // What the notary knows by now is never left out, however young the last root is.
+    // A recent root is reused only if it includes every relevant entry that the notary has now.
     const fits = async (root: RegisteredRoot): Promise<boolean> =>
       (index ?? -1) < root.index &&
       (await state.read((map) => keysOf(root).every((key) => isSame(map.get(key), root.map.get(key)))));
@@ -76,7 +79,7 @@ export function createStatusProofs(options: StatusProofsOptions): StatusProofs {
     async statusProof(index, maxAge) {
       await checkCurrent();
       const { statement } = await entries.read(index);
-      // Each would need a newer root, so a stranger could make the log grow without end.
+      // A status proof of a root statement would need a newer root, so a stranger could make the log grow without end.
       if (statement.contentType === mapRootKind.contentType)
         throw new AttestryError("NOT_FOUND", `Entry ${index} states a root of the map, and has no status itself.`);
       return prove(() => keysOfEntry(statement), maxAge, index);

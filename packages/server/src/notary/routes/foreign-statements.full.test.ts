@@ -106,7 +106,7 @@ test("statements of other tools", async (t) => {
     assert.equal(answer.status, 200, await answer.text());
   }
 
-  await t.test("a proof that another library encoded again holds, and is the same entry", async () => {
+  await t.test("a proof that another library re-encoded verifies, and is the same entry", async () => {
     const { proof, entry } = await prove({});
     const { protectedBytes, unprotected, payload, signature } = parseSign1(proof);
     const turned = envelope(protectedBytes, [...unprotected].reverse(), payload, signature);
@@ -133,7 +133,7 @@ test("statements of other tools", async (t) => {
       });
       assert.equal(report.verdict, "verified", report.summary);
     }
-    // The notary knows this certificate by now, but no proof of these statements would hold.
+    // The notary knows this certificate by now, but no proof of these statements would verify.
     assert.equal(await refusalOf(form([33, leaf.der])), "VERIFY_CERTIFICATE");
     assert.equal(await refusalOf(form([34, x5t], [33, "none"])), "VERIFY_CERTIFICATE");
     assert.equal(await refusalOf(form([34, x5t], [33, office.der])), "VERIFY_KEY_MISMATCH");

@@ -65,7 +65,7 @@ test("a batch's response makes a proof file that verifies offline", async (t) =>
   assert.equal(report.verdict, "verified");
 });
 
-test("registering the same statement again gives the first entry, within a batch and later, whatever travels beside it", async (t) => {
+test("registering the same statement again gives the first entry, within a batch and later, whatever is attached to it", async (t) => {
   const server = await startTestServer(t);
   const statement = await server.issuer.statement();
   const first = await server.batch([await server.issuer.statement(), statement, statement]);

@@ -6,7 +6,7 @@ import { createIssuer } from "../../../test-kit/notary.ts";
 import { likeNumbers } from "../../log/like-numbers.ts";
 import { findLoosely } from "../../log/loose-search.ts";
 
-test("a number is tried as offices write it, and never as another number", () => {
+test("a number is tried in the forms that offices use, but never as a different number", () => {
   for (const [typed, meant] of [
     ["2026-4711", "2026-004711"],
     ["2026-0004711", "2026-4711"],

@@ -1,4 +1,7 @@
-/** Status proofs (docs/format/map.md), and what keeps earlier clients from believing a notary that is behind. */
+/**
+ * Routes for status proofs (docs/format/map.md), and a hook that keeps older clients from trusting a notary that is
+ * behind.
+ */
 import { AttestryError } from "@attestry/core";
 import type { FastifyInstance } from "fastify";
 import { Type } from "typebox";
@@ -54,8 +57,8 @@ export async function statusProofRoutes(app: FastifyInstance, { notary }: Notary
 }
 
 /**
- * Verifiers of earlier versions ask for the list of issuers without credentials. If that fails, they tell the
- * revocations that they got, and report that the others were not checked: the one way to make them say so.
+ * Older verifiers ask for the list of issuers without credentials. If that request fails, they report the revocations
+ * that they received and say that others were not checked. Failing it is the only way to make them say so.
  */
 export function addBehindHook(app: FastifyInstance, notary: Pick<Notary, "checkBehind">): void {
   app.addHook("onRequest", (request, _reply, done) => {

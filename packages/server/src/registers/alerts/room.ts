@@ -15,7 +15,7 @@ export interface Subscription {
 
 /**
  * Keys and paths cost nothing, but domains do. So when the table or a record is full, each site can still follow each
- * record once, and a flood takes only its own site's place.
+ * record once, and a flood uses up only its own site's allowance.
  * @throws CONFLICT_EXISTS when the address is subscribed already, POLICY_TOO_LARGE
  */
 export async function checkRoom(
@@ -38,7 +38,7 @@ export async function checkRoom(
 
 const addressOf = ({ origin, pathname, search }: URL): string => origin + pathname + search;
 
-/** The registered domain, about: `example.org`, `example.co.uk`; of an IPv6 address the first 48 bits. */
+/** Approximately the registered domain: `example.org`, `example.co.uk`; for an IPv6 address, its first 48 bits. */
 function siteOf({ hostname }: URL): string {
   if (hostname.startsWith("[")) return hostname.split(":", 3).join(":");
   if (isIP(hostname) !== 0) return hostname;

@@ -1,4 +1,4 @@
-// Who follows a title hears of an application while it can still be stopped: in a feed, and at an address of theirs.
+// A title's followers learn of an application while it can still be stopped: through a feed, and through a webhook.
 import assert from "node:assert/strict";
 import { createHmac } from "node:crypto";
 import { once } from "node:events";
@@ -18,7 +18,7 @@ interface Heard {
   isOpen(): boolean;
 }
 
-/** Somebody's own web server, which answers the challenge; `next` gives the message after that, or the next one. */
+/** A follower's web server, which answers the challenge. `next` returns the next message after that. */
 async function listen(t: TestContext, answers: { status: number; after?: Promise<void> }) {
   const heard: Heard[] = [];
   let told = Promise.withResolvers<void>();
@@ -45,7 +45,7 @@ async function listen(t: TestContext, answers: { status: number; after?: Promise
   return { url: `http://127.0.0.1:${(server.address() as AddressInfo).port}/alerts`, next, heard };
 }
 
-test("an application on a followed title is told when it is lodged, signed, and again after a restart", async (t) => {
+test("a follower is notified when an application is lodged and when it is signed, also after a restart", async (t) => {
   let now = Date.now();
   const answers = { status: 503 };
   const { url, next } = await listen(t, answers);
@@ -88,7 +88,7 @@ test("an application on a followed title is told when it is lodged, signed, and 
   assert.equal(later.status, 404, "only who follows can end it");
 });
 
-test("who follows is told also when somebody before them stops following just then", { timeout: 60_000 }, async (t) => {
+test("a follower is notified even if an earlier follower unsubscribes at that moment", { timeout: 60_000 }, async (t) => {
   const { promise: after, resolve: answer } = Promise.withResolvers<void>();
   const [slow, other] = [await listen(t, { status: 200, after }), await listen(t, { status: 200 })];
   const { server, anybody, apply, ownTitle } = await startRegister(t, { alertNetworks: ["127.0.0.1"] });
@@ -108,7 +108,7 @@ test("who follows is told also when somebody before them stops following just th
   assert.match((await other.next()).body, /"record":"2"/);
 });
 
-test("followers who do not answer hold up nobody else", async (t) => {
+test("followers who do not answer do not delay the others", async (t) => {
   const { promise: after, resolve: answer } = Promise.withResolvers<void>();
   t.after(() => answer());
   const [silent, other] = [await listen(t, { status: 200, after }), await listen(t, { status: 200 })];

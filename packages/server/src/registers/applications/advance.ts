@@ -44,7 +44,7 @@ export async function reconsider(tx: Transaction, register: string, records?: re
   }
 }
 
-/** What differs from the log is reported, and waits for its repair. It must not hold up anything else. */
+/** A mismatch with the log is reported and waits for its repair. It must not block other applications. */
 function skipMismatch<T>(instead: T): (error: unknown) => T {
   return (error) => {
     if (isAttestryError(error) && error.code === "UNAVAILABLE_MISMATCH") return instead;
@@ -54,7 +54,7 @@ function skipMismatch<T>(instead: T): (error: unknown) => T {
 
 /** Others may have waited for a step that is decided now. */
 export async function reconsiderAfter(tx: Transaction, step: Step): Promise<void> {
-  // On a ledger others may have waited for the same land, too.
+  // On a ledger, other applications may also have been waiting for the same land.
   const opensLand = step.ledger !== undefined && lockKeysOf(step) === undefined;
   await reconsider(tx, step.register, opensLand ? undefined : recordsOf(step));
 }

@@ -1,4 +1,4 @@
-// What people say of an application, from their phones and without any account; and what a court orders.
+// Objections, refusals and withdrawals from people's phones, without an account; and court orders.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { encodeHex, sha256 } from "@attestry/core";
@@ -22,7 +22,7 @@ test("a sale is approved by passkeys on the notary's own page, and by none from 
   assert.equal((await anybody.record("land", "4711")).holders[0]?.party, buyer.party);
 });
 
-test("who is asked to approve may refuse, who applied may withdraw, and a stranger can do neither", async (t) => {
+test("a required approver may refuse, the applicant may withdraw, and a stranger can do neither", async (t) => {
   const { anybody, apply, approve, officer, ownTitle } = await startRegister(t);
   const [owner, buyer, stranger] = [person(), person(), person()];
   await ownTitle("1", owner);
@@ -72,7 +72,7 @@ test("an application waits while somebody concerned objects, until they or a reg
   assert.equal((await registrar.setAside("land", sale.application, owner.party, "paid")).state, "registered");
 });
 
-test("a court's order freezes a title at once, moves it against its owner, and acts no more once it has ended", async (t) => {
+test("a court order freezes a title at once, transfers it without its owner's approval, and has no effect once it has ended", async (t) => {
   const { server, anybody, judge, officer, apply, approve, ownTitle } = await startRegister(t);
   const [owner, creditor, stranger] = [person(), person(), person()];
   await ownTitle("1", owner);
@@ -119,7 +119,7 @@ test("a court's order freezes a title at once, moves it against its owner, and a
   assert.equal((await anybody.record("land", "2")).holders[0]?.party, creditor.party);
 });
 
-test("anybody with an extract in hand learns whether it still holds, and nothing of people", async (t) => {
+test("anybody who has an extract can learn whether it is still current, but no personal data", async (t) => {
   const { anybody, registrar, apply, officer, ownTitle } = await startRegister(t);
   const [owner, buyer] = [person(), person()];
   await ownTitle("1", owner);

@@ -56,7 +56,7 @@ export function object(
     const strangers = await listStrangersObjections(tx, application, party);
     const open = strangers?.filter(({ settled }) => settled === undefined) ?? [];
     if (open.some((one) => one.party === party)) return advance(tx, application);
-    // Nothing is lost: from that number on, only a registrar ends the open ones.
+    // Refusing further objections is safe: at this limit, only a registrar can end the open ones.
     if (open.length > 0 && isCrowded(tx, strangers))
       throw new AttestryError(
         "POLICY_TOO_LARGE",
@@ -115,7 +115,7 @@ async function withdrawApplication(tx: Transaction, application: Application, re
   return end(tx, application, "WITHDRAWN", isKept ? told : "The applicant has withdrawn it.");
 }
 
-/** Whether the party's words are stored with the application: not a stranger's, where only strangers have signed. */
+/** Whether the party's own text is stored with the application. A stranger's is not, if only strangers have signed. */
 async function isHeard(context: ReadContext, application: Application, party: Party): Promise<boolean> {
   return (await knownParties(context, application.step)).has(party) || isBacked(context, application);
 }
@@ -138,7 +138,10 @@ function isCrowded({ allowance }: ReadContext, strangers: readonly Objection[] =
   return strangers.length >= allowance.limits.objections;
 }
 
-/** Whoever has crowded others out must not release the application afterwards. @throws POLICY_FORBIDDEN */
+/**
+ * Once strangers' objections have reached the limit and shut others out, their authors must not unblock the application
+ * by withdrawing.
+ */
 async function checkMayWithdraw(context: ReadContext, application: Application, party: Party): Promise<void> {
   const strangers = await listStrangersObjections(context, application, party);
   if (!strangers?.some((one) => one.party === party && one.settled === undefined)) return;

@@ -1,4 +1,4 @@
-// Applications over HTTP: whoever signs needs no account, and a stranger neither holds up a record nor learns a name.
+// Applications over HTTP: whoever signs needs no account, and a stranger can neither block a record nor learn a name.
 import assert from "node:assert/strict";
 import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
@@ -18,7 +18,7 @@ import { createIssuer, startTestServer } from "../../../test-kit/notary.ts";
 
 const day = 24 * 3600;
 
-test("a name that came with an application is kept once it is registered, and forgotten when it never is", async (t) => {
+test("a name supplied with an application is stored if the step is registered, and deleted otherwise", async (t) => {
   let now = Date.parse("2026-06-01T12:00:00Z");
   const server = await startTestServer(t, { clock: () => now });
   const registrar = createRegisterClient({ url: server.url, token: server.token });

@@ -1,4 +1,4 @@
-// Two sales of one title: one wins, and the other is told, also when the notary is cut off in the middle of it.
+// Two sales of one title: one succeeds and the other is refused, even if the notary is interrupted.
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
@@ -44,7 +44,7 @@ test("a buyer who signs alone does not keep the owner from selling to somebody e
   assert.equal((await approve(sale, officer)).reason, "EARLIER");
 });
 
-test("strangers who sign an application keep nobody else from it", async (t) => {
+test("strangers' signatures on an application do not prevent others from signing", async (t) => {
   const { apply, approve, officer, ownTitle } = await startRegister(t);
   const [owner, buyer] = [person(), person()];
   await ownTitle("1", owner);
@@ -53,9 +53,9 @@ test("strangers who sign an application keep nobody else from it", async (t) => 
   assert.equal((await approve(sale, buyer, officer)).state, "registered");
 });
 
-/** What is cut off: before the log is asked, and after it has answered and nobody heard it. */
+/** The interruption comes either before the log is asked, or after it has answered and the answer was lost. */
 for (const heard of [false, true]) {
-  test(`a sale that was cut off ${heard ? "after" : "before"} the log took it is registered once, and told once`, async (t) => {
+  test(`a sale that was interrupted ${heard ? "after" : "before"} the log accepted it is registered once, and announced once`, async (t) => {
     const data = temporaryFolder(t);
     const folder = dataFolder(data);
     const now = () => Math.floor(Date.now() / 1000);

@@ -77,7 +77,7 @@ test("an order freezes the title that it names, and a sale under way goes throug
   await replay.add(encodeRegisteredStep(frozen));
 });
 
-test("what somebody signs who is no court of the land register waits for one that is", async (t) => {
+test("an order signed by somebody who is not a court of the land register waits for that court", async (t) => {
   const { anybody, registrar, judge, apply, approve, ownTitle } = await startRegister(t);
   const other = person();
   await registrar.proposeOfficials("court-orders", { judge: [other.party] });
@@ -97,7 +97,7 @@ test("what somebody signs who is no court of the land register waits for one tha
   assert.deepEqual(await links(), [{ ...link, frozen: true }]);
 });
 
-test("an order that ended freezes nothing more, whoever would still sign it", async (t) => {
+test("an ended order freezes nothing, even if somebody still signs it", async (t) => {
   const { anybody, registrar, judge, apply, approve, ownTitle } = await startRegister(t);
   const other = person();
   await registrar.proposeOfficials("court-orders", { judge: [other.party], clerk: [other.party] });
@@ -114,7 +114,7 @@ test("an order that ended freezes nothing more, whoever would still sign it", as
   assert.deepEqual((await anybody.record("land", "1")).entries, []);
 });
 
-test("a sale that a freeze stops does not hold up what the court orders", async (t) => {
+test("a sale blocked by a freeze does not delay what the court orders", async (t) => {
   const { anybody, officer, judge, apply, ownTitle } = await startRegister(t);
   const [owner, buyer, creditor] = [person(), person(), person()];
   await ownTitle("1", owner);
@@ -128,7 +128,7 @@ test("a sale that a freeze stops does not hold up what the court orders", async 
   assert.equal((await anybody.record("land", "1")).holders[0]?.party, creditor.party);
 });
 
-test("an order and its freeze are both registered, and once, when the log was cut off from them", async (t) => {
+test("an order and its freeze are both registered exactly once after the log was unreachable", async (t) => {
   const data = temporaryFolder(t);
   const folder = dataFolder(data);
   const now = () => Math.floor(Date.now() / 1000);

@@ -70,7 +70,7 @@ export async function checkFreezable({ reader, rules: book }: ReadContext, step:
   }
 }
 
-/** The transaction must have all registers to itself (`lockKeysOf`). */
+/** The transaction must lock all registers (`lockKeysOf`). */
 export async function followCourt(tx: Transaction, court: CourtStep): Promise<Followed[]> {
   const { step } = court.application;
   const followed: Followed[] = [];

@@ -1,4 +1,4 @@
-// Fresh keys cost nothing. What they send is bounded, and takes nothing away from a holder.
+// Anybody can make new keys, so what they send is bounded and cannot harm a holder.
 import assert from "node:assert/strict";
 import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
@@ -73,7 +73,7 @@ test("a holder with a key objects however many strangers have", async (t) => {
   assert.ok(objections?.some(({ party }) => party === owner.party));
 });
 
-test("a stranger's words and signatures are not kept", async (t) => {
+test("a stranger's text and signatures are not stored", async (t) => {
   const stage = await startRegister(t);
   const { apply, approve, anybody, registrar, officer } = stage;
   const [owner, buyer, stranger] = [person(), person(), person()];

@@ -82,7 +82,7 @@ export async function holdBack(
 async function admit(context: ReadContext, application: Application): Promise<boolean> {
   const { reader, rules, allowance } = context;
   const { register, step, bytes } = application;
-  // In other registers this count would tell of applications that the signer may not see.
+  // In a register that is not public, this count would reveal applications that the signer may not see.
   if (isPublicRegister(rules.current(register).rules)) {
     const known = await knownParties(context, step);
     const waiting = await reader.listWaiting(register, recordsOf(step));

@@ -55,8 +55,8 @@ function isAsked(rules: Rules, viewer: Viewer, step: Step, records: readonly Rec
 }
 
 /**
- * Whether the step may be compared with its records on this viewer's behalf. The outcome tells what state they are in,
- * so in a register that is not public it takes somebody who may see that, or whom the step needs.
+ * Whether the step may be compared with its records on this viewer's behalf. The outcome reveals their state, so in a
+ * register that is not public the viewer must be allowed to see it, or be needed by the step.
  */
 export function mayExamine(rules: Rules, viewer: Viewer, step: Step, records: readonly RecordState[]): boolean {
   if (isPublicRegister(rules) || holdsOffice(rules, viewer, "keeper")) return true;

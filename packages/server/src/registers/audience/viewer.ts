@@ -1,4 +1,4 @@
-/** Who asks. The rule file's `visibility` says what that allows them to see. */
+/** The person or program that asks. The rule file's `visibility` says what they may see. */
 import type { Party } from "@attestry/core/register";
 
 export interface Viewer {

@@ -1,4 +1,7 @@
-/** Holds each rule file against the one before: whoever runs the notary changes neither the rules nor who is in office alone. */
+/**
+ * Checks each rule file against its predecessor, so that the notary's operator cannot change the rules or the office
+ * holders alone.
+ */
 import { isAttestryError } from "@attestry/core";
 import { checkAmendment, parseRules } from "@attestry/core/register";
 import type { Finding } from "../../log/audit/finding.ts";

@@ -1,6 +1,6 @@
 /**
- * The audit of registers: each step and rule file that the log has the hash of is kept as it was registered, and there is no
- * other; replayed by the rules that were in force, the steps of each record come to what the register says of it.
+ * Audits the registers. Every step and rule file whose hash is in the log must be stored unchanged, and no others.
+ * Replaying each record's steps under the rules then in force must give the stored record.
  */
 
 import { encodeHex, equalBytes, isAttestryError, type Statement, sha256 } from "@attestry/core";
@@ -44,7 +44,7 @@ export interface RegistersAuditOptions {
 
 const pageSize = 1000;
 
-/** Yields each thing that does not hold. Undefined when there never was a register. */
+/** Yields each inconsistency. Returns undefined if there never was a register. */
 export async function* auditRegisters(
   options: RegistersAuditOptions,
 ): AsyncGenerator<Finding, RegistersAuditSummary | undefined> {
@@ -128,11 +128,11 @@ async function* auditWithout(
 }
 
 interface Compared extends Pick<RegistersAuditSummary, "steps" | "erased"> {
-  /** Entries of which something else is kept than the log has the hash of. */
+  /** Entries whose stored content does not match the hash in the log. */
   readonly altered: ReadonlySet<number>;
 }
 
-/** Holds what the log has the hash of against what is kept. */
+/** Compares the hashes in the log with the stored content. */
 async function* auditEntries(
   store: RegisterStore,
   { log, issuers }: RegistersAuditOptions,
@@ -166,7 +166,7 @@ async function* auditEntries(
   return { steps, erased, altered };
 }
 
-/** What was erased must not have come back, as it does with an old backup. */
+/** Erased values must not have returned, as they do when an old backup is restored. */
 async function* checkErased(store: RegisterStore, entry: number, body: Uint8Array): AsyncGenerator<Finding, number> {
   const { register, record, digests } = parseErasure(body);
   if ((await store.readSecrets(digests)).size > 0) {
@@ -187,7 +187,7 @@ async function* entriesOf(store: RegisterStore): AsyncGenerator<StoredEntry, und
   }
 }
 
-/** Something that the log was not seen to have; it may have come since. */
+/** Checks a stored row that the audit did not see in the log. It may have been registered since. */
 async function* checkExtra(log: AuditedLog, { entry, bytes }: StoredEntry, location: string): AsyncGenerator<Finding> {
   const statement = await log.entry(entry);
   if (statement !== undefined && equalBytes(statement.digest, sha256(bytes))) return;

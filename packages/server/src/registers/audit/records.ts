@@ -1,4 +1,6 @@
-/** Replays the steps of records, and holds what they come to against what the register says: a range of records at a time, on any thread. */
+/**
+ * Replays records' steps and compares the results with the stored records, a range of records at a time, on any thread.
+ */
 import { isDeepStrictEqual } from "node:util";
 import { isAttestryError } from "@attestry/core";
 import { createReplay, parseRules, type Rules } from "@attestry/core/register";
@@ -23,7 +25,7 @@ export interface CheckedRange {
 export const rangeLength = 20;
 export const cure = "Stop the notary, and run attestry repair.";
 
-/** The rule files of a register, each with the entry from which on it was in force. */
+/** The rule files of a register, each with the entry at which it came into force. */
 interface RulesInForce {
   readonly files: readonly Rules[];
   readonly begins: readonly number[];
@@ -74,7 +76,7 @@ export function createRangeCheck(store: RegisterStore): CheckRange {
 
 type Kept = Pick<RegisterStore, "readSteps" | "keysOf">;
 
-/** Of these records it answers at once: a database is not next door. */
+/** Prefetches the data of these records, because each round trip to a database is slow. */
 async function lookAhead(store: RegisterStore, register: string, records: readonly string[]): Promise<Kept> {
   const histories = await store.readHistories(register, records);
   return {

@@ -6,7 +6,7 @@ import type { Change } from "@attestry/core/register";
 import { person, startRegister } from "../../../test-kit/register.ts";
 import { auditData } from "../../app/audit/data-folder.ts";
 
-test("a title that is given back to its seller, with the sale taken out of its history, is named", async (t) => {
+test("the audit reports a title that was reverted to its seller by removing the sale from its history", async (t) => {
   const { server, apply, ownTitle, officer } = await startRegister(t);
   const [seller, buyer] = [person(), person()];
   await ownTitle("4711", seller);

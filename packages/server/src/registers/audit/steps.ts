@@ -16,7 +16,7 @@ interface Changed {
   readonly entry: number;
 }
 
-/** @param altered entries whose steps were found altered: what they say of a record is no evidence against it */
+/** @param altered entries whose steps were found altered; their content is not used as evidence against a record */
 export async function* auditSteps(store: RegisterStore, altered: ReadonlySet<number>): AsyncGenerator<Finding, void> {
   const registers = new Set<string>();
   for (let after: number | undefined = -1; after !== undefined; ) {

@@ -1,4 +1,4 @@
-/** Holds every table of the registers against the facts in the log: casework, names, indexes and events. */
+/** Checks every table of the registers against the facts in the log: casework, names, indexes and events. */
 import { isAttestryError } from "@attestry/core";
 import type { DataFolder } from "../../folder/data-folder.ts";
 import type { Finding } from "../../log/audit/finding.ts";

@@ -28,7 +28,7 @@ export interface AuditedRecords {
   readonly store: RegisterStore;
 }
 
-/** Yields what does not hold, and gives how many records there are. A few are checked on the calling thread. */
+/** Yields each inconsistency, and returns the number of records. A small register is checked on the calling thread. */
 export async function* checkRecords(
   { location, store }: AuditedRecords,
   registers: Iterable<string>,
@@ -46,7 +46,7 @@ export async function* checkRecords(
       yield* ranges;
     })();
     return yield* collect(
-      // Each has its next range before it is done with one, and never waits for this thread.
+      // Each worker gets its next range before it finishes the current one, so it never waits for this thread.
       workers.flatMap(({ check }): CheckRange[] => [check, (range) => check(range)]),
       all,
     );

@@ -1,4 +1,4 @@
-/** A thread that replays records: answers each range of them with what does not hold there. */
+/** A thread that replays records: answers each range of records with the inconsistencies in it. */
 
 import { parentPort, workerData } from "node:worker_threads";
 import { openStorage } from "../../db/storage.ts";

@@ -61,7 +61,10 @@ export async function needsAdoption(state: OwnState, rules: RuleFiles): Promise<
   return begun.some(([first = blinded]) => first < blinded);
 }
 
-/** Within a turn, with nothing pending. @param rules none damaged @throws as `RegisterLogWriter.write`, `deriveRegisters` */
+/**
+ * Call it under the write lock, with nothing pending. @param rules none may be damaged @throws as
+ * `RegisterLogWriter.write`, `deriveRegisters`
+ */
 export async function adoptRegisters(
   parts: AdoptParts,
   rules: ReadonlyMap<string, readonly LoggedRules[]>,
@@ -141,7 +144,8 @@ async function adoptRecords(
     if (!stored.has(hash)) firsts.push({ name: valueName(hash), value: encodeValueMark("withheld") });
   await logWriter.write(outdated);
   await stateFirst(parts, register, firsts);
-  // Otherwise the log would prove that a record does not exist which only a split has opened.
+  // A record that only a split opened is not named in the log. Without this entry the log would prove that it does not
+  // exist.
   const unnamed = records.filter(({ isNamed }) => !isNamed).map(({ number }) => recordSubject(register, number));
   const entries = Array.from({ length: Math.ceil(unnamed.length / namedAtOnce) }, (_, at) => {
     const entry = stateEntry(register, { changes: [], facts: [] });

@@ -139,7 +139,10 @@ async function checkOrders(parts: CaseworkParts): Promise<ItemChange[]> {
   return [...changes, ...[...byRecord].map(([id, value]): ItemChange => ({ kind: "orders", register, id, value }))];
 }
 
-/** One that needs nobody's approval is the notary's own, which it makes again; a stored one could be anybody's. */
+/**
+ * A proposal that needs no approval is the notary's own, which it makes again. A stored one could have been planted by
+ * anybody.
+ */
 async function checkProposals(parts: CaseworkParts): Promise<ItemChange[]> {
   const { store, register, files } = parts;
   const item = { kind: "proposals", register, id: "" } as const;

@@ -1,4 +1,5 @@
-// A record is its steps replayed: what is missing is derived again, and what cannot be derived is not begun anew.
+// A record is the result of replaying its steps. A missing record is derived again; one that cannot be derived is not
+// restarted from scratch.
 import assert from "node:assert/strict";
 import { rmSync } from "node:fs";
 import { join } from "node:path";
@@ -10,7 +11,7 @@ import { startTestServer } from "../../../test-kit/notary.ts";
 import { person, startRegister } from "../../../test-kit/register.ts";
 import { auditData } from "../../app/audit/data-folder.ts";
 
-test("records that are missing are derived from their steps, and a register that is lost is not begun anew", async (t) => {
+test("missing records are derived from their steps, and a lost register is not silently restarted", async (t) => {
   const { server, apply, ownTitle, officer, registrar } = await startRegister(t);
   const { data } = server;
   const [owner, buyer] = [person(), person()];

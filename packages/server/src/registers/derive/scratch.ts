@@ -1,6 +1,6 @@
 /**
- * What the replay of the log has come to, in a temporary SQLite file that no other process can open. It may be larger
- * than memory.
+ * The state of the log's replay, in a temporary SQLite file that no other process can open. It may be larger than
+ * memory.
  */
 import { DatabaseSync } from "node:sqlite";
 import type { RecordState } from "@attestry/core/register";

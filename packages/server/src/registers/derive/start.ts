@@ -1,4 +1,6 @@
-/** What happens before registers answer: what a crash left is finished, and those of an earlier version are adopted. */
+/**
+ * Start-up of the registers: finishes what a crash interrupted, and adopts registers that an earlier version stored.
+ */
 import { AttestryError, isAttestryError } from "@attestry/core";
 import type { RegisterState } from "../state/open.ts";
 import type { LoggedRules } from "../state/rule-files.ts";

@@ -1,4 +1,4 @@
-/** What the audit and the repair examine the tables with. */
+/** The shared context with which the audit and the repair examine the tables. */
 import type { RecordState } from "@attestry/core/register";
 import type { Fact, OwnState } from "../../log/map/own-state.ts";
 import type { KeyedSecrets } from "../secrets/secrets.ts";

@@ -19,7 +19,10 @@ import { doubtful, type Examiner } from "./examiner.ts";
 
 export interface Lack {
   readonly item: ItemId;
-  /** `rows`: its own do not fit the log. `index`: rows that lead to it are missing. `values`: those behind `hashes` are. */
+  /**
+   * `rows`: the item's own rows do not match the log. `index`: index rows that lead to it are missing. `values`: the
+   * values behind `hashes` are missing.
+   */
   readonly of: "rows" | "index" | "values";
   readonly hashes?: readonly Hash[];
 }

@@ -112,7 +112,7 @@ const rules: { readonly [T in TableName]: Rule<RegisterTables[T]> } = {
   // The log says which secret counts, and a crash can leave another. The keyring vouches for the key.
   blinding: each(async () => true),
   secrets_key: each(async (_, { id }) => id === 1),
-  // Subscriptions are not in the log, so their rows can only be held against each other.
+  // Subscriptions are not in the log, so their rows can only be checked against each other.
   follows: each(async ({ store }, { id }) => (await store.rows.find("followed", { follow: id })).length > 0),
   followed: each(
     async (on, { register, record, follow }) =>
@@ -209,7 +209,7 @@ function hasField(fields: RecordState["fields"], digest: Uint8Array): boolean {
   return fields.some((field) => field.digest === encodeHex(digest));
 }
 
-/** Whether it decrypts under its hash, and is found by its own value. Without the key nothing can be said against it. */
+/** Whether it decrypts under its hash, and is found by its own value. Without the key it counts as intact. */
 export function isIntact({ secrets }: Examiner, { digest, sealed, look_up }: RegisterTables["secrets"]): boolean {
   if (secrets === undefined) return true;
   try {

@@ -1,4 +1,4 @@
-// An extract is worth as much as its history: without it, or with another one, no verdict is good.
+// An extract depends on its history: without it, or with another record's, the verdict is never positive.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { type Evidence, encodeProofFile, parseProofFile, sha256, verify, withTreeEvidence } from "@attestry/core";
@@ -6,7 +6,7 @@ import { createRegisterClient } from "@attestry/core/client";
 import { encodeHistory, type History, parseHistory } from "@attestry/core/register";
 import { startTestServer, trustIn } from "../../../test-kit/notary.ts";
 
-test("a history that is missing, another record's or edited is told", async (t) => {
+test("a missing, foreign or edited history is reported", async (t) => {
   const server = await startTestServer(t);
   const client = createRegisterClient({ url: server.url, token: server.token });
   const records = ["1", "2"].map((number) => ({ number, holders: [{ name: "A. Moreau", share: [1, 1] as const }] }));

@@ -1,4 +1,7 @@
-/** A notary that may lack steps calls no extract current. That one is outdated or revoked stays true. */
+/**
+ * A notary that may lack steps never reports an extract as current. It still reports outdated and revoked ones, which
+ * stay true.
+ */
 import { AttestryError } from "@attestry/core";
 import type { VersionStatus } from "@attestry/core/client";
 import type { Notary } from "../../notary/notary.ts";

@@ -1,4 +1,4 @@
-/** What no new record may have, because it could not be shown afterwards. */
+/** Record numbers and values that a new record may not have, because they could not be displayed afterwards. */
 import type { Step } from "@attestry/core/register";
 import { measureJson } from "../../system/json-shape.ts";
 import { isOutlineField, maxOutlineDepth } from "./places.ts";

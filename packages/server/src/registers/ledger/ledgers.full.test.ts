@@ -1,4 +1,5 @@
-// Registers on a ledger, on a real local chain: what counts is what the contract has taken, also when the notary dies in between.
+// Registers on a ledger, on a real local chain: a step counts once the contract has accepted it, even if the notary
+// crashes in between.
 import assert from "node:assert/strict";
 import { spawn } from "node:child_process";
 import { once } from "node:events";
@@ -74,7 +75,7 @@ test("a sale counts once the ledger has taken it, and its extract proves that of
   assert.equal((await judge([pinned]))[0], "untrusted", "the block is none that the trust file names");
 });
 
-test("a sale on its way to the ledger can be refused no more, and is entered", async (t) => {
+test("a sale that is being sent to the ledger can no longer be refused, and is registered", async (t) => {
   const data = temporaryFolder(t);
   const [sending, release] = [Promise.withResolvers<void>(), Promise.withResolvers<void>()];
   t.after(() => release.resolve());
@@ -110,7 +111,8 @@ test("a sale on its way to the ledger can be refused no more, and is entered", a
   assert.equal(state, "registered");
 });
 
-// The notary looks at all that waits every quarter of an hour, so a sale that is left to that runs out of time here.
+// The notary re-evaluates waiting applications only every 15 minutes, so this test times out if the sale is not resent
+// sooner.
 test("a sale that came too early by the ledger's clock is sent again", { timeout: 300_000 }, async (t) => {
   const data = temporaryFolder(t);
   let sent = 0;

@@ -70,7 +70,7 @@ export interface RegisterLedgers extends Pick<LedgerQueue, "endsFrom" | "problem
   adopt(rules: Rules, records: readonly LedgerRecord[]): Promise<void>;
   /** Announces a step on the ledger, if the step has a notice period for objections. */
   announce(rules: Rules, step: Step): void;
-  /** Whether the ledger has another step in the place of that application's. */
+  /** Whether the ledger has accepted another step instead of that application's. */
   isOvertaken(register: string, application: number): boolean;
   /** Whether steps of the register are in flight. */
   isBusy(register: string): boolean;

@@ -16,8 +16,8 @@ export interface LedgerQueue {
   start(): void;
   setProblem(register: string, application: number, problem: string | undefined): void;
   /**
-   * When an application in flight can be ended, in seconds of Unix time. Until then the ledger, which refuses it now,
-   * could still accept it. Undefined until the ledger has refused it.
+   * When an application in flight can be ended, in seconds of Unix time. Until then the ledger could still accept it,
+   * although it refuses it now. Undefined until the ledger has refused it.
    */
   endsFrom(register: string, application: number): number | undefined;
   /** Why the ledger refuses an application, if it gave a reason. */

@@ -100,7 +100,7 @@ function ordered({ reliances }: RecordState, steps: readonly RegisterStep[], ent
 
 type Open = (digest: string | undefined) => string | undefined;
 
-/** A place is granted by its name only where it is that of land. In other records it may be somebody's home. */
+/** A grant of the field "place" applies only to land. In other records a place may be somebody's home. */
 function isFieldGranted({ parcels }: RecordState, name: string, grants: Grants): boolean {
   return isGranted(grants, "field", isPlaceField(name) && parcels.length === 0 ? undefined : name);
 }

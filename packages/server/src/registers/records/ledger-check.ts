@@ -10,7 +10,7 @@ type LedgerState = RecordOnLedger["state"];
 
 export interface Comparison {
   readonly state: LedgerState;
-  /** Whether the difference lasts. While a step is on its way, the ledger is ahead for a moment. */
+  /** Whether the difference is permanent. While a step is being submitted, the ledger is briefly ahead. */
   readonly isMismatch: boolean;
 }
 
@@ -56,7 +56,10 @@ async function isChanging(
   return (await reader.readRecord(register, number))?.version !== version;
 }
 
-/** Whether nothing on a ledger speaks against the record. Without an answer of the ledger, nobody can tell. */
+/**
+ * Whether the record has no ledger, or its ledger does not contradict it. A ledger that does not answer confirms
+ * nothing.
+ */
 export function isConfirmed(state: LedgerState | undefined): boolean {
   return state === undefined || state === "in force" || state === "absent";
 }

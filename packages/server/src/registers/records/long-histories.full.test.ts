@@ -7,7 +7,7 @@ import { type Change, type Successor, succeed } from "@attestry/core/register";
 import { trustIn } from "../../../test-kit/notary.ts";
 import { person, startRegister } from "../../../test-kit/register.ts";
 
-test("titles that come out of each other", async (t) => {
+test("titles that are split and merged", async (t) => {
   const { server, registrar, apply, officer, surveyor } = await startRegister(t);
   const [owner, buyer] = [person(), person()];
   const title = (number: string, parcel: string, area: number): Successor => ({

@@ -1,4 +1,4 @@
-/** Changes rows for the repair, each after it was kept as evidence, and notes what was done. */
+/** Changes rows for the repair, saving each as evidence first, and records what was done. */
 import { hash } from "node:crypto";
 import { isDeepStrictEqual } from "node:util";
 import { isAttestryError } from "@attestry/core";
@@ -90,7 +90,7 @@ export function createMender(
     async removeStray({ secrets, prover }, { table, row }) {
       await remove(table, row as never);
       if (table === "applications") {
-        // One that is in the log has only gained a seal.
+        // If the application is in the log, the only damage is that its row gained a seal.
         const [logged] = await prover.check("application", row.register, [String(row.number)]);
         if (logged instanceof Error) await store.rows.add(table, { ...row, seal: "" });
       }

@@ -1,6 +1,7 @@
 /**
- * Mends the registers of a stopped notary. Records and indexes are derived from the log again; what the log has only the
- * hash of is taken from an older copy, if it has that hash. No row is deleted or replaced before it is kept as evidence.
+ * Repairs the registers of a stopped notary. Records and indexes are derived from the log again; what the log has only
+ * the hash of is taken from an older copy, if it has that hash. No row is deleted or replaced before it is kept as
+ * evidence.
  */
 import { isAttestryError } from "@attestry/core";
 import type { Logger } from "pino";
@@ -94,7 +95,8 @@ export async function repairRegisters(parts: RepairRegistersParts): Promise<Regi
       }
     };
     const restoring = { mender, on, derived, issuer, blinding, logWriter: state.logWriter };
-    // Items first, since only they tell which other rows are stray; then once more, for the rows that those displaced.
+    // Items come first, since they determine which other rows are stray. The second round restores the rows that stray
+    // ones displaced.
     for (const round of ["items", "indexes"]) {
       for await (const lack of lacking()) await (lack.of === "values" ? restoreValues : restoreItem)(restoring, lack);
       if (round === "items") for await (const stray of findStrayRows(on)) await mender.removeStray(on, stray);

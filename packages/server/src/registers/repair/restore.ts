@@ -1,4 +1,4 @@
-/** Restores one thing that the tables lack, from what was derived or from an older copy; only ever to what the log has. */
+/** Restores one missing item or row, from derived data or an older copy, and only to the value that the log has. */
 import { decodeHex, equalBytes } from "@attestry/core";
 import type { NotaryIssuer } from "../../access/notary-issuer.ts";
 import type { Fact } from "../../log/map/own-state.ts";
@@ -23,7 +23,7 @@ export interface Restoring {
   readonly logWriter: RegisterLogWriter;
 }
 
-/** The rows that an item's restoration replaces. Items that are lists of others are mended with those. */
+/** The rows that an item's restoration replaces. Items that are lists of others are repaired with those. */
 const evidence: { readonly [K in ItemKind]?: (register: string, id: string) => Parameters<Mender["keep"]> } = {
   record: (register, record) => ["records", { register, record }],
   application: (register, id) => ["applications", { register, number: Number(id) }],

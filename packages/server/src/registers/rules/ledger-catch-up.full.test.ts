@@ -1,4 +1,4 @@
-// A successor from an older backup, beside a real chain that went on.
+// A successor log restored from an older backup, with a real chain that has continued since.
 import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
 import { setTimeout } from "node:timers/promises";
@@ -66,7 +66,7 @@ test("a successor never calls the former owner current", { timeout: 900_000 }, a
     const alone = await start(own, copy, { publicUrl });
     assert.equal((await alone.client.extractStatus(extract)).standing, "unknown");
     await assert.rejects(alone.client.credential("land", "4711", {}), { code: "UNAVAILABLE_LEDGER" });
-    // These get the numbers of the lost sales.
+    // These applications get the same numbers as the lost sales.
     const records = ["1", "2"].map((number) => ({ number, holders: [{ name: "C. Roe", share: [1, 1] as const }] }));
     await alone.client.importRecords("land", { records });
     await alone.server.close();

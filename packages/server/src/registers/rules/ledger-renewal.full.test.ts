@@ -1,5 +1,5 @@
-// Steps on a ledger in memory: it and the register judge each by the same rules and the same people, also when those change meanwhile, or the
-// notary is cut off in between.
+// Steps on an in-memory ledger. Ledger and register must judge each step by the same rules and office holders, even if
+// those change meanwhile or the notary is interrupted.
 
 import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
@@ -119,7 +119,7 @@ async function prepare(t: TestContext): Promise<Stage> {
   return { data, ledger, owner, buyer, officer, senior, successor, judge };
 }
 
-/** The officer's place is taken by another; whoever has to has signed that. */
+/** Replaces the officer, with all required approvals. */
 async function replaceOfficer(registers: Registers, { officer, senior, successor }: Stage): Promise<void> {
   const { proposal } = await registers.proposeOfficials("land", { officer: [successor.party] }, settled);
   const id = proposal?.id ?? "";
@@ -129,7 +129,7 @@ async function replaceOfficer(registers: Registers, { officer, senior, successor
 const officersOf = (registers: Registers): readonly string[] =>
   parseRules(registers.rules("land").text).officials["officer"] ?? [];
 
-/** Register and ledger have the title alike, and the audit finds nothing. */
+/** Checks that register and ledger agree on the title, and that the audit finds nothing. */
 async function checkAgreement({ data, ledger }: Stage, version: number): Promise<void> {
   const store = await openRegisterStore(filesIn(data), { readOnly: true });
   const [record] = await store.readRecords("land", ["1"]);
@@ -147,11 +147,14 @@ const away = (): never => {
   throw new AttestryError("UNAVAILABLE_LEDGER", "The node cannot be reached.");
 };
 
-/** Up to where the change came before the notary was cut off from its ledger, or from its log; the ledger had taken the sale before. */
+/**
+ * How far the change had come when the notary lost its ledger or its log. In each case the ledger had already accepted
+ * the sale.
+ */
 const moments = ["nothing", "the new rules on the ledger", "the sale in the log"] as const;
 
 for (const moment of moments)
-  test(`a sale by the old officer's word is entered before the new one is in office, after a crash with ${moment}`, async (t) => {
+  test(`a sale approved by the old officer is registered before the new one takes office, after a crash with ${moment}`, async (t) => {
     const stage = await prepare(t);
     const { data, ledger, owner, buyer, officer } = stage;
     let isSent = false;
@@ -188,7 +191,7 @@ for (const moment of moments)
     await checkAgreement(stage, 3);
   });
 
-test("a sale that the ledger has not taken when an officer leaves waits for the next one, whoever sends it once more", async (t) => {
+test("a sale that the ledger has not accepted when an officer leaves waits for the next officer, even if somebody resends it", async (t) => {
   const stage = await prepare(t);
   const { data, ledger, owner, buyer, officer, successor } = stage;
   let isPaused = true;
@@ -208,7 +211,7 @@ test("a sale that the ledger has not taken when an officer leaves waits for the 
   await checkAgreement(stage, 3);
 });
 
-test("a judge who orders a sale says which restriction it passes, and the ledger hears it too", async (t) => {
+test("a judge who orders a sale names the restriction that it overrides, and the ledger receives that too", async (t) => {
   const stage = await prepare(t);
   const { data, ledger, owner, buyer, officer, successor, judge } = stage;
   const { registers, close } = await open(data, ledger);
@@ -226,7 +229,7 @@ test("a judge who orders a sale says which restriction it passes, and the ledger
   await checkAgreement(stage, 4);
 });
 
-test("a register whose contract is gone goes to another one once those in office have approved that", async (t) => {
+test("a register whose contract is gone moves to a new one once the office holders have approved", async (t) => {
   const stage = await prepare(t);
   const { data, owner, buyer, officer, senior } = stage;
   const ledger = createMemoryRegisterLedger("7b".repeat(20));

@@ -37,8 +37,8 @@ export async function checkSettings(context: ReadContext, { page, ledgerRegister
 }
 
 /**
- * A port is chosen more lightly than a public address, so the notary starts on any. Registers with pending work keep
- * their page until a later start.
+ * A port changes more often than a public address, so the notary starts on any port. Registers with pending work keep
+ * their passkey page until a later start.
  * @returns a warning for each of them
  */
 export async function keepPages(context: ReadContext, page: string): Promise<string[]> {

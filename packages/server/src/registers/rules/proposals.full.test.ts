@@ -1,4 +1,5 @@
-// Whoever runs the notary changes neither the rules nor who is in office alone; and a sale outlives a change of officers.
+// The notary's operator cannot change the rules or the office holders alone, and a pending sale survives a change of
+// officers.
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
@@ -11,7 +12,7 @@ import { dataFolder } from "../../folder/data-folder.ts";
 import { createNotary } from "../../notary/create-notary.ts";
 import { openRegisterStore } from "../store.ts";
 
-test("a sale under way goes on when an officer is replaced, and only who is in office then can enter it", async (t) => {
+test("a pending sale survives the replacement of an officer, and only a current officer can approve it", async (t) => {
   const { anybody, registrar, officer, senior, apply, approve, ownTitle, server } = await startRegister(t);
   const [owner, buyer, successor] = [person(), person(), person()];
   await ownTitle("1", owner);
@@ -42,7 +43,7 @@ test("a sale under way goes on when an officer is replaced, and only who is in o
   assert.deepEqual(await Array.fromAsync(auditData({ data: server.data })), []);
 });
 
-test("people are put in office one office after the other, and the second appointment outlives the first", async (t) => {
+test("offices are filled one after the other, and a pending appointment carries over to the new version", async (t) => {
   const { anybody, registrar, officer, senior } = await startRegister(t);
   const [judge, surveyor] = [person(), person()];
   const approve = async (): Promise<number> => {
@@ -58,7 +59,7 @@ test("people are put in office one office after the other, and the second appoin
   assert.deepEqual([officials["court"], officials["surveyor"]], [[judge.party], [surveyor.party]]);
 });
 
-test("rules that the notary has changed without those in office are told by the audit", async (t) => {
+test("the audit reports rules that the notary changed without the office holders' approval", async (t) => {
   const { anybody, server } = await startRegister(t);
   const { text, version } = await anybody.rules("land");
   await server.close();

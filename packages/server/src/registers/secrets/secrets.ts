@@ -31,7 +31,7 @@ export interface Opening {
 export type Openings = (digest: Hash) => Opening | undefined;
 
 export interface Secrets {
-  /** A value under a hash of its own. Keep the secret where the hash is kept. */
+  /** Encrypts a value under a new hash. The caller stores the secret together with the hash. */
   seal(field: string, value: string): { readonly digest: Hash; readonly secret: Secret };
   /** A value whose hash was computed elsewhere. @throws MALFORMED_STEP */
   keep(opening: Opening): { readonly digest: Hash; readonly secret: Secret };

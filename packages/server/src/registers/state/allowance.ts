@@ -85,7 +85,8 @@ export function createAllowance(now: () => number, limits: StrangerLimits = stra
     takeExcess() {
       if (total <= limits.unlistedBytes) return [];
       const excess: Unlisted[] = [];
-      // An eighth at a time, since deleting needs the registers to itself. The newest stays: its number is the highest.
+      // Drops an eighth at a time, since deleting locks all registers. The newest stays, because its number is the
+      // highest.
       for (const one of unlisted.values()) {
         if (total <= (limits.unlistedBytes * 7) / 8 || unlisted.size === 1) break;
         excess.push(one);

@@ -19,7 +19,7 @@ export type ApplicationPhase = "received" | "waiting" | "submitted" | "registere
 const transitions: Readonly<Record<ApplicationPhase, readonly ApplicationPhase[]>> = {
   /** No party that the step concerns has signed. It blocks nothing, and is deleted after a day. */
   received: ["received", "waiting", "submitted", "registered", "refused"],
-  /** It holds its place in line, and waits for approvals, a deadline, another application or the log. */
+  /** It has its priority, and waits for approvals, a deadline, another application or the log. */
   waiting: ["received", "waiting", "submitted", "registered", "refused"],
   /** The rules allow it, and it is on its way to the register's ledger, which may already have accepted it. */
   submitted: ["received", "waiting", "submitted", "registered", "refused"],

@@ -50,8 +50,8 @@ export interface RegisterContext extends ReadContext {
 }
 
 /**
- * The keys under which a step locks its records. Undefined if it needs all registers to itself: it opens land titles,
- * whose parcels other steps might claim, or it is a court order on records of other registers.
+ * The keys under which a step locks its records. Undefined if it must lock all registers: it opens land titles, whose
+ * parcels other steps might claim, or it is a court order on records of other registers.
  */
 export function lockKeysOf(step: Step): string[] | undefined {
   const hasParcels = parcelsIn(step.change).length > 0;

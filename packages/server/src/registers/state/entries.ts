@@ -16,7 +16,7 @@ export interface NewEntry extends Omit<NewPending, "statement">, Pick<Drafted, "
   readonly isPlain?: boolean;
 }
 
-/** Facts come in multiples of this, so that an entry's size does not tell one change from another. */
+/** Facts come in multiples of this, so that an entry's size does not reveal the kind of change. */
 const padding = 16;
 /** An entry has at most 65,535 bytes, and a fact 64. */
 const maxFacts = 800;

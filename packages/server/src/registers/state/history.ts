@@ -27,8 +27,8 @@ export function parseHistoryStep(stored: StoredStep): HistoryStep {
 }
 
 /**
- * All steps of a record, in log order. Each made one version, so as many different steps of the log that touch the record
- * are all of them.
+ * All steps of a record, in log order. Each step made one version, so the list is complete if it has as many distinct
+ * logged steps of the record as the record has versions.
  */
 export function proveSteps(
   prover: Prover,

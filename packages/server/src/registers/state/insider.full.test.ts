@@ -1,4 +1,5 @@
-// Somebody who can write registers.db, under a running notary or a stopped one, gets no false answer and no forbidden act.
+// An insider who can write registers.db, with the notary running or stopped, can cause neither a false answer nor a
+// forbidden action.
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { cpSync, existsSync, rmSync } from "node:fs";
@@ -171,7 +172,7 @@ test("with an older registers.db the seller cannot sell again, and the other rec
   assert.deepEqual([(await repair(data, newer)).needsBackup, await auditOf(data)], [[], []]);
 });
 
-test("names, parcels and extracts: what is deleted is missed, and what was erased does not return", async (t) => {
+test("names, parcels and extracts: deletions are detected, and erased data does not return", async (t) => {
   const { server, registrar, apply, ownTitle, officer } = await startRegister(t);
   const { data } = server;
   const title = (number: string, name: string, parcel = `P${number}`) => ({
@@ -233,7 +234,7 @@ test("names, parcels and extracts: what is deleted is missed, and what was erase
 const released = join(import.meta.dirname, "../../../../../../shared/released/37fb5774/notary.tar.gz");
 const skip = !existsSync(released) && "the released data is not here: ../shared/released";
 
-test("an upgrade does not launder an edit that was made before it", { skip }, async (t) => {
+test("an upgrade does not legitimize an edit that was made before it", { skip }, async (t) => {
   const folder = temporaryFolder(t);
   execFileSync("tar", ["xzf", released, "-C", folder]);
   const data = join(folder, "notary");

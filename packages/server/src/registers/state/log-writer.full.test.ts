@@ -1,4 +1,4 @@
-// Between the log and registers.db: whatever is cut off in the middle, the two agree afterwards, and nothing is done twice.
+// The log and registers.db agree after an interruption at any point, and nothing is done twice.
 
 import assert from "node:assert/strict";
 import { renameSync } from "node:fs";
@@ -22,7 +22,7 @@ const clientOf = ({ url, token }: TestServer): RegisterClient => createRegisterC
 const auditOf = async (data: string): Promise<string[]> =>
   (await Array.fromAsync(auditData({ data }))).map(({ record, problem }) => `${record} ${problem}`);
 
-/** What is cut off: before the log is asked, and after it has answered and nobody heard it. */
+/** The interruption comes either before the log is asked, or after it has answered and the answer was lost. */
 for (const heard of [false, true]) {
   test(`an import that was cut off ${heard ? "after" : "before"} the log took it is finished by the next start`, async (t) => {
     const data = temporaryFolder(t);

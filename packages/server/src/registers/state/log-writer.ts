@@ -24,7 +24,7 @@ export interface RegisterLogWriter {
   write(entries: readonly NewEntry[], secrets?: readonly Secret[]): Promise<number | undefined>;
   /** Finishes what was left pending, so that the next decision sees it. @throws as `write` */
   settle(): Promise<void>;
-  /** Another notary may have left something pending, or finished what this one left. */
+  /** Call it when another notary may have left something pending, or finished what this one left. */
   lookAgain(): void;
   /** Resolves when everything that is in the log by now has its rows. @throws UNAVAILABLE_STORAGE when that takes long */
   settled(): Promise<void>;
@@ -42,7 +42,7 @@ export interface RegisterLogWriterParts {
 
 /** Statements that go into the log together. */
 const batchLength = 2048;
-/** Milliseconds that a reader waits for another notary to write its rows, and between two looks. */
+/** Milliseconds that a reader waits for another notary to write its rows, and between two polls. */
 const [longestWait, lookInterval] = [3000, 10];
 
 /** A pending item, its facts, and its waiting caller. */

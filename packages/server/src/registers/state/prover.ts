@@ -1,6 +1,7 @@
 /**
- * The one place where rows of registers become state: an item is handed on only if it fits its fact in the log. A row is
- * written after its entry, so a difference counts as a mismatch only when it outlasts the writes that are underway.
+ * The only place where rows of registers become state: an item is returned only if it matches its fact in the log. A
+ * row is written after its entry, so a difference counts as a mismatch only if it remains after the running writes have
+ * finished.
  */
 import type { AttestryError } from "@attestry/core";
 import type { Fact, OwnState, Proved } from "../../log/map/own-state.ts";
@@ -30,9 +31,9 @@ export interface Prover {
   fitting<K extends ItemKind>(kind: K, register: string, ids: readonly string[]): Promise<Proved<ItemValues[K]>[]>;
   facts(names: readonly string[]): Promise<Fact[]>;
   /**
-   * Runs a check of rows against what was read from the log before; again after the writes underway, if it fails.
-   * @param check resolves to undefined if the rows do not fit
-   * @throws UNAVAILABLE_MISMATCH
+   * Checks rows against what was read from the log earlier. If the check fails, repeats it after the running writes
+   * have finished.
+   * @param check resolves to undefined if the rows do not match
    */
   confirm<T>(what: string, check: () => Promise<T | undefined>): Promise<T>;
   /** Resolves when everything that is in the log by now has its rows. */

@@ -215,7 +215,7 @@ function listedAs({ state }: Application): Application["state"] {
   return state === "submitted" ? "waiting" : state;
 }
 
-/** The event that a row of news points to, told by the application itself; undefined if it had no such event. */
+/** The event that a row of news refers to, derived from the application itself; undefined if it had no such event. */
 export function newsOf(
   { id, state }: Pick<NewsItem, "id" | "state">,
   application: Application | undefined,

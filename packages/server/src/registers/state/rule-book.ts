@@ -1,6 +1,6 @@
 /**
- * Which rule file is in force in each register. A register begins with the one that Attestry ships, or that somebody wrote, and with the
- * notary as its keeper.
+ * Which rule file is in force in each register. A register begins with a shipped or a custom rule file, in which the
+ * notary holds the office "keeper".
  */
 import { AttestryError } from "@attestry/core";
 import { createLock } from "@attestry/core/lock";

@@ -1,6 +1,6 @@
 /**
- * An application that no concerned party has signed is not in the log, since anybody can make one. Its number is its
- * priority all the same, so the notary signs its row, and the signature lasts as long as such an application is stored.
+ * An application that no concerned party has signed is not in the log, since anybody can make one. Its number still
+ * gives it priority, so the notary seals its row. The seal is valid for as long as such an application is stored.
  */
 import { concatBytes, encodeUtf8, type PublicKey, type Signer, verifySignature } from "@attestry/core";
 import type { Application } from "../store.ts";

@@ -89,7 +89,7 @@ export function hashesOf(secrets: readonly Secret[]): Hash[] {
   return secrets.map(({ digest }) => encodeHex(digest));
 }
 
-/** The hashes with values that records have after a step, and had not before it. */
+/** The hashes with values that records have after a step, and did not have before it. */
 export function newHashes(before: readonly RecordState[], after: readonly RecordState[]): Hash[] {
   const old = new Set(before.flatMap(hashesWithValues));
   return after.flatMap(hashesWithValues).filter((hash) => !old.has(hash));

@@ -9,7 +9,7 @@ import type { RegisterTables } from "./schema.ts";
 import { toSecretRow } from "./secret-rows.ts";
 import type { Application, Secret } from "./values.ts";
 
-/** The states of applications that hold a place in line. */
+/** The states of applications that have priority over later ones. */
 const pending = ["waiting", "submitted"];
 
 /** Those that exist, in any order. */

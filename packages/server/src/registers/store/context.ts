@@ -7,7 +7,7 @@ import type { RegisterTables } from "./schema.ts";
 export type RegisterSql = Sql<RegisterTables>;
 
 export interface StoreContext extends RegisterSql, Pick<Tables<RegisterTables>, "durably"> {
-  /** One transaction, within a turn. It is readable when this resolves, and durable when `durably` does. */
+  /** One transaction, under the write lock. It is readable when this resolves, and durable when `durably` does. */
   readonly write: Write<RegisterTables>;
   /** One durable transaction, for data unrelated to records and applications; allowed at any time. */
   readonly writeAnytime: Write<RegisterTables>;

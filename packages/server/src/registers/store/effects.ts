@@ -13,8 +13,8 @@ interface Logged extends Pending {
 }
 
 /**
- * Applies them in order. Consecutive steps of one register are written together. A row that somebody has put in the place
- * of a new one stays, and fails its check: it must not stop all registers.
+ * Applies them in order. Consecutive steps of one register are written together. A planted row with a new row's key is
+ * left alone and fails its check later, so that it cannot stop all registers.
  */
 export async function applyLogged(on: RegisterSql, logged: readonly Logged[]): Promise<void> {
   let steps: Logged[] = [];

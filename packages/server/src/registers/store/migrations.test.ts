@@ -6,7 +6,7 @@ import { temporaryFolder } from "../../../test-kit/notary.ts";
 import { filesIn } from "../../../test-kit/storage.ts";
 import { openRegisterStore } from "../store.ts";
 
-test("an application that was on its way to the ledger at the upgrade becomes submitted, and stays in line", async (t) => {
+test("an application that was on its way to the ledger at the upgrade becomes submitted, and keeps its priority", async (t) => {
   const data = temporaryFolder(t);
   await (await openRegisterStore(filesIn(data), { version: 2 })).close();
   const old = new DatabaseSync(join(data, "registers.db"));

@@ -169,7 +169,7 @@ async function createTables({ db, dialect, createTable, createIndex, addColumn }
   await createIndex("secrets", ["look_up"]);
   await createIndex("extracts", ["register", "record", "is_outdated"]);
   await addColumn("records", "since", "integer");
-  // Only notaries that share a database take turns.
+  // Only notaries that share a database need the write lock.
   await createTable("turn", { columns: { id: "integer", holder: "name", fence: "integer" }, key: ["id"] });
   await db.insertInto("turn").values({ id: 1, holder: "", fence: 0 }).execute();
 }

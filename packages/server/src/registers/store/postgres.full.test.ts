@@ -26,7 +26,7 @@ testRegisterStore(
 
 testSharedRegisters("PostgreSQL", async () => (await postgres.server()).createDatabase(), postgres.skip);
 
-test("notaries take turns, and one whose turn was lost writes nothing", { skip: postgres.skip ?? false }, async (t) => {
+test("notaries write one at a time, and one that lost the lock writes nothing", { skip: postgres.skip ?? false }, async (t) => {
   const server = await postgres.server();
   const url = await server.createDatabase();
   const [one, two] = [await openStore(url), await openStore(url)];

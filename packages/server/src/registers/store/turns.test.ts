@@ -1,4 +1,4 @@
-/** Turns on a database in memory that fails when it is told to. */
+/** The write lock, on an in-memory database that fails on command. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { Database } from "../../db/shared/database.ts";
@@ -62,7 +62,7 @@ test("a notary that could not catch up with another one does so before its next 
   assert.ok(hasCaughtUp);
 });
 
-test("a session whose turn could not be ended is closed, so that others get theirs", async () => {
+test("a session whose lock could not be released is closed, so that others can get the lock", async () => {
   const [one] = startNotaries();
   one.canEnd = false;
   await one.turns.inTurn(nothing, nothing);
@@ -71,7 +71,7 @@ test("a session whose turn could not be ended is closed, so that others get thei
   assert.equal(one.closed, 1);
 });
 
-test("of two that believe to have the turn, since a connection was lost, one changes nothing", async () => {
+test("if two notaries believe that they hold the lock after a lost connection, one changes nothing", async () => {
   const [one, two] = startNotaries();
   const changed: string[] = [];
   const turnOf = ({ turns }: Notary, name: string): Promise<void> =>

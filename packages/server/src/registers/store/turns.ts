@@ -1,8 +1,8 @@
 /**
- * Which notary changes the registers now. As for the log, turns are a session lock: granted in the order of requests,
- * and released when the process ends. The holder keeps its turn briefly for further changes that arrive. A turn whose
- * connection was lost ends without its notary knowing, so every transaction also checks a fence that the next notary
- * has moved.
+ * The write lock, which says which notary changes the registers now. As for the log, it is a session lock: granted in
+ * the order of requests, and released when the process ends. The holder briefly extends its lease for further changes
+ * that arrive. A lost connection releases the lock without its notary knowing, so every transaction also checks a fence
+ * that the next holder has moved.
  */
 import { randomUUID } from "node:crypto";
 import { AttestryError } from "@attestry/core";
@@ -15,7 +15,7 @@ export interface SharedTurns {
   inTurn<T>(change: () => Promise<T>, catchUp: () => Promise<void>): Promise<T>;
   /** @throws UNAVAILABLE_STORAGE when another notary has had a turn since this one's began */
   check(within: RegisterSql): Promise<void>;
-  /** The next turn begins as if another notary had written. */
+  /** Makes the next lease begin as if another notary had written. */
   doubt(): void;
 }
 
@@ -30,7 +30,7 @@ interface Turn {
   until: number;
 }
 
-/** Milliseconds during which a turn accepts further changes while other notaries may be waiting. */
+/** Milliseconds during which a lease accepts further changes while other notaries may be waiting. */
 const longest = 200;
 /** Milliseconds that a notary waits for its turn. */
 const patience = 60_000;
@@ -49,7 +49,7 @@ export function createSharedTurns(database: Database, db: RegisterSql["db"]): Sh
         throw new AttestryError("UNAVAILABLE_STORAGE", "Another notary is changing the registers. Try again later.");
   }
 
-  /** Whether another notary has had a turn, or the outcome of this one's turn is unknown. */
+  /** Whether another notary has held the lock, or the outcome of this one's lease is unknown. */
   async function moveFence(): Promise<boolean> {
     const found = await db.selectFrom("turn").select(["holder", "fence"]).executeTakeFirstOrThrow();
     if (found.holder === own && isCertain) return false;

@@ -82,7 +82,7 @@ test("anybody finds a title and what is applied for; only those with a role find
   assert.deepEqual([listed, first.applications.length, second.next], [all, 50, undefined]);
 });
 
-test("what somebody in office applies for is on the work list of those who must approve it", async (t) => {
+test("an office holder's application appears on the work list of those who must approve it", async (t) => {
   const { registrar, apply, approve } = await startRegister(t);
   const [clerk, officer, other] = [person(), person(), person()];
   await registrar.proposeOfficials("births", { clerk: [clerk.party], officer: [officer.party, other.party] });

@@ -1,4 +1,4 @@
-/** Lists and searches. They pass over what the view does not show, so that neither a page's length nor its end tells of it. */
+/** Lists and searches. They skip what the view hides, so that neither a page's length nor its end reveals it. */
 import { AttestryError, tidyText } from "@attestry/core";
 import type { ApplicationSummary, FoundRecord, RegisterNews } from "@attestry/core/client";
 import { isGranted, isPartlyGranted, isPublicRegister, type Party } from "@attestry/core/register";
@@ -36,7 +36,7 @@ export async function listApplications(
   const found: Shown<ApplicationSummary>[] = [];
   const seesOthers = isPartlyGranted(grants, "application");
   if (!seesOthers && viewer.parties.length === 0) return { applications: [] };
-  // A key is free to make, so it does not buy a search through a whole register's past.
+  // Anybody can make a key, so a key alone does not allow a search through a whole register's past.
   const isPendingOnly = party !== undefined || (!seesOthers && record === undefined);
   if (isPendingOnly && party === undefined && (state ?? "waiting") !== "waiting") return { applications: [] };
   for (let last = before; ; ) {

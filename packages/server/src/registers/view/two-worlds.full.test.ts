@@ -39,7 +39,7 @@ interface World {
   readonly hashes: Map<string, string>;
 }
 
-/** Both worlds have the same amount of casework: that much the size of the log tells. */
+/** Both worlds get the same amount of casework, because the log's size reveals that much anyway. */
 async function diverge(t: TestContext, base: string, secret: (typeof secrets)[number]): Promise<World> {
   const { isAdopted, name, reason, field, order } = secret;
   const data = temporaryFolder(t);

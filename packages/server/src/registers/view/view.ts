@@ -47,7 +47,7 @@ export interface View {
   summary(): Promise<Shown<RegisterSummary>>;
   record(record: RecordState): Promise<Shown<RegisterRecord> | undefined>;
   found(record: RecordState): Promise<Shown<FoundRecord> | undefined>;
-  /** Whether an issued extract of that version still holds. Its holder may know that much of any record. */
+  /** Whether an issued extract of that version is still current. Its holder may know that much of any record. */
   extract(record: RecordState, version: number): Promise<Shown<Pick<ExtractStatus, "standing" | "since">>>;
   /** As the rules evaluate it now, with the values behind its hashes. */
   application(application: Application): Promise<Shown<ApplicationState> | undefined>;

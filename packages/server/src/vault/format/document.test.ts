@@ -1,4 +1,4 @@
-/** What docs/format/vault.md says of its example is computed again. */
+/** Recomputes the example in docs/format/vault.md. */
 import assert from "node:assert/strict";
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";

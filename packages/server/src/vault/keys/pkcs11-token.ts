@@ -1,6 +1,6 @@
 /**
  * A token of a PKCS#11 module (OASIS, v2.40 §5.5 and §5.6), logged in. A session does one operation at a time, so
- * callers take turns; after an error its state is unknown, so the next caller gets a new session.
+ * callers are serialized; after an error its state is unknown, so the next caller gets a new session.
  */
 
 import { AttestryError, isAttestryError } from "@attestry/core";
@@ -55,7 +55,7 @@ export function openToken({ cryptoki, constants }: Pkcs11Library, label: string,
     try {
       cryptoki.C_CloseSession(handle);
     } catch {
-      // already closed
+      // It is already closed.
     }
   }
 

@@ -40,7 +40,7 @@ export function newAlignedMemory(): Uint8Array {
  * @param admit is called before the files are opened, and throws if the object may not be written
  */
 export function createDrafts(): {
-  /** @param admit is asked before the files are opened, and throws what nobody may write for */
+  /** @param admit is called before the files are opened, and throws if the object may not be written */
   use<T>(paths: DraftPaths, admit: () => Promise<void>, act: (draft: Draft) => Promise<T>): Promise<T>;
   /** To be called when the object's files are renamed or removed. */
   forget(paths: DraftPaths): void;

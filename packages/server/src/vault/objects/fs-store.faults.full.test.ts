@@ -29,7 +29,7 @@ import { newObjectId, type ObjectStore, segmentLength } from "./object-store.ts"
 const compileCache = mkdtempSync(join(tmpdir(), "attestry-vault-kill-"));
 after(() => rmSync(compileCache, { recursive: true, force: true }));
 
-/** By turns in memory that goes past the system's cache, and in other memory. */
+/** A full segment, alternately in memory for direct I/O and in ordinary memory. */
 const full = (): Uint8Array => {
   const bytes = randomSegment(segmentLength);
   if ((bytes[0] ?? 0) % 2 === 0) return bytes;
@@ -45,7 +45,7 @@ function folders(t: TestContext): { folder: string; attic: string } {
   return { folder, attic };
 }
 
-/** Makes what is left of the history, then checks that nothing of the crash is seen. */
+/** Runs the rest of the history, then checks that the crash left no trace. */
 async function checkAndGoOn(folder: string, acknowledged: number): Promise<void> {
   const store = await openFsStore({ folder });
   await checkAfter(store, acknowledged);
@@ -107,7 +107,7 @@ async function runChild(folder: string, attic: string, first: number, step: numb
 
 test("filesystem: acknowledged data survives repeated crashes at any step", async (t) => {
   let kills = 0;
-  // Each life goes some steps further than the one before it, so that all of the history is met.
+  // Each run goes a few steps further than the previous one, so that the whole history is covered.
   const live = async (stride: number, cut: "before" | "half") => {
     const { folder, attic } = folders(t);
     for (let acknowledged = 0; ; ) {

@@ -31,7 +31,7 @@ testObjectStore(
 );
 
 test(
-  "PostgreSQL: a write that the server gets to late does not touch an object that is whole by then",
+  "PostgreSQL: a delayed write does not change an object that was completed meanwhile",
   skip,
   async (t) => {
     const server = await postgres.server();

@@ -276,7 +276,7 @@ test("administrators' changes of record classes are recorded, saved in vault.jso
     const refused = await server.ask("POST", "/v1/record-classes", { token: other, body: { name: "x", retention: 0 } });
     assert.equal(refused.status, 403, role);
   }
-  // a file that the operator is in the middle of editing is not written over
+  // A file that the operator is still editing is not overwritten.
   writeFileSync(join(data, "vault.json"), "{");
   assert.equal(await set({ name: "permits", retention: 0 }), "USAGE");
   assert.equal(readFileSync(join(data, "vault.json"), "utf8"), "{");

@@ -1,4 +1,4 @@
-// tus 1.0.0 over HTTP, by hand: creation, offsets, versions, termination, cut lines, restarts, expiry.
+// tus 1.0.0 over HTTP, by hand: creation, offsets, versions, termination, lost connections, restarts, expiry.
 import assert from "node:assert/strict";
 import { once } from "node:events";
 import { connect } from "node:net";
@@ -187,7 +187,7 @@ test("an upload resumes after a lost connection, from the last received byte", {
   );
   await new Promise((resolve) => socket.write(content.subarray(0, 2_000_000), resolve));
   const head = (): Promise<Response> => server.ask("HEAD", path, { headers: tus });
-  // the upload is locked from when the server writes it until it has seen the end of the line
+  // The upload stays locked until the server has noticed that the connection ended.
   let answer = await head();
   for (; answer.status === 200; answer = await head());
   socket.end();

@@ -1,4 +1,4 @@
-// Somebody writes the vault's tables under a running notary. He stops service for one record, and gains nothing else.
+// An insider edits the vault's tables while the notary runs. That makes one record unavailable, and gains nothing else.
 import assert from "node:assert/strict";
 import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";

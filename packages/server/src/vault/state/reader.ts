@@ -67,7 +67,7 @@ export function createReader(parts: ReaderParts): Reader {
     return subject === undefined ? undefined : (await histories.of(subject)).get(id);
   }
 
-  /** Tells an edit from a write that is under way or was interrupted: only an edit looks the same twice. */
+  /** Distinguishes an edit from a running or interrupted write: only an edit gives the same result twice. */
   async function examine(id: string): Promise<ProvedObject | undefined> {
     for (let seen = ""; ; ) {
       const row = await catalogue.readObject(id).catch((error: unknown) => unlessDamaged(error) ?? "damaged");

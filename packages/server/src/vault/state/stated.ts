@@ -23,7 +23,10 @@ export function stateEvent(own: OwnState, id: string, sequence: number, cipherte
   return [position, next({ name: storageName(ciphertext.storageId), version: 0 }, sha256(ciphertext.header))];
 }
 
-/** The entries of the newest event of the object with that id, and of the first of the one that is stored under it. */
+/**
+ * The entries of two events: the newest of the object with that id, and the first of the object whose ciphertext is
+ * stored under that id.
+ */
 export async function findStated(own: OwnState, id: string): Promise<Record<"object" | "storage", Fact["index"]>> {
   const [object, storage] = await factsOf(own).read([objectName(id), storageName(id)]);
   return { object: object?.index, storage: storage?.index };

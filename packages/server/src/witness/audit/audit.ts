@@ -45,7 +45,7 @@ export async function auditWitness({ folder, keys, witness }: DataFolder): Promi
   const keyOf = (name: string): Promise<PublicKey> => readPublicKey(join(keys, name));
   const own: OwnKeys = [await keyOf(witnessKeyFiles.ed25519), await keyOf(witnessKeyFiles.mlDsa44)];
   const found: Finding[] = [];
-  // Before the database, which is never behind it.
+  // The mark is read before the database, which is never behind it.
   const marks = await readWitnessMark(folder, own[0]).catch((error: unknown) => {
     found.push({ record: "mark", problem: "signature", at: { file: markName }, message: reasonOf(error) });
     return undefined;

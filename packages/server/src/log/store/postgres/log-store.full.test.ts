@@ -58,7 +58,7 @@ test(
 );
 
 test(
-  "PostgreSQL: when the line is cut during an append, the head says for good whether it was written",
+  "PostgreSQL: when the connection is cut during an append, the head reliably says whether it was written",
   skip,
   async (t) => {
     const server = await postgres.server();
@@ -159,7 +159,7 @@ test("PostgreSQL: a fence that one process moves is no conflict for another", sk
   assert.equal((await checkWholeLog(store)).length, 10);
 });
 
-/** Submits until it is answered; a refusal must be one that invites to try again. */
+/** Submits until it succeeds; each error must be a retryable one. */
 async function submitUntilAnswered(sequencer: Sequencer, entries: readonly AdmittedEntry[]): Promise<Sequenced[]> {
   for (;;) {
     try {
@@ -186,7 +186,7 @@ async function disturb(server: TestPostgres, url: string): Promise<void> {
 }
 
 test(
-  "PostgreSQL: connections cut and the server killed under load: every answer holds, every entry is there once",
+  "PostgreSQL: connections cut and the server killed under load: every answer is correct, every entry is there once",
   skip,
   async (t) => {
     const server = await postgres.server();
@@ -262,7 +262,7 @@ test(
 );
 
 test(
-  "PostgreSQL: a process follows the heads of another, and takes none that its log did not grow to",
+  "PostgreSQL: a process follows the heads of another, and accepts none that does not extend its own",
   skip,
   async (t) => {
     const server = await postgres.server();
@@ -279,7 +279,7 @@ test(
     // The same statement again, at the process that did not register it.
     const [again] = await two.submit(sampleEntries(1));
     assert.deepEqual([again?.index, again?.isNew], [0, false]);
-    // An older copy is put back: what both have seen is more.
+    // An older copy is restored; both processes have seen a larger log.
     const [saved] = await server.sql(url, "SELECT note FROM attestry.log");
     await one.submit(sampleEntries(5, "more"));
     await until(() => two.head.size === 305);
@@ -291,9 +291,10 @@ test(
     t.after(() => forger.close());
     await server.sql(url, restore);
     await assert.rejects(two.submit(sampleEntries(1, "new")), { code: "FATAL_CORRUPT" });
-    // Nobody else goes on from the older copy either, whether it saw more or not.
+    // No other process continues from the older copy either, whether or not it saw more.
     await assert.rejects(openStore(url), { code: "FATAL_CORRUPT", message: /had seen 305 entries/ });
-    // Somebody with the keys and the database does so all the same, between two looks of theirs: that is a fork, and they say so.
+    // Somebody with the keys and the database extends the older copy anyway, between two polls. That is a fork, and
+    // both processes report it.
     const logSize = async (): Promise<unknown> => (await server.sql(url, "SELECT size FROM attestry.log"))[0]?.[0];
     await until(async () => {
       await server.sql(url, "UPDATE attestry.log SET size = (SELECT MAX(size) FROM attestry.head)");

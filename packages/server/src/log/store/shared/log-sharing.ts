@@ -1,6 +1,6 @@
 /**
- * Coordination of several processes with one log: whose turn it is to write, and whether others have written. The log's
- * integrity does not depend on either, but on the compare-and-swap.
+ * Coordination of several processes with one log: the write lock, and polling for others' writes. The log's integrity
+ * does not depend on either, but on the compare-and-swap.
  */
 import { AttestryError } from "@attestry/core";
 import type { Database, Querier } from "../../../db/shared/database.ts";
@@ -11,8 +11,8 @@ import { checkNoLoss } from "./log-loss.ts";
 import type { LogSql } from "./log-sql.ts";
 
 /**
- * Turns are a session lock: granted in the order of requests, and released when the process ends. Without them the
- * process that has just written would usually be first again.
+ * The write lock is a session lock: granted in the order of requests, and released when the process ends. Without it
+ * the process that has just written would usually be first again.
  */
 export function createTurns(database: Database, sql: LogSql): SharedLog["inTurn"] {
   return (write) =>
@@ -27,7 +27,7 @@ export function createTurns(database: Database, sql: LogSql): SharedLog["inTurn"
     });
 }
 
-/** A write within a turn, as for a batch, that does not wait for hanging processes. */
+/** A write under the lock, as for a batch, that does not wait for hanging processes. */
 export async function tryWrite(database: Database, sql: LogSql): Promise<void> {
   await database.session(async (session) => {
     if (!(await sql.lock.take(session))) {

@@ -22,7 +22,7 @@ testLogStore("SQLite", async (t) => {
   return { open: async () => openSqliteStore({ folder, origin }) };
 });
 
-/** A log of some entries, left as a killed process leaves it: with a write-ahead log that was not yet written home. */
+/** A log of some entries, left as a killed process leaves it: with a write-ahead log that was not yet checkpointed. */
 async function makeKilledLog(t: TestContext): Promise<string> {
   const [folder, killed] = [temporaryFolder(t), temporaryFolder(t)];
   const store = openSqliteStore({ folder, origin });
@@ -218,7 +218,7 @@ test("SQLite: damaged pages under the newest head are found when the log is open
   }
 });
 
-/** A store, and what runs SQL on the connection that it writes with. */
+/** A store, and a function that runs SQL on the connection that it writes with. */
 async function openTold(
   t: TestContext,
 ): Promise<{ store: LogStore; folder: string; tell(sql: string): Promise<unknown> }> {
