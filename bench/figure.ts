@@ -27,7 +27,7 @@ export async function seconds(run: () => Promise<unknown> | unknown): Promise<nu
   return (performance.now() - start) / 1000;
 }
 
-/** Seconds that `run` takes, and those of them that processors worked on it: other programs on the machine change only the former. */
+/** The wall-clock and processor seconds that `run` takes. Other programs on the machine affect only the former. */
 export async function spent(
   run: () => Promise<unknown>,
 ): Promise<{ readonly wall: number; readonly processor: number }> {

@@ -110,7 +110,10 @@ async function timeVerifying(kind: string, anchored: Anchored): Promise<Figure[]
   ];
 }
 
-/** Two notaries take turns. One anchors every ten seconds, far more often than by default, so that anchors fall into the rounds. */
+/**
+ * Two notaries are measured alternately. One anchors every ten seconds, far more often than by default, so that anchors
+ * fall into the rounds.
+ */
 async function compareRates(kind: string, data: string, anchoring: readonly string[], quick: boolean): Promise<Figure> {
   const plain = await startNotary(`${data}-off`, ["--no-ledger"]);
   const anchored = await startNotary(data, [...anchoring, "--anchor-every", "10"]);

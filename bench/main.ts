@@ -6,7 +6,7 @@ import { cpus, tmpdir, totalmem } from "node:os";
 import { join } from "node:path";
 import { type Bench, type Figure, format } from "./figure.ts";
 
-/** Loaded in turn: this process shares the processors with what it measures, and a larger heap costs it more. */
+/** Loaded one at a time: this process shares the processors with what it measures, and a larger heap costs it more. */
 const parts: Readonly<Record<string, () => Promise<Bench>>> = {
   registration: async () => (await import("./registration.ts")).benchRegistration,
   hashing: async () => (await import("./hashing.ts")).benchHashing,

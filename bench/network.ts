@@ -1,4 +1,7 @@
-/** A consortium's ledger from nothing to a notary's first anchor, beside what others' templates and quick starts take. */
+/**
+ * The time from nothing to a notary's first anchor on a consortium's ledger, compared with other vendors' templates and
+ * quick starts.
+ */
 import { execFile } from "node:child_process";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
@@ -23,7 +26,7 @@ export const benchNetwork: Bench = async ({ folder }) => [
   ...(await timeFiles(folder)),
 ];
 
-/** The largest plan that there can be, from its keys to its files. */
+/** Times the largest possible plan, from making its keys to writing its files. */
 async function timeFiles(folder: string): Promise<Figure[]> {
   const members = Array.from({ length: 10 }, (_, at) => `member${at}`);
   const regions = Array.from({ length: 10 }, (_, at) => `region${at}`);

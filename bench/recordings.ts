@@ -129,7 +129,7 @@ interface Sender {
   endAsync(force: boolean): Promise<unknown>;
 }
 
-/** A position of each bus every second. Gives what ends it. */
+/** Publishes a position of each bus every second. Returns a function that stops it. */
 async function publish(broker: string): Promise<() => Promise<void>> {
   const library = loadAddOn<{ connectAsync(url: string): Promise<Sender> }>("mqtt", "mqtt");
   const sender = await library.connectAsync(broker);
@@ -151,7 +151,7 @@ async function publish(broker: string): Promise<() => Promise<void>> {
   };
 }
 
-/** Bytes of all statements that were registered of the camera's recording, over its own. */
+/** The bytes of all statements registered for the camera's recording, divided by the recording's bytes. */
 async function registeredShare(out: string, url: string): Promise<number> {
   const name = readdirSync(out).find((one) => /^cam-.*\.mp4$/.test(one)) ?? "";
   const { statement } = parseProofFile(readFileSync(join(out, `${name}.proof`)));

@@ -74,7 +74,7 @@ export const benchRegisterLedger: Bench = async ({ quick }) => {
   }
 };
 
-/** Seconds that processors have worked for another process; only Linux tells (proc_pid_stat(5)). */
+/** Processor seconds of another process; available only on Linux (proc_pid_stat(5)). */
 function processorTime(pid = 0): number {
   try {
     const [, fields = ""] = readFileSync(`/proc/${pid}/stat`, "utf8").split(") ");

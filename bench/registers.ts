@@ -1,6 +1,6 @@
 /**
- * Registers, through the notary itself and durable in the log: records taken over out of an older one, steps that four people approve, and
- * the audit that replays them all; each beside what all cores check of signatures alone.
+ * Registers, through the notary itself and durable in the log: records imported from an older register, steps that four
+ * people approve, and the audit that replays them all. Each is compared with the signature checks alone on all cores.
  */
 
 import { dirname, join } from "node:path";
@@ -187,7 +187,7 @@ function sellBits(owners: readonly Signer[], buyer: Signer): Change[] {
   return owners.map(({ publicKey }) => ({ verb: "move", from: { party: partyOf(publicKey) }, to, share }));
 }
 
-/** What decides, without a notary around it: the engine that every ledger's contract is held against, on one thread. */
+/** The rules engine alone, without a notary, on one thread. Every ledger's contract is compared with this engine. */
 async function benchEngine(
   registers: Registers,
   path: string,
@@ -227,7 +227,7 @@ async function benchEngine(
   };
 }
 
-/** All at the same time. Gives what the notary took; signing is what people do. */
+/** Submits all steps at once. Returns the notary's time only, without the parties' signing. */
 async function takeSteps(
   registers: Registers,
   asked: readonly Asked[],

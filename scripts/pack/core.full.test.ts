@@ -41,7 +41,7 @@ suite("@attestry/core, packed and installed alone", { skip: offline ?? false }, 
     assert.ok(Math.abs(packed - Number(stated)) < 0.1 * packed, `${packed} kB, and the page says ${stated}`);
   });
 
-  test("has types that a program without Node's own holds against", () => {
+  test("has types that compile in a program without Node's types", () => {
     const options = {
       module: "nodenext",
       target: "esnext",

@@ -48,7 +48,7 @@ function attestry(folder: string, args: string[], env = environment(folder)): Sp
   return spawnSync(binary, args, { cwd: folder, encoding: "utf8", env });
 }
 
-/** A home of its own, but for the machine's cache: there the pinned Node is, where this machine's is too old. */
+/** A separate home folder that shares the machine's cache, which has the pinned Node if this machine's is too old. */
 function environment(folder: string): NodeJS.ProcessEnv {
   const cache = process.env["XDG_CACHE_HOME"] || join(process.env["HOME"] ?? folder, ".cache");
   return { ...outsideNpm(), HOME: folder, XDG_CACHE_HOME: cache, ATTESTRY_DATA: join(folder, "data") };
@@ -65,7 +65,7 @@ async function works(folder: string, env = environment(folder)): Promise<void> {
   assert.equal(notarized.status, 0, notarized.stderr);
   const { stdout } = attestry(folder, ["verify", "deed.txt", "--offline", "--json"], env);
   assert.equal(JSON.parse(stdout).verdict, "verified");
-  const certificate = await fetch(`${server}/v1/entries/0/certificate.pdf`); // set by a thread, with fonts
+  const certificate = await fetch(`${server}/v1/entries/0/certificate.pdf`); // rendered by a thread, with fonts
   assert.match(await certificate.text(), /^%PDF-/);
   writeFileSync(
     join(folder, "program.js"),
@@ -117,7 +117,7 @@ function checkTypes(folder: string): void {
   assert.equal(status, 0, stdout);
 }
 
-/** The driver is not there, the error names a command, and that command brings it. */
+/** Checks that the driver is missing, that the error names a command, and that this command installs it. */
 function asksForAddOns(folder: string): void {
   const up = (): string =>
     attestry(folder, ["up", "--data", "other", "--database", "postgres://nobody@127.0.0.1:1/none"]).stderr;

@@ -70,7 +70,7 @@ export function createCutter(
   /** How much shorter a segment may be: playable units seldom add up to its exact duration. */
   let slack = 0;
   let channel: number | undefined;
-  /** Channels that have a segment which begins at that time. */
+  /** The channels that have a segment starting at that time. */
   const round = { from, channels: new Set<number>() };
   const mostBytes = (): number => scale() * (unit === "bytes" ? size : longest);
 

@@ -29,7 +29,7 @@ export async function startBroker(): Promise<Broker> {
   let said = "";
   const news = new EventEmitter();
   child.stderr.on("data", (text) => {
-    said = (said + text).slice(-1_000_000); // it tells each message
+    said = (said + text).slice(-1_000_000); // the broker logs every message
     news.emit("said");
   });
   const until = async (text: string): Promise<void> => {

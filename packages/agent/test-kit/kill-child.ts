@@ -13,7 +13,7 @@ const [folder = "", seed, killAt, clock, way, room] = process.argv.slice(2);
 const filler = join(folder, ".filler");
 if (room !== undefined) fill(Number(room));
 let [steps, refused] = [0, 0];
-flushCompileCache(); // a killed one would not leave its cache behind
+flushCompileCache(); // a killed process would not save its compile cache
 const { device, link } = testDevice({
   folder,
   clock: { now: () => (logTime + Number(clock)) * 1000, elapsed: () => performance.now() },

@@ -46,7 +46,7 @@ export async function startTpm(t: { after(done: () => void | Promise<void>): voi
     run(tool, ...args) {
       const { status, stderr } = spawnSync(tool, args, { cwd: folder });
       if (status !== 0) throw new Error(`${tool}: ${stderr}`);
-      spawnSync("tpm2_flushcontext", ["-t"]); // no resource manager does it
+      spawnSync("tpm2_flushcontext", ["-t"]); // there is no resource manager to do it
     },
   };
 }

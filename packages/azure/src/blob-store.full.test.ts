@@ -4,8 +4,8 @@ import { after, before, test } from "node:test";
 import { inspect } from "node:util";
 import type * as Blobs from "@azure/storage-blob";
 import { newObjectId, segmentLength } from "../../server/src/vault/objects/object-store.ts";
-import { createLine } from "../../server/test-kit/vault/line.ts";
 import { testObjectStore } from "../../server/test-kit/vault/object-store.contract.ts";
+import { createProxy } from "../../server/test-kit/vault/proxy.ts";
 import { randomSegment, storeObject } from "../../server/test-kit/vault/segments.ts";
 import { blobFixture, type Emulator, missing, startBlobEmulator, temporaryFolder } from "../test-kit/emulators.ts";
 import { openBlobStore } from "./blob-store.ts";
@@ -20,12 +20,12 @@ after(() => emulator?.stop());
 testObjectStore(
   "Azure Blob",
   async (t) => {
-    const line = await createLine(emulator.port);
-    t.after(() => line.close());
-    const options = blobFixture(line.port);
-    return { line, open: () => openBlobStore(options) };
+    const proxy = await createProxy(emulator.port);
+    t.after(() => proxy.close());
+    const options = blobFixture(proxy.port);
+    return { proxy, open: () => openBlobStore(options) };
   },
-  { hasLine: true, bigSegments: 40, histories: 8, skip: missing },
+  { hasProxy: true, bigSegments: 40, histories: 8, skip: missing },
 );
 
 test("Azure Blob: objects survive a restart of the service", async (t) => {

@@ -4,8 +4,8 @@ import { type AddressInfo, connect, createServer } from "node:net";
 import { after, before, test } from "node:test";
 import type * as Cosmos from "@azure/cosmos";
 import { newObjectId } from "../../server/src/vault/objects/object-store.ts";
-import { createLine } from "../../server/test-kit/vault/line.ts";
 import { testObjectStore } from "../../server/test-kit/vault/object-store.contract.ts";
+import { createProxy } from "../../server/test-kit/vault/proxy.ts";
 import { randomSegment, storeObject } from "../../server/test-kit/vault/segments.ts";
 import { cosmosFixture, type Emulator, missing, startCosmosEmulator } from "../test-kit/emulators.ts";
 import { openCosmosStore } from "./cosmos-store.ts";
@@ -21,12 +21,12 @@ after(() => emulator?.stop());
 testObjectStore(
   "Cosmos DB",
   async (t) => {
-    const line = await createLine(emulator.port);
-    t.after(() => line.close());
-    const options = cosmosFixture(line.port);
-    return { line, open: () => openCosmosStore(options) };
+    const proxy = await createProxy(emulator.port);
+    t.after(() => proxy.close());
+    const options = cosmosFixture(proxy.port);
+    return { proxy, open: () => openCosmosStore(options) };
   },
-  { hasLine: true, bigSegments: 24, histories: 8, skip: missing },
+  { hasProxy: true, bigSegments: 24, histories: 8, skip: missing },
 );
 
 test("Cosmos DB: the check finds missing and changed segments, and foreign items", async (t) => {

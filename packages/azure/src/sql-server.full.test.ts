@@ -192,11 +192,11 @@ test("at most eight sessions are open; others wait for a free one", skip, async 
   const answers = await Promise.all(Array.from({ length: 50 }, () => database.query("SELECT 1")));
   assert.equal(answers.flat().length, 50);
   assert.equal(server.open(), 8);
-  const hand = database.share();
+  const handle = database.share();
   await database.close();
   await assert.rejects(database.query("SELECT 1"), { code: "UNAVAILABLE_STORAGE" });
-  assert.deepEqual(await hand.query("SELECT 1"), [[1]]);
-  await hand.close();
+  assert.deepEqual(await handle.query("SELECT 1"), [[1]]);
+  await handle.close();
 });
 
 test("a refused login says what to do, without the password", skip, async (t) => {

@@ -10,7 +10,7 @@ export function parseQuorum(value: unknown, witnesses: readonly VerifierKey[]): 
     return { quorum: fewestFor(witnessGroup), witnessGroup };
   }
   const names = new Set(witnesses.map((key) => key.name));
-  const quorum = value === undefined ? names.size : value; // witnesses that are named without a quorum are all asked for
+  const quorum = value === undefined ? names.size : value; // without a quorum, all listed witnesses are required
   if (!isBetween(quorum, 0, names.size))
     refuse("quorum", `it is a whole number from 0 to the number of witnesses, ${names.size}`);
   return { quorum };

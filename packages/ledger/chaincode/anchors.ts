@@ -101,7 +101,7 @@ function isSignedByLog(message: string, key: string, signature: string): boolean
     const raw = { key: publicKey, dsaEncoding: "ieee-p1363" } as const;
     return verify("sha256", Buffer.from(message), raw, Buffer.from(signature, "hex"));
   } catch {
-    return false; // no point of the curve
+    return false; // the key is not a point on the curve
   }
 }
 

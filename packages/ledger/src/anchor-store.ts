@@ -2,7 +2,7 @@
  * The `AnchorStore` port: the state of a notary's anchorers. Each anchor is stored before it is sent, so a crash in
  * between loses nothing. `anchor-store.test.ts` tests every driver.
  */
-import type { AnchorPlace, AnchorTarget } from "./ledger.ts";
+import type { AnchorTarget, BlockPosition } from "./ledger.ts";
 
 /**
  * `submitted`: sent to the ledger, or about to be. `included`: on the ledger, but a reorganization could still remove
@@ -23,7 +23,7 @@ export interface AnchorRecord extends AnchorTarget {
   /** Data of the driver. */
   readonly journal?: string;
   /** Set from `included` on. */
-  readonly place?: AnchorPlace;
+  readonly place?: BlockPosition;
   /** Set for a final anchor: what core verifies. */
   readonly proof?: Uint8Array;
   readonly problem?: string;

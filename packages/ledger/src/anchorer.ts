@@ -6,7 +6,7 @@
 import { AttestryError, type ErrorCode, isAttestryError, type Signer } from "@attestry/core";
 import { backOff, pause } from "@attestry/core/retry";
 import type { AnchorRecord, AnchorState, AnchorStore, LedgerKind } from "./anchor-store.ts";
-import type { AnchorPlace, AnchorTarget, Ledger } from "./ledger.ts";
+import type { AnchorTarget, BlockPosition, Ledger } from "./ledger.ts";
 
 export interface AnchorerOptions {
   readonly ledger: Ledger;
@@ -169,7 +169,7 @@ async function advance(options: AnchorerOptions, memory: Memory, record: AnchorR
 async function finish(
   options: AnchorerOptions,
   memory: Memory,
-  record: AnchorRecord & { place: AnchorPlace },
+  record: AnchorRecord & { place: BlockPosition },
 ): Promise<void> {
   const { problem: _, ...anchor } = record;
   try {

@@ -9,9 +9,10 @@ export type { AnchorRecord, AnchorState, AnchorStore, LedgerKind, ListOptions } 
 export { type Anchorer, type AnchorerOptions, type AnchorerStatus, createAnchorer } from "./anchorer.ts";
 export { type Anvil, type AnvilOptions, anvilAccountKey, anvilChainId, fundOnAnvil, startAnvil } from "./evm/anvil.ts";
 export type {
-  AnchorPlace,
   AnchorPosition,
   AnchorTarget,
+  BlockPosition,
+  BlockPosition as AnchorPlace,
   Ledger,
   LedgerHealth,
   ProvenAnchor,

@@ -8,7 +8,7 @@ import type { Checkpoint, Signer } from "@attestry/core";
 export type AnchorTarget = Pick<Checkpoint, "origin" | "size" | "rootHash">;
 
 /** The position of an anchor. */
-export interface AnchorPlace {
+export interface BlockPosition {
   /** Number of the block; 0 on a ledger without blocks. */
   readonly block: number;
   /** Hash of the block, or the transaction's id on a ledger without blocks: lower-case hexadecimal. */
@@ -23,7 +23,7 @@ export interface AnchorPlace {
  */
 export type AnchorPosition =
   | { readonly state: "absent" }
-  | { readonly state: "included" | "final"; readonly place: AnchorPlace };
+  | { readonly state: "included" | "final"; readonly place: BlockPosition };
 
 export interface Submission {
   /** The log's own ES256 key, for ledgers that check it. */
@@ -37,7 +37,7 @@ export interface Submission {
 /** The proof for core, and the position that it proves. */
 export interface ProvenAnchor {
   readonly proof: Uint8Array;
-  readonly place: AnchorPlace;
+  readonly place: BlockPosition;
 }
 
 export interface LedgerHealth {
@@ -82,7 +82,7 @@ export interface Ledger {
    * @throws UNAVAILABLE_LEDGER also when the node's answers do not prove the anchor; with `data.reason` "not-final"
    *   when the proof only waits for its block to become final
    */
-  collectProof(target: AnchorTarget, place: AnchorPlace, journal?: string): Promise<ProvenAnchor>;
+  collectProof(target: AnchorTarget, place: BlockPosition, journal?: string): Promise<ProvenAnchor>;
 
   /**
    * Names the ledger's newest final state, at the cost of one call at most. Included anchors need not be read again

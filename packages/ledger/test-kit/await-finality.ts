@@ -1,6 +1,6 @@
 /** Waiting for an anchor, for whoever drives a ledger without an anchorer. */
 import { setTimeout as sleep } from "node:timers/promises";
-import type { AnchorPlace, AnchorTarget, Ledger } from "../src/ledger.ts";
+import type { AnchorTarget, BlockPosition, Ledger } from "../src/ledger.ts";
 
 export interface Waiting {
   readonly journal?: string | undefined;
@@ -10,13 +10,18 @@ export interface Waiting {
   readonly pollMs?: number;
 }
 
-/** Looks until a submitted anchor is final. Never sends. @throws what `readAnchor` throws */
-export async function awaitFinality(ledger: Ledger, target: AnchorTarget, waiting: Waiting = {}): Promise<AnchorPlace> {
+/** Polls until a submitted anchor is final. Never sends. @throws what `readAnchor` throws */
+export async function awaitFinality(
+  ledger: Ledger,
+  target: AnchorTarget,
+  waiting: Waiting = {},
+): Promise<BlockPosition> {
   const { journal, signal, pollMs = 1000 } = waiting;
   for (;;) {
     signal?.throwIfAborted();
     const position = await ledger.readAnchor(target, journal);
     if (position.state === "final") return position.place;
-    await sleep(pollMs, undefined, { ...(signal ? { signal } : {}) }).catch(() => {}); // the next turn says why
+    // The next iteration throws the abort's reason.
+    await sleep(pollMs, undefined, { ...(signal ? { signal } : {}) }).catch(() => {});
   }
 }

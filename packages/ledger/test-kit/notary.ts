@@ -14,7 +14,7 @@ export interface Notary extends Anchorer {
   readonly store: AnchorStore;
   /** Every change of a record: size and state. */
   readonly changes: readonly string[];
-  /** Resolves when the anchorer has looked that often again. */
+  /** Resolves when the anchorer has polled that many more times. */
   looks(times: number, time?: number): Promise<unknown>;
   /** Resolves when the anchor of that size is in that state. */
   reaches(size: number, state: AnchorRecord["state"]): Promise<AnchorRecord>;

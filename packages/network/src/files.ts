@@ -66,7 +66,7 @@ export async function writeFiles(
   const secrets: { node: string; key: string }[] = [];
   for (const { node, from, path: name } of keys) {
     const key = join(path, from);
-    if (!existsSync(key)) continue; // another member's, who has it
+    if (!existsSync(key)) continue; // the key belongs to another member
     if (name === undefined) secrets.push({ node, key });
     else all.push({ name, content: await readFile(key), mode: 0o600 });
   }

@@ -66,7 +66,8 @@ export async function joinNetwork(options: JoinOptions): Promise<string> {
   const invitation = await readFields(options.invitation, "an invitation");
   if (typeof invitation["plan"] !== "string") throw notThat(options.invitation, "an invitation");
   const theirs = parsePlan(invitation["plan"], `the plan in ${options.invitation}`);
-  const plan = { ...theirs, members: theirs.members.map(shareMember) }; // nobody else says what this machine asks
+  // Others must not choose the addresses that this machine contacts.
+  const plan = { ...theirs, members: theirs.members.map(shareMember) };
   const member = makeMember(options);
   const network = { path, plan: checkPlan(withMember(plan, member)) };
   const fields = await naming(options.invitation, "an invitation", () =>

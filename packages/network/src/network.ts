@@ -40,7 +40,7 @@ export async function startNetwork(path: string): Promise<StartedNetwork> {
 
 /** Stops everything that runs from this folder, nodes of former members too. @returns their names */
 export async function stopNetwork(path: string): Promise<string[]> {
-  if (!existsSync(pathsOf(path).plan)) await openFolder(path); // a mistake in the plan keeps no node from stopping
+  if (!existsSync(pathsOf(path).plan)) await openFolder(path); // a mistake in the plan must not prevent stopping nodes
   const names = await listNodeFolders(path);
   const stopped = await Promise.all(names.map((name) => stopProcess(pathsOf(path).node(name))));
   return names.filter((_, at) => stopped[at]);

@@ -52,7 +52,7 @@ export function testFile(name: string, content: Uint8Array): TestFile {
   return { name, mimeType: "application/octet-stream", buffer: Buffer.from(content) };
 }
 
-/** The same file with one bit of one byte turned over. */
+/** The same file with one bit flipped. */
 export function flipByte({ name, buffer }: TestFile, at: number): TestFile {
   const content = Uint8Array.from(buffer);
   content[at] = (content[at] ?? 0) ^ 1;

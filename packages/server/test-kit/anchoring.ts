@@ -4,7 +4,7 @@ import type { AnchorRecord } from "@attestry/ledger";
 import { type TestLedger, testLedger } from "../../core/test-kit/ledger.ts";
 
 /** A final anchor of the checkpoint on the test ledger. @param time of its block */
-export async function keptAnchor(
+export async function storedAnchor(
   { origin, size, rootHash }: Pick<Checkpoint, "origin" | "size" | "rootHash">,
   time?: number,
   { trusted, anchor }: TestLedger = testLedger(),

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import type { TestContext } from "node:test";
 import { encodeBase64Url, encodeCoseKey } from "@attestry/core";
 import { openSqliteAnchorStore } from "@attestry/ledger";
-import { keptAnchor } from "./anchoring.ts";
+import { storedAnchor } from "./anchoring.ts";
 import { randomContent, startVaultServer } from "./http/vault.ts";
 import { createIssuer } from "./notary.ts";
 import { person, startRegister } from "./register.ts";
@@ -16,7 +16,7 @@ export async function usedNotary(t: TestContext): Promise<string> {
   const anchors = [];
   for (const title of ["T-1", "T-2"]) {
     await ownTitle(title, person());
-    anchors.push(await keptAnchor({ ...notary.status.head, origin: notary.origin }));
+    anchors.push(await storedAnchor({ ...notary.status.head, origin: notary.origin }));
   }
   await first.close();
   const store = openSqliteAnchorStore(data);

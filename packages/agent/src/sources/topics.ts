@@ -97,7 +97,7 @@ export async function* readTopics(
         continue;
       }
       yield next.piece;
-      next.taken(); // who asks for more has written it
+      next.taken(); // a consumer that asks for the next message has stored this one
     }
   } finally {
     stop.removeEventListener("abort", wake);

@@ -161,7 +161,8 @@ function describeLog({ origin, verifierKeys, lastSize, stolenSince }: TrustedLog
 }
 
 function exported(trust: Trust, { format, contact, perDay }: ExportOptions): string {
-  const unstolen = trust.logs.filter(({ stolenSince }) => stolenSince === undefined); // neither format can tell of a theft
+  // Neither format can express a theft.
+  const unstolen = trust.logs.filter(({ stolenSince }) => stolenSince === undefined);
   if (unstolen.length === 0) throw new AttestryError("USAGE", "The trust file names no log, or only stolen keys.");
   if (format === "policy")
     return encodePolicy({ ...trust, logs: unstolen.flatMap(({ verifierKeys }) => verifierKeys) });

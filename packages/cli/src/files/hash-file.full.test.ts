@@ -181,7 +181,7 @@ test("a busy process starts its threads later, without a warning", async (t) => 
     for (const start = performance.now(); busy && performance.now() - start < 700; );
     busy = false;
   }));
-  await new Promise(setImmediate); // warnings are told of on the next turn
+  await new Promise(setImmediate); // warnings are emitted on the next turn of the event loop
   assert.deepEqual(warnings, []);
 });
 
@@ -201,7 +201,7 @@ test("stopping early ends the threads", async (t) => {
       seen += group.length;
       if (seen > enough) break;
     }
-    const ended = -1; // the id of a thread that is no more
+    const ended = -1; // the id of a thread that has ended
     assert.deepEqual([...new Set(threads.map(({ threadId }) => threadId))], [ended]);
   }
 });

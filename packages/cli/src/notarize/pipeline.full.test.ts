@@ -186,7 +186,7 @@ test("a connection that fails while threads wait for it ends them", async (t) =>
   t.after(() => process.off("worker", note));
   const running = notarizeFiles(source(), { connection }, { onBytes() {}, onOutcome() {} });
   await assert.rejects(running, { code: "UNAVAILABLE_SERVER" });
-  const ended = -1; // the id of a thread that is no more
+  const ended = -1; // the id of a thread that has ended
   do await new Promise((resolve) => setImmediate(resolve));
   while (threads.some(({ threadId }) => threadId !== ended));
   assert.ok(threads.length > 0);

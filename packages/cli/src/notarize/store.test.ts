@@ -20,7 +20,7 @@ const hashOf = (content: string | Uint8Array): string => createHash("sha256").up
  * A proxy between the command and the notary that cuts the connection after so many uploaded bytes, the given number of
  * times.
  */
-async function startBadLine(
+async function startCuttingProxy(
   t: { after(done: () => void): void },
   target: () => string,
   cuts: number[],
@@ -124,8 +124,8 @@ describe("the vault from the command line", { concurrency: 1 }, () => {
   test("after a lost connection only the current part is sent again", async (t) => {
     const content = randomBytes(14_000_000);
     writeFileSync(join(home, "video.mp4"), content);
-    const line = await startBadLine(t, () => notary.url, [3_000_000, 5_000_000, 1_000_000]);
-    const args = ["notarize", "--store", "video.mp4", "--server", line.url, "--data", notary.data];
+    const proxy = await startCuttingProxy(t, () => notary.url, [3_000_000, 5_000_000, 1_000_000]);
+    const args = ["notarize", "--store", "video.mp4", "--server", proxy.url, "--data", notary.data];
     const { values, code } = await runJson(args, { home });
     assert.deepEqual([code, values[0].hash], [0, hashOf(content)]);
     const events = await runJson(["custody", "video.mp4", ...notaryArgs], { home });
@@ -179,7 +179,7 @@ describe("the vault from the command line", { concurrency: 1 }, () => {
     const path = join(home, "growing.mp4");
     writeFileSync(path, randomBytes(13_000_000));
     let seen = 0;
-    const line = createServer((client) => {
+    const proxy = createServer((client) => {
       const { hostname, port } = new URL(notary.url);
       const upstream = connect(Number(port), hostname);
       client.on("error", () => upstream.destroy()).on("close", () => upstream.destroy());
@@ -191,10 +191,10 @@ describe("the vault from the command line", { concurrency: 1 }, () => {
         upstream.write(piece);
       });
     });
-    line.listen(0, "127.0.0.1");
-    await once(line, "listening");
-    t.after(() => void line.close());
-    const address = line.address();
+    proxy.listen(0, "127.0.0.1");
+    await once(proxy, "listening");
+    t.after(() => void proxy.close());
+    const address = proxy.address();
     const url = `http://127.0.0.1:${typeof address === "object" ? address?.port : 0}`;
     const args = ["notarize", "--store", "growing.mp4", "--server", url, "--data", notary.data];
     const changed = await runJson(args, { home });

@@ -47,9 +47,9 @@ function watch(
     async next() {
       while (!out.includes("\n")) await once(child.stdout ?? child, "data");
       const end = out.indexOf("\n");
-      const line = out.slice(0, end);
+      const proxy = out.slice(0, end);
       out = out.slice(end + 1);
-      return JSON.parse(line);
+      return JSON.parse(proxy);
     },
   };
 }
@@ -62,7 +62,7 @@ async function stop(child: ChildProcess, signal: NodeJS.Signals = "SIGINT"): Pro
 }
 
 /** A proxy to a notary. It refuses connections until it is given the notary's address. */
-async function startLine(
+async function startProxy(
   t: TestContext,
 ): Promise<{ url: string; hasRefused(times: number): Promise<void>; connectTo(target: string): void }> {
   const refusals = new EventEmitter();
@@ -183,18 +183,18 @@ describe("watch", { concurrency: 4 }, () => {
     mkdirSync(own);
     const other = await startNotary(t, own, ["--no-ledger"]);
     await other.stop();
-    const line = await startLine(t);
-    const { child, folder, next } = watch(t, "outage", ["--server", line.url, "--data", other.data]);
+    const proxy = await startProxy(t);
+    const { child, folder, next } = watch(t, "outage", ["--server", proxy.url, "--data", other.data]);
     let said = "";
     child.stderr?.on("data", (piece) => {
       said += piece;
     });
     writeFileSync(join(folder, "a.pdf"), "outage");
     // JSON output does not mention outages, so two refused attempts followed by success show that it survived one.
-    await line.hasRefused(2);
+    await proxy.hasRefused(2);
     assert.equal(existsSync(join(folder, "a.pdf.proof")), false);
     assert.equal(child.exitCode, null);
-    line.connectTo((await startNotary(t, own, ["--no-ledger"])).url);
+    proxy.connectTo((await startNotary(t, own, ["--no-ledger"])).url);
     assert.equal((await next()).status, "notarized");
     assert.equal(said, "");
     assert.equal(await stop(child), 0);
@@ -204,9 +204,9 @@ describe("watch", { concurrency: 4 }, () => {
     const homes = ["keys-before", "keys-after"].map((name) => join(home, name)) as [string, string];
     for (const one of homes) mkdirSync(join(one, "notary", "keys"), { recursive: true, mode: 0o700 });
     const first = await startNotary(t, homes[0], ["--no-ledger"]);
-    const line = await startLine(t);
-    line.connectTo(first.url);
-    const { child, folder, next } = watch(t, "keys", ["--server", line.url, "--data", first.data]);
+    const proxy = await startProxy(t);
+    proxy.connectTo(first.url);
+    const { child, folder, next } = watch(t, "keys", ["--server", proxy.url, "--data", first.data]);
     writeFileSync(join(folder, "a.pdf"), "before");
     assert.equal((await next()).status, "notarized");
     const pins = join(first.data, "known-logs.json");
@@ -214,7 +214,7 @@ describe("watch", { concurrency: 4 }, () => {
     copyFileSync(join(first.data, "keys/issuer.pem"), join(homes[1], "notary/keys/issuer.pem"));
     const second = await startNotary(t, homes[1], ["--no-ledger", "--origin", first.origin]);
     await first.stop();
-    line.connectTo(second.url);
+    proxy.connectTo(second.url);
     const [ended, said] = [once(child, "exit"), text(child.stderr as never)];
     writeFileSync(join(folder, "b.pdf"), "after");
     assert.equal((await next()).error.code, "VERIFY_UNTRUSTED");

@@ -105,7 +105,7 @@ export async function copySegments(path: string, all: Recording, chosen: Recordi
     let file: FileHandle | undefined;
     try {
       file = await open(out, "wx");
-      let at = 0; // the file may be a part itself, so that a segment stands where those before it end
+      let at = 0; // the file may itself be an excerpt, so each segment starts where the previous one ends
       for (const segment of segmentsOf(all)) {
         if (wanted.has(segment.offset)) await copySegment(content, at, segment, file, path);
         at += segment.length;

@@ -55,7 +55,7 @@ export async function recordFolder(folder: string, recording: Recording): Promis
     const began = performance.now();
     const next = await nextFile(folder, recording.folder, looks);
     if (next === undefined) {
-      const wait = Math.max(lookEvery, 20 * (performance.now() - began)); // a full card takes long to look through
+      const wait = Math.max(lookEvery, 20 * (performance.now() - began)); // a full memory card takes long to scan
       await pause(wait, { signal: stop });
       continue;
     }
@@ -87,7 +87,7 @@ async function isBeingWritten(path: string, stop: AbortSignal): Promise<boolean>
     }
     const isSlow = now.size - last.size < (fastestCamera * (now.at - last.at)) / 1000;
     slowly = isSlow ? slowly + 1 : 0;
-    if (slowly === 2) return true; // once is also the end of a copy
+    if (slowly === 2) return true; // a single slow interval may just be the end of a copy
     last = now;
   }
   return true;

@@ -13,7 +13,7 @@ test("an open recording is known by its recorder's spool, also in a folder that 
   writeFileSync(join(folder, ".front-door.spool-wal"), "");
   chmodSync(home, 0o711);
   chmodSync(folder, 0o111);
-  const isRoot = process.getuid?.() === 0; // whom no mode keeps out
+  const isRoot = process.getuid?.() === 0; // root ignores file modes
   if (isRoot) process.seteuid?.(65_534);
   try {
     assert.match(openRecordingNote(join(folder, "front-door-20261222T100000Z")) ?? "", /is still being recorded/);

@@ -116,7 +116,7 @@ test("a file that is copied into the folder is timed by its own timestamps, not 
   mkdirSync(camera);
   const child = start(["record", camera, "--name", "drone", "--out", out, ...notaryArgs], { home });
   t.after(() => child.kill("SIGKILL"));
-  await once(child.stderr as Readable, "data"); // it watches
+  await once(child.stderr as Readable, "data"); // it has started watching
   const packets = Array.from({ length: 60 }, (_, second) => {
     const packet = Buffer.alloc(16); // MAVLink 1, without a payload
     packet.writeBigUInt64BE(BigInt(second) * 1_000_000n);

@@ -209,7 +209,7 @@ function openStore(
       ...{ name, keep, uploads: device.uploads, uploaded: device.uploaded },
       isBehind: () => device.status().waitedFor > behind,
     })),
-    stop: isService ? stop : new AbortController().signal, // whoever records one thing waits until it is stored
+    stop: isService ? stop : new AbortController().signal, // a single recording waits until it is uploaded
     onStored: (path) => output.note(`${plain(path)} is in the vault.`),
     onDropped: (path) => output.note(`The disk is full: removed ${plain(path)}, which is in the vault.`),
     onProblem: (path, { message }) =>

@@ -87,7 +87,7 @@ function parseOutline(text: string): unknown {
     const value: unknown = JSON.parse(text);
     return typeof value === "object" && value !== null && "coordinates" in value ? value : null;
   } catch {
-    return null; // an outline in words
+    return null; // the outline is text, not GeoJSON
   }
 }
 

@@ -21,7 +21,7 @@ async function register(...args: string[]): Promise<Json> {
   return values.at(-1);
 }
 
-/** The first applies, on a paper, and the others approve. */
+/** The first party applies, with a supporting document, and the others approve. */
 async function apply(
   about: readonly string[],
   [first = "", ...others]: readonly string[],

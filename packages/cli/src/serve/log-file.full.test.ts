@@ -47,7 +47,8 @@ test("a notary continues while the disk of its log file is full", {
   const { x = "" } = generateKeyPairSync("ed25519").publicKey.export({ format: "jwk" });
   const key = Buffer.concat([Buffer.of(4), Buffer.from(x, "base64url")]);
   const id = createHash("sha256").update("w.example\n").update(key).digest("hex").slice(0, 8);
-  const witness = `w.example+${id}+${key.toString("base64")}=http://127.0.0.1:1`; // nobody is there: a line of the log
+  // An unreachable witness, which causes a log line.
+  const witness = `w.example+${id}+${key.toString("base64")}=http://127.0.0.1:1`;
   const main = join(import.meta.dirname, "../main.ts");
   const args = ["up", "--data", "n", "--port", "0", "--no-ledger", "--log-level", "info", "--witness", witness];
   const env = { ...process.env, HOME: home };

@@ -134,7 +134,7 @@ test("a notary anchors while nodes die, a disk is lost, the network is split, a 
 
   const [removed] = await Promise.all([network("remove", "n", "police"), anchorOne()]);
   assert.deepEqual(removed, { member: "police", decided: true });
-  const { nodes: present } = await network("status", "n"); // all is well, says its exit code
+  const { nodes: present } = await network("status", "n"); // the exit code says that all nodes are healthy
   assert.deepEqual([present[3].name, present[3].url], ["health-1", null], "another's node is judged by its blocks");
   kill("police-1"); // nobody waits for it any more
   kill("county-1");

@@ -167,7 +167,7 @@ async function askRevokers(
       );
       for (const { index } of lists.flatMap(({ entries }) => entries)) {
         const bytes = await notary.proofFile(index);
-        parseProofFile(bytes); // what is no proof is no answer
+        parseProofFile(bytes); // an answer that is not a proof file is refused
         statements.push(bytes);
       }
     }

@@ -59,7 +59,7 @@ export function createKeyring(fetch: () => Promise<ShownKeys>, check?: (status: 
         known = shown;
       },
       (error) => {
-        if (isAttestryError(error) && error.facts.retry) renewal = undefined; // it was not there to ask
+        if (isAttestryError(error) && error.facts.retry) renewal = undefined; // the notary was unreachable
       },
     );
     return shown;

@@ -48,7 +48,8 @@ export async function lookUp<Answer>(
   if (more) return { ...nothing, tooMany: true };
   const judge: Judge<Answer> = async (index) => {
     const judged = await judgeProof(await notary.proofFile(index));
-    const revokes = judged.report?.statement?.relation?.kind === "revokes"; // of the same content, and no record of it
+    // A revocation has the same content hash, but does not vouch for the content.
+    const revokes = judged.report?.statement?.relation?.kind === "revokes";
     return revokes && judged.standing === "stands" ? { ...judged, standing: "withdrawn" } : judged;
   };
   const inOrder = entries.toSorted((a, b) => a.index - b.index);

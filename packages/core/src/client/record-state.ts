@@ -13,7 +13,7 @@ export function recordStateOf(record: RegisterRecord): RecordState {
     number,
     version,
     since: version,
-    base: 0, // whether an older application still fits, the notary says
+    base: 0, // the notary decides whether an older application still applies
     state,
     holders: holders.map(({ party, joint, share }) => {
       const [above = 1, below = 1] = share.split("/").map(Number);

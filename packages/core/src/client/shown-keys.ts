@@ -7,7 +7,8 @@ import type { NotaryStatus } from "./resources.ts";
 
 /** The status with `earlierKeys`. @throws VERIFY_UNTRUSTED when its key changes do not lead to its keys */
 export async function withEarlierKeys(answer: NotaryStatus & KeyHistory): Promise<NotaryStatus> {
-  const { earlierKeys, lastSize, stolenSince, ...status } = answer; // not the server's to state
+  // These are derived here, never taken from the server.
+  const { earlierKeys, lastSize, stolenSince, ...status } = answer;
   const { keyChanges } = status;
   if (keyChanges === undefined) return status;
   let cause: unknown;

@@ -274,7 +274,7 @@ test("a reader works while the tree grows, rereads a tile only for missing nodes
   assert.deepEqual(reads, ["0/0"]);
   read(0, 256);
   read(0, 0);
-  read(0, 512); // the third tile puts out 0/1, which was used least lately
+  read(0, 512); // the third tile evicts 0/1, the least recently used
   read(0, 0);
   read(0, 300);
   assert.deepEqual(reads, ["0/0", "0/1", "0/2", "0/1"]);

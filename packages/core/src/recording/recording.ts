@@ -38,7 +38,7 @@ export const maxMarks = 50_000;
 const code = "MALFORMED_PROOF_FILE";
 
 export function startOf({ marks }: Recording): StartMark {
-  return marks[0]?.mark as StartMark; // `parseRecording` and `selectMarks` see to it
+  return marks[0]?.mark as StartMark; // `parseRecording` and `selectMarks` guarantee it
 }
 
 export function segmentsOf({ marks }: Recording): SegmentMark[] {

@@ -198,7 +198,8 @@ async function readKeys(
   const isOwn = ({ index, issuer }: Pick<ProvenEntry, "index" | "issuer">): boolean => {
     if (issuer === present) return true;
     const end = ends.get(issuer);
-    return end !== undefined && index < end.index && isOwn(end); // each goes on in the log, so it ends
+    // Each call moves forward in the log, so the recursion ends.
+    return end !== undefined && index < end.index && isOwn(end);
   };
   return isOwn;
 }

@@ -77,7 +77,8 @@ function hasMoreAhead(entry: Entry, before: RecordState, after: RecordState): bo
   if (isNoNewOne) return false;
   // An amount that is not public cannot be shown to be smaller.
   if ([...old, ...now].some(({ amount }) => amount === undefined)) return true;
-  if (new Set([...old, ...now].map(({ currency }) => currency)).size > 1) return true; // nor of sums in two currencies
+  // Nor can amounts in different currencies.
+  if (new Set([...old, ...now].map(({ currency }) => currency)).size > 1) return true;
   return total(now) > total(old);
 }
 

@@ -1,8 +1,8 @@
 /** The EVM driver: for Ethereum, Quorum, Besu, or any other chain with Ethereum's JSON-RPC. */
 import type {
-  AnchorPlace,
   AnchorPosition,
   AnchorTarget,
+  BlockPosition,
   Ledger,
   LedgerHealth,
   ProvenAnchor,
@@ -60,7 +60,7 @@ export function createEvmLedger(options: EvmLedgerOptions): Ledger {
       if (position.state === "included") await prover.prepare(at, target);
       return position;
     },
-    collectProof: async (target: AnchorTarget, place: AnchorPlace): Promise<ProvenAnchor> =>
+    collectProof: async (target: AnchorTarget, place: BlockPosition): Promise<ProvenAnchor> =>
       prover.collect(await connection(), target, place),
     readProgress: async (): Promise<string> => readProgress(connected ?? (await connection())),
     readNewest: async (origin: string): Promise<NewestAnchor | undefined> => readNewest(await connection(), origin),

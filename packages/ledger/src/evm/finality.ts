@@ -53,7 +53,8 @@ export function createProgressReader(): (connection: Connection) => Promise<stri
     const final = answer !== undefined && "result" in answer ? answer.result : null;
     const block = asRecord(final ?? (await rpc.call("eth_getBlockByNumber", ["latest", false])), "the block");
     const age = Date.now() - 1000 * Number(parseQuantity(block["timestamp"], "the block's time"));
-    const pause = final === null || block["number"] === "0x0" ? 0 : Math.min(age / 60, 15_000); // a genesis has any time
+    // A genesis block's time is arbitrary.
+    const pause = final === null || block["number"] === "0x0" ? 0 : Math.min(age / 60, 15_000);
     last = { hash: String(block["hash"]), until: performance.now() + pause };
     return last.hash;
   };

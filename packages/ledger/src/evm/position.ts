@@ -1,7 +1,7 @@
 /** The position of an anchor: whether the contract has it, in which block, and whether that block is final. */
 import { encodeHex } from "@attestry/core";
 import { encodeEventTopics } from "viem";
-import type { AnchorPlace, AnchorPosition, AnchorTarget } from "../ledger.ts";
+import type { AnchorPosition, AnchorTarget, BlockPosition } from "../ledger.ts";
 import { abi } from "./abi.ts";
 import { originHash, readContract, toHex } from "./contract.ts";
 import { type Connection, readFinalBlock } from "./finality.ts";
@@ -73,7 +73,7 @@ async function findEvent(
 /**
  * @param block a number or a tag of the JSON-RPC encoding. @throws UNAVAILABLE_LEDGER when the node does not have it
  */
-export async function readBlockPosition(rpc: Rpc, block: string): Promise<AnchorPlace> {
+export async function readBlockPosition(rpc: Rpc, block: string): Promise<BlockPosition> {
   const header = asRecord(await rpc.call("eth_getBlockByNumber", [block, false]), "the block");
   return {
     block: Number(parseQuantity(header["number"], "the block's number")),

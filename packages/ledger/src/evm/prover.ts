@@ -4,7 +4,7 @@
  * and held in memory until that block is final.
  */
 import { AttestryError, encodeHex, isAttestryError } from "@attestry/core";
-import type { AnchorPlace, AnchorTarget, ProvenAnchor } from "../ledger.ts";
+import type { AnchorTarget, BlockPosition, ProvenAnchor } from "../ledger.ts";
 import { collectAt } from "./collect.ts";
 import { type Connection, readFinalBlock } from "./finality.ts";
 import { readBlockPosition } from "./position.ts";
@@ -14,7 +14,7 @@ export interface Prover {
   /** Takes a proof of an included anchor at the head, unless one is held. The node's failures are left to `collect`. */
   prepare(connection: Connection, target: AnchorTarget): Promise<void>;
   /** `Ledger.collectProof`. */
-  collect(connection: Connection, target: AnchorTarget, place: AnchorPlace): Promise<ProvenAnchor>;
+  collect(connection: Connection, target: AnchorTarget, place: BlockPosition): Promise<ProvenAnchor>;
 }
 
 /** @param name the ledger's name */
@@ -28,7 +28,11 @@ export function createProver(name: string): Prover {
     held.set(keyOf(target), await collectAt(connection, name, target, block, id));
   }
 
-  async function collectLater(connection: Connection, target: AnchorTarget, place: AnchorPlace): Promise<ProvenAnchor> {
+  async function collectLater(
+    connection: Connection,
+    target: AnchorTarget,
+    place: BlockPosition,
+  ): Promise<ProvenAnchor> {
     const { rpc, finality } = connection;
     const final = (await readFinalBlock(rpc, finality)) ?? -1;
     const early = held.get(keyOf(target));

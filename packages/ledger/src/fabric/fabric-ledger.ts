@@ -1,7 +1,7 @@
 /** The driver for Hyperledger Fabric: a block is final as soon as a peer has it. */
 import { AttestryError, decodeHex, encodeHex, type PublicKey } from "@attestry/core";
 import { fabricBlockHash } from "@attestry/core/fabric";
-import type { AnchorPlace, AnchorPosition, AnchorTarget, Ledger, ProvenAnchor, Submission } from "../ledger.ts";
+import type { AnchorPosition, AnchorTarget, BlockPosition, Ledger, ProvenAnchor, Submission } from "../ledger.ts";
 import { type Channel, type ChannelOptions, checkChannel, openChannel } from "./channel.ts";
 import { collectProof, type KnownConfigurations } from "./collect.ts";
 import { readHealth } from "./health.ts";
@@ -54,7 +54,7 @@ export function createFabricLedger(options: FabricLedgerOptions): FabricLedgerDr
   };
 }
 
-async function readPosition(channel: Channel, { transaction, time }: StoredAnchor): Promise<AnchorPlace> {
+async function readPosition(channel: Channel, { transaction, time }: StoredAnchor): Promise<BlockPosition> {
   const block = await channel.blockOf(transaction);
   return { block: block.number, id: encodeHex(fabricBlockHash(block)), time };
 }

@@ -11,7 +11,7 @@ import { makeGenesis } from "../quorum/genesis.ts";
 
 export const targets: NetworkKind["targets"] = targetsOf(async (folder) => {
   const { cards } = await openCards(folder);
-  const chainId = settingsOf(folder.plan).chainId + 1; // so that the trial's transactions are worth nothing there
+  const chainId = settingsOf(folder.plan).chainId + 1; // so that the trial's transactions cannot be replayed there
   const plan = { ...folder.plan, kind: "quorum", settings: { ...settingsOf(folder.plan), chainId } } as const;
   const chain = { ...folder, plan, cards, genesis: makeGenesis(plan, cards) };
   return { ...describeBesu(chain), beside: foldersOf(chain) };

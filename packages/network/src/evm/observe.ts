@@ -44,7 +44,8 @@ export async function judgeByBlocks(voter: Voter, validator: string): Promise<st
   }
   const turns = 2 * validators.length;
   const first = (await voter.newest()) - turns + 1;
-  if (first < 1 || !(await voter.validators(first)).includes(validator)) return undefined; // it has had few turns yet
+  // It has not been a validator for long enough.
+  if (first < 1 || !(await voter.validators(first)).includes(validator)) return undefined;
   const makers = await Promise.all(Array.from({ length: turns }, (_, at) => voter.makerOf(first + at)));
   if (makers.includes(validator)) return undefined;
   return `It made none of the last ${turns} blocks: its member can see why.`;

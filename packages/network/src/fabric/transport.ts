@@ -54,7 +54,7 @@ export async function callGrpc(
   });
   for (const event of ["response", "trailers"])
     stream.on(event, (more: IncomingHttpHeaders) => Object.assign(headers, more));
-  const prefix = Buffer.alloc(5); // not compressed, and so long
+  const prefix = Buffer.alloc(5); // a flag for "not compressed", and the length
   prefix.writeUInt32BE(message.length, 1);
   stream.end(Buffer.concat([prefix, message]));
   const answer = await buffer(stream)

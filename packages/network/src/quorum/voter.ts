@@ -66,7 +66,8 @@ async function countInBlocks(rpc: Rpc, subject: string, join: boolean): Promise<
   for (let last = newest; last > newest - (newest % epoch); last -= atOnce) {
     const numbers = Array.from({ length: Math.min(atOnce, last) }, (_, at) => last - at);
     for (const { validators, vote, voter } of await Promise.all(numbers.map((number) => readVote(rpc, number)))) {
-      if (validators.includes(subject) === join) return voters.size; // decided then: what came before is another vote
+      // The vote was decided there; earlier blocks belong to another vote.
+      if (validators.includes(subject) === join) return voters.size;
       if (vote?.subject === subject && vote.join === join) voters.add(voter);
     }
   }

@@ -17,7 +17,7 @@ export function* readMpegTs(content: Uint8Array): Generator<Sighting> {
   for (let at = 0; at + packetLength <= content.length; at += packetLength) {
     const packet = content.subarray(at, at + packetLength);
     const [sync = 0, high = 0, low = 0, flags = 0, adaptation = 0] = packet;
-    if (sync !== 0x47) return; // it is out of step
+    if (sync !== 0x47) return; // synchronization is lost
     if ((flags & 0x10) === 0) continue; // no payload
     const payload = packet.subarray((flags & 0x20) === 0 ? 4 : 5 + adaptation);
     const stream = (high & 0x1f) * 256 + low;

@@ -79,7 +79,7 @@ function start(): Worker {
   own.onerror = () => {
     for (const { reject } of waiting.values()) reject(new AttestryError("FATAL_INTERNAL"));
     waiting.clear();
-    worker = undefined; // the next question may find it again
+    worker = undefined; // the next request starts a new worker
   };
   return own;
 }

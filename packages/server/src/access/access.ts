@@ -14,7 +14,7 @@ import { type Credentials, createCredentials } from "./credentials.ts";
 import { createEnrollment, type Enrollment, guardIssuers } from "./enrollment.ts";
 import { createIdentify, type Identify } from "./identify.ts";
 import { createInvitations, type Invitations } from "./invitations.ts";
-import { keepNotaryMark } from "./keep-mark.ts";
+import { startMarkWriter } from "./mark-writer.ts";
 import { type NotaryIssuer, openNotaryIssuer } from "./notary-issuer.ts";
 import { openProvider } from "./provider.ts";
 import { type ActionLog, createActionLog } from "./record-action.ts";
@@ -72,11 +72,11 @@ export async function openAccess(parts: AccessParts): Promise<Access> {
   await using opening = new AsyncDisposableStack();
   const store = opening.adopt(await openSqliteAccessStore(folder.access), (one) => one.close());
   const keys = await readOwnKeys(folder);
-  const keeper = await keepNotaryMark({ path: folder.mark, issuer: ownIssuer, keys, notary, logger });
-  opening.defer(keeper.close);
+  const markWriter = await startMarkWriter({ path: folder.mark, issuer: ownIssuer, keys, notary, logger });
+  opening.defer(markWriter.close);
   const history = once(() => readHistory(store, ownIssuer.state, isShared));
   const common = { store, issuer: ownIssuer, history, now };
-  const actions = createActionLog({ ...common, kept: () => keeper.mark });
+  const actions = createActionLog({ ...common, kept: () => markWriter.mark });
   const reader = createAccessReader(common);
   const known = await history().catch((err: unknown) => {
     if (!isAttestryError(err) || err.code !== "FATAL_CORRUPT") throw err;
@@ -85,7 +85,14 @@ export async function openAccess(parts: AccessParts): Promise<Access> {
   for (const entry of known?.lost ?? []) notary.state.mismatches.report("access", `the action of entry ${entry}`);
   const interrupted = known ? await findInterrupted(store, known) : [];
   const ownIssuers = { readOwnIds: () => readKeyIds(folder), ownName: localUserName(notary.origin) };
-  const guardParts = { ...common, ...ownIssuers, issuers: notary.issuers, mark: () => keeper.mark, isShared, logger };
+  const guardParts = {
+    ...common,
+    ...ownIssuers,
+    issuers: notary.issuers,
+    mark: () => markWriter.mark,
+    isShared,
+    logger,
+  };
   const revoked = interrupted.flatMap(({ action, facts }) =>
     action === "issuer-revoked" ? [String(facts["id"])] : [],
   );

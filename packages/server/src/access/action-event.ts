@@ -4,7 +4,7 @@
  */
 import { randomBytes } from "node:crypto";
 import { AttestryError, type CborMap, type CborValue, decodeCbor, encodeCbor } from "@attestry/core";
-import { encodeKept, type KeptMark, parseKept } from "./notary-mark.ts";
+import { encodeCounts, type MarkCounts, parseCounts } from "./notary-mark.ts";
 import type { Principal } from "./roles.ts";
 import type { Action } from "./store.ts";
 
@@ -48,7 +48,7 @@ export interface RecordedAction {
   /** Further details for the audit; empty in events of earlier versions, as `kept` is undefined. */
   readonly details: Readonly<Record<string, CborValue>>;
   /** What the notary stored beside its log at that time. */
-  readonly kept: KeptMark | undefined;
+  readonly kept: MarkCounts | undefined;
 }
 
 export type Facts = Readonly<Record<string, CborValue>>;
@@ -60,7 +60,7 @@ export interface NewAction {
   readonly time: number;
   readonly facts: Facts;
   readonly details: Facts;
-  readonly kept: KeptMark;
+  readonly kept: MarkCounts;
 }
 
 export function encodeAction({ action, who, time, facts, details, kept }: NewAction): Uint8Array {
@@ -72,7 +72,7 @@ export function encodeAction({ action, who, time, facts, details, kept }: NewAct
       ["time", time],
       ["facts", new Map(Object.entries(facts))],
       ["details", new Map(Object.entries(details))],
-      ["kept", encodeKept(kept)],
+      ["kept", encodeCounts(kept)],
       ["salt", randomBytes(16)], // so that nobody can guess the event from its public hash
     ]),
   );
@@ -96,7 +96,7 @@ export function parseAction({ sequence, event, entryIndex }: Action): RecordedAc
   ) {
     throw new AttestryError("FATAL_CORRUPT", "A recorded action is damaged.");
   }
-  const kept = map.has("kept") ? parseKept(map.get("kept")) : undefined;
+  const kept = map.has("kept") ? parseCounts(map.get("kept")) : undefined;
   const told = { facts: Object.fromEntries(facts), details: Object.fromEntries(details), kept };
   return { sequence, entryIndex, event, action, who, time, ...told };
 }

@@ -12,7 +12,7 @@ import {
 } from "@attestry/core";
 import type { Logger } from "pino";
 import type { DataFolder } from "../folder/data-folder.ts";
-import { hasKeptKeys, keepOwnKeys, readOwnKeys } from "../keys/own-keys.ts";
+import { hasStoredKeys, readOwnKeys, saveOwnKeys } from "../keys/own-keys.ts";
 import type { Notary } from "../notary/notary.ts";
 import type { NotaryIssuer } from "./notary-issuer.ts";
 
@@ -38,11 +38,11 @@ export async function adoptFirstSigner(
   findFirst: () => Promise<number | undefined>,
 ): Promise<void> {
   const own = await readOwnKeys(folder);
-  const index = (await hasKeptKeys(folder)) ? undefined : await findFirst();
+  const index = (await hasStoredKeys(folder)) ? undefined : await findFirst();
   const first = index === undefined ? undefined : (await issuer.state.log.entry(index)).statement;
   const signer = first?.contentType === custodyContentType ? first.key.thumbprint : undefined;
   const lost = signer === undefined || issuer.state.isOwnKey(signer) ? undefined : notary.issuers.publicKey(signer);
-  await keepOwnKeys(folder, lost === undefined ? own : [lost, ...own]);
+  await saveOwnKeys(folder, lost === undefined ? own : [lost, ...own]);
   if (lost === undefined) return;
   await issuer.reloadKeys();
   await notary.issuers.reload();

@@ -21,7 +21,7 @@ import {
 } from "@attestry/core";
 
 /** What is stored beside the log. Numbers only grow. */
-export interface KeptMark {
+export interface MarkCounts {
   /** Whether the mark exists since the notary's first start, so that `issuers` is complete. */
   readonly isWhole: boolean;
   /** Final anchors and time stamps, by the name of their ledger or authority. */
@@ -30,7 +30,7 @@ export interface KeptMark {
   readonly cosigned: number;
 }
 
-export interface NotaryMark extends KeptMark {
+export interface NotaryMark extends MarkCounts {
   /** The issuers that this notary enrolled, by id. */
   readonly issuers: ReadonlyMap<string, MarkedIssuer>;
 }
@@ -44,7 +44,7 @@ export interface MarkedIssuer {
 export const markContentType = "application/vnd.attestry.mark+cbor";
 
 /** The data that administrative events contain too. */
-export function encodeKept({ isWhole, anchors, cosigned }: KeptMark): CborMap {
+export function encodeCounts({ isWhole, anchors, cosigned }: MarkCounts): CborMap {
   return new Map<string, CborValue>([
     ["whole", isWhole],
     ["anchors", new Map(anchors)],
@@ -53,7 +53,7 @@ export function encodeKept({ isWhole, anchors, cosigned }: KeptMark): CborMap {
 }
 
 /** @throws FATAL_CORRUPT */
-export function parseKept(value: CborValue | undefined): KeptMark {
+export function parseCounts(value: CborValue | undefined): MarkCounts {
   if (!(value instanceof Map)) throw damaged();
   const isWhole = value.get("whole");
   const anchors = value.get("anchors");
@@ -73,7 +73,7 @@ export function encodeMark(mark: NotaryMark): Uint8Array {
     [issuer ?? null, isRevoked],
   ]);
   return encodeCbor(
-    new Map<string, CborValue>([...(encodeKept(mark) as Map<string, CborValue>), ["issuers", new Map(issuers)]]),
+    new Map<string, CborValue>([...(encodeCounts(mark) as Map<string, CborValue>), ["issuers", new Map(issuers)]]),
   );
 }
 
@@ -123,7 +123,7 @@ function parseNote(note: Uint8Array): NotaryMark {
     if (typeof id !== "string" || !isNamed || typeof isRevoked !== "boolean") throw damaged();
     return [id, { issuer: issuer ?? undefined, isRevoked }];
   });
-  return { ...parseKept(value), issuers: new Map(marked) };
+  return { ...parseCounts(value), issuers: new Map(marked) };
 }
 
 function damaged(): AttestryError {

@@ -14,7 +14,7 @@ import {
   type RecordedAction,
 } from "./action-event.ts";
 import type { NotaryIssuer } from "./notary-issuer.ts";
-import type { KeptMark } from "./notary-mark.ts";
+import type { MarkCounts } from "./notary-mark.ts";
 import type { Principal } from "./roles.ts";
 import type { History } from "./state/history.ts";
 import type { AccessStore } from "./store.ts";
@@ -54,7 +54,7 @@ export interface ActionLogParts {
   /** Whole seconds of Unix time. */
   readonly now: () => number;
   /** What the notary stores beside its log, to include in each event. */
-  readonly kept: () => KeptMark;
+  readonly kept: () => MarkCounts;
 }
 
 export function createActionLog({ store, issuer, history, now, kept }: ActionLogParts): ActionLog {

@@ -24,10 +24,10 @@ import { pino } from "pino";
 import { testLedger } from "../../../core/test-kit/ledger.ts";
 import { noOpenssl, opensslAuthority, opensslFolder } from "../../../core/test-kit/openssl.ts";
 import { eventually } from "../../../ledger/test-kit/chain.ts";
-import { keptAnchor } from "../../test-kit/anchoring.ts";
+import { storedAnchor } from "../../test-kit/anchoring.ts";
 import { bytesOf, refusal, startTestServer, type TestServer, temporaryFolder, trustIn } from "../../test-kit/notary.ts";
 import { serve, serveAnswers, testAuthority } from "../../test-kit/tsa.ts";
-import { createLine } from "../../test-kit/vault/line.ts";
+import { createProxy } from "../../test-kit/vault/proxy.ts";
 import { evmLedger } from "./evm/contract.ts";
 import { localLedger } from "./evm/local.ts";
 import type { LedgerConfig } from "./ledger-config.ts";
@@ -225,19 +225,19 @@ test("a failing or silent ledger delays neither the others, nor registration, no
 test("a ledger that is unreachable at the start, or has no contract yet, is used once it is available", async (t) => {
   const late = await startAnvil();
   t.after(() => late.close());
-  const line = await createLine(Number(new URL(late.url).port));
-  t.after(() => line.close());
-  line.cut(0);
-  const url = `http://127.0.0.1:${line.port}`;
+  const proxy = await createProxy(Number(new URL(late.url).port));
+  t.after(() => proxy.close());
+  proxy.cut(0);
+  const url = `http://127.0.0.1:${proxy.port}`;
   const server = await startTestServer(t, {
     anchoring: [evmLedger({ url, contract: firstContract, account, ...soon })],
   });
   const { index } = await register(server);
   await targetOnce(server, 0, ({ problem }) => /cannot be reached/.test(problem ?? ""));
   assert.deepEqual(await readMetrics(server, "attestry_anchors_final"), {
-    [`127.0.0.1:${line.port} ${firstContract}`]: 0,
+    [`127.0.0.1:${proxy.port} ${firstContract}`]: 0,
   });
-  line.mend();
+  proxy.mend();
   const without = await targetOnce(server, 0, ({ problem }) =>
     /^There is no AttestryAnchors contract at/.test(problem ?? ""),
   );
@@ -391,7 +391,7 @@ async function makeTwo(t: TestContext): Promise<{ data: string; checkpoints: [Ch
 
 async function startLogged(t: TestContext, data: string): Promise<{ server: TestServer; logged: string[] }> {
   const logged: string[] = [];
-  const logger = pino({ level: "error" }, { write: (line: string) => void logged.push(line) });
+  const logger = pino({ level: "error" }, { write: (proxy: string) => void logged.push(proxy) });
   return { server: await startTestServer(t, { data, logger }), logged };
 }
 
@@ -399,8 +399,8 @@ test("anchors of other logs are not put into proofs", async (t) => {
   const { data, checkpoints } = await makeTwo(t);
   const rootHash = sha256(new Uint8Array());
   await putAnchors(data, [
-    await keptAnchor({ ...checkpoints[0], rootHash }),
-    { ...(await keptAnchor({ ...checkpoints[0], rootHash, size: 9 })), ledger: "chain 1337 another" },
+    await storedAnchor({ ...checkpoints[0], rootHash }),
+    { ...(await storedAnchor({ ...checkpoints[0], rootHash, size: 9 })), ledger: "chain 1337 another" },
   ]);
   const { server, logged } = await startLogged(t, data);
   const proof = await readProof(server, 0);
@@ -411,7 +411,7 @@ test("anchors of other logs are not put into proofs", async (t) => {
 
 test("a damaged anchor is logged, and proofs use the next one", async (t) => {
   const { data, checkpoints } = await makeTwo(t);
-  const [first, second] = [await keptAnchor(checkpoints[0]), await keptAnchor(checkpoints[1])];
+  const [first, second] = [await storedAnchor(checkpoints[0]), await storedAnchor(checkpoints[1])];
   await putAnchors(data, [{ ...first, proof: first.proof.with(-40, (first.proof.at(-40) ?? 0) ^ 1) }, second]);
   const { server, logged } = await startLogged(t, data);
   const proof = await readProof(server, 0);

@@ -9,7 +9,7 @@ import { type AnchorRecord, type AnchorStore, openSqliteAnchorStore } from "@att
 import type { Logger } from "pino";
 import type { SeenHead } from "../log/continuity.ts";
 import type { CurrentHead } from "../log/store/log-store.ts";
-import { checkKeptProof } from "./check.ts";
+import { checkStoredProof } from "./check.ts";
 import type { LedgerConfig, LedgerDetails } from "./ledger-config.ts";
 import {
   createLedgerWorker,
@@ -88,7 +88,7 @@ async function checkSent(store: AnchorStore, names: readonly string[], options: 
   for (const name of names) {
     try {
       const [newest] = await store.list(name, options.origin, { limit: 1, order: "descending" });
-      if (newest?.proof !== undefined) await checkKeptProof(newest); // a damaged anchor says nothing about the log
+      if (newest?.proof !== undefined) await checkStoredProof(newest); // a damaged anchor says nothing about the log
       if (newest !== undefined) await options.check(newest, describeSource(newest));
     } catch (err) {
       options.logger.error({ err, ledger: name }, "the anchors cannot be compared with the log");

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { type TestContext, test } from "node:test";
 import { type Checkpoint, parseCheckpoint, parseNote, sha256 } from "@attestry/core";
 import { type AnchorRecord, openSqliteAnchorStore } from "@attestry/ledger";
-import { keptAnchor } from "../../test-kit/anchoring.ts";
+import { storedAnchor } from "../../test-kit/anchoring.ts";
 import { bytesOf, startTestServer } from "../../test-kit/notary.ts";
 import { auditData } from "../app/audit/data-folder.ts";
 
@@ -35,20 +35,20 @@ async function audit(data: string): Promise<{ named: string[]; findings: number 
 
 test("valid anchors of the log's heads cause no finding", async (t) => {
   const { data, checkpoint } = await startWithOne(t);
-  await put(data, [await keptAnchor(checkpoint)]);
+  await put(data, [await storedAnchor(checkpoint)]);
   assert.deepEqual(await audit(data), { named: [], findings: 0 });
 });
 
 test("the audit names invalid anchors and time stamps, and those of other trees", async (t) => {
   const { data, checkpoint } = await startWithOne(t);
-  const anchor = await keptAnchor(checkpoint);
+  const anchor = await storedAnchor(checkpoint);
   const { proof } = anchor;
   await put(data, [
     anchor,
     { ...anchor, ledger: "chain 1337 changed", proof: proof.with(-40, (proof.at(-40) ?? 0) ^ 1) },
     { ...anchor, ledger: "tsa tsa.example/", kind: "authority", proof: new Uint8Array(9) },
-    { ...(await keptAnchor({ ...checkpoint, size: 9 })), ledger: "chain 1337 longer" },
-    { ...(await keptAnchor({ ...checkpoint, rootHash: sha256(proof) })), ledger: "chain 1337 root" },
+    { ...(await storedAnchor({ ...checkpoint, size: 9 })), ledger: "chain 1337 longer" },
+    { ...(await storedAnchor({ ...checkpoint, rootHash: sha256(proof) })), ledger: "chain 1337 root" },
   ]);
   assert.deepEqual(await audit(data), {
     named: [

@@ -7,7 +7,7 @@ import { openReadOnly } from "../db/sqlite/read-only.ts";
 import type { Finding } from "../log/audit/finding.ts";
 import { reasonOf } from "../log/audit/scan.ts";
 import type { LogStore } from "../log/store/log-store.ts";
-import { checkKeptProof } from "./check.ts";
+import { checkStoredProof } from "./check.ts";
 
 export interface AnchorAuditOptions {
   /** Folder of `anchors.db`, if there is one. */
@@ -20,10 +20,10 @@ const perPage = 256;
 /**
  * Stored final anchors and time stamps, by the name of their ledger or authority; undefined when they cannot be read.
  */
-export type KeptAnchors = ReadonlyMap<string, number> | undefined;
+export type AnchorCounts = ReadonlyMap<string, number> | undefined;
 
 /** Yields each inconsistency, and returns the summary. Changes nothing, and may run beside the notary. */
-export async function* auditAnchors({ folder, log }: AnchorAuditOptions): AsyncGenerator<Finding, KeptAnchors> {
+export async function* auditAnchors({ folder, log }: AnchorAuditOptions): AsyncGenerator<Finding, AnchorCounts> {
   const counts = new Map<string, number>();
   if (!existsSync(join(folder, "anchors.db"))) return counts;
   let store: AnchorStore | undefined;
@@ -59,7 +59,7 @@ async function* finalAnchors(store: AnchorStore, origin: string): AsyncGenerator
 
 async function checkProof(record: AnchorRecord): Promise<Finding | undefined> {
   try {
-    await checkKeptProof(record);
+    await checkStoredProof(record);
     return undefined;
   } catch (error) {
     const message = `${describe(record)} is not valid: ${reasonOf(error)}`;

@@ -4,12 +4,12 @@ import { encodeCheckpoint, encodeUtf8, sha256 } from "@attestry/core";
 import { encodeImprint } from "../../../core/src/timestamp/request.ts";
 import { testLedger } from "../../../core/test-kit/ledger.ts";
 import { issueAuthority, makeToken } from "../../../core/test-kit/time-stamps.ts";
-import { keptAnchor } from "../../test-kit/anchoring.ts";
-import { checkKeptProof, createProofCheck, type KeptProof } from "./check.ts";
+import { storedAnchor } from "../../test-kit/anchoring.ts";
+import { checkStoredProof, createProofCheck, type StoredProof } from "./check.ts";
 
 const checkpoint = { origin: "log.example/1", size: 7, rootHash: sha256(encodeUtf8("the root")) };
 
-async function stamp(): Promise<KeptProof> {
+async function stamp(): Promise<StoredProof> {
   const digest = sha256(encodeUtf8(encodeCheckpoint({ ...checkpoint, extensions: [] })));
   const imprint = encodeImprint({ algorithm: "SHA-256", digest });
   const proof = await makeToken({ authority: await issueAuthority(), imprint });
@@ -18,7 +18,7 @@ async function stamp(): Promise<KeptProof> {
 
 // The ledger has no validators here, because seals can be checked only against a trusted list of validators.
 for (const [what, make] of [
-  ["anchor", () => keptAnchor(checkpoint, undefined, testLedger("qbft", 0))],
+  ["anchor", () => storedAnchor(checkpoint, undefined, testLedger("qbft", 0))],
   ["time stamp", stamp],
 ] as const) {
   test(`${what}: an untrusted one passes, but not with a changed byte or for another head`, async () => {
@@ -28,10 +28,10 @@ for (const [what, make] of [
     for (const _again of [0, 1]) await check(record);
     const others = [{ size: 8 }, { origin: "log.example/2" }, { rootHash: sha256(proof) }, { proof: undefined }];
     for (const other of others)
-      await assert.rejects(check({ ...record, ...other } as KeptProof), JSON.stringify(other));
+      await assert.rejects(check({ ...record, ...other } as StoredProof), JSON.stringify(other));
     for (let at = 0; at < proof.length; at += 5) {
       const damaged = proof.with(at, (proof[at] as number) ^ 1);
-      await assert.rejects(checkKeptProof({ ...record, proof: damaged }), `byte ${at} of ${proof.length}`);
+      await assert.rejects(checkStoredProof({ ...record, proof: damaged }), `byte ${at} of ${proof.length}`);
     }
   });
 }

@@ -13,13 +13,13 @@ import type { AnchorRecord } from "@attestry/ledger";
 import { namesOtherChain } from "./evm/name.ts";
 
 /** The part of a record that is checked. */
-export type KeptProof = Pick<AnchorRecord, "ledger" | "kind" | "origin" | "size" | "rootHash" | "place" | "proof">;
+export type StoredProof = Pick<AnchorRecord, "ledger" | "kind" | "origin" | "size" | "rootHash" | "place" | "proof">;
 
 /**
  * @throws VERIFY_ANCHOR_*, VERIFY_TIME_STAMP, MALFORMED_ANCHOR, MALFORMED_TIME_STAMP, FATAL_CORRUPT when there is no
  *   proof
  */
-export async function checkKeptProof(record: KeptProof): Promise<void> {
+export async function checkStoredProof(record: StoredProof): Promise<void> {
   const { kind, proof } = record;
   if (proof === undefined) throw new AttestryError("FATAL_CORRUPT", "There is no proof.");
   if (kind === "authority") await checkToken(record, proof);
@@ -30,7 +30,7 @@ export async function checkKeptProof(record: KeptProof): Promise<void> {
  * No trusted party confirms the block's header or its chain here; the record has the block's hash, and the ledger's
  * name has the chain.
  */
-async function checkLedgerAnchor(record: KeptProof, proof: Uint8Array): Promise<void> {
+async function checkLedgerAnchor(record: StoredProof, proof: Uint8Array): Promise<void> {
   const { ledger: name, origin, size, rootHash, place } = record;
   const { ledger, blockHash, time } = await checkAnchor(proof, { origin, size, rootHash }, []);
   if (place?.id !== encodeHex(blockHash) || place.time !== time)
@@ -39,7 +39,7 @@ async function checkLedgerAnchor(record: KeptProof, proof: Uint8Array): Promise<
     throw new AttestryError("VERIFY_ANCHOR_LEDGER", `The anchor is on ${ledger.name}, but recorded for ${name}.`);
 }
 
-function checkToken({ origin, size, rootHash }: KeptProof, token: Uint8Array): Promise<void> {
+function checkToken({ origin, size, rootHash }: StoredProof, token: Uint8Array): Promise<void> {
   const text = encodeCheckpoint({ origin, size, rootHash, extensions: [] });
   return checkTokenByItself(token, { algorithm: "SHA-256", digest: sha256(encodeUtf8(text)) });
 }
@@ -57,14 +57,14 @@ export async function checkTokenByItself(token: Uint8Array, imprint: Imprint): P
 /** How many valid proofs are remembered. */
 const maxRemembered = 10_000;
 
-/** As `checkKeptProof`, but checks each valid proof only once. */
-export function createProofCheck(): (record: KeptProof) => Promise<void> {
+/** As `checkStoredProof`, but checks each valid proof only once. */
+export function createProofCheck(): (record: StoredProof) => Promise<void> {
   const whole = new Set<string>();
   return async (record) => {
     const { ledger, kind, origin, size, rootHash, place, proof = new Uint8Array() } = record;
     const id = JSON.stringify([ledger, kind, origin, size, encodeHex(rootHash), place, encodeHex(sha256(proof))]);
     if (whole.has(id)) return;
-    await checkKeptProof(record);
+    await checkStoredProof(record);
     if (whole.size >= maxRemembered) whole.clear();
     whole.add(id);
   };

@@ -148,7 +148,8 @@ export async function startServer(options: ServerOptions): Promise<RunningServer
     earlierIssuers: vault.earlierIssuers,
     publicUrl,
     ledgerRegisters: options.ledgerRegisters,
-    endPendingApplications: options.endPendingApplications === true || options.serveOnly === true, // that ends nothing
+    // That ends no pending application.
+    endPendingApplications: options.endPendingApplications === true || options.serveOnly === true,
     alertNetworks: options.alertNetworks,
     strangerLimits: options.strangerLimits,
     passphrase,
@@ -156,12 +157,12 @@ export async function startServer(options: ServerOptions): Promise<RunningServer
     logger,
   }).catch((error: unknown) => {
     if (!isAttestryError(error) || error.code !== "USAGE") throw error;
-    noRegisters = error.message; // it notarizes as before
+    noRegisters = error.message; // the notary runs without registers
     logger.error({ err: error }, "the notary keeps no registers");
     return undefined;
   });
   if (registers !== undefined) opening.defer(registers.close);
-  for (const name of options.ledgerRegisters ?? []) registers?.title(name); // there is such a register
+  for (const name of options.ledgerRegisters ?? []) registers?.title(name); // throws if the register does not exist
   const witnessKeys = (options.witnesses ?? []).flatMap(({ verifierKeys }) => verifierKeys);
   const task = { data: folder.folder, ...(database === undefined ? {} : { database }), witnessKeys, passphrase };
   const auditing = openAuditing({

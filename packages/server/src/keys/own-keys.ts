@@ -37,13 +37,13 @@ export async function readKeyIds(folder: Pick<DataFolder, "keys">): Promise<Set<
   return new Set(keys.map((key) => encodeBase64Url(keyThumbprint(key))));
 }
 
-/** Whether `keepOwnKeys` was ever called for that folder. */
-export async function hasKeptKeys({ keys }: Pick<DataFolder, "keys">): Promise<boolean> {
+/** Whether `saveOwnKeys` was ever called for that folder. */
+export async function hasStoredKeys({ keys }: Pick<DataFolder, "keys">): Promise<boolean> {
   return (await readKnown(keys)) !== "";
 }
 
 /** @throws UNAVAILABLE_STORAGE, USAGE_FILE */
-export async function keepOwnKeys({ keys }: Pick<DataFolder, "keys">, own: readonly PublicKey[]): Promise<void> {
+export async function saveOwnKeys({ keys }: Pick<DataFolder, "keys">, own: readonly PublicKey[]): Promise<void> {
   const text = own.map((key) => `${encodeBase64(encodeCoseKey(key))}\n`).join("");
   if ((await readKnown(keys)) !== text) await replacePrivateFile(join(keys, knownKeys), text);
 }

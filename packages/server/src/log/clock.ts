@@ -134,8 +134,8 @@ function readBoot(): string | undefined {
 
 function readStart(path: string, boot: string): number | undefined {
   try {
-    const kept = JSON.parse(readFileSync(path, "utf8")) as { readonly boot?: unknown; readonly started?: unknown };
-    return kept.boot === boot && typeof kept.started === "number" ? kept.started : undefined;
+    const stored = JSON.parse(readFileSync(path, "utf8")) as { readonly boot?: unknown; readonly started?: unknown };
+    return stored.boot === boot && typeof stored.started === "number" ? stored.started : undefined;
   } catch {
     return undefined;
   }

@@ -39,7 +39,7 @@ export interface Continuity {
 
 export interface ContinuityOptions {
   readonly store: Pick<LogStore, "readHead" | "readTile" | "readEntries" | "shared">;
-  readonly signer: Pick<HeadVerifier, "readKept" | "keyChanges">;
+  readonly signer: Pick<HeadVerifier, "readOwnCheckpoint" | "keyChanges">;
   /** File of the checkpoint that the log lacks. */
   readonly path: string;
   readonly logger: Pick<Logger, "error">;
@@ -87,7 +87,7 @@ export async function createContinuity({ store, signer, path, logger }: Continui
   }
 
   async function checkNote(note: Uint8Array, who: string): Promise<boolean> {
-    const seen = await signer.readKept(note);
+    const seen = await signer.readOwnCheckpoint(note);
     const change = signer.keyChanges.at(-1);
     // The key change fixed the tree up to its size. Somebody who holds the replaced keys must not be able to stop the
     // log with another checkpoint.
@@ -106,12 +106,12 @@ export async function createContinuity({ store, signer, path, logger }: Continui
     return isHeld;
   }
 
-  async function checkKept(): Promise<void> {
-    const kept = await readPrivateFile(path).catch(() => undefined); // a safety net, not a record
-    if (kept !== undefined && (await checkNote(encodeUtf8(kept), "Somebody"))) await rm(path, { force: true });
+  async function checkSavedCheckpoint(): Promise<void> {
+    const saved = await readPrivateFile(path).catch(() => undefined); // a safety net, not a record
+    if (saved !== undefined && (await checkNote(encodeUtf8(saved), "Somebody"))) await rm(path, { force: true });
   }
 
-  await checkKept().catch((err: unknown) => logger.error({ err }, "a saved checkpoint cannot be compared"));
+  await checkSavedCheckpoint().catch((err: unknown) => logger.error({ err }, "a saved checkpoint cannot be compared"));
   return {
     get refusal(): AttestryError | undefined {
       return refusal;

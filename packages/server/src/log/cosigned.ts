@@ -16,7 +16,7 @@ import type { Logger } from "pino";
 import type { HeadSigner } from "./heads.ts";
 import type { SignedHead } from "./store/log-store.ts";
 
-export interface KeptNotesOptions {
+export interface StoredNotesOptions {
   readonly signer: Pick<HeadSigner, "text" | "noteOf" | "verifierKeys">;
   /** Keys of the configured witnesses. Other witnesses' cosignatures cannot be checked here, and are left in. */
   readonly witnessKeys: readonly VerifierKey[];
@@ -27,24 +27,24 @@ export interface KeptNotesOptions {
 const maxRemembered = 10_000;
 
 /** Returns a head's cosigned note without invalid signatures; at the least it has the log's own. */
-export function createKeptNotes(
-  options: KeptNotesOptions,
-): (head: SignedHead, kept: Uint8Array) => Promise<Uint8Array> {
+export function createStoredNotes(
+  options: StoredNotesOptions,
+): (head: SignedHead, stored: Uint8Array) => Promise<Uint8Array> {
   const { signer, witnessKeys, logger } = options;
   const keys = [...signer.verifierKeys, ...witnessKeys];
   const whole = new Set<string>();
 
-  return async (head, kept) => {
-    const note = tryParse(kept);
+  return async (head, stored) => {
+    const note = tryParse(stored);
     const cosignatures: NoteSignature[] = [];
     if (note?.text === signer.text(head)) {
-      const id = encodeHex(sha256(kept));
-      if (whole.has(id)) return kept;
+      const id = encodeHex(sha256(stored));
+      if (whole.has(id)) return stored;
       const broken = await brokenSignatures(note, keys);
       if (broken.length === 0 && signer.verifierKeys.every((key) => isSignedWith(note, key))) {
         if (whole.size >= maxRemembered) whole.clear();
         whole.add(id);
-        return kept;
+        return stored;
       }
       const isOwn = ({ name }: NoteSignature): boolean => name === signer.verifierKeys[0].name;
       cosignatures.push(...note.signatures.filter((one) => !isOwn(one) && !broken.includes(one)));

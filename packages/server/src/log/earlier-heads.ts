@@ -21,7 +21,7 @@ export interface EarlierHeads {
   /** @throws FATAL_CORRUPT unless the earlier keys signed it, and it is of the tree that they handed over */
   signAgain(head: SignedHead): Promise<CurrentHead>;
   /** The head's note with the witnesses' lines of the stored one; the stored one if it cannot be read. */
-  withCosignatures(head: CurrentHead, kept: Uint8Array): Uint8Array;
+  withCosignatures(head: CurrentHead, stored: Uint8Array): Uint8Array;
 }
 
 /** The proofs of a batch ask for the same few heads. */
@@ -57,13 +57,13 @@ export function createEarlierHeads(signer: HeadSigner, reader: LogReader): Earli
       signed.catch(() => recent.delete(head.size));
       return signed;
     },
-    withCosignatures(head, kept) {
+    withCosignatures(head, stored) {
       try {
-        const { text, signatures } = parseNote(kept);
+        const { text, signatures } = parseNote(stored);
         const others = signatures.filter(({ name }) => name !== signer.origin);
         return encodeUtf8(encodeNote({ text, signatures: [...parseNote(head.note).signatures, ...others] }));
       } catch (error) {
-        if (isAttestryError(error)) return kept;
+        if (isAttestryError(error)) return stored;
         throw error;
       }
     },

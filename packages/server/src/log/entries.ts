@@ -8,7 +8,7 @@ import type { HeadVerifier } from "./heads.ts";
 import type { LogState } from "./map/log-state.ts";
 import { isPrefix } from "./map/proved-entries.ts";
 import type { LogReader } from "./reader.ts";
-import { type FoundEntry, parseKept } from "./search.ts";
+import { type FoundEntry, parseStored } from "./search.ts";
 import type { Head, LogStore, SignedHead } from "./store/log-store.ts";
 
 /** All methods throw FATAL_CORRUPT for what is missing or differs from the log, and UNAVAILABLE_STORAGE. */
@@ -84,7 +84,7 @@ export function createEntries(options: EntriesOptions): Entries {
     if (own === undefined || entry === undefined) return undefined;
     const [hash, path] = [leafHash(entry), await reader.inclusionPath(index, own.size)];
     checkInclusion({ index, size: own.size, leafHash: hash, path, root: own.rootHash });
-    return { index, leafHash: hash, statement: parseKept(entry, index), registeredAt: own.time };
+    return { index, leafHash: hash, statement: parseStored(entry, index), registeredAt: own.time };
   }
 
   function listed(targets: readonly Uint8Array[], issuer?: string): Promise<number[]> {

@@ -123,7 +123,7 @@ export interface HeadVerifier {
    * Parses a checkpoint from elsewhere: it is this log's if one of its keys signed it.
    * @throws as `checkNote`
    */
-  readKept(note: Uint8Array): Promise<Checkpoint>;
+  readOwnCheckpoint(note: Uint8Array): Promise<Checkpoint>;
 
   /** As `check`, and that the note is of this head. @throws as `checkNote` */
   checkCurrent(head: CurrentHead): Promise<void>;
@@ -147,12 +147,12 @@ export function createHeadVerifier(origin: string, keys: LogPublicKeys): HeadVer
     check: (head) => keysAt(head.size).check(head),
     checkCurrent: (head) => keysAt(head.size).checkCurrent(head),
     checkNote: async (note) => keysAt(sizeOf(note)).checkNote(note),
-    async readKept(note) {
+    async readOwnCheckpoint(note) {
       // Later keys sign earlier heads again for proofs.
       const { signatures } = parseNote(note);
       const hasSigned = ({ verifierKeys }: OneGeneration): boolean =>
         verifierKeys.some((key) => signatures.some(({ keyId }) => equalBytes(keyId, key.keyId)));
-      return (since(sizeOf(note)).find(hasSigned) ?? current).readKept(note);
+      return (since(sizeOf(note)).find(hasSigned) ?? current).readOwnCheckpoint(note);
     },
   };
 }
@@ -185,7 +185,7 @@ function createGeneration(origin: string, keys: LogPublicKeys): OneGeneration {
     );
   }
 
-  async function readKept(bytes: Uint8Array): Promise<Checkpoint> {
+  async function readOwnCheckpoint(bytes: Uint8Array): Promise<Checkpoint> {
     const note = parseNote(bytes);
     await checkNote(note, [ed25519, mlDsa44]);
     const checkpoint = parseCheckpoint(note.text);
@@ -202,7 +202,7 @@ function createGeneration(origin: string, keys: LogPublicKeys): OneGeneration {
     text,
     check,
     checkNote: checkLogNote,
-    readKept,
+    readOwnCheckpoint,
     async checkCurrent(head: CurrentHead): Promise<void> {
       const [, { size, rootHash }] = await Promise.all([check(head), checkLogNote(head.note)]);
       if (size === head.size && equalBytes(rootHash, head.rootHash)) return;

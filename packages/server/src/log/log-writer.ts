@@ -146,9 +146,9 @@ export async function createLogWriter({
   store.shared?.watch(async (size) => {
     if (!isStopped && size !== newest.value?.size) await refresh();
   });
-  const inTurn = store.shared?.inTurn ?? (<T>(act: (size?: number) => Promise<T>) => act());
-  const takeTurn = <T>(act: () => Promise<T>): Promise<T> =>
-    inTurn((size) => {
+  const withWriteLock = store.shared?.withWriteLock ?? (<T>(act: (size?: number) => Promise<T>) => act());
+  const runLocked = <T>(act: () => Promise<T>): Promise<T> =>
+    withWriteLock((size) => {
       // Also when the head was only followed: no batch may extend a store that was restored to the same size.
       const isCurrent = size === loaded?.tree.size && size === newest.value?.size;
       if (size !== undefined && !isCurrent) loaded = undefined;
@@ -158,8 +158,8 @@ export async function createLogWriter({
     get head(): CurrentHead {
       return newest.value as CurrentHead; // there is a head from the start
     },
-    write: (entries) => takeTurn(() => write(entries)),
-    writeNext: (make) => takeTurn(() => writeNext(make)),
+    write: (entries) => runLocked(() => write(entries)),
+    writeNext: (make) => runLocked(() => writeNext(make)),
     async tryWrite(): Promise<void> {
       timeAfter(newest.value, clock());
       await options.checkClock?.();

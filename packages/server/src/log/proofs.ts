@@ -21,7 +21,7 @@ import {
 import type { EntryState } from "@attestry/core/client";
 import type { Logger } from "pino";
 import type { AnchoredHead } from "./anchored-head.ts";
-import { createKeptNotes } from "./cosigned.ts";
+import { createStoredNotes } from "./cosigned.ts";
 import type { Currency } from "./currency.ts";
 import { createEarlierHeads } from "./earlier-heads.ts";
 import type { Entries } from "./entries.ts";
@@ -85,7 +85,7 @@ export function createProver(options: ProverOptions): Prover {
   const earlier = createEarlierHeads(signer, reader);
 
   const inclusionPath = gatherPaths(reader);
-  const keptNote = createKeptNotes(options);
+  const storedNote = createStoredNotes(options);
 
   /** The parts that all receipts of a head share. */
   function sharedBy(head: CurrentHead): Omit<ReceiptParts, "index" | "path"> {
@@ -149,21 +149,21 @@ export function createProver(options: ProverOptions): Prover {
    * proves more.
    */
   async function headFor(index: number): Promise<CurrentHead> {
-    const kept = await store.readCosigned(index);
-    if (kept !== undefined && kept.size > index && kept.size <= size()) return headOf(kept.size - 1);
+    const stored = await store.readCosigned(index);
+    if (stored !== undefined && stored.size > index && stored.size <= size()) return headOf(stored.size - 1);
     const recent = cosigned();
     return recent !== undefined && recent.size > index ? recent : headOf(index);
   }
 
   /** The head of the entry's own batch, with its cosigned note if there is one. @throws NOT_FOUND */
   async function headOf(index: number): Promise<CurrentHead> {
-    const [head, kept] = await Promise.all([entries.headOf(index), store.readCosigned(index)]);
+    const [head, stored] = await Promise.all([entries.headOf(index), store.readCosigned(index)]);
     if (earlier.has(head)) {
       const again = await earlier.signAgain(head);
-      if (kept?.size !== head.size) return again;
-      return { ...again, note: await keptNote(again, earlier.withCosignatures(again, kept.note)) };
+      if (stored?.size !== head.size) return again;
+      return { ...again, note: await storedNote(again, earlier.withCosignatures(again, stored.note)) };
     }
-    const note = kept?.size === head.size ? await keptNote(head, kept.note) : await signer.noteOf(head);
+    const note = stored?.size === head.size ? await storedNote(head, stored.note) : await signer.noteOf(head);
     return { ...head, note };
   }
 

@@ -159,8 +159,8 @@ type ReadSibling = (level: number, at: number) => Uint8Array | undefined;
 function siblingReader(size: number, read: ReadNode, edges: readonly (Uint8Array | undefined)[]): ReadSibling {
   const last: { readonly at: number; readonly hash: Uint8Array | undefined }[] = [];
   return (level, at) => {
-    const kept = last[level];
-    if (kept?.at === at) return kept.hash;
+    const cached = last[level];
+    if (cached?.at === at) return cached.hash;
     const sibling = at % 2 === 0 ? at + 1 : at - 1;
     const complete = Math.floor(size / 2 ** level);
     const hash = sibling < complete ? read(level, sibling) : sibling === complete ? edges[level] : undefined;

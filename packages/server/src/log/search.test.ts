@@ -42,7 +42,7 @@ before(async () => {
         const digest = digests[(at * 5 + batch) % digests.length] as Uint8Array;
         const subject = subjects[at % 20 === 0 ? 1 + (batch % 2) : 0] as string;
         const issuer = issuers[at % 40 === 1 ? 2 : (at + batch) % 2] ?? createIssuer();
-        const issuedAt = time - at; // two statements that say the same are one
+        const issuedAt = time - at; // identical statements would be one entry
         return issuer.statement({ digest, subject, issuedAt, ...(relation && { relation }) });
       }),
     );

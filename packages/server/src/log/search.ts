@@ -87,11 +87,11 @@ async function readEntry(store: LogStore, index: number): Promise<FoundEntry | u
   if (head === undefined) return undefined;
   const [entry] = await store.readEntries(index, index + 1);
   if (entry === undefined) return undefined;
-  return { index, leafHash: leafHash(entry), statement: parseKept(entry, index), registeredAt: head.time };
+  return { index, leafHash: leafHash(entry), statement: parseStored(entry, index), registeredAt: head.time };
 }
 
 /** @throws FATAL_CORRUPT */
-export function parseKept(entry: Uint8Array, index: number): Statement {
+export function parseStored(entry: Uint8Array, index: number): Statement {
   try {
     return parseStatement(entry);
   } catch (cause) {

@@ -325,7 +325,7 @@ function createWitnesses(options: NotaryOptions, parts: WitnessParts): Witnesses
     logger,
     consistencyPath,
     keyChanges: parts.signer.keyChanges.map(({ bytes }) => bytes),
-    keep: store.putCosigned.bind(store),
+    save: store.putCosigned.bind(store),
     onRefusal: seen.onRefusal,
   });
   return {

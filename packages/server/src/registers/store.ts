@@ -21,8 +21,8 @@ import * as records from "./store/records.ts";
 import { type RegisterTables, registersSchema } from "./store/schema.ts";
 import * as secrets from "./store/secrets.ts";
 import * as steps from "./store/steps.ts";
-import { checkMayChange, createSharedTurns } from "./store/turns.ts";
 import type { ItemKind, ItemValues } from "./store/values.ts";
+import { checkMayChange, createWriteLock } from "./store/write-lock.ts";
 
 export * from "./store/values.ts";
 
@@ -56,7 +56,7 @@ type BoundFunctions = {
 
 /**
  * Writes are readable once they resolve, and durable when `durably` does. Records and applications are changed only
- * within `inTurn`. All methods throw UNAVAILABLE_STORAGE, FATAL_CORRUPT.
+ * within `withWriteLock`. All methods throw UNAVAILABLE_STORAGE, FATAL_CORRUPT.
  */
 export interface RegisterStore extends StoreMethods, Pick<Tables<RegisterTables>, "durably" | "purge" | "close"> {
   /** Where it is, for messages: "registers.db". */
@@ -67,7 +67,7 @@ export interface RegisterStore extends StoreMethods, Pick<Tables<RegisterTables>
    * Runs a change while no other notary makes one; several of this one may run at the same time.
    * @param catchUp runs first when another notary may have written since this one's last change
    */
-  inTurn<T>(change: () => Promise<T>, catchUp: () => Promise<void>): Promise<T>;
+  withWriteLock<T>(change: () => Promise<T>, catchUp: () => Promise<void>): Promise<T>;
 }
 
 /** Opens the store, or creates it. @throws as `openTables` */
@@ -89,19 +89,19 @@ function embeddedStore({ db, dialect, transaction, durably, purge, close }: Tabl
   return {
     ...storeMethods({ db, dialect, durably, write: transaction, writeAnytime, droppedUntil: 0 }),
     ...{ location: "registers.db", isShared: false, durably, purge, close },
-    inTurn: (change) => change(),
+    withWriteLock: (change) => change(),
   };
 }
 
-/** @param database for the sessions that hold turns */
+/** @param database for the sessions that hold the write lock */
 function sharedStore(tables: Tables<RegisterTables>, database: Database): RegisterStore {
   const { db, dialect, durably, purge } = tables;
-  const turns = createSharedTurns(database, db);
-  const write = createWriteGroup(tables, { begin: turns.check, doubt: turns.doubt });
+  const writeLock = createWriteLock(database, db);
+  const write = createWriteGroup(tables, { begin: writeLock.check, doubt: writeLock.doubt });
   return {
     ...storeMethods({ db, dialect, durably, write, writeAnytime: createWriteGroup(tables), droppedUntil: 0 }),
     ...{ location: "the database", isShared: true, durably, purge },
-    inTurn: turns.inTurn,
+    withWriteLock: writeLock.withWriteLock,
     close: () => tables.close().finally(database.close),
   };
 }

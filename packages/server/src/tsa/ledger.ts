@@ -5,9 +5,9 @@
 import { decodeBase64, encodeBase64, encodeCheckpoint, encodeUtf8, isAttestryError, sha256 } from "@attestry/core";
 import { checkTimeStamp, type Imprint, type TimeStamp } from "@attestry/core/timestamp";
 import type {
-  AnchorPlace,
   AnchorPosition,
   AnchorTarget,
+  BlockPosition,
   Ledger,
   LedgerHealth,
   ProvenAnchor,
@@ -49,7 +49,7 @@ export function createTimeStampLedger({ name, url, roots }: TimeStampLedgerOptio
       return { state: "final", place: { block: 0, id: stamp.serial, time: stamp.time } };
     },
 
-    async collectProof(_target: AnchorTarget, place: AnchorPlace, journal?: string): Promise<ProvenAnchor> {
+    async collectProof(_target: AnchorTarget, place: BlockPosition, journal?: string): Promise<ProvenAnchor> {
       return { proof: decodeToken(journal ?? ""), place };
     },
 

@@ -144,10 +144,10 @@ function startThread(onEnd: () => void): HashThread {
       const memory = spare.pop();
       if (memory !== undefined) return memory;
       if (hasEnded) throw died();
-      const turn = Promise.withResolvers<Memory>();
-      waiting.push(turn);
+      const waiter = Promise.withResolvers<Memory>();
+      waiting.push(waiter);
       hold();
-      return turn.promise;
+      return waiter.promise;
     },
     async digest(content: number): Promise<Uint8Array> {
       if (hasEnded) throw died();

@@ -23,7 +23,7 @@ const defaultUploadLife = 7 * 24 * 3_600_000;
  * @throws UNAVAILABLE_STORAGE, FATAL_CORRUPT
  */
 export async function createVault(options: VaultOptions): Promise<Vault> {
-  const { catalogue, objects, issuer, keepRecordClass = async () => {} } = options;
+  const { catalogue, objects, issuer, saveRecordClass = async () => {} } = options;
   const recordClasses = new Map(options.recordClasses ?? defaultRecordClasses);
   const classChanges = createLock();
   const { clock = Date.now, uploadLife = defaultUploadLife, logger = pino({ level: "silent" }) } = options;
@@ -54,7 +54,7 @@ export async function createVault(options: VaultOptions): Promise<Vault> {
     setRecordClass(name, retention): Promise<void> {
       // Each change reads what the previous one wrote.
       return classChanges.run(async () => {
-        await keepRecordClass(name, retention);
+        await saveRecordClass(name, retention);
         recordClasses.set(name, retention);
       });
     },

@@ -82,7 +82,7 @@ async function checkAfterKill(
   }
   if (object?.state !== "erased") {
     const again = <T>(act: () => Promise<T>): Promise<T> => act();
-    vault.clock.now += 61_000; // the lock of who died is over
+    vault.clock.now += 61_000; // the crashed writer's lock has expired
     const rotate = () => {};
     const finished = await playScenario(
       { vault, content, rotate, say: () => {}, again },

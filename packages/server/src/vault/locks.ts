@@ -117,15 +117,15 @@ interface Sessions {
 }
 
 function createSessions(parts: SessionParts): Sessions {
-  const kept = new Map<string, Session>(); // in the order of their last use
+  const cache = new Map<string, Session>(); // in the order of their last use
 
   function drop(session: Session): void {
     session.wipe();
-    if (kept.get(session.id) === session) kept.delete(session.id);
+    if (cache.get(session.id) === session) cache.delete(session.id);
   }
 
   function dropOld(): void {
-    for (const old of kept.values()) if (kept.size > maxSessions && !old.isBusy) drop(old);
+    for (const old of cache.values()) if (cache.size > maxSessions && !old.isBusy) drop(old);
   }
 
   /**
@@ -147,7 +147,7 @@ function createSessions(parts: SessionParts): Sessions {
 
   return {
     async take(row: LockedUpload, opening: Opening): Promise<Session> {
-      const found = kept.get(row.id);
+      const found = cache.get(row.id);
       if (found !== undefined && (await claim(found, row, opening))) return found;
       if (found !== undefined) {
         drop(found);
@@ -155,24 +155,24 @@ function createSessions(parts: SessionParts): Sessions {
       }
       const session = await openSession(row, parts, opening);
       session.isBusy = true;
-      kept.set(row.id, session);
+      cache.set(row.id, session);
       return session;
     },
 
     add(session: Session): void {
-      kept.set(session.id, session);
+      cache.set(session.id, session);
       dropOld();
     },
 
     giveBack(session: Session): void {
       session.isBusy = false;
       if (session.hasFailed || session.isEnded) drop(session);
-      else if (kept.delete(session.id)) kept.set(session.id, session);
+      else if (cache.delete(session.id)) cache.set(session.id, session);
       dropOld();
     },
 
     wipe(): void {
-      for (const session of [...kept.values()]) drop(session);
+      for (const session of [...cache.values()]) drop(session);
     },
   };
 }

@@ -165,7 +165,7 @@ test("no nonce is reused after any crash, and nothing acknowledged is lost", asy
       for (const one of lives) {
         const process = await startProcess(base, one).catch(unlessUnavailable);
         if (process !== undefined) await live(process, id, sent, sampleContent(one.bytes, seed++));
-        base.clock.now += 61_000; // the lock of who died is over
+        base.clock.now += 61_000; // the crashed writer's lock has expired
         assert.deepEqual(nonces.reused(), []);
       }
       const { offset } = await base.upload(id);

@@ -40,10 +40,10 @@ export async function openKeys(
   logger: Logger,
 ): Promise<RotatingKeys> {
   const { folder } = location;
-  const { current: config, earlier } = findKeepers(folder, needed);
+  const { current: config, earlier } = findKeyStores(folder, needed);
   const older = earlier.map((one) => openLater(one, location, logger));
-  const current = await openKeeper(config, location);
-  await checkKeys(current, needed.some(isKeptBy(config)), logger);
+  const current = await openKeyStore(config, location);
+  await checkKeys(current, needed.some(mayBeIn(config)), logger);
   const { wrap, unwrap } = combineWrappers(current, ...older);
   const hasOldKeyring = config.kind !== "keyring" && existsSync(folder.vaultKeyring);
   return {
@@ -58,7 +58,7 @@ export async function openKeys(
         ? undefined
         : async (inUse) => {
             await current.retire?.(inUse);
-            if (hasOldKeyring && ![...inUse].some(isKeptBy({ kind: "keyring" }))) await removeKeyring(folder);
+            if (hasOldKeyring && ![...inUse].some(mayBeIn({ kind: "keyring" }))) await removeKeyring(folder);
           },
   };
 }
@@ -68,43 +68,43 @@ export async function openKeysToRead(
   location: KeysLocation,
   needed: readonly string[],
 ): Promise<Pick<KeyWrapper, "unwrap">> {
-  const { current, earlier } = findKeepers(location.folder, needed);
-  const wanted = [current, ...earlier].filter((one) => needed.some(isKeptBy(one)));
-  return { unwrap: unwrapWith(await Promise.all(wanted.map((one) => openKeeper(one, location, true)))) };
+  const { current, earlier } = findKeyStores(location.folder, needed);
+  const wanted = [current, ...earlier].filter((one) => needed.some(mayBeIn(one)));
+  return { unwrap: unwrapWith(await Promise.all(wanted.map((one) => openKeyStore(one, location, true)))) };
 }
 
 /** Whether `vault.json` configures a key store that may have the key. */
 export function hasKeyStore(folder: DataFolder, id: string): boolean {
   const { keys, earlierKeys } = readVaultConfig(folder.vaultConfig);
-  return [keys, ...earlierKeys, { kind: "keyring" } as const].some((one) => isKeptBy(one)(id));
+  return [keys, ...earlierKeys, { kind: "keyring" } as const].some((one) => mayBeIn(one)(id));
 }
 
-interface Keepers {
+interface KeyStores {
   readonly current: KeysConfig;
   /** The key stores that stored records may need. */
   readonly earlier: readonly KeysConfig[];
 }
 
 /** The key stores of the needed keys. @throws USAGE, USAGE_FILE when a key has none */
-function findKeepers(folder: DataFolder, needed: readonly string[]): Keepers {
+function findKeyStores(folder: DataFolder, needed: readonly string[]): KeyStores {
   const { keys: current, earlierKeys } = readVaultConfig(folder.vaultConfig);
   const keyring: KeysConfig = { kind: "keyring" };
   const named = [current, ...earlierKeys.filter(({ kind }) => kind !== "keyring"), keyring];
-  const orphan = needed.find((id) => !named.some((one) => isKeptBy(one)(id)));
+  const orphan = needed.find((id) => !named.some((one) => mayBeIn(one)(id)));
   if (orphan !== undefined) {
     const message = `Stored records need the key ${orphan}, whose key store is not configured in ${folder.vaultConfig}. Add the value that "keys" had when they were stored to the list "earlierKeys".`;
     throw new AttestryError("USAGE", message, { data: { key: orphan } });
   }
-  if (needed.some(isKeptBy(keyring)) && !existsSync(folder.vaultKeyring)) {
+  if (needed.some(mayBeIn(keyring)) && !existsSync(folder.vaultKeyring)) {
     const message = `The vault's keyring ${folder.vaultKeyring} is missing, and stored records need it. Restore it from a backup, with its passphrase: without it they cannot be read.`;
     throw new AttestryError("USAGE_FILE", message, { data: { path: folder.vaultKeyring } });
   }
   const others = current.kind === "keyring" ? named.slice(1, -1) : named.slice(1);
-  return { current, earlier: others.filter((one) => needed.some(isKeptBy(one))) };
+  return { current, earlier: others.filter((one) => needed.some(mayBeIn(one))) };
 }
 
 /** Whether a key may be in that key store, by its id. The id does not identify a hardware module. */
-function isKeptBy(config: KeysConfig): (id: string) => boolean {
+function mayBeIn(config: KeysConfig): (id: string) => boolean {
   return (id) => id.startsWith(prefixOf(config));
 }
 
@@ -114,7 +114,7 @@ function prefixOf(config: KeysConfig): string {
 }
 
 /** @param isEarlier whether it no longer wraps, so that no key is to be created there */
-async function openKeeper(
+async function openKeyStore(
   config: KeysConfig,
   { folder, passphrase }: KeysLocation,
   isEarlier = false,
@@ -140,7 +140,7 @@ async function openKeeper(
 function openLater(config: KeysConfig, location: KeysLocation, logger: Logger): UnwrappingKeys {
   let opening: Promise<KeyWrapper> | undefined;
   const open = (): Promise<KeyWrapper> => {
-    opening ??= openKeeper(config, location, true).catch((error: unknown) => {
+    opening ??= openKeyStore(config, location, true).catch((error: unknown) => {
       opening = undefined;
       throw error;
     });

@@ -68,13 +68,13 @@ export async function openVault({
     recordClasses,
     logger,
   };
-  const keepRecordClass = (name: string, retention: Retention): Promise<void> =>
+  const saveRecordClass = (name: string, retention: Retention): Promise<void> =>
     writeRecordClass(location.folder.vaultConfig, name, retention);
   await adoptFirstSigner({ folder: location.folder, notary, issuer }, async () => {
     const [first] = await catalogue.scanEvents(-1, 1);
     return first?.entryIndex;
   });
-  const vault = await createVault({ ...parts, keepRecordClass, ...(clock && { clock }) });
+  const vault = await createVault({ ...parts, saveRecordClass, ...(clock && { clock }) });
   const earlierIssuers = await handOver({ folder: location.folder, notary, issuer, logger });
   opening.move(); // the vault closes them from here on
   const stopSweeping = sweepDaily(vault, logger);

@@ -213,7 +213,7 @@ export interface VaultOptions {
   /** Default: only "general", without retention. */
   readonly recordClasses?: RecordClasses;
   /** Makes a change of a record class durable. Default: it lasts as long as the process. */
-  readonly keepRecordClass?: (name: string, retention: Retention) => Promise<void>;
+  readonly saveRecordClass?: (name: string, retention: Retention) => Promise<void>;
   /** Milliseconds of Unix time. */
   readonly clock?: () => number;
   /** Milliseconds without activity after which an upload may be removed. Default: 7 days. */

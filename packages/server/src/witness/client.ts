@@ -40,14 +40,14 @@ export interface WitnessClientOptions {
   /** The log's key changes, for witnesses that do not know its keys. */
   readonly keyChanges?: readonly Uint8Array[] | undefined;
   /** Stores a cosigned checkpoint durably. */
-  readonly keep: (size: number, note: Uint8Array) => Promise<void>;
+  readonly save: (size: number, note: Uint8Array) => Promise<void>;
   /** Called when a witness has seen another history of the log; `size`: its size there, if known. Must not throw. */
   readonly onRefusal?: (target: WitnessTarget, size: number | undefined) => Promise<void>;
   readonly logger: Logger;
   /** Time-out of a request in milliseconds. Default 5,000. */
   readonly timeout?: number;
   /** The least milliseconds between two stored checkpoints, which take some kilobytes each. Default 10,000. */
-  readonly keepEvery?: number;
+  readonly saveEvery?: number;
   /** Milliseconds before a failed request is retried, doubled with each failure up to a minute. Default 1,000. */
   readonly retryAfter?: number;
 }
@@ -89,7 +89,7 @@ const longestPause = 60_000;
 export function createWitnessClient(options: WitnessClientOptions): WitnessClient {
   const { targets, quorum, logger, timeout = 5000, retryAfter = 1000 } = options;
   const stopping = new AbortController();
-  const keeper = createKeeper(options);
+  const saver = createCosignedSaver(options);
   const asked = targets.map((target): Asked => {
     const name = target.keys[0]?.name ?? target.url;
     const verifierKeys = target.keys.map(({ text }) => text);
@@ -180,7 +180,7 @@ export function createWitnessClient(options: WitnessClientOptions): WitnessClien
     const noteWithAll = encodeUtf8(encodeNote({ text: note.text, signatures: all }));
     const done = { ...head, note: noteWithAll };
     if (cosigned === undefined || head.size >= cosigned.size) cosigned = done;
-    keeper.keep(done);
+    saver.save(done);
     for (const waiter of waiting) if (head.size >= waiter.size) waiter.settle(done);
   }
 
@@ -222,14 +222,14 @@ export function createWitnessClient(options: WitnessClientOptions): WitnessClien
     async close(): Promise<void> {
       stopping.abort();
       for (const waiter of waiting) waiter.settle(undefined);
-      await keeper.close();
+      await saver.close();
     },
   };
 }
 
-/** Stores cosigned checkpoints, at most one in each `keepEvery`, and always the latest in the end. */
-function createKeeper({ keep, keepEvery = 10_000, logger }: WitnessClientOptions): {
-  keep(head: CurrentHead): void;
+/** Stores cosigned checkpoints, at most one in each `saveEvery`, and always the latest in the end. */
+function createCosignedSaver({ save, saveEvery = 10_000, logger }: WitnessClientOptions): {
+  save(head: CurrentHead): void;
   close(): Promise<void>;
 } {
   let latest: CurrentHead | undefined;
@@ -241,19 +241,19 @@ function createKeeper({ keep, keepEvery = 10_000, logger }: WitnessClientOptions
     const { size, note } = latest;
     latest = undefined;
     writing
-      .run(() => keep(size, note))
+      .run(() => save(size, note))
       .catch((error: unknown) => {
         logger.error({ err: error, size }, "a cosigned checkpoint could not be stored");
       });
     timer = setTimeout(() => {
       timer = undefined;
       write();
-    }, keepEvery);
+    }, saveEvery);
     timer.unref();
   }
 
   return {
-    keep(head: CurrentHead): void {
+    save(head: CurrentHead): void {
       latest = head;
       if (timer === undefined) write();
     },

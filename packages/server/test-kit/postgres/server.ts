@@ -192,7 +192,8 @@ async function run(cluster: Cluster): Promise<Running> {
       return `postgres://${name}:${password}@127.0.0.1:${port}/${name}`;
     },
     addStandby: () => startStandby(cluster, port),
-    kill: () => end("SIGQUIT"), // an immediate shutdown writes nothing home: the next start recovers as after a crash
+    // An immediate shutdown makes no checkpoint, so the next start recovers as after a crash.
+    kill: () => end("SIGQUIT"),
     async stop(): Promise<void> {
       process.off("exit", abandon);
       await end("SIGINT");

@@ -39,7 +39,7 @@ async function submitUntilEnd(submitter: number): Promise<void> {
   }
 }
 
-flushCompileCache(); // a killed process would not leave its cache behind
+flushCompileCache(); // a killed process would not save its compile cache
 await Promise.all([0, 1, 2].map(submitUntilEnd));
 await sequencer.close();
 await store.close();

@@ -160,7 +160,7 @@ export async function useRegisters(store: RegisterStore): Promise<void> {
     await store.removeFollow("f");
     await store.putKey(new Uint8Array(1));
   };
-  await store.inTurn(change, async () => {});
+  await store.withWriteLock(change, async () => {});
 }
 
 /** @param skip why the tests cannot run here, when they cannot */
@@ -176,7 +176,7 @@ export function testRegisterStore(
       const store = await fixture.open();
       t.after(() => store.close());
       await store.durably(() =>
-        store.inTurn(
+        store.withWriteLock(
           () => run(store, fixture),
           async () => {},
         ),

@@ -45,7 +45,7 @@ export async function registerStatements(made: Map<string, NamedStatement>): Pro
       return isFound || /object_id\(|^select .*"register_turn"/i.test(text) ? twoWords.map(row) : [];
     });
     const store = await openRegisterStore(storageOf(dataFolder("no-data-folder"), database));
-    await store.inTurn(
+    await store.withWriteLock(
       () => callAll(store, isFound),
       async () => {},
     );

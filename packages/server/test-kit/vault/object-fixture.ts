@@ -1,12 +1,12 @@
 /** What tests of object stores are given. */
 import type { ObjectStore } from "../../src/vault/objects/object-store.ts";
-import type { Line } from "./line.ts";
+import type { TestProxy } from "./proxy.ts";
 
 /** Where a test's objects are kept: `open` opens the same storage each time. */
 export interface ObjectFixture {
   open(): Promise<ObjectStore>;
   /** The proxy that all stores of this fixture connect through, if there is a server; then `hasProxy` is true. */
-  readonly line?: Line;
+  readonly proxy?: TestProxy;
 }
 
 export interface ContractOptions {
@@ -15,7 +15,7 @@ export interface ContractOptions {
   /** How many random histories are played; 12 unless told. */
   readonly histories?: number;
   /** Whether fixtures have a line to cut. */
-  readonly hasLine?: boolean;
+  readonly hasProxy?: boolean;
   /** Why the tests cannot run here; they are skipped with it. */
   readonly skip?: string | undefined;
 }

@@ -3,8 +3,8 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import fc from "fast-check";
 import { newObjectId, type ObjectStore, segmentLength } from "../../src/vault/objects/object-store.ts";
+import { testLostConnection } from "./lost-connection.contract.ts";
 import type { ContractOptions, ObjectFixture, TestContext } from "./object-fixture.ts";
-import { testLine } from "./object-line.contract.ts";
 import { createModel } from "./object-model.ts";
 import { assertSegments, digest, full, listAll, randomSegment, storeObject } from "./segments.ts";
 
@@ -342,7 +342,7 @@ export function testObjectStore(
     );
   });
 
-  if (options.hasLine === true) testLine(promise, createFixture);
+  if (options.hasProxy === true) testLostConnection(promise, createFixture);
 }
 
 /** Expects the error of that code, or none. */

@@ -46,7 +46,8 @@ export function readMessage(unit: Uint8Array, header: number): Message | undefin
   }
   const signature = fields.get(tag.signature);
   const list = fields.get(tag.hashes)?.subarray(1) ?? new Uint8Array(); // after a byte for the version
-  if (signature === undefined && (flags & flag.certificate) !== 0) return undefined; // only certificates: nothing has its hash
+  // It has only certificates, and no later message hashes it.
+  if (signature === undefined && (flags & flag.certificate) !== 0) return undefined;
   return {
     covered: (flags & flag.escaped) === 0 ? plain.subarray(0, end) : unit.subarray(0, positionOf(end)),
     signature: signature?.subarray(3, 3 + (signature[1] ?? 0) * 256 + (signature[2] ?? 0)),

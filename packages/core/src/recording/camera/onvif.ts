@@ -106,7 +106,7 @@ export async function checkOnvif({ codec, units }: Video, patience = 500): Promi
       last = group;
     }
   }
-  const added = Math.max(0, between - result.missing); // what was changed is missing, and there
+  const added = Math.max(0, between - result.missing); // a changed slice appears both as missing and as added
   return result.signatures === 0 ? undefined : { ...result, added, chain };
 }
 

@@ -51,7 +51,7 @@ export function takeStep(taking: LedgerStepContext): LedgerRecord[] {
   checkStates(taking, rule);
   const after = change.after.map((_, at) => settle(taking, at));
   for (const record of after) checkShares(record, rules);
-  const { dropped } = taking; // what is over or used up, nobody loses
+  const { dropped } = taking; // expired or used entries are no loss to their holders
   const before = taking.before.map((one) => ({ ...one, stops: one.stops.filter(({ id }) => !dropped.includes(id)) }));
   checkAllowed({ ...taking, before }, rule, after);
   const described = readSigning({ rules, rule, ...describe({ ...taking, before }, after) }, signed, [], now);

@@ -157,7 +157,7 @@ export async function openRegisterLedger(
       for (let at = 0; at < steps.length; at += pieceLength) {
         const calls = await encodeAll(rules, steps.slice(at, at + pieceLength), signer);
         const sent = sendTogether(calls);
-        sent.catch(() => {}); // told below
+        sent.catch(() => {}); // reported below
         under.push(sent);
         if (under.length > 2) await under.shift();
       }

@@ -138,7 +138,7 @@ test("a token's secret is shown once, can be copied, works, and stops working wh
   await page.getByText("Copied.").waitFor();
   assert.equal(await page.evaluate(() => navigator.clipboard.readText()), token);
   await checkAccessibility(page);
-  await page.locator(".secret .key").evaluate((key) => key.replaceChildren("atk_…")); // pictures are kept
+  await page.locator(".secret .key").evaluate((key) => key.replaceChildren("atk_…")); // screenshots are saved
   await screenshot(page, "admin-token-secret");
   const ask = () => fetch(`${server.url}/v1/actions`, { headers: { authorization: `Bearer ${token}` } });
   assert.equal((await ask()).status, 200);
@@ -165,7 +165,7 @@ test("a token's secret is shown once, can be copied, works, and stops working wh
   await page.getByLabel("Name in the certificate").fill(`CN=${hostile}`);
   await page.getByLabel("Creator").check();
   await page.getByRole("button", { name: "Enroll the certificate" }).click();
-  await page.getByText("The notary refused this.").waitFor(); // a name that turns the text around
+  await page.getByText("The notary refused this.").waitFor(); // a name that reverses the text direction
   await page.getByLabel("Name in the certificate").fill("CN=<b>gateway</b>,O=Kent");
   await page.getByRole("button", { name: "Enroll the certificate" }).click();
   await row(page, "CN=<b>gateway</b>,O=Kent").waitFor();
@@ -181,7 +181,7 @@ test("a token's secret is shown once, can be copied, works, and stops working wh
 test("an administrator sees who is signed in and signs somebody out", async (t) => {
   if ((await openBrowser(t)) === undefined) return;
   const { server, page } = await enter(t, { at: "/sessions" });
-  await page.locator(".listed__one").waitFor(); // and it is one, or playwright would not know which
+  await page.locator(".listed__one").waitFor(); // Playwright also requires exactly one match
   const other = await openPage(t, server.makePortalLink());
   assert.ok(other);
   await page.reload();

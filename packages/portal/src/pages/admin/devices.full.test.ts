@@ -45,7 +45,8 @@ test("a code enrolls a recorder, the one with a problem comes first, and a lost 
   await page.getByRole("button", { name: "Create a code" }).click();
   const command = (await page.locator(".secret .key").textContent()) ?? "";
   const [, code = "", url = ""] = /^attestry devices enroll (atd_[\w-]+) --server (\S+)$/.exec(command) ?? [];
-  await page.locator(".secret .key").evaluate((key) => key.replaceChildren("attestry devices enroll atd_…")); // pictures are kept
+  // Screenshots are saved.
+  await page.locator(".secret .key").evaluate((key) => key.replaceChildren("attestry devices enroll atd_…"));
   await look(page, "admin-devices-code");
 
   const enrol = async (given: string, report: Partial<DeviceReport>) => {

@@ -16,7 +16,7 @@ import { parseCertificate } from "@attestry/core/x509";
 import { openSqliteAnchorStore } from "@attestry/ledger";
 import { issue } from "../../../../core/test-kit/certificates.ts";
 import { startWitness } from "../../../../server/src/witness/server.ts";
-import { keptAnchor } from "../../../../server/test-kit/anchoring.ts";
+import { storedAnchor } from "../../../../server/test-kit/anchoring.ts";
 import { now, type TestServer, temporaryFolder } from "../../../../server/test-kit/notary.ts";
 import {
   checkAccessibility,
@@ -84,7 +84,7 @@ async function certified(root: Awaited<ReturnType<typeof issue>>): Promise<Uint8
 
 async function anchor(data: string, origin: string, checkpoint: ReturnType<typeof parseCheckpoint>): Promise<void> {
   const store = openSqliteAnchorStore(data);
-  await store.put(await keptAnchor({ ...checkpoint, origin }, now()));
+  await store.put(await storedAnchor({ ...checkpoint, origin }, now()));
   await store.close();
 }
 

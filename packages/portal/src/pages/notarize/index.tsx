@@ -40,15 +40,15 @@ export function Page({ words }: PageProps<NotarizeWords>): VNode {
   );
 }
 
-interface Kept {
+interface DeviceData {
   readonly key: OwnKey;
   readonly journal: Journal;
 }
 
 function WithKey({ words, session }: { readonly words: NotarizeWords; readonly session: Session }): VNode | null {
-  const kept = useKept();
-  if (kept === undefined) return null;
-  if (kept !== "none") return <Notarizing words={words} session={session} kept={kept} />;
+  const stored = useDeviceData();
+  if (stored === undefined) return null;
+  if (stored !== "none") return <Notarizing words={words} session={session} stored={stored} />;
   return (
     <div class="usa-alert usa-alert--error" role="alert">
       <div class="usa-alert__body">
@@ -61,10 +61,10 @@ function WithKey({ words, session }: { readonly words: NotarizeWords; readonly s
 interface NotarizingProps {
   readonly words: NotarizeWords;
   readonly session: Session;
-  readonly kept: Kept;
+  readonly stored: DeviceData;
 }
 
-function Notarizing({ words, session, kept: { key, journal } }: NotarizingProps): VNode {
+function Notarizing({ words, session, stored: { key, journal } }: NotarizingProps): VNode {
   const [looks, setLooks] = useState(0);
   const { value, problem } = useRemote(() => findIssuer(encodeBase64Url(key.thumbprint)), `${looks}`);
   const last = useRef(value);
@@ -108,22 +108,22 @@ function Ended({
 }
 
 /** The key and the journal of this device; "none" when the browser stores nothing. */
-function useKept(): Kept | "none" | undefined {
-  const [kept, setKept] = useState<Kept | "none">();
+function useDeviceData(): DeviceData | "none" | undefined {
+  const [stored, setStored] = useState<DeviceData | "none">();
   useEffect(() => {
     opened ??= open();
-    opened.then(setKept, () => {
+    opened.then(setStored, () => {
       opened = undefined; // the next visit tries again
-      setKept("none");
+      setStored("none");
     });
   }, []);
-  return kept;
+  return stored;
 }
 
 /** One per tab, because work that continues on other pages uses the key and the journal too. */
-let opened: Promise<Kept> | undefined;
+let opened: Promise<DeviceData> | undefined;
 
-async function open(): Promise<Kept> {
+async function open(): Promise<DeviceData> {
   const database = await openDatabase();
   await meetNotary(); // receipts are checked with the keys that are pinned now
   return { key: await openOwnKey(database), journal: openJournal(database) };

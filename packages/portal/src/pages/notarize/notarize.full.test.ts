@@ -242,7 +242,7 @@ test("fifty scans with a reload half way: the page names the missing files, and 
   await other.goto(`${server.url}/notarize`);
   await other.getByText("7 of 7 registered").waitFor(); // the rest is not missing: the first tab has it
   await other.close();
-  isHeld = false; // for the page that comes: the one that asked before never hears
+  isHeld = false; // for the next page; the earlier request is never answered
   await page.reload();
   await page.getByText("7 of 50 registered").waitFor();
   await page.getByText("43 files are not finished. Drop them here again").waitFor();

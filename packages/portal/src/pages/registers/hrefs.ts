@@ -10,7 +10,7 @@ export function readRoute({ parts }: Route): { readonly register: string; readon
     try {
       return decodeURIComponent(parts[name] ?? "");
     } catch {
-      return ""; // a sign of per cent that stands for nothing
+      return ""; // an invalid percent escape
     }
   };
   return { register: part("register"), number: part("number") };

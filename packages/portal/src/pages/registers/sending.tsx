@@ -22,7 +22,7 @@ export function Sending({ words, copy, text }: SendingProps): VNode {
   };
   const send = (): void => {
     const data = URL.canParse(text) ? { url: text } : { text };
-    navigator.share(data).catch(() => {}); // who changes their mind has not failed
+    navigator.share(data).catch(() => {}); // cancelling the share sheet is not an error
   };
   return (
     <>

@@ -45,7 +45,7 @@ async function approve(page: Page, becomes: string): Promise<void> {
 test("a title is sold by phones alone, frozen by a court, and its extract says when it is no longer current", async (t) => {
   if ((await openBrowser(t)) === undefined) return;
   const server = await startPortal(t);
-  const site = server.url.replace("127.0.0.1", "localhost"); // passkeys sign for names, and for no number
+  const site = server.url.replace("127.0.0.1", "localhost"); // passkeys need a host name, not an IP address
   const client = createRegisterClient({ url: server.url, token: server.token });
 
   const home = temporaryFolder(t);

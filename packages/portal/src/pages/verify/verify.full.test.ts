@@ -224,7 +224,7 @@ test("an unreachable notary: no verdict without a proof; with one the file is ve
   const [page, server] = visited;
   const { file, proof } = await register(server);
   await drop(page, file);
-  await verdict(page); // the notary is met, and all that verifies is loaded
+  await verdict(page); // the notary's keys are pinned, and the verifier is loaded
   await loadBothLanguages(page);
   await page.getByRole("button", { name: "Start over" }).click();
   await server.close();

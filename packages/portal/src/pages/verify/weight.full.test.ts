@@ -82,7 +82,7 @@ test("a large file is hashed with accessible progress and constant memory", asyn
     .locator(".file-drop input")
     .first()
     .setInputFiles(sparseFile(t, 2 * mebibyte).path);
-  await page.locator(".verdict").waitFor(); // what the page takes for any file, it has
+  await page.locator(".verdict").waitFor(); // the page has now allocated what it needs for any file
   await page.getByRole("button", { name: "Start over" }).click();
   const told = await noteProgress(page);
   // Only retained memory is measured here. Uncollected garbage depends on the machine's load; the benchmark measures

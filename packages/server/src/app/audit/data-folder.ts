@@ -4,7 +4,7 @@
  */
 
 import { parseStatement, parseVerifierKey } from "@attestry/core";
-import { auditAnchors, type KeptAnchors } from "../../anchoring/audit.ts";
+import { type AnchorCounts, auditAnchors } from "../../anchoring/audit.ts";
 import type { Storage } from "../../db/storage.ts";
 import { openStorage } from "../../db/storage.ts";
 import { type DataFolder, dataFolder, isWitnessFolder } from "../../folder/data-folder.ts";
@@ -29,7 +29,7 @@ import { auditRenewals } from "../../renewal/audit.ts";
 import type { VaultAuditSummary } from "../../vault/audit/audit.ts";
 import type { WitnessAuditSummary } from "../../witness/audit/audit.ts";
 import { schemas } from "../schemas.ts";
-import { checkKept, readMark } from "./kept.ts";
+import { checkCounts, readMark } from "./counts.ts";
 import { auditPart } from "./parts.ts";
 import { auditSettings } from "./settings.ts";
 
@@ -168,7 +168,7 @@ async function* auditBeside(
   // Earlier actions count a predecessor's anchors. Unreadable entries are reported by the log's own audit.
   const inherited = await inheritedSize(store, namesOf(keys)).catch(() => 0);
   const acts = settings.acts.filter(({ entryIndex }) => entryIndex >= inherited);
-  const unknown = await checkKept({ folder, log: store, isEmbedded: !storage.isShared, mark, acts, anchors }, found);
+  const unknown = await checkCounts({ folder, log: store, isEmbedded: !storage.isShared, mark, acts, anchors }, found);
   yield* found;
   return { unknown: [...settings.unknown, ...unknown], limits: [anchorLimit(anchors), settingsLimit] };
 }
@@ -176,7 +176,7 @@ async function* auditBeside(
 const settingsLimit =
   "Open sessions, and copies of admin.token or of the data folder's keys: the log does not record them.";
 
-function anchorLimit(anchors: KeptAnchors): string {
+function anchorLimit(anchors: AnchorCounts): string {
   const count = [...(anchors?.values() ?? [])].reduce((sum, one) => sum + one, 0);
   if (count === 0) return "Anchors: none are stored, so no ledger and no authority confirms the log's age.";
   return `Ledgers and authorities were not asked: stored anchors and time stamps (${count}) were checked offline only.`;

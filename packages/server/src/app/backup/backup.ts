@@ -15,7 +15,6 @@ import { copyFolder } from "./copy-folder.ts";
 import { diskError } from "./disk-error.ts";
 import { listErasures } from "./erasures.ts";
 import { isDatabase, listFiles, storeFiles } from "./files.ts";
-import { hasOwnEntries, type KeptLog, openKeptLog } from "./kept-log.ts";
 import { lock } from "./lock.ts";
 import { findLostFiles } from "./lost-files.ts";
 import { erasedRecords, openObjects, type RecordSource, storageIdOf, storeRecord, wholeRecords } from "./records.ts";
@@ -24,6 +23,7 @@ import { type BackupLocation, openRepository } from "./repository/repository.ts"
 import { listSnapshots, readNewest, type Snapshot, writeSnapshot } from "./repository/snapshot.ts";
 import { openWriter, type Writer } from "./repository/writer.ts";
 import { rowsOf } from "./rows.ts";
+import { hasOwnEntries, openStoredLog, type StoredLog } from "./stored-log.ts";
 import { together } from "./together.ts";
 
 export interface BackupOptions extends BackupLocation {
@@ -61,7 +61,7 @@ const moved = "This notary was moved";
 export async function backUp(options: BackupOptions): Promise<BackupResult> {
   const { data, database, isFinal = false } = options;
   await checkOptions(options);
-  await using live = await openKeptLog(data, database);
+  await using live = await openStoredLog(data, database);
   using held = new DisposableStack();
   if (isFinal) held.defer(lock(data, "The notary is running. Stop it before the final backup."));
   const scratch = join(options.scratch ?? data, "backup.tmp");
@@ -79,7 +79,7 @@ export async function backUp(options: BackupOptions): Promise<BackupResult> {
   // The copy of a retired folder is retired too, unless the final backup is being repeated.
   if (isFinal && whyRetired(copy)?.startsWith(moved)) rmSync(join(copy, retiredName));
   const files = await storeFiles(copy, writer);
-  await using log = await openKeptLog(copy);
+  await using log = await openStoredLog(copy);
   const problems = [...(await checkCopy(copy, log)), ...(await findLostFiles(repository, files)), ...damaged];
   if (readAlarms(dataFolder(data)).length > 0) problems.push(needsRepair);
   const last = (await live.store.readHead()) ?? log.head;
@@ -127,7 +127,11 @@ async function checkOptions({ data, location, keysLocation = location, passphras
   if (key !== undefined) await createFileSigner(key.path, { passphrase });
 }
 
-async function checkContinues(log: KeptLog, { origin, treeSize, rootHash }: Snapshot, location: string): Promise<void> {
+async function checkContinues(
+  log: StoredLog,
+  { origin, treeSize, rootHash }: Snapshot,
+  location: string,
+): Promise<void> {
   if (origin !== log.store.origin) {
     const message = `${location} has the backup of the log ${origin}. Use a separate location for ${log.store.origin}.`;
     throw new AttestryError("CONFLICT_EXISTS", message);
@@ -176,7 +180,7 @@ async function copyWithRecords(options: BackupOptions, copy: string, writer: Wri
 }
 
 /** What is wrong with the copy's databases, as sentences. */
-async function checkCopy(copy: string, log: KeptLog): Promise<string[]> {
+async function checkCopy(copy: string, log: StoredLog): Promise<string[]> {
   const problems: string[] = [];
   for (const path of listFiles(copy).filter((one) => isDatabase(copy, one)))
     if (!isSound(join(copy, path))) problems.push(`${path} has damaged pages.`);

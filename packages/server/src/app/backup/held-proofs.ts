@@ -9,7 +9,7 @@ import {
   receiptRoot,
 } from "@attestry/core";
 import { createHeadVerifier, type HeadVerifier } from "../../log/heads.ts";
-import type { KeptLog, Seen } from "./kept-log.ts";
+import type { Seen, StoredLog } from "./stored-log.ts";
 
 export type HeldProofs = Iterable<{ readonly path: string; readonly proof: ProofFile }>;
 
@@ -28,7 +28,7 @@ export interface ComparedProofs {
 }
 
 /** Receipts of other logs are skipped. */
-export async function compareProofs(log: KeptLog, proofs: HeldProofs): Promise<ComparedProofs> {
+export async function compareProofs(log: StoredLog, proofs: HeldProofs): Promise<ComparedProofs> {
   const largest: { held?: Seen; lacked?: Seen } = {};
   const lost: LostProof[] = [];
   const unclear = new Set<string>();
@@ -45,7 +45,7 @@ export async function compareProofs(log: KeptLog, proofs: HeldProofs): Promise<C
         }
         verifier = await withLaterKeys(verifier, receipt);
         const note = receipt.evidence.checkpoint;
-        const seen = note && { ...(await verifier.readKept(note)), note };
+        const seen = note && { ...(await verifier.readOwnCheckpoint(note)), note };
         if (seen?.size !== size || !equalBytes(seen.rootHash, rootHash)) {
           unclear.add(path);
           continue;

@@ -10,8 +10,8 @@ import { dataFolder } from "../../folder/data-folder.ts";
 import { readHighWaterMark } from "../../log/store/high-water.ts";
 import { readLatest } from "../../witness/ask.ts";
 import { compareProofs, type HeldProofs, type LostProof } from "./held-proofs.ts";
-import type { KeptLog, Seen } from "./kept-log.ts";
 import type { Snapshot } from "./repository/snapshot.ts";
+import type { Seen, StoredLog } from "./stored-log.ts";
 
 export interface Sources {
   /** Their addresses. Their keys are not needed: what they show has the log's own signature. */
@@ -45,7 +45,7 @@ type Question = readonly [who: string, ask: () => Promise<Seen | undefined>];
 const patience = 15_000;
 
 /** Never throws for what a source answers. @param newest of the backup, whichever was restored */
-export async function findMissing(log: KeptLog, data: string, newest: Snapshot, sources: Sources): Promise<Missing> {
+export async function findMissing(log: StoredLog, data: string, newest: Snapshot, sources: Sources): Promise<Missing> {
   const { proofs, witnesses = [] } = sources;
   const { seen: proven, lost: lostProofs, unclear } = await compareProofs(log, proofs ?? []);
   const ledgers = ((await sources.ledgers?.()) ?? []).filter(({ kind, isLocal }) => kind === "ledger" && !isLocal);
@@ -76,7 +76,7 @@ export async function findMissing(log: KeptLog, data: string, newest: Snapshot, 
   return { answers, hasAskedOthers: others.length > 0, lacked: lacked[0], lostProofs, hasOldKeys };
 }
 
-function ownQuestions(log: KeptLog, data: string, newest: Snapshot): Question[] {
+function ownQuestions(log: StoredLog, data: string, newest: Snapshot): Question[] {
   const note = encodeUtf8(newest.lastCheckpoint);
   // The backup vouches for it, also where the log's keys have changed since.
   const questions: Question[] = [["the backup", async () => ({ ...parseCheckpoint(parseNote(note).text), note })]];
@@ -89,16 +89,16 @@ function ownQuestions(log: KeptLog, data: string, newest: Snapshot): Question[] 
   return questions;
 }
 
-async function readSigned({ verifier }: KeptLog, note: Uint8Array): Promise<Seen> {
-  return { ...(await verifier.readKept(note)), note };
+async function readSigned({ verifier }: StoredLog, note: Uint8Array): Promise<Seen> {
+  return { ...(await verifier.readOwnCheckpoint(note)), note };
 }
 
-async function askWitness(log: KeptLog, url: string): Promise<Seen | undefined> {
+async function askWitness(log: StoredLog, url: string): Promise<Seen | undefined> {
   const note = await readLatest({ url }, log.store.origin, AbortSignal.timeout(patience));
   return note && readSigned(log, note);
 }
 
-function askLedger({ verifier: { origin, receiptKey } }: KeptLog, config: LedgerConfig): Promise<Seen | undefined> {
+function askLedger({ verifier: { origin, receiptKey } }: StoredLog, config: LedgerConfig): Promise<Seen | undefined> {
   const ask = async (): Promise<Seen | undefined> => {
     const opened = await config.open({ origin, receiptKey });
     try {
@@ -111,6 +111,6 @@ function askLedger({ verifier: { origin, receiptKey } }: KeptLog, config: Ledger
   return Promise.race([ask(), silent]);
 }
 
-function isSignedBy({ verifier }: KeptLog, note: Uint8Array): boolean {
+function isSignedBy({ verifier }: StoredLog, note: Uint8Array): boolean {
   return parseNote(note).signatures.some(({ keyId }) => equalBytes(keyId, verifier.verifierKeys[0].keyId));
 }

@@ -14,12 +14,12 @@ import { importTables, prepareDatabase } from "./database/copy.ts";
 import { diskError } from "./disk-error.ts";
 import { eraseKeysAgain, eraseValuesAgain, type LaterErasure } from "./erasures.ts";
 import { restoreFiles } from "./files.ts";
-import { openKeptLog } from "./kept-log.ts";
 import { lock } from "./lock.ts";
 import { findMissing, type Missing, type Sources } from "./missing.ts";
 import { dropUploads, erasedRecords, openObjects, restoreRecord, storageIdOf, wholeRecords } from "./records.ts";
 import { type BackupLocation, noBackup, openRepository, type Repository } from "./repository/repository.ts";
 import { listSnapshots, readNewest, readSnapshot, type Snapshot } from "./repository/snapshot.ts";
+import { openStoredLog } from "./stored-log.ts";
 import { beginSuccessor, type Successor } from "./successor.ts";
 import { together } from "./together.ts";
 
@@ -191,7 +191,7 @@ async function restoreRecords(
 /** Asks what is missing, and sets the folder's marks by the answers. */
 async function compare(newest: Snapshot, options: RestoreOptions): Promise<Missing> {
   const { data } = options;
-  await using log = await openKeptLog(data);
+  await using log = await openStoredLog(data);
   const missing = await findMissing(log, data, newest, options);
   const mark = openHighWaterMark(data);
   mark.write(log.head);

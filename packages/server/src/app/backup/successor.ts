@@ -26,7 +26,7 @@ import { headColumns, toHead } from "../../log/store/rows.ts";
 import { hashHeads, successionKind } from "../../log/succession.ts";
 import { createNotary } from "../../notary/create-notary.ts";
 import { replacePrivateFile, writePrivateFile } from "../../system/private-file.ts";
-import { hasOwnEntries, type KeptLog, openKeptLog, type Seen } from "./kept-log.ts";
+import { hasOwnEntries, openStoredLog, type Seen, type StoredLog } from "./stored-log.ts";
 
 export interface Successor {
   readonly origin: string;
@@ -53,7 +53,7 @@ export async function beginSuccessor(
   passphrase: string | undefined,
 ): Promise<Successor> {
   const folder = dataFolder(data);
-  await using old = await openKeptLog(data);
+  await using old = await openStoredLog(data);
   const archive = createArchive(data, old.store.origin, origin);
   if (!(await hasOwnEntries(old)))
     throw new AttestryError(
@@ -98,7 +98,7 @@ function createArchive(data: string, predecessor: string, origin: string): strin
 }
 
 /** Signs each head under the new origin, after checking its old signatures. Those go to the archive, with the witnesses'. */
-async function signAgain(data: string, archive: string, old: KeptLog, origin: string, keys: LogKeys): Promise<void> {
+async function signAgain(data: string, archive: string, old: StoredLog, origin: string, keys: LogKeys): Promise<void> {
   const signer = createHeadSigner(origin, keys);
   using db = new DatabaseSync(databasePath(data));
   db.prepare("ATTACH ? AS archive").run(join(archive, "heads.db"));
@@ -125,7 +125,7 @@ async function signAgain(data: string, archive: string, old: KeptLog, origin: st
   db.exec("DELETE FROM cosigned; COMMIT");
 }
 
-function announce({ store, verifier, head }: KeptLog, successor: string, last: Seen, headsHash: string): Uint8Array {
+function announce({ store, verifier, head }: StoredLog, successor: string, last: Seen, headsHash: string): Uint8Array {
   const describe = ({ size, rootHash, note }: Seen): object => ({
     treeSize: size,
     rootHash: encodeHex(rootHash),

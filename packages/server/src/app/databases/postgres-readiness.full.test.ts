@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { startTestServer } from "../../../test-kit/notary.ts";
-import { createLateLine } from "../../../test-kit/postgres/late-line.ts";
+import { createDelayingProxy } from "../../../test-kit/postgres/delaying-proxy.ts";
 import { postgresForTests } from "../../../test-kit/postgres/server.ts";
 import { until } from "../../../test-kit/postgres/until.ts";
 import { openDatabase } from "../../db/postgres/database.ts";
@@ -14,9 +14,9 @@ test("a notary is not ready while its database is silent, its lock is held or it
 }, async (t) => {
   const server = await postgres.server();
   const direct = await server.createDatabase();
-  const line = await createLateLine(server.port);
-  t.after(() => line.close());
-  const notary = await startTestServer(t, { database: direct.replace(`:${server.port}/`, `:${line.port}/`) });
+  const proxy = await createDelayingProxy(server.port);
+  t.after(() => proxy.close());
+  const notary = await startTestServer(t, { database: direct.replace(`:${server.port}/`, `:${proxy.port}/`) });
   const untilStatus = async (status: number): Promise<string> => {
     for (;;) {
       const begun = performance.now();
@@ -30,9 +30,9 @@ test("a notary is not ready while its database is silent, its lock is held or it
   await untilStatus(200);
   assert.match(await (await notary.fetch("/v1/registers")).text(), /"registers":\[/);
 
-  line.hold(Number.POSITIVE_INFINITY); // what goes to the server does not arrive
+  proxy.hold(Number.POSITIVE_INFINITY); // what goes to the server does not arrive
   assert.match(await untilStatus(503), /has not answered for 2 seconds/);
-  await line.deliver();
+  await proxy.deliver();
   await untilStatus(200);
 
   const other = await openDatabase(direct);

@@ -95,7 +95,7 @@ test("the documented privileges are sufficient for a notary and an audit, and al
   await catalogue.removeLabel(stored.id);
   await useRegisters(registers);
   const key = { wrapped: new Uint8Array(2), added: [] };
-  await registers.inTurn(
+  await registers.withWriteLock(
     () => registers.replaceKey({ ...key, reseal: (digest, sealed) => ({ digest, sealed, lookUp: undefined }) }),
     async () => {},
   );

@@ -12,8 +12,8 @@ import { testRegisterStore } from "../../../test-kit/registers/store.contract.ts
 import { sqlServerForTests } from "../../../test-kit/sqlserver/server.ts";
 import { openIn, openLogAt } from "../../../test-kit/storage.ts";
 import { testCatalogue } from "../../../test-kit/vault/catalogue.contract.ts";
-import { createLine } from "../../../test-kit/vault/line.ts";
 import { testObjectStore } from "../../../test-kit/vault/object-store.contract.ts";
+import { createProxy } from "../../../test-kit/vault/proxy.ts";
 import { testTampering } from "../../../test-kit/vault/tampering.contract.ts";
 import { sharedTables } from "../../db/shared/tables.ts";
 import { openDatabase } from "../../db/sqlserver/database.ts";
@@ -59,12 +59,12 @@ testObjectStore(
     const url = new URL(await emptyDatabase());
     const open = () => openIn(url.href, openObjectStore);
     if (port === undefined) return { open };
-    const line = await createLine(port);
-    t.after(() => line.close());
-    url.port = String(line.port);
-    return { open, line };
+    const proxy = await createProxy(port);
+    t.after(() => proxy.close());
+    url.port = String(proxy.port);
+    return { open, proxy };
   },
-  { hasLine: port !== undefined, skip },
+  { hasProxy: port !== undefined, skip },
 );
 
 testNotaries(name, emptyDatabase, skip);

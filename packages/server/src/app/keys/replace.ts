@@ -9,7 +9,7 @@ import { lockFolder } from "../../db/sqlite/database.ts";
 import { type DataFolder, dataFolder, openAdminToken } from "../../folder/data-folder.ts";
 import { checkRestored } from "../../folder/folder-state.ts";
 import { readPublicKey } from "../../keys/file-signer.ts";
-import { keepOwnKeys, readOwnKeys } from "../../keys/own-keys.ts";
+import { readOwnKeys, saveOwnKeys } from "../../keys/own-keys.ts";
 
 /** Keeps a notary from starting meanwhile. @throws USAGE for a folder without keys, CONFLICT_LOCKED while it runs */
 export function lockKeys({ folder, keys }: DataFolder): Disposable {
@@ -34,7 +34,7 @@ export async function retireCustodyKey(data: string): Promise<PublicKey> {
   const folder = dataFolder(data);
   using _ = lockKeys(folder);
   const old = await readPublicKey(folder.custodyKey);
-  await keepOwnKeys(folder, await readOwnKeys(folder));
+  await saveOwnKeys(folder, await readOwnKeys(folder));
   await rm(folder.custodyKey);
   return old;
 }

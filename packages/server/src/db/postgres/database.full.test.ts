@@ -130,8 +130,8 @@ test("connections that the server closes are replaced", skip, async (t) => {
 
 test("a transaction is atomic, and a closed connection cannot be used", skip, async (t) => {
   const database = await openDatabase(await (await postgres.server()).createDatabase());
-  const hand = database.share();
-  t.after(() => hand.close());
+  const handle = database.share();
+  t.after(() => handle.close());
   await database.query("CREATE TABLE public.kept (n bigint PRIMARY KEY)");
   await database.transaction(async (querier) => void (await querier.query("INSERT INTO public.kept VALUES (1)")));
   const half = database.transaction(async (querier) => {
@@ -141,7 +141,7 @@ test("a transaction is atomic, and a closed connection cannot be used", skip, as
   await assert.rejects(half, refusal("FATAL_CORRUPT"));
   await database.close();
   await assert.rejects(database.query("SELECT 1"), refusal("UNAVAILABLE_STORAGE"));
-  assert.deepEqual(await hand.read("SELECT n FROM public.kept"), [[1]]);
-  await hand.query("INSERT INTO public.kept VALUES (9223372036854775807)");
-  await assert.rejects(hand.read("SELECT n FROM public.kept"), refusal("FATAL_CORRUPT"));
+  assert.deepEqual(await handle.read("SELECT n FROM public.kept"), [[1]]);
+  await handle.query("INSERT INTO public.kept VALUES (9223372036854775807)");
+  await assert.rejects(handle.read("SELECT n FROM public.kept"), refusal("FATAL_CORRUPT"));
 });

@@ -32,7 +32,7 @@ export async function openDatabase(url: string): Promise<Database> {
   const pg = loadAddOn<typeof import("pg")>("postgres", "pg");
   const pool = new pg.Pool(poolConfig(settings));
   pool.on("error", () => {}); // a connection that breaks while idle is replaced; the next query reports the error
-  pool.on("connect", (client) => void client.on("notice", keepWarning));
+  pool.on("connect", (client) => void client.on("notice", noteWarning));
   const database = share(pool, { hands: 0 });
   try {
     await checkServer(pool);
@@ -175,7 +175,7 @@ const unproven = new WeakSet<ClientBase>();
  * (src/backend/replication/syncrep.c). The warning's text is translated; the name of the function that issued it is
  * not.
  */
-function keepWarning(this: ClientBase, { routine }: { readonly routine?: string | undefined }): void {
+function noteWarning(this: ClientBase, { routine }: { readonly routine?: string | undefined }): void {
   if (routine === "SyncRepWaitForLSN") unproven.add(this);
 }
 

@@ -39,29 +39,29 @@ export function createPool({ connect, size, patience, idle }: PoolOptions): Pool
 
   /** A free connection goes to the request that waited longest. */
   function leave(): void {
-    const turn = waiting.shift();
-    if (turn === undefined) lent -= 1;
-    else turn();
+    const wake = waiting.shift();
+    if (wake === undefined) lent -= 1;
+    else wake();
     if (lent === 0 && !isOpen) closed();
   }
 
-  function waitForTurn(): Promise<void> {
+  function waitForConnection(): Promise<void> {
     return new Promise((resolve, reject) => {
-      const turn = (): void => {
+      const wake = (): void => {
         clearTimeout(timer);
         resolve();
       };
       const timer = setTimeout(() => {
-        waiting.splice(waiting.indexOf(turn), 1);
+        waiting.splice(waiting.indexOf(wake), 1);
         reject(new AttestryError("UNAVAILABLE_STORAGE", "All connections to the database are busy."));
       }, patience);
-      waiting.push(turn);
+      waiting.push(wake);
     });
   }
 
   return {
     async take(): Promise<SqlServerConnection> {
-      if (lent >= size) await waitForTurn();
+      if (lent >= size) await waitForConnection();
       else lent += 1;
       try {
         return takeFree() ?? (await connect());

@@ -10,7 +10,7 @@ import { packChecked, packWork, unpackChecked, unpackWork } from "./pack.ts";
 import { type CheckOutcome, type CheckPool, createCheckPool } from "./pool.ts";
 
 const issuers = [createIssuer("P-256"), createIssuer("P-384"), createIssuer("ed25519"), createIssuer("P-256")];
-const [stranger] = issuers.slice(-1); // whose key nobody is told
+const [stranger] = issuers.slice(-1); // the pool never learns this key
 const keys = issuers.slice(0, 3).map(({ signer: { publicKey } }) => [keyThumbprint(publicKey), publicKey] as const);
 
 /** Samples that cycle through: valid, by an unknown key, with a wrong signature, and not a statement at all. */

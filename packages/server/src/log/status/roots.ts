@@ -62,7 +62,7 @@ export const rootInterval = 600;
 /** The fewest milliseconds between two roots, however busy the log. */
 const leastPause = 1000;
 /** A root's map remembers every later change, so it is dropped after so many milliseconds. */
-const longestKept = 60_000;
+const snapshotLifetime = 60_000;
 
 export function createRoots(options: RootsOptions): Roots {
   const { signer, sequencer, state, currency, now, logger } = options;
@@ -107,7 +107,7 @@ export function createRoots(options: RootsOptions): Roots {
       registeredAt = performance.now();
       newest = { index, head: await options.cosigned(head), ...(made.pop() as (typeof made)[number]) };
       stated = newest.map.root;
-      expiry = setTimeout(() => void lock.run(async () => drop()), longestKept).unref();
+      expiry = setTimeout(() => void lock.run(async () => drop()), snapshotLifetime).unref();
       return newest;
     } finally {
       for (const { map } of made) map.release();

@@ -169,7 +169,7 @@ export interface SharedLog {
    * Runs `write` with the stored size while no other process runs one. After some seconds of waiting, because another
    * process hangs, it runs anyway.
    */
-  inTurn<T>(write: (size: number) => Promise<T>): Promise<T>;
+  withWriteLock<T>(write: (size: number) => Promise<T>): Promise<T>;
 
   /** The storage's own clock, milliseconds of Unix time. */
   readTime?(): Promise<number>;

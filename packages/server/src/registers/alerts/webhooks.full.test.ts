@@ -88,7 +88,9 @@ test("a follower is notified when an application is lodged and when it is signed
   assert.equal(later.status, 404, "only who follows can end it");
 });
 
-test("a follower is notified even if an earlier follower unsubscribes at that moment", { timeout: 60_000 }, async (t) => {
+test("a follower is notified even if an earlier follower unsubscribes at that moment", {
+  timeout: 60_000,
+}, async (t) => {
   const { promise: after, resolve: answer } = Promise.withResolvers<void>();
   const [slow, other] = [await listen(t, { status: 200, after }), await listen(t, { status: 200 })];
   const { server, anybody, apply, ownTitle } = await startRegister(t, { alertNetworks: ["127.0.0.1"] });

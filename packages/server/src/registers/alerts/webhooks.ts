@@ -135,7 +135,7 @@ export function createAlerts({ context, store, own, base, logger }: AlertsContex
 
   async function planNext(): Promise<void> {
     if (stopping.signal.aborted) return;
-    const next = await store.nextDue().catch(() => now() + 60); // the database is away
+    const next = await store.nextDue().catch(() => now() + 60); // the database is unreachable
     if (next !== undefined && !stopping.signal.aborted) plan(Math.min(3600, Math.max(1, next - now())) * 1000);
   }
 

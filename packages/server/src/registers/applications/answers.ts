@@ -111,8 +111,8 @@ async function withdrawApplication(tx: Transaction, application: Application, re
   const told = `The applicant has withdrawn it: ${reason}`;
   const dropped = await drop(tx, application, { state: "refused", code: "WITHDRAWN", message: told });
   if (dropped !== undefined) return { application: dropped };
-  const isKept = await isHeard(tx, application, application.step.applicant);
-  return end(tx, application, "WITHDRAWN", isKept ? told : "The applicant has withdrawn it.");
+  const storesReason = await isHeard(tx, application, application.step.applicant);
+  return end(tx, application, "WITHDRAWN", storesReason ? told : "The applicant has withdrawn it.");
 }
 
 /** Whether the party's own text is stored with the application. A stranger's is not, if only strangers have signed. */

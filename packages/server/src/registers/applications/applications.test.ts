@@ -37,7 +37,7 @@ test("a name supplied with an application is stored if the step is registered, a
     const about = { register: "births", record, version: 0, name: "declare", rules: births?.rules ?? "" };
     const draft = { ...about, change, instruments: [], applicant: party, at: { number: 0, time: 0 } };
     const value = { salt: encodeBase64Url(salt), field, value: `Ana of ${record}` };
-    return anybody.apply("births", encodeStep(draft), [value, value]); // said twice, it is kept once
+    return anybody.apply("births", encodeStep(draft), [value, value]); // a repeated value is stored once
   };
   const sign = async (application: number, step: string, signer: typeof ana, client = anybody) =>
     client.approve("births", application, await signApproval(encodeHex(sha256(decodeBase64Url(step))), signer));

@@ -138,13 +138,14 @@ async function* auditEntries(
   { log, issuers }: RegistersAuditOptions,
 ): AsyncGenerator<Finding, Compared> {
   const ends = await log.replaced(issuers);
-  const kept = entriesOf(store);
-  let row = await kept.next();
+  const stored = entriesOf(store);
+  let row = await stored.next();
   let [steps, erased] = [0, 0];
   const altered = new Set<number>();
   for await (const { index, statement } of log.registered(issuers)) {
-    if (index >= (ends.get(statement.issuer) ?? Number.POSITIVE_INFINITY)) continue; // whoever has an old key adds nothing
-    for (; row.done !== true && row.value.entry < index; row = await kept.next())
+    // Statements by a replaced key do not count.
+    if (index >= (ends.get(statement.issuer) ?? Number.POSITIVE_INFINITY)) continue;
+    for (; row.done !== true && row.value.entry < index; row = await stored.next())
       yield* checkExtra(log, row.value, store.location);
     if (row.done === true || row.value.entry !== index) {
       if (!(await isRecordedSince(store, index, statement))) yield missing(index, statement, store.location);
@@ -160,9 +161,9 @@ async function* auditEntries(
     }
     if (statement.contentType === erasureContentType) erased += yield* checkErased(store, index, row.value.bytes);
     else steps += 1;
-    row = await kept.next();
+    row = await stored.next();
   }
-  for (; row.done !== true; row = await kept.next()) yield* checkExtra(log, row.value, store.location);
+  for (; row.done !== true; row = await stored.next()) yield* checkExtra(log, row.value, store.location);
   return { steps, erased, altered };
 }
 

@@ -43,10 +43,10 @@ export function createRangeCheck(store: RegisterStore): CheckRange {
     return files;
   }
 
-  async function check(ahead: Kept, register: string, record: string, state: string): Promise<Finding[]> {
+  async function check(ahead: RecordStore, register: string, record: string, state: string): Promise<Finding[]> {
     const of = { register, number: record };
     let problem = await checkRecord(ahead, of, state, await rulesOf(register));
-    const mayHaveChanged = problem !== undefined && parseKept(state) !== undefined;
+    const mayHaveChanged = problem !== undefined && parseStored(state) !== undefined;
     const now = mayHaveChanged ? JSON.stringify(await store.readRecord(register, record)) : undefined;
     if (now !== undefined && now !== state) {
       known.delete(register); // it has changed while its steps were read, perhaps by newer rules
@@ -74,10 +74,10 @@ export function createRangeCheck(store: RegisterStore): CheckRange {
   };
 }
 
-type Kept = Pick<RegisterStore, "readSteps" | "keysOf">;
+type RecordStore = Pick<RegisterStore, "readSteps" | "keysOf">;
 
 /** Prefetches the data of these records, because each round trip to a database is slow. */
-async function lookAhead(store: RegisterStore, register: string, records: readonly string[]): Promise<Kept> {
+async function lookAhead(store: RegisterStore, register: string, records: readonly string[]): Promise<RecordStore> {
   const histories = await store.readHistories(register, records);
   return {
     readSteps: async (of, record) => [...(histories.get(record)?.steps ?? (await store.readSteps(of, record)))],
@@ -91,9 +91,9 @@ async function readRules(store: RegisterStore, register: string): Promise<RulesI
 }
 
 async function checkRecord(
-  store: Kept,
+  store: RecordStore,
   of: { readonly register: string; readonly number: string },
-  kept: string,
+  stored: string,
   { files, begins }: RulesInForce,
 ): Promise<Pick<Finding, "problem" | "message"> | undefined> {
   const name = `Record ${of.number} of the register "${of.register}"`;
@@ -114,7 +114,7 @@ async function checkRecord(
   const derived = replay.records.get(of.number);
   if (derived === undefined) return { problem: "extra", message: `${name} has no steps that opened it. ${cure}` };
   const text = JSON.stringify(derived);
-  if (kept !== text && !isDeepStrictEqual(parseKept(kept), JSON.parse(text)))
+  if (stored !== text && !isDeepStrictEqual(parseStored(stored), JSON.parse(text)))
     return {
       problem: "changed",
       message: `${name} was edited: its steps come to something else. ${cure}`,
@@ -132,7 +132,7 @@ function inOrder(keys: readonly string[]): string {
   return [...new Set(keys)].sort().join("\n");
 }
 
-function parseKept(text: string): unknown {
+function parseStored(text: string): unknown {
   try {
     return JSON.parse(text);
   } catch {

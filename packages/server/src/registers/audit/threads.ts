@@ -79,17 +79,17 @@ async function* collect(
 ): AsyncGenerator<Finding, number> {
   type Answer = readonly [check: CheckRange, checked: CheckedRange | undefined];
   const running = new Map<CheckRange, Promise<Answer>>();
-  const goOn = async (check: CheckRange): Promise<Answer> => {
+  const runNext = async (check: CheckRange): Promise<Answer> => {
     const next = await ranges.next();
     return [check, next.done === true ? undefined : await check(next.value)];
   };
-  for (const check of checks) running.set(check, goOn(check));
+  for (const check of checks) running.set(check, runNext(check));
   let records = 0;
   while (running.size > 0) {
     const [check, checked] = await Promise.race(running.values());
     running.delete(check);
     if (checked === undefined) continue;
-    running.set(check, goOn(check));
+    running.set(check, runNext(check));
     records += checked.records;
     yield* checked.findings;
   }

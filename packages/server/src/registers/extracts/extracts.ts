@@ -68,7 +68,7 @@ export async function issueExtract(
       if (kept === undefined) throw noRecord(register, number);
       return kept.version === record.version ? registerPages(tx, kept, pdf, options.notary) : undefined;
     });
-    if (issued !== undefined) return issued; // else the record has changed while the pages were set
+    if (issued !== undefined) return issued; // otherwise the record changed while the PDF was rendered
   }
 }
 

@@ -132,7 +132,7 @@ function findOutline(open: Open, record: RecordState): unknown {
     const geometry: unknown = JSON.parse(text);
     return typeof geometry === "object" && geometry !== null && "coordinates" in geometry ? geometry : undefined;
   } catch {
-    return undefined; // other registers write it in words
+    return undefined; // other registers store it as text
   }
 }
 

@@ -43,7 +43,7 @@ export async function findByHolder(
   const keys = digests.map((party) => `party:${encodeHex(party)}`);
   const found = await Promise.all([
     context.reader.findRecords(register, keys, limit),
-    findByFields(context, register, digests, holdersNamesOf), // who is known by a key has their name in a field
+    findByFields(context, register, digests, holdersNamesOf), // the name of a party with a key is stored in a field
   ]);
   return [...new Set(found.flat())].sort().slice(0, limit);
 }

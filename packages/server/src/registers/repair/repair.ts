@@ -50,7 +50,7 @@ export async function repairRegisters(parts: RepairRegistersParts): Promise<Regi
     .flat()
     .map(({ register }) => String(register));
   const rules = await createRuleFiles(issuer.state, stores)(names);
-  await store.durably(() => store.inTurn(() => restoreRules(mender, rules), async () => {})); // biome-ignore format: one line
+  await store.durably(() => store.withWriteLock(() => restoreRules(mender, rules), async () => {})); // biome-ignore format: one line
   const lists = async (): Promise<Uint8Array[]> => (await Promise.all(stores.map((one) => one.listBlindings()))).flat();
   const anywhere = { listBlindings: lists, addBlinding: store.addBlinding };
   const known = await createBlinding({ store: anywhere, state: issuer.state, path: folder.registersBlinding })

@@ -77,7 +77,7 @@ export async function replaceSecretsKey(location: RegistersLocation, store: Regi
     });
     return { keyring, count };
   };
-  const { keyring, count } = await store.durably(() => store.inTurn(replace, async () => {}));
+  const { keyring, count } = await store.durably(() => store.withWriteLock(replace, async () => {}));
   await store.purge();
   await keyring.retire(new Set());
   return count;

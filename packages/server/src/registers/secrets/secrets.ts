@@ -118,8 +118,8 @@ export function createSecrets(store: RegisterStore, dataKey: Uint8Array): KeyedS
     sealAs,
     async followSecret(id) {
       const digest = encodeHex(followDigest(id));
-      const kept = (await open([digest]))(digest);
-      return kept === undefined ? derive(`webhook ${id}`).subarray(0, 24) : decodeHex(kept.value);
+      const stored = (await open([digest]))(digest);
+      return stored === undefined ? derive(`webhook ${id}`).subarray(0, 24) : decodeHex(stored.value);
     },
     sealFollowSecret: (id, secret) =>
       sealAs(followDigest(id), { salt: noSalt, field: "secret", value: encodeHex(secret) }),

@@ -210,7 +210,7 @@ export function createRegisterLogWriter(parts: RegisterLogWriterParts): Register
           throw error;
         });
       const indexes = stored.map(({ pending, facts }) => enqueue(pending, facts));
-      work().catch(() => {}); // each that waits is told
+      work().catch(() => {}); // each waiting caller gets the error
       const failure = (await Promise.allSettled(indexes)).find(({ status }) => status === "rejected");
       if (failure !== undefined) throw (failure as PromiseRejectedResult).reason;
       return indexes.at(-1);
@@ -227,7 +227,7 @@ export function createRegisterLogWriter(parts: RegisterLogWriterParts): Register
       await settling;
     },
     lookAgain() {
-      queue.length = 0; // whoever waited has been told
+      queue.length = 0; // the waiting callers already have the error
       tallies.clear();
       isStuck = true;
       isRead = false;

@@ -96,8 +96,8 @@ export async function openRegisterState(parts: RegisterStateParts): Promise<Regi
       return change({ reader, secrets, ...createWriter(writing, { prover, seen, reader }) });
     };
     const keys = about && lockKeysOf(about);
-    const inTurn = (): ReturnType<typeof change> => store.inTurn(run, catchUp);
-    return store.durably(() => (keys === undefined ? locks.runAlone(inTurn) : locks.run(keys, inTurn)));
+    const locked = (): ReturnType<typeof change> => store.withWriteLock(run, catchUp);
+    return store.durably(() => (keys === undefined ? locks.runAlone(locked) : locks.run(keys, locked)));
   };
 
   const { reader, secrets } = startReading();

@@ -26,7 +26,9 @@ testRegisterStore(
 
 testSharedRegisters("PostgreSQL", async () => (await postgres.server()).createDatabase(), postgres.skip);
 
-test("notaries write one at a time, and one that lost the lock writes nothing", { skip: postgres.skip ?? false }, async (t) => {
+test("notaries write one at a time, and one that lost the lock writes nothing", {
+  skip: postgres.skip ?? false,
+}, async (t) => {
   const server = await postgres.server();
   const url = await server.createDatabase();
   const [one, two] = [await openStore(url), await openStore(url)];
@@ -34,8 +36,8 @@ test("notaries write one at a time, and one that lost the lock writes nothing", 
   const order: string[] = [];
   const gate = Promise.withResolvers<void>();
   const caughtUp = (name: string) => async (): Promise<void> => void order.push(`${name} catches up`);
-  const turn = (store: RegisterStore, name: string, change: () => Promise<void>): Promise<void> =>
-    store.inTurn(async () => {
+  const locked = (store: RegisterStore, name: string, change: () => Promise<void>): Promise<void> =>
+    store.withWriteLock(async () => {
       await change();
       order.push(name);
     }, caughtUp(name));
@@ -45,28 +47,28 @@ test("notaries write one at a time, and one that lost the lock writes nothing", 
     await store.putItems([{ kind: "proposals", register: "land", id: "", value }]);
   };
   const begun = Promise.withResolvers<void>();
-  const first = turn(one, "one", async () => {
+  const first = locked(one, "one", async () => {
     begun.resolve();
     await gate.promise;
   });
   await begun.promise;
-  const second = turn(two, "two", () => propose(two, proposal));
+  const second = locked(two, "two", () => propose(two, proposal));
   assert.deepEqual(order, ["one catches up"]);
   gate.resolve();
   await Promise.all([first, second]);
-  await turn(two, "two again", async () => {}); // nobody else has written since
+  await locked(two, "two again", async () => {}); // nobody else has written since
   assert.deepEqual(order.slice(1), ["one", "two catches up", "two", "two again"]);
 
-  const lost = turn(one, "lost", async () => {
+  const lost = locked(one, "lost", async () => {
     await server.sql(url, "SELECT pg_terminate_backend(pid) FROM pg_locks WHERE locktype = 'advisory' AND granted");
-    await turn(two, "two goes on", async () => {});
+    await locked(two, "two goes on", async () => {});
     await propose(one, { ...proposal, id: "b" });
   });
   await assert.rejects(lost, {
     code: "UNAVAILABLE_STORAGE",
     message: /another notary has changed the registers since/,
   });
-  await turn(one, "one", () => propose(one, { ...proposal, id: "c" }));
+  await locked(one, "one", () => propose(one, { ...proposal, id: "c" }));
   assert.deepEqual(
     (await two.listProposals("land")).map(({ id }) => id),
     ["a", "c"],

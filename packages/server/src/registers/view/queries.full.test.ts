@@ -73,7 +73,7 @@ test("anybody finds a title and what is applied for; only those with a role find
   const all: number[] = [];
   for (let at = 0; at < 53; at++) {
     const one = await apply("KT4712");
-    await sign(one, officer); // a stranger can put only a few into line
+    await sign(one, officer); // only a few of a stranger's applications are listed
     all.unshift(one.application);
   }
   const first = await anybody.applications("land", { record: "KT4712" });

@@ -3,8 +3,8 @@ import { test } from "node:test";
 import { postgresForTests } from "../../../test-kit/postgres/server.ts";
 import { until } from "../../../test-kit/postgres/until.ts";
 import { openIn } from "../../../test-kit/storage.ts";
-import { createLine } from "../../../test-kit/vault/line.ts";
 import { testObjectStore } from "../../../test-kit/vault/object-store.contract.ts";
+import { createProxy } from "../../../test-kit/vault/proxy.ts";
 import { randomSegment, storeObject } from "../../../test-kit/vault/segments.ts";
 import { openDatabase } from "../../db/postgres/database.ts";
 import { newObjectId, type ObjectStore } from "./object-store.ts";
@@ -22,42 +22,38 @@ testObjectStore(
   async (t) => {
     const server = await postgres.server();
     const url = new URL(await server.createDatabase());
-    const line = await createLine(server.port);
-    t.after(() => line.close());
-    url.port = String(line.port);
-    return { open: () => openStore(url.href), line };
+    const proxy = await createProxy(server.port);
+    t.after(() => proxy.close());
+    url.port = String(proxy.port);
+    return { open: () => openStore(url.href), proxy };
   },
-  { hasLine: true, skip: postgres.skip },
+  { hasProxy: true, skip: postgres.skip },
 );
 
-test(
-  "PostgreSQL: a delayed write does not change an object that was completed meanwhile",
-  skip,
-  async (t) => {
-    const server = await postgres.server();
-    const url = await server.createDatabase();
-    const store = await openStore(url);
-    const late = await openDatabase(url);
-    t.after(() => store.close());
-    t.after(() => late.close());
-    const id = newObjectId();
-    const segments = [randomSegment(1000), randomSegment(500)];
-    for (const [index, segment] of segments.entries()) await store.writeSegment(id, index, segment);
-    // The object's row is locked as by `seal`, whose transaction is still open while the write waits.
-    let written: Promise<unknown> | undefined;
-    const other = await openStore(url);
-    t.after(() => other.close());
-    await late.transaction(async (querier) => {
-      await querier.query("SELECT sealed FROM object WHERE id = $1 FOR UPDATE", [id]);
-      written = assert.rejects(other.writeSegment(id, 0, randomSegment(1000)), { code: "CONFLICT_EXISTS" });
-      const waiting = "SELECT count(*) FROM pg_stat_activity WHERE wait_event_type = 'Lock'";
-      await until(async () => (await server.sql(url, waiting))[0]?.[0] === "1");
-      await querier.query("UPDATE object SET sealed = 2 WHERE id = $1", [id]);
-    });
-    await written;
-    assert.deepEqual(await store.readSegment(id, 0), new Uint8Array(segments[0] as Uint8Array));
-  },
-);
+test("PostgreSQL: a delayed write does not change an object that was completed meanwhile", skip, async (t) => {
+  const server = await postgres.server();
+  const url = await server.createDatabase();
+  const store = await openStore(url);
+  const late = await openDatabase(url);
+  t.after(() => store.close());
+  t.after(() => late.close());
+  const id = newObjectId();
+  const segments = [randomSegment(1000), randomSegment(500)];
+  for (const [index, segment] of segments.entries()) await store.writeSegment(id, index, segment);
+  // The object's row is locked as by `seal`, whose transaction is still open while the write waits.
+  let written: Promise<unknown> | undefined;
+  const other = await openStore(url);
+  t.after(() => other.close());
+  await late.transaction(async (querier) => {
+    await querier.query("SELECT sealed FROM object WHERE id = $1 FOR UPDATE", [id]);
+    written = assert.rejects(other.writeSegment(id, 0, randomSegment(1000)), { code: "CONFLICT_EXISTS" });
+    const waiting = "SELECT count(*) FROM pg_stat_activity WHERE wait_event_type = 'Lock'";
+    await until(async () => (await server.sql(url, waiting))[0]?.[0] === "1");
+    await querier.query("UPDATE object SET sealed = 2 WHERE id = $1", [id]);
+  });
+  await written;
+  assert.deepEqual(await store.readSegment(id, 0), new Uint8Array(segments[0] as Uint8Array));
+});
 
 test("PostgreSQL: the check names an object whose rows the database's administrator removed", skip, async (t) => {
   const server = await postgres.server();

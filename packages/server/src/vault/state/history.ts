@@ -40,27 +40,27 @@ interface Folded {
 }
 
 /** Objects that stay in memory, some 2 kB each. */
-const maxKept = 20_000;
+const cacheSize = 20_000;
 /** Far more than are ever recorded at once. */
 const maxPending = 10_000;
 
 export function createHistories({ catalogue, issuer }: HistoryParts): Histories {
-  const kept = new Map<string, Folded>(); // in the order of their last use
+  const cache = new Map<string, Folded>(); // in the order of their last use
   let keptObjects = 0;
   const lock = createKeyedLock();
 
   function take(subject: string): Folded | undefined {
-    const folded = kept.get(subject);
-    if (folded !== undefined && kept.delete(subject)) keptObjects -= folded.objects.size + 1;
+    const folded = cache.get(subject);
+    if (folded !== undefined && cache.delete(subject)) keptObjects -= folded.objects.size + 1;
     return folded;
   }
 
   function keep(subject: string, folded: Folded): void {
-    for (const oldest of kept.keys()) {
-      if (keptObjects < maxKept) break;
+    for (const oldest of cache.keys()) {
+      if (keptObjects < cacheSize) break;
       take(oldest);
     }
-    kept.set(subject, folded);
+    cache.set(subject, folded);
     keptObjects += folded.objects.size + 1;
   }
 

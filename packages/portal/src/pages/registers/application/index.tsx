@@ -44,7 +44,7 @@ function Application({ words, route }: PageProps<ApplicationWords>): VNode {
   const [newer, setNewer] = useState<Loaded>();
   const heading = useRef<HTMLHeadingElement>(null);
   useEffect(() => {
-    if (newer !== undefined) heading.current?.focus(); // what has become of it is told first
+    if (newer !== undefined) heading.current?.focus(); // screen readers announce the change first
   }, [newer]);
   const shown = newer ?? value;
   const again = async (): Promise<void> => setNewer(await loadApplication(register, Number(number)));

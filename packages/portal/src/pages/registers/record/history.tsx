@@ -43,7 +43,7 @@ function Step({ words, register, step }: StepProps): VNode {
     closed = [],
     opened = [],
   } = step;
-  const isNew = version === 1; // who follows a closed record begins with the step that closed it
+  const isNew = version === 1; // a successor record begins with the step that closed its predecessor
   return (
     <li class="history__step">
       <h3>{say(terms.steps, name)}</h3>

@@ -88,7 +88,7 @@ test("a recording plays as a whole, over a gap, from the position clicked on its
   assert.ok(read < 0.85 * file.buffer.length, `${read} of ${file.buffer.length} bytes were read`);
   assert.match((await strip.getAttribute("aria-valuetext")) ?? "", /^1:2\d(\.\d)?, As signed$/);
 
-  await page.getByRole("button", { name: "0:10 to 0:20" }).click(); // the gap: it goes on behind it
+  await page.getByRole("button", { name: "0:10 to 0:20" }).click(); // playback resumes after the gap
   await page.waitForFunction(() => {
     const { currentTime = 0, readyState = 0 } = document.querySelector("video") ?? {};
     return currentTime >= 20 && currentTime < 30 && readyState > 2;

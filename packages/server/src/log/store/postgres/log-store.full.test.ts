@@ -10,11 +10,11 @@ import {
   sampleEntries,
   temporaryFolder,
 } from "../../../../test-kit/log/sample-log.ts";
-import { createLateLine } from "../../../../test-kit/postgres/late-line.ts";
+import { createDelayingProxy } from "../../../../test-kit/postgres/delaying-proxy.ts";
 import { postgresForTests, type TestPostgres } from "../../../../test-kit/postgres/server.ts";
 import { until } from "../../../../test-kit/postgres/until.ts";
 import { openLogAt } from "../../../../test-kit/storage.ts";
-import { createLine } from "../../../../test-kit/vault/line.ts";
+import { createProxy } from "../../../../test-kit/vault/proxy.ts";
 import { openDatabase } from "../../../db/postgres/database.ts";
 import type { Sequenced, Sequencer } from "../../sequencer.ts";
 import type { AdmittedEntry, LogStore } from "../log-store.ts";
@@ -63,22 +63,22 @@ test(
   async (t) => {
     const server = await postgres.server();
     const url = new URL(await server.createDatabase());
-    const line = await createLine(server.port);
-    t.after(() => line.close());
-    url.port = String(line.port);
+    const proxy = await createProxy(server.port);
+    t.after(() => proxy.close());
+    url.port = String(proxy.port);
     const store = await openStore(url.href);
     t.after(() => store.close());
     const outcomes = { written: 0, lost: 0 };
     // The statement is some 20 kB long: cut before it, within it, at its end, and after it.
     for (const afterBytes of [1, 200, 5000, 15_000, 19_000, 20_000, 21_000, 22_000, 23_000, 24_000, 25_000, 40_000]) {
       const batch = await nextBatch(store, sampleEntries(60, `cut-${afterBytes}`));
-      line.cut(afterBytes);
+      proxy.cut(afterBytes);
       const failed = await store.append(batch).then(
         () => undefined,
         (error) => error.code,
       );
-      line.cut(0);
-      line.mend();
+      proxy.cut(0);
+      proxy.mend();
       const size = (await store.readHead())?.size ?? 0;
       assert.ok(size === batch.head.size || size === batch.expectedSize);
       if (failed === undefined) assert.equal(size, batch.head.size);
@@ -100,9 +100,9 @@ test(
     const server = await postgres.server();
     const direct = await server.createDatabase();
     const url = new URL(direct);
-    const line = await createLine(server.port);
-    t.after(() => line.close());
-    url.port = String(line.port);
+    const proxy = await createProxy(server.port);
+    t.after(() => proxy.close());
+    url.port = String(proxy.port);
     const store = await openStore(url.href);
     t.after(() => store.close());
     const other = await openDatabase(direct);
@@ -115,9 +115,9 @@ test(
       await querier.query("SELECT 1 FROM log FOR UPDATE");
       const appending = store.append(batch).catch((error) => error.code);
       await until(async () => (await server.sql(direct, waiting))[0]?.[0] === "1");
-      line.cut(0);
+      proxy.cut(0);
       assert.equal(await appending, "UNAVAILABLE_STORAGE");
-      line.mend();
+      proxy.mend();
       reading = store.readHead().then((head) => head?.size);
       await until(async () => (await server.sql(direct, waiting))[0]?.[0] === "2"); // the one that was cut off waits still, and so does the reader
     });
@@ -132,17 +132,17 @@ test(
 test("PostgreSQL: a late append is fenced off", skip, async (t) => {
   const server = await postgres.server();
   const url = new URL(await server.createDatabase());
-  const line = await createLateLine(server.port);
-  t.after(() => line.close());
-  url.port = String(line.port);
+  const proxy = await createDelayingProxy(server.port);
+  t.after(() => proxy.close());
+  url.port = String(proxy.port);
   const store = await openStore(url.href);
   t.after(() => store.close());
   await appendEntries(store, sampleEntries(5));
   const batch = await nextBatch(store, sampleEntries(60, "late"));
-  line.hold(10_000); // less than the batch, more than anything else that is said
+  proxy.hold(10_000); // less than the batch, more than any other message
   await assert.rejects(store.append(batch), { code: "UNAVAILABLE_STORAGE" });
   assert.equal((await store.readHead())?.size, 5);
-  await line.deliver();
+  await proxy.deliver();
   assert.equal((await store.readHead())?.size, 5, "it was told that the batch was not written, and then it was");
   await store.append(batch);
   assert.equal((await checkWholeLog(store)).length, 65);

@@ -14,7 +14,7 @@ import type { LogSql } from "./log-sql.ts";
  * The write lock is a session lock: granted in the order of requests, and released when the process ends. Without it
  * the process that has just written would usually be first again.
  */
-export function createTurns(database: Database, sql: LogSql): SharedLog["inTurn"] {
+export function createLogLock(database: Database, sql: LogSql): SharedLog["withWriteLock"] {
   return (write) =>
     database.session(async (session) => {
       const isTaken = await sql.lock.take(session);

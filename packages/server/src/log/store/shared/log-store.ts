@@ -14,7 +14,7 @@ import {
 import { optional, scannedTables, toBytes, toCosigned, toHead, toInteger, toScannedRows } from "../rows.ts";
 import { checkSize, createAppender, readState } from "./log-append.ts";
 import { checkNoLoss, reportLoss } from "./log-loss.ts";
-import { createTurns, readSize, tryWrite, watchSize } from "./log-sharing.ts";
+import { createLogLock, readSize, tryWrite, watchSize } from "./log-sharing.ts";
 import type { LogSql } from "./log-sql.ts";
 
 export interface SharedLogOptions extends LogOptions {
@@ -101,7 +101,7 @@ function createStore(
       readOnly === true
         ? undefined
         : {
-            inTurn: createTurns(database, sql),
+            withWriteLock: createLogLock(database, sql),
             watch: watching.watch,
             reportLoss: (lost) => reportLoss(database, sql, lost),
             readTime: async () =>

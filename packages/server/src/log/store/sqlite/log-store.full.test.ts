@@ -134,7 +134,7 @@ test("SQLite: a write-ahead log that was cut short is refused, as acknowledged e
     code: "FATAL_CORRUPT",
     message: /had 1000 entries and now has \d+/,
   });
-  rmSync(join(folder, "log.mark")); // for who knows that nobody has a receipt of what is missing
+  rmSync(join(folder, "log.mark")); // as an operator would who knows that no receipt covers the lost entries
   const store = openSqliteStore({ folder });
   t.after(() => store.close());
   const { length } = await checkWholeLog(store);

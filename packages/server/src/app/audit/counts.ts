@@ -6,8 +6,8 @@ import { existsSync } from "node:fs";
 import { join } from "node:path";
 import type { PublicKey } from "@attestry/core";
 import type { RecordedAction } from "../../access/action-event.ts";
-import { type KeptMark, type NotaryMark, readNotaryMark } from "../../access/notary-mark.ts";
-import type { KeptAnchors } from "../../anchoring/audit.ts";
+import { type MarkCounts, type NotaryMark, readNotaryMark } from "../../access/notary-mark.ts";
+import type { AnchorCounts } from "../../anchoring/audit.ts";
 import type { DataFolder } from "../../folder/data-folder.ts";
 import type { Finding } from "../../log/audit/finding.ts";
 import { reasonOf } from "../../log/audit/scan.ts";
@@ -29,18 +29,18 @@ export async function readMark(
   }
 }
 
-export interface KeptAuditOptions {
+export interface CountsAuditOptions {
   readonly folder: DataFolder;
   readonly log: Pick<LogStore, "readHead" | "readLatestCosigned">;
   /** Whether the log is in the data folder. */
   readonly isEmbedded: boolean;
   readonly mark: NotaryMark | undefined;
   readonly acts: readonly RecordedAction[];
-  readonly anchors: KeptAnchors;
+  readonly anchors: AnchorCounts;
 }
 
 /** Adds what is missing to `found`, and returns sentences about what nothing records. */
-export async function checkKept(options: KeptAuditOptions, found: Finding[]): Promise<string[]> {
+export async function checkCounts(options: CountsAuditOptions, found: Finding[]): Promise<string[]> {
   const { folder, log, mark, acts, anchors } = options;
   const unknown: string[] = [];
   const told = acts.flatMap(({ kept, entryIndex }) => (kept === undefined ? [] : [{ ...kept, entryIndex }]));
@@ -62,7 +62,7 @@ export async function checkKept(options: KeptAuditOptions, found: Finding[]): Pr
   return unknown;
 }
 
-function checkAnchors(anchors: ReadonlyMap<string, number>, known: readonly KeptMark[], found: Finding[]): void {
+function checkAnchors(anchors: ReadonlyMap<string, number>, known: readonly MarkCounts[], found: Finding[]): void {
   const most = new Map<string, number>();
   for (const [name, count] of known.flatMap((one) => [...one.anchors]))
     most.set(name, Math.max(count, most.get(name) ?? 0));
@@ -83,8 +83,8 @@ function checkAnchors(anchors: ReadonlyMap<string, number>, known: readonly Kept
 }
 
 async function checkCosigned(
-  log: KeptAuditOptions["log"],
-  known: readonly KeptMark[],
+  log: CountsAuditOptions["log"],
+  known: readonly MarkCounts[],
   found: Finding[],
 ): Promise<void> {
   const size = Math.max(0, ...known.map(({ cosigned }) => cosigned));
@@ -102,7 +102,7 @@ async function checkCosigned(
   });
 }
 
-async function checkLogMark({ folder, log }: KeptAuditOptions, found: Finding[]): Promise<void> {
+async function checkLogMark({ folder, log }: CountsAuditOptions, found: Finding[]): Promise<void> {
   const size = (await log.readHead())?.size ?? 0;
   if (size === 0 || existsSync(highWaterPath(folder.folder))) return;
   const message =

@@ -2,7 +2,7 @@
 import { once } from "node:events";
 import { type AddressInfo, connect, createServer, type Socket } from "node:net";
 
-export interface LateLine {
+export interface DelayingProxy {
   readonly port: number;
   /** From now on keeps what clients send, and hangs up on each client that sends `bytes` or more. New clients go through. */
   hold(bytes: number): void;
@@ -11,7 +11,7 @@ export interface LateLine {
   close(): Promise<void>;
 }
 
-export async function createLateLine(serverPort: number): Promise<LateLine> {
+export async function createDelayingProxy(serverPort: number): Promise<DelayingProxy> {
   const sockets = new Set<Socket>();
   const kept: { upstream: Socket; bytes: Buffer }[] = [];
   let held: { limit: number; clients: WeakSet<Socket> } | undefined;

@@ -11,15 +11,15 @@ import type { Database, Querier } from "../../db/shared/database.ts";
 import { sessionLock } from "../../db/shared/lock.ts";
 import type { RegisterSql } from "./context.ts";
 
-export interface SharedTurns {
-  inTurn<T>(change: () => Promise<T>, catchUp: () => Promise<void>): Promise<T>;
-  /** @throws UNAVAILABLE_STORAGE when another notary has had a turn since this one's began */
+export interface WriteLock {
+  withWriteLock<T>(change: () => Promise<T>, catchUp: () => Promise<void>): Promise<T>;
+  /** @throws UNAVAILABLE_STORAGE when another notary has held the lock since this one took it */
   check(within: RegisterSql): Promise<void>;
   /** Makes the next lease begin as if another notary had written. */
   doubt(): void;
 }
 
-interface Turn {
+interface Lease {
   /** Resolves when it has begun. */
   readonly begun: Promise<void>;
   /** Resolves when it is over. */
@@ -32,13 +32,13 @@ interface Turn {
 
 /** Milliseconds during which a lease accepts further changes while other notaries may be waiting. */
 const longest = 200;
-/** Milliseconds that a notary waits for its turn. */
+/** Milliseconds that a notary waits for the lock. */
 const patience = 60_000;
 
-export function createSharedTurns(database: Database, db: RegisterSql["db"]): SharedTurns {
+export function createWriteLock(database: Database, db: RegisterSql["db"]): WriteLock {
   const lock = sessionLock(database.kind, { postgres: 0x4174_7376, sqlserver: "attestry.registers" });
   const own = randomUUID();
-  let last: Turn | undefined;
+  let last: Lease | undefined;
   let fence = -1;
   let isCertain = false;
 
@@ -56,20 +56,20 @@ export function createSharedTurns(database: Database, db: RegisterSql["db"]): Sh
     isCertain = false; // until it has caught up
     const next = found.fence + 1;
     const moving = db.updateTable("turn").set({ holder: own, fence: next }).where("fence", "=", found.fence);
-    const { numUpdatedRows } = await moving.executeTakeFirst(); // waits for what the one before still writes
+    const { numUpdatedRows } = await moving.executeTakeFirst(); // waits for the previous holder's running writes
     if (numUpdatedRows === 0n) throw lost();
     fence = next;
     return true;
   }
 
-  function begin(before: Promise<void>, catchUp: () => Promise<void>): Turn {
+  function begin(before: Promise<void>, catchUp: () => Promise<void>): Lease {
     const [begun, ended] = [Promise.withResolvers<void>(), Promise.withResolvers<void>()];
     const run = async (session: Querier): Promise<void> => {
       await take(session);
       try {
         if (await moveFence()) await catchUp();
         isCertain = true;
-        turn.until = performance.now() + longest;
+        lease.until = performance.now() + longest;
         begun.resolve();
         await ended.promise;
       } finally {
@@ -77,26 +77,32 @@ export function createSharedTurns(database: Database, db: RegisterSql["db"]): Sh
       }
     };
     const over = before.then(() => database.session(run)).catch(begun.reject);
-    const turn: Turn = { begun: begun.promise, over, end: ended.resolve, changes: 0, until: Number.POSITIVE_INFINITY };
-    turn.begun.catch(() => {
-      if (last === turn) last = undefined;
+    const lease: Lease = {
+      begun: begun.promise,
+      over,
+      end: ended.resolve,
+      changes: 0,
+      until: Number.POSITIVE_INFINITY,
+    };
+    lease.begun.catch(() => {
+      if (last === lease) last = undefined;
     });
-    return turn;
+    return lease;
   }
 
   return {
-    async inTurn(change, catchUp) {
+    async withWriteLock(change, catchUp) {
       if (last === undefined || performance.now() > last.until) last = begin(last?.over ?? Promise.resolve(), catchUp);
-      const turn = last;
-      turn.changes += 1;
+      const lease = last;
+      lease.changes += 1;
       try {
-        await turn.begun;
+        await lease.begun;
         return await change();
       } finally {
-        turn.changes -= 1;
-        if (turn.changes === 0) {
-          turn.until = 0;
-          turn.end();
+        lease.changes -= 1;
+        if (lease.changes === 0) {
+          lease.until = 0;
+          lease.end();
         }
       }
     },
@@ -116,7 +122,7 @@ export function createSharedTurns(database: Database, db: RegisterSql["db"]): Sh
   };
 }
 
-/** Changes nothing. @throws UNAVAILABLE_STORAGE when the user may not take turns */
+/** Changes nothing. @throws UNAVAILABLE_STORAGE when the user may not update the lock's row */
 export async function checkMayChange({ db }: RegisterSql): Promise<void> {
   await db.updateTable("turn").set({ fence: 0 }).where("id", "<", 0).execute();
 }

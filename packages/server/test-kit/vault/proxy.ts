@@ -2,7 +2,7 @@
 import { once } from "node:events";
 import { type AddressInfo, connect, createServer, type Server, type Socket } from "node:net";
 
-export interface Line {
+export interface TestProxy {
   /** Where the driver connects to instead of the server. */
   readonly port: number;
   /** Cuts all connections once so many more bytes have gone to the server, and refuses new ones until `mend`. At once when 0. */
@@ -14,7 +14,7 @@ export interface Line {
 }
 
 /** Forwards from a free port of loopback to a server's port there. */
-export async function createLine(serverPort: number): Promise<Line> {
+export async function createProxy(serverPort: number): Promise<TestProxy> {
   const sockets = new Set<Socket>();
   let down = false;
   let left = Number.POSITIVE_INFINITY;

@@ -13,7 +13,7 @@ export interface Seen extends SeenHead {
   readonly note?: Uint8Array;
 }
 
-export interface KeptLog extends AsyncDisposable {
+export interface StoredLog extends AsyncDisposable {
   readonly store: LogStore;
   readonly verifier: HeadVerifier;
   /** As of the opening. The log's keys signed it. */
@@ -23,7 +23,7 @@ export interface KeptLog extends AsyncDisposable {
 }
 
 /** @throws USAGE_FILE when there is no log; VERIFY_SIGNATURE, FATAL_CORRUPT, FATAL_VERSION, UNAVAILABLE_STORAGE */
-export async function openKeptLog(data: string, database?: string): Promise<KeptLog> {
+export async function openStoredLog(data: string, database?: string): Promise<StoredLog> {
   const folder = dataFolder(data);
   await using opening = new AsyncDisposableStack();
   const storage = opening.adopt(await openStorage(folder, database), (one) => one.close());
@@ -55,7 +55,7 @@ function noLog(data: string): AttestryError {
 const pageSize = 2048;
 
 /** Whether the entries lead to the root hash that the log signed. */
-export async function hasOwnEntries({ store, head }: KeptLog): Promise<boolean> {
+export async function hasOwnEntries({ store, head }: StoredLog): Promise<boolean> {
   const tree = createFrontier(0, []);
   try {
     while (tree.size < head.size) {

@@ -10,14 +10,14 @@ import { actionSubject } from "./action-event.ts";
 import type { NotaryIssuer } from "./notary-issuer.ts";
 import { encodeMark, encodeMarkFile, markContentType, type NotaryMark, readNotaryMark } from "./notary-mark.ts";
 
-export interface MarkKeeper {
+export interface MarkWriter {
   /** As last written. */
   readonly mark: NotaryMark;
   /** Writes the last changes. */
   close(): Promise<void>;
 }
 
-export interface MarkKeeperParts {
+export interface MarkWriterParts {
   readonly path: string;
   readonly issuer: Pick<NotaryIssuer, "sign">;
   /** The notary's own keys, including earlier ones. */
@@ -30,14 +30,14 @@ export interface MarkKeeperParts {
 const interval = 5000;
 
 /** Call it before any issuer is enrolled, so that the mark of a new notary is complete. */
-export async function keepNotaryMark({ path, issuer, keys, notary, logger }: MarkKeeperParts): Promise<MarkKeeper> {
+export async function startMarkWriter({ path, issuer, keys, notary, logger }: MarkWriterParts): Promise<MarkWriter> {
   const isNew = notary.status.head.size === 0 && notary.issuers.list().length === 0;
   const begun: NotaryMark = { isWhole: isNew, issuers: new Map(), anchors: new Map(), cosigned: 0 };
   let mark = begun;
   let written = "";
   try {
-    const kept = await readNotaryMark(path, keys);
-    if (kept !== undefined) [mark, written] = [kept, String(encodeMark(kept))];
+    const stored = await readNotaryMark(path, keys);
+    if (stored !== undefined) [mark, written] = [stored, String(encodeMark(stored))];
   } catch (err) {
     logger.error({ err, path }, "notary.mark was not written by this notary and is replaced: run attestry audit");
   }

@@ -3,10 +3,10 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { Database } from "../../db/shared/database.ts";
 import type { RegisterSql } from "./context.ts";
-import { createSharedTurns, type SharedTurns } from "./turns.ts";
+import { createWriteLock, type WriteLock } from "./write-lock.ts";
 
 interface Notary {
-  readonly turns: SharedTurns;
+  readonly writeLock: WriteLock;
   /** Sessions that were closed because they failed. */
   closed: number;
   canEnd: boolean;
@@ -41,8 +41,8 @@ function startNotaries(): readonly [Notary, Notary] {
       if (text.includes("unlock") && !notary.canEnd) throw new Error("no answer");
       return [];
     };
-    const turns = createSharedTurns({ kind: "postgres", session } as Database, db);
-    const notary: Notary = { turns, closed: 0, canEnd: true };
+    const writeLock = createWriteLock({ kind: "postgres", session } as Database, db);
+    const notary: Notary = { writeLock, closed: 0, canEnd: true };
     return notary;
   };
   return [start(), start()];
@@ -52,11 +52,11 @@ const nothing = async (): Promise<void> => {};
 
 test("a notary that could not catch up with another one does so before its next change", async () => {
   const [one, two] = startNotaries();
-  for (const { turns } of [one, two]) await turns.inTurn(nothing, nothing);
-  const failing = one.turns.inTurn(nothing, () => Promise.reject(new Error("away")));
+  for (const { writeLock } of [one, two]) await writeLock.withWriteLock(nothing, nothing);
+  const failing = one.writeLock.withWriteLock(nothing, () => Promise.reject(new Error("away")));
   await assert.rejects(failing, /away/);
   let hasCaughtUp = false;
-  await one.turns.inTurn(nothing, async () => {
+  await one.writeLock.withWriteLock(nothing, async () => {
     hasCaughtUp = true;
   });
   assert.ok(hasCaughtUp);
@@ -65,19 +65,19 @@ test("a notary that could not catch up with another one does so before its next 
 test("a session whose lock could not be released is closed, so that others can get the lock", async () => {
   const [one] = startNotaries();
   one.canEnd = false;
-  await one.turns.inTurn(nothing, nothing);
+  await one.writeLock.withWriteLock(nothing, nothing);
   one.canEnd = true;
-  await one.turns.inTurn(nothing, nothing); // begins once the turn before is over
+  await one.writeLock.withWriteLock(nothing, nothing); // begins once the previous lease has ended
   assert.equal(one.closed, 1);
 });
 
 test("if two notaries believe that they hold the lock after a lost connection, one changes nothing", async () => {
   const [one, two] = startNotaries();
   const changed: string[] = [];
-  const turnOf = ({ turns }: Notary, name: string): Promise<void> =>
-    turns.inTurn(async () => void changed.push(name), nothing);
+  const changeAt = ({ writeLock }: Notary, name: string): Promise<void> =>
+    writeLock.withWriteLock(async () => void changed.push(name), nothing);
   const lost = { code: "UNAVAILABLE_STORAGE" };
-  await Promise.all([turnOf(one, "one"), assert.rejects(turnOf(two, "two"), lost)]);
+  await Promise.all([changeAt(one, "one"), assert.rejects(changeAt(two, "two"), lost)]);
   assert.deepEqual(changed, ["one"]);
-  await turnOf(two, "two");
+  await changeAt(two, "two");
 });
