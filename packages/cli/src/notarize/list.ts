@@ -8,7 +8,7 @@ import { checkText, readBytes } from "../settings/settings.ts";
 import { isSameName, readTable, type Table } from "../table/table.ts";
 
 export interface ListOptions {
-  /** Names of the column of files and of that of record numbers, with a comma between them. */
+  /** The names of the file column and the record number column, separated by a comma. */
   readonly columns?: string;
   readonly encoding?: string;
   readonly out?: string;
@@ -24,12 +24,12 @@ const problemsShown = 10;
 const encodingCure =
   " The table is not in UTF-8, and was read as Windows-1252. If its letters are right, add --encoding windows-1252. If not, save it as CSV UTF-8.";
 
-/** The listed files, each once. Their paths start from the list's folder. @throws USAGE, USAGE_FILE */
+/** The listed files, each once. Their paths are relative to the list's folder. @throws USAGE, USAGE_FILE */
 export function readList(list: string, options: ListOptions): FoundFile[] {
   const bytes = readBytes(list);
   const isLegacy = isInCodePage(bytes);
   const isGuessed = isLegacy && options.encoding === undefined;
-  // A code page that is named for a table in Unicode would garble its numbers.
+  // `--encoding` applies only to a table that is not Unicode; otherwise it would garble the record numbers.
   const encoding = isLegacy ? (options.encoding ?? "windows-1252") : undefined;
   const { rows, fileColumn, subjectColumn, width } = readColumns(list, bytes, options.columns, encoding);
   const proofPathOf = proofLocations(options.out, false);

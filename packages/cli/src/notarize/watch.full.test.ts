@@ -47,9 +47,9 @@ function watch(
     async next() {
       while (!out.includes("\n")) await once(child.stdout ?? child, "data");
       const end = out.indexOf("\n");
-      const proxy = out.slice(0, end);
+      const line = out.slice(0, end);
       out = out.slice(end + 1);
-      return JSON.parse(proxy);
+      return JSON.parse(line);
     },
   };
 }

@@ -8,17 +8,19 @@ import type { MemberNode } from "../plan.ts";
 export interface Deployment {
   /** Identifies this network in Azure resource names: up to 16 lower-case letters and digits. */
   readonly id: string;
-  /** Each gets a machine: the plan's nodes, and those that the kind adds. */
+  /** The plan's nodes, and those that the kind adds. Each gets a machine. */
   readonly nodes: readonly MemberNode[];
   programsOf(node: PlacedNode, all: readonly PlacedNode[]): readonly Program[];
   /** Whether programs dial one another by their names, which each machine then has to resolve. */
   readonly dialsNames?: boolean;
   readonly metrics: Metrics;
-  /** More files for the folder that runs these nodes. In a trial the n-th has its ports `n * portStep` further. */
+  /**
+   * More files for the folder that runs these nodes. In a trial, the n-th node's ports are offset by `n * portStep`.
+   */
   extras?(target: Target, nodes: readonly PlacedNode[]): MadeFiles;
   /** More files for the top folder, whatever the target. */
   readonly beside?: MadeFiles;
-  /** Default 10. */
+  /** The offset between the ports of consecutive nodes in a trial. Default 10. */
   readonly portStep?: number;
   /** How a member's notary on Azure anchors. @param near its nodes in the notary's region, with private addresses as `host` */
   notaryOf(member: string, near: readonly PlacedNode[]): NotaryAccess;
@@ -31,11 +33,13 @@ export type PlacedNode = MemberNode & { readonly host: string };
 export interface Program {
   /** Unique in the network. For containers it is also the host name. */
   readonly name: string;
-  /** The same at every node, such as `fabric-peer`. It names the unit and the data folder. */
+  /**
+   * The product's name, which is the same at every node, such as `fabric-peer`. It names the unit and the data folder.
+   */
   readonly product: string;
   /** `data` is where the disk is mounted. Without `user` the program runs as the image says. The image needs bash. */
   readonly container: { readonly image: string; readonly data: string; readonly user?: number };
-  /** Without containers. `config` is a folder below /etc. */
+  /** How the program is installed without containers. `config` is a folder below /etc. */
   readonly installed: { readonly user: string; readonly config: string; readonly distribution?: Distribution };
   readonly ports: readonly Port[];
   /** Without HTTP paths, a port that accepts connections counts as healthy. */
@@ -67,16 +71,19 @@ export interface Port {
   readonly number: number;
   /** Who reaches it: all members, the node's own member, or the programs of the same node. */
   readonly reach: "members" | "own" | "node";
-  /** As well as TCP. */
+  /** Whether the port is used for UDP as well as TCP. */
   readonly udp?: boolean;
 }
 
 export interface Key {
-  /** Of its secret in a cluster or key vault: letters, digits and hyphens. Programs with the same key use the same name. */
+  /**
+   * The name of its secret in a cluster or key vault: letters, digits and hyphens. Programs with the same key use the
+   * same name.
+   */
   readonly name: string;
-  /** Below the network's folder. */
+  /** The key file's source, relative to the network's folder. */
   readonly from: string;
-  /** Below the program's `config`. */
+  /** The key file's destination, relative to the program's `config`. */
   readonly path: string;
   /**
    * Whether the key is 64 hexadecimal digits, which are typed into Azure's form. Any other key is uploaded and stored
@@ -92,12 +99,12 @@ export interface Layout {
   readonly data: string;
   /** The listen address for ports that other members do not use. */
   readonly listen: string;
-  /** There the programs of one node reach each other by name; otherwise at 127.0.0.1. */
+  /** In containers the programs of one node reach each other by name; otherwise at 127.0.0.1. */
   readonly inContainer: boolean;
 }
 
 export interface Configuration {
-  /** Below `config`. No secrets. */
+  /** Configuration files, relative to `config`. They contain no secrets. */
   readonly files: Readonly<Record<string, Content>>;
   readonly environment?: Readonly<Record<string, string>>;
   /** An absolute path. Containers may leave it out, and run their image's entry point. */
@@ -114,7 +121,7 @@ export interface Metrics {
 
 export interface Alert {
   readonly name: string;
-  /** PromQL */
+  /** The alert's condition, in PromQL. */
   readonly when: string;
   readonly lasting: string;
   readonly severity: "warning" | "critical";
@@ -122,16 +129,16 @@ export interface Alert {
 }
 
 export interface NotaryAccess {
-  /** Below the notary's data folder. No secrets. */
+  /** Files relative to the notary's data folder. They contain no secrets. */
   readonly files: Readonly<Record<string, string>>;
   /** The one secret, a text, that it anchors with. `path` is below its data folder. */
   readonly key: Omit<Key, "name">;
-  /** Of the nodes: it is opened to the notary. */
+  /** The port of the nodes that is opened to the notary. */
   readonly port: number;
   /** Addresses by the names that the notary dials. */
   readonly hosts?: Readonly<Record<string, string>>;
   /** The file for the contract's address, where the notary cannot anchor before it has one. */
   readonly contract?: string;
-  /** Of `attestry up`. */
+  /** Arguments for `attestry up`. */
   arguments(data: string): readonly string[];
 }

@@ -10,11 +10,11 @@ export interface LooseQuery extends EntryQuery {
 
 export interface Searched {
   find(query: EntryQuery): Promise<FoundPage>;
-  /** An issuer without a name is a root whose certificates may use any of theirs. */
+  /** The enrolled issuers. One without a name is a root, whose certificates may use any of their own names. */
   readonly issuers: { list(): readonly { readonly issuer?: string | undefined }[] };
 }
 
-/** One exact search, and where it goes on. */
+/** One exact search, and the position at which it continues. */
 type Branch = Pick<EntryQuery, "subject" | "issuer" | "below">;
 
 /** The most entries that a page reads before it ends with a `next`, not counting the first query of each branch. */
@@ -52,7 +52,7 @@ export async function findLoosely(log: Searched, query: LooseQuery): Promise<Fou
   }
 }
 
-/** Each branch has one key of the index, so that what it reads is what it returns. */
+/** Splits the query into branches. Each uses a single index key, so every entry that it reads is a result. */
 async function branchesOf(log: Searched, { digest, subject, issuer }: LooseQuery): Promise<Branch[]> {
   if (digest !== undefined) return [{}];
   if (subject !== undefined) return likeNumbers(subject).map((number) => ({ subject: number }));

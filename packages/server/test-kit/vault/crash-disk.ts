@@ -19,7 +19,7 @@ export interface CrashDisk {
   arm(root: string, step: number, cut: Cut, fall: () => void): void;
   /** Undoes changes that were not synced: each write with that probability, and the most recent changes of names. */
   loseUnsynced(probability: number): void;
-  /** Watches nothing any more. */
+  /** Stops watching the folder. */
   disarm(): Promise<void>;
 }
 
@@ -28,7 +28,7 @@ interface Change {
   /** What a sync makes durable: a file's number, or a folder's path. */
   readonly target: string;
   undo(): void;
-  /** Gives up what `undo` needs. */
+  /** Releases the resources that `undo` needs. */
   drop(): void;
 }
 
@@ -42,11 +42,11 @@ export function tapDisk(attic: string): CrashDisk {
   let kept = 0;
   let run = { root: "", step: 0, cut: "before" as Cut, fall: (): void => {}, steps: 0, isDown: false };
 
-  /** Whether a path is of the folder that is watched, or the one that the folder's own name is in. */
+  /** Whether a path is inside the watched folder, or is the folder that contains it. */
   const isTapped = (path: string) =>
     run.root !== "" && (resolve(path).startsWith(run.root) || resolve(path) === dirname(run.root));
 
-  /** Resolves when the step may be made, with false when only by half. */
+  /** Resolves when the step may run; with false if only half of the write may be made. */
   async function reach(armed: typeof run, canHalve = false): Promise<boolean> {
     if (armed.isDown) return never;
     armed.steps += 1;
@@ -176,7 +176,10 @@ function firstBytes(buffers: readonly Uint8Array[], length: number): Uint8Array[
   });
 }
 
-/** To put a range of a file back as it is now, and the file's length. It has a descriptor of its own, as names may change. */
+/**
+ * Saves a range of a file and the file's length, so that they can be restored. Uses its own descriptor, since the file
+ * may be renamed.
+ */
 function keepRange(descriptor: number, position: number, length: number): Pick<Change, "undo" | "drop"> {
   const own = fs.openSync(`/proc/self/fd/${descriptor}`, "r+");
   const before = fs.fstatSync(own).size;

@@ -51,7 +51,7 @@ export async function* readBack(rpc: Rpc, address: LedgerAddress, rules: Rules):
   }
 }
 
-/** Without those of imported records, which have no step. */
+/** Leaves out the events of imported records, which have no step. */
 async function readEvents(rpc: Rpc, { contract }: LedgerAddress, first: number, last: number): Promise<TakenEvent[]> {
   const topics = encodeEventTopics({ abi, eventName: "Taken" });
   const filter = { address: `0x${contract}`, topics, fromBlock: toQuantity(first), toBlock: toQuantity(last) };
@@ -75,7 +75,7 @@ function takesIn(data: Hex): Take[] {
   }
 }
 
-/** As the contract's `_hashOf` puts it together. */
+/** Rebuilds the step's bytes from the call, the way the contract's `_hashOf` does. */
 function decodeStep({ chainId, contract }: LedgerAddress, [change, , { rest }]: Take): Uint8Array {
   const start = [hexToBytes("0xaa625458583c"), numberToBytes(chainId, { size: 8 }), hexToBytes(`0x${contract}`)];
   return concatBytes(...start, sha256(hexToBytes(change)), hexToBytes(rest));

@@ -8,7 +8,7 @@ import { Entries, Holders, landText } from "./state.tsx";
 import { say } from "./terms.ts";
 
 export interface ComparedProps extends DisplayContext {
-  /** Those that the step changes; none when it opens the first. */
+  /** The records that the step changes; empty when it opens a new record from nothing. */
   readonly before: readonly RecordState[];
   /** The same records afterwards, or their successors. */
   readonly after: readonly RecordState[];

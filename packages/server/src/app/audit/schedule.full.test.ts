@@ -1,4 +1,4 @@
-// Audits that begin by themselves, over a real data folder and in a real process; the clock and the timers are the test's.
+// Scheduled audits, on a real data folder and in a real process. The test controls the clock and the timers.
 import assert from "node:assert/strict";
 import type { ChildProcess } from "node:child_process";
 import { subscribe, unsubscribe } from "node:diagnostics_channel";
