@@ -44,7 +44,7 @@ export const benchVerifyMany: Bench = async ({ folder, quick }) => {
   }
 };
 
-/** Of a process and its ended children: fields 14 to 17 of proc_pid_stat(5). */
+/** The processor seconds of a process and its ended children: fields 14 to 17 of proc_pid_stat(5). */
 function processorSeconds(pid: number): number {
   const fields = readFileSync(`/proc/${pid}/stat`, "utf8")
     .replace(/^.*\) /s, "")

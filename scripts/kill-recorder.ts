@@ -21,7 +21,7 @@ try {
 rmSync(folder, { recursive: true });
 console.log("\nNothing was lost.");
 
-/** That takes root on Linux. */
+/** Mounts a small disk, which needs root on Linux. */
 function mountSmallDisk(path: string): string | undefined {
   mkdirSync(path);
   try {

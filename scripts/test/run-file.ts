@@ -15,7 +15,7 @@ export interface FileResult {
   readonly skipped: number;
   /** Whether random tests ran fewer times than in the full tier. */
   readonly isShortened: boolean;
-  /** Of the file's process, and of all processes that it started and waited for. */
+  /** The processor time of the file's process, and of all processes that it started and waited for. */
   readonly processorSeconds: number;
   readonly seconds: number;
 }

@@ -46,7 +46,7 @@ test("Azure Blob: account settings that agencies use", { skip: missing ?? false 
   t.after(() => proxy.close().closeAllConnections());
   const fixture = () => blobFixture((proxy.address() as AddressInfo).port);
 
-  await t.test("a listing takes as long as it needs, and goes on after an empty page", async (t) => {
+  await t.test("a listing takes as long as it needs, and continues after an empty page", async (t) => {
     const store = await openBlobStore(fixture());
     const timeouts: AbortController[] = [];
     t.mock.method(AbortSignal, "timeout", () => timeouts[timeouts.push(new AbortController()) - 1]?.signal);

@@ -33,7 +33,7 @@ export interface FakeVault {
   rotate(): void;
   /** Changes the newest version. */
   set(settings: KeySettings): void;
-  /** From now on requests end like this instead. */
+  /** Makes all further requests fail in this way. */
   fail(how: "line" | 403 | 429 | undefined): void;
   readonly requests: readonly { readonly url: string; readonly authorization: string | undefined }[];
 }

@@ -28,7 +28,7 @@ export interface Reply {
 export interface TdsOptions {
   /** Undefined: the server is silent until the client gives up. */
   answer(asked: Asked): Reply | undefined;
-  /** What it says to a login. */
+  /** The error with which it answers a login. */
   readonly refusal?: Reply["error"];
   readonly certificate?: { readonly key: string; readonly cert: string };
   /** TDS 8.0: TLS first. Else, with a certificate, TLS is agreed on; without one, the server cannot encrypt. */
@@ -37,7 +37,7 @@ export interface TdsOptions {
 
 export interface TdsServer {
   readonly port: number;
-  /** Of the logins that came through. */
+  /** The user names of the accepted logins. */
   readonly logins: string[];
   /** What the clients sent in the clear. */
   readonly inClear: Buffer[];
@@ -85,7 +85,7 @@ export async function startTdsServer(options: TdsOptions): Promise<TdsServer> {
   };
 }
 
-/** Speaks with one client. After the handshake of TDS 7.4 it goes on over `stream`. */
+/** Serves one client. After the handshake of TDS 7.4 it continues over `stream`. */
 function serve(socket: Socket, stream: Duplex, options: TdsOptions, logins: string[]): void {
   let waiting = Buffer.alloc(0);
   let message: Buffer[] = [];

@@ -23,7 +23,7 @@ interface Tampering {
   readonly expected: readonly [record: string, problem: string, says: RegExp];
 }
 
-/** What is done to one copy of the data together. */
+/** Tamperings that are applied together to one copy of the data. */
 const groups: readonly (readonly Tampering[])[] = [
   [
     {

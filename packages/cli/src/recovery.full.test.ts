@@ -13,7 +13,7 @@ import { firstLine, type RunningNotary, run, runJson, start, startNotary, tempor
 const postgres = postgresForTests();
 
 interface RunningWitness {
-  /** What names it to `attestry up`. */
+  /** The option that names it to `attestry up`. */
   readonly option: readonly string[];
   stop(): void;
 }
@@ -50,7 +50,7 @@ async function assertStopped(home: string, notary: RunningNotary, size: number, 
 }
 
 describe("a log restored from an older copy", { concurrency: 1 }, () => {
-  test("registers nothing once a witness has seen more of it, and goes on with the newest copy", async (t) => {
+  test("registers nothing once a witness has seen more of it, and continues with the newest copy", async (t) => {
     const home = temporaryHome(t);
     const plain = await startNotary(t, home, ["--no-ledger"]);
     const witnesses = [await startWitness(t, home, plain, "w1"), await startWitness(t, home, plain, "w2")];

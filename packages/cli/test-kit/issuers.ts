@@ -9,7 +9,7 @@ import type { RunningNotary } from "./program.ts";
 export interface Entered {
   readonly index: number;
   readonly proof: Uint8Array;
-  /** What a later statement names. */
+  /** The leaf hash, by which a later statement names the entry. */
   readonly leaf: Uint8Array;
 }
 

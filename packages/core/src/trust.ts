@@ -28,7 +28,7 @@ export interface TrustedLog {
   readonly basis: string;
   /** True when nobody but a proof from that log has named its keys: anyone can make both. */
   readonly isNamedByProof?: boolean | undefined;
-  /** Of keys that were replaced: the size of the last tree that they may sign. */
+  /** For keys that were replaced: the size of the last tree that they may sign. */
   readonly lastSize?: number | undefined;
   /** Seconds since 1970. The keys count only for trees that a witness, a ledger or an authority saw before then. */
   readonly stolenSince?: number | undefined;

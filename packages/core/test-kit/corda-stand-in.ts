@@ -40,7 +40,7 @@ export function cordaAnchor(rootHash: Uint8Array, time: number): { anchor: Uint8
   return { anchor, trusted: JSON.parse(trusted) };
 }
 
-/** Of the same length. */
+/** A replacement of bytes by others of the same length. */
 type Change = readonly [from: Uint8Array, to: Uint8Array];
 
 function replaced(bytes: Uint8Array, [from, to]: Change): Uint8Array {

@@ -31,7 +31,7 @@ export interface CollateralOptions {
   readonly signer?: "tcb" | "machine";
   /** Members of TCB info in the place of the right ones. */
   readonly info?: Readonly<Record<string, unknown>>;
-  /** The same of the quoting enclave's identity. */
+  /** Members of the quoting enclave's identity that replace the correct ones. */
   readonly identity?: Readonly<Record<string, unknown>>;
   /** Whom the root's list names: the authority that certifies machines, or the TCB signing key. */
   readonly rootRevokes?: "ca" | "tcb";

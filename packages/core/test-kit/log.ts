@@ -59,7 +59,7 @@ export function testWitness(name: string, time: number): NoteSigner {
 export interface TestLog {
   readonly origin: string;
   readonly trust: Trust;
-  /** Registers a signed statement; gives its index. */
+  /** Registers a signed statement; returns its index. */
   append(statement: Uint8Array): number;
   /** The checkpoint of the tree as it is now: a signed note. */
   checkpoint(witnesses?: readonly NoteSigner[]): Promise<Uint8Array>;

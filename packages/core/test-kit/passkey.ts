@@ -4,7 +4,7 @@ import { encodeUtf8 } from "../src/index.ts";
 import { type Assertion, type Hash, type PasskeyApproval, passkeyApproval } from "../src/register/index.ts";
 import type { TestSigner } from "./log.ts";
 
-/** What is otherwise than it should be. */
+/** Deviations from a correct assertion. */
 export interface Said {
   readonly client?: object;
   readonly host?: string;

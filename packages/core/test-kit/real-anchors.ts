@@ -10,7 +10,7 @@ export interface RealAnchor {
   readonly proof: string;
 }
 
-/** Of the test kit's first four validators. */
+/** Anchors sealed by the test kit's first four validators. */
 export const realAnchors: readonly RealAnchor[] = [
   {
     consensus: "qbft",

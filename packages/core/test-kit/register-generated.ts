@@ -44,7 +44,7 @@ const officials = ["officer", "senior", "surveyor"];
 
 type Idea = Pick<HistoryStep, "step" | "change" | "order" | "lifts">;
 
-/** What the turn asks for on this record. */
+/** The steps that the move may ask for on this record. */
 function ideas(record: RecordState, other: RecordState, { who, share }: Move, position: number): Idea[] {
   const [a, b, c] = who.map((one) => people[one % people.length]) as [string, string, string];
   const holders = record.holders.map(({ party }) => nameOf(party));

@@ -29,7 +29,7 @@ export interface HistoryStep {
   readonly answer: string;
   /** Who must still approve: "Y, officer". */
   readonly missing?: string;
-  /** What holds afterwards: "A 1/3, B 2/3". */
+  /** The holders afterwards: "A 1/3, B 2/3". */
   readonly holders?: string;
   /** First rank first: "X, Y". */
   readonly charges?: string;

@@ -31,7 +31,7 @@ import { party, signer } from "./register-people.ts";
 /** A ledger as the suite drives it. */
 export interface PlayedLedger {
   readonly name: string;
-  /** Takes a record over as it stands. */
+  /** Imports a record unchanged. */
   adopt(rules: Rules, record: LedgerRecord): Promise<void>;
   /** Announces a step that has a notice period for objections. */
   announce(record: LedgerRecord["name"], step: string, now: number): Promise<void>;

@@ -86,7 +86,7 @@ export class Stage {
     this.start = start;
   }
 
-  /** Plays one step, and gives what the engine said of it. */
+  /** Plays one step, and returns what the engine said of it. */
   async play(event: HistoryStep | AgainStep): Promise<Decision> {
     this.day = event.day ?? this.day;
     const application = "again" in event ? this.lodged[event.again] : this.lodge(event);
@@ -141,7 +141,7 @@ export class Stage {
     return [...this.lodged.keys()].filter((position) => this.lodged[position]?.isOpen);
   }
 
-  /** So that places in a history count every event. */
+  /** Skips a position, so that positions in a history count every event. */
   skip(): void {
     this.lodged.push(undefined);
   }
@@ -167,7 +167,7 @@ export class Stage {
     return standing(this.record(number), version, this.rules);
   }
 
-  /** Who is told when all orders have fallen. */
+  /** Who is notified when no order is in force any more. */
   told(number?: string): string {
     const tell = fallenOrders(this.record(number), []).flatMap((one) => one.tell.map(nameOf));
     return [...new Set(tell)].sort().join(", ");

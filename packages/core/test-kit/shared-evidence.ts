@@ -65,7 +65,7 @@ function fromBase64(text: unknown): Uint8Array {
   return new Uint8Array(Buffer.from(String(text ?? ""), "base64"));
 }
 
-/** What an Azure confidential machine had to show. */
+/** The evidence of a real Azure confidential machine. */
 export function azureSample(name: "snp-evidence-v2" | "snp-evidence-genoa" | "tdx-evidence-v1"): AzureMachineEvidence {
   const { tpm_quote, quote, hcl_report, report, vcek, td_quote } = json(`azure-vtpm/${name}.json`);
   const bytes = (value: unknown): Uint8Array =>

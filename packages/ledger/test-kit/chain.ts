@@ -64,7 +64,7 @@ export function rootOf(size: number): Uint8Array {
   return sha256(new TextEncoder().encode(`tree of ${size}`));
 }
 
-/** Looks again and again until the condition holds. @throws when it never does, with what it was last */
+/** Polls until the condition holds. @throws when it never does, with the last value */
 export async function eventually<T>(
   look: () => Promise<T> | T,
   holds: (value: T) => boolean,

@@ -26,7 +26,7 @@ export interface LedgerFixture {
   finalise(): Promise<void>;
   /** How many anchors of a target the ledger holds. */
   countAnchors(target: AnchorTarget): Promise<number>;
-  /** Core's check of a proof, trusting this ledger. @throws when it does not hold */
+  /** Core's check of a proof, trusting this ledger. @throws when it is invalid */
   check(proof: Uint8Array, target: AnchorTarget): Promise<void>;
   close(): Promise<void>;
 }

@@ -20,7 +20,7 @@ export interface MemoryRegisterLedger extends RegisterLedger {
   replay(): number;
 }
 
-/** What the log let in, and for which rules. */
+/** A step that the log admitted, and for which rules. */
 interface Admitted {
   readonly rules: Rules;
   readonly sent: SentStep;

@@ -85,7 +85,10 @@ export interface RequestSigner {
 export type Fields = Readonly<Record<string, unknown>>;
 
 export interface Setting {
-  /** Of a new plan; undefined where the plan leaves it out. @param given those that its maker chose */
+  /**
+   * The setting's value in a new plan; undefined if the plan leaves it out. @param given the settings that the user
+   * chose
+   */
   initial(given: Settings): number | string | undefined;
   /** For people: "a whole number from 1 to 3600". */
   readonly form: string;

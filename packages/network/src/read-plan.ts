@@ -20,7 +20,7 @@ import {
 export interface PlanOptions {
   readonly kind: string;
   readonly members: readonly string[];
-  /** Of each member. */
+  /** The number of nodes of each member. */
   readonly nodes?: number | undefined;
   readonly regions?: readonly string[] | undefined;
   /** Each node's host is its name in this domain. */

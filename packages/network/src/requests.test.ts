@@ -17,7 +17,7 @@ const home = mkdtempSync(join(tmpdir(), "attestry-requests-"));
 after(() => rmSync(home, { recursive: true, force: true }));
 const file = join(home, "request.json");
 
-/** What a request meets that has passed all checks. */
+/** The error of a request that has passed all checks: no node runs in these tests. */
 const noNode = /where this machine reaches/;
 
 async function foldersOf(kind: string, name: string) {

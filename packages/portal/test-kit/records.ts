@@ -3,7 +3,7 @@ import { randomBytes } from "node:crypto";
 import { leafHash, parseProofFile, type Relation, type StatementClaims, sha256 } from "@attestry/core";
 import { bytesOf, type Issuer, type TestServer } from "../../server/test-kit/notary.ts";
 
-/** As playwright takes files. */
+/** A file in the form that Playwright accepts. */
 export interface TestFile {
   readonly name: string;
   readonly mimeType: string;
@@ -15,7 +15,7 @@ export interface TestRecord {
   readonly file: TestFile;
   /** As the notary gives it now. */
   readonly proof: TestFile;
-  /** For a later statement about it. */
+  /** The leaf hash, for a later statement about the entry. */
   readonly leaf: Uint8Array;
 }
 

@@ -6,7 +6,7 @@ import type { TestContext } from "node:test";
 export interface Transfer {
   readonly path: string;
   readonly type: string;
-  /** Of the body, as it was sent: compressed. */
+  /** The size of the body as it was sent, that is, compressed. */
   bytes: number;
 }
 

@@ -51,7 +51,7 @@ export const partiesOfSale: Readonly<Record<"ana" | "ben" | "officer" | "senior"
   senior: named("senior"),
 };
 
-/** Moves title 4711 to somebody, who applies and signs first. Gives what became of the application. */
+/** Moves title 4711 to somebody, who applies and signs first. Returns what became of the application. */
 export async function moveTitle(
   client: RegisterClient,
   name: string,
@@ -73,7 +73,7 @@ export async function moveTitle(
   return state;
 }
 
-/** Title 4711 of A. Moreau: she is identified by her key, and sells it to Ben. Gives what became of the sale. */
+/** Title 4711 of A. Moreau: she is identified by her key, and sells it to Ben. Returns what became of the sale. */
 export async function sellTitle({ url, token }: Sale): Promise<ApplicationState> {
   const client = createRegisterClient({ url, token });
   const { ana, ben, officer, senior } = partiesOfSale;

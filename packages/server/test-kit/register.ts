@@ -79,7 +79,7 @@ export interface RegisterStage {
   approve(application: ApplicationState, ...people: readonly Person[]): Promise<ApplicationState>;
 }
 
-/** What is signed of an application. */
+/** The hash that an application's approvers sign. */
 export function hashOf({ step }: Pick<ApplicationState, "step">): Hash {
   return encodeHex(sha256(decodeBase64Url(step)));
 }
@@ -113,7 +113,7 @@ export async function tokenWith({ url, token }: TestServer, ...roles: Role[]): P
 }
 
 export interface RegisterOptions extends Partial<ServerOptions> {
-  /** In the place of a new person. */
+  /** The judge to use instead of a new person. */
   readonly judge?: Person;
 }
 

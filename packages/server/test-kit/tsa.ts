@@ -34,7 +34,7 @@ export interface TestAuthority {
   readonly logged: unknown[];
 }
 
-/** Of policy 1.2.3.4, with certificates valid from yesterday for a year. */
+/** An authority with policy 1.2.3.4, with certificates valid from yesterday for a year. */
 export async function testAuthority(options: Partial<TimeStampAuthorityOptions> = {}): Promise<TestAuthority> {
   const signer = options.signer ?? testSigner();
   const certificates = await createAuthorityCertificates({

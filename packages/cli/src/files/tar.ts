@@ -2,7 +2,7 @@
 import { gzipSync } from "node:zlib";
 
 export interface TarFile {
-  /** At most 255 bytes, in folders of at most 155. */
+  /** The path: at most 255 bytes, of which at most 155 for its folders. */
   readonly name: string;
   readonly bytes: Uint8Array;
   readonly mode: number;

@@ -29,7 +29,7 @@ export interface WalkEvents {
   onProblem(path: string, error: AttestryError): void;
   /** Something skipped on purpose. */
   onSkipped(path: string, why: string): void;
-  /** Any proof in a folder, kept earlier ones too. */
+  /** Called for each proof in a folder, including saved earlier ones. */
   onProof?(proof: string): void;
   /** A proof in a folder without its file. */
   onLoneProof?(proof: string): void;

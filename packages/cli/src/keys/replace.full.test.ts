@@ -20,7 +20,7 @@ const postgres = postgresForTests();
 function office(t: TestContext) {
   const home = temporaryHome(t);
   const data = join(home, "notary");
-  /** Runs a command that must end with that code, and gives what it printed. */
+  /** Runs a command that must end with that code, and returns what it printed. */
   async function attestry(code: number, ...args: string[]) {
     const ran = await runJson(args, { home });
     assert.equal(ran.code, code, ran.stdout + ran.stderr);

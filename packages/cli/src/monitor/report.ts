@@ -30,7 +30,7 @@ export interface MonitorReport extends Readonly<Observed> {
   readonly url: string;
   /** ISO 8601, by the monitor's clock. */
   readonly time: string;
-  /** Of this program. */
+  /** The version of this program. */
   readonly version: string;
   /** Verifier key of the monitor. */
   readonly signer: string;

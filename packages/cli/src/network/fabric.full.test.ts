@@ -46,7 +46,7 @@ describe("a Fabric network", { skip: lacksFabric, timeout: 900_000 }, () => {
     assert.equal(code, 0, stdout + stderr);
     return values[0];
   };
-  /** So that the chaincode asks no registry. */
+  /** Installs the chaincode's libraries in advance, so that it contacts no registry. */
   const installLibraries = (folder: string, node: string): void => {
     const [from, data] = [
       join(import.meta.dirname, "../../../ledger/chaincode"),

@@ -17,7 +17,7 @@ async function register(home: string, ...args: string[]): Promise<Json> {
 const keysHome = temporaryHome(suite);
 const offices = new Map<string, string>(); // the key of each officer
 
-/** Makes a key; gives its path. */
+/** Makes a key; returns its path. */
 async function key(name: string): Promise<string> {
   const path = join(keysHome, `${name}.pem`);
   const made = await run(["key", "new", "--out", path, "--no-passphrase"], { home: keysHome });

@@ -6,7 +6,7 @@ import type { FileReport } from "./verification.ts";
 
 export interface CredentialFile {
   readonly shown: ShownCredential;
-  /** What the log has the hash of. */
+  /** The hash that is in the log. */
   readonly digest: Uint8Array;
 }
 

@@ -81,7 +81,7 @@ function testBoth(name: string, run: (t: TestContext, open: (url: string) => Pro
 
 interface Front {
   readonly url: string;
-  /** Whoever answers from now on. */
+  /** The address to which requests are forwarded from now on. */
   target: string;
   /** An answer to send in place of the notary's, if it returns one. */
   instead(path: string, body: Buffer): Buffer | number | undefined;

@@ -135,7 +135,7 @@ export function reportJson(file: string, report: FileReport): object {
   };
 }
 
-/** Of a redacted file: the recording that its original parts are from. */
+/** For a redacted file: the recording that its original parts are from. */
 function sourceJson({ verdict, vouchedBy, statement, entry, notAfter, notBefore, checks }: Report): object {
   return {
     verdict,

@@ -95,7 +95,7 @@ export interface RegisterClient {
 }
 
 export interface RegisterClientOptions extends HttpOptions {
-  /** Gives the pass (`encodePass`) by which a party or office holder is recognized; asked before each request. */
+  /** Returns the pass (`encodePass`) by which a party or office holder is recognized; asked before each request. */
   readonly pass?: (() => Promise<string | undefined>) | undefined;
 }
 

@@ -34,7 +34,7 @@ export interface ObjectQuery {
 
 /** `ref`: an object's id, or its content's SHA-256 in hexadecimal. */
 export interface VaultClient {
-  /** Gives the upload's id. */
+  /** Returns the upload's id. */
   beginUpload(upload: NewUpload): Promise<string>;
   /** @throws NOT_FOUND when there is no such upload, also when it has become an object */
   upload(id: string): Promise<UploadState>;
@@ -43,7 +43,7 @@ export interface VaultClient {
   cancelUpload(id: string): Promise<void>;
   /**
    * Labels an upload. Safe to repeat.
-   * @returns false when the notary did not keep the label, as an older one cannot: the upload goes on without it
+   * @returns false when the notary did not keep the label, as an older one cannot: the upload continues without it
    * @throws UNAVAILABLE_SERVER
    */
   labelUpload(id: string, label: ObjectLabel): Promise<boolean>;

@@ -34,7 +34,7 @@ export interface KeyChange extends KeyChangeClaims {
   readonly bytes: Uint8Array;
 }
 
-/** Of the log's statement about a key change. */
+/** The subject and content type of the log's statement about a key change. */
 export const keyChangeKind = { subject: "log-keys", contentType: "application/vnd.attestry.key-change+cbor" } as const;
 
 /** Each takes 8 kB in a proof, and six signature checks. */

@@ -13,7 +13,7 @@ export interface Generation {
   readonly verifierKeys: readonly string[];
   /** Thumbprint URI (RFC 9679) of its receipt key. */
   readonly receiptKey: string;
-  /** Of keys that were replaced: the size of the last tree that they signed. */
+  /** For keys that were replaced: the size of the last tree that they signed. */
   readonly lastSize?: number | undefined;
   /** ISO 8601: from when on somebody else may have had them. */
   readonly stolenSince?: string | undefined;

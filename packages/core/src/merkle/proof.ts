@@ -169,7 +169,7 @@ function rootsFromConsistency(
 interface Walk {
   fn: number;
   sn: number;
-  /** Of the leaf 0. */
+  /** The node's height in the tree; 0 for a leaf. */
   level: number;
 }
 

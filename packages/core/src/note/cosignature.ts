@@ -26,8 +26,8 @@ export async function signCosignature(
 }
 
 /**
- * Checks a signature of type 04 or 06 over a checkpoint's text, and gives the time that it states, in seconds since 1970; 0 when
- * an ML-DSA-44 signature states none. Whether that time is in the future is for the caller to judge.
+ * Checks a signature of type 04 or 06 over a checkpoint's text, and returns the time that it states, in seconds since
+ * 1970; 0 when an ML-DSA-44 signature states none. Whether that time is in the future is for the caller to judge.
  * @throws VERIFY_SIGNATURE, or MALFORMED_CHECKPOINT when the text is not a checkpoint.
  */
 export async function checkCosignature(text: string, key: VerifierKey, signature: Uint8Array): Promise<number> {

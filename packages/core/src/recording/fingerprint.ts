@@ -17,7 +17,10 @@ export function fingerprintOf(head: Uint8Array, length: number): number {
   return sum >>> 0;
 }
 
-/** Gives the first position in `bytes` from `start` on whose window has a wanted fingerprint, with that; undefined when there is none. */
+/**
+ * Returns the first position in `bytes` from `start` whose window has a wanted fingerprint, and that fingerprint;
+ * undefined if there is none.
+ */
 export type FindFingerprint = (
   bytes: Uint8Array,
   start: number,

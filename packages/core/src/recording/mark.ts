@@ -29,7 +29,9 @@ export interface SegmentMark {
   readonly offset: number;
   /** Bytes, at least 1. */
   readonly length: number;
-  /** Of its first bytes (`fingerprint.ts`): finds it again in content that was cut. 0 to 2^32 - 1. */
+  /**
+   * A rolling hash of its first bytes (`fingerprint.ts`), which finds it again in content that was cut. 0 to 2^32 - 1.
+   */
   readonly fingerprint: number;
   /** SHA-256: 32 bytes. */
   readonly digest: Uint8Array;

@@ -28,7 +28,7 @@ export async function compareTracks(recording: Recording, content: Content): Pro
 }
 
 interface Headers {
-  /** What players read. */
+  /** The header that players read. */
   readonly own: Movie;
   readonly original: Movie;
   /** Where the fragments begin. */

@@ -176,7 +176,7 @@ interface Candidate {
   readonly segments: readonly number[];
 }
 
-/** Gives the first position from `start` on that has a known fingerprint; `start` never goes back. */
+/** Returns the first position from `start` on that has a known fingerprint; `start` never goes back. */
 function createTracker(
   content: Content,
   window: number,

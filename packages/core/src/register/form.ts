@@ -45,7 +45,7 @@ export const shareForm: Form<Share> = {
   },
 };
 
-/** Of money, by ISO 4217: "EUR". */
+/** A currency code of ISO 4217: "EUR". */
 export const currency: Form<string> = {
   write: (value) => value,
   read: (value, what) => {

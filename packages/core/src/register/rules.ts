@@ -72,7 +72,7 @@ export const partyWords = ["losers", "owner", "taker", "holder", "applicant", "o
 export const checkNames = ["survivors", "not joint", "leaves joint", "same owners", "by name"] as const;
 export type CheckName = (typeof checkNames)[number];
 
-/** One of these is enough. */
+/** Alternatives, of which one must approve. */
 export type Need = readonly string[];
 
 export interface StepRule {

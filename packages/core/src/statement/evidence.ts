@@ -16,9 +16,9 @@ export interface Evidence {
   readonly chain?: readonly Uint8Array[];
   /** The checkpoint that the statement quotes as a signed note, with cosignatures if there are any. */
   readonly checkpointAfter?: Uint8Array;
-  /** Of an extract from a register: the record's history (docs/format/register.md). */
+  /** For an extract from a register: the record's history (docs/format/register.md). */
   readonly history?: Uint8Array;
-  /** Of a recording: what hardware says of the code that had the key (`encodeEvidenceBundle`). */
+  /** For a recording: what hardware says of the code that had the key (`encodeEvidenceBundle`). */
   readonly hardware?: Uint8Array;
   /** Each has the proof as it was, under newer algorithms (docs/format/renewal.md). */
   readonly renewals?: readonly Uint8Array[];

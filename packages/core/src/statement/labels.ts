@@ -26,12 +26,14 @@ export const label = {
   relation: "attestry/relation",
   /** A checkpoint that the issuer had seen when signing: [origin, tree size, root hash]. Attestry's own. */
   after: "attestry/after",
-  /** Of an extract from a register: [register, record, version, hash of the last registered step]. Attestry's own. */
+  /** For an extract from a register: [register, record, version, hash of the last registered step]. Attestry's own. */
   extract: "attestry/extract",
-  /** Of an event: names and values for the map of current state, and further subjects; see docs/format/map.md. */
+  /** For an event: names and values for the map of current state, and further subjects; see docs/format/map.md. */
   facts: "attestry/facts",
   also: "attestry/also",
-  /** Of the statement of a map's root: [the notary's own keys, public registers, lost entries]; see docs/format/map.md. */
+  /**
+   * For the statement of a map's root: [the notary's own keys, public registers, lost entries]; see docs/format/map.md.
+   */
   mapRoot: "attestry/map-root",
   /**
    * Beside the statement: a status proof. The label is an integer, which older versions ignore; that is safe, since

@@ -44,7 +44,7 @@ export interface ProofFile {
   readonly later: readonly Uint8Array[];
   /** The segments that the content is made of, where it is a recording or a part of one. */
   readonly recording?: Recording | undefined;
-  /** Of a redacted file: the proof of the recording that parts of it are from. */
+  /** For a redacted file: the proof of the recording that parts of it are from. */
   readonly source?: SourceProof | undefined;
 }
 

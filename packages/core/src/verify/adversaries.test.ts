@@ -42,7 +42,7 @@ interface Notarised {
   readonly log: TestLog;
   readonly issuer: TestSigner;
   readonly index: number;
-  /** Registers a revocation of the entry; gives its index. */
+  /** Registers a revocation of the entry; returns its index. */
   revoke(): Promise<number>;
 }
 

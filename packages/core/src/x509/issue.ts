@@ -78,7 +78,7 @@ export function encodeCertificateContent(fields: CertificateFields): Uint8Array 
 
 export interface RevocationFields {
   readonly issuer: Party;
-  /** Of the revoked certificates, big-endian. */
+  /** The serial numbers of the revoked certificates, big-endian. */
   readonly serials: readonly Uint8Array[];
   /** Greater than that of the issuer's earlier lists. */
   readonly number: number;

@@ -83,7 +83,7 @@ const target = (size: number): AnchorTarget => ({ origin, size, rootHash: rootOf
 interface Attempt {
   readonly by?: EvmAccount;
   readonly signer?: Signer;
-  /** What is signed, where it is not what is sent. */
+  /** The signed bytes, if they differ from what is sent. */
   readonly signed?: Uint8Array;
   readonly signature?: { r: Hex; s: Hex };
   readonly on?: ContractAt;

@@ -10,7 +10,7 @@ export interface Receipt {
   readonly block: number;
   readonly gasUsed: number;
   readonly created: Address | undefined;
-  /** Of each event. */
+  /** The topics of each event. */
   readonly topics: readonly (readonly Hex[])[];
 }
 

@@ -9,7 +9,7 @@ import { explain, isAnswer, refuse } from "./refusal.ts";
 
 export interface ChannelOptions {
   readonly libraries: FabricLibraries;
-  /** Of a peer: grpcs://peer0.county.example:7051, or grpc:// on this machine. */
+  /** A peer's address: grpcs://peer0.county.example:7051, or grpc:// on this machine. */
   readonly peer: string;
   /** PEM; the authorities of the peer's TLS certificate. Default: those of the system. */
   readonly tlsRoots?: string | undefined;

@@ -70,7 +70,7 @@ function trusted({ network, options }: FabricSetting): FabricLedger {
   return { kind: "fabric", name: "the channel", channel, chaincode, configurations, basis: "the test" };
 }
 
-/** So that the channel has a block with a time. */
+/** Anchors another log, so that the channel has a block with a time. */
 async function anchorOther(setting: FabricSetting): Promise<void> {
   const target = { origin: "other.example/1", size: 1, rootHash: rootOf(1) };
   await setting.ledger().submitAnchor(target, { signForLedger: setting.signer, save: async () => {} });

@@ -15,7 +15,7 @@ import { type RunningChaincode, startChaincode } from "./chaincode.ts";
 import type { GrpcForPeers } from "./grpc.ts";
 
 export interface FabricNetwork {
-  /** Of the gateway: grpc://127.0.0.1:… */
+  /** The gateway's address: grpc://127.0.0.1:… */
   readonly url: string;
   readonly blocks: readonly FabricBlock[];
   /** What goes wrong, until it is set to something else. */

@@ -19,7 +19,7 @@ export const machinePorts = { node: 10_200, notary: 10_100 } as const;
 
 export interface NamedNode {
   readonly name: string;
-  /** In a trial. */
+  /** Its port in a trial. */
   readonly port: number;
   /** The node whose machine it shares: the notary has one. */
   readonly beside?: string | undefined;

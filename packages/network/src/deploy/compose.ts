@@ -23,7 +23,8 @@ import { monitoringFiles, scrapedOf } from "./monitoring.ts";
 import { shellScript } from "./shell.ts";
 
 /**
- * Of a trial's own bridge. Nodes have fixed addresses in its lower half, and Docker assigns addresses in the upper one.
+ * The subnet of a trial's own bridge network. Nodes have fixed addresses in its lower half, and Docker assigns
+ * addresses in the upper one.
  */
 const subnet = "172.30.71";
 

@@ -65,7 +65,7 @@ function allFiles(plan: Plan): Record<string, string> {
   return Object.fromEntries(Object.entries(made).flatMap(([target, { files }]) => Object.entries(files).map(([name, text]) => [`${target}/${name}`, String(text)]))); // biome-ignore format: one line
 }
 
-/** Of a virtual machine's start, in bytes before they are encoded. */
+/** The maximum length of a virtual machine's start-up script, in bytes before encoding. */
 const longestStart = 65_535;
 
 test("2 to 50 nodes over 1 to 10 regions", { timeout: 120_000 }, () => {

@@ -70,7 +70,7 @@ export function revokeCertificates(certificates: readonly string[], by: Issued):
 /** Milliseconds since 1970. */
 export const expiryOf = (certificate: string): number => new X509Certificate(certificate).validToDate.getTime();
 
-/** Of two certificates, in PEM or DER. */
+/** Whether two certificates, in PEM or DER, have the same key. */
 export function hasSameKey(one: string | Uint8Array, other: string): boolean {
   return new X509Certificate(one).publicKey.equals(new X509Certificate(other).publicKey);
 }

@@ -10,7 +10,7 @@ export interface Chaincode {
   /** The package id: peers identify the package by it, and the program must start with it. */
   readonly id: string;
   readonly package: Uint8Array;
-  /** Of the program, by name. */
+  /** The program's files, by name. */
   readonly files: Readonly<Record<string, string>>;
 }
 

@@ -21,7 +21,7 @@ const names = ["county", "court", "clerk", "recorder"];
 const plan = makePlan({ kind: "fabric", members: names });
 await createNetwork(path, plan);
 
-/** As somebody writes it who adds the addresses. */
+/** The plan after somebody has added the nodes' addresses. */
 function withHosts({ members, ...rest }: Plan): Plan {
   const nodes = (at: number) => ({
     nodes: members[at]?.nodes.map((node) => ({ ...node, host: `10.1.${at + 1}.4` })) ?? [],

@@ -62,7 +62,7 @@ export function findNode({ plan, members }: FabricNetwork, name: string): Fabric
   throw new AttestryError("NOT_FOUND", `${name} is in the plan and has no keys yet.`);
 }
 
-/** Of the members whose keys are here. */
+/** The nodes of the members whose keys are in this folder. */
 export function ownNodes(network: FabricNetwork): FabricNode[] {
   return nodesOf(network.plan)
     .filter(({ member }) => hasKeys(network.path, member))

@@ -7,7 +7,7 @@ import type { FabricNode } from "./folder.ts";
 import { type FabricCard, keyPath } from "./members.ts";
 import { mspFiles, ordererSettings, peerSettings } from "./settings.ts";
 
-/** Of the newest Fabric 3.1: those before 3.1.4 have a deadlock in BFT ordering, or a broken image. */
+/** The newest version of Fabric 3.1: those before 3.1.4 have a deadlock in BFT ordering, or a broken image. */
 const fabricVersion = "3.1.5";
 
 export interface Setting {

@@ -23,7 +23,7 @@ function folderOf(t: TestContext): string {
   return folder;
 }
 
-/** As somebody writes it who adds the addresses. */
+/** The plan after somebody has added the nodes' addresses. */
 function withHosts(plan: Plan): Plan {
   let at = 0;
   const members = plan.members.map((member) => ({

@@ -55,7 +55,7 @@ function assemble(parts: Map<string, Message>, path = ""): Message {
 
 export class Channel {
   readonly blocks: Uint8Array[];
-  /** Of the chaincode: each organization's package. */
+  /** Each organization's approved package of the chaincode. */
   readonly approvals: Map<string, string> = new Map();
   isCommitted = false;
   #parts: Map<string, Message>;

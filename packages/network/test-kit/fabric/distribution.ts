@@ -19,7 +19,7 @@ interface World {
 }
 
 interface Node extends Signer {
-  /** What it has done is a file there. */
+  /** The folder in which it records its state as files. */
   readonly disk: string;
 }
 

@@ -4,7 +4,7 @@ import { Icon } from "./icons.tsx";
 
 export interface PanelProps {
   readonly title: string;
-  /** Its own class. */
+  /** The panel's own CSS class. */
   readonly name: string;
   readonly hidden?: boolean;
   readonly children: ComponentChildren;

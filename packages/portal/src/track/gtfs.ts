@@ -9,7 +9,7 @@ interface Field {
   readonly number: number;
   /** Where it begins. */
   readonly at: number;
-  /** Of fields with a length: their content. */
+  /** The content of a length-delimited field. */
   readonly bytes: DataView | undefined;
   readonly value: number;
 }

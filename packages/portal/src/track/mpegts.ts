@@ -7,7 +7,7 @@ const packetLength = 188;
 const dataStreams: readonly number[] = [0xbd, 0xfc];
 
 interface Unit {
-  /** Of its first packet. */
+  /** The offset of its first packet. */
   readonly offset: number;
   readonly parts: Uint8Array[];
 }

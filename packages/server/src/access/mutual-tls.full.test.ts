@@ -31,7 +31,7 @@ function issue(name: string, subject: string, by?: string, extra: readonly strin
   return read(name);
 }
 
-/** One whose time is over since yesterday. */
+/** Issues a certificate that expired yesterday. */
 function issueEnded(name: string, subject: string, by: string): Pair {
   const run = (args: readonly string[]): void => void execFileSync("openssl", args, { cwd: folder, stdio: "ignore" });
   const ec = ["-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:P-256", "-nodes", "-subj", subject];

@@ -71,7 +71,7 @@ async function readProof(server: TestServer, index: number): Promise<Proven> {
   return { bytes, file, anchors: all("anchors"), timeStamps: all("timeStamps") };
 }
 
-/** The entry's proof once it holds so many. */
+/** Waits until the entry's proof has that many anchors, and returns it. */
 const provenBy = (server: TestServer, index: number, anchors: number, timeStamps = 0): Promise<Proven> =>
   eventually(
     () => readProof(server, index),
@@ -391,7 +391,7 @@ async function makeTwo(t: TestContext): Promise<{ data: string; checkpoints: [Ch
 
 async function startLogged(t: TestContext, data: string): Promise<{ server: TestServer; logged: string[] }> {
   const logged: string[] = [];
-  const logger = pino({ level: "error" }, { write: (proxy: string) => void logged.push(proxy) });
+  const logger = pino({ level: "error" }, { write: (line: string) => void logged.push(line) });
   return { server: await startTestServer(t, { data, logger }), logged };
 }
 

@@ -3,7 +3,7 @@ import type { LedgerConfig, Schedule } from "./ledger-config.ts";
 import { hostOf, scheduleOf } from "./settings.ts";
 
 export interface CordaLedgerSettings extends Partial<Schedule> {
-  /** Of the bridge beside the member's node. */
+  /** The address of the bridge beside the member's node. */
   readonly url: string;
   /** The bridge's. */
   readonly token: string;

@@ -6,7 +6,7 @@ import { createRateLimiter, networkOf, type RateLimit } from "./rate-limit.ts";
 
 export interface MeterLimits {
   readonly requests?: RateLimit | undefined;
-  /** Of bodies. Its burst is also the most that one client may have under way at once. */
+  /** The limit on body bytes. Its burst is also the most that one client may have under way at once. */
   readonly bytes?: RateLimit | undefined;
   /** The most bytes that all clients may have under way. Small bodies are accepted beyond it. */
   readonly underWay?: number | undefined;

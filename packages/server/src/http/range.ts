@@ -5,7 +5,7 @@
 
 export interface ByteRange {
   readonly start: number;
-  /** Not included. */
+  /** The end of the range, exclusive. */
   readonly end: number;
 }
 

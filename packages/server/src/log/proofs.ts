@@ -69,7 +69,7 @@ export interface ProverOptions {
   readonly cosigned: () => CurrentHead | undefined;
   /** Heads that cover the entry and are anchored or time-stamped. */
   readonly anchored: (index: number) => Promise<readonly AnchoredHead[]>;
-  /** Of the configured witnesses. */
+  /** The keys of the configured witnesses. */
   readonly witnessKeys: readonly VerifierKey[];
   readonly logger: Pick<Logger, "error">;
 }

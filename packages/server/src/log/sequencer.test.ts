@@ -26,7 +26,7 @@ function openStore(t: TestContext): LogStore {
 
 const indexes = (sequenced: readonly Sequenced[]) => sequenced.map(({ index }) => index);
 
-/** A gate before every append: a test decides when the batch that is being written may go on. */
+/** A gate before every append: a test decides when the batch that is being written may continue. */
 function gateAppends(store: LogStore) {
   const batches: Batch[] = [];
   const waiting: (() => void)[] = [];

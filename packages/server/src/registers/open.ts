@@ -40,7 +40,7 @@ export interface OpenRegistersOptions extends RegistersLocation {
   /** Whole seconds of Unix time. */
   readonly now: () => number;
   readonly logger: Logger;
-  /** In place of the usual ones. */
+  /** Limits that replace the default ones. */
   readonly strangerLimits?: StrangerLimits | undefined;
 }
 

@@ -75,7 +75,7 @@ export async function openRegisterStore(storage: Storage, options: OpenOptions =
   const tables = await openTables(storage, registersSchema, options);
   if (storage.database === undefined) return embeddedStore(tables);
   try {
-    // The tables may be there before their privileges are: then the notary goes on without registers.
+    // The tables may be there before their privileges are: then the notary continues without registers.
     if (options.readOnly !== true) await checkMayChange(tables);
   } catch (error) {
     await tables.close();

@@ -20,7 +20,7 @@ function formsOf(secret: Uint8Array): Buffer[] {
   return [bytes, ...[...encoded, ...inspected].map((text) => Buffer.from(text))];
 }
 
-/** Keys of whose data keys a copy is kept. */
+/** Wraps the keys, and saves a copy of each data key that passes through. */
 function tapped(keys: KeyWrapper): KeyWrapper & { readonly seen: Uint8Array[] } {
   const seen: Uint8Array[] = [];
   return {

@@ -19,7 +19,7 @@ import { createWindow, type SegmentMemory, type Window } from "./window.ts";
 
 export interface Session {
   readonly id: string;
-  /** As of the upload. */
+  /** The upload's storage id. */
   readonly storageId: string;
   readonly header: Uint8Array;
   /** Whether a request is writing with it. */

@@ -18,7 +18,7 @@ import {
 import { firstPlaintextLength, plaintextLength } from "./format/geometry.ts";
 import { newObjectId, type ObjectStore } from "./objects/object-store.ts";
 
-/** Content that breaks off like a dropped line. */
+/** Content that breaks off like a lost connection. */
 async function* brokenOff(content: Uint8Array): AsyncGenerator<Uint8Array> {
   yield* inPieces(content);
   throw new Error("the line was dropped");

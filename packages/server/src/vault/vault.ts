@@ -63,7 +63,7 @@ export type CompleteUpload = Upload & { readonly content: Content };
 export interface Reading {
   readonly object: VaultObject;
   readonly start: number;
-  /** Not included. */
+  /** The end of the range, exclusive. */
   readonly end: number;
   /** The bytes from `start` to `end`. Rejects with FATAL_CORRUPT at the first damaged segment. */
   readonly content: AsyncIterable<Uint8Array>;

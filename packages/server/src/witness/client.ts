@@ -34,7 +34,7 @@ export interface WitnessClientOptions {
   readonly targets: readonly WitnessTarget[];
   /** How many witnesses make a head count as cosigned. */
   readonly quorum: number;
-  /** Which witnesses do, in place of that number. */
+  /** Which witnesses must cosign; replaces the number above. */
   readonly group?: WitnessGroup | undefined;
   readonly consistencyPath: (size1: number, size2: number) => Promise<Uint8Array[]>;
   /** The log's key changes, for witnesses that do not know its keys. */

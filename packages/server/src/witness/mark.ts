@@ -23,7 +23,7 @@ import type { Logger } from "pino";
 import type { WitnessState } from "./state.ts";
 
 export interface LogMark {
-  /** Of the last checkpoint that was cosigned. */
+  /** The size of the last checkpoint that was cosigned. */
   readonly size: number;
   /** The `fingerprintOf` the stored keys; two while they change. */
   readonly keys: readonly string[];
@@ -42,7 +42,7 @@ export interface WitnessMark {
 
 export const markName = "witness.mark";
 
-/** Of a log that the witness has not heard of. */
+/** The mark of a log that the witness has not heard of. */
 export const unmarked: LogMark = { size: 0, keys: [""] };
 
 export const fingerprintOf = (history: KeyHistory | undefined): string => (history ? keysFingerprint(history) : "");

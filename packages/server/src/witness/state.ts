@@ -15,7 +15,7 @@ export interface WitnessedHead {
 }
 
 export interface WitnessState {
-  /** Of which it has a head or keys. */
+  /** The origins of the logs for which it has a head or keys. */
   origins(): string[];
   read(origin: string): WitnessedHead | undefined;
   /**

@@ -12,7 +12,7 @@ export interface VaultServer extends TestServer {
   ask(method: string, path: string, init?: AskOptions): Promise<Response>;
   /** A new token with these roles. */
   tokenFor(name: string, ...roles: Role[]): Promise<string>;
-  /** Begins an upload; gives its path. */
+  /** Begins an upload; returns its path. */
   begin(headers: Readonly<Record<string, string>>, token?: string): Promise<string>;
   /** Adds to an upload. */
   patch(path: string, offset: number, content: Uint8Array, init?: AskOptions): Promise<Response>;
@@ -20,7 +20,7 @@ export interface VaultServer extends TestServer {
   statementOf(content: Uint8Array, subject?: string): Promise<Uint8Array>;
   /** Commits a complete upload. */
   commit(path: string, statement: Uint8Array, token?: string): Promise<Response>;
-  /** Stores content; gives the object. */
+  /** Stores content; returns the object. */
   store(content: Uint8Array, about?: { subject?: string; recordClass?: string; type?: string }): Promise<ObjectJson>;
 }
 

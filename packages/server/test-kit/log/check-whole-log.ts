@@ -7,7 +7,7 @@ import { createHash } from "node:crypto";
 import { entriesPerRun, type LogRows, type LogStore, splitKeys } from "../../src/log/store/log-store.ts";
 import { checkHead, checkNote, deriveEntry } from "./sample-log.ts";
 
-/** Gives the leaf hashes, in hexadecimal and in order. @throws AssertionError at the first inconsistency */
+/** Returns the leaf hashes, in hexadecimal and in order. @throws AssertionError at the first inconsistency */
 export async function checkWholeLog(store: LogStore): Promise<string[]> {
   const rows = await readAll(store);
   const leaves = rows.entries.map(({ entry }) => sha256(Buffer.of(0), entry));

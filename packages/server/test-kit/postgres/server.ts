@@ -15,7 +15,7 @@ import { until } from "./until.ts";
 
 export interface TestPostgres {
   readonly port: number;
-  /** Of all roles that this helper makes. */
+  /** The password of all roles that this helper creates. */
   readonly password: string;
   /** Makes a database and gives its address, for the role that owns it. */
   createDatabase(): Promise<string>;

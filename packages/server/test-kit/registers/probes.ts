@@ -30,7 +30,7 @@ export interface Probe {
   readonly path: string;
   /** The values of the path's parameters. */
   readonly params: Readonly<Record<string, string>>;
-  /** Of its JSON body, if it takes one. */
+  /** The schema of its JSON body, if it takes one. */
   readonly schema: Schema | undefined;
 }
 

@@ -14,7 +14,7 @@ export interface ContractOptions {
   readonly bigSegments?: number;
   /** How many random histories are played; 12 unless told. */
   readonly histories?: number;
-  /** Whether fixtures have a line to cut. */
+  /** Whether fixtures have a proxy that can cut the connection. */
   readonly hasProxy?: boolean;
   /** Why the tests cannot run here; they are skipped with it. */
   readonly skip?: string | undefined;

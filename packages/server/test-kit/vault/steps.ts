@@ -5,7 +5,7 @@ import type { TestVault } from "./sample-vault.ts";
 /** As in "before objects.seal" and "after catalogue.settleEvent". */
 export type Reach = (step: string) => void;
 
-/** The same part; `reach` may throw in its place. */
+/** Wraps a part so that `reach` is called around each of its calls, and may throw instead. */
 export function tellSteps<T extends object>(name: string, part: T, reach: Reach): T {
   const told = Object.entries(part).map(([key, value]) => {
     if (typeof value !== "function" || key === "close" || key === "newMemory") return [key, value];

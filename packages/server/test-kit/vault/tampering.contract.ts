@@ -38,7 +38,7 @@ interface Scene {
   readonly before: { readonly segments: readonly Uint8Array[]; readonly row: ObjectTable };
 }
 
-/** Does it, and gives what undoes it. */
+/** Tampers with the scene, and returns a function that undoes it. */
 type Tampering = (scene: Scene) => Promise<() => Promise<unknown>>;
 
 /** All findings expected for a tampered scene, in any order: record, problem, name and location. */

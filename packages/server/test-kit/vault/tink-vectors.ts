@@ -62,7 +62,8 @@ export const publishedVectors: readonly PublishedVector[] = [
 ];
 
 /**
- * Of the objects below: the key is 00 01 … 1f, the associated data this name, byte i of the plaintext `patternByte(i)`.
+ * The id of the objects below. For them the key is 00 01 … 1f, the associated data this name, byte i of the plaintext
+ * `patternByte(i)`.
  */
 export const madeWithTinkId = "tvptcxmlrj2w4yg3ot66mbxhxm";
 

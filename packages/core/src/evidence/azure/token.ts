@@ -13,7 +13,7 @@ export interface TokenEvidence {
   readonly token: Uint8Array;
   /** PEM: the certificate of the service's key, as it was published then, and its chain up to the root where it has one. */
   readonly certificates: Uint8Array;
-  /** Of a VBS enclave: the report that the service has checked. */
+  /** For a VBS enclave: the report that the service has checked. */
   readonly vbsReport: Uint8Array | undefined;
 }
 

@@ -33,7 +33,7 @@ export interface Ranked {
 export interface TcbLevel extends Ranked {
   readonly components: readonly number[];
   readonly pceVersion: number;
-  /** Of the TDX module and the layers below it; empty for SGX. */
+  /** Versions of the TDX module and the layers below it; empty for SGX. */
   readonly tdxComponents: readonly number[];
 }
 

@@ -33,7 +33,7 @@ export interface Quote {
   readonly signed: Uint8Array;
   /** r ‖ s */
   readonly signature: Uint8Array;
-  /** Of P-256: x ‖ y */
+  /** A P-256 public key: x ‖ y. */
   readonly attestationKey: Uint8Array;
   readonly quotingEnclave: {
     readonly report: EnclaveReport;

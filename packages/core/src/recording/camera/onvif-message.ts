@@ -5,7 +5,7 @@ export interface Message {
   /** The bytes that its signature covers; for an unsigned message, the bytes that a later message hashes. */
   readonly covered: Uint8Array;
   readonly signature: Uint8Array | undefined;
-  /** Of each slice and message that it covers, in their order; a camera may leave them out. */
+  /** The hash of each slice and message that it covers, in their order; a camera may leave them out. */
   readonly hashes: readonly Uint8Array[];
   readonly general: GroupFacts | undefined;
   readonly certificates: Uint8Array | undefined;

@@ -25,7 +25,7 @@ export interface OnvifResult {
   readonly signatures: number;
   readonly good: number;
   readonly frames: number;
-  /** Of the frames: each has one or more. */
+  /** The number of slices. Each frame has one or more. */
   readonly slices: number;
   /** Slices that match a valid signature, in its order. */
   readonly asSigned: number;
@@ -35,7 +35,7 @@ export interface OnvifResult {
   readonly added: number;
   /** Groups of pictures that are missing entirely between others: the signed numbers skip them. */
   readonly missingGroups: number;
-  /** Of the camera, its own first; empty when it does not parse. */
+  /** The camera's certificate chain, its own certificate first; empty when it does not parse. */
   readonly chain: readonly Certificate[];
 }
 
@@ -61,7 +61,10 @@ export async function checkOnvif({ codec, units }: Video, patience = 500): Promi
   const effort = { left: mostInVain };
   const result = { signatures: 0, good: 0, frames: 0, slices: 0, asSigned: 0, missing: 0, missingGroups: 0 };
 
-  /** Gives the numbers of the groups that the message vouches for: its own, and those of the messages that it has the hashes of. */
+  /**
+   * Returns the numbers of the groups that the message vouches for: its own, and those of the messages that it has the
+   * hashes of.
+   */
   function accept({ general, hashes }: Message): number[] {
     const { missing, found, left } =
       hashes.length > 0 ? findEach(hashes, open, effort) : findGroup(general, open, effort);

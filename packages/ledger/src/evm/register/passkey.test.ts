@@ -14,7 +14,7 @@ import { openSale } from "../../../test-kit/register-sale.ts";
 import { type Hex, keyCoordinates, lowerSignature, toHex } from "../contract.ts";
 
 const page = "https://titles.example.gov";
-/** Of P-256. */
+/** The group order of P-256. */
 const order = 0xffffffff00000000ffffffffffffffffbce6faada7179e84f3b9cac2fc632551n;
 let started: RegisterChain;
 

@@ -21,7 +21,7 @@ import { backupDevice, configureScript, secretsScript } from "./machine.ts";
 
 export interface NodeSetting {
   readonly metrics: Metrics;
-  /** Of the other machines' programs. */
+  /** The host names of the other machines' programs. */
   readonly aliases: readonly Alias[];
   /** The port that the member's notary reaches. */
   readonly offered: number | undefined;

@@ -20,7 +20,7 @@ export const marks = {
 export interface NotarySettings {
   /** By their names in the notary's data folder. */
   readonly files: Readonly<Record<string, string>>;
-  /** Of `attestry`, where the data folder is `folder`. */
+  /** The arguments of `attestry`, given the data folder `folder`. */
   arguments(folder: string, secrets: string, anchors: boolean): readonly string[];
 }
 

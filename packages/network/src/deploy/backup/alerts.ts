@@ -16,7 +16,7 @@ export interface WatchedBackups {
   readonly scrape: object;
   /** PromQL that has a value while a node may be stopped for its backup. */
   readonly pause?: string;
-  /** What gives the metrics. */
+  /** The program or file that supplies the metrics. */
   readonly source: string;
   /** The command that shows why one failed. */
   readonly log: string;

@@ -36,7 +36,7 @@ export interface BeaconChain {
 
 export interface BeaconNode {
   readonly folder: string;
-  /** Of its geth. */
+  /** The folder of its geth node. */
   readonly executionFolder: string;
   readonly ports: { readonly rest: number; readonly peers: number };
   /** The first and the last of its validators. */

@@ -16,7 +16,7 @@ import { type BeaconChain, type BeaconNode, findLodestar, loadBeacon, runBeacon 
 
 export const beaconFolder = (path: string, node: string): string => pathsOf(path).node(`${node}-beacon`);
 
-/** Of Lodestar's preset `minimal`. */
+/** As in Lodestar's preset `minimal`. */
 export const slotsPerEpoch = 8;
 
 /** From the loaded programs to the first slot. */

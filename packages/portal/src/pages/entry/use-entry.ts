@@ -12,7 +12,7 @@ import { type Contents, readContents } from "./contents.ts";
 
 export interface EntryState {
   readonly answer?: Answer;
-  /** Of the proof; absent without one. */
+  /** The proof's contents; absent without a proof. */
   readonly contents?: Contents;
   /** The file that is being read, and the progress. */
   readonly reading?: { readonly name: string; readonly share: number };

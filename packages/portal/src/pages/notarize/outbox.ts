@@ -72,7 +72,7 @@ export function createOutbox({ notary, journal, trust, uploader, onItem, onTroub
 
   async function sendBatch(): Promise<void> {
     await notary.receiptKey(); // a notary with other keys is not even asked
-    // Of two files with one content the second waits, and then finds the first in the log.
+    // If two files have the same content, the second waits and then finds the first in the log.
     const contents = Map.groupBy([...waiting].slice(0, batchLength), ({ digest }) => encodeHex(digest));
     const next = [...contents.values()].flatMap((same) => same.slice(0, 1));
     // An error that no retry can fix affects only that file, and must not stop the others.

@@ -173,7 +173,7 @@ function withCourse(entry: Registered, course: UploadProgress | undefined): Item
   return course === undefined ? entry : { ...entry, course };
 }
 
-/** When the vault accepts nothing. */
+/** The uploader that is used when nothing can be stored in the vault. */
 const noUploader: NotarizerParts["uploader"] = {
   offer() {},
   withdraw() {},

@@ -11,7 +11,7 @@ import { type Terms, titleOf } from "./terms.ts";
 
 export interface FreezesProps {
   readonly terms: Terms;
-  /** Of the order's record. */
+  /** The links of the order's record. */
   readonly links: readonly RecordLink[] | undefined;
 }
 

@@ -10,7 +10,7 @@ export interface HandOverProps {
   readonly words: Terms["handOver"];
   readonly heading: string;
   readonly text: string;
-  /** With its origin. */
+  /** The full address, with its origin. */
   readonly href: string;
 }
 

@@ -20,7 +20,7 @@ export interface UseProps {
 interface Wish {
   readonly way: "view" | "download" | "export" | "package";
   readonly purpose: string;
-  /** Each request is separate. */
+  /** A new number for each request, so that each is handled separately. */
   readonly attempt: number;
 }
 

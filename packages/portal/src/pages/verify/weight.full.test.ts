@@ -11,7 +11,7 @@ import { sparseHash, writeSparse } from "../../../test-kit/sparse.ts";
 import { startWire } from "../../../test-kit/wire.ts";
 import { maxProofLength } from "./inputs.ts";
 
-/** Of script and style, compressed, for the first load of the verify page. */
+/** The most bytes of compressed script and style for the first load of the verify page. */
 const budget = 120_000;
 
 test("the first load of the verify page is at most 120 kB of script and style, the verifier included", async (t) => {

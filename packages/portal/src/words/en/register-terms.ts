@@ -35,7 +35,7 @@ export const terms = {
     linked: "Related to",
     frozen: "Freezes",
   },
-  /** Of a court's order. */
+  /** Texts for the records that a court order freezes. */
   freezes: {
     heading: "What this order freezes",
     frozen: "frozen",

@@ -1,4 +1,4 @@
-/** What routes get that depend on who is asking. */
+/** The context of routes that depend on who is asking. */
 import type { NotaryRouteContext } from "../../notary/routes/context.ts";
 import type { Access } from "../access.ts";
 

@@ -60,7 +60,7 @@ export function expectedAfter(acts: readonly RecordedAction[]): Expected {
   return expected;
 }
 
-/** Of two revocations the first counts. */
+/** Applies an action to the expected settings. If something is revoked twice, the first revocation counts. */
 export function applyAction({ issuers, tokens, classes }: Expected, act: RecordedAction): void {
   const { action, facts, details, time, entryIndex: entry } = act;
   const id = textOf(facts["id"]) ?? "";

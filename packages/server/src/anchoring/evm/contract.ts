@@ -11,7 +11,7 @@ export type Evm = typeof import("@attestry/ledger/evm");
 export const loadEvm = (): Promise<Evm> => import("@attestry/ledger/evm");
 
 export interface EvmLedgerSettings extends Partial<Schedule> {
-  /** Of the node; may contain a user name and password. */
+  /** The node's address; may contain a user name and password. */
   readonly url: string;
   /** The chain that the node must be on. Default: the one that it reports at first contact. */
   readonly chainId?: number;

@@ -11,7 +11,7 @@ export interface Part {
 }
 
 /**
- * The part's findings and result; undefined, after a finding, when its data is too damaged to go on.
+ * The part's findings and result; undefined, after a finding, when its data is too damaged to continue.
  * @param damage what `checkFiles` found
  * @throws errors that say nothing about the data, such as a wrong passphrase or a lost connection
  */

@@ -15,7 +15,7 @@ export interface AuditProgress {
   readonly total: number;
   /** Stored objects done. */
   readonly objects: number;
-  /** So far. */
+  /** The number of findings so far. */
   readonly findings: number;
 }
 

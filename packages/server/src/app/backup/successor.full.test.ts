@@ -106,7 +106,7 @@ test("an old proof at a successor that the verifier cannot link to its log", asy
   assert.ok(parseProofFile(await notary.proofFile(2)).evidence.coseKey, "monitors get the key of the first change");
 });
 
-test("a successor of an earlier version's snapshot is not migrated, so that version can go on with it", async (t) => {
+test("a successor of an earlier version's snapshot is not migrated, so that version can continue with it", async (t) => {
   const { data, batch, issuer, close } = await startTestServer(t);
   await batch([await issuer.statement()]);
   await close();

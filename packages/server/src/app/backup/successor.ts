@@ -39,7 +39,7 @@ export interface Successor {
 }
 
 const announcementName = "succession.json";
-/** They are valid for one origin only. */
+/** Files that are valid for one origin only. */
 const ofOrigin = ["missing.checkpoint", "ledger/contract", "keys/log.changes"];
 
 /**

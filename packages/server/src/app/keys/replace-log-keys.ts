@@ -37,7 +37,7 @@ export interface ReplaceLogKeysOptions extends Pick<OpenLogOptions, "database" |
 }
 
 export interface ReplacedLogKeys extends KeyHistory {
-  /** Of the change in the log. */
+  /** The index of the key change in the log. */
   readonly index: number;
   /** After a planned change: the file of the old ES256 key, whose signature an anchors' contract asks for. */
   readonly previousKey: string | undefined;

@@ -34,7 +34,7 @@ export interface RepairOptions {
   readonly data: string;
   /** The address of the notary's database, with its owner as the user. */
   readonly database?: string | undefined;
-  /** Of the data folder's keys. */
+  /** The passphrase of the data folder's keys. */
   readonly passphrase?: string | undefined;
   /** A backup to take from what cannot be derived. */
   readonly from?: OlderLocation | undefined;

@@ -1,4 +1,4 @@
-// Audits that are begun over HTTP, beside a notary that goes on serving.
+// Audits that are started over HTTP, while the notary keeps serving.
 import assert from "node:assert/strict";
 import { createHash } from "node:crypto";
 import { readFileSync, renameSync, writeFileSync } from "node:fs";
@@ -16,7 +16,7 @@ async function audit(server: VaultServer, method = "GET", init: AskOptions = {})
   return (await response.json()) as AuditState;
 }
 
-/** Begins one, and gives its report. */
+/** Begins one, and returns its report. */
 async function runAudit(server: VaultServer, token = server.token): Promise<AuditReport> {
   let state = await audit(server, "POST", { token, body: {} });
   assert.ok(state.running);

@@ -1,6 +1,6 @@
 /**
  * Checks statements on all cores. A few are checked on the calling thread, which is fastest for them; many go to worker
- * threads, which are started when first needed. Until the first of them is ready, the calling thread goes on.
+ * threads, which are started when first needed. Until the first of them is ready, the calling thread continues.
  */
 import { availableParallelism } from "node:os";
 import { Worker } from "node:worker_threads";

@@ -31,7 +31,7 @@ export interface RegistersAuditSummary {
 
 export interface RegistersAuditOptions {
   readonly storage: Storage;
-  /** For threads of their own. */
+  /** Where the store is, so that worker threads can open it. */
   readonly location: StorageLocation;
   /** The log, which was audited before. */
   readonly log: AuditedLog;

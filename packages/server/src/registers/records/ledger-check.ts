@@ -64,7 +64,7 @@ export function isConfirmed(state: LedgerState | undefined): boolean {
   return state === undefined || state === "in force" || state === "absent";
 }
 
-/** For documents that say what is current. @throws UNAVAILABLE_MISMATCH, UNAVAILABLE_LEDGER */
+/** Checks that the record is current on its ledger; for documents that claim so. */
 export async function checkCurrentOnLedger(context: ReadContext, record: RecordState): Promise<void> {
   const { state, isMismatch } = (await compareWithLedger(context, record)) ?? {};
   if (isMismatch === true) throw mismatch(record);

@@ -45,7 +45,7 @@ export interface Allowance {
   store(application: Unlisted, bytes: number): void;
   /** The bytes counted for it; 0 when it is from before the start. */
   sizeOf(application: Unlisted): number;
-  /** It is listed now, or deleted. */
+  /** Stops counting an application that is now listed or deleted. */
   forget(application: Unlisted): void;
   /** The oldest unlisted applications, which the caller must delete; none while all fit. */
   takeExcess(): Unlisted[];

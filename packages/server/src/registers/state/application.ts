@@ -84,7 +84,7 @@ export function isDecided({ state }: Pick<Status, "state">): boolean {
   return transitions[state].length === 0;
 }
 
-/** Whether it holds a place in line. */
+/** Whether it is pending, and so has priority over later applications. */
 export function isPending({ state }: Pick<Status, "state">): boolean {
   return state === "waiting" || state === "submitted";
 }

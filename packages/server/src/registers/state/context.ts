@@ -15,7 +15,7 @@ export interface ReadContext {
   readonly reader: RegisterReader;
   readonly rules: RuleBook;
   readonly ledgers: RegisterLedgers;
-  /** What strangers may still have stored. */
+  /** How much strangers may still store. */
   readonly allowance: Allowance;
   readonly issuer: NotaryIssuer;
   /** The notary's earlier signing keys, and where each was replaced. */

@@ -138,7 +138,7 @@ test("an unsigned application cannot be given an earlier number, and none is giv
   assert.ok(((await anybody.record("land", "2")).steps[0]?.application ?? 0) > signed.application);
 });
 
-test("with an older registers.db the seller cannot sell again, and the other records go on", async (t) => {
+test("with an older registers.db the seller cannot sell again, and the other records continue", async (t) => {
   const { server, apply, ownTitle, officer } = await startRegister(t);
   const { data } = server;
   const [owner, buyer] = [person(), person()];

@@ -97,7 +97,7 @@ test("the audit names what was edited, removed or added in registers.db", async 
   assert.deepEqual(await edit("DELETE FROM found_by WHERE record = '3'", "SELECT 1"), ["record changed"]);
 });
 
-test("when the notary's own key was replaced, extracts still prove every step, and imports go on", async (t) => {
+test("when the notary's own key was replaced, extracts still prove every step, and imports continue", async (t) => {
   const data = temporaryFolder(t);
   let server = await startTestServer(t, { data });
   await clientOf(server).importRecords("land", { records: [title("1")] });

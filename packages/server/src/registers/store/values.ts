@@ -33,7 +33,7 @@ export interface NewPending {
 }
 
 export interface Pending extends NewPending {
-  /** They are settled in this order. */
+  /** The position in the queue. Items are settled in this order. */
   readonly place: number;
 }
 
@@ -80,7 +80,7 @@ export interface Application {
   readonly state: "received" | "waiting" | "submitted" | "registered" | "refused";
   /** Why it waits or was refused, for people. */
   readonly reason: string;
-  /** The same for programs. */
+  /** The reason as a code, for programs. */
   readonly reasonCode: string;
   /** The hashes in its step whose values came with it. */
   readonly supplied: readonly Hash[];

@@ -26,7 +26,7 @@ interface Lease {
   readonly over: Promise<void>;
   readonly end: () => void;
   changes: number;
-  /** From then on changes wait for the next one. */
+  /** From this time on, changes wait for the next lease. */
   until: number;
 }
 

@@ -21,7 +21,7 @@ export interface SignedRequest {
   readonly register: string;
   readonly number: number;
   readonly viewer: Viewer;
-  /** Undefined where a role takes its place. */
+  /** Undefined if a role authorizes the request instead. */
   readonly signed?: WrittenApproval;
   /** What is signed, given the step's hash; default: that hash. */
   readonly hashFor?: (step: Hash) => Hash;

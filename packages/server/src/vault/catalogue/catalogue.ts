@@ -64,7 +64,7 @@ export interface Tail {
 
 /** An object that is being written. The object will have the same id. */
 export interface UploadRow extends WrappedKey {
-  /** Of the future object. */
+  /** The header of the future object's ciphertext. */
   readonly header: Uint8Array;
   readonly storageId: string;
   readonly recordClass: string;
@@ -172,7 +172,7 @@ export interface Catalogue {
    * upload into the object, with its key and header; erasure overwrites the wrapped key. Safe to repeat.
    */
   settleEvent(objectId: string, sequence: number, entryIndex: number, after: ObjectFacts): Promise<void>;
-  /** Of one object, in order. */
+  /** The events of one object, in order. */
   readEvents(objectId: string): Promise<CustodyRow[]>;
   /** Events whose entry is not known yet: the first of each object that has one. */
   listPending(limit: number): Promise<CustodyRow[]>;

@@ -23,7 +23,7 @@ export async function readEntry(map: FileHandle, index: number): Promise<number>
 
 export interface Entry {
   readonly index: number;
-  /** Of the segment, in bytes. */
+  /** The segment's length in bytes. */
   readonly length: number;
 }
 

@@ -94,7 +94,10 @@ test("filesystem: a power cut at any step loses nothing that was acknowledged", 
 
 const child = join(import.meta.dirname, "../../../test-kit/vault/fs-child.ts");
 
-/** Runs a process from that call of the history on; gives how many calls were acknowledged in all, and whether it was killed. */
+/**
+ * Runs a process from that call of the history on; returns how many calls were acknowledged in all, and whether it was
+ * killed.
+ */
 async function runChild(folder: string, attic: string, first: number, step: number, cut: "before" | "half") {
   const env = { ...process.env, NODE_COMPILE_CACHE: compileCache };
   const args = [child, folder, attic, String(first), String(step), cut];
@@ -141,7 +144,10 @@ test("filesystem: two processes can write to one store", async (t) => {
   await checkAfter(store, history.length);
 });
 
-/** Writes full segments until the storage refuses one; what was acknowledged must be there, and all goes on once there is room. */
+/**
+ * Writes full segments until the storage refuses one; what was acknowledged must be there, and all continues once there
+ * is room.
+ */
 async function fillUp(store: ObjectStore, makeRoom: () => Promise<void>): Promise<void> {
   const id = newObjectId();
   const segments: Uint8Array[] = [];

@@ -60,7 +60,7 @@ export function createReader(parts: ReaderParts): Reader {
     return row as ProvedObject;
   }
 
-  /** Without believing the object's row. */
+  /** The object's history, derived without trusting its row. */
   async function historyOf(id: string, events: readonly CustodyRow[]): Promise<ObjectHistory | undefined> {
     const { object: index } = await findStated(issuer.state, id);
     const subject = index === undefined ? subjectOf(events) : await subjectAt(index);

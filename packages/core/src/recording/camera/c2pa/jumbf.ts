@@ -7,7 +7,7 @@ export interface Superbox {
   readonly label: string;
   /** Four letters such as `c2ma`; hexadecimal when the type is not one of these. */
   readonly type: string;
-  /** Those after the description. */
+  /** The boxes after the description. */
   readonly boxes: readonly Box[];
   /** The bytes that a reference hashes (§8.4.2.3): the description and all boxes, without its own header. */
   readonly body: Uint8Array;

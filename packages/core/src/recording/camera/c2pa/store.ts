@@ -12,7 +12,7 @@ import { malformed, openSuperbox, type Superbox } from "./jumbf.ts";
 export interface Store {
   readonly store: Superbox;
   readonly format: "MP4" | "JPEG";
-  /** Of the box or the segments. */
+  /** Where the box or the JPEG segments begin. */
   readonly from: number;
   readonly to: number;
 }

@@ -50,7 +50,7 @@ export interface Draft {
   readonly set: Readonly<Record<string, string>>;
   /** Ids of charges in their new order. */
   readonly ranks: readonly string[];
-  /** Of a new record. */
+  /** The holders of a new record. */
   readonly holders: readonly HolderTyped[];
   readonly parcels: string;
   /** Related records, separated by commas. */

@@ -10,7 +10,7 @@ export interface Snapshot {
   readonly number: number;
   /** ISO 8601. */
   readonly time: string;
-  /** Of the program that made it. */
+  /** The version of the program that made it. */
   readonly version: string;
   readonly origin: string;
   readonly treeSize: number;

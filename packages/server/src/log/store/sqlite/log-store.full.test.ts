@@ -241,7 +241,7 @@ async function openTold(
   return { store, folder, tell };
 }
 
-/** Appends until the storage refuses, then checks that nothing is half written, makes room, and goes on. */
+/** Appends until the storage refuses, then checks that nothing is half written, makes room, and continues. */
 async function fillUp(store: LogStore, makeRoom: () => void | Promise<void>): Promise<void> {
   await appendEntries(store, sampleEntries(10));
   let appended = 0;

@@ -55,7 +55,7 @@ function writeEntries(sql: Writing, first: number, entries: readonly AdmittedEnt
   sql.putLookUps(values.lookUps);
 }
 
-/** Without a checkpoint. */
+/** The size of a log that has no checkpoint yet. */
 const noSize = -1;
 
 let opened: Writing | undefined;
