@@ -58,7 +58,7 @@ function membersOf({ properties = {}, required = [] }: Schema, indent: string, l
   const inner = `${indent}  `;
   const members = Object.entries(properties).map(([name, schema]) => {
     const isOptional = !required.includes(name);
-    // Released as any text, since a newer notary may have more roles.
+    // The released type allows any string, since a newer notary may have more roles.
     const own = name === "roles" ? "readonly string[]" : typeOf(schema, inner, loose);
     const type = own + (loose.includes(name) ? " | undefined" : "");
     const comment = schema.title === undefined ? commentOf(schema, inner) : "";

@@ -14,7 +14,7 @@ export interface EvmSetting {
   readonly account: EvmAccount;
   readonly signer: Signer;
   readonly contract: string;
-  /** A driver of its own, as a restarted notary has it. */
+  /** A new driver, as a restarted notary would have. */
   ledger(more?: Partial<EvmLedgerOptions>): Ledger;
   /** How many events the contract emitted for anchors of that size, or of any size if it is omitted. */
   countAnchors(size?: number): Promise<number>;

@@ -21,7 +21,7 @@ export function withOwnProof(report: FileReport, file: string, proof: string, di
   return { ...report, summary: `${report.summary} Get its proof: attestry find ${quoted(file)} --save FILE` };
 }
 
-/** Among the earlier proofs beside that one. */
+/** Searches the earlier proofs that were saved beside that one. */
 function findOwnProof(proof: string, digest: Uint8Array): string | undefined {
   for (let number = 1; existsSync(`${proof}.${number}`); number++) {
     if (isOf(`${proof}.${number}`, digest)) return `${proof}.${number}`;

@@ -13,7 +13,7 @@ import type { SegmentMark } from "./mark.ts";
 import { type Recording, segmentsOf, startOf } from "./recording.ts";
 import { isAt, joinSpans, type WorkBudget } from "./segments.ts";
 
-/** A file's header, or a fragment's, has some kilobytes. */
+/** A limit far above real headers of a file or fragment, which have a few kilobytes. */
 const mostHeader = 1024 * 1024;
 
 /** As `compareRedacted`. */
@@ -65,7 +65,7 @@ async function headerAt(content: Content, at: number): Promise<(BoxHeader & { re
 }
 
 interface TrackFragment extends Fragment {
-  /** Undefined for what is not the recording's. */
+  /** The recording's segment that contains it; undefined if it is not from the recording. */
   readonly segment: SegmentMark | undefined;
 }
 
@@ -162,7 +162,7 @@ function nameTracks(
   };
 }
 
-/** To milliseconds. */
+/** Rounds seconds to milliseconds. */
 function rounded(seconds: number): number {
   return Math.round(seconds * 1000) / 1000;
 }

@@ -52,8 +52,9 @@ function checkSameCheckpoint({ origin, size, rootHash }: FabricAnchor, checkpoin
 }
 
 /**
- * The configuration in force for the anchor's block. Each but the first has the signatures of the orderers of the one before,
- * unless blocks are signed by one of them alone: then only a trust file can vouch for it.
+ * Returns the configuration in force for the anchor's block. Each configuration but the first must be signed by the
+ * orderers of the previous one. If a single orderer signs blocks (Raft), that is not enough, and only a trust file can
+ * vouch for a configuration.
  */
 async function followConfigurations(
   { channel, configurations, block }: FabricAnchor,
@@ -88,7 +89,10 @@ async function checkSuccessor(block: FabricBlock, before: ChannelConfiguration, 
   }
 }
 
-/** The first ledger whose trust the channel's configurations lead back to; otherwise the first refusal; otherwise `unproven`. */
+/**
+ * Finds the first trusted ledger whose listed configurations vouch for the anchor's. If there is none, throws the first
+ * refusal, or else returns `unproven`.
+ */
 function findTrust(
   { configurations }: FabricAnchor,
   ledgers: readonly FabricLedger[],

@@ -36,7 +36,7 @@ export interface RepairOptions {
   readonly database?: string | undefined;
   /** The passphrase of the data folder's keys. */
   readonly passphrase?: string | undefined;
-  /** A backup to take from what cannot be derived. */
+  /** A backup from which to take the data that cannot be derived from the log. */
   readonly from?: OlderLocation | undefined;
   /** C2SP verifier keys of witnesses, whose cosignatures are then checked. */
   readonly witnessKeys?: readonly string[] | undefined;
@@ -44,7 +44,7 @@ export interface RepairOptions {
 }
 
 export interface RepairResult extends Repaired {
-  /** Whether nothing is left. */
+  /** Whether no problem remains. */
   readonly ok: boolean;
   /** The first 1,000 findings of the audit after the repair. */
   readonly findings: readonly Finding[];
@@ -60,7 +60,7 @@ interface Job extends RepairOptions, Repaired {
   readonly storage: Storage;
   readonly older: Older | undefined;
   readonly evidence: Evidence;
-  /** SQLite files that cannot be mended row by row. */
+  /** SQLite files that cannot be repaired row by row. */
   readonly damaged: ReadonlySet<string>;
 }
 
@@ -134,7 +134,7 @@ const partsOf = ({ storage, older, passphrase, evidence }: Job) => ({
   keepEvidence: evidence.keepRow,
 });
 
-/** With its anchors and renewals. @returns whether it has all its entries */
+/** Repairs the log, with its anchors and renewals. @returns whether it has all its entries */
 async function repairOwnLog(job: Job): Promise<boolean> {
   const { data, storage, older, evidence, witnessKeys } = job;
   const result = await attempt(job, "the log", ["log.db"], () => repairLog({ ...partsOf(job), witnessKeys }));
@@ -149,7 +149,7 @@ async function repairOwnLog(job: Job): Promise<boolean> {
   return true;
 }
 
-/** @returns the vault's keys, if its catalogue is mended */
+/** @returns the vault's keys, if its catalogue is repaired */
 async function repairFeatures(job: Job): Promise<Pick<KeyWrapper, "unwrap"> | undefined> {
   const { data, database, passphrase, storage, logger = pino({ level: "silent" }) } = job;
   await using opened = new AsyncDisposableStack();
@@ -171,7 +171,7 @@ async function repairFeatures(job: Job): Promise<Pick<KeyWrapper, "unwrap"> | un
   });
 }
 
-/** Rows name the keys that they need, and may lie. */
+/** Opens the vault's keys. The catalogue's rows say which keys are needed, but may have been tampered with. */
 async function openVaultKeys({ storage, passphrase }: Job): Promise<Pick<KeyWrapper, "unwrap">> {
   const { folder } = storage;
   await using opened = new AsyncDisposableStack();
@@ -202,7 +202,7 @@ async function audit(job: Job): Promise<Finding[]> {
   return findings;
 }
 
-/** A ledger that is ahead of the registers is not mended here: the running notary catches up with it. */
+/** A ledger that is ahead of the registers is not repaired here: the running notary catches up with it. */
 async function endAlarms(folder: DataFolder, evidence: Evidence): Promise<string[]> {
   const saved = readSavedAlarms(folder);
   const mismatches = saved.mismatches.filter(({ part }) => part === ledgerPart);

@@ -34,19 +34,19 @@ export interface PartTyped {
 export interface Draft {
   /** The giving holder, as an index into the form's givers. */
   readonly from: string;
-  /** "1/2" */
+  /** The share as typed: "1/2". */
   readonly share: string;
   readonly to: PersonTyped;
   /** Kind of a new entry; empty: none. */
   readonly kind: string;
   readonly whose: PersonTyped;
   readonly amount: string;
-  /** ISO 4217, where the amount names none. */
+  /** The currency (ISO 4217), used if the typed amount names none. */
   readonly currency: string;
   /** When a new entry expires: "2027-03-01". */
   readonly until: string;
   readonly end: readonly string[];
-  /** By the field's name. */
+  /** New values of fields, by the field's name. */
   readonly set: Readonly<Record<string, string>>;
   /** Ids of charges in their new order. */
   readonly ranks: readonly string[];
