@@ -90,8 +90,8 @@ async function checkSuccessor(block: FabricBlock, before: ChannelConfiguration, 
 }
 
 /**
- * Finds the first trusted ledger whose listed configurations vouch for the anchor's. If there is none, throws the first
- * refusal, or else returns `unproven`.
+ * Finds the trusted ledger for the anchor. It is `sealed` if a ledger lists every configuration that needs vouching
+ * for, and `unproven` if a ledger lists the first of them or lists no configurations at all. Otherwise this throws.
  */
 function findTrust(
   { configurations }: FabricAnchor,
