@@ -86,8 +86,8 @@ export type Fields = Readonly<Record<string, unknown>>;
 
 export interface Setting {
   /**
-   * The setting's value in a new plan; undefined if the plan leaves it out. @param given the settings that the user
-   * chose
+   * The setting's value in a new plan; undefined if the plan leaves it out.
+   * @param given the settings that the user chose
    */
   initial(given: Settings): number | string | undefined;
   /** For people: "a whole number from 1 to 3600". */

@@ -52,7 +52,7 @@ export async function renewFiles(
       if (!equalBytes(renewalLeaf(nativeHash(sealer.hash), { proof, content }), leaf))
         throw new AttestryError("CONFLICT_FILE_CHANGED", "The proof changed meanwhile. Renew it again.");
       const next = withRenewal(proof, encodeRenewal({ proof, content, path: tree.path(at), seal }));
-      checkRenewals(parseProofFile(next)); // a proof that would pass a limit stays as it is
+      checkRenewals(parseProofFile(next)); // throws if the renewal exceeds a limit; the old proof then stays
       writeFileWhole(path, next, { durable: true, mode: statSync(path).mode & 0o777 });
       renewed++;
     } catch (error) {

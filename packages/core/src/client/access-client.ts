@@ -39,8 +39,9 @@ export interface AccessClient {
 
 /**
  * @throws USAGE for an invalid address; every call POLICY_UNAUTHORISED, POLICY_FORBIDDEN
- * @example const access = createAccessClient({ url: "http://127.0.0.1:8080", token }); const { token } = await
- * access.addToken({ name: "camera 7", roles: ["creator"] });
+ * @example
+ * const access = createAccessClient({ url: "http://127.0.0.1:8080", token });
+ * const { token } = await access.addToken({ name: "camera 7", roles: ["creator"] });
  */
 export function createAccessClient(options: HttpOptions): AccessClient {
   const send = createSend(options);

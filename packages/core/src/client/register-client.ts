@@ -75,7 +75,8 @@ export interface RegisterClient {
   /** @param id the proposal's id, which is what the approval signs */
   approveRules(register: string, id: Hash, approval: Approval): Promise<RulesChange>;
   /**
-   * As `proposeOfficials` for one office; returns all registers. @throws POLICY_FORBIDDEN if the change needs approvals
+   * As `proposeOfficials` for one office; returns all registers.
+   * @throws POLICY_FORBIDDEN if the change needs approvals
    */
   appoint(register: string, office: string, parties: readonly Party[]): Promise<readonly RegisterSummary[]>;
   /** The newest first, a hundred at most. */

@@ -80,7 +80,7 @@ export function checkHolders(holders: readonly Holder[]): Holder[] {
   return checked;
 }
 
-/** Joint holdings that one member has left while others remain. */
+/** Whether a member has left a joint holding in which others remain. */
 export function isBrokenUp(before: readonly Holder[], after: readonly Holder[]): boolean {
   return before.some(({ party, joint }) => {
     if (joint === undefined || after.some((holder) => isSame(holder, { party, joint }))) return false;

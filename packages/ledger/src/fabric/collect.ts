@@ -69,8 +69,8 @@ export async function collectProof(
 }
 
 /**
- * From the first to the one of that number, as `core/anchor/fabric` takes them: with signatures only where the previous
- * configuration can verify them.
+ * Reads the configuration blocks from block 0 to block `last`, in the form that `core/anchor/fabric` expects: with
+ * signatures only where the previous configuration can verify them.
  */
 async function readConfigurations(channel: Channel, last: number, known: KnownConfigurations): Promise<FabricBlock[]> {
   const blocks: FabricBlock[] = [];
@@ -79,7 +79,7 @@ async function readConfigurations(channel: Channel, last: number, known: KnownCo
     known.set(number, block);
     blocks.unshift(block);
     if (number === 0) break;
-    // A configuration block names itself; the block before it names the configuration before.
+    // A configuration block's "last configuration" is itself, so the previous one is found through the block before it.
     const before = configurationOf(known.get(number - 1) ?? (await channel.readBlock(number - 1)), code);
     if (before >= number)
       throw new AttestryError(code, `The peer at ${channel.peer} does not return the channel's configurations.`);

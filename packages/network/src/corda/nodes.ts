@@ -5,10 +5,10 @@ import { AttestryError } from "@attestry/core";
 import { legalName } from "./certificates.ts";
 import type { Address } from "./node-info.ts";
 
-/** The notary's node, which the first member runs beside its own first. */
+/** The name of Corda's notary node, which runs on the machine of the first member's first node. */
 export const notaryName = "notary";
 
-/** On one machine's loopback, or on machines that know each other by their nodes' names. */
+/** Where nodes run: all on one machine's loopback (`trial`), or on machines whose host names are the nodes' names. */
 export const sites = ["trial", "machines"] as const;
 export type Site = (typeof sites)[number];
 
@@ -21,7 +21,7 @@ export interface NamedNode {
   readonly name: string;
   /** Its port in a trial. */
   readonly port: number;
-  /** The node whose machine it shares: the notary has one. */
+  /** The node whose machine it shares. Only Corda's notary node has this. */
   readonly beside?: string | undefined;
 }
 
@@ -57,7 +57,7 @@ export function formatProperties(values: Readonly<Record<string, string>>): stri
 /**
  * The first of a node's ports for a trial. Ports never change, since the node signs its address, so they are below the
  * ephemeral range.
- * @param taken the first ports of other nodes; it is added
+ * @param taken the first ports of other nodes; the chosen port is added to it
  */
 export async function findPorts(taken: Set<number>): Promise<number> {
   for (let attempt = 0; attempt < 1000; attempt++) {

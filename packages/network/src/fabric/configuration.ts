@@ -65,8 +65,8 @@ function mapParts<From, To>(parts: Named<From>, change: (part: From, name: strin
 }
 
 /**
- * Each member gets the same bytes for the same group. @param known parts that it has at the same version are only
- * referenced
+ * Each member gets the same bytes for the same group.
+ * @param known parts that it has at the same version are only referenced
  */
 export function buildGroup(group: Group, known?: Group): configtx.ConfigGroup {
   return build(configtx.ConfigGroup, {

@@ -42,7 +42,8 @@ export interface LedgerConfig extends Schedule {
 export interface RegisterHost {
   /**
    * @param known where the register is already; without it, or if the contract is gone, it gets a new one
-   * @param log the party whose key admits steps @throws UNAVAILABLE_LEDGER, POLICY_LEDGER
+   * @param log the party whose key admits steps
+   * @throws UNAVAILABLE_LEDGER, POLICY_LEDGER
    */
   openRegister(known: LedgerAddress | undefined, log: Party): Promise<RegisterLedger>;
 }

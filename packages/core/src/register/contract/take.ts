@@ -39,8 +39,8 @@ export interface LedgerStepContext {
 }
 
 /**
- * The records' next versions. The caller must refuse a first version of a record that the ledger already has. @throws
- * NotTaken
+ * The records' next versions. The caller must refuse a first version of a record that the ledger already has.
+ * @throws NotTaken
  */
 export function takeStep(taking: LedgerStepContext): LedgerRecord[] {
   const { rules, change, signed, now, log } = taking;

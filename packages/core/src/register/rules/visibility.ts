@@ -39,7 +39,7 @@ const shipped = new Map([
   ["court-orders", courtOrderVisibility],
 ]);
 
-/** For a rule file that does not say. In a register that Attestry does not ship, nothing is public. */
+/** The visibility of a rule file without that member. In a register that Attestry does not ship, nothing is public. */
 export function defaultVisibility({
   register,
   officials,

@@ -62,8 +62,9 @@ export async function needsAdoption(state: OwnState, rules: RuleFiles): Promise<
 }
 
 /**
- * Call it under the write lock, with nothing pending. @param rules none may be damaged @throws as
- * `RegisterLogWriter.write`, `deriveRegisters`
+ * Call it under the write lock, with nothing pending.
+ * @param rules none may be damaged
+ * @throws as `RegisterLogWriter.write`, `deriveRegisters`
  */
 export async function adoptRegisters(
   parts: AdoptParts,

@@ -23,7 +23,7 @@ export interface Draft {
   state(fact: Parameters<Facts["next"]>[0], value: Uint8Array): void;
   /** The changes since the last call. */
   take(): Drafted;
-  /** Call it once the entries count: the transaction's next writes build on them. */
+  /** Applies the changes to the transaction's read set, so that later writes build on them. Call it once they are logged. */
   commit(): void;
 }
 
