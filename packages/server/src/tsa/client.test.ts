@@ -5,6 +5,7 @@ import { isAttestryError } from "@attestry/core";
 import { checkTimeStamp, digestOf, encodeTimeStampRequest, parseTimeStampResponse } from "@attestry/core/timestamp";
 import fastify from "fastify";
 import { noOpenssl, opensslAuthority, opensslFolder } from "../../../core/test-kit/openssl.ts";
+import { startTestServer } from "../../test-kit/notary.ts";
 import { now, serve, serveAnswers, testAuthority } from "../../test-kit/tsa.ts";
 import { createIntake } from "../http/body.ts";
 import { requestTimeStamp } from "./client.ts";
@@ -123,6 +124,12 @@ test("POST /tsa answers time-stamp requests only", async (t) => {
   assert.throws(() => parseTimeStampResponse(answer), fails("POLICY_TIME_STAMP"));
   assert.equal((await post(new Uint8Array())).status, 200);
   assert.equal((await post(Uint8Array.of(1), "application/json")).status, 415);
-  assert.equal((await post(new Uint8Array(17_000))).status, 500); // the code is the app's to translate
   assert.equal(intake.bytes, 0);
+  const notary = await startTestServer(t); // which sets each route's limits
+  const tooLong = {
+    method: "POST",
+    body: new Uint8Array(17_000),
+    headers: { "content-type": "application/timestamp-query" },
+  };
+  assert.equal((await notary.fetch("/tsa", tooLong)).status, 413);
 });
