@@ -100,7 +100,7 @@ export async function openLogState(options: LogStateOptions): Promise<OpenLogSta
     for (const [at, entry] of entries.entries()) addEntry(map, from + at, entry);
     covered = after;
     isSaved = false;
-    timer ??= setTimeout(() => void tidy().catch(report), saveDelay).unref();
+    tidyLater();
     if (file.isFull) await save();
   }
 
@@ -120,15 +120,20 @@ export async function openLogState(options: LogStateOptions): Promise<OpenLogSta
     }, report);
   }
 
-  /** Saves, and hashes what changed while the log is quiet, so that the next snapshot is quick. */
-  async function tidy(): Promise<void> {
-    timer = undefined;
+  function tidyLater(): void {
     const { size } = head();
+    if (!isClosed) timer ??= setTimeout(() => void tidy(size).catch(report), saveDelay).unref();
+  }
+
+  /** Saves, and hashes what changed while the log is quiet, so that the next snapshot is quick. */
+  async function tidy(size: number): Promise<void> {
+    timer = undefined;
     const hashSome = async (): Promise<boolean> => {
       isSaved = false;
       return isClosed || map.hashAhead(hashedAtOnce);
     };
-    while (!(await change(hashSome)) && head().size === size) await nextTurn();
+    while (head().size === size && !(await change(hashSome))) await nextTurn();
+    if (head().size !== size) tidyLater();
     await change(async () => (isClosed ? undefined : save()));
   }
 

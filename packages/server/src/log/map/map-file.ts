@@ -33,7 +33,7 @@ const slotLength = 2 * hashLength;
 const [empty, unhashed, hashed] = [0, 1, 2];
 
 /** Bytes of buckets that are cached, and that may be unsaved. */
-const cacheBytes = 16 * 2 ** 20;
+const cacheBytes = 8 * 2 ** 20;
 
 const schema = `
   CREATE TABLE IF NOT EXISTS bucket (number INTEGER PRIMARY KEY, leaves BLOB NOT NULL);

@@ -3,10 +3,10 @@
  * or act on them, and pass on only what is `Proved`.
  *
  * A fact is a named value that changes over time, such as the hash of a row. Each version has a one-time name in the
- * log, and its value is masked, both by HMAC of a secret: readers of the log cannot link two versions, or guess a row.
+ * log, and its value is masked, both by a hash with a secret: readers of the log cannot link two versions, or guess a row.
  */
-import { createHmac, randomBytes } from "node:crypto";
-import { equalBytes, handOverKind, keyThumbprint, type PublicKey, type Statement } from "@attestry/core";
+import { hash, randomBytes } from "node:crypto";
+import { encodeHex, equalBytes, handOverKind, keyThumbprint, type PublicKey, type Statement } from "@attestry/core";
 import {
   eventsKey,
   factKey,
@@ -44,6 +44,8 @@ export interface Facts {
   next(fact: Pick<Fact, "name" | "version">, value: Uint8Array): StatedFact;
 }
 
+type EventClaims = Partial<Pick<Statement, "facts" | "contentType" | "subject">>;
+
 export interface OwnState {
   readonly log: LogState;
   /** The notary's keys, current and earlier. */
@@ -54,7 +56,7 @@ export interface OwnState {
   /** The entry in which a statement is an event that counts, if there is one. */
   findEvent(statement: Statement): Promise<number | undefined>;
   /** Whether that entry is an event of the notary that counts. */
-  counts(entry: Pick<ProvedEntry, "index" | "statement">): Promise<boolean>;
+  counts(entry: { readonly index: number; readonly statement: EventClaims }): Promise<boolean>;
   /** Whether a key is the notary's, or was. */
   isOwnKey(thumbprint: Uint8Array): boolean;
   /** Whether the log has these versions with these values: all, none of their names, or other values instead. */
@@ -114,7 +116,7 @@ export function createOwnState(log: LogState, keys: readonly PublicKey[], curren
    * The entries in which the statement may count. An event with facts counts at the entry that stated them; any other
    * event counts where the map lists it.
    */
-  function candidatesOf({ facts: [first] = [], contentType = "", subject }: Statement): Promise<number[]> {
+  function candidatesOf({ facts: [first] = [], contentType = "", subject = "" }: EventClaims): Promise<number[]> {
     if (first === undefined) return indexesOf(contentType, subject);
     return read((map, own) => [findFact(map, own, first.name)?.index ?? []].flat());
   }
@@ -211,8 +213,14 @@ function readFact(map: MapReader, own: readonly OwnKey[], secret: Uint8Array, na
 }
 
 function blind(secret: Uint8Array, name: string, version: number): { oneTimeName: Uint8Array; mask: Uint8Array } {
-  const bytes = new Uint8Array(createHmac("sha512", secret).update(`${version} ${name}`).digest());
-  return { oneTimeName: bytes.subarray(0, 32), mask: bytes.subarray(32) };
+  // In one call, and as text: an HMAC object or a Buffer for each of millions of facts costs several times as much.
+  const digest = hash("sha512", `${encodeHex(secret)} ${version} ${name}`, "latin1");
+  const [oneTimeName, mask] = [new Uint8Array(32), new Uint8Array(32)];
+  for (let at = 0; at < 32; at++) {
+    oneTimeName[at] = digest.charCodeAt(at);
+    mask[at] = digest.charCodeAt(32 + at);
+  }
+  return { oneTimeName, mask };
 }
 
 function masked(value: Uint8Array, mask: Uint8Array): Uint8Array {

@@ -1,5 +1,12 @@
 /** What a change of an application, or a step, does to the items of a register. */
-import { type RecordState, recordSubject, recordsOf, stepContentType } from "@attestry/core/register";
+import {
+  isByName,
+  partiesOf,
+  type RecordState,
+  recordSubject,
+  recordsOf,
+  stepContentType,
+} from "@attestry/core/register";
 import { type Extract, parcelsOpenedBy, type Secret } from "../store.ts";
 import { type Application, encodeApplication, isPending } from "./application.ts";
 import type { Draft } from "./draft.ts";
@@ -71,7 +78,7 @@ export async function draftSteps(
     const before = after.flatMap(({ number: id }) => draft.get({ kind: "record", register, id }) ?? []);
     for (const record of after) entries.push(...draftRecord(draft, record));
     if (application !== undefined) await draftApplication(draft, application);
-    await draftValues(drafting, step, before, given);
+    if (application !== undefined || after.some(hasKeys)) await draftValues(drafting, step, before, given);
     const [subject = "", ...others] = after.map((record) => drafting.subjectOf(register, record.number));
     const also = others.filter((other) => other !== subject);
     const about = { contentType: stepContentType, subject, ...(also.length > 0 && { also }) };
@@ -82,6 +89,7 @@ export async function draftSteps(
 }
 
 const isNew = ({ version }: RecordState): boolean => version === 1;
+const hasKeys = (record: RecordState): boolean => ![...partiesOf(record)].every(isByName);
 const parcelsOf = ({ parcels }: RecordState): string[] => parcels.map(({ number }) => number);
 
 /** Sets the record and what follows from it, and returns the entries that outdate its extracts. */

@@ -129,8 +129,10 @@ export function createRegisterLogWriter(parts: RegisterLogWriterParts): Register
     }
   }
 
-  async function unlessOvertaken({ facts }: Waiting, index: number): Promise<number | AttestryError> {
-    if ((await issuer.state.hasStated(facts)) === "all") return index;
+  async function unlessOvertaken({ pending, facts }: Waiting, index: number): Promise<number | AttestryError> {
+    if (facts.length === 0 || (await issuer.state.counts({ index, statement: { facts } }))) return index;
+    const twin = await issuer.state.findEvent(parseStatement(pending.statement));
+    if (twin !== undefined) return twin;
     return new AttestryError("CONFLICT_EXISTS", "Another change came first, so this one was not made. Try again.");
   }
 
