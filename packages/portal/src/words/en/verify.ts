@@ -55,7 +55,7 @@ export const words = {
   proofFromNotary: "from this notary",
   cautions: {
     behind:
-      "This notary may lack some entries of its log, so it cannot tell whether the record was replaced or revoked. Ask the agency.",
+      "This notary may lack some registrations, so it cannot tell whether the record was replaced or revoked. Ask the agency.",
     unreachable:
       "The notary cannot be reached. The proof was checked anyway; only whether it was replaced or revoked recently is not known.",
     another_log:

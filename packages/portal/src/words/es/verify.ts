@@ -54,7 +54,7 @@ export const words: typeof en = {
   proofFromNotary: "de este servicio",
   cautions: {
     behind:
-      "A este servicio pueden faltarle asientos de su bitácora, así que no puede saber si se sustituyó o revocó. Pregunte a la agencia.",
+      "A este servicio pueden faltarle asientos, así que no puede saber si se sustituyó o revocó. Pregunte a la agencia.",
     unreachable:
       "El servicio no responde. La prueba se comprobó de todos modos; solo no se sabe si últimamente se sustituyó o revocó.",
     another_log:
