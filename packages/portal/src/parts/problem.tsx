@@ -13,8 +13,9 @@ export function Problem({
   readonly since?: number | undefined;
 }): VNode {
   const { words } = useShell();
-  const { unreachable, rate, refused, shown } = words.problem;
-  const text = error.code.startsWith("UNAVAILABLE") ? unreachable : error.code === "POLICY_RATE" ? rate : refused;
+  const { unreachable, mismatch, rate, refused, shown } = words.problem;
+  const byCode: Partial<Record<AttestryError["code"], string>> = { UNAVAILABLE_MISMATCH: mismatch, POLICY_RATE: rate };
+  const text = byCode[error.code] ?? (error.code.startsWith("UNAVAILABLE") ? unreachable : refused);
   return (
     <div class="usa-alert usa-alert--warning usa-alert--slim" role="alert">
       <div class="usa-alert__body">

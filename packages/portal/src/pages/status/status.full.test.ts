@@ -1,10 +1,14 @@
 import assert from "node:assert/strict";
+import { join } from "node:path";
 import { type TestContext, test } from "node:test";
 import { sha256 } from "@attestry/core";
+import { createRegisterClient } from "@attestry/core/client";
 import { openSqliteAnchorStore } from "@attestry/ledger";
 import { startWitness } from "../../../../server/src/witness/server.ts";
 import type { TestServer } from "../../../../server/test-kit/notary.ts";
 import { temporaryFolder } from "../../../../server/test-kit/notary.ts";
+import { tokenWith } from "../../../../server/test-kit/register.ts";
+import { edit } from "../../../../server/test-kit/tampering.ts";
 import {
   checkAccessibility,
   checkNoSideways,
@@ -180,4 +184,19 @@ test("anybody sees that data needs repair, and an administrator what it concerns
   await screenshot(page, "repair-notice");
   await page.getByRole("button", { name: "Español" }).click();
   await page.getByText("No concuerda con la bitácora: record <b>4711</b>").waitFor();
+});
+
+test("the page of a refused record says why, and does not call the notary unreachable", async (t) => {
+  if ((await openBrowser(t)) === undefined) return;
+  const server = await startPortal(t);
+  const records = [{ number: "1", holders: [{ name: "A. Moreau", share: [1, 1] as const }] }];
+  await createRegisterClient({ url: server.url, token: await tokenWith(server, "registrar") }).importRecords("land", {
+    records,
+  });
+  edit(join(server.data, "registers.db"), "UPDATE records SET state = json_set(state, '$.holders', json('[]'))");
+  const page = await openPage(t, `${server.url}/registers/land/records/1`);
+  assert.ok(page);
+  assert.match(await page.getByRole("alert").innerText(), /differs from its log/);
+  await page.goto(`${server.url}/registers/land/extracts/1?version=1`);
+  assert.match(await page.getByRole("alert").first().innerText(), /differs from its log/);
 });

@@ -29,6 +29,8 @@ export const words = {
   },
   problem: {
     unreachable: "The notary cannot be reached.",
+    mismatch:
+      "What the notary has stored about this differs from its log, so it is neither shown nor acted on. The notary’s operator can mend it: ask the agency.",
     rate: "Too many requests. Wait a few seconds.",
     refused: "The notary could not answer this.",
     shown: "What you see is as of",

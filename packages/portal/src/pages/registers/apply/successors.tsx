@@ -56,6 +56,7 @@ export function SuccessionPart(props: PartWithPeopleProps): VNode {
 /** The records that are merged with this one. */
 function Joined({ words, rules, record, draft, wrong, change }: PartWithPeopleProps): VNode {
   const { succeed, missing } = words.apply;
+  const { mismatch } = useShell().words.problem;
   const [number, setNumber] = useState("");
   const [problem, setProblem] = useState<string>();
   const put = (joined: readonly RegisterRecord[]): void => {
@@ -74,7 +75,9 @@ function Joined({ words, rules, record, draft, wrong, change }: PartWithPeoplePr
       setNumber("");
       setProblem(undefined);
     } catch (error) {
-      setProblem(isAttestryError(error) && error.code === "NOT_FOUND" ? missing.NOT_FOUND : succeed.unreachable);
+      const code = isAttestryError(error) ? error.code : undefined;
+      if (code === "NOT_FOUND") setProblem(missing.NOT_FOUND);
+      else setProblem(code === "UNAVAILABLE_MISMATCH" ? mismatch : succeed.unreachable);
     }
   };
   /** Enter adds the record that was typed; it must not send the application without it. */

@@ -6,6 +6,7 @@ import { useState } from "preact/hooks";
 import { FileDrop } from "../../../parts/file-drop.tsx";
 import { hashDropped } from "../../../parts/hash-dropped.ts";
 import { Time } from "../../../parts/time.tsx";
+import { useShell } from "../../../shell.ts";
 import type { words as en } from "../../../words/en/register-extract.ts";
 import { registers } from "../api.ts";
 
@@ -16,6 +17,7 @@ export interface PaperProps {
 }
 
 export function Paper({ words, about }: PaperProps): VNode {
+  const { mismatch } = useShell().words.problem;
   const [told, setTold] = useState<string>();
   const [found, setFound] = useState<ExtractStatus>();
   const compare = async (files: readonly File[]): Promise<void> => {
@@ -25,7 +27,8 @@ export function Paper({ words, about }: PaperProps): VNode {
     try {
       setFound(await registers.extractStatus(hash));
     } catch (error) {
-      setTold(isAttestryError(error) && error.code === "NOT_FOUND" ? words.unknown : words.unreachable);
+      const code = isAttestryError(error) ? error.code : undefined;
+      setTold(code === "NOT_FOUND" ? words.unknown : code === "UNAVAILABLE_MISMATCH" ? mismatch : words.unreachable);
     }
   };
   const isOther =
