@@ -10,7 +10,7 @@ import type { Notary } from "../notary/notary.ts";
 import { isLoopback } from "../system/loopback.ts";
 import { createAlerts } from "./alerts/webhooks.ts";
 import { advance, reconsider } from "./applications/advance.ts";
-import { startRegisters } from "./derive/start.ts";
+import { checkNewest, startRegisters } from "./derive/start.ts";
 import { createRegisterLedgers } from "./ledger/ledgers.ts";
 import { createRegisters, type Registers } from "./registers.ts";
 import { connectLedger } from "./rules/ledger-connection.ts";
@@ -87,6 +87,7 @@ export async function openRegisters({
   });
   opening.defer(state.idle);
   await startRegisters(state, { store, issuer, logger });
+  await checkNewest(state);
   const { reader, rules, secrets } = state;
   const ledgers = createRegisterLedgers({
     issuer,

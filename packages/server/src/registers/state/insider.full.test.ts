@@ -152,6 +152,8 @@ test("with an older registers.db the seller cannot sell again, and the other rec
 
   const again = await startTestServer(t, { data });
   const client = createRegisterClient({ url: again.url });
+  const status = await (await fetch(`${again.url}/v1/status`)).json();
+  assert.match(JSON.stringify(status), /"repairNeeded":true/, "before anybody has asked for the record");
   await assert.rejects(client.record("land", "1"), mismatch);
   const about = {
     register: "land",
