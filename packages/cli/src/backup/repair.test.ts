@@ -24,6 +24,8 @@ test("a repair rebuilds what it can, names the rest, and takes that from a backu
   );
   edit(log, `DELETE FROM head WHERE size = ${size}`);
 
+  const mistyped = await run(["repair", "--data", data, "--witness", "x"], { home });
+  assert.deepEqual([mistyped.code, mistyped.stdout], [2, ""]);
   const alone = await run(["repair", "--data", data], { home });
   assert.equal(alone.code, 1, alone.stderr);
   assert.match(alone.stdout, /rows of the log's search index.*Only a backup can bring back entry 1 of the log\./s);

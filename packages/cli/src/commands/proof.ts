@@ -137,14 +137,15 @@ async function refreshAll({ output }: Context, options: Options, paths: readonly
   };
   for (const path of (await Promise.all(paths.map((given) => proofsAt(given, fail)))).flat()) {
     try {
-      const { changed, anchors, timeStamps, asOf, why } = await refreshOne(path, notary, options, maxAge);
+      const { changed, anchors, timeStamps, asOf, why, ended } = await refreshOne(path, notary, options, maxAge);
       const currentAsOf = asOf === undefined ? undefined : iso(asOf);
-      output.value({ proof: path, changed, anchors, timeStamps, currentAsOf, noStatus: why });
+      output.value({ proof: path, changed, anchors, timeStamps, currentAsOf, noStatus: why, ended });
       const status = asOf === undefined ? "" : `, current as of ${when(asOf)}`;
       const holds = `${plural(anchors, "ledger anchor")}, ${plural(timeStamps, "time stamp")}`;
       output.line(
         plain(`${changed ? "✓" : "="} ${path}: ${changed ? "refreshed" : "nothing new"} (${holds})${status}`),
       );
+      if (ended !== undefined) output.line(`  The record is ${ended}. attestry verify says why.`);
       if (why !== undefined) output.line(plain(`  No new status proof. ${why}`));
     } catch (thrown) {
       fail(path, asAttestryError(thrown));
@@ -161,6 +162,8 @@ interface Refreshed extends Omit<WithStatus, "proof"> {
   readonly changed: boolean;
   readonly anchors: number;
   readonly timeStamps: number;
+  /** Set if the refreshed proof shows that the record no longer holds. */
+  readonly ended: "revoked" | "superseded" | undefined;
 }
 
 /** @param maxAge of the status proof; undefined for none */
@@ -199,7 +202,9 @@ async function refreshOne(
   const { receipts } = parseProofFile(after);
   const sum = (list: "anchors" | "timeStamps"): number =>
     receipts.reduce((total, { evidence }) => total + (evidence[list]?.length ?? 0), 0);
-  return { ...status, changed, anchors: sum("anchors"), timeStamps: sum("timeStamps") };
+  const { verdict } = changed ? await verify({ proof: after, trust }) : report;
+  const ended = verdict === "revoked" || verdict === "superseded" ? verdict : undefined;
+  return { ...status, changed, ended, anchors: sum("anchors"), timeStamps: sum("timeStamps") };
 }
 
 function isOfLog({ receipts }: ProofFile, origin: string | undefined): boolean {

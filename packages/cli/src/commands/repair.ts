@@ -1,5 +1,5 @@
 /** `attestry repair`: rebuilds a stopped notary's data from its log, and takes the rest from a backup. */
-import { AttestryError } from "@attestry/core";
+import { AttestryError, isAttestryError, parseVerifierKey } from "@attestry/core";
 import type { RepairResult } from "@attestry/server/repair";
 import type { Command } from "commander";
 import { backupLocation } from "../backup/location.ts";
@@ -48,6 +48,7 @@ async function repair({ output }: Context, options: Options): Promise<ExitCode> 
   process.umask(ownFilesOnly);
   if (options.from === undefined && (options.snapshot ?? options.keys) !== undefined)
     throw new AttestryError("USAGE", "--snapshot and --keys describe a backup. Name it with --from.");
+  for (const vkey of options.witness ?? []) checkWitnessKey(vkey);
   const location = options.from === undefined ? undefined : backupLocation(options.from, options.keys);
   const snapshot =
     options.snapshot === undefined ? undefined : wholeNumber(options.snapshot, "--snapshot", 1, 99_999_999);
@@ -61,6 +62,17 @@ async function repair({ output }: Context, options: Options): Promise<ExitCode> 
   output.value(result);
   print(result, output);
   return result.ok ? 0 : 1;
+}
+
+/** Before anything is mended, or a mistyped key would be reported as a damaged log. */
+function checkWitnessKey(vkey: string): void {
+  try {
+    parseVerifierKey(vkey);
+  } catch (cause) {
+    if (!isAttestryError(cause)) throw cause;
+    const message = `--witness takes a witness's verifier key, as NAME+ID+KEY, not "${vkey}". ${cause.message}`;
+    throw new AttestryError("USAGE", message, { cause });
+  }
 }
 
 function print({ ok, mended, needsBackup, findings, alarms, evidence, snapshot }: RepairResult, output: Output): void {

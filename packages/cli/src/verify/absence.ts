@@ -1,6 +1,6 @@
 /** `attestry proof absence`: proves that a register has no such record. */
 import { readFileSync } from "node:fs";
-import { type Verdict, verifyRecordStatus } from "@attestry/core";
+import { AttestryError, type Verdict, verifyRecordStatus } from "@attestry/core";
 import { checkNotary, reachNotary } from "@attestry/core/client/judge";
 import type { RecordName } from "@attestry/core/map";
 import type { ExitCode } from "../command.ts";
@@ -28,8 +28,12 @@ const headlines: { readonly [verdict in Verdict]?: string } = {
   invalid: "✗ INVALID PROOF",
 };
 
-/** @throws USAGE_FILE, UNAVAILABLE_* */
+/** @throws USAGE, USAGE_FILE, UNAVAILABLE_* */
 export async function proveAbsence(name: RecordName, options: AbsenceOptions, output: Output): Promise<ExitCode> {
+  if (name.record !== name.record.trim()) {
+    const message = `The number "${name.record}" begins or ends with a space, so the proof would not be about "${name.record.trim()}". Remove the space.`;
+    throw new AttestryError("USAGE", message);
+  }
   const file = options.trust === undefined ? undefined : readTrust(options.trust);
   const reached = options.proof === undefined ? await reachNotary({ url: serverUrl(options.server) }) : undefined;
   if (reached !== undefined && "error" in reached) throw reached.error;

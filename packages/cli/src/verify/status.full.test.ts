@@ -32,6 +32,7 @@ test("a refreshed proof is current offline, monitor and audit report a false roo
   assert.equal((await json("proof", "refresh", "a", "--max-age", "3600", ...at)).changed, false);
   assert.equal((await verify("a", "--trust", "trust.json", "--offline")).currentAsOf, currentAsOf);
   assert.equal((await verify("b", "--offline")).verdict, "revoked");
+  assert.match((await run(["proof", "refresh", "b", ...at], { home })).stdout, /The record is revoked\./);
   const text = await run(["verify", "a", "--offline", "--data", server.data], { home });
   assert.match(text.stdout, /^✓ a: verified, current as of 20\d\d-\d\d-\d\d \d\d:\d\d:\d\d UTC\. /);
 
@@ -45,6 +46,7 @@ test("a refreshed proof is current offline, monitor and audit report a false roo
   writeFileSync(join(home, "titles.csv"), "number,holder,share\n1,Ana Moreau,1\n");
   await run(["register", "import", "land", "titles.csv", ...at], { home });
   assert.equal(await absence("land", "1", "--server", server.url), "exists");
+  assert.equal((await run(["proof", "absence", "land", "1 ", ...at], { home })).code, 2);
 
   const monitor = () => json("monitor", server.url, "--state", "state.json");
   const first = await monitor();
