@@ -72,7 +72,6 @@ test("a refreshed proof is current offline, monitor and audit report a false roo
   const standing = ({ url }: { url: string }) => createRegisterClient({ url }).versionStatus("land", "1", 1);
   assert.equal((await standing(server)).standing, "current");
   await server.close();
-  await assert.rejects(standing(await startTestServer(t, { data: server.data, serveOnly: true })), {
-    code: "UNAVAILABLE_LOG",
-  });
+  const behind = await standing(await startTestServer(t, { data: server.data, serveOnly: true }));
+  assert.deepEqual([behind.standing, typeof behind.behind], ["unknown", "string"]);
 });

@@ -28,7 +28,6 @@ import {
   type WrittenApproval,
 } from "@attestry/core/register";
 import type { RegisterHost } from "../anchoring/ledger-config.ts";
-import type { Notary } from "../notary/notary.ts";
 import type { Alerts } from "./alerts/webhooks.ts";
 import type { Outcome } from "./applications/advance.ts";
 import { object, refuseAsParty, type SignedAnswer, setAside, withdraw } from "./applications/answers.ts";
@@ -44,7 +43,6 @@ import {
   type IssueExtractOptions,
   issueExtract,
 } from "./extracts/extracts.ts";
-import { unlessBehind } from "./extracts/unless-behind.ts";
 import { exportRecords } from "./import/export.ts";
 import { type Imported, type ImportOptions, importRecords } from "./import/import.ts";
 import { endOrder, type NewOrder, noOrder, readOrder, takeOrder } from "./orders/orders.ts";
@@ -164,7 +162,7 @@ export interface Registers {
 
 export function createRegisters(
   context: RegisterContext,
-  notary: IssueExtractOptions["notary"] & Pick<Notary, "checkBehind">,
+  notary: IssueExtractOptions["notary"],
   { follow, unfollow }: Alerts,
 ): Omit<Registers, "close" | "reachedAt" | "connectLedger"> {
   const { reader, rules: book } = context;
@@ -268,7 +266,7 @@ export function createRegisters(
       const issued = await findExtract(context, notary, file);
       const { register, number, version } = issued;
       const record = (await reader.readRecord(register, number)) ?? fail(noRecord(register, number));
-      return { ...issued, ...(await unlessBehind(notary, await view(register, viewer).extract(record, version))) };
+      return { ...issued, ...(await view(register, viewer).extract(record, version)) };
     },
     async versionStatus(register, number, version, viewer) {
       const own = view(register, viewer);
@@ -276,7 +274,7 @@ export function createRegisters(
       const found = record && (await own.found(record));
       const isOpen = record !== undefined && found?.state === record.state && version <= record.version;
       if (record !== undefined && (isOpen || (await hasExtract(context, notary, { register, number, version }))))
-        return unlessBehind(notary, await own.extract(record, version));
+        return own.extract(record, version);
       throw new AttestryError(
         "NOT_FOUND",
         `No extract of version ${version} of ${number} is known in the register "${register}".`,
