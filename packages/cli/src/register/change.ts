@@ -220,6 +220,11 @@ function findHolder({ number, holders }: RecordNow, who: string): { holding: Hol
     return { holding: { party, ...(joint !== undefined && { joint }) }, share };
   }
   const there = holders.map(({ name, party }) => name ?? party).join(", ");
+  if (holder === undefined && holders.length > 0 && holders.every(({ name }) => name === undefined))
+    throw new AttestryError(
+      "USAGE",
+      `--from: the names of the holders of ${number} are not shown to you. Give a holder's key, or one of these ids: ${there}.`,
+    );
   const message =
     other === undefined
       ? `--from: "${who}" holds nothing of ${number}. Its holders are ${there}.`

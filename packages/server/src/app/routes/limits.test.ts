@@ -120,7 +120,10 @@ test("the manual's table has exactly the limits of the code", () => {
         `${size(listedBytes)} a day; each change counts ${size(changeBytes)} and its own size`,
       ],
       ["those waiting on one public record", count(waitingOnRecord)],
-      ["strangers' objections to one application", count(objections)],
+      [
+        "strangers' objections to one application",
+        `${count(objections)}; then one for each further client, up to ${count(strangerLimits.objectionsOfAllClients)}`,
+      ],
       ["webhooks", `${count(follows)}; ${count(followsOfRecord)} for one record`],
     ].map((row) => [...row, "", ""]),
   ];

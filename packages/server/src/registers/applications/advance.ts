@@ -45,7 +45,7 @@ export async function reconsider(tx: Transaction, register: string, records?: re
 }
 
 /** A mismatch with the log is reported and waits for its repair. It must not block other applications. */
-function skipMismatch<T>(instead: T): (error: unknown) => T {
+export function skipMismatch<T>(instead: T): (error: unknown) => T {
   return (error) => {
     if (isAttestryError(error) && error.code === "UNAVAILABLE_MISMATCH") return instead;
     throw error;

@@ -29,6 +29,10 @@ import { drop, isBacked, knownParties } from "./strangers.ts";
 export interface SignedAnswer {
   readonly reason: string;
   readonly signed: StoredApproval;
+  /** The IP address that it came from. */
+  readonly address?: string;
+  /** A registrar sends it for its signer, such as an owner at the counter. */
+  readonly isByRegistrar?: boolean;
 }
 
 /**
@@ -57,10 +61,10 @@ export function object(
     const open = strangers?.filter(({ settled }) => settled === undefined) ?? [];
     if (open.some((one) => one.party === party)) return advance(tx, application);
     // Refusing further objections is safe: at this limit, only a registrar can end the open ones.
-    if (open.length > 0 && isCrowded(tx, strangers))
+    if (strangers !== undefined && !hasRoom(tx, application, strangers, answer) && open.length > 0)
       throw new AttestryError(
         "POLICY_TOO_LARGE",
-        "Many have objected already, and the application waits until a registrar has decided. Write to the registrar.",
+        "Many have objected already, and the application waits until a registrar has decided. Ask the registrar to file yours.",
       );
     const { reason, signed } = answer;
     await tx.putObjection({ register, application: number, party, reason, time: now(), signed, settled: undefined });
@@ -132,6 +136,19 @@ async function listStrangersObjections(
   const known = await knownParties(context, step);
   if (known.has(party)) return undefined;
   return (await context.reader.listObjections(register, number)).filter((one) => !known.has(one.party));
+}
+
+/** Keys cost nothing, so the last places are kept for other clients, and a registrar needs none. */
+function hasRoom(
+  context: ReadContext,
+  application: Application,
+  strangers: readonly Objection[],
+  { address, isByRegistrar }: SignedAnswer,
+): boolean {
+  const { allowance } = context;
+  const isNewClient = address !== undefined && allowance.countObjection(application, address);
+  if (isByRegistrar === true || !isCrowded(context, strangers)) return true;
+  return isNewClient && strangers.length < allowance.limits.objectionsOfAllClients;
 }
 
 function isCrowded({ allowance }: ReadContext, strangers: readonly Objection[] = []): boolean {

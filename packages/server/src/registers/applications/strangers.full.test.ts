@@ -4,8 +4,16 @@ import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
 import { test } from "node:test";
 import type { ApplicationState } from "@attestry/core/client";
-import { type Change, encodeStep } from "@attestry/core/register";
-import { answer, hashOf, type Person, person, type RegisterStage, startRegister } from "../../../test-kit/register.ts";
+import { type Change, encodeStep, writeApproval } from "@attestry/core/register";
+import {
+  answer,
+  clientOf,
+  hashOf,
+  type Person,
+  person,
+  type RegisterStage,
+  startRegister,
+} from "../../../test-kit/register.ts";
 import { checkRoom } from "../alerts/room.ts";
 import { strangerLimits } from "../state/allowance.ts";
 
@@ -71,6 +79,60 @@ test("a holder with a key objects however many strangers have", async (t) => {
   await assert.rejects(say(stage, person(), "objection", theft), { code: "POLICY_TOO_LARGE" });
   const { objections } = await stage.registrar.application("land", theft.application);
   assert.ok(objections?.some(({ party }) => party === owner.party));
+});
+
+test("one client's objections leave room for an owner who is known only by name", async (t) => {
+  const limits = { ...strangerLimits, objections: 2, objectionsOfAllClients: 4 };
+  const stage = await startRegister(t, { strangerLimits: limits, trustProxy: ["127.0.0.1"] });
+  const thief = person();
+  const change = give(await importTitle(stage, "1"), thief);
+  const theft = await stage.apply({ record: "1", name: "identify", change }, thief);
+  const statuses = [];
+  for (const from of ["1::1", "1::2", "1::3", "2::1", "2::2", "3::1", "4::1"]) {
+    const { reason, approval } = await answer(person(), "objection", hashOf(theft), "It is mine");
+    const response = await fetch(`${stage.server.url}/v1/registers/land/applications/${theft.application}/objections`, {
+      method: "POST",
+      headers: { "content-type": "application/json", "x-forwarded-for": `2001:db8:${from}` },
+      body: JSON.stringify({ reason, ...writeApproval(approval) }),
+    });
+    await response.arrayBuffer();
+    statuses.push(response.status);
+  }
+  assert.deepEqual(statuses, [200, 200, 413, 200, 413, 200, 413]);
+  const atCounter = await answer(person(), "objection", hashOf(theft), "At the counter");
+  await stage.registrar.object("land", theft.application, atCounter);
+  const { objections } = await stage.registrar.application("land", theft.application);
+  assert.deepEqual([objections?.length, objections?.some(({ reason }) => reason === "At the counter")], [5, true]);
+});
+
+test("a name that a stranger gives a field is not listed until a holder signs", async (t) => {
+  const { apply, approve, anybody, ownTitle } = await startRegister(t);
+  const [owner, buyer] = [person(), person()];
+  await ownTitle("1", owner);
+  const notice: Change = { verb: "set", field: "This title is void. Call 555", digest: "2".repeat(64) };
+  const sale = await apply({ record: "1", name: "transfer", change: [...give(owner.party, buyer), notice] }, buyer);
+  assert.deepEqual([sale.state, /names a new field/.test(sale.message)], ["received", true]);
+  assert.deepEqual((await anybody.applications("land", { state: "waiting" })).applications, []);
+  assert.equal((await approve(sale, owner)).state, "waiting");
+});
+
+test("a damaged birth record is named only to officers, and blocks no other parent's list", async (t) => {
+  const { server, apply, anybody, registrar } = await startRegister(t);
+  const [hospital, mother, stranger] = [person(), person(), person()];
+  await registrar.appoint("births", "hospital", [hospital.party]);
+  const birth = { register: "births", version: 0, change: [{ verb: "open", holders: [] }] } as const;
+  await apply({ ...birth, record: "B9", name: "notify" }, hospital);
+  await apply({ ...birth, record: "B9", name: "declare" }, stranger);
+  await apply({ ...birth, record: "B10", name: "declare" }, mother);
+  using database = new DatabaseSync(join(server.data, "registers.db"), { timeout: 10_000 });
+  database.exec("UPDATE records SET state = replace(state, 'notified', 'closed') WHERE record = 'B9'");
+  const { applications } = await clientOf(server, mother).applications("births", {});
+  assert.deepEqual(
+    applications.map(({ record }) => record),
+    ["B10"],
+  );
+  await assert.rejects(anybody.record("births", "B9"), { code: "UNAVAILABLE_MISMATCH", message: /^(?!.*B9)/ });
+  await assert.rejects(registrar.record("births", "B9"), { code: "UNAVAILABLE_MISMATCH", message: /record B9/ });
 });
 
 test("a stranger's text and signatures are not stored", async (t) => {

@@ -1,10 +1,12 @@
 /**
  * Applications that only strangers have signed. Some are in good faith, such as a buyer's or a parent's, so they are
- * listed, within the allowance. Beyond it they stay unlisted until an official or a holder signs: nobody is turned away.
+ * listed, within the allowance. Beyond it, or if that would publish their own words, they stay unlisted until an
+ * official or a holder signs: nobody is turned away.
  */
 import { AttestryError } from "@attestry/core";
 import {
   type Decision,
+  isNameField,
   isPublicRegister,
   type Party,
   partiesIn,
@@ -13,6 +15,7 @@ import {
   type Step,
   type WrittenApproval,
 } from "@attestry/core/register";
+import { newNumbersOf } from "../fields/form.ts";
 import { type Application, type Status, transition } from "../state/application.ts";
 import type { ReadContext, RegisterContext, Transaction } from "../state/context.ts";
 import { signersOf } from "./approvals.ts";
@@ -73,10 +76,21 @@ export async function holdBack(
   if (application.state !== "received" || next.state === "received") return undefined;
   const isOwn = await isBacked(tx, application);
   if (!isOwn && decision.decision === "refuse") return drop(tx, application, next);
-  if (isOwn || (await admit(tx, application))) return void tx.allowance.forget(application);
-  const message =
-    "The register is busy, so this is listed only once an officer or a holder signs it. Tell them its number today.";
+  const isWorded = !isOwn && (await publishesOwnWords(tx, application.step));
+  if (isOwn || (!isWorded && (await admit(tx, application)))) return void tx.allowance.forget(application);
+  const why = isWorded ? "It names a new field or record" : "The register is busy";
+  const message = `${why}, so this is listed only once an officer or a holder signs it. Tell them its number today.`;
   return tx.putApplication(application, { state: "received", code: "UNSIGNED", message });
+}
+
+/** Values are hashed, but the names of new fields, new numbers and links are plain text in a step. */
+async function publishesOwnWords({ reader, rules }: ReadContext, step: Step): Promise<boolean> {
+  if (!isPublicRegister(rules.current(step.register).rules)) return false;
+  if (newNumbersOf(step).length > 0) return true;
+  const records = await reader.readRecords(step.register, recordsOf(step));
+  const known = new Set(records.flatMap(({ fields }) => fields.map(({ name }) => name)));
+  const isNew = (field?: string): boolean => field !== undefined && !isNameField(field) && !known.has(field);
+  return step.change.some((one) => one.verb === "link" || (one.verb === "set" && isNew(one.field)));
 }
 
 async function admit(context: ReadContext, application: Application): Promise<boolean> {

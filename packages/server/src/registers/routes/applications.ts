@@ -103,7 +103,9 @@ export function addRegisterApplications(app: FastifyInstance, registers: Registe
             params,
             body: { reason, ...signed },
           } = request;
-          return answer(params.register, params.application, { reason, signed }, await viewerOf(registers, request));
+          const viewer = await viewerOf(registers, request);
+          const sender = { address: request.ip, isByRegistrar: viewer.roles.includes("officers") };
+          return answer(params.register, params.application, { reason, signed, ...sender }, viewer);
         },
       },
     );

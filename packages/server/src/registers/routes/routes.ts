@@ -2,9 +2,10 @@
  * Registers: everybody may read what is public and sign applications; importing, refusing and extracts require a
  * registrar.
  */
-import { AttestryError } from "@attestry/core";
+import { AttestryError, isAttestryError } from "@attestry/core";
 import type { FastifyInstance } from "fastify";
 import { forbidCaching } from "../../http/no-store.ts";
+import { accountOf } from "./access.ts";
 import { addRegisterApplications } from "./applications.ts";
 import { markWhenBehind } from "./behind.ts";
 import type { RegisterRouteContext } from "./context.ts";
@@ -19,6 +20,7 @@ export async function registerRoutes(app: FastifyInstance, context: RegisterRout
   const { registers } = context;
   if (registers === undefined) return addRefusal(app, context.noRegisters);
   forbidCaching(app);
+  hideDamagedItems(app);
   markWhenBehind(app, context.notary);
   addRegisterRecords(app, registers, context);
   addRegisterApplications(app, registers);
@@ -27,6 +29,14 @@ export async function registerRoutes(app: FastifyInstance, context: RegisterRout
   addRegisterDuties(app, registers, context);
   addRegisterRules(app, registers, context);
   addRegisterData(app, registers, context);
+}
+
+/** A request can run into a damaged record that its sender may not know of, so only officers and auditors are told which. */
+function hideDamagedItems(app: FastifyInstance): void {
+  app.setErrorHandler((error, request) => {
+    const isMismatch = isAttestryError(error) && error.code === "UNAVAILABLE_MISMATCH";
+    throw isMismatch && accountOf(request).roles.length === 0 ? new AttestryError("UNAVAILABLE_MISMATCH") : error;
+  });
 }
 
 /** @param reason why there are none */

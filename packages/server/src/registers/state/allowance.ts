@@ -4,7 +4,7 @@
  * process's own, and start anew with it.
  */
 import { isAttestryError } from "@attestry/core";
-import { createRateLimiter } from "../../http/rate-limit.ts";
+import { createRateLimiter, networkOf, type RateLimiter } from "../../http/rate-limit.ts";
 
 const [KiB, MiB] = [1024, 1024 * 1024];
 
@@ -19,6 +19,8 @@ export interface StrangerLimits {
   readonly waitingOnRecord: number;
   /** Their objections to one application, withdrawn ones included. */
   readonly objections: number;
+  /** Beyond those, each client that has not objected to it that day can still do so, until there are this many. */
+  readonly objectionsOfAllClients: number;
   /** Webhooks of all registers, and of one record, before only a new site's are accepted. */
   readonly follows: number;
   readonly followsOfRecord: number;
@@ -30,6 +32,7 @@ export const strangerLimits: StrangerLimits = {
   changeBytes: 8 * KiB,
   waitingOnRecord: 16,
   objections: 128,
+  objectionsOfAllClients: 512,
   follows: 100_000,
   followsOfRecord: 1000,
 };
@@ -51,6 +54,8 @@ export interface Allowance {
   takeExcess(): Unlisted[];
   /** Charges a permanent change to the register's daily allowance. False when that is used up. */
   spend(register: string, bytes?: number): boolean;
+  /** Counts an objection from that IP address. False if its client has objected to the application within a day. */
+  countObjection(application: Unlisted, address: string): boolean;
 }
 
 /** A row and its indexes. */
@@ -64,6 +69,7 @@ export function createAllowance(now: () => number, limits: StrangerLimits = stra
     { perSecond: limits.listedBytes / 86_400, burst: limits.listedBytes },
     () => now() * 1000,
   );
+  const objectors = createRateLimiter({ perSecond: 1 / 86_400, burst: 1 }, () => now() * 1000);
   let total = 0;
 
   function forget(application: Unlisted): void {
@@ -94,14 +100,17 @@ export function createAllowance(now: () => number, limits: StrangerLimits = stra
       }
       return excess;
     },
-    spend(register, bytes = 0) {
-      try {
-        daily.take(register, limits.changeBytes + bytes);
-        return true;
-      } catch (error) {
-        if (isAttestryError(error)) return false;
-        throw error;
-      }
-    },
+    spend: (register, bytes = 0) => tryTake(daily, register, limits.changeBytes + bytes),
+    countObjection: (application, address) => tryTake(objectors, `${keyOf(application)} ${networkOf(address)}`, 1),
   };
+}
+
+function tryTake(limiter: RateLimiter, key: string, cost: number): boolean {
+  try {
+    limiter.take(key, cost);
+    return true;
+  } catch (error) {
+    if (isAttestryError(error)) return false;
+    throw error;
+  }
 }

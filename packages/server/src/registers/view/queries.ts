@@ -2,10 +2,12 @@
 import { AttestryError, tidyText } from "@attestry/core";
 import type { ApplicationSummary, FoundRecord, RegisterNews } from "@attestry/core/client";
 import { isGranted, isPartlyGranted, isPublicRegister, type Party } from "@attestry/core/register";
+import { skipMismatch } from "../applications/advance.ts";
 import { signersOf } from "../applications/approvals.ts";
 import { canApprove } from "../applications/describe.ts";
 import { ownGrants } from "../audience/grants.ts";
 import { searchRecords } from "../records/search.ts";
+import type { Application } from "../state/application.ts";
 import type { ReadContext } from "../state/context.ts";
 import type { Shown, View } from "./view.ts";
 
@@ -39,10 +41,15 @@ export async function listApplications(
   // Anybody can make a key, so a key alone does not allow a search through a whole register's past.
   const isPendingOnly = party !== undefined || (!seesOthers && record === undefined);
   if (isPendingOnly && party === undefined && (state ?? "waiting") !== "waiting") return { applications: [] };
+  // Somebody else's damaged record must neither block a party's list nor show in it.
+  const summarize = (application: Application): Promise<Shown<ApplicationSummary> | undefined> => {
+    const summary = view.applicationSummary(application);
+    return seesOthers || record !== undefined ? summary : summary.catch(skipMismatch(undefined));
+  };
   for (let last = before; ; ) {
     const which = { record, state: isPendingOnly ? "waiting" : state, before: last } as const;
     const page = await reader.listApplications(rules.register, which, pageLength);
-    const summaries = await Promise.all(page.map((application) => view.applicationSummary(application)));
+    const summaries = await Promise.all(page.map(summarize));
     for (const [at, { approvals }] of page.entries()) {
       const summary = summaries[at];
       if (summary === undefined) continue;
