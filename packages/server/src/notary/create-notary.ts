@@ -227,7 +227,10 @@ async function compose(
     extract: printer.print,
     startAnchoring: anchoring.start,
     anchors: anchoring.list,
-    newestCosigned: async () => (await store.readLatestCosigned())?.size ?? 0,
+    async newestCosigned() {
+      const row = await store.readLatestCosigned(); // its size counts only as the log signed it
+      return (row && (await signer.checkNote(row.note).catch(() => undefined))?.size) ?? 0;
+    },
     history: createHistory({ store, latency, covering: anchoring.covering, now: clock }),
     readTile: (address) => readProvedTile({ store, reader }, address, sequencer.head),
     close: () => opened.disposeAsync(),

@@ -36,8 +36,7 @@ export async function checkActs(
   for await (const row of allActions(store)) {
     const { entryIndex: entry } = row;
     if (entry === undefined) continue;
-    const other = rows.get(entry);
-    if (other !== undefined && !equalBytes(other.event, row.event)) {
+    if (rows.has(entry)) {
       const message = `access.db has several administrative actions for entry ${entry} of the log. ${cure}`;
       found.push({ record: "act", problem: "extra", at: { entry }, message });
     }

@@ -91,13 +91,13 @@ export async function restoreContent(parts: ContentParts, ids: ReadonlySet<strin
     const place = storageIdOf(row);
     const stat = await objects.stat(place).catch(() => undefined);
     if ((stat?.sealed === row.segments && (await isWholeIn(objects))) || !(await isWholeIn(copy))) continue;
-    await evidence.keepRow("objects", { object: id, stat });
+    await evidence.keepRow("object", { object: id, stat });
     for (let at = 0; at <= row.segments; at++) {
       const [bytes, right] = [
         await objects.readSegment(place, at).catch(() => undefined),
         await copy.readSegment(place, at),
       ];
-      if (bytes && !(right && equalBytes(bytes, right))) await evidence.keepRow("segments", { object: id, at, bytes });
+      if (bytes && !(right && equalBytes(bytes, right))) await evidence.keepRow("segment", { object: id, at, bytes });
     }
     await objects.remove(place);
     if (await restoreRecord(row, older.repository, objects)) mended.push(`the content of the stored record ${id}`);

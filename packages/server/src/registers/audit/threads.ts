@@ -28,35 +28,34 @@ export interface AuditedRecords {
   readonly store: RegisterStore;
 }
 
-/** Yields each inconsistency, and returns the number of records. A small register is checked on the calling thread. */
+/** Yields each inconsistency, and returns the number of records. Small registers are checked on the calling thread. */
 export async function* checkRecords(
   { location, store }: AuditedRecords,
   registers: Iterable<string>,
   threads: number = availableParallelism(),
 ): AsyncGenerator<Finding, number> {
   const ranges = rangesOf(store, registers);
-  const [first, second] = [await ranges.next(), await ranges.next()];
-  if (first.done === true) return 0;
-  if (second.done === true) return yield* collect([createRangeCheck(store)], only(first.value));
+  const first: RecordRange[] = []; // up to the first range that does not end its register
+  while (first.at(-1)?.to === undefined) {
+    const next = await ranges.next();
+    if (next.done === true) return yield* collect([createRangeCheck(store)], joined(first, ranges));
+    first.push(next.value);
+  }
   const workers = Array.from({ length: threads }, () => startWorker(location));
   try {
-    const all = (async function* () {
-      yield first.value;
-      yield second.value;
-      yield* ranges;
-    })();
     return yield* collect(
       // Each worker gets its next range before it finishes the current one, so it never waits for this thread.
       workers.flatMap(({ check }): CheckRange[] => [check, (range) => check(range)]),
-      all,
+      joined(first, ranges),
     );
   } finally {
     await Promise.all(workers.map(({ worker }) => worker.terminate()));
   }
 }
 
-async function* only<T>(value: T): AsyncGenerator<T, undefined> {
-  yield value;
+async function* joined<T>(first: readonly T[], rest: AsyncIterable<T>): AsyncGenerator<T, undefined> {
+  yield* first;
+  yield* rest;
   return undefined;
 }
 

@@ -40,6 +40,9 @@ export async function restoreItem(parts: Restoring, { item, of }: Lack): Promise
   const value = rows && (await findValue(parts, item));
   if (rows === undefined || value === undefined) return;
   if (of === "rows") await mender.keep(...rows);
+  if (item.kind === "record")
+    for (const index of ["found_by", "likenesses"] as const)
+      await mender.keep(index, { register: item.register, record: item.id });
   const change = { ...item, value } as ItemChange;
   if (change.kind === "record")
     await mender.store.putDerived(item.register, [{ number: change.value.changed.number, after: [change.value] }]);

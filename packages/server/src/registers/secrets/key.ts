@@ -86,7 +86,12 @@ export async function replaceSecretsKey(location: RegistersLocation, store: Regi
 /** A separate keyring, because the vault's keyring drops keys that its records no longer need. */
 async function open({ folder, passphrase }: RegistersLocation, store: RegisterStore): Promise<Opened> {
   const path = folder.registersKeyring;
+  const hasValues = await hasSecrets(store); // first, since another notary may store a key and values meanwhile
   const stored = await store.readKey();
+  if (stored === undefined && hasValues) {
+    const message = "The key of the registers' names is missing from the database. Run attestry repair --from BACKUP.";
+    throw new AttestryError("UNAVAILABLE_KEYS", message); // a new key would make the old names look forged
+  }
   const cure = `${store.isShared ? "Copy it from the notary that has the newest" : "Restore it from a backup"}, with registers.passphrase if that is beside it.`;
   if (!existsSync(path) && stored !== undefined) {
     const message = `The registers' keyring ${path} is missing, and names are encrypted with it. ${cure}`;
@@ -98,6 +103,12 @@ async function open({ folder, passphrase }: RegistersLocation, store: RegisterSt
   if (!keyring.keys.some(({ id }) => id === wrapperIdOf(wrapped)))
     throw new AttestryError("UNAVAILABLE_KEYS", `The registers' keyring lacks the key of their names. ${cure}`);
   return { keyring, wrapped, secrets: createSecrets(store, await keyring.unwrap(wrapped, context)) };
+}
+
+async function hasSecrets({ rows }: RegisterStore): Promise<boolean> {
+  for (const table of ["secrets", "applied_secrets"] as const)
+    if ((await rows.scan(table, undefined, 1)).length > 0) return true;
+  return false;
 }
 
 /** For programs that only read: undefined if no key is stored, and none is made. @throws as `SecretsKey.secrets` */
