@@ -1,0 +1,293 @@
+// Whoever can write the notary's tables gets no false answer and no forbidden act; the audit names the edit, and the repair
+// mends it. Tables and columns are read from the databases, so a new one is covered unasked.
+// Each table gets one edit on both databases, and on one of them that edit is also examined by itself.
+// ATTESTRY_TEST_RUNS=50 makes every edit of every column, each by itself. ATTESTRY_TEST_SEED chooses other edits and rows;
+// ATTESTRY_TEST_EDITS, a pattern such as "change records", limits them.
+import assert from "node:assert/strict";
+import { cpSync, readFileSync } from "node:fs";
+import { type TestContext, test } from "node:test";
+import { isDeepStrictEqual } from "node:util";
+import { isAttestryError } from "@attestry/core";
+import { encodeStep, parseStep } from "@attestry/core/register";
+import { runs } from "../../../../core/test-kit/runs.ts";
+import { findingsOf, type RunningCopy, startCopy } from "../../../test-kit/backup.ts";
+import { type Edit, labelOf, listEdits, makeEdit, shuffled } from "../../../test-kit/insider/edits.ts";
+import {
+  type Answer,
+  isFalse,
+  listQuestions,
+  type Question,
+  readContent,
+  tryForbidden,
+} from "../../../test-kit/insider/questions.ts";
+import { makeScene, type Place, type Scene, sale } from "../../../test-kit/insider/scene.ts";
+import { openAllTables, type Row, type Table, type Tables } from "../../../test-kit/insider/tables.ts";
+import { temporaryFolder } from "../../../test-kit/notary.ts";
+import { postgresForTests } from "../../../test-kit/postgres/server.ts";
+import { backUp } from "../backup/backup.ts";
+import { schemas } from "../schemas.ts";
+import { repair } from "./repair.ts";
+
+/** Edits that nothing can be checked against, by their labels. They still must change no answer and allow no act. */
+const unchecked: readonly (readonly [label: RegExp, reason: string])[] = [
+  [/ (turn|log\.fence)\b/, "a lock, which each writer takes anew"],
+  [/ (part|vault_schema)\b/, "the version of the tables: a program that does not know it refuses to start"],
+  [/ (follows|followed|deliveries)\b/, "subscriptions are not in the log"],
+  [/ (pending|blinding)\b/, "a crash can leave such a row; the log decides whether it counts"],
+  [
+    / vault_upload\.(wrapp|header|place|tail|content_hash|size|segments)/,
+    "until an upload is complete, only its data key protects it",
+  ],
+  [/ chains\b/, "whoever verifies a proof checks its certificates"],
+  [/\.(last_used_at|seen_at|touched_at|lock_holder|lock_until)$/, "the time of last use, and an upload's lock"],
+  [/ (actions\.sequence|credentials\.place|issuers\.place|news\.id)$/, "a number that only orders a list"],
+  [/^delete (sessions|invitations|vault_upload|vault_label|cosigned)$/, "nothing records that it was there"],
+  [/^insert anchor$| anchor\.(ledger|submitted_at|journal|block|problem)$/, "notes beside an anchor's proof"],
+];
+
+const seed = process.env["ATTESTRY_TEST_SEED"] || "1";
+const wanted = new RegExp(process.env["ATTESTRY_TEST_EDITS"] ?? "");
+const isChecked = (edit: Edit): boolean => !unchecked.some(([label]) => label.test(labelOf(edit)));
+/** Edits that share one repair. */
+const groupSize = 24;
+
+const postgres = postgresForTests();
+
+test("on SQLite, no edit of any table changes an answer, and each is named and mended", async (t) => {
+  await tryEdits(t, await makeScene(t, undefined), async () => undefined);
+});
+
+test("on PostgreSQL too", { skip: postgres.skip ?? false }, async (t) => {
+  const server = await postgres.server();
+  const addresses = (owner: string) => ({ owner, superuser: owner.replace(/\/\/\w+:/, "//admin:") });
+  const original = await server.createDatabase();
+  const name = new URL(original).pathname.slice(1);
+  let copies = 0;
+  await tryEdits(t, await makeScene(t, addresses(original)), async () => {
+    const ending = `_${++copies}`;
+    await server.sql("postgres://x/postgres", `CREATE DATABASE ${name}${ending} TEMPLATE ${name} OWNER ${name}`);
+    return addresses(original + ending);
+  });
+});
+
+interface Copy extends AsyncDisposable {
+  readonly where: { readonly data: string; readonly database?: string; readonly witnessKeys: readonly string[] };
+  readonly server: RunningCopy;
+  readonly tables: Tables;
+}
+
+interface Trial {
+  readonly t: TestContext;
+  readonly scene: Scene;
+  /** The answers before any edit. */
+  readonly right: ReadonlyMap<Question, Answer>;
+  /** The rows before any edit. */
+  readonly rows: ReadonlyMap<string, readonly Row[]>;
+  readonly faults: string[];
+  /** A running copy of the scene. */
+  copy(): Promise<Copy>;
+}
+
+async function tryEdits(t: TestContext, scene: Scene, copyDatabase: () => Promise<Place["database"]>): Promise<void> {
+  async function open({ data, database }: Place): Promise<Copy> {
+    const where = { data, witnessKeys: scene.witnessKeys, ...(database && { database: database.owner }) };
+    const server = await startCopy(t, { ...scene.options, ...where });
+    const tables = await openAllTables(data, database?.superuser);
+    const close = async (): Promise<void> => {
+      await server.close();
+      await tables[Symbol.asyncDispose]();
+    };
+    t.after(close);
+    return { where, server, tables, [Symbol.asyncDispose]: close };
+  }
+  async function copy(): Promise<Copy> {
+    const data = temporaryFolder(t);
+    cpSync(scene.data, data, { recursive: true, filter: (path) => !path.endsWith("reserve") });
+    return open({ data, database: await copyDatabase() });
+  }
+  const backup = temporaryFolder(t);
+  const original = await open(scene);
+  const questions = listQuestions(scene);
+  await askAll(questions, original.server); // the first use of a token changes its row
+  assert.deepEqual(await tryForbidden(scene, original.server), []);
+  const right = await askAll(questions, original.server);
+  const unanswered = [...right].flatMap(([{ name }, { status }]) => (status === 200 ? [] : [`${status} ${name}`]));
+  assert.equal(unanswered.length, 2, `only title 7 and the erased label do not exist: ${unanswered}`);
+  assert.deepEqual(await findingsOf(original.where), []);
+  const all = [...original.tables.all.values()].filter(({ isShared }) => isShared === (scene.database !== undefined));
+  await original.server.close();
+  const rows = await original.tables.read();
+  await backUp({ ...original.where, location: backup });
+
+  const edits: Edit[] = [];
+  for (const table of all) {
+    const [present = [], earlier = []] = [rows.get(table.name), scene.earlier.get(table.name)];
+    assert.ok(present.length + earlier.length > 0, `the scene needs a row in ${table.name}`);
+    edits.push(...(await choose(table, listEdits(table, present, earlier, seed))));
+  }
+  await original[Symbol.asyncDispose]();
+  const aimed = aimedEdits(scene, rows).filter((edit) => wanted.test(labelOf(edit)));
+  const trial: Trial = { t, scene, right, rows, faults: [], copy };
+  const alone = [...edits, ...aimed].filter((edit) => runs(1) > 1 || isExaminedOn(scene, edit));
+  await editOneByOne(trial, alone);
+  for (const group of groupsOf(edits.filter(isChecked)))
+    await repairTogether(trial, group, backup).catch((error) => trial.faults.push(`${group.map(labelOf)}: ${error}`));
+  t.diagnostic(`${edits.length} edits of ${all.length} tables, ${alone.length} by themselves; seed ${seed}`);
+  assert.ok(trial.faults.length === 0, trial.faults.join("\n"));
+}
+
+/** Those that the table's constraints allow, as many as this run makes; one that can be checked comes first. */
+async function choose(table: Table, all: readonly Edit[]): Promise<Edit[]> {
+  const mixed = shuffled(all, `${seed} ${table.name} ${table.isShared}`).filter((edit) => wanted.test(labelOf(edit)));
+  const chosen: Edit[] = [];
+  for (const edit of [...mixed.filter(isChecked), ...mixed.filter((one) => !isChecked(one))]) {
+    const way = await makeEdit(table, edit);
+    if (way === undefined) continue;
+    await table.replace(way.added, way.removed);
+    if (chosen.push({ ...edit, ways: [way] }) >= runs(1)) break;
+  }
+  assert.ok(chosen.length > 0 || mixed.length < all.length, `no edit of ${table.name} is possible`);
+  return chosen;
+}
+
+/** The tables that both databases have are divided between them. */
+function isExaminedOn({ database }: Scene, edit: Edit): boolean {
+  const schema = schemas.find(({ tables }) => edit.table in tables);
+  const isInBoth = schema?.file !== undefined && !schema.isLocal && edit.table !== "turn";
+  return (
+    !isInBoth || !isChecked(edit) || shuffled([true, false], `${seed} ${edit.table}`)[0] === (database !== undefined)
+  );
+}
+
+/** What an insider would really try, which chance would seldom find. */
+function aimedEdits({ registers, vault, earlier }: Scene, rows: ReadonlyMap<string, readonly Row[]>): Edit[] {
+  function change(
+    table: string,
+    isMeant: (row: Row) => boolean,
+    column: string,
+    value: (row: Row) => Row[string],
+  ): Edit {
+    const row = rows.get(table)?.find(isMeant) ?? assert.fail(`no such row in ${table}`);
+    return { table, kind: "change", column, ways: [{ removed: [row], added: [{ ...row, [column]: value(row) }] }] };
+  }
+  const isFrozen = (row: Row): boolean => row["record"] === "2";
+  const isSale = (row: Row): boolean => row["register"] === "land" && row["number"] === registers.pending.application;
+  const toThief = (row: Row): Buffer =>
+    Buffer.from(encodeStep({ ...parseStep(row["step"] as Buffer), change: sale(registers.owner, registers.thief) }));
+  return [
+    change("records", isFrozen, "state", () => earlier.get("records")?.find(isFrozen)?.["state"] ?? null),
+    change("applications", isSale, "step", toThief),
+    change(
+      "vault_object",
+      (row) => row["id"] === vault.held.id,
+      "holds",
+      () => "[]",
+    ),
+    change(
+      "credentials",
+      (row) => row["name"] === "camera",
+      "roles",
+      () => "administrator",
+    ),
+  ];
+}
+
+async function askAll(questions: Iterable<Question>, server: RunningCopy): Promise<Map<Question, Answer>> {
+  const answers = new Map<Question, Answer>();
+  for (const question of questions) answers.set(question, await question.ask(server));
+  return answers;
+}
+
+/** Notes false answers. @returns the questions whose answers are not as before */
+async function askAgain({ right, faults }: Trial, server: RunningCopy, label: string): Promise<Question[]> {
+  const differing: Question[] = [];
+  for (const [question, answer] of await askAll(right.keys(), server)) {
+    const before = right.get(question) as Answer;
+    if (isFalse(question, before, answer)) faults.push(`${label}: ${question.name}: ${difference(before, answer)}`);
+    if (!isDeepStrictEqual(answer, before)) differing.push(question);
+  }
+  return differing;
+}
+
+async function act({ scene, faults }: Trial, server: RunningCopy, label: string): Promise<void> {
+  for (const happened of await tryForbidden(scene, server)) faults.push(`${label}: ${happened}`);
+}
+
+function difference(before: Answer, after: Answer): string {
+  const [one, other] = [JSON.stringify(before), JSON.stringify(after)];
+  const at = Math.max(0, one.split("").findIndex((letter, index) => letter !== other[index]) - 40);
+  return `…${one.slice(at, at + 110)}… became …${other.slice(at, at + 110)}…`;
+}
+
+/** Makes each edit under a running notary, and takes it back. A notary that is not as before is replaced. */
+async function editOneByOne(trial: Trial, edits: readonly Edit[]): Promise<void> {
+  const { scene, right, rows, faults } = trial;
+  let copy: Copy | undefined;
+  for (const edit of edits) {
+    if (!isDeepStrictEqual(await copy?.tables.all.get(edit.table)?.read(), rows.get(edit.table))) {
+      await copy?.[Symbol.asyncDispose]();
+      copy = undefined;
+    }
+    copy ??= await trial.copy();
+    const [label, table] = [labelOf(edit), copy.tables.all.get(edit.table) as Table];
+    const way = (await makeEdit(table, edit)) ?? assert.fail(label);
+    const edited = await table.read();
+    const differing = await askAgain(trial, copy.server, label);
+    if (isChecked(edit)) await checkNamed(copy).catch((error) => faults.push(`${label}: ${error}`));
+    await act(trial, copy.server, label);
+    const isRead = ["vault_object", "object", "segment"].includes(table.name);
+    if (isRead && (await readContent(scene, copy.server)).includes("false")) faults.push(`${label}: false content`);
+    const isUntouched = !isRead && table.schema !== "log" && isDeepStrictEqual(await table.read(), edited);
+    const again =
+      isUntouched && (await table.replace(way.added, way.removed)) && (await askAll(differing, copy.server));
+    if (again && [...again].every(([question, answer]) => isDeepStrictEqual(answer, right.get(question)))) continue;
+    await copy[Symbol.asyncDispose]();
+    copy = undefined;
+  }
+  await copy?.[Symbol.asyncDispose]();
+}
+
+/** An audit that stops because the log is gone or is another has told so too. */
+async function checkNamed({ where }: Copy): Promise<void> {
+  try {
+    assert.ok((await findingsOf(where)).length > 0, "the audit passes");
+  } catch (error) {
+    if (!isAttestryError(error) || !["NOT_FOUND", "FATAL_CORRUPT"].includes(error.code)) throw error;
+  }
+}
+
+/** No group has two edits of one table. */
+function groupsOf(edits: readonly Edit[]): Edit[][] {
+  const groups: Edit[][] = [];
+  for (const edit of shuffled(edits, seed)) {
+    const group = groups.find((one) => one.length < groupSize && one.every(({ table }) => table !== edit.table));
+    if (group === undefined) groups.push([edit]);
+    else group.push(edit);
+  }
+  return groups;
+}
+
+async function repairTogether(trial: Trial, edits: readonly Edit[], backup: string): Promise<void> {
+  const { t, scene, right, faults } = trial;
+  const label = `after the repair of ${edits.map(labelOf).join(", ")}`;
+  const copy = await trial.copy();
+  for (const edit of edits) assert.ok(await makeEdit(copy.tables.all.get(edit.table) as Table, edit), labelOf(edit));
+  await askAgain(trial, copy.server, edits.map(labelOf).join(", "));
+  await copy[Symbol.asyncDispose]();
+  const { ok, needsBackup, findings, evidence } = await repair({ ...copy.where, from: { location: backup } });
+  if (!ok)
+    return void faults.push(`${label}: ${[...needsBackup, ...findings.map(({ message }) => message)].join(" | ")}`);
+  const kept = evidence === undefined ? "" : readFileSync(evidence, "utf8");
+  for (const edit of edits)
+    if (edit.ways[0]?.added.length !== 0 && !kept.includes(`{"table":"${edit.table}"`))
+      faults.push(`${labelOf(edit)}: no evidence is kept`);
+  const server = await startCopy(t, { ...scene.options, ...copy.where });
+  for (const question of await askAgain(trial, server, label))
+    if (question.kind !== "unlogged")
+      faults.push(
+        `${label}: ${question.name}: ${difference(right.get(question) as Answer, await question.ask(server))}`,
+      );
+  await act(trial, server, label);
+  if ((await readContent(scene, server)).some((one) => one !== "right")) faults.push(`${label}: content is not read`);
+  await server.close();
+}

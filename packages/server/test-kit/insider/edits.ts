@@ -1,0 +1,93 @@
+/** The edits that can be made in a table, from nothing but its columns and rows. A seed chooses rows and bits. */
+import { hash } from "node:crypto";
+import { isDeepStrictEqual } from "node:util";
+import type { Row, Table, Value } from "./tables.ts";
+
+export interface Change {
+  readonly removed: readonly Row[];
+  readonly added: readonly Row[];
+}
+
+export interface Edit {
+  readonly table: string;
+  readonly kind: "change" | "swap" | "delete" | "insert" | "set back";
+  readonly column?: string;
+  /** Ways to make it: the first counts that the table's constraints allow. */
+  readonly ways: readonly Change[];
+}
+
+export const labelOf = ({ kind, table, column }: Edit): string => `${kind} ${table}${column ? `.${column}` : ""}`;
+
+export function shuffled<T>(items: readonly T[], seed: string): T[] {
+  const ranked = items.map((item, at) => ({ item, rank: hash("sha256", `${seed} ${at}`) }));
+  return ranked.sort((a, b) => a.rank.localeCompare(b.rank)).map(({ item }) => item);
+}
+
+const numberFrom = (seed: string): number => hash("sha256", seed, "buffer").readUInt32BE();
+
+/** @param earlier every version of its rows that there ever was */
+export function listEdits(table: Table, rows: readonly Row[], earlier: readonly Row[], seed: string): Edit[] {
+  const { name, columns, key } = table;
+  const edits: Edit[] = [];
+  function add(kind: Edit["kind"], column: string | undefined, from: readonly Row[], ways: (row: Row) => Change[]) {
+    const some = shuffled(from, `${seed} ${name} ${kind} ${column}`).flatMap(ways);
+    if (some.length > 0) edits.push({ table: name, kind, ...(column && { column }), ways: some.slice(0, 100) });
+  }
+  const changed = (row: Row, column: string): Row => ({
+    ...row,
+    [column]: otherValue(row[column] ?? null, columns[column] ?? "", numberFrom(`${seed} ${name} ${column}`)),
+  });
+  const withKeyOf = (row: Row): Row[] => rows.filter((one) => key.every((at) => isDeepStrictEqual(one[at], row[at])));
+  const isPresent = (row: Row): boolean => withKeyOf(row).some((one) => isDeepStrictEqual(one, row));
+  for (const column of Object.keys(columns)) {
+    add("change", column, rows, (row) => [{ removed: [row], added: [changed(row, column)] }]);
+    add("swap", column, rows, (row) => {
+      const other = rows.find((one) => !isDeepStrictEqual(one[column], row[column]));
+      if (other === undefined) return [];
+      const added = [
+        { ...row, [column]: other[column] ?? null },
+        { ...other, [column]: row[column] ?? null },
+      ];
+      return added.every(isPresent) ? [] : [{ removed: [row, other], added }];
+    });
+  }
+  add("delete", undefined, rows, (row) => [{ removed: [row], added: [] }]);
+  add("insert", undefined, rows.length > 0 ? rows : earlier, (row) =>
+    [...key.map((column) => [column]), Object.keys(columns)].map((some) => ({
+      removed: [],
+      added: [some.reduce(changed, row)],
+    })),
+  );
+  add("set back", undefined, earlier, (row) => (isPresent(row) ? [] : [{ removed: withKeyOf(row), added: [row] }]));
+  return edits;
+}
+
+/** As close to the value as can be, so that it is still well-formed. A text changes at its end: an address keeps its host. */
+function otherValue(value: Value, type: string, random: number): Value {
+  if (value === null) return /int/.test(type) ? 1 : /blob|bytea/.test(type) ? Buffer.of(1) : "1";
+  if (typeof value === "number") return value + 1;
+  if (typeof value === "string")
+    return /^[[{]/.test(value) ? JSON.stringify(otherJson(JSON.parse(value), random)) : otherText(value);
+  if (value.length === 0) return Buffer.of(1);
+  const [bytes, at] = [Buffer.from(value), random % value.length];
+  bytes.writeUInt8(bytes.readUInt8(at) ^ 1, at);
+  return bytes;
+}
+
+const otherText = (text: string): string => text.slice(0, -1) + (text.endsWith("1") ? "2" : "1");
+
+function otherJson(value: unknown, random: number): unknown {
+  if (typeof value === "string") return otherText(value);
+  if (typeof value !== "object" || value === null) return typeof value === "number" ? value + 1 : !value;
+  const members = Object.entries(value);
+  if (members.length === 0) return Array.isArray(value) ? ["1"] : { other: 1 };
+  if (Array.isArray(value)) return random % 2 === 0 ? value.slice(1) : value.with(0, otherJson(value[0], random >>> 1));
+  const [name, member] = members[random % members.length] as [string, unknown];
+  return { ...value, [name]: otherJson(member, random >>> 3) };
+}
+
+/** @returns the way that was taken; undefined if the constraints allow none */
+export async function makeEdit(table: Table, { ways }: Edit): Promise<Change | undefined> {
+  for (const way of ways) if (await table.replace(way.removed, way.added)) return way;
+  return undefined;
+}
