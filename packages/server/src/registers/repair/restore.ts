@@ -1,17 +1,19 @@
 /** Restores one missing item or row, from derived data or an older copy, and only to the value that the log has. */
 import { decodeHex, equalBytes } from "@attestry/core";
+import type { RecordState } from "@attestry/core/register";
 import type { NotaryIssuer } from "../../access/notary-issuer.ts";
 import type { Fact } from "../../log/map/own-state.ts";
 import type { Derived } from "../derive/replay.ts";
 import { doubtful, type Examiner } from "../examine/examiner.ts";
 import type { Lack } from "../examine/lacking.ts";
 import { isIntact } from "../examine/stray-rows.ts";
+import { likenessOf } from "../fields/likeness.ts";
 import type { Blinding } from "../state/blinding.ts";
 import { stateEntry } from "../state/entries.ts";
 import { describeItem, digestOf, fits, type ItemId, nameOf, unknown } from "../state/facts.ts";
 import type { RegisterLogWriter } from "../state/log-writer.ts";
 import { hasOwnRows } from "../store/items.ts";
-import type { ItemChange, ItemKind, ItemValues } from "../store.ts";
+import { type ItemChange, type ItemKind, type ItemValues, keysOf } from "../store.ts";
 import type { Mender } from "./mender.ts";
 
 export interface Restoring {
@@ -40,14 +42,22 @@ export async function restoreItem(parts: Restoring, { item, of }: Lack): Promise
   const value = rows && (await findValue(parts, item));
   if (rows === undefined || value === undefined) return;
   if (of === "rows") await mender.keep(...rows);
-  if (item.kind === "record")
-    for (const index of ["found_by", "likenesses"] as const)
-      await mender.keep(index, { register: item.register, record: item.id });
+  if (item.kind === "record") await keepWrongIndexRows(mender, value as RecordState);
   const change = { ...item, value } as ItemChange;
   if (change.kind === "record")
     await mender.store.putDerived(item.register, [{ number: change.value.changed.number, after: [change.value] }]);
   else if (hasOwnRows(change)) await mender.store.putItems([change]);
   mender.mended(describeItem(item));
+}
+
+/** Storing a record replaces its rows in these indexes. */
+async function keepWrongIndexRows({ store, keep }: Mender, state: RecordState): Promise<void> {
+  const of = { register: state.register, record: state.number };
+  for (const row of await store.rows.find("found_by", of))
+    if (!keysOf(state).includes(row.key)) await keep("found_by", row);
+  for (const row of await store.rows.find("likenesses", of))
+    if (!likenessOf(state).some(({ digest }) => equalBytes(decodeHex(digest), row.digest)))
+      await keep("likenesses", row);
 }
 
 /** The value that fits the item's fact, if any source has it. */
