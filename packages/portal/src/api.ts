@@ -1,6 +1,7 @@
 /** Requests from the pages to the notary that served the portal. */
 import { AttestryError } from "@attestry/core";
 import { createNotaryClient, type EntryPage, type NotaryClient } from "@attestry/core/client";
+import { serverFailure } from "./server-failure.ts";
 
 export const notary: NotaryClient = createNotaryClient({ url: location.origin });
 
@@ -35,6 +36,7 @@ async function get(path: string, timeout = 30_000): Promise<Response> {
     throw new AttestryError("UNAVAILABLE_SERVER", undefined, { cause });
   }
   if (response.status === 429) throw new AttestryError("POLICY_RATE");
-  if (!response.ok) throw new AttestryError(response.status >= 500 ? "UNAVAILABLE_SERVER" : "MALFORMED_REQUEST");
+  if (response.status >= 500) throw await serverFailure(response);
+  if (!response.ok) throw new AttestryError("MALFORMED_REQUEST");
   return response;
 }

@@ -1,6 +1,7 @@
 /** The signed-in user, according to the notary. */
 import { AttestryError } from "@attestry/core";
 import type { NotaryStatus } from "@attestry/core/client";
+import { serverFailure } from "./server-failure.ts";
 
 export interface Session {
   readonly signedIn: boolean;
@@ -52,7 +53,7 @@ async function exchange(path: string, init: RequestInit = {}): Promise<unknown> 
     throw new AttestryError("UNAVAILABLE_SERVER", undefined, { cause });
   }
   if (response.ok) return response.json();
-  if (response.status >= 500) throw new AttestryError("UNAVAILABLE_SERVER");
+  if (response.status >= 500) throw await serverFailure(response);
   throw new AttestryError(
     response.status === 401 || response.status === 403 ? "POLICY_FORBIDDEN" : "MALFORMED_REQUEST",
   );

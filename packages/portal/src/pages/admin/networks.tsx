@@ -5,6 +5,7 @@ import { useState } from "preact/hooks";
 import { Failure } from "../../parts/failure.tsx";
 import { ChoiceField, TextField } from "../../parts/field.tsx";
 import { Icon } from "../../parts/icons.tsx";
+import { serverFailure } from "../../server-failure.ts";
 import { fetchAs, type Session } from "../../session.ts";
 import { useAction } from "../../use-action.ts";
 import { useCount } from "./anchoring.tsx";
@@ -221,7 +222,7 @@ async function ask(session: Session, path: string, body?: object): Promise<Respo
   if (response.ok) return response;
   if (response.status === 404) throw new AttestryError("NOT_FOUND");
   if (response.status === 401 || response.status === 403) throw new AttestryError("POLICY_FORBIDDEN");
-  if (response.status >= 500) throw new AttestryError("UNAVAILABLE_SERVER");
+  if (response.status >= 500) throw await serverFailure(response);
   const { detail } = (await response.json()) as { detail?: string };
   throw new AttestryError("MALFORMED_REQUEST", detail);
 }
