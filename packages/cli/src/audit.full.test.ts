@@ -29,7 +29,7 @@ const groups: readonly (readonly Tampering[])[] = [
     {
       what: "all anchors deleted",
       tamper: (data) => edit(data, "anchors.db", "DELETE FROM anchor"),
-      expected: ["anchor", "missing", /No anchors are stored on local, although this notary had \d+ .*backup/],
+      expected: ["anchor", "missing", /No anchors are stored on local, although this notary had \d+ .*repair --from BACKUP/],
     },
     {
       what: "all cosignatures deleted",
@@ -166,7 +166,7 @@ const groups: readonly (readonly Tampering[])[] = [
     {
       what: "access.db deleted",
       tamper: (data) => remove(data, "access.db"),
-      expected: ["storage", "missing", /access\.db is missing.*\d+ administrative actions.*backup/],
+      expected: ["storage", "missing", /access\.db is missing.*\d+ administrative actions.*repair --from BACKUP/],
     },
   ],
 ];

@@ -528,7 +528,7 @@ test("in Spanish, on a phone, by keyboard alone: found, played, held, released, 
 test("an unreachable notary, an ended session and damaged content have their own messages", async (t) => {
   const server = await startVault(t);
   if (server === undefined) return;
-  const { id } = await server.store(createWav(12), { subject: "Radio 3", type: "audio/wav" });
+  const { id } = await server.store(createWav(24), { subject: "Radio 3", type: "audio/wav" });
   const page = await enter(t, server, ["custodian"], `/vault/${id}`);
   await purpose(page).fill("review");
   const play = page.getByRole("button", { name: "Play here" });
@@ -540,10 +540,16 @@ test("an unreachable notary, an ended session and damaged content have their own
   await page.unroute("**/content?**");
   const stored = globSync(`**/${id}`, { cwd: server.data })[0] ?? assert.fail("it is not on the disk");
   const ciphertext = readFileSync(join(server.data, stored));
-  ciphertext[1_500_000] = (ciphertext[1_500_000] ?? 0) ^ 1;
-  writeFileSync(join(server.data, stored), ciphertext);
-  await page.getByRole("button", { name: "Export a copy" }).click();
-  await page.getByText("The copy is incomplete. Nothing was saved.").waitFor();
+  // Damage in the third segment shows when sending has begun; in the second, before that.
+  for (const [at, message] of [
+    [2_500_000, "The copy is incomplete. Nothing was saved."],
+    [1_500_000, "The stored data is damaged."],
+  ]) {
+    ciphertext[at] ^= 1;
+    writeFileSync(join(server.data, stored), ciphertext);
+    await page.getByRole("button", { name: "Export a copy" }).click();
+    await page.getByText(message).waitFor();
+  }
   await checkAccessibility(page);
   await page.context().clearCookies();
   await play.click();
