@@ -29,7 +29,11 @@ const groups: readonly (readonly Tampering[])[] = [
     {
       what: "all anchors deleted",
       tamper: (data) => edit(data, "anchors.db", "DELETE FROM anchor"),
-      expected: ["anchor", "missing", /No anchors are stored on local, although this notary had \d+ .*repair --from BACKUP/],
+      expected: [
+        "anchor",
+        "missing",
+        /No anchors are stored on local, although this notary had \d+ .*repair --from BACKUP/,
+      ],
     },
     {
       what: "all cosignatures deleted",

@@ -15,15 +15,17 @@ export interface IdentifyProps {
   readonly register: string;
   /** Also in a public register, where a pass adds only free text. */
   readonly always?: boolean;
+  /** The page has a section for signing, which says where passkeys work. */
+  readonly besideSigning?: boolean;
 }
 
-export function Identify({ terms, register, always = false }: IdentifyProps): VNode | null {
+export function Identify({ terms, register, always = false, besideSigning = false }: IdentifyProps): VNode | null {
   const { busy, error, run } = useAction();
   const { value: rules } = useRemote(() => fetchRules(register), register);
   const { identify: words } = terms;
   const hasPass = currentPass() !== undefined;
   if (rules === undefined || (!always && !hasPass && isPublicRegister(rules))) return null;
-  if (!canSignAt(rules.page)) return <Elsewhere words={terms.elsewhere} page={rules.page} />;
+  if (!canSignAt(rules.page)) return besideSigning ? null : <Elsewhere words={terms.elsewhere} page={rules.page} />;
   const toggle = (): Promise<boolean> =>
     run(async () => {
       if (hasPass) forgetPass();

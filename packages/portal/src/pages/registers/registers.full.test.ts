@@ -73,7 +73,7 @@ test("anybody finds a title by its number or parcel, and sees its current state;
   await page.getByRole("heading", { name: "Follow this record" }).waitFor();
   await look(page, "register-record");
   await page.goto(`${server.url}/registers/land/records/KT9`);
-  await page.getByText("There is no record with this number.").waitFor();
+  await page.getByText("There is no record with this number, or it is not public.").waitFor();
 
   const registrar = await openPage(t, `${server.url}/registers/land/records/KT4711?lang=es`, {
     width: "phone",

@@ -107,7 +107,7 @@ test("an owner divides a title and joins it with another, and each record leads 
   await phone.getByRole("link", { name: "Joining of titles" }).click();
   await phone.getByLabel("Number", { exact: true }).fill("KT9");
   await phone.getByRole("button", { name: "Add this record" }).click();
-  await phone.getByText("There is no record with this number.").waitFor();
+  await phone.getByText("There is no record with this number, or it is not public.").waitFor();
   await phone.getByLabel("Number", { exact: true }).fill("KT2");
   await phone.getByLabel("Number", { exact: true }).press("Enter");
   await phone.getByText("1,600 of 1,600 m² are in the new records").waitFor();

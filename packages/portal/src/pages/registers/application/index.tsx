@@ -79,6 +79,7 @@ function Application({ words, route }: PageProps<ApplicationWords>): VNode {
           terms={words.terms}
           register={register}
           always={shown !== undefined && hasFreeText(shown.application)}
+          besideSigning={shown !== undefined && isUndecided(shown.application)}
         />
       )}
     </div>
@@ -106,7 +107,7 @@ function Shown({ words, shown, heading, onChanged }: ShownProps): VNode {
   const people = createPeople({ record, joined, step, values, own });
   const telling = { terms, people };
   const before = record && recordStateOf(record);
-  const isOpen = application.state === "waiting" || application.state === "received";
+  const isOpen = isUndecided(application);
   const after = isOpen ? lookAhead(shown) : undefined;
   const needed = after?.decision === "possible" ? after.missing : [];
   const missing = application.missing ?? needed;
@@ -183,4 +184,8 @@ function lookAhead({ step, rules, record, joined }: Loaded): ReturnType<typeof p
     approvals: [],
     now,
   });
+}
+
+function isUndecided({ state }: { readonly state: string }): boolean {
+  return state === "waiting" || state === "received";
 }
