@@ -62,7 +62,7 @@ async function benchRegister(data: string, name: string, count: number, database
 
 /** Each record has a holder, a parcel and a place. Returns records a second. */
 async function importAll({ url }: RunningNotary, token: string, count: number): Promise<number> {
-  const client = createRegisterClient({ url, token });
+  const client = createRegisterClient({ url, token, timeout: 600_000 });
   const start = performance.now();
   for (let from = 0; from < count; from += batchLength) {
     const records = Array.from({ length: batchLength }, (_, at) => numberOf(from + at)).map((number) => ({

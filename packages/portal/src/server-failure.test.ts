@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { serverFailure } from "./server-failure.ts";
 
-const codeOf = async (body) => (await serverFailure(new Response(body, { status: 503 }))).code;
+const codeOf = async (body: string) => (await serverFailure(new Response(body, { status: 503 }))).code;
 
 test("a refusal of tampered data is not reported as an unreachable notary", async () => {
   assert.equal(await codeOf('{"code":"UNAVAILABLE_MISMATCH"}'), "UNAVAILABLE_MISMATCH");

@@ -1,5 +1,5 @@
 /** Is killed while it replaces the registers' key, at the first statement that has the text: `node doomed-key.ts DATA TEXT`. */
-import { StatementSync } from "node:sqlite";
+import { DatabaseSync, StatementSync } from "node:sqlite";
 import { replaceRegistersKey } from "../src/app/keys/replace-registers-key.ts";
 
 const [data = "", text = ""] = process.argv.slice(2);
@@ -10,4 +10,9 @@ for (const method of ["run", "get"] as const) {
     return Reflect.apply(real, this, values);
   };
 }
+const { exec } = DatabaseSync.prototype;
+DatabaseSync.prototype.exec = function (this: DatabaseSync, sql: string) {
+  if (sql.includes(text)) process.kill(process.pid, "SIGKILL");
+  exec.call(this, sql);
+};
 await replaceRegistersKey({ data });

@@ -50,7 +50,7 @@ function* recordLines({ erased, erasuresUntil, snapshot, hasLeftObjectStore }: R
   for (const one of erased)
     yield "object" in one
       ? `  ${one.subject ?? "an upload"}. Record that again: attestry vault erase ${one.object} --order ORDER --purpose TEXT`
-      : `  values of record ${one.record} in the register ${one.register}, by order ${one.order}`;
+      : `  values of record ${one.record} in the register ${one.register}, by order ${one.order}. The record is refused until you erase them again: attestry register erase ${one.register} ${one.record}`;
   if (snapshot.isFinal) return;
   yield `Anything erased after ${erasuresUntil} is back: erase it again.`;
   yield "Repeat the replacements of keys, revocations, holds and register steps from after the snapshot.";

@@ -133,8 +133,11 @@ function witnessUrl(text: string): string {
 /** The number of inconsistencies, apart from records that were left out on purpose. */
 async function audit(options: AuditDataOptions, { erased }: RestoreResult, output: Output): Promise<number> {
   const { auditData } = await import("@attestry/server");
-  const leftOut = new Set<unknown>(erased.flatMap((one) => ("object" in one ? one.object : [])));
-  const isMeant = ({ problem, at }: Finding): boolean => problem === "missing" && leftOut.has(at.object);
+  const isMeant = ({ problem, at }: Finding): boolean =>
+    problem === "missing" &&
+    erased.some((one) =>
+      "object" in one ? one.object === at.object : one.register === at["register"] && one.record === at["record"],
+    );
   output.line("\nAuditing the copy. The notary can be started meanwhile.");
   let found = 0;
   for await (const finding of auditData(options)) {

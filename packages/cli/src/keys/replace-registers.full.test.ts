@@ -103,7 +103,12 @@ test("names, searches, webhooks, erasures and backups still work with the new ke
   await restore({ location, data: earlier, snapshot: 1, successor: "log.example/2" });
   const restored = await startOffice(t, { data: earlier });
   await checkNames(restored);
+  await assert.rejects(restored.record("land", "2"), { code: "UNAVAILABLE_MISMATCH" });
+  const again = { order: "1".repeat(64), reason: "an order" };
+  await assert.rejects(restored.erase("land", "2", { ...again, fields: ["place"] }), { code: "NOT_FOUND" });
+  await restored.erase("land", "2", { ...again, holders: ["B. Okafor"] });
   assert.doesNotMatch(JSON.stringify(await restored.record("land", "2")), /Okafor/);
+  assert.deepEqual(await findingsOf({ data: earlier }), []);
 
   writeFileSync(keyring, oldKeyring);
   assert.equal(await doctorOn(next.server.url, data), "fail");
@@ -117,7 +122,7 @@ test("after a kill during or just after the transaction, names can still be decr
   await first.server.close();
   const { data } = first.server;
   const doomed = join(import.meta.dirname, "../../../server/test-kit/doomed-key.ts");
-  for (const moment of ["UPDATE applied_secrets", "wal_checkpoint"]) {
+  for (const moment of ['into "applied_secrets"', "wal_checkpoint"]) {
     const [, signal] = await once(spawn(process.execPath, [doomed, data, moment], { stdio: "inherit" }), "exit");
     assert.equal(signal, "SIGKILL");
     const office = await startOffice(t, { data });

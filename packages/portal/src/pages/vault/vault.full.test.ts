@@ -544,8 +544,8 @@ test("an unreachable notary, an ended session and damaged content have their own
   for (const [at, message] of [
     [2_500_000, "The copy is incomplete. Nothing was saved."],
     [1_500_000, "The stored data is damaged."],
-  ]) {
-    ciphertext[at] ^= 1;
+  ] as const) {
+    ciphertext[at] = (ciphertext[at] ?? 0) ^ 1;
     writeFileSync(join(server.data, stored), ciphertext);
     await page.getByRole("button", { name: "Export a copy" }).click();
     await page.getByText(message).waitFor();

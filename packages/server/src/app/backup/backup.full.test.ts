@@ -55,8 +55,10 @@ test("the backups of one notary", async (t) => {
     mkdirSync(join(data, "notes"));
     writeFileSync(join(data, "notes", "für später.txt"), "kept");
     const upload = await vault.beginUpload({ size: 10 });
+    assert.ok(await vault.labelUpload(upload, { file: { name: "half.mp4" } }));
     await backUp({ data, location });
     assert.equal((await restore({ location, data: at("whole") })).registers, true);
+    assert.deepEqual(await findingsOf({ data: at("whole") }), []);
     const copy = await startCopy(t, { data: at("whole") });
     assert.deepEqual(await copy.read(deed.id), deed.content);
     assert.match(await copy.title("T-1"), /Moreau/);
@@ -116,7 +118,7 @@ test("the backups of one notary", async (t) => {
     await assert.rejects(replaceLogKeys({ data: at("earlier") }), /where the log goes on/);
     assert.deepEqual(globSync(at(`earlier/objects/*/${deed.id}*`)), []);
     const copy = await startCopy(t, { data: at("earlier") });
-    assert.doesNotMatch(await copy.title("T-1"), /Moreau/);
+    await assert.rejects(copy.title("T-1"), { code: /^UNAVAILABLE_/ });
     await assert.rejects(createVaultClient(copy).label(deed.id));
   });
 
@@ -126,6 +128,9 @@ test("the backups of one notary", async (t) => {
     await restore({ ...options, successor: "log.example/2" });
     const copy = await startCopy(t, { data: options.data });
     await createVaultClient(copy).erase(deed.id, "order 7", "expungement");
+    assert.match(String(await findingsOf(options)), /T-1/);
+    await createRegisterDataClient(copy).erase("land", "T-1", { order: "8".repeat(64), reason: "a court order" });
+    assert.doesNotMatch(await copy.title("T-1"), /Moreau/);
     await createRegisterClient(copy).importRecords("land", { records: [{ number: "T-2", holders }] });
     assert.equal((await copy.notary.entry(3)).registeredAt, (await server.notary.entry(3)).registeredAt);
     assert.deepEqual(await findingsOf(options), []);

@@ -49,6 +49,10 @@ export function dropUploads(folder: string): void {
   if (!existsSync(join(folder, "vault.db"))) return;
   using db = new DatabaseSync(join(folder, "vault.db"));
   db.exec(`PRAGMA secure_delete = ON; DELETE FROM vault_upload WHERE NOT ${isCommitted}`);
+  if (db.prepare("SELECT 1 FROM sqlite_schema WHERE name = 'vault_label'").get() === undefined) return;
+  db.exec(
+    "DELETE FROM vault_label WHERE object_id NOT IN (SELECT id FROM vault_object UNION SELECT id FROM vault_upload)",
+  );
 }
 
 /** The object store that the folder's `vault.json` names, or that of its storage. */

@@ -133,6 +133,7 @@ test(
       await standby.start();
       assert.equal(await send(server, statement), 200);
       assert.deepEqual(await standby.sql(database, "SELECT count(*) FROM attestry.entry"), [[String(size + 2)]]);
+      await until(() => [one, two].every(({ notary }) => notary.status.head.size === size + 2));
     }
   },
 );

@@ -11,6 +11,7 @@ import {
   nameOf,
   parseTally,
   parseValueMark,
+  partiesWithKeys,
   tallyName,
   valueName,
 } from "../state/facts.ts";
@@ -84,6 +85,7 @@ async function findIncomplete(on: Examiner, register: string, records: readonly 
   for (let at = 0; at < sought.length; at += pageLength)
     note("place", await rows.find("places", { register, digest: sought.slice(at, at + pageLength) }));
   const missing = await findMissingValues(on, records.flatMap(hashesWithValues));
+  for (const party of await findMissingNames(on, records.flatMap(partiesWithKeys))) missing.add(party);
   return records.flatMap((one): Lack[] => {
     const item = { kind: "record", register, id: one.number } as const;
     const keys = [
@@ -91,7 +93,7 @@ async function findIncomplete(on: Examiner, register: string, records: readonly 
       ...likenessOf(one).map(({ digest }) => `likeness ${digest}`),
       ...soughtFieldsOf(one).map(({ digest }) => `place ${digest}`),
     ];
-    const hashes = hashesWithValues(one).filter((hash) => missing.has(hash));
+    const hashes = [...hashesWithValues(one), ...partiesWithKeys(one)].filter((hash) => missing.has(hash));
     return [
       ...(keys.every((key) => indexed.has(`${one.number} ${key}`)) ? [] : [{ item, of: "index" } as const]),
       ...(hashes.length === 0 ? [] : [{ item, of: "values", hashes } as const]),
@@ -108,6 +110,13 @@ async function findMissingValues(
   const absent = hashes.filter((hash) => !stored.has(hash));
   const marks = (await prover.facts(absent.map(valueName))).map(parseValueMark);
   return new Set(absent.filter((_, at) => marks[at] === "usual" || marks[at] === "stored"));
+}
+
+async function findMissingNames({ store, prover }: Examiner, parties: readonly Hash[]): Promise<Hash[]> {
+  const stored = await store.readSecrets(parties);
+  const absent = [...new Set(parties)].filter((party) => !stored.has(party));
+  const marks = (await prover.facts(absent.map(valueName))).map(parseValueMark);
+  return absent.filter((_, at) => marks[at] === "stored");
 }
 
 async function* examineApplications(on: Examiner, register: string, ids: readonly string[]): AsyncGenerator<Lack> {

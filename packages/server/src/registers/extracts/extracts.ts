@@ -72,7 +72,7 @@ export async function issueExtract(
   }
 }
 
-/** @param file SHA-256 of the extract @throws NOT_FOUND when the notary has not issued it */
+/** @param file SHA-256 of the extract @throws NOT_FOUND when the search does not find it */
 export async function findExtract(
   { reader, rules, issuer, earlierIssuers }: ReadContext,
   notary: IssueExtractOptions["notary"],
@@ -88,7 +88,7 @@ export async function findExtract(
     const worth = standing(record, version, rules.current(register).rules);
     return { register, number, version, standing: worth, issuedAt, entryIndex: found.index };
   }
-  throw new AttestryError("NOT_FOUND", "This notary has issued no extract with that thumbprint.");
+  throw new AttestryError("NOT_FOUND", "The search found no extract of this notary with that thumbprint.");
 }
 
 /** Whether the log has an extract of that version of the record, by this notary. */

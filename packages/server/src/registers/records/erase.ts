@@ -5,9 +5,9 @@
 
 import { AttestryError, encodeHex } from "@attestry/core";
 import type { ErasureAnswer, ErasureRequest } from "@attestry/core/client";
-import { encodeErasure, type Hash, hashesIn, isNameField } from "@attestry/core/register";
-import type { Secrets } from "../secrets/secrets.ts";
+import { encodeErasure, type Hash, hashesIn, isNameField, valuesIn } from "@attestry/core/register";
 import type { ReadContext, RegisterContext } from "../state/context.ts";
+import type { CheckedSecrets } from "../state/values.ts";
 
 /** @param announce called first; the erasure happens only after it resolves */
 export type Erase = ErasureRequest & { readonly announce: () => Promise<void> };
@@ -35,10 +35,13 @@ export async function eraseValues(
   });
 }
 
-/** Hashes of the record's whole history that still have a value: those of fields and people that are named, or all. */
+/**
+ * Hashes of the record's whole history that still have a value: those of fields and people that are named, or all.
+ * Values that are gone although the log has no erasure count too: a restore leaves out what was erased later.
+ */
 async function findDigests(
   { reader }: ReadContext,
-  secrets: Secrets,
+  secrets: CheckedSecrets,
   [register, number]: readonly [string, string],
   { fields, holders }: ErasureRequest,
 ): Promise<Hash[]> {
@@ -48,9 +51,16 @@ async function findDigests(
   const isElsewhere = async (party: Hash): Promise<boolean> =>
     (await reader.findRecords(register, [`party:${party}`], 2)).some((record) => record !== number);
   const steps = await reader.readSteps(register, number);
-  const hashes = hashesIn(steps.flatMap(({ parsed }) => parsed.change));
+  const changes = steps.flatMap(({ parsed }) => parsed.change);
+  const all = [...hashesIn(changes)];
+  const lost = await secrets.lost(all, await reader.readRecords(register, [number]));
+  const hashes = all.filter((hash) => !lost.has(hash));
   const opened = await secrets.open(hashes);
-  const found: Hash[] = [];
+  // A name that is gone cannot be compared, so any name stands for it.
+  const found = [...lost].filter((hash) => {
+    const field = valuesIn(changes).find(({ digest }) => digest === hash)?.name;
+    return isAll || (field === undefined || isNameField(field) ? wanted.size > 0 : fields?.includes(field));
+  });
   for (const hash of hashes) {
     const opening = opened(hash);
     if (opening === undefined) continue;

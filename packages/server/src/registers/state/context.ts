@@ -4,10 +4,10 @@ import { isForOthers, type Party, parcelsIn, recordsOf, type Step } from "@attes
 import type { EarlierIssuer } from "../../access/hand-over.ts";
 import type { NotaryIssuer } from "../../access/notary-issuer.ts";
 import type { RegisterLedgers } from "../ledger/ledgers.ts";
-import type { Secrets } from "../secrets/secrets.ts";
 import type { Allowance } from "./allowance.ts";
 import type { RegisterReader } from "./reader.ts";
 import type { RuleBook } from "./rule-book.ts";
+import type { CheckedSecrets } from "./values.ts";
 import type { RegisterWriter } from "./writer.ts";
 
 /** What is available both inside and outside a transaction. */
@@ -23,7 +23,7 @@ export interface ReadContext {
   /** The notary as a party. It holds the office that rule files call "keeper". */
   readonly notaryParty: Party;
   /** Names and values; opened on first use, because that is slow. @throws as `SecretsKey.secrets` */
-  secrets(): Promise<Secrets>;
+  secrets(): Promise<CheckedSecrets>;
   /** Whole seconds of Unix time. */
   readonly now: () => number;
 }

@@ -131,3 +131,8 @@ export function hashesWithValues({ holders, entries, fields, links }: RecordStat
   );
   return [...parties, ...[...entries, ...fields, ...links].flatMap(({ digest }) => digest ?? [])];
 }
+
+/** The parties with a key in a record. The log marks those whose name is stored. */
+export function partiesWithKeys({ holders, entries }: RecordState): Hash[] {
+  return [...holders, ...entries].flatMap(({ party }) => (party === undefined || isByName(party) ? [] : party));
+}

@@ -4,7 +4,6 @@ import { createKeyedLock } from "@attestry/core/lock";
 import type { Step } from "@attestry/core/register";
 import type { NotaryIssuer } from "../../access/notary-issuer.ts";
 import type { SecretsKey } from "../secrets/key.ts";
-import type { Secrets } from "../secrets/secrets.ts";
 import type { RegisterStore } from "../store.ts";
 import { type Blinding, createBlinding } from "./blinding.ts";
 import { lockKeysOf, type ReadContext } from "./context.ts";
@@ -13,7 +12,7 @@ import { createProver, type ReadSet } from "./prover.ts";
 import { createReader } from "./reader.ts";
 import { openRuleBook, type RuleBook } from "./rule-book.ts";
 import { createRuleFiles, type RuleFiles } from "./rule-files.ts";
-import { checkSecrets } from "./values.ts";
+import { type CheckedSecrets, checkSecrets } from "./values.ts";
 import { createWriter, type Reading, type RegisterWriter } from "./writer.ts";
 
 export interface RegisterStateParts {
@@ -76,7 +75,7 @@ export async function openRegisterState(parts: RegisterStateParts): Promise<Regi
 
   function startReading(seen?: ReadSet): Reads & Pick<Reading, "prover"> {
     const prover = createProver({ store, state, blinding, settled: logWriter.settled }, seen);
-    const secrets = async (): Promise<Secrets> => checkSecrets(await key.secrets(), prover, reader);
+    const secrets = async (): Promise<CheckedSecrets> => checkSecrets(await key.secrets(), prover, reader);
     const reader = createReader({ store, secrets, now }, prover);
     return { prover, reader, secrets };
   }

@@ -7,18 +7,31 @@ import type { Hash, RecordState } from "@attestry/core/register";
 import type { Openings, Secrets } from "../secrets/secrets.ts";
 import type { Secret } from "../store.ts";
 import type { Draft } from "./draft.ts";
-import { describeItem, encodeValueMark, hashesWithValues, parseValueMark, type ValueMark, valueName } from "./facts.ts";
+import {
+  describeItem,
+  encodeValueMark,
+  hashesWithValues,
+  parseValueMark,
+  partiesWithKeys,
+  type ValueMark,
+  valueName,
+} from "./facts.ts";
 import type { Prover } from "./prover.ts";
 import type { RegisterReader } from "./reader.ts";
 
 type Open = Parameters<Secrets["open"]>;
 
 /** `open` throws UNAVAILABLE_MISMATCH for a value that is missing or damaged, and omits one that was erased. */
+export interface CheckedSecrets extends Secrets {
+  /** Those of the hashes for which `open` throws. */
+  lost(hashes: readonly Hash[], records: readonly RecordState[]): Promise<Set<Hash>>;
+}
+
 export function checkSecrets(
   secrets: Secrets,
   prover: Prover,
   reader: Pick<RegisterReader, "readApplication">,
-): Secrets {
+): CheckedSecrets {
   /** For each hash that must have a value unless the log says otherwise: what it belongs to. */
   async function findOwners([, of, records = []]: Open): Promise<Map<Hash, string>> {
     const owners = new Map<Hash, string>();
@@ -43,7 +56,8 @@ export function checkSecrets(
       if (mark === "erased") continue;
       const value = openOrDamaged(opened, hash);
       const isExpected = mark === "stored" || (mark === "usual" && owners.has(hash));
-      if (value === "damaged" || (value === undefined && isExpected)) return owners.get(hash) ?? "a register";
+      if (value === "damaged" || (value === undefined && isExpected))
+        return owners.get(hash) ?? describeHolder(hash, query[2]);
       values.set(hash, value);
     }
     return (hash) => values.get(hash);
@@ -58,7 +72,17 @@ export function checkSecrets(
       if (typeof found === "string") throw prover.refusal(`a name or value of ${found}`);
       return found;
     },
+    async lost(hashes, records) {
+      const found = await Promise.all(hashes.map((hash) => attempt([hash], [[hash], undefined, records])));
+      return new Set(hashes.filter((_, at) => typeof found[at] === "string"));
+    },
   };
+}
+
+/** The record that has this party with a key. */
+function describeHolder(party: Hash, records: readonly RecordState[] = []): string {
+  const record = records.find((one) => partiesWithKeys(one).includes(party));
+  return record ? describeItem({ kind: "record", register: record.register, id: record.number }) : "a register";
 }
 
 function openOrDamaged(opened: Openings, hash: Hash): ReturnType<Openings> | "damaged" {
