@@ -67,11 +67,23 @@ async function build(stamp: string): Promise<void> {
 /** Two builds may end at once: either result is correct, and the first one's may already be in use. */
 function replaceDist(folder: string, stamp: string): void {
   if (isCurrent(stamp)) return;
-  rmSync(distFolder, { recursive: true, force: true });
+  // Deleting the old folder in place takes long enough to delete files of another build's new one.
+  const old = `${folder}-old`;
   try {
+    moveIfThere(distFolder, old);
     renameSync(folder, distFolder);
   } catch (error) {
     if (!isCurrent(stamp)) throw error;
+  } finally {
+    rmSync(old, { recursive: true, force: true });
+  }
+}
+
+function moveIfThere(from: string, to: string): void {
+  try {
+    renameSync(from, to);
+  } catch (error) {
+    if ((error as NodeJS.ErrnoException).code !== "ENOENT") throw error;
   }
 }
 
