@@ -1,11 +1,13 @@
 /** What a change of an application, or a step, does to the items of a register. */
 import {
   isByName,
+  partiesIn,
   partiesOf,
   type RecordState,
   recordSubject,
   recordsOf,
   stepContentType,
+  valuesIn,
 } from "@attestry/core/register";
 import { type Extract, parcelsOpenedBy, type Secret } from "../store.ts";
 import { type Application, encodeApplication, isPending } from "./application.ts";
@@ -116,6 +118,17 @@ export function outdatedEntry({ register, record, entry, leafHash }: Extract): N
   const about = { contentType: outdatedContentType, subject: recordSubject(register, record), relation };
   const nothing = { body: new Uint8Array(), after: [], changes: [], facts: [] };
   return { kind: "outdated", register, number: entry, about, isPlain: true, ...nothing };
+}
+
+/** The hashes whose marks the steps may change. An import runs alone, and needs no lock for them. */
+export function sharedHashes(steps: readonly NewStep[], secrets: readonly Secret[]): string[] {
+  const named = steps.flatMap(({ application }) => {
+    if (application === undefined) return [];
+    const { supplied, step } = application;
+    const digests = valuesIn(step.change).map(({ digest }) => digest);
+    return [...hashesOf(secrets), ...supplied, ...digests, ...partiesIn(step.change).filter(isByName)];
+  });
+  return [...new Set(named)];
 }
 
 /** Marks the values that the step brings, and those that it names without bringing them. */

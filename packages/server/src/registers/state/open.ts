@@ -71,7 +71,16 @@ export async function openRegisterState(parts: RegisterStateParts): Promise<Regi
       transact(finish).then(done, done);
     },
   });
-  const writing = { store, logWriter, blinding, issuer, rules, numbering: createKeyedLock(), now };
+  const writing = {
+    store,
+    logWriter,
+    blinding,
+    issuer,
+    rules,
+    numbering: createKeyedLock(),
+    marking: createKeyedLock(),
+    now,
+  };
 
   function startReading(seen?: ReadSet): Reads & Pick<Reading, "prover"> {
     const prover = createProver({ store, state, blinding, settled: logWriter.settled }, seen);

@@ -28,7 +28,7 @@ import {
 } from "../store.ts";
 import { type Application, encodeApplication, isDecided, isPending, type Status, transition } from "./application.ts";
 import type { Blinding } from "./blinding.ts";
-import { draftApplication, draftSteps, type NewStep } from "./changes.ts";
+import { draftApplication, draftSteps, type NewStep, sharedHashes } from "./changes.ts";
 import { createDraft, type Draft } from "./draft.ts";
 import { type NewEntry, stateEntry } from "./entries.ts";
 import { type ItemId, registersSubject, rulesName } from "./facts.ts";
@@ -86,6 +86,8 @@ export interface WriterParts {
   readonly rules: RuleBook & RuleWriter;
   /** By register. */
   readonly numbering: KeyedLock<string>;
+  /** By hash of a name or value: steps on different records may bring the same. */
+  readonly marking: KeyedLock<string>;
   /** Whole seconds of Unix time. */
   readonly now: () => number;
 }
@@ -98,7 +100,7 @@ export interface Reading {
 }
 
 export function createWriter(parts: WriterParts, { prover, seen, reader }: Reading): RegisterWriter {
-  const { store, logWriter, blinding, issuer, rules, numbering, now } = parts;
+  const { store, logWriter, blinding, issuer, rules, numbering, marking, now } = parts;
   const subjectOf = (register: string, record: string): string => logSubjectOf(rules.current(register).rules, record);
 
   async function write(
@@ -207,9 +209,11 @@ export function createWriter(parts: WriterParts, { prover, seen, reader }: Readi
         ...step,
         application: application && withTimes(transition(application, status)),
       }));
-      await write(
-        (draft) => draftSteps({ draft, prover, subjectOf, findStored: store.readSecrets }, closed, secrets),
-        secrets,
+      await marking.run(sharedHashes(steps, secrets), () =>
+        write(
+          (draft) => draftSteps({ draft, prover, subjectOf, findStored: store.readSecrets }, closed, secrets),
+          secrets,
+        ),
       );
     },
     async erase(body) {
