@@ -88,7 +88,13 @@ export interface Registers {
   ): Promise<Shown<string[]>>;
 
   /** @throws MALFORMED_STEP */
-  lodge(register: string, draft: Uint8Array, values: readonly RegisterValue[], viewer?: Viewer): Answered;
+  lodge(
+    register: string,
+    draft: Uint8Array,
+    values: readonly RegisterValue[],
+    viewer?: Viewer,
+    address?: string,
+  ): Answered;
   application(register: string, number: number, viewer: Viewer): Answered;
   applications(register: string, query: ApplicationQuery, viewer: Viewer): Promise<ShownPage>;
   /** @throws VERIFY_SIGNATURE, MALFORMED_KEY, CONFLICT_EXISTS when it is already decided */
@@ -219,8 +225,8 @@ export function createRegisters(
           : findByHolder(context, register, by.holder, mostFound),
       ),
 
-    async lodge(register, draft, values, viewer = anybody) {
-      const outcome = await lodge(context, register, draft, values, viewer);
+    async lodge(register, draft, values, viewer = anybody, address) {
+      const outcome = await lodge(context, register, draft, values, viewer, address);
       return view(register, viewer).outcome(outcome);
     },
     async application(register, number, viewer) {

@@ -46,6 +46,7 @@ const longestWait = 3000;
  * Accepts and numbers an application; the applicant signs the returned step.
  * @param draft a step from `encodeStep`; its arrival is filled in here
  * @param values the values behind its hashes; stored encrypted
+ * @param address the IP address that it came from
  * @throws MALFORMED_STEP, NOT_FOUND for an unknown register, or an unknown record in a court order
  */
 export async function lodge(
@@ -54,6 +55,7 @@ export async function lodge(
   draft: Uint8Array,
   values: readonly RegisterValue[],
   viewer: Viewer,
+  address?: string,
 ): Promise<Outcome> {
   const step = parseStep(draft);
   if (step.register !== register)
@@ -62,7 +64,7 @@ export async function lodge(
   await checkNoLedgerMismatch(context, step);
   await makeRoom(context);
   if (!context.rules.isBegun(register)) await context.transact((tx) => tx.beginRegister(register));
-  return context.transact((tx) => receive(tx, step, values, viewer), step);
+  return context.transact((tx) => receive(tx, step, values, viewer, address), step);
 }
 
 /** The notary applies for a step and signs it on behalf of the court that ordered it. */
@@ -87,6 +89,7 @@ async function receive(
   draft: Step,
   values: readonly RegisterValue[],
   sender: Viewer,
+  address?: string,
 ): Promise<Outcome> {
   const fault = findFault(newNumbersOf(draft), values);
   if (fault !== undefined) throw new AttestryError("MALFORMED_STEP", `The application is refused: ${fault}.`);
@@ -110,7 +113,7 @@ async function receive(
       return { application: transition(application, { state: "refused", code, message }), decision };
     }
     await tx.dropUnsigned(tx.now() - longestUnsigned); // after the number was drawn, so that none is given twice
-    tx.allowance.store(application, application.bytes.length + Buffer.byteLength(JSON.stringify(values)));
+    tx.allowance.store(application, application.bytes.length + Buffer.byteLength(JSON.stringify(values)), address);
     return { application: await tx.putApplication(application, application, secrets) };
   });
 }

@@ -113,7 +113,7 @@ export async function drop(tx: Transaction, application: Application, last: Stat
   return transition(application, last);
 }
 
-/** Deletes the oldest unlisted applications, if all of them together are too large. Call it outside a transaction. */
+/** Deletes some unlisted applications, if all of them together are too large. Call it outside a transaction. */
 export async function makeRoom(context: RegisterContext): Promise<void> {
   const excess = Map.groupBy(context.allowance.takeExcess(), ({ register }) => register);
   for (const [register, applications] of excess) {

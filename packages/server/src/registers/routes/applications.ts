@@ -37,6 +37,7 @@ export function addRegisterApplications(app: FastifyInstance, registers: Registe
         decodeBase64Url(body.step),
         body.values ?? [],
         await viewerOf(registers, request),
+        request.ip,
       );
     },
   });

@@ -9,7 +9,7 @@ import { createRateLimiter, networkOf, type RateLimiter } from "../../http/rate-
 const [KiB, MiB] = [1024, 1024 * 1024];
 
 export interface StrangerLimits {
-  /** Bytes of all unlisted applications; beyond it the oldest are deleted. */
+  /** Bytes of all unlisted applications; beyond it the client that has stored most loses its oldest. */
   readonly unlistedBytes: number;
   /** Bytes that strangers' listed applications may add to a register and its log in a day. */
   readonly listedBytes: number;
@@ -44,13 +44,13 @@ export interface Unlisted {
 
 export interface Allowance {
   readonly limits: StrangerLimits;
-  /** Counts bytes that were stored for an unlisted application. */
-  store(application: Unlisted, bytes: number): void;
+  /** Counts bytes that were stored for an unlisted application. @param address the IP address that lodged it */
+  store(application: Unlisted, bytes: number, address?: string): void;
   /** The bytes counted for it; 0 when it is from before the start. */
   sizeOf(application: Unlisted): number;
   /** Stops counting an application that is now listed or deleted. */
   forget(application: Unlisted): void;
-  /** The oldest unlisted applications, which the caller must delete; none while all fit. */
+  /** The unlisted applications that the caller must delete; none while all fit. */
   takeExcess(): Unlisted[];
   /** Charges a permanent change to the register's daily allowance. False when that is used up. */
   spend(register: string, bytes?: number): boolean;
@@ -58,12 +58,18 @@ export interface Allowance {
   countObjection(application: Unlisted, address: string): boolean;
 }
 
+interface Counted extends Unlisted {
+  readonly bytes: number;
+  /** The network that lodged it. */
+  readonly client: string;
+}
+
 /** A row and its indexes. */
 const rowBytes = KiB;
 
 /** @param now whole seconds of Unix time */
 export function createAllowance(now: () => number, limits: StrangerLimits = strangerLimits): Allowance {
-  const unlisted = new Map<string, Unlisted & { readonly bytes: number }>();
+  const unlisted = new Map<string, Counted>();
   const keyOf = ({ register, number }: Unlisted): string => `${register}/${number}`;
   const daily = createRateLimiter(
     { perSecond: limits.listedBytes / 86_400, burst: limits.listedBytes },
@@ -80,10 +86,11 @@ export function createAllowance(now: () => number, limits: StrangerLimits = stra
   const sizeOf = (application: Unlisted): number => unlisted.get(keyOf(application))?.bytes ?? 0;
   return {
     limits,
-    store({ register, number }, bytes) {
+    store({ register, number }, bytes, address = "") {
       const before = sizeOf({ register, number });
       const after = (before || rowBytes) + bytes;
-      unlisted.set(keyOf({ register, number }), { register, number, bytes: after });
+      const client = unlisted.get(keyOf({ register, number }))?.client ?? networkOf(address);
+      unlisted.set(keyOf({ register, number }), { register, number, bytes: after, client });
       total += after - before;
     },
     sizeOf,
@@ -93,8 +100,8 @@ export function createAllowance(now: () => number, limits: StrangerLimits = stra
       const excess: Unlisted[] = [];
       // Drops an eighth at a time, since deleting locks all registers. The newest stays, because its number is the
       // highest.
-      for (const one of unlisted.values()) {
-        if (total <= (limits.unlistedBytes * 7) / 8 || unlisted.size === 1) break;
+      for (const one of inOrderOfDeletion([...unlisted.values()].slice(0, -1))) {
+        if (total <= (limits.unlistedBytes * 7) / 8) break;
         excess.push(one);
         forget(one);
       }
@@ -103,6 +110,20 @@ export function createAllowance(now: () => number, limits: StrangerLimits = stra
     spend: (register, bytes = 0) => tryTake(daily, register, limits.changeBytes + bytes),
     countObjection: (application, address) => tryTake(objectors, `${keyOf(application)} ${networkOf(address)}`, 1),
   };
+}
+
+/** Ranks each by what its client has stored from it onwards, so that a flood displaces only itself. @param all oldest first */
+function inOrderOfDeletion(all: readonly Counted[]): Counted[] {
+  const stored = new Map<string, number>();
+  const ranked = all.toReversed().map((one) => {
+    const rank = (stored.get(one.client) ?? 0) + one.bytes;
+    stored.set(one.client, rank);
+    return { one, rank };
+  });
+  return ranked
+    .reverse()
+    .sort((a, b) => b.rank - a.rank)
+    .map(({ one }) => one);
 }
 
 function tryTake(limiter: RateLimiter, key: string, cost: number): boolean {
