@@ -81,7 +81,9 @@ test("a successor never calls the former owner current", { timeout: 900_000 }, a
     const refused = { code: "UNAVAILABLE_MISMATCH", message: /record 4711.*restore the newest copy/ };
     await assert.rejects(client.extract("land", "4711"), refused);
     await assert.rejects(client.credential("land", "4711", {}), refused);
-    await assert.rejects(moveTitle(anybody, "transfer", seller.party, person(), seller, officer), refused);
+    await assert.rejects(moveTitle(client, "transfer", seller.party, person(), seller, officer), refused);
+    const unnamed = { code: "UNAVAILABLE_MISMATCH", message: /^\D+$/ }; // only staff are told which record
+    await assert.rejects(moveTitle(anybody, "transfer", seller.party, person(), seller, officer), unnamed);
     await client.extract("land", "1"); // other records go on
     await server.close();
     const found = (await diagnose({ data: copy, url: server.url })).filter(({ check }) => check === "repair");
