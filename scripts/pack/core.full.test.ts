@@ -19,11 +19,12 @@ function writeConsumer(folder: string, change: (source: string) => string): void
 }
 
 suite("@attestry/core, packed and installed alone", { skip: offline ?? false }, () => {
-  const project = { folder: "" };
+  const project = { folder: "", packed: "" };
   const ends: (() => void)[] = [];
   before(() => {
     project.folder = emptyProject({ after: (end: () => void) => void ends.push(end) } as unknown as TestContext);
-    npm(project.folder, "install", packCore(project.folder));
+    project.packed = packCore(project.folder);
+    npm(project.folder, "install", project.packed);
     writeConsumer(project.folder, (source) => source);
     copyFileSync(join(root, "vectors/proofs.json"), join(project.folder, "proofs.json"));
   });
@@ -37,7 +38,7 @@ suite("@attestry/core, packed and installed alone", { skip: offline ?? false }, 
   test("brings no other package of ours, and is as small as its page says", () => {
     assert.deepEqual(readdirSync(join(project.folder, "node_modules/@attestry")), ["core"]);
     const [, stated] = /(\d+) kB/.exec(readFileSync(join(root, "packages/core/README.md"), "utf8")) ?? [];
-    const packed = readFileSync(join(project.folder, "attestry-core-0.1.0.tgz")).length / 1000;
+    const packed = readFileSync(project.packed).length / 1000;
     assert.ok(Math.abs(packed - Number(stated)) < 0.1 * packed, `${packed} kB, and the page says ${stated}`);
   });
 

@@ -50,6 +50,12 @@ test("documents that comments and messages refer to exist", () => {
       assert.ok(existsSync(join(root, name)), `${source} names ${name}, which is not there`);
 });
 
+test("every package has the version that heads the upgrade notes", () => {
+  const [, newest] = /^## (.+)$/m.exec(read("CHANGELOG.md")) ?? [];
+  for (const manifest of globSync(["package.json", "packages/*/package.json"], { cwd: root }))
+    assert.equal(JSON.parse(read(manifest)).version, newest, manifest);
+});
+
 test("the manual's commands and options exist", async () => {
   const program = new Command("attestry");
   for (const { name, load } of commands) (await load()).configure(program.command(name));
@@ -72,7 +78,9 @@ function checkCommand(program: Command, line: string, page: string): number {
     if (next === undefined) break;
     command = next;
   }
-  const options = words.flatMap((word) => /^--[a-z][a-z-]*/.exec(word)?.[0] ?? []).filter((one) => one !== "--help");
+  const options = words
+    .flatMap((word) => /^--[a-z][a-z-]*/.exec(word)?.[0] ?? [])
+    .filter((one) => one !== "--help" && one !== "--version");
   if (command === program) assert.deepEqual(options, [], `${page}: there is no command "attestry ${line}"`);
   for (const option of options) {
     assert.ok(
