@@ -11,10 +11,12 @@ import { FileDrop } from "../../parts/file-drop.tsx";
 import { Panel } from "../../parts/panel.tsx";
 import { Progress } from "../../parts/progress.tsx";
 import { formatBytes } from "../../parts/size.ts";
+import { useShell } from "../../shell.ts";
 import { meetNotary } from "../../verify/first-contact.ts";
 import type { Link } from "../../verify/question.ts";
 import { prepareVerifier } from "../../verify/verifier.ts";
 import type { VerifyWords } from "./context.ts";
+import { headlineOf } from "./headline.ts";
 import { Details, Next, Result } from "./result.tsx";
 import { TrustPanel } from "./trust-panel.tsx";
 import { type Stage, useVerification } from "./use-verification.ts";
@@ -150,9 +152,10 @@ function Reading({ words, stage, onCancel }: ReadingProps): VNode {
 
 /** Announces the verdict to screen readers. Always present, since a live region must exist before its text. */
 function Live({ words, stage }: { readonly words: VerifyWords; readonly stage: Stage }): VNode {
+  const { language } = useShell();
   return (
     <p class="usa-sr-only" role="status">
-      {stage.kind === "done" ? words.verdicts.outcomes[stage.answer.outcome].title : ""}
+      {stage.kind === "done" ? headlineOf(words, stage.answer, language).title : ""}
     </p>
   );
 }

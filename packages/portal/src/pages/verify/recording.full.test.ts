@@ -73,6 +73,18 @@ test("changes to a recording are shown with their time ranges, and distinguished
     assert.match(found[kind] ?? "", expected);
   }
 
+  const headlines: [readonly Uint8Array[], RegExp][] = [
+    [seconds.toSpliced(5, 4), /^Altered: 4 seconds are missing\s+.* cut out of this file: 0:08 to 0:12\.(?! Other)/],
+    [seconds.toSpliced(5, 1).with(1, other), /^Altered: 1 second is missing\s+.* 0:08 to 0:09\. Other parts/],
+    [seconds.with(1, other), /^Altered\s+The recording differs from what was signed\./],
+    [[other], /^Altered\s+This file is not what was signed\./],
+  ];
+  for (const [parts, expected] of headlines) {
+    await drop(page, made(...parts), proof);
+    assert.match(await page.locator(".verdict").innerText(), expected);
+    await told(page);
+  }
+
   const part = clip(8, 12);
   await drop(page, made(...seconds.slice(5, 9)), part);
   await page.getByText("This is 0:08 to 0:12 of the recording “cam-7”. Nothing in it was changed.").waitFor();

@@ -8,11 +8,13 @@ import { FileDrop } from "../../parts/file-drop.tsx";
 import { Hash } from "../../parts/hash.tsx";
 import { Later } from "../../parts/later.tsx";
 import { formatBytes } from "../../parts/size.ts";
-import { extractOf, Summary } from "../../parts/summary.tsx";
+import { Summary } from "../../parts/summary.tsx";
 import { Time } from "../../parts/time.tsx";
 import { Verdict } from "../../parts/verdict.tsx";
+import { useShell } from "../../shell.ts";
 import type { Answer } from "../../verify/question.ts";
 import type { VerifyWords } from "./context.ts";
+import { headlineOf } from "./headline.ts";
 import { FileRecording } from "./recording.tsx";
 import type { Subject } from "./use-verification.ts";
 
@@ -29,15 +31,14 @@ export function Result({ words, subject, answer, heading }: ResultProps): VNode 
   const { file, proof, link } = subject;
   const name = `${file?.name ?? (link !== undefined && "index" in link ? `entry-${link.index}` : "file")}.proof`;
   const verdictWords = words.verdicts;
-  const outdated =
-    outcome === "superseded" && extractOf(report) !== undefined ? verdictWords.extract.outdated : undefined;
+  const { title, sentence } = headlineOf(words, answer, useShell().language);
   return (
     <>
       <Verdict
         words={verdictWords}
         outcome={outcome}
-        title={outdated?.title}
-        sentence={outdated?.sentence ?? recordingSentence(words, answer)}
+        title={title}
+        sentence={sentence}
         vouchedBy={report?.vouchedBy}
         heading={heading}
       >
@@ -64,12 +65,6 @@ export function Details({ words, subject, answer }: Omit<ResultProps, "heading">
       {report !== undefined && <Checks words={checks} checks={report.checks} basis={basis} />}
     </>
   );
-}
-
-function recordingSentence(words: VerifyWords, { outcome, recording }: Answer): string | undefined {
-  if (outcome !== "verified" || recording === undefined) return undefined;
-  if (recording.redacted !== undefined) return words.recordingVerified.redacted;
-  return recording.parts === undefined ? undefined : words.recordingVerified.part;
 }
 
 /** What the holder of a register's credential chose to show. */

@@ -8,6 +8,15 @@ export const words = {
     part: "This is a part of a recording that was signed and registered. Nothing in the part has changed.",
     redacted: "This is a redacted recording, exactly as it was signed and registered.",
   },
+  recordingAltered: {
+    missing: (seconds: string): string =>
+      seconds === "1" ? "Altered: 1 second is missing" : `Altered: ${seconds} seconds are missing`,
+    missingBytes: (size: string): string => `Altered: ${size} missing`,
+    range: (from: string, to: string): string => `${from} to ${to}`,
+    cut: (ranges: string): string => `Recorded and signed, but cut out of this file: ${ranges}.`,
+    others: "Other parts were changed too; they are shown below.",
+    parts: "The recording differs from what was signed. The parts that differ are shown below.",
+  },
   credential: {
     heading: (register: string, record: string, version: number): string =>
       `Shown of ${register} ${record}, version ${version}`,

@@ -8,6 +8,14 @@ export const words: typeof en = {
     part: "Esta es una parte de una grabación que se firmó y se registró. Nada en la parte ha cambiado.",
     redacted: "Esta es una grabación censurada, exactamente como se firmó y se registró.",
   },
+  recordingAltered: {
+    missing: (seconds) => (seconds === "1" ? "Alterado: falta 1 segundo" : `Alterado: faltan ${seconds} segundos`),
+    missingBytes: (size) => `Alterado: faltan ${size}`,
+    range: (from, to) => `de ${from} a ${to}`,
+    cut: (ranges) => `Se grabó y se firmó, pero se cortó de este archivo: ${ranges}.`,
+    others: "También se cambiaron otras partes; se muestran abajo.",
+    parts: "La grabación difiere de la que se firmó. Las partes distintas se muestran abajo.",
+  },
   credential: {
     heading: (register, record, version) => `Lo que se muestra de ${register} ${record}, versión ${version}`,
     hidden: (count) => (count === 1 ? "Una parte está oculta." : `${count} partes están ocultas.`),

@@ -1,0 +1,56 @@
+/** The verdict's title and sentence, where the outcome's usual ones would say too much or too little. */
+import type { Span } from "@attestry/core";
+import type { Language } from "../../language.ts";
+import { differences, isStrange, timeText } from "../../parts/recording/positions.ts";
+import { formatBytes } from "../../parts/size.ts";
+import { extractOf } from "../../parts/summary.tsx";
+import type { Answer } from "../../verify/question.ts";
+import type { RecordingFound } from "../../verify/recording.ts";
+import type { VerifyWords } from "./context.ts";
+
+export interface Headline {
+  readonly title: string;
+  readonly sentence: string;
+}
+
+/** The most stretches that the sentence names; the list below the verdict has the others. */
+const named = 3;
+
+export function headlineOf(words: VerifyWords, { outcome, report, recording }: Answer, language: Language): Headline {
+  const usual = words.verdicts.outcomes[outcome];
+  if (outcome === "superseded" && extractOf(report) !== undefined) return words.verdicts.extract.outdated;
+  if (recording === undefined) return usual;
+  if (outcome === "altered" && !recording.isIntact && !isStrange(recording)) return changed(words, recording, language);
+  if (outcome !== "verified") return usual;
+  if (recording.redacted !== undefined) return { ...usual, sentence: words.recordingVerified.redacted };
+  return recording.parts === undefined ? usual : { ...usual, sentence: words.recordingVerified.part };
+}
+
+function changed(words: VerifyWords, recording: RecordingFound, language: Language): Headline {
+  const { recordingAltered: said, verdicts } = words;
+  const cuts = merge(recording.missing);
+  if (cuts.length === 0) return { title: verdicts.outcomes.altered.title, sentence: said.parts };
+  const length = cuts.reduce((sum, { from, to }) => sum + to - from, 0);
+  const hasOthers = differences.some((kind) => kind !== "missing" && recording[kind].length > 0);
+  if (recording.unit === "bytes") return { title: said.missingBytes(formatBytes(length)), sentence: said.parts };
+  const seconds = Number(length.toFixed(length < 0.1 ? 3 : 1));
+  const ranges = cuts
+    .slice(0, named)
+    .map(({ from, to }) => said.range(timeText(from, language), timeText(to, language)));
+  const where = said.cut([...ranges, ...(cuts.length > named ? ["…"] : [])].join(", "));
+  return {
+    title: said.missing(seconds.toLocaleString(language)),
+    sentence: hasOthers ? `${where} ${said.others}` : where,
+  };
+}
+
+/** Picture and sound can be signed apart; a second that both lack counts once. */
+function merge(spans: readonly Span[]): Span[] {
+  const merged: Span[] = [];
+  for (const { from, to } of spans.toSorted((one, other) => one.from - other.from)) {
+    const last = merged.at(-1);
+    if (last === undefined || from > last.to) merged.push({ from, to });
+    else merged[merged.length - 1] = { from: last.from, to: Math.max(last.to, to) };
+  }
+  return merged;
+}
