@@ -163,7 +163,7 @@ export async function openRecorder(options: RecorderOptions, resumeFrom: StartMa
   }
 
   /** False when the disk is full. */
-  async function keep(bytes: Uint8Array): Promise<boolean> {
+  async function writePiece(bytes: Uint8Array): Promise<boolean> {
     if (content === undefined) return true;
     if (clock.elapsed() < nextTry) return false;
     for (;;) {
@@ -186,7 +186,7 @@ export async function openRecorder(options: RecorderOptions, resumeFrom: StartMa
       if (failure !== undefined) throw failure;
       const now = elapsed();
       const at = piece.at ?? Math.max(now, piece.notBefore ?? 0);
-      if (!(await keep(piece.bytes))) {
+      if (!(await writePiece(piece.bytes))) {
         if (fullSince === undefined) cutter.end(at);
         fullSince ??= at;
         return;

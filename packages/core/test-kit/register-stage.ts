@@ -22,8 +22,8 @@ import {
   recordsOf,
   type Step,
   signApproval,
-  standing,
   stepHash,
+  versionStatus,
 } from "../src/register/index.ts";
 import type { AgainStep, History, HistoryStep } from "./register-histories.ts";
 import { nameOf, names, party, signer } from "./register-people.ts";
@@ -163,8 +163,8 @@ export class Stage {
       .join(", ");
   }
 
-  standing(version: number, number?: string): string {
-    return standing(this.record(number), version, this.rules);
+  versionStatus(version: number, number?: string): string {
+    return versionStatus(this.record(number), version, this.rules);
   }
 
   /** Who is notified when no order is in force any more. */
@@ -212,7 +212,7 @@ export async function playHistory({ events }: History, stage: Stage): Promise<vo
   for (const [at, event] of events.entries()) {
     const where = `event ${at}`;
     if ("extract" in event) {
-      assert.equal(stage.standing(event.extract, event.on), event.reads, where);
+      assert.equal(stage.versionStatus(event.extract, event.on), event.reads, where);
       stage.skip();
     } else if ("told" in event) {
       assert.equal(stage.told(event.on), event.told, where);

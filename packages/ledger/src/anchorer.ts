@@ -154,14 +154,14 @@ function isDue({ everyMs, everyEntries }: AnchorerOptions, { newest }: Memory, s
 async function advance(options: AnchorerOptions, memory: Memory, record: AnchorRecord): Promise<void> {
   try {
     const position = await options.ledger.readAnchor(record, record.journal);
-    if (position.state === "absent") return await submit(options, memory, withoutPlace(record));
+    if (position.state === "absent") return await submit(options, memory, withoutPosition(record));
     const { place } = position;
     if (position.state === "final") return await finish(options, memory, { ...record, place });
     if (record.state === "included" && record.place?.id === place.id) return;
     await save(options, memory, { ...record, state: "included", place });
   } catch (error) {
     if (!isAttestryError(error) || error.code !== "CONFLICT_ANCHOR") throw error;
-    await save(options, memory, { ...withoutPlace(record), state: "lost", problem: error.message });
+    await save(options, memory, { ...withoutPosition(record), state: "lost", problem: error.message });
   }
 }
 
@@ -219,7 +219,7 @@ async function save(options: AnchorerOptions, memory: Memory, record: AnchorReco
   options.onChange?.(record);
 }
 
-function withoutPlace({ place: _, problem: __, ...record }: AnchorRecord): AnchorRecord {
+function withoutPosition({ place: _, problem: __, ...record }: AnchorRecord): AnchorRecord {
   return { ...record, state: "submitted" };
 }
 

@@ -77,12 +77,12 @@ export interface Ledger {
   readAnchor(target: AnchorTarget, journal?: string): Promise<AnchorPosition>;
 
   /**
-   * The proof of an anchor at `place`, already accepted by core's check. If the node no longer has the state of that
+   * The proof of an anchor at `position`, already accepted by core's check. If the node no longer has the state of that
    * block, the proof is for a newer final one, whose position is returned with it.
    * @throws UNAVAILABLE_LEDGER also when the node's answers do not prove the anchor; with `data.reason` "not-final"
    *   when the proof only waits for its block to become final
    */
-  collectProof(target: AnchorTarget, place: BlockPosition, journal?: string): Promise<ProvenAnchor>;
+  collectProof(target: AnchorTarget, position: BlockPosition, journal?: string): Promise<ProvenAnchor>;
 
   /**
    * Names the ledger's newest final state, at the cost of one call at most. Included anchors need not be read again

@@ -1,5 +1,6 @@
 /**
- * Checks before a node starts on this machine: disk, clock, ports, versions. All throw UNAVAILABLE_LEDGER with a fix.
+ * Checks before a node starts on this machine: disk, clock, ports, versions. All throw UNAVAILABLE_LEDGER with a
+ * message that says what to do.
  */
 import { execFile } from "node:child_process";
 import { once } from "node:events";
@@ -68,7 +69,7 @@ export async function findPorts<Name extends string>(
   );
 }
 
-/** @param argument has the program print its version */
+/** @param argument The option that makes the program print its version. */
 export async function checkProgram(program: string, argument: string, oldest: string, cure: string): Promise<void> {
   const { stdout } = await promisify(execFile)(program, [argument], { timeout: 120_000 }).catch(
     (cause: { stderr?: string; code?: unknown }) => {

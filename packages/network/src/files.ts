@@ -21,7 +21,10 @@ export interface Changes {
   readonly changed: readonly string[];
   /** Existing files that the plan no longer produces, such as those of a member that left. They are kept. */
   readonly left: readonly string[];
-  /** Private keys there that the network's folder does not have. They may be the only copies, so they are not among `left`. */
+  /**
+   * Private keys in the output folder that the network's folder lacks. They may be the only copies, so they are not
+   * listed in `left`.
+   */
   readonly keep: readonly string[];
 }
 
@@ -100,7 +103,9 @@ function checkNotInUse(out: string, names: readonly string[]): void {
   throw new AttestryError("USAGE", message);
 }
 
-/** Networks' folders are left out, and the addresses that hosts.sh looked up. */
+/**
+ * Lists the files in `out` that were not generated, except network folders and the addresses that hosts.sh looked up.
+ */
 async function othersIn(
   out: string,
   known: ReadonlySet<string>,

@@ -1,6 +1,6 @@
 /**
- * A network's folder. `network.yaml` and `members/` are public and the same at every member; `keys/` holds the private keys of
- * the members that this machine runs, and of nobody else; `nodes/` what the nodes here keep.
+ * A network's folder. `network.yaml` and `members/` are public and the same at every member; `keys/` holds the private
+ * keys of the members that this machine runs; `nodes/` holds the data of this machine's nodes.
  */
 
 import { readdir, readFile } from "node:fs/promises";
@@ -18,7 +18,7 @@ export interface Paths {
   readonly plan: string;
   /** A member's public data: addresses or certificates, no secrets. */
   card(member: string): string;
-  /** Private, and a member's alone. */
+  /** A member's private keys. */
   keys(member: string): string;
   /** The node's own data. */
   node(node: string): string;
@@ -38,7 +38,7 @@ export async function listNodeFolders(path: string): Promise<string[]> {
   return (await readdir(join(path, "nodes")).catch(() => [])).sort();
 }
 
-/** A node's further programs have its name and one more word: `county-1-peer`. */
+/** The folder of a node's additional program has the node's name plus one word: `county-1-peer`. */
 export function nodeOfFolder(plan: Plan, folder: string): string | undefined {
   const names = nodesOf(plan).map(({ name }) => name);
   return [folder, folder.replace(/[-.][a-z]+$/, "")].find((name) => names.includes(name));
@@ -76,7 +76,7 @@ export function writeJson(file: string, value: unknown): Promise<void> {
   return writeWhole(file, `${JSON.stringify(value, undefined, 2)}\n`);
 }
 
-/** Readers see the old content or the new, never a part. */
+/** Writes atomically: readers see the old content or the new, never a part. */
 export function writeWhole(file: string, content: string | Uint8Array, mode = 0o644): Promise<void> {
   return writeAtomically(file, content, { mode, folderMode: mode === 0o600 ? 0o700 : 0o755 });
 }

@@ -1,4 +1,4 @@
-/** The port that each kind of network implements: one folder and one line in kinds.ts per kind. */
+/** The interface that each kind of network implements. A kind has one folder, and one line in kinds.ts. */
 import type { PublicKey } from "@attestry/core";
 import type { Ledger } from "@attestry/ledger";
 import type { EvmAccount } from "@attestry/ledger/evm";
@@ -18,9 +18,9 @@ export interface NetworkKind extends Membership {
   check(network: NetworkFolder): Promise<void>;
 
   /**
-   * Starts the nodes that this machine has keys of and that do not run; resolves when the network takes anchors. Each
+   * Starts the stopped nodes whose keys are on this machine, and resolves when the network accepts anchors. Each
    * process is started by `startProcess` in a folder below `nodes/`, so that it can be found and stopped.
-   * @throws UNAVAILABLE_LEDGER, USAGE where this kind runs on machines of its own alone
+   * @throws UNAVAILABLE_LEDGER, USAGE if this kind runs only on dedicated machines
    */
   start(network: NetworkFolder): Promise<StartedNetwork>;
 
@@ -28,7 +28,7 @@ export interface NetworkKind extends Membership {
 
   /**
    * What the notary of a member needs to anchor on the network.
-   * @param member the first whose keys are here, where it is left out
+   * @param member Default: the first member whose keys are in the folder.
    * @throws USAGE, UNAVAILABLE_LEDGER
    */
   openMember(network: NetworkFolder, member?: string): Promise<MemberAccess>;
@@ -41,44 +41,51 @@ export interface NetworkKind extends Membership {
 
 /**
  * Adds and removes members. membership.ts handles the files, their signatures and the plan. A request has the member's
- * card as its field `card`, and `accept` keeps it in `members/`.
+ * card as its field `card`, and `accept` saves it in `members/`.
  */
 export interface Membership {
   /** What a newcomer needs beside the plan. No secrets. @throws UNAVAILABLE_LEDGER */
   invite(network: NetworkFolder): Promise<Fields>;
 
   /**
-   * Makes the newcomer's folder (`createFolder`) and keys.
-   * @param network has the newcomer in its plan, and no folder yet
-   * @param invitation from somebody else: what `invite` gave, unchecked. It is read before anything is written.
-   * @returns what the members need to know of the newcomer. No secrets.
+   * Creates the newcomer's folder (`createFolder`) and keys.
+   * @param network Has the newcomer in its plan, and no folder yet.
+   * @param invitation The result of `invite`. It is untrusted, and must be parsed before anything is written.
+   * @returns What the members need to know of the newcomer. No secrets.
    */
   join(network: NetworkFolder, member: Member, invitation: Fields): Promise<Fields>;
 
   /**
-   * Votes for a newcomer or for a member's new card, and keeps the card.
-   * @param request what `join`, `replace` or `renew` gave. A member's has its signature; its form is unchecked.
-   * @param carried `Ballot.carry` of the member who voted before, unchecked
+   * Votes for a newcomer or for a member's new card, and saves the card.
+   * @param request The result of `join`, `replace` or `renew`. A member's signature on it is verified; its content is
+   * not parsed yet.
+   * @param carried The untrusted `Ballot.carry` of the previous voter.
    */
   accept(network: NetworkFolder, member: Member, request: Fields, carried?: unknown): Promise<Ballot>;
 
   /** Votes for a member of the plan to leave. */
   remove(network: NetworkFolder, member: string, carried?: unknown): Promise<Ballot>;
 
-  /** Replaces a lost or expiring node key. @returns a request that the members accept, as one of `join` */
+  /**
+   * Replaces a lost or expiring node key.
+   * @returns A request for the members to accept, like that of `join`.
+   */
   replace?(network: NetworkFolder, node: MemberNode): Promise<Fields>;
 
   /** Reissues a member's certificates. @returns a request that the members accept */
   renew?(network: NetworkFolder, member: string): Promise<Fields>;
 
-  /** Without it, no request changes the card of a member. */
+  /** Signs and verifies requests. Without it, no request can change a member's card. */
   readonly requests?: RequestSigner;
 }
 
 /** Signs with the member's own key, which is not a node key. */
 export interface RequestSigner {
   sign(network: NetworkFolder, member: string, content: Uint8Array): Promise<string>;
-  /** @param card a member's as it is known here, or a newcomer's own, unchecked. It may throw for "no". */
+  /**
+   * Returns false or throws if the signature is invalid.
+   * @param card The member's card as stored here, or a newcomer's untrusted card.
+   */
   verify(card: Fields, content: Uint8Array, signature: string): Promise<boolean>;
 }
 
@@ -90,7 +97,7 @@ export interface Setting {
    * @param given the settings that the user chose
    */
   initial(given: Settings): number | string | undefined;
-  /** For people: "a whole number from 1 to 3600". */
+  /** The allowed values, for error messages: "a whole number from 1 to 3600". */
   readonly form: string;
   accepts(value: unknown): boolean;
 }
@@ -115,7 +122,7 @@ export interface StartedNetwork {
   readonly nodes: readonly { readonly name: string; readonly url: string }[];
   /** What must still happen before the network accepts this member's anchors. */
   readonly next?: string | undefined;
-  /** What this start has changed about the blocks so far. */
+  /** A warning about how this start has affected the existing blocks. */
   readonly warning?: string | undefined;
 }
 
@@ -133,7 +140,7 @@ export interface Observation {
   readonly silence?: string | undefined;
 }
 
-/** A chain of the Ethereum family, where registers can be kept too; a channel of Fabric; or any other ledger. */
+/** Access to an Ethereum-family chain (which can also hold registers), to a Fabric channel, or to any other ledger. */
 export type MemberAccess = ChainAccess | ChannelAccess | LedgerAccess;
 
 export interface ChannelAccess {
@@ -163,7 +170,7 @@ export interface Registration {
 export interface LedgerAccess {
   /** The ledger's name until it is opened. */
   readonly name: string;
-  /** @param log the notary's, which the members may have to accept first (POLICY_LEDGER) */
+  /** @param log The notary's log, which the members may have to accept first (POLICY_LEDGER). */
   open(log: { readonly origin: string; readonly receiptKey: PublicKey }): Promise<{
     readonly ledger: Ledger;
     readonly about: Readonly<Record<string, string | number>>;
@@ -204,7 +211,7 @@ export interface MadeFiles {
   readonly note?: string | undefined;
   /** Paths and contents. No secrets. */
   readonly files: Readonly<Record<string, Content>>;
-  /** Private files, which are left out where this machine has none: another member's. */
+  /** Private key files. Those of other members are not on this machine, and are left out. */
   readonly keys: readonly {
     readonly node: string;
     /** Its path below the network's folder. */

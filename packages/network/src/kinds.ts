@@ -1,4 +1,4 @@
-/** The kinds of networks: a line for each. */
+/** The table of network kinds. */
 import { AttestryError } from "@attestry/core";
 import { corda } from "./corda/corda.ts";
 import { ethereum } from "./ethereum/ethereum.ts";
@@ -16,7 +16,7 @@ const kinds: Readonly<Partial<Record<NetworkKindName, NetworkKind>>> = {
   quorum,
 };
 
-/** Those that can be made, with what can run them. */
+/** The kinds that can be created, each with its deployment targets. */
 export function listKinds(): { readonly name: NetworkKindName; readonly targets: readonly string[] }[] {
   return Object.entries(kinds).map(([name, { targets }]) => ({
     name: name as NetworkKindName,
@@ -32,7 +32,10 @@ export function kindOf(name: NetworkKindName): NetworkKind {
   throw new AttestryError("USAGE", message);
 }
 
-/** What runs this plan. @throws as `kindOf` */
+/**
+ * The kind that runs this plan.
+ * @throws As `kindOf`.
+ */
 export function kindFor(plan: Plan): NetworkKind {
   return plan.kind === "ethereum" && hasStake(plan) ? stake : kindOf(plan.kind);
 }

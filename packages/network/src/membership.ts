@@ -123,8 +123,8 @@ export interface Vote extends Omit<Ballot, "carry"> {
 }
 
 /**
- * Votes for a newcomer, or for what a member asks.
- * @param fingerprint as the request's maker told it
+ * Votes for a newcomer, or for a member's request.
+ * @param fingerprint The request's fingerprint, as its author reported it.
  * @throws USAGE, USAGE_FILE, CONFLICT_INCOMPLETE while its nodes are not connected, UNAVAILABLE_LEDGER
  */
 export async function acceptMember(path: string, file: string, fingerprint?: string): Promise<Vote> {

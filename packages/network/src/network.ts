@@ -28,7 +28,7 @@ export async function openFolder(path: string): Promise<NetworkFolder> {
 }
 
 /**
- * Starts what does not run; resolves when the network takes anchors.
+ * Starts the stopped nodes, and resolves when the network accepts anchors.
  * @throws UNAVAILABLE_LEDGER, NOT_FOUND, USAGE_FILE
  */
 export async function startNetwork(path: string): Promise<StartedNetwork> {
@@ -47,8 +47,8 @@ export async function stopNetwork(path: string): Promise<string[]> {
 }
 
 /**
- * @param member the first whose keys are here, where it is left out
- * @throws USAGE, NOT_FOUND, UNAVAILABLE_LEDGER where none of its nodes runs
+ * @param member Default: the first member whose keys are in the folder.
+ * @throws USAGE, NOT_FOUND, UNAVAILABLE_LEDGER if none of its nodes runs
  */
 export async function openMember(path: string, member?: string): Promise<MemberAccess> {
   const network = await openFolder(path);

@@ -96,7 +96,10 @@ export function withNodes(plan: Plan, change: (node: PlannedNode) => PlannedNode
   return { ...plan, members: plan.members.map((member) => ({ ...member, nodes: member.nodes.map(change) })) };
 }
 
-/** It becomes part of an image's name and of a download's address. @throws USAGE */
+/**
+ * A version becomes part of an image name and of a download URL.
+ * @throws USAGE
+ */
 export function checkVersion(text: string): string {
   if (/^\d+\.\d+[0-9A-Za-z.-]{0,30}$/.test(text)) return text;
   throw new AttestryError("USAGE", `"${text}" is not a version like 26.8.0.`);

@@ -6,7 +6,7 @@ import { test } from "node:test";
 import { runningProcess, startProcess, stopProcess } from "./process.ts";
 import { waitFor } from "./wait.ts";
 
-test("a process is found in its folder, also where that was moved, and not in a copy", async (t) => {
+test("a process is found from its folder, even after a move, but not from a copy of the folder", async (t) => {
   const home = mkdtempSync(join(tmpdir(), "attestry-process-"));
   const [folder, copy, moved] = ["node", "copy", "moved"].map((name) => join(home, name)) as [string, string, string];
   t.after(async () => {

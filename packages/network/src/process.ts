@@ -11,7 +11,10 @@ import { readJson, writeJson } from "./folder.ts";
 
 export interface ProcessRecord {
   readonly pid: number;
-  /** The start time according to the operating system, which tells it from a later process with the same id. */
+  /**
+   * The start time according to the operating system, which distinguishes the process from a later process with the
+   * same id.
+   */
   readonly started: string;
   /** Where it was started. */
   readonly folder?: string;
@@ -21,12 +24,12 @@ export interface ProcessRecord {
   readonly ipc: string;
 }
 
-/** Names a process until it listens. */
+/** Identifies a process while it starts, until it listens. */
 const startingFile = (folder: string): string => join(folder, "starting.json");
 const recordFile = (folder: string): string => join(folder, "process.json");
 export const logFile = (folder: string): string => join(folder, "node.log");
 
-/** What ran there last, still running or not. */
+/** The process that last ran in the folder, whether or not it still runs. */
 export async function lastProcess(folder: string): Promise<ProcessRecord | undefined> {
   return existsSync(recordFile(folder)) ? readJson<ProcessRecord>(recordFile(folder)) : undefined;
 }
@@ -49,7 +52,10 @@ export interface StartOptions {
   /** Added to this process's own. */
   readonly environment?: Readonly<Record<string, string>>;
   readonly ipc?: string;
-  /** Finds the address in what the program prints; or its ports on 127.0.0.1, of which the first is its address. */
+  /**
+   * A pattern that finds the address in the program's output; or the program's ports on 127.0.0.1, where the first
+   * gives the address.
+   */
   readonly listening: RegExp | readonly number[];
   readonly timeoutMs?: number;
 }
@@ -94,7 +100,7 @@ export async function startProcess(options: StartOptions): Promise<ProcessRecord
   }
 }
 
-/** With the last lines of its log, in one line. */
+/** The error for a failed start, with the last lines of the log joined into one. */
 export async function failedStart(program: string, folder: string): Promise<AttestryError> {
   const last = (await readFile(logFile(folder), "utf8"))
     .trim()
@@ -133,7 +139,7 @@ export async function stopProcess(folder: string, patienceMs = 20_000): Promise<
   await end(record, patienceMs);
   if (record.ipc !== "") {
     await rm(record.ipc, { force: true });
-    await rmdir(dirname(record.ipc)).catch(() => {}); // it was made for the socket
+    await rmdir(dirname(record.ipc)).catch(() => {}); // the folder was created for the socket
   }
   return true;
 }

@@ -44,7 +44,7 @@ async function foldersOf(kind: string, name: string) {
 }
 
 for (const kind of ["quorum", "fabric"]) {
-  test(`${kind}: a request to replace a node is its member's own, unchanged, and the latest`, async () => {
+  test(`${kind}: a request to replace a node must come from its member, be unchanged, and be the latest`, async () => {
     const { ours, theirs, stranger, refuses } = await foldersOf(kind, kind);
     await replaceNode(stranger, "court-1", file);
     await refuses(/not signed by the member court/);

@@ -16,9 +16,9 @@ import { readMember } from "./read-plan.ts";
 
 export interface Request {
   readonly member: Member;
-  /** All that its member wrote. */
+  /** The fields that the requesting member wrote. */
   readonly fields: Fields;
-  /** What those who voted before have added. */
+  /** What earlier voters have added. */
   readonly carried: unknown;
   /** Milliseconds since 1970; 0 where it does not say. */
   readonly made: number;
@@ -42,7 +42,10 @@ const fingerprintOf = (fields: Fields): string =>
     .slice(0, 32)
     .replace(/.{4}(?!$)/g, "$&-");
 
-/** @param content what the kind has to say @returns the request's fingerprint */
+/**
+ * @param content The fields specific to the network kind.
+ * @returns The request's fingerprint.
+ */
 export async function writeRequest(
   network: NetworkFolder,
   member: Member,
@@ -132,7 +135,7 @@ export async function naming<T>(file: string, what: string, read: () => Promise<
   } catch (cause) {
     if (isAttestryError(cause) && cause.code !== "USAGE_FILE") throw cause;
     const { syscall, path } = cause as NodeJS.ErrnoException;
-    if (syscall !== undefined && syscall !== "read" && path !== file) throw cause; // a full disk, say
+    if (syscall !== undefined && syscall !== "read" && path !== file) throw cause; // for example, a full disk
     throw notThat(file, what, cause);
   }
 }

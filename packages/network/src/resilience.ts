@@ -8,7 +8,7 @@ export interface Resilience {
   readonly spareNodes: number;
   /** Whether it survives the loss of its largest region. Undefined if there is only one. */
   readonly survivesRegion: boolean | undefined;
-  /** What is missing, and the smallest plan that has it; undefined where nothing is. */
+  /** What the plan does not survive, and the smallest plan that would; undefined if it survives both losses. */
   readonly warning: string | undefined;
 }
 

@@ -20,8 +20,8 @@ async function checkWell(path: string): Promise<NodeStatus[]> {
 }
 
 /**
- * Restarts the nodes of this machine one after the other, with the programs and certificates that are there now.
- * @param tell is given each node that is healthy again
+ * Restarts the nodes of this machine one after the other, with the programs and certificates that are now installed.
+ * @param tell Called for each node once it is healthy again.
  * @returns their names
  * @throws USAGE where none runs here, CONFLICT_INCOMPLETE, UNAVAILABLE_LEDGER
  */
@@ -44,14 +44,14 @@ export async function restartNodes(path: string, tell?: (node: string) => void):
   // Other members' nodes take a while to dial again, and the network needs them when the next one stops.
   const isBack = ({ healthy, peers }: NodeStatus, at: number): boolean =>
     healthy && (peers ?? 0) >= Math.min(before[at]?.peers ?? 0, before.length - 1);
-  await startNetwork(path); // it checks the new programs, before any node stops
+  await startNetwork(path); // checks the new programs before any node is stopped
   const restarted: string[] = [];
   for (const [node, parts] of running) {
     for (const part of parts) await stopProcess(folderOf(part));
     await startNetwork(path);
     const isWell = await waitFor(async () => (await readStatus(path)).every(isBack), 180_000);
     if (!isWell) await checkWell(path);
-    if ((await runningProcess(folderOf(node))) === undefined) continue; // a former member's
+    if ((await runningProcess(folderOf(node))) === undefined) continue; // the node of a former member
     restarted.push(node);
     tell?.(node);
   }
@@ -61,11 +61,14 @@ export async function restartNodes(path: string, tell?: (node: string) => void):
 export interface Upgrade {
   /** Null where all have the version. */
   readonly node: string | null;
-  /** Own nodes that come after it. */
+  /** The member's nodes that are still to be upgraded after this one. */
   readonly left: readonly string[];
 }
 
-/** Gives the version to the next own node in the plan, so that its files alone change. @throws USAGE, CONFLICT_INCOMPLETE */
+/**
+ * Sets the version of the member's next node in the plan, so that only that node's files change.
+ * @throws USAGE, CONFLICT_INCOMPLETE
+ */
 export async function upgradeNext(path: string, wanted: string): Promise<Upgrade> {
   const version = checkVersion(wanted.trim().replace(/^v/, ""));
   const network = await openFolder(path);

@@ -1,10 +1,10 @@
-/** Microsoft's published schemas of templates and forms, closed so that a misspelt property shows. */
+/** Microsoft's published schemas of templates and forms, made strict so that a misspelt property fails. */
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { Ajv } from "ajv";
 
 const schemas = join(import.meta.dirname, "../../../../shared/arm-schemas");
-/** Why tests with them are skipped; `false` where they are not. */
+/** The reason to skip tests that need the schemas; `false` if the schemas are present. */
 export const noSchemas: string | false =
   !existsSync(schemas) && "no published schemas of Azure's templates beside the clone";
 
@@ -18,7 +18,10 @@ export interface Resource {
 // biome-ignore lint/suspicious/noExplicitAny: schemas are walked as they come
 export type Schema = any;
 
-/** Published as draft 4, open to unknown properties; ajv reads later drafts, where ids and open ends are written otherwise. */
+/**
+ * The schemas are draft 4 and allow unknown properties. ajv reads later drafts, which spell ids and exclusive bounds
+ * differently.
+ */
 function adapt(schema: Schema, closed: boolean): Schema {
   if (typeof schema !== "object" || schema === null) return schema;
   if (Array.isArray(schema)) return schema.map((item) => adapt(item, closed));
@@ -33,7 +36,7 @@ function adapt(schema: Schema, closed: boolean): Schema {
 }
 
 export interface ArmSchemas {
-  /** What is wrong, a line each. */
+  /** Returns one line for each problem. */
   checkForm(form: unknown): string[];
   checkResource(resource: Resource): string[];
 }

@@ -8,7 +8,10 @@ import { type AddressInfo, createServer } from "node:net";
 import { dirname } from "node:path";
 import { createInterface } from "node:readline";
 
-/** @param settings the program's environment, and its first argument as ARGUMENT @returns what stops serving */
+/**
+ * @param settings the program's environment, and its first argument as ARGUMENT
+ * @returns A function that stops serving.
+ */
 export type Serve = (settings: Readonly<Record<string, string>>) => () => void;
 
 /** @param version what it prints when asked for that */

@@ -38,7 +38,7 @@ export async function startQbft(program: Program, first: readonly string[]): Pro
   const connected = new Set<string>();
   const called: string[] = [];
 
-  /** The next block is that of whoever wants to vote. */
+  /** The next block is produced by a validator that has a vote to cast. */
   const advance = async (): Promise<void> => {
     const vote = waiting.shift();
     await rpc.call("evm_mine", []);

@@ -23,7 +23,7 @@ export async function makeScene(work: string, go: Toolset): Promise<Scene> {
     EdDSA: await enrolIssuer(work, "EdDSA", data, first.url),
   };
   await notarize(issuers.ES256, 300, data, first.url);
-  const older = [await keepCheckpoint(work, first, firstSize)];
+  const older = [await saveCheckpoint(work, first, firstSize)];
   await first.stop();
 
   // A witness has to know the log's key, which the notary makes at its first start.
@@ -31,15 +31,15 @@ export async function makeScene(work: string, go: Toolset): Promise<Scene> {
   const notary = await startNotary(data, witness);
   await awaitCosignatures(notary, witness);
   await notarize(issuers.ES256, 340, data, notary.url);
-  older.push(await keepCheckpoint(work, notary, firstSize + 340));
+  older.push(await saveCheckpoint(work, notary, firstSize + 340));
   await notarize(issuers.ES384, 20, data, notary.url);
-  older.push(await keepCheckpoint(work, notary, firstSize + 360));
+  older.push(await saveCheckpoint(work, notary, firstSize + 360));
   await notarize(issuers.EdDSA, 40, data, notary.url);
   await awaitCosignatures(notary, witness);
   return { notary, size: firstSize + 400, firstSize, issuers, older, witness, work };
 }
 
-async function keepCheckpoint(work: string, notary: Notary, size: number): Promise<string> {
+async function saveCheckpoint(work: string, notary: Notary, size: number): Promise<string> {
   const note = await readCheckpoint(notary.url);
   const found = parseCheckpoint(parseNote(note).text).size;
   if (found !== size) throw new Error(`the log has ${found} entries, not ${size}`);

@@ -13,7 +13,7 @@ import { action, type Context, type ExitCode } from "../command.ts";
 import { fileError } from "../errors.ts";
 import { fault, notAFile } from "../file-fault.ts";
 import { hashFile } from "../files/hash-file.ts";
-import { keepCopy, writeFileWhole } from "../files/write-file.ts";
+import { saveCopy, writeFileWhole } from "../files/write-file.ts";
 import { examples } from "../help.ts";
 import { checkText, serverUrl, wholeNumber } from "../settings/settings.ts";
 import { parseTime } from "../settings/time.ts";
@@ -105,7 +105,7 @@ async function save(notary: NotaryClient, entry: EntrySummary | undefined, path:
   if (entry === undefined) return undefined;
   const proof = await notary.proofFile(entry.index);
   if (statSync(path, { throwIfNoEntry: false })?.isFile() === false) throw fileError(fault(notAFile), path, "written");
-  const kept = keepCopy(path);
+  const kept = saveCopy(path);
   writeFileWhole(path, proof);
   const written = `Wrote the proof of entry ${entry.index} to ${path}.`;
   return kept === undefined ? written : `${written} The earlier file is kept as ${kept}.`;

@@ -8,7 +8,7 @@ export interface Settling {
   /** Records a file's metadata at `now` (milliseconds). True when it has not changed for the quiet period. */
   hasSettled(path: string, look: FileStamp, now: number): boolean;
   /** Drops every file that is not among these. */
-  keepOnly(paths: ReadonlySet<string>): void;
+  forgetOthers(paths: ReadonlySet<string>): void;
 }
 
 /** @param quiet milliseconds */
@@ -22,7 +22,7 @@ export function createSettling(quiet: number): Settling {
       seen.set(path, { key, since: now });
       return false;
     },
-    keepOnly(paths) {
+    forgetOthers(paths) {
       for (const path of seen.keys()) if (!paths.has(path)) seen.delete(path);
     },
   };

@@ -4,7 +4,7 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { type TestContext, test } from "node:test";
-import { keepCopy, writeFileWhole } from "./write-file.ts";
+import { saveCopy, writeFileWhole } from "./write-file.ts";
 
 function folder(t: TestContext): string {
   const root = mkdtempSync(join(tmpdir(), "attestry-write-"));
@@ -37,13 +37,13 @@ test("a failed write names the file and leaves its folder unchanged", (t) => {
 test("an earlier file is kept under the next free number, unless it is empty", (t) => {
   const root = folder(t);
   const path = join(root, "a.proof");
-  assert.equal(keepCopy(path), undefined);
+  assert.equal(saveCopy(path), undefined);
   writeFileSync(path, "");
-  assert.equal(keepCopy(path), undefined);
+  assert.equal(saveCopy(path), undefined);
   writeFileSync(path, "one");
-  assert.equal(keepCopy(path), `${path}.1`);
+  assert.equal(saveCopy(path), `${path}.1`);
   writeFileSync(path, "two");
-  assert.equal(keepCopy(path), `${path}.2`);
+  assert.equal(saveCopy(path), `${path}.2`);
   assert.deepEqual(
     [1, 2].map((number) => readFileSync(`${path}.${number}`, "utf8")),
     ["one", "two"],

@@ -30,7 +30,7 @@ export function writeFileWhole(
  * does not exist or is empty.
  * @throws as `writeFileWhole`
  */
-export function keepCopy(path: string): string | undefined {
+export function saveCopy(path: string): string | undefined {
   if (!((statSync(path, { throwIfNoEntry: false })?.size ?? 0) > 0)) return undefined;
   for (let number = 1; ; number++) {
     const copy = `${path}.${number}`;

@@ -9,7 +9,7 @@ import type { NotaryClient } from "@attestry/core/client";
 import { asAttestryError } from "../errors.ts";
 import type { FoundFile } from "../files/walk.ts";
 import { proofPathProblem } from "../files/writable.ts";
-import { keepCopy, writeFileWhole } from "../files/write-file.ts";
+import { saveCopy, writeFileWhole } from "../files/write-file.ts";
 import { loadKeys } from "../settings/load-keys.ts";
 import { type HashOutcome, hashFiles } from "./hash-pool.ts";
 import type { SigningContext } from "./hash-worker.ts";
@@ -224,7 +224,7 @@ export function writeProof(
   const proofPath = proofPathFor(file, out);
   try {
     const wasDamaged = existsSync(proofPath) && proofStatus(proofPath, digest, {}) === "open";
-    const kept = keepCopy(proofPath);
+    const kept = saveCopy(proofPath);
     writeFileWhole(proofPath, proof);
     const earlier = { ...(kept === undefined ? {} : { kept }), ...(wasDamaged ? { wasDamaged } : {}) };
     return { status: "notarized", proofPath, digest, index, ...earlier };

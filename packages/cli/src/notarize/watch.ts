@@ -113,7 +113,7 @@ function createScanner({ folder, out, quiet, exclude }: WatchOptions, walkEvents
         if (settling.hasSettled(file.path, look, performance.now())) ready.push(file);
         else waiting = true;
       }
-      settling.keepOnly(there);
+      settling.forgetOthers(there);
       for (const path of finished.keys()) if (!there.has(path)) finished.delete(path);
       for (const path of looks.keys()) if (!there.has(path)) looks.delete(path);
       return { ready, waiting };

@@ -3,7 +3,7 @@ import { existsSync } from "node:fs";
 import type { Recorded } from "@attestry/agent";
 import { type AttestryError, equalBytes, parseProofFile } from "@attestry/core";
 import { readProof } from "../files/proof.ts";
-import { keepCopy, writeFileWhole } from "../files/write-file.ts";
+import { saveCopy, writeFileWhole } from "../files/write-file.ts";
 import { type Output, plain } from "../terminal/output.ts";
 
 export interface Report {
@@ -50,7 +50,7 @@ export function createReport(output: Output): Report {
 
 /** An existing proof of other content is kept as PROOF.1, PROOF.2, … */
 export function writeRecordingProof(path: string, proof: Uint8Array): void {
-  if (existsSync(path) && !isOfSameContent(path, proof)) keepCopy(path);
+  if (existsSync(path) && !isOfSameContent(path, proof)) saveCopy(path);
   writeFileWhole(path, proof, { durable: true });
 }
 

@@ -55,7 +55,7 @@ function delegate({ name, readNewest }: Ledger, use: Use): Ledger {
     name,
     submitAnchor: (target, submission) => use(({ ledger }) => ledger.submitAnchor(target, submission)),
     readAnchor: (target, journal) => use(({ ledger }) => ledger.readAnchor(target, journal)),
-    collectProof: (target, place, journal) => use(({ ledger }) => ledger.collectProof(target, place, journal)),
+    collectProof: (target, position, journal) => use(({ ledger }) => ledger.collectProof(target, position, journal)),
     ...(readNewest && { readNewest: (origin: string) => use(async ({ ledger }) => ledger.readNewest?.(origin)) }),
     health: () => use(({ ledger }) => ledger.health()),
   };

@@ -42,6 +42,6 @@ test("a file counts as complete after it was unchanged for the quiet time", () =
     assert.equal(settling.hasSettled("a", { ...look, size: 11, ...change }, 9000), false);
     settling.hasSettled("a", { ...look, size: 11 }, 9000);
   }
-  settling.keepOnly(new Set());
+  settling.forgetOthers(new Set());
   assert.equal(settling.hasSettled("a", { ...look, size: 11 }, 99_000), false);
 });

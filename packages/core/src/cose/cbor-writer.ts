@@ -14,12 +14,12 @@ export function encodeCbor(value: CborValue): Uint8Array {
   writer.length = 0;
   writer.item(value);
   const encoded = writer.written().slice();
-  if (writer.bytes.length > keptBytes) writer = new CborWriter(keptBytes);
+  if (writer.bytes.length > maxReusedBytes) writer = new CborWriter(maxReusedBytes);
   return encoded;
 }
 
 /** The largest buffer that is reused between calls. */
-const keptBytes = 64 * 1024;
+const maxReusedBytes = 64 * 1024;
 const textEncoder = new TextEncoder();
 
 /**
@@ -141,7 +141,7 @@ export function headLength(argument: number): number {
 }
 
 /** Reused: a buffer of its own for each of the many small values would cost more than writing them. */
-let writer = new CborWriter(keptBytes);
+let writer = new CborWriter(maxReusedBytes);
 
 /** Text that is one byte a character in UTF-8. */
 const plain = /^[ -~]*$/;

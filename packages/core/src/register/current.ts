@@ -17,7 +17,7 @@ export function arrivalOf({ id }: Entry): Arrival["number"] {
  * The current status of an extract of that version. An extract of a closed record reads like any outdated one, so that
  * it does not reveal that there is a new record.
  */
-export function standing(record: RecordState, version: number, rules: Rules): "current" | "outdated" | "revoked" {
+export function versionStatus(record: RecordState, version: number, rules: Rules): "current" | "outdated" | "revoked" {
   if (rules.revoked.includes(record.state)) return "revoked";
   return version >= record.since ? "current" : "outdated";
 }

@@ -35,7 +35,7 @@ export {
   type OrderedStep,
   orderedBy,
 } from "./court-step.ts";
-export { current, standing } from "./current.ts";
+export { current, versionStatus, versionStatus as standing } from "./current.ts";
 export { deadline } from "./days.ts";
 export { type Decision, decide, type Preview, preview, type Question } from "./engine.ts";
 export { type Erasure, encodeErasure, erasureContentType, parseErasure } from "./erasure.ts";

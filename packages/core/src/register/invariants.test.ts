@@ -134,7 +134,8 @@ const invariants: Readonly<Record<string, (played: Played) => void>> = {
   },
 
   "an extract of what has changed since reads outdated, whether its title is open or closed"(played) {
-    for (const { number, version } of changed(played)) assert.equal(played.stage.standing(version, number), "outdated");
+    for (const { number, version } of changed(played))
+      assert.equal(played.stage.versionStatus(version, number), "outdated");
   },
 
   "an order acts only while it is in force, and leaves its mark on what rests on it"({ event, decision }) {

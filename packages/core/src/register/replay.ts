@@ -36,12 +36,12 @@ export function createReplay(rules: readonly Rules[], known: Iterable<RecordStat
   const numbers = new Set<number>();
   let version = 0; // of the rules
 
-  function keep(record: RecordState, { held }: Pick<Rules, "held">): void {
+  function remember(record: RecordState, { held }: Pick<Rules, "held">): void {
     records.set(record.number, record);
     if (held.includes(record.state)) for (const parcel of record.parcels) titles.set(parcel.number, record.number);
   }
 
-  for (const record of known) keep(record, rules.at(-1) ?? { held: [] });
+  for (const record of known) remember(record, rules.at(-1) ?? { held: [] });
 
   /** The other records that a step involves. */
   function othersOf(step: Step): RecordState[] {
@@ -66,7 +66,7 @@ export function createReplay(rules: readonly Rules[], known: Iterable<RecordStat
     const { step, ...checked } = await checkRegisteredStep(registered, file.page, parsed, records.get(record));
     const decision = decide({ rules: file, record: records.get(record), others: othersOf(step), step, ...checked });
     if (decision.decision !== "register") return refuse(decision.message);
-    for (const after of [decision.record, ...decision.others]) keep(after, file);
+    for (const after of [decision.record, ...decision.others]) remember(after, file);
     numbers.add(at.number);
     version = file.version;
   }

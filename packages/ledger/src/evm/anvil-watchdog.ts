@@ -81,7 +81,7 @@ function save(port: number): Promise<void> {
 
 const bytesPerSecond = 1_000_000;
 
-async function keepSaving(port: number): Promise<void> {
+async function savePeriodically(port: number): Promise<void> {
   while (process.connected) {
     await save(port).catch(() => {}); // the disk may be full: it is tried again at the next interval
     await sleep(500 + (saved.size / bytesPerSecond) * 1000);
@@ -114,4 +114,4 @@ const port = await listening;
 child.stdout.resume();
 process.on("message", (request) => void answer(port, request as SaveRequest));
 if (process.connected) process.send?.({ pid: child.pid, port });
-if (file !== "") void keepSaving(port);
+if (file !== "") void savePeriodically(port);

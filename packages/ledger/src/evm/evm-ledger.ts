@@ -60,8 +60,8 @@ export function createEvmLedger(options: EvmLedgerOptions): Ledger {
       if (position.state === "included") await prover.prepare(at, target);
       return position;
     },
-    collectProof: async (target: AnchorTarget, place: BlockPosition): Promise<ProvenAnchor> =>
-      prover.collect(await connection(), target, place),
+    collectProof: async (target: AnchorTarget, position: BlockPosition): Promise<ProvenAnchor> =>
+      prover.collect(await connection(), target, position),
     readProgress: async (): Promise<string> => readProgress(connected ?? (await connection())),
     readNewest: async (origin: string): Promise<NewestAnchor | undefined> => readNewest(await connection(), origin),
     health: async (): Promise<LedgerHealth> => readHealth(await connection(), account),

@@ -14,7 +14,7 @@ export interface Prover {
   /** Takes a proof of an included anchor at the head, unless one is held. The node's failures are left to `collect`. */
   prepare(connection: Connection, target: AnchorTarget): Promise<void>;
   /** `Ledger.collectProof`. */
-  collect(connection: Connection, target: AnchorTarget, place: BlockPosition): Promise<ProvenAnchor>;
+  collect(connection: Connection, target: AnchorTarget, position: BlockPosition): Promise<ProvenAnchor>;
 }
 
 /** @param name the ledger's name */
@@ -31,7 +31,7 @@ export function createProver(name: string): Prover {
   async function collectLater(
     connection: Connection,
     target: AnchorTarget,
-    place: BlockPosition,
+    position: BlockPosition,
   ): Promise<ProvenAnchor> {
     const { rpc, finality } = connection;
     const final = (await readFinalBlock(rpc, finality)) ?? -1;
@@ -42,7 +42,8 @@ export function createProver(name: string): Prover {
     }
     // Where the head is final there is nothing to wait for, and a chain at rest makes no further block.
     if (finality === 0) return collectAt(connection, name, target, final);
-    const late = final >= place.block ? await collectAt(connection, name, target, final).catch(ignoreOurs) : undefined;
+    const late =
+      final >= position.block ? await collectAt(connection, name, target, final).catch(ignoreOurs) : undefined;
     if (late !== undefined) return late;
     await hold(connection, target);
     const message = "The node proves only its newest blocks. The proof waits for its block to become final.";
@@ -51,9 +52,9 @@ export function createProver(name: string): Prover {
 
   return {
     prepare: (connection, target) => hold(connection, target).catch(ignoreOurs),
-    async collect(connection, target, place): Promise<ProvenAnchor> {
-      const own = await collectAt(connection, name, target, place.block, place.id).catch(ignoreOurs);
-      const proven = own ?? (await collectLater(connection, target, place));
+    async collect(connection, target, position): Promise<ProvenAnchor> {
+      const own = await collectAt(connection, name, target, position.block, position.id).catch(ignoreOurs);
+      const proven = own ?? (await collectLater(connection, target, position));
       held.delete(keyOf(target));
       return proven;
     },

@@ -24,7 +24,7 @@ export async function startBridge(programs: Programs, network: NetworkFolder, no
   });
 }
 
-/** The same each time, so that a running notary finds it again. */
+/** The bridge's port is the same at each start, so that a running notary finds it again. */
 async function portOf(node: LocalNode): Promise<number> {
   if (node.card !== undefined) return node.card.port + portOffsets.bridge;
   const last = await lastProcess(bridgeFolder(node));
@@ -32,7 +32,10 @@ async function portOf(node: LocalNode): Promise<number> {
   return (await isFree(port)) ? port : 0;
 }
 
-/** @param node has run @returns the file */
+/**
+ * Writes the bridge's settings for a node that has been started before.
+ * @returns The file's path.
+ */
 export async function writeBridgeSettings({ path }: NetworkFolder, node: LocalNode, port = 0): Promise<string> {
   const { host } = new URL((await lastProcess(node.folder))?.url ?? "");
   const values = { node: host, user: "bridge", ...(await readSecrets(path, node.member)), listen: `127.0.0.1:${port}` };

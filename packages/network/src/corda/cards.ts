@@ -1,4 +1,6 @@
-/** What the members know of each other. The cards in a member's folder are its network map. */
+/**
+ * A card is a member's public data: certificates and addresses. The cards in a member's folder form its network map.
+ */
 import { verify } from "node:crypto";
 import { existsSync } from "node:fs";
 import { AttestryError, decodeBase64, encodeBase64 } from "@attestry/core";
@@ -12,13 +14,13 @@ import { addressOf, type NamedNode, notaryName, type Site, sites } from "./nodes
 export interface Card {
   readonly member: string;
   readonly authority: string;
-  /** The plan's nodes; on one card the notary comes after them. */
+  /** The member's nodes from the plan. The card of the member that runs Corda's notary lists that node last. */
   readonly nodes: readonly NodeCard[];
 }
 
 export interface NodeCard extends NamedNode {
   readonly certificate: string;
-  /** The node's own, of `describeNode`. */
+  /** The node's own signatures over the result of `describeNode`. */
   readonly signatures: Readonly<Record<Site, string>>;
 }
 
@@ -33,7 +35,10 @@ export function describeNode(authority: string, node: Omit<NodeCard, "signatures
 export const hasCards = ({ path, plan }: NetworkFolder): boolean =>
   plan.members.some(({ name }) => existsSync(pathsOf(path).card(name)));
 
-/** In the order of the plan. @throws USAGE for a network without cards, USAGE_FILE */
+/**
+ * Returns the cards in the order of the plan.
+ * @throws USAGE for a network without cards, USAGE_FILE
+ */
 export async function readCards(network: NetworkFolder): Promise<Card[]> {
   const { path, plan } = network;
   if (hasCards(network)) return Promise.all(plan.members.map(({ name }) => readJson<Card>(pathsOf(path).card(name))));
@@ -55,7 +60,10 @@ export function hasNodesOf({ nodes }: Card, member: Member): boolean {
   );
 }
 
-/** Reads somebody else's card, and checks every signature in it. @throws where it is not that member's */
+/**
+ * Parses another member's card, and checks every signature in it.
+ * @throws If the card is not that member's.
+ */
 export function parseCard(value: unknown, member: Member): Card {
   const { authority, nodes } = value as Card;
   const issuer = parseCertificate(authority);

@@ -50,7 +50,7 @@ export function makeAuthority(member: string): Authority {
   return { member, ...certify("authority", member, key, member, key) };
 }
 
-/** @param before keeps its key */
+/** @param before The credential to renew; its key is reused. */
 export function issue(by: Authority, node: string, use: Use, before?: Credential): Credential {
   return certify(use, node, before === undefined ? newKey(use) : privateKeyOf(before), by.member, privateKeyOf(by));
 }
@@ -61,7 +61,7 @@ function newKey(use: keyof typeof uses): KeyObject {
 }
 
 function certify(use: keyof typeof uses, name: string, key: KeyObject, member: string, signer: KeyObject): Credential {
-  const now = Math.floor(Date.now() / 1000) - 300; // clocks differ
+  const now = Math.floor(Date.now() / 1000) - 300; // allows for clock skew
   const issuer = partyOf(`${member} authority`, signer);
   const content = encodeCertificateContent({
     issuer,

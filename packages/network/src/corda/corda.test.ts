@@ -1,4 +1,4 @@
-/** Real nodes on this machine, started once: the port's contract, and what happens when a member is away. */
+/** Runs the ledger contract tests against real nodes on this machine, and tests what happens when a member is down. */
 import assert from "node:assert/strict";
 import { mkdtempSync, rmSync } from "node:fs";
 import { createServer, type Server } from "node:http";
@@ -53,7 +53,7 @@ describe("a Corda network of three members", { skip, timeout: 1_800_000 }, () =>
         const { size } = JSON.parse(body) as { size: number };
         while (((await bridge.findAnchors(origin, undefined, key)).newest?.size ?? 0) < size) {
           await fetch(new URL("/anchors", access.url), { method: "POST", headers: gate.headers, body });
-          await sleep(200); // the test's own limit ends it
+          await sleep(200); // bounded by the test's timeout
         }
       }
     };
@@ -70,7 +70,7 @@ describe("a Corda network of three members", { skip, timeout: 1_800_000 }, () =>
       async check(proof, target) {
         const { finality, signers } = await checkAnchor(proof, target, [await trustOf(bridge)]);
         assert.equal(finality, "sealed");
-        assert.ok((signers?.["members"]?.length ?? 0) >= 2); // a slow third is not waited for
+        assert.ok((signers?.["members"]?.length ?? 0) >= 2); // the third member may be slow, and is not waited for
         assert.ok(proof.length < 3000, `${proof.length} bytes`);
       },
       close: async () => void gate.server.close(),
@@ -117,7 +117,7 @@ describe("a Corda network of three members", { skip, timeout: 1_800_000 }, () =>
     }
   });
 
-  test("a member that is down stops nobody", async () => {
+  test("the others can anchor while one member is down", async () => {
     const police = await runningProcess(pathsOf(path).node("police-1"));
     process.kill(police?.pid ?? 0, "SIGKILL");
     await eventually(() => readStatus(path), (nodes) => nodes[2]?.healthy === false); // biome-ignore format: one line
@@ -155,7 +155,7 @@ interface Gate {
   readonly held: string[];
 }
 
-/** Between driver and bridge: holds requests for anchors back, and lets everything else through. */
+/** A proxy between driver and bridge that holds back requests for anchors, and lets everything else through. */
 async function openGate({ url, token }: { readonly url: string; readonly token: string }): Promise<Gate> {
   const headers = { authorization: `Bearer ${token}`, "content-type": "application/json" };
   const held: string[] = [];

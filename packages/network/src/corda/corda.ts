@@ -38,7 +38,7 @@ export const corda: NetworkKind = {
     return {
       name: `corda ${node.member}`,
       async open({ receiptKey }) {
-        await checkRunning(network, node); // a notary that tries again starts no bridge on a stopped network
+        await checkRunning(network, node); // A retrying notary must not start a bridge on a stopped network.
         const { url } = await startBridge(await findPrograms(), network, node);
         return connectCorda({ url, token: await readToken(network, node.member), logKey: receiptKey });
       },

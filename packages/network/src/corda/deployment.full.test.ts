@@ -69,7 +69,7 @@ test("a node's version changes that node's settings alone, and one that needs an
   await assert.rejects(filesFor("systemd", planWith("4.12")), { code: "USAGE", message: /cannot run Corda 4.12/ });
 });
 
-test("the files of 50 members are within what Azure takes", async () => {
+test("the files of 50 members are within Azure's size limits", async () => {
   const plan = makePlan({ kind: "corda", members: Array.from({ length: 50 }, (_, at) => `member-${at}`), regions });
   await createNetwork(join(home, "wide"), plan);
   const { files } = await filesFor("azure", plan, join(home, "wide"));

@@ -78,7 +78,7 @@ export async function describeDeployment(network: NetworkFolder): Promise<Deploy
 /** What run.sh calls a node's files and folder. */
 const roleOf = ({ name }: NodeCard): string => (name === notaryName ? "notary" : "node");
 
-/** @param runs the node, and the notary where it is beside it */
+/** @param runs The machine's node, and Corda's notary if it runs on the same machine. */
 function programOf(node: PlacedNode, runs: readonly NodeCard[], shared: Readonly<Record<string, string>>): Program {
   const portOf = (one: NodeCard): number => addressOf(one, "machines").port;
   return {

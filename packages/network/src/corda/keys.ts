@@ -42,7 +42,7 @@ export const secretFile = (path: string, member: string, secret: keyof typeof fi
 export const keyFile = (path: string, member: string, node: string): string =>
   join(pathsOf(path).keys(member), `${node}.key`);
 
-/** Whether this folder is that member's. */
+/** Whether this folder has that member's keys. */
 export const isHere = (path: string, member: string): boolean => existsSync(secretFile(path, member, "token"));
 
 export async function readSecrets(path: string, member: string): Promise<Secrets> {
@@ -64,7 +64,10 @@ export async function makeFounders({ path, plan }: NetworkFolder): Promise<void>
   for (const [at, member] of plan.members.entries()) await makeKeys(path, member, ports, at === 0);
 }
 
-/** Writes a new member's keys and card. @param ports of other nodes */
+/**
+ * Writes a new member's keys and card.
+ * @param ports The ports that other nodes use.
+ */
 export async function makeKeys(
   path: string,
   { name: member, nodes }: Member,

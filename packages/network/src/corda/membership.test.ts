@@ -16,7 +16,7 @@ import { makeKeys, replaceKeys } from "./keys.ts";
 
 const cardsIn = async (path: string): Promise<Card[]> => readCards(await openFolder(path));
 
-/** County and court have founded it, and the police has asked to join. */
+/** County and court have founded the network, and the police have asked to join. */
 async function setUp(t: TestContext): Promise<Record<"home" | "founders" | "police" | "request", string>> {
   const home = mkdtempSync(join(tmpdir(), "attestry-corda-"));
   t.after(() => rmSync(home, { recursive: true }));
@@ -92,7 +92,7 @@ test("status warns of certificates that end soon", async (t) => {
   assert.match(String((await readStatus(founders))[0]?.problem), /valid until .* attestry network renew/);
 });
 
-test("a network with test keys is still read, and takes no members", async (t) => {
+test("a network with test keys can still be read, but accepts no new members", async (t) => {
   const { founders, request } = await setUp(t);
   rmSync(join(founders, "members"), { recursive: true });
   assert.match(String((await readStatus(founders))[0]?.problem), /^It does not run/);

@@ -17,7 +17,8 @@ export function encodeNodeInfo({ host, port }: Address, path: readonly Uint8Arra
   const certificates = typed("java.security.cert.CertPath", sized(0xb0, derSequence(...path)), text("X.509"));
   const addresses = typed("9xPTMAygl1pGTAXRpGVtiA==", address);
   const identities = typed("aWe8j2aAdn/K21a2A3CKmA==", typed("GaPpq/rL9KtfTOQDN9ZCbA==", certificates));
-  const serial = Uint8Array.of(0x55, 1); // a node's memory of the others is cleared when one of them changes
+  // constant: a node's cache of the other nodes is cleared when one of them changes.
+  const serial = Uint8Array.of(0x55, 1);
   const object = typed("ncUcZzvT9YGn0ItdoWW3QQ==", addresses, identities, integer(platformVersion), serial);
   return joinSerialized({ object, schema: decodeBase64(schema.join("")) });
 }
@@ -34,7 +35,7 @@ const text = (value: string): Uint8Array => sized(0xb1, Buffer.from(value));
 const integer = (value: number): Uint8Array => Uint8Array.of(0x71, ...word(value));
 const word = (value: number): Uint8Array => Uint8Array.of(value >>> 24, value >>> 16, value >>> 8, value);
 
-/** The schema that Corda 4.10 appends to each. */
+/** The schema that Corda 4.10 appends to each `NodeInfo`. */
 const schema = [
   "AIDFYgAAAAAAAtAAAAP3AAAAAdAAAAPuAAAABQCAxWIAAAAAAAXQAAABdwAAAAWhHG5ldC5jb3JkYS5jb3JlLm5vZGUuTm9kZUluZm9ARQCAxW",
   "IAAAAAAAPAJgKjIm5ldC5jb3JkYTpuY1VjWnp2VDlZR24wSXRkb1dXM1FRPT1A0AAAARwAAAAEAIDFYgAAAAAABMBTB6EJYWRkcmVzc2VzoQEq",

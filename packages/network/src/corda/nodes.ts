@@ -55,9 +55,9 @@ export function formatProperties(values: Readonly<Record<string, string>>): stri
 }
 
 /**
- * The first of a node's ports for a trial. Ports never change, since the node signs its address, so they are below the
- * ephemeral range.
- * @param taken the first ports of other nodes; the chosen port is added to it
+ * Finds a free range of ports for a trial node, and returns its first port. Ports never change, since the node signs
+ * its address, so they are below the ephemeral range.
+ * @param taken The first ports of other nodes; the chosen port is added.
  */
 export async function findPorts(taken: Set<number>): Promise<number> {
   for (let attempt = 0; attempt < 1000; attempt++) {

@@ -65,7 +65,10 @@ export async function installCordapp({ cordapps }: Programs, node: LocalNode): P
   for (const jar of cordapps) await writeWhole(installed(node, jar), await readFile(jar), 0o600);
 }
 
-/** A node that has a database keeps its CorDapp: it may have unfinished flows. @param nodes are stopped */
+/**
+ * A node that has a database keeps its CorDapp, since it may have unfinished flows.
+ * @param nodes Must be stopped.
+ */
 export async function prepareNodes(
   programs: Programs,
   network: NetworkFolder,

@@ -7,7 +7,7 @@ import { AttestryError } from "@attestry/core";
 import type { NetworkFolder } from "../folder.ts";
 
 export interface Programs {
-  /** Version 11, which the node needs. It lacks what the bridge needs, which runs on any later one. */
+  /** Java 11, which the node needs. The bridge needs a later version. */
   readonly java: string;
   readonly bridgeJava: string;
   /** The node's libraries. */
@@ -51,7 +51,7 @@ export const plainCode: string =
   "org.h2**;org.hibernate**;org.jboss**;org.objenesis**;org.slf4j**;org.w3c**;org.xml**;org.yaml**;rx**;com.lmax**;picocli**;" +
   "liquibase**;com.github.benmanes**;nonapi.io.github.classgraph**;io.opentelemetry**";
 
-/** Java's arguments for everything here. A third of the processor time of the defaults. */
+/** The JVM options for all Corda programs. They need a third of the processor time of the defaults. */
 function javaArguments(logging: string, megabytes: number): string[] {
   const frugal = ["-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", `-Xmx${megabytes}m`];
   return [...opened, ...frugal, `-Dlog4j.configurationFile=${logging}`];
@@ -94,5 +94,5 @@ export const loggingFile = ({ path }: NetworkFolder): string => join(path, "node
 
 export const loggingConfiguration: string =
   '<Configuration status="off"><Appenders><Console name="out"><PatternLayout pattern="%d %p %c{1} %m%n"/></Console></Appenders>' +
-  '<Loggers><Logger name="org.apache.activemq.audit" level="warn"/>' + // a line for each message otherwise
+  '<Loggers><Logger name="org.apache.activemq.audit" level="warn"/>' + // otherwise it logs a line for each message
   '<Root level="info"><AppenderRef ref="out"/></Root></Loggers></Configuration>\n';

@@ -13,7 +13,7 @@ fail() { echo "$*" >&2; exit 1; }
 [[ -z ${JAVA_HOME:-} ]] || PATH=$JAVA_HOME/bin:$PATH
 [[ $(javac -version 2>&1) == *"javac 11."* ]] || fail "Corda needs a JDK 11. Install one, and set JAVA_HOME in /etc/corda.env."
 
-# A path in Maven's repository, and its SHA-256. Without one, the checksum that the repository publishes counts.
+# Takes a path in the Maven repository and its SHA-256. Without a hash, the repository's published checksum is used.
 download() {
   local url=${MAVEN_REPOSITORY:-https://repo.maven.apache.org/maven2}/$1 file=${1##*/} sum=$2 tool=sha256sum
   [[ -f $file ]] || { curl -fsSL -o "$file.part" "$url"; mv "$file.part" "$file"; }

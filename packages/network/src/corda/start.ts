@@ -44,7 +44,7 @@ export async function startCorda(network: NetworkFolder): Promise<StartedNetwork
   for (const node of nodes) await update(programs, network, node);
   await stopFormerNodes(network, nodes);
   const members = nodes.filter(({ name }) => name !== notaryName);
-  // Other members' bridges are first started by their notaries.
+  // Another member's bridge is started here only if that member's notary has started it before.
   const bridged = members.filter((node, at) => at === 0 || existsSync(bridgeFolder(node)));
   for (const node of bridged) await startBridge(programs, network, node);
   const running = members.map(async ({ name, folder }) => ({ name, url: (await runningProcess(folder))?.url ?? "" }));
@@ -79,7 +79,7 @@ async function update(programs: Programs, network: NetworkFolder, node: LocalNod
   const isUpgrade = !(await hasCurrentPrograms(programs, node));
   if (!isUpgrade && (await hasCurrentMap(network, node))) return;
   if (isUpgrade) await runTool(programs, network, "bridge.Drain", [await writeBridgeSettings(network, node)]);
-  // The bridge would wait in vain for the flows that it has begun.
+  // Otherwise the bridge would wait forever for the flows that it has started.
   const bridge = await runningProcess(bridgeFolder(node));
   await stopProcess(bridgeFolder(node));
   await stopProcess(node.folder, 120_000);

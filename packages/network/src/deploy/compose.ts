@@ -1,4 +1,7 @@
-/** Docker Compose: a project for each machine that the plan names; one for all nodes, a trial, where it names none. */
+/**
+ * Docker Compose: one project for each machine that the plan names, or one trial project for all nodes if it names
+ * none.
+ */
 import { isIP } from "node:net";
 import type { MadeFiles } from "../kind.ts";
 import { watchTimer } from "./backup/alerts.ts";
@@ -44,7 +47,7 @@ export function composeFiles(deployment: Deployment): MadeFiles {
   return inFolder("", ...projects);
 }
 
-/** @param others on other machines; undefined in a trial */
+/** @param others The nodes on other machines; undefined in a trial. */
 function projectOf(
   deployment: Deployment,
   own: readonly Machine[],
@@ -106,7 +109,7 @@ function serviceOf(program: Program): object {
     }),
     restart: "unless-stopped",
     stop_grace_period: "1m",
-    logging: { driver: "local" }, // it rotates; the default one fills the disk
+    logging: { driver: "local" }, // this driver rotates logs; the default one fills the disk
     volumes: [
       `${hasOwnUser(program) ? `${name}-config` : `./${name}`}:${layout.config}:ro`,
       `${name}-data:${layout.data}`,
@@ -137,7 +140,7 @@ function publishedPorts({ ports }: Program, isTrial: boolean, shift: number): st
 
 const variableOf = (name: string): string => `HOST_${name.toUpperCase().replaceAll("-", "_")}`;
 
-/** Docker takes IP addresses alone. */
+/** Docker accepts only IP addresses here. */
 const addressOf = ({ name, host }: Alias): string =>
   isIP(host) === 0 ? `\${${variableOf(name)}:?run sh hosts.sh}` : host;
 

@@ -1,6 +1,6 @@
 /**
- * A kind's single description of its nodes. The files for Compose, Kubernetes, systemd and Azure are all generated from
- * it.
+ * The description of a network kind's nodes. The files for Compose, Kubernetes, systemd and Azure are all generated
+ * from it.
  */
 import type { Content, MadeFiles, Target } from "../kind.ts";
 import type { MemberNode } from "../plan.ts";
@@ -22,7 +22,10 @@ export interface Deployment {
   readonly beside?: MadeFiles;
   /** The offset between the ports of consecutive nodes in a trial. Default 10. */
   readonly portStep?: number;
-  /** How a member's notary on Azure anchors. @param near its nodes in the notary's region, with private addresses as `host` */
+  /**
+   * How a member's notary on Azure anchors.
+   * @param near The member's nodes in the notary's region, with private addresses as `host`.
+   */
   notaryOf(member: string, near: readonly PlacedNode[]): NotaryAccess;
 }
 
@@ -115,7 +118,7 @@ export interface Configuration {
 export interface Metrics {
   /** PromQL for each node's height, if the programs report it. */
   readonly height?: string;
-  /** Alerts of this kind's own. */
+  /** Additional alerts for this kind of network. */
   readonly alerts?: readonly Alert[];
 }
 
@@ -131,13 +134,13 @@ export interface Alert {
 export interface NotaryAccess {
   /** Files relative to the notary's data folder. They contain no secrets. */
   readonly files: Readonly<Record<string, string>>;
-  /** The one secret, a text, that it anchors with. `path` is below its data folder. */
+  /** The secret key that the notary anchors with, as text. `path` is relative to its data folder. */
   readonly key: Omit<Key, "name">;
   /** The port of the nodes that is opened to the notary. */
   readonly port: number;
-  /** Addresses by the names that the notary dials. */
+  /** Maps the host names that the notary dials to their addresses. */
   readonly hosts?: Readonly<Record<string, string>>;
-  /** The file for the contract's address, where the notary cannot anchor before it has one. */
+  /** The file for the contract's address, if the notary needs that address before it can anchor. */
   readonly contract?: string;
   /** Arguments for `attestry up`. */
   arguments(data: string): readonly string[];

@@ -1,6 +1,6 @@
 /**
- * Kubernetes: a manifest for each member's cluster; for one namespace that all share, a trial, where the plan names no
- * hosts. Each program has a fixed address, a persistent disk, and keys from secrets.
+ * Kubernetes: one manifest for each member's cluster, or one trial manifest with a shared namespace if the plan names
+ * no hosts. Each program has a fixed address, a persistent disk, and keys from secrets.
  */
 import { isIP } from "node:net";
 import { encodeBase64 } from "@attestry/core";
@@ -60,7 +60,7 @@ const service = (name: string, spec: object): object => ({
   spec,
 });
 
-/** Another member's program in the cluster's own DNS: so no pod restarts when a member joins. */
+/** Gives another member's program a name in the cluster's DNS, so that no pod restarts when a member joins. */
 function nameFor({ name, host }: Alias): object[] {
   if (isIP(host) === 0) return [service(name, { type: "ExternalName", externalName: host })];
   const slice = {
@@ -146,7 +146,7 @@ function statefulSet(program: Program, configuration: Configuration, labels: obj
   const disk = { accessModes: ["ReadWriteOnce"], resources: { requests: { storage: `${needs.disk}Gi` } } };
   return {
     serviceName: name,
-    replicas: 1, // never two with one key
+    replicas: 1, // two pods must never run with the same key
     selector: { matchLabels: labels },
     persistentVolumeClaimRetentionPolicy: { whenDeleted: "Retain", whenScaled: "Retain" },
     template: {

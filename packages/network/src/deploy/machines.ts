@@ -43,7 +43,7 @@ export interface Alias {
   readonly host: string;
 }
 
-/** The names by which the programs of those machines are dialled. */
+/** The host names of the programs on those machines. */
 export function aliasesOf({ dialsNames }: Deployment, machines: readonly Machine[]): Alias[] {
   if (dialsNames !== true) return [];
   return machines.flatMap(({ host, programs }) =>
@@ -68,7 +68,10 @@ export function programFiles(program: Program, layout: Layout): MadeFiles {
 
 export const publicFiles = (files: Readonly<Record<string, Content>>): MadeFiles => ({ files, keys: [] });
 
-/** All parts together. @param folder empty for the top */
+/**
+ * Merges the parts into one folder.
+ * @param folder Empty for the top folder.
+ */
 export function inFolder(folder: string, ...parts: readonly (MadeFiles | undefined)[]): MadeFiles {
   const below = (path: string): string => (folder === "" ? path : `${folder}/${path}`);
   const given = parts.filter((part) => part !== undefined);

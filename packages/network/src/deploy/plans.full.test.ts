@@ -1,4 +1,4 @@
-/** Plans of every size give the same files each time, in seconds; the widest pass others' validators. */
+/** Plans of every size give the same files each time, within seconds. The largest plans pass third-party validators. */
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { existsSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
@@ -41,7 +41,7 @@ function withHosts(plan: Plan): Plan {
   return { ...plan, members: plan.members.map((one) => ({ ...one, nodes: one.nodes.map((node) => ({ ...node, host: host() })) })) }; // biome-ignore format: one line
 }
 
-/** Keys cost time, and no file has them. */
+/** No keys are generated: they take time, and no deployment file contains them. */
 function networkOf(plan: Plan): Omit<EvmNetwork, "path"> {
   let at = 0;
   const hex = (length: number): string => (++at).toString(16).padStart(length, "0");
@@ -87,7 +87,7 @@ test("2 to 50 nodes over 1 to 10 regions", { timeout: 120_000 }, () => {
   }
 });
 
-test("the widest plans pass the validators", { timeout: 300_000 }, async (t) => {
+test("the largest plans pass the validators", { timeout: 300_000 }, async (t) => {
   const files = allFiles(planOf(5, 10, 10));
   await t.test("Azure's published schemas", { skip: noSchemas }, () => {
     const { checkForm, checkResource } = openSchemas();

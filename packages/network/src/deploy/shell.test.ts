@@ -26,7 +26,7 @@ test("no source file has a shell script in a string", () => {
   );
 });
 
-test("values are filled in as they are, and a mark without a value or a value without a mark is an error", () => {
+test("values are filled in literally, and a placeholder without a value or a value without a placeholder is an error", () => {
   assert.match(shellScript("install-hosts.sh", { PRINT_HOSTS: "echo $& @URL@" }), /^sed .*\n\{\necho \$& @URL@\n\} /);
   assert.match(shellScript("install-hosts.sh", { PRINT_HOSTS: "" }), /\n\{\n\} /);
   assert.throws(() => shellScript("install-hosts.sh"), /needs a value for PRINT_HOSTS/);

@@ -1,18 +1,18 @@
 /**
- * The shell scripts that operators get are the files of `shell/`. Each is valid as it stands, so that ShellCheck can read
- * it; what depends on the network is written as `@NAME@`.
+ * The shell scripts that operators get are the files of `shell/`. Each is valid shell before it is filled in, so that
+ * ShellCheck can read it; what depends on the network is written as `@NAME@`.
  */
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 
 const folder = new URL("./shell/", import.meta.url);
 
-/** A mark, with its line's end if it is alone on the line. */
+/** A placeholder, including the line ending if it is alone on its line. */
 const mark = /^@([A-Z_]+)@\n|@([A-Z_]+)@/gm;
 
 /**
- * The script with its marks filled in, and without its notes for ShellCheck. Values are shell text: the caller quotes them.
- * A mark that is alone on its line takes any number of lines, or none.
+ * The script with its placeholders filled in, and without its ShellCheck directives. Values are shell text: the caller
+ * quotes them. A placeholder that is alone on its line takes any number of lines, or none.
  */
 export function shellScript(name: string, values: Readonly<Record<string, string | number>> = {}): string {
   const unused = new Set(Object.keys(values));

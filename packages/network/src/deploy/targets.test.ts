@@ -1,4 +1,4 @@
-/** Each kind with each target, read by the programs that will read the files, where those are installed. */
+/** Generates each kind's files for each target, and checks them with the real programs if those are installed. */
 import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
 import { globSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
@@ -85,7 +85,7 @@ test("a member's folder is never reported as unused, and the trial does not over
   await assert.rejects(writeFiles(join(home, "networks/ethereum"), "compose", out), /court.network has started/);
 });
 
-test("a key at an earlier path is reported as unused only if the network's folder has a copy", async () => {
+test("a key at an outdated path is reported as unused only if the network's folder has a copy", async () => {
   mkdirSync(join(home, "earlier/keys"), { recursive: true });
   writeFileSync(join(home, "earlier/keys/court-1.key"), read("networks/quorum/keys/court/court-1.key"));
   writeFileSync(join(home, "earlier/keys/state-1.key"), "12".repeat(32));
@@ -95,7 +95,7 @@ test("a key at an earlier path is reported as unused only if the network's folde
   assert.deepEqual([left, keep], [["keys/court-1.key"], ["keys/state-1.key"]]);
 });
 
-test("on Azure a machine of the earlier template stays, and its chain moves to where the node reads it", () => {
+test("on Azure a machine from the earlier template is reused, and its chain data moves to the node's new folder", () => {
   const { resources, variables } = JSON.parse(read("quorum/azure/court/mainTemplate.json"));
   assert.deepEqual(
     resources.filter(({ type }: Schema) => type.endsWith("/virtualMachines")).map(({ condition }: Schema) => condition),
@@ -155,12 +155,13 @@ test("ShellCheck accepts all scripts, those inside Azure's templates too", { ski
     "--exclude=SC2043",
     ...find("scripts/*"),
     ...find("{quorum,fabric}/*/court/**/*.sh"),
-  ); // a loop over one node
+  ); // warns of a loop over one node
 });
 
 test("systemd accepts the units, and finds them hardened", { skip: lacks("systemd-analyze") }, () => {
   const units = find("{quorum,fabric}/systemd/court/*/*.{service,timer}").map((file) => {
-    writeFileSync(join(home, basename(file)), read(file).replace(/^ExecStart=\S+/m, "ExecStart=/bin/true")); // the programs are not here
+    // The units' programs are not installed here.
+    writeFileSync(join(home, basename(file)), read(file).replace(/^ExecStart=\S+/m, "ExecStart=/bin/true"));
     return `./${basename(file)}`;
   });
   assert.equal(run("systemd-analyze", "verify", ...new Set(units)), "", "it only warns of unknown settings");

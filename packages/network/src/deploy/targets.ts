@@ -1,4 +1,4 @@
-/** All targets of a kind, from its one description. */
+/** Builds all deployment targets of a network kind from its description. */
 import type { NetworkFolder } from "../folder.ts";
 import type { FileOptions, MadeFiles, NetworkKind, Target } from "../kind.ts";
 import type { Plan } from "../plan.ts";

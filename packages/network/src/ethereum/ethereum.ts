@@ -23,7 +23,8 @@ import { cliqueVoter } from "./voter.ts";
 
 export const ethereum: NetworkKind = {
   settings,
-  survival: { needed: (count) => Math.floor(count / 2) + 1, fewest: 1 }, // signers wait for half of the others
+  // A signer waits until half of the others have signed.
+  survival: { needed: (count) => Math.floor(count / 2) + 1, fewest: 1 },
   async create({ path, plan }) {
     const cards = await Promise.all(plan.members.map((member) => createMemberKeys(path, member)));
     await writeJson(evmPathsOf(path).genesis, makeGenesis(plan, cards));

@@ -1,6 +1,6 @@
 /**
- * geth 1.13 gets no more fixes, so real machines run Besu: a new chain with the trial's members, nodes and keys. Each member gets
- * a folder of kind `quorum` for it, with its own keys alone.
+ * geth 1.13 gets no more fixes, so real machines run Besu: a new chain with the trial's members, nodes and keys. Each
+ * member gets a folder of kind `quorum` for it, with only its own keys.
  */
 import { inFolder } from "../deploy/machines.ts";
 import { targetsOf } from "../deploy/targets.ts";

@@ -1,4 +1,4 @@
-/** The first block of a trial: who has money for fees, and under Clique (EIP-225) who signs blocks. */
+/** The genesis block of a trial: the funded accounts and, under Clique (EIP-225), the signers. */
 import { AttestryError } from "@attestry/core";
 import { checkFixed, type EvmNetwork, type MemberCard, settingsOf } from "../evm/cards.ts";
 import { pathsOf } from "../folder.ts";
@@ -7,7 +7,7 @@ import { hasStake } from "./settings.ts";
 
 const forks = "homestead eip150 eip155 eip158 byzantium constantinople petersburg istanbul berlin london".split(" ");
 
-/** The chain charges next to nothing; this lasts for ever. */
+/** Fees are tiny, so this balance never runs out. */
 const balance = `0x${(10n ** 27n).toString(16)}`;
 
 interface Genesis {

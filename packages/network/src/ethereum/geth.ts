@@ -39,7 +39,7 @@ export async function findGeth(): Promise<string> {
   throw new AttestryError("UNAVAILABLE_LEDGER", `${found} is geth ${version}. ${why} Use 1.13.15: ${how}.`);
 }
 
-/** Starts those of this machine that do not run, and connects them to one another and to `others`. */
+/** Starts this machine's stopped nodes, and connects them to one another and to `others`. */
 export async function startNodes(
   geth: string,
   network: EvmNetwork,
@@ -73,7 +73,7 @@ async function startNode(geth: string, { network, member, node }: NodeAt): Promi
     await run(geth, ["init", "--datadir", folder, paths.genesis]);
   }
   if (!existsSync(password)) {
-    await rm(keystore, { recursive: true, force: true }); // of a start that was interrupted
+    await rm(keystore, { recursive: true, force: true }); // left over from an interrupted start
     const text = formatKeystore((await readFile(key, "utf8")).trim(), node.validator);
     await writeWhole(join(keystore, "key.json"), text, 0o600);
     await writeWhole(password, `${keystorePassword}\n`, 0o600);
@@ -113,7 +113,7 @@ async function readPeerPort(config: string): Promise<string> {
   return /^ListenAddr = "127\.0\.0\.1:(\d+)"$/m.exec(text)?.[1] ?? "0";
 }
 
-/** Where other nodes will reach these. One that never ran gets a free port. */
+/** Determines the addresses at which other nodes will reach these nodes. A node that never ran gets a free port. */
 export async function planAddresses({ path, plan }: NetworkFolder, nodes: readonly NodeCard[]): Promise<string[]> {
   const free = await findPorts(["peers"], nodes.length);
   return Promise.all(
@@ -125,7 +125,7 @@ export async function planAddresses({ path, plan }: NetworkFolder, nodes: readon
   );
 }
 
-/** Only a file can bind the port for other nodes to one address. */
+/** The peer port can be bound to one address only in a configuration file. */
 function configOf(chainId: number, peerPort: string): string {
   return `[Eth]
 NetworkId = ${chainId}

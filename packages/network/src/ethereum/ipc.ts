@@ -1,5 +1,5 @@
 /**
- * One JSON-RPC call over a node's local socket, which also serves the calls that its public address does not: peers and
+ * One JSON-RPC call over a node's local socket, which, unlike its public address, also serves the calls for peers and
  * votes.
  */
 import { once } from "node:events";

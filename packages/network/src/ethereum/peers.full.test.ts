@@ -34,7 +34,7 @@ test("members with a folder each", { skip: noGeth, timeout: 300_000 }, async (t)
 
   await t.test("a member that did not invite the newcomer can vote for it", () => admit("health"));
 
-  await t.test("a log with a new key does not ask them to approve its old one", async () => {
+  await t.test("a log with a new key does not ask the members to approve its old key", async () => {
     const access = await openMember(at("county"));
     assert.ok("registerLog" in access);
     const propose = async () =>

@@ -21,7 +21,10 @@ export async function withAddresses(network: NetworkFolder, request: Fields): Pr
 
 const idOf = (address: string): string => address.slice("enode://".length, address.indexOf("@"));
 
-/** Connects to a request's nodes, and keeps the addresses of those that answer. @throws USAGE_FILE */
+/**
+ * Connects to the nodes in a join request, and saves the addresses of those that answer.
+ * @throws USAGE_FILE
+ */
 export async function meetPeers(network: NetworkFolder, own: readonly ProcessRecord[], request: Fields): Promise<void> {
   const named = asList(request["peers"] ?? []).map((one) => match(one, /^enode:\/\/[0-9a-f]{128}@127\.0\.0\.1:\d+$/));
   const ownIds = await Promise.all(own.map(async ({ ipc }) => idOf((await readPeers(ipc)).self)));
@@ -38,6 +41,7 @@ async function dial(ipc: string, address: string): Promise<boolean> {
     if ((await readPeers(ipc)).others.includes(idOf(address))) return true;
     if (Date.now() > deadline) break;
   }
-  await callIpc(ipc, "admin_removePeer", [address]); // or both may dial at once later, and refuse each other
+  // Otherwise both nodes may later dial at once, and refuse each other.
+  await callIpc(ipc, "admin_removePeer", [address]);
   return false;
 }

@@ -19,8 +19,8 @@ export interface EvmAccess extends ChainAccess {
 }
 
 /**
- * @param name of the member; the first whose keys are here, `except` one, where it is left out
- * @throws USAGE, UNAVAILABLE_LEDGER where no node is known to run
+ * @param name The member. Default: the first one, other than `except`, whose keys are in this folder.
+ * @throws USAGE, UNAVAILABLE_LEDGER if no node is known to run
  */
 export async function openAccess(network: EvmNetwork, name?: string, except?: string): Promise<EvmAccess> {
   const { path } = network;
@@ -58,7 +58,7 @@ export async function openAccess(network: EvmNetwork, name?: string, except?: st
   };
 }
 
-/** The first that answers. */
+/** Asks the nodes in turn, and returns the first answer. */
 async function askEach<T>(urls: readonly string[], ask: (url: string) => Promise<T>): Promise<T> {
   let failure: unknown;
   for (const url of urls) {

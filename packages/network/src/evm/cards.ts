@@ -1,4 +1,4 @@
-/** What chains of the Ethereum family have in a network's folder, beside the plan: members' addresses and the first block. */
+/** The files of an Ethereum-family network, besides the plan: the members' addresses and the genesis block. */
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { AttestryError } from "@attestry/core";
@@ -25,7 +25,7 @@ export interface NodeCard {
 
 export interface EvmNetwork extends NetworkFolder {
   readonly cards: readonly MemberCard[];
-  /** The chain's first block, as it was when the network was made: another one would be another chain. */
+  /** The genesis block from when the network was created. A different one would start a different chain. */
   readonly genesis: object;
 }
 
@@ -80,7 +80,11 @@ export function settingsOf({ settings }: Plan): EvmSettings {
   return { chainId: Number(settings["chainId"]), blockPeriod: Number(settings["blockPeriod"]) };
 }
 
-/** The nodes would not follow a change of these. @param first as the first block has them @throws USAGE_FILE */
+/**
+ * These settings cannot change, since the nodes would ignore it.
+ * @param first Their values in the genesis block.
+ * @throws USAGE_FILE
+ */
 export function checkFixed({ path, plan }: NetworkFolder, first: EvmSettings): void {
   const { chainId, blockPeriod } = settingsOf(plan);
   if (chainId === first.chainId && blockPeriod === first.blockPeriod) return;

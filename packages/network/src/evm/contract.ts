@@ -17,7 +17,8 @@ import { type EvmNetwork, evmPathsOf, type MemberCard } from "./cards.ts";
 
 /**
  * The contract's address.
- * @param waiting nodes that may make no blocks yet: they are started in any case, and a new contract is in their first block
+ * @param waiting Nodes that cannot produce blocks yet. They are always started, and a newly deployed contract is in
+ * their first block.
  * @throws UNAVAILABLE_LEDGER, POLICY_LEDGER
  */
 export async function findContract(
@@ -63,7 +64,7 @@ export function admitAccount(at: ContractAt, { name, account }: MemberCard): Pro
   ]);
 }
 
-/** Revokes that right. */
+/** Revokes an account's right to vote and anchor. */
 export function dismissAccount(at: ContractAt, { name, account }: MemberCard): Promise<Ballot> {
   const action = { kind: "remove-member", member: account as `0x${string}` } as const;
   return decide(at, [[`${name} out of the anchors' contract`, action]]);

@@ -10,7 +10,7 @@ const cardOf = (name: string) => ({
   nodes: [{ name: `${name}-1`, validator: account, id: "cd".repeat(64) }],
 });
 
-test("invitation and request round-trip; a foreign one cannot name a path or other members", () => {
+test("invitation and request round-trip, and a crafted one cannot name a path or other members", () => {
   const members = [makeMember({ member: "county", nodes: 1 })];
   const peers = [`enode://${"cd".repeat(64)}@127.0.0.1:3000?discport=0`];
   const invitation = { genesis: { config: {} }, contract: account, cards: [cardOf("county")], peers };

@@ -9,7 +9,7 @@ import type { MemberCard } from "./cards.ts";
 
 /** What a newcomer is given. */
 export interface Invitation {
-  /** For the node's program, as it is. */
+  /** The genesis block, passed unchanged to the node's program. */
   readonly genesis: object;
   readonly contract: string;
   readonly cards: readonly MemberCard[];
@@ -17,13 +17,16 @@ export interface Invitation {
   readonly peers: readonly string[];
 }
 
-/** What a newcomer gives back. */
+/** What a newcomer sends back to the members. */
 export interface JoinRequest {
   readonly chainId: number;
   readonly card: MemberCard;
 }
 
-/** @param plan with the members before the newcomer @throws USAGE_FILE */
+/**
+ * @param plan The plan before the newcomer joins.
+ * @throws USAGE_FILE
+ */
 export function readInvitation(fields: Fields, members: Plan["members"]): Invitation {
   const { genesis } = fields;
   const cards = asList(fields["cards"]).map(readCard);

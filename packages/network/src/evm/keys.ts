@@ -21,8 +21,8 @@ export async function createMemberKeys(folder: string, { name, nodes }: Member):
 }
 
 /**
- * The node's old key stays beside the new one, and its validator in the card, until it is voted out.
- * @throws NOT_FOUND where the member's keys are not here
+ * The old key stays beside the new one, and the old validator stays in the card, until it is voted out.
+ * @throws NOT_FOUND if the member's keys are not in this folder
  */
 export async function replaceNodeKey(folder: string, member: string, name: string): Promise<MemberCard> {
   const file = evmPathsOf(folder).nodeKey(member, name);

@@ -1,4 +1,6 @@
-/** Who joins and leaves: validators by the vote that the chain has, accounts by that of the anchors' contract. */
+/**
+ * Joining and leaving. Validators are voted on by the chain's consensus protocol, and accounts in the anchor contract.
+ */
 import { setTimeout as sleep } from "node:timers/promises";
 import { AttestryError } from "@attestry/core";
 import { openAccountFile } from "@attestry/ledger/evm";
@@ -54,17 +56,17 @@ function checkAddresses({ cards }: EvmNetwork, card: MemberCard): void {
 }
 
 export interface Voting {
-  /** Where its account votes in the contract. */
+  /** The member's access to the contract, where its account votes. */
   readonly access: EvmAccess;
-  /** Its nodes. */
+  /** The member's nodes, which vote on validators. */
   readonly voters: readonly Voter[];
   /** Instructions for connecting the newcomer's nodes, if they are not connected. */
   readonly howToConnect: string;
 }
 
 /**
- * Votes for a newcomer, or for a member's new nodes and against those that they replace. They must follow the chain already: a
- * validator that is voted in and absent weakens the others.
+ * Votes for a newcomer, or for a member's new nodes and against those that they replace. The new nodes must already
+ * follow the chain, since an absent validator lowers the network's fault tolerance.
  * @throws USAGE_FILE, USAGE, UNAVAILABLE_LEDGER
  */
 export async function accept(

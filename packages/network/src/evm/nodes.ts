@@ -9,7 +9,7 @@ export interface NodeAddress {
   readonly name: string;
   readonly member: string;
   readonly url: string;
-  /** False for a process of this machine that has ended; it comes back at its address. */
+  /** False for a local process that has ended. It will have the same address when it restarts. */
   readonly mayRun: boolean;
 }
 
@@ -26,7 +26,7 @@ export async function addressesOf({ path, plan }: EvmNetwork): Promise<NodeAddre
   return found.filter((one) => one !== undefined);
 }
 
-/** Those whose keys are here: the member's own, where it votes. */
+/** The addresses of the nodes whose keys are in this folder. The member votes at these nodes. */
 export async function ownAddresses(network: EvmNetwork): Promise<NodeAddress[]> {
   const { nodeKey } = evmPathsOf(network.path);
   return (await addressesOf(network)).filter(({ name, member, mayRun }) => mayRun && existsSync(nodeKey(member, name)));

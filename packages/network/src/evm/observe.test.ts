@@ -5,7 +5,7 @@ import type { Voter } from "./voter.ts";
 
 const validators = ["0xa", "0xb", "0xc", "0xd"];
 
-/** Three of four make blocks; `0xe` was voted in at block 90. */
+/** Three of the four validators produce blocks; `0xe` was voted in at block 90. */
 const voter = {
   validators: async (block = 100) => (block < 90 ? validators : [...validators, "0xe"]),
   newest: async () => 95,

@@ -18,7 +18,7 @@ export async function observeProcess({ path, plan }: NetworkFolder, { name }: Pl
 
 /**
  * Another member's node answers only that member, but the blocks that it produces are public.
- * @param own a node of this machine's member, and where it votes
+ * @param own A node of this machine's member, with its voting interface.
  */
 export async function observeOther(
   plan: Plan,
@@ -36,7 +36,7 @@ export async function observeOther(
   }
 }
 
-/** @returns what is wrong */
+/** @returns A description of the problem, if there is one. */
 export async function judgeByBlocks(voter: Voter, validator: string): Promise<string | undefined> {
   const validators = await voter.validators();
   if (!validators.includes(validator)) {
@@ -84,7 +84,10 @@ async function readBlock(url: string, which = "latest"): Promise<Block> {
   return { hash: block["hash"], number: Number(block["number"]), time: Number(block["timestamp"]) };
 }
 
-/** Resolves when each node has so many blocks, and a new one. @throws UNAVAILABLE_LEDGER after a minute without */
+/**
+ * Resolves when each node has at least `height` blocks and has produced a new one.
+ * @throws UNAVAILABLE_LEDGER after a minute
+ */
 export async function awaitBlocks(plan: Plan, urls: readonly string[], height = 3): Promise<void> {
   const deadline = Date.now() + 60_000;
   for (;;) {

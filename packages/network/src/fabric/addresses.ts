@@ -17,7 +17,7 @@ export const usualPorts: Ports = {
 
 export type Role = "orderer" | "peer";
 
-/** What a node's program is called among machines, and in its TLS certificate. */
+/** The host name of a node's program, which is also in its TLS certificate. */
 export const nameOf = (role: Role | "chaincode", node: string): string =>
   role === "orderer" ? node : `${node}-${role}`;
 

@@ -48,7 +48,7 @@ const newSender = ({ identity }: Administrator): Sender => ({ creator: identity,
 /** A chaincode, its function, and the arguments. */
 export type Call = readonly [chaincode: string, name: string, ...(string | Uint8Array)[]];
 
-/** @param channel empty for what concerns the peer alone */
+/** @param channel Empty for calls that concern only the peer. */
 export function propose(
   by: Administrator,
   channel: string,

@@ -29,9 +29,9 @@ export interface Subject {
 const years = 10;
 
 /**
- * @param by the authority; without it the certificate is an authority's own
- * @param before the one that it renews. The key and the start date are kept: Fabric checks each chain as of the start
- *   date of its last certificate, and the old ones are in use for a while yet.
+ * @param by The issuing authority; without it the certificate is self-signed.
+ * @param before The certificate to renew. Its key and start date are reused, because Fabric checks each chain as of the
+ * start date of its last certificate, and the old certificates stay in use for a while.
  */
 export function issueCertificate(
   { organisation, name, unit, hosts }: Subject,
@@ -41,7 +41,7 @@ export function issueCertificate(
   const key = before?.key ?? generateKeyPairSync("ec", { namedCurve: "P-256" }).privateKey;
   const subject = { name: { O: organisation, OU: unit, CN: name }, key };
   const issuer = by ?? subject;
-  const now = Math.floor(Date.now() / 1000) - 300; // clocks differ
+  const now = Math.floor(Date.now() / 1000) - 300; // allows for clock skew
   const from = before === undefined ? now : new X509Certificate(before.certificate).validFromDate.getTime() / 1000;
   const content = encodeCertificateContent({
     issuer: partyOf(issuer),
@@ -55,7 +55,7 @@ export function issueCertificate(
   return { ...subject, certificate: encodePem("CERTIFICATE", attachSignature(content, signLow(content, issuer.key))) };
 }
 
-/** A revocation list (RFC 5280 §5) with these certificates. All is PEM. */
+/** A revocation list (RFC 5280 §5) with these certificates. Arguments and result are in PEM. */
 export function revokeCertificates(certificates: readonly string[], by: Issued): string {
   const content = encodeRevocationContent({
     issuer: partyOf(by),

@@ -15,7 +15,10 @@ export interface Change {
   readonly update: Uint8Array;
   /** More than half of these organizations have to sign it. */
   readonly voters: readonly string[];
-  /** The node that has to follow the channel first: an orderer that is voted in and absent weakens the others. */
+  /**
+   * The node that must follow the channel before this change is sent, since an absent orderer lowers the network's
+   * fault tolerance.
+   */
   readonly awaits?: FabricNodeCard;
 }
 
@@ -25,7 +28,7 @@ interface Step extends Pick<Change, "on" | "awaits"> {
   apply(tree: Group): Group;
 }
 
-/** What is done already is left out. */
+/** Changes that are already in effect are left out. */
 function changesOf(channel: string, start: Group, steps: readonly Step[]): Change[] {
   let tree = start;
   return steps.flatMap(({ apply, ...step }) => {
@@ -54,7 +57,7 @@ function withConsenters(tree: Group, consenters: readonly Consenter[]): Group {
   return withParts(tree, { groups: { Orderer: withParts(ordering(tree), orderingParts(consenters)) } });
 }
 
-/** An organization has one group among those that order, and one among those that endorse. */
+/** An organization has two groups in the configuration: one for ordering and one for endorsing. */
 function withOrganisation(
   tree: Group,
   name: string,

@@ -35,7 +35,7 @@ export interface Client {
   readonly administrator: Administrator;
   readonly peer: Endpoint;
   readonly orderer: Endpoint;
-  /** The orderer's port for administrators, and the file of the key that opens it. */
+  /** The orderer's admin port, and the file with the client key for it. */
   readonly admin: Endpoint & { readonly keyFile: string };
 }
 
@@ -62,7 +62,7 @@ export async function findClients(network: FabricNetwork): Promise<Client[]> {
   );
 }
 
-/** @throws USAGE where there is none */
+/** @throws USAGE if none of the member's nodes is reachable */
 export async function openClients(network: FabricNetwork): Promise<Client[]> {
   const clients = await findClients(network);
   if (clients.length > 0) return clients;
@@ -86,7 +86,10 @@ export async function ask({ peer, administrator }: Client, channel: string, call
   throw refusal(peer, response?.getMessage() ?? "");
 }
 
-/** Resolves when the call has taken effect on the channel (`gateway/gateway.proto`). @param endorsers organizations */
+/**
+ * Resolves when the call has taken effect on the channel (`gateway/gateway.proto`).
+ * @param endorsers The organizations that endorse it.
+ */
 export async function transact(
   { peer, administrator, channel }: Client,
   call: Call,
@@ -180,7 +183,7 @@ async function askOrderer({ admin, node }: Client, path: string, form?: FormData
   throw refusal(admin, body.includes("RequestMaxBytes is bigger") ? `${unusableFirstBlock} (${body})` : body);
 }
 
-/** The orderer's part in the channel; undefined where it has not joined. */
+/** The orderer's status in the channel; undefined if it has not joined. */
 export async function readOrderer(
   client: Client,
 ): Promise<{ readonly consensusRelation: string; readonly status: string } | undefined> {
@@ -188,7 +191,10 @@ export async function readOrderer(
   return body === undefined ? undefined : JSON.parse(body);
 }
 
-/** Has orderer and peer join, where they have not. @param latest configuration block: it names the orderers to fetch the rest from */
+/**
+ * Joins orderer and peer to the channel, unless they have joined.
+ * @param latest The newest configuration block, which names the orderers to fetch the other blocks from.
+ */
 export async function joinChannel(client: Client, first: Uint8Array, latest: Uint8Array): Promise<void> {
   if ((await readOrderer(client)) === undefined) {
     const form = new FormData();
@@ -200,7 +206,10 @@ export async function joinChannel(client: Client, first: Uint8Array, latest: Uin
     await ask(client, "", ["cscc", "JoinChain", first]);
 }
 
-/** The first answer of any of them. @throws the first one's error where none answers */
+/**
+ * Returns the first answer from any of the nodes.
+ * @throws The first node's error if none answers.
+ */
 export function askAny<Answer>(clients: readonly Client[], call: (client: Client) => Promise<Answer>): Promise<Answer> {
   return Promise.any(clients.map(call)).catch((error: AggregateError) => Promise.reject(error.errors[0]));
 }

@@ -66,7 +66,7 @@ function mapParts<From, To>(parts: Named<From>, change: (part: From, name: strin
 
 /**
  * Each member gets the same bytes for the same group.
- * @param known parts that it has at the same version are only referenced
+ * @param known Parts that this group has at the same version are referenced, not included.
  */
 export function buildGroup(group: Group, known?: Group): configtx.ConfigGroup {
   return build(configtx.ConfigGroup, {

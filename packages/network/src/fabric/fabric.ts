@@ -8,7 +8,7 @@ import { blockFile, openFabric, writeBlock } from "./folder.ts";
 import { createMember } from "./members.ts";
 import { quorumOf } from "./quorum.ts";
 
-// These load Fabric's message definitions, which takes a tenth of a second that networks of other kinds are spared.
+// These load Fabric's message definitions, which takes a tenth of a second, so they are imported only when used.
 const running = () => import("./running.ts");
 const membership = async () => (await import("./membership.ts")).membership;
 

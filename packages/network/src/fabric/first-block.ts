@@ -190,7 +190,7 @@ export function organisationGroup(member: FabricCard, isOrdering: boolean): Grou
   const anyOf = (...roles: readonly (keyof typeof MSPRole.MSPRoleType)[]): Uint8Array => outOf(1, roles.map(withRole));
   const addressesList = nodes.map((node) => addressOf("orderer", node).join(":"));
   const endpoints = encode(channelValues.OrdererAddresses, { addressesList });
-  // Through them other organizations' peers find this one's, and have it endorse.
+  // Other organizations' peers use these anchor peers to find this organization and ask it for endorsements.
   const anchorPeersList = nodes
     .map((node) => addressOf("peer", node))
     .map(([host, port]) => build(peerValues.AnchorPeer, { host, port }));

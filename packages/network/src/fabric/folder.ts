@@ -19,8 +19,8 @@ export interface FabricNetwork extends NetworkFolder {
 export type FabricNode = FabricNodeCard & PlannedNode & { readonly member: FabricCard };
 
 /**
- * `first` is written once: another would be another channel. A block names its nodes' addresses, so a `trial` has a first one
- * of its own. `latest` is the last configuration that was seen here.
+ * The `first` block is written once, since a different one would start a different channel. A block contains its nodes'
+ * addresses, so a `trial` has its own first block. `latest` is the newest configuration block seen here.
  */
 export const blockFile = (folder: string, which: "first" | "trial" | "latest" | "trial-latest"): string =>
   join(folder, `${which}-block.base64`);

@@ -20,7 +20,7 @@ export async function installChaincode(client: Client, chaincode: Chaincode): Pr
 }
 
 /**
- * Approves it for each of these members, and commits it once more than half of all have.
+ * Approves the chaincode for each of these members, and commits it once more than half of all members have approved it.
  * @returns what is left to do, if anything
  */
 export async function approveChaincode(
@@ -29,7 +29,7 @@ export async function approveChaincode(
 ): Promise<string | undefined> {
   const [first] = clients;
   const committed = await readDefinition(first);
-  // Without a policy of its own the channel's applies: a majority endorses.
+  // Without its own endorsement policy the chaincode uses the channel's: a majority endorses.
   const definition = committed ?? { sequence: 1, name: chaincodeName, version: "1" };
   const localPackage = build(lifecycle.ChaincodeSource.Local, { packageId: id });
   const source = build(lifecycle.ChaincodeSource, { localPackage });
@@ -39,7 +39,7 @@ export async function approveChaincode(
     await transact(client, call("ApproveChaincodeDefinitionForMyOrg", approval), [client.administrator.organisation]);
   }
   if (committed !== undefined) return undefined;
-  const last = clients.at(-1) ?? first; // its peer has the block of the last approval
+  const last = clients.at(-1) ?? first; // this client's peer already has the block with the last approval
   const question = call("CheckCommitReadiness", encode(lifecycle.CheckCommitReadinessArgs, definition));
   const readiness = decode(lifecycle.CheckCommitReadinessResult, await ask(last, last.channel, question));
   const all = readiness.getApprovalsMap().getEntryList();
@@ -52,7 +52,7 @@ export async function approveChaincode(
   return undefined;
 }
 
-/** As the members committed it, by these steps or by hand. */
+/** The chaincode definition that the members committed, through this module or by hand. */
 async function readDefinition(client: Client): Promise<Definition | undefined> {
   const answer = await ask(client, client.channel, call("QueryChaincodeDefinitions"));
   const all = decode(lifecycle.QueryChaincodeDefinitionsResult, answer).getChaincodeDefinitionsList();

@@ -1,4 +1,7 @@
-/** Who joins and leaves a channel, and who gets new certificates: by updates that more than half of the members sign. */
+/**
+ * Adds and removes a channel's members, and renews their certificates, through updates that more than half of the
+ * members sign.
+ */
 import { verify, X509Certificate } from "node:crypto";
 import { AttestryError, decodeBase64, encodeBase64, encodeHex, sha256 } from "@attestry/core";
 import { parseConfiguration, parseFabricBlock } from "@attestry/core/fabric";

@@ -114,7 +114,7 @@ async function observeOther(node: FabricNode, clients: readonly Client[]): Promi
   return height === undefined ? { failure: "Your peers do not hear from it: its member can see why." } : { height };
 }
 
-/** The members need time to vote. */
+/** How long before a certificate expires the warning begins. The members need time to vote. */
 const warningMs = 60 * 86_400_000;
 
 function expiring({ orderer, ordererTls, peer, peerTls, member }: FabricNode): string | undefined {

@@ -34,7 +34,7 @@ export function ordererSettings(node: FabricNode, { config, data, listen }: Layo
     ORDERER_ADMIN_LISTENADDRESS: `${listen}:${ports.admin}`,
     ...tls("ADMIN"),
     ORDERER_ADMIN_TLS_CLIENTAUTHREQUIRED: "true",
-    ORDERER_ADMIN_TLS_CLIENTROOTCAS: `[${config}/msp/tlscacerts/ca.pem]`, // the member's own alone
+    ORDERER_ADMIN_TLS_CLIENTROOTCAS: `[${config}/msp/tlscacerts/ca.pem]`, // only the member's own authority
     ORDERER_FILELEDGER_LOCATION: data,
     ORDERER_CONSENSUS_WALDIR: `${data}/wal`,
     ORDERER_CONSENSUS_SNAPDIR: `${data}/snapshots`,
@@ -78,7 +78,10 @@ export function peerSettings(
   };
 }
 
-/** An MSP folder without its key. @param certificate of whom it is for */
+/**
+ * An MSP folder without its key.
+ * @param certificate The certificate of the folder's owner.
+ */
 export function mspFiles({ authority, tlsAuthority }: FabricCard, certificate: string): Record<string, string> {
   const unit = (name: string) =>
     `  ${name}OUIdentifier:\n    Certificate: cacerts/ca.pem\n    OrganizationalUnitIdentifier: ${name.toLowerCase()}\n`;

@@ -1,6 +1,6 @@
 /**
- * Calls to a member's own nodes, over TLS. One message each way is all of gRPC that they need (PROTOCOL-HTTP2.md), so an
- * administrator's machine needs neither Fabric's programs nor its libraries.
+ * Calls to a member's own nodes, over TLS. They need only gRPC's unary calls (PROTOCOL-HTTP2.md), so an administrator's
+ * machine needs neither Fabric's programs nor its libraries.
  */
 import { once } from "node:events";
 import type { IncomingMessage } from "node:http";
@@ -43,7 +43,8 @@ export async function callGrpc(
   timeoutMs: number = patienceMs,
 ): Promise<Uint8Array> {
   const { url, servername, ca, client } = endpoint;
-  const session = connect(url, { ...client, servername, ca }).on("error", () => {}); // the stream gets it too
+  // The stream reports the same error.
+  const session = connect(url, { ...client, servername, ca }).on("error", () => {});
   const timer = setTimeout(() => session.destroy(new Error("no answer in time")), timeoutMs);
   const headers: IncomingHttpHeaders = {};
   const stream = session.request({

@@ -35,7 +35,7 @@ export async function readChannel(clients: readonly Client[]): Promise<ChannelSt
   throw (answers[0] as PromiseRejectedResult).reason;
 }
 
-/** Signs all pending updates, and sends them in order for as long as each has a majority. */
+/** Signs all pending updates, and sends them in order until one lacks a majority. */
 export async function vote(
   network: FabricNetwork,
   clients: readonly Client[],
@@ -66,7 +66,7 @@ export async function vote(
 
 interface Tally extends Change {
   readonly id: string;
-  /** One of each organization that has signed. */
+  /** One signature from each organization that has signed. */
   readonly signatures: readonly Uint8Array[];
   readonly needed: number;
 }
@@ -86,7 +86,10 @@ function count(change: Change, own: readonly Administrator[], carried: Fields, {
 /** Longer than the orderers take to replace a failed leader. */
 const patienceMs = 120_000;
 
-/** Resolves when the channel has changed. @returns what has to happen first, where it cannot be sent yet */
+/**
+ * Resolves when the channel has changed.
+ * @returns If the update cannot be sent yet, what has to happen first.
+ */
 async function send(
   { awaits, update, signatures }: Tally,
   clients: readonly Client[],

@@ -20,7 +20,7 @@ export interface BesuNode {
   /** The file of its private key. */
   readonly key: string;
   readonly genesis: object;
-  /** All nodes, itself too, as `enode` names them. */
+  /** All nodes, including this one, as `enode` URLs. */
   readonly peers: readonly string[];
 }
 

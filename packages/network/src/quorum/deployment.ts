@@ -62,7 +62,7 @@ function programOf(node: PlacedNode, genesis: object, peers: readonly string[]):
   };
 }
 
-/** What is public in a network's folder. */
+/** The public files of a network's folder. */
 export function folderFiles({ plan, cards, genesis }: Chain, folder: string): Record<string, string> {
   return {
     [`${folder}/network.yaml`]: formatPlan(plan),

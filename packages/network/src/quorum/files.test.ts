@@ -1,4 +1,6 @@
-/** The files are made from the same plan for each target; others' validators read them where they are installed. */
+/**
+ * Generates each target's files from the same plan, and checks them with third-party validators if those are installed.
+ */
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync } from "node:fs";
@@ -68,7 +70,7 @@ test("compose: one project for a trial, whose node keys nobody else can read", a
   assert.deepEqual([again.written, again.unchanged.length], [[], written.length]);
 });
 
-test("real machines: each member's folder has its own keys alone, and opens the port for peers alone", async (t) => {
+test("real machines: each member's folder has only its own keys, and opens only the peer port", async (t) => {
   const folder = folderOf(t);
   const path = await networkOf(folder, true);
   const keyOf = (member: string, node: string) => readFileSync(evmPathsOf(path).nodeKey(member, node), "utf8").trim();
@@ -92,7 +94,7 @@ test("real machines: each member's folder has its own keys alone, and opens the 
   assert.deepEqual(open, ["30303:30303/tcp", "30303:30303/udp"]);
 });
 
-test("a change of the plan never makes another first block", async (t) => {
+test("a change of the plan never changes the genesis block", async (t) => {
   const folder = folderOf(t);
   const path = await networkOf(folder, true);
   const out = join(folder, "out");

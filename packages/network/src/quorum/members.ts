@@ -39,7 +39,7 @@ export async function openMember(folder: NetworkFolder, member?: string): Promis
   return openAny(await openCards(folder), member);
 }
 
-/** Nodes on real machines run already: what is left is to wait for their blocks, and to deploy the contract. */
+/** Nodes on real machines are already running, so this only waits for their blocks and deploys the contract. */
 export async function start(folder: NetworkFolder): Promise<StartedNetwork> {
   const network = await openCards(folder);
   await startTrial(network);
@@ -84,7 +84,7 @@ export async function removeMember(folder: NetworkFolder, member: string): Promi
 
 async function vote(network: EvmNetwork, access: EvmAccess, howToConnect: string): Promise<Voting> {
   const nodes = await ownNodes(network);
-  // The allow list may have been rewritten; GoQuorum has none, and reads its own file by itself.
+  // The allow list may have been rewritten. GoQuorum lacks this call, and rereads its file by itself.
   await Promise.all(nodes.map(({ url }) => openRpc(url).ask("perm_reloadPermissionsFromFile", [])));
   return { access, voters: await Promise.all(nodes.map(({ url }) => openVoter(url))), howToConnect };
 }

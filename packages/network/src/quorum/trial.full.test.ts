@@ -1,4 +1,4 @@
-/** `up` with Besu on this machine, and a new version for Besu on real ones. */
+/** Tests `up` with Besu on this machine, and upgrades of Besu on real machines. */
 import assert from "node:assert/strict";
 import { once } from "node:events";
 import { mkdtempSync, readFileSync, rmSync } from "node:fs";
@@ -101,25 +101,28 @@ test("a stand-in for Besu", { timeout: 300_000 }, async (t) => {
     assert.deepEqual(events, ["stop 26.8.0", "start 26.9.0", "stop 26.8.0", "start 26.9.0"]);
   });
 
-  await t.test("on real machines it changes one node's files, and the next only while all are healthy", async () => {
-    await stopNetwork(path);
-    const network = await openFolder(path);
-    await writePlan(
-      network,
-      withNodes(network.plan, (node) => ({
-        ...node,
-        host: `${node.name}.invalid`,
-        rpc: node.name === "county-1" ? url : other,
-      })),
-    );
-    await writeFiles(path, "compose", join(home, "out"));
-    const { values } = await runJson(["network", "upgrade", path, "--to", "26.9.0"], { home });
-    assert.deepEqual(values, [{ node: "county-1", left: ["court-1"] }]);
-    assert.deepEqual((await writeFiles(path, "compose", join(home, "out"))).written, [
-      "county/county-1.invalid/compose.yaml",
-    ]);
-    chain.stop([...chain.urls.keys()][0] ?? "");
-    await assert.rejects(upgradeNext(path, "26.9.0"), /while county-1 is unhealthy/);
-    await assert.rejects(upgradeNext(path, "latest; id"), /not a version/);
-  });
+  await t.test(
+    "on real machines an upgrade changes one node's files, and the next node's only while all are healthy",
+    async () => {
+      await stopNetwork(path);
+      const network = await openFolder(path);
+      await writePlan(
+        network,
+        withNodes(network.plan, (node) => ({
+          ...node,
+          host: `${node.name}.invalid`,
+          rpc: node.name === "county-1" ? url : other,
+        })),
+      );
+      await writeFiles(path, "compose", join(home, "out"));
+      const { values } = await runJson(["network", "upgrade", path, "--to", "26.9.0"], { home });
+      assert.deepEqual(values, [{ node: "county-1", left: ["court-1"] }]);
+      assert.deepEqual((await writeFiles(path, "compose", join(home, "out"))).written, [
+        "county/county-1.invalid/compose.yaml",
+      ]);
+      chain.stop([...chain.urls.keys()][0] ?? "");
+      await assert.rejects(upgradeNext(path, "26.9.0"), /while county-1 is unhealthy/);
+      await assert.rejects(upgradeNext(path, "latest; id"), /not a version/);
+    },
+  );
 });

@@ -35,7 +35,7 @@ export async function startTrial(network: EvmNetwork): Promise<void> {
   const program = resolve(home, "bin/besu");
   const cure =
     "Unpack Besu's distribution, install the Java that it asks for, and name its folder in $ATTESTRY_BESU_HOME.";
-  await checkProgram(program, "--version", "25.11.0", cure); // the first block names the fork of Osaka
+  await checkProgram(program, "--version", "25.11.0", cure); // the genesis block needs the Osaka fork
   const known = await readPorts(path);
   const own = ownNodes(network);
   const free = await findPorts(["peers", "rpc", "metrics"], own.length);

@@ -14,7 +14,7 @@ import { Channel, checkSignature, load, type Message, protos, type Signer, text 
 
 interface World {
   channel: Channel;
-  /** Those that run. */
+  /** The running peers. */
   readonly peers: Set<Node>;
 }
 

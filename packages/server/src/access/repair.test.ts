@@ -33,8 +33,8 @@ test("repair derives tokens and issuers again and removes planted rows, so that 
   t.after(() => notary.close());
   const issuer = await openNotaryIssuer({ notary, path: folder.custodyKey, now });
   const evidence: string[] = [];
-  const keepEvidence = (table: string) => void evidence.push(table);
-  const parts = { storage: storageOf(folder), issuer, origin: notary.origin, keepEvidence };
+  const saveEvidence = (table: string) => void evidence.push(table);
+  const parts = { storage: storageOf(folder), issuer, origin: notary.origin, saveEvidence };
   assert.deepEqual((await repairAccess(parts)).needsBackup, []);
   assert.deepEqual(evidence, ["actions", "credentials", "invitations", "issuers", "issuers"]);
   assert.deepEqual(await repairAccess(parts), { mended: [], needsBackup: [] });

@@ -1,6 +1,6 @@
 /** Rebuilds `access.db` and the issuers of a stopped notary from its log, as far as their rows can be derived. */
 import { encodeHex, equalBytes, sha256 } from "@attestry/core";
-import { hasValues, type KeepEvidence, type Repaired } from "../db/mending.ts";
+import { hasValues, type Repaired, type SaveEvidence } from "../db/mending.ts";
 import type { Tables } from "../db/sql/schema.ts";
 import type { Storage } from "../db/storage.ts";
 import { openTables } from "../db/tables.ts";
@@ -26,7 +26,7 @@ export interface AccessRepairParts {
   readonly issuer: NotaryIssuer;
   /** The log's. */
   readonly origin: string;
-  readonly keepEvidence: KeepEvidence;
+  readonly saveEvidence: SaveEvidence;
 }
 
 type Repair = AccessRepairParts & Repaired;
@@ -52,7 +52,7 @@ export async function repairAccess(parts: AccessRepairParts): Promise<Repaired> 
 }
 
 async function repairActions(repair: Repair, access: Access, older: Access | undefined): Promise<void> {
-  const { issuer, keepEvidence, mended } = repair;
+  const { issuer, saveEvidence, mended } = repair;
   const { db } = access;
   const known = new Map([
     ...(older ? await actionsByDigest(accessStore(older)) : []),
@@ -71,7 +71,7 @@ async function repairActions(repair: Repair, access: Access, older: Access | und
     // One without an entry was interrupted; the next start completes it.
     if (index !== undefined && !kept.has(index) && (row.entry_index ?? index) === index) kept.add(index);
     else if (index !== undefined || !(await isForeign(repair, row.entry_index, row.event))) {
-      await keepEvidence("actions", row);
+      await saveEvidence("actions", row);
       await db.deleteFrom("actions").where("sequence", "=", row.sequence).execute();
       mended.push(`the row of action ${row.sequence}`);
     }
@@ -95,7 +95,7 @@ async function isForeign({ issuer }: Repair, index: number | null, event: Uint8A
 }
 
 async function repairCredentials(repair: Repair, { db }: Access, { expected, unknownAt }: History): Promise<void> {
-  const { issuer, keepEvidence, mended, needsBackup } = repair;
+  const { issuer, saveEvidence, mended, needsBackup } = repair;
   const rows = await db.selectFrom("credentials").selectAll().execute();
   const stored = new Map(rows.map((row) => [row.id, toCredential(row)]));
   const right = new Set<string>();
@@ -111,7 +111,7 @@ async function repairCredentials(repair: Repair, { db }: Access, { expected, unk
     else if (credential.key !== "") wanted.push(credential);
   }
   for (const row of rows.filter(({ id }) => !right.has(id))) {
-    await keepEvidence("credentials", row);
+    await saveEvidence("credentials", row);
     await db.deleteFrom("credentials").where("place", "=", row.place).execute();
     mended.push(`the row of the token ${row.id}`);
   }
@@ -126,7 +126,7 @@ async function repairCredentials(repair: Repair, { db }: Access, { expected, unk
 }
 
 /** Sessions and enrollment codes that the notary did not write, or that have ended. */
-async function removeUnsealed({ issuer, keepEvidence, mended }: Repair, { db }: Access): Promise<void> {
+async function removeUnsealed({ issuer, saveEvidence, mended }: Repair, { db }: Access): Promise<void> {
   const sessions = await db.selectFrom("sessions").selectAll().execute();
   const codes = await db.selectFrom("invitations").selectAll().execute();
   const all = [
@@ -136,7 +136,7 @@ async function removeUnsealed({ issuer, keepEvidence, mended }: Repair, { db }: 
   for (const [table, kind, row, content] of all) {
     const hasEnded = (await readEnding(issuer.state, `${kind} ${row.key}`)) !== undefined;
     if (!hasEnded && (await issuer.isSealed(content, row.seal ?? undefined))) continue;
-    await keepEvidence(table, row);
+    await saveEvidence(table, row);
     if (table === "sessions") await db.deleteFrom("sessions").where("key", "=", row.key).execute();
     else await db.deleteFrom("invitations").where("key", "=", row.key).execute();
     mended.push(`a ${kind} of ${JSON.stringify(row.name)}, which is removed`);
@@ -149,7 +149,7 @@ async function repairIssuers(
   older: Tables<IssuerTables> | undefined,
   history: History,
 ): Promise<void> {
-  const { storage, issuer, origin, keepEvidence, mended, needsBackup } = repair;
+  const { storage, issuer, origin, saveEvidence, mended, needsBackup } = repair;
   const { folder, isShared } = storage;
   const mark = await readNotaryMark(folder.mark, await readOwnKeys(folder)).catch(() => undefined);
   const ownIds = await readKeyIds(folder);
@@ -165,7 +165,7 @@ async function repairIssuers(
     if (proved === undefined && known.has(id)) needsBackup.push(`the issuer ${id}`);
     if (proved === undefined && (row === undefined || known.has(id))) continue;
     const values = proved && fromIssuer({ ...proved, seal: await issuer.seal(issuerContent(proved)) });
-    if (row !== undefined && (values === undefined || !hasValues(row, values))) await keepEvidence("issuers", row);
+    if (row !== undefined && (values === undefined || !hasValues(row, values))) await saveEvidence("issuers", row);
     if (values === undefined) await db.deleteFrom("issuers").where("id", "=", id).execute();
     else if (row === undefined) await db.insertInto("issuers").values(values).execute();
     else await db.updateTable("issuers").set(values).where("id", "=", id).execute();

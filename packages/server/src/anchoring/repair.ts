@@ -1,7 +1,7 @@
 /** Repairs `anchors.db`: removes invalid anchors, and takes missing valid ones from a backup's copy. */
 import { existsSync } from "node:fs";
 import { join } from "node:path";
-import type { KeepEvidence, Repaired } from "../db/mending.ts";
+import type { Repaired, SaveEvidence } from "../db/mending.ts";
 import { putRows } from "../db/sql/rows.ts";
 import type { AnyTables, Tables } from "../db/sql/schema.ts";
 import type { Storage } from "../db/storage.ts";
@@ -14,7 +14,7 @@ export interface AnchorRepairParts {
   readonly storage: Storage;
   readonly older?: Storage | undefined;
   readonly log: Pick<LogStore, "origin" | "readHeadOf">;
-  readonly keepEvidence: KeepEvidence;
+  readonly saveEvidence: SaveEvidence;
 }
 
 const hasAnchors = ({ folder }: Storage): boolean => existsSync(join(folder.folder, "anchors.db"));
@@ -22,7 +22,7 @@ const nameOf = ({ ledger, size }: Readonly<Record<string, unknown>>): string =>
   `the anchor of size ${size} on ${ledger}`;
 
 /** A valid anchor of a tree that the log lacks stays, since it shows a loss. @throws as `openTables` */
-export async function repairAnchors({ storage, older, log, keepEvidence }: AnchorRepairParts): Promise<Repaired> {
+export async function repairAnchors({ storage, older, log, saveEvidence }: AnchorRepairParts): Promise<Repaired> {
   const copy = older !== undefined && hasAnchors(older) ? older : undefined;
   if (!hasAnchors(storage) && copy === undefined) return { mended: [], needsBackup: [] };
   await using opened = new AsyncDisposableStack();
@@ -36,7 +36,7 @@ export async function repairAnchors({ storage, older, log, keepEvidence }: Ancho
   for (const { at, problem } of await audit(storage)) {
     const row = rows.get(nameOf(at));
     if (row === undefined || problem !== "changed") continue;
-    await keepEvidence("anchor", row);
+    await saveEvidence("anchor", row);
     const { ledger, origin, size } = row;
     await own.db
       .deleteFrom("anchor")
@@ -52,7 +52,7 @@ export async function repairAnchors({ storage, older, log, keepEvidence }: Ancho
   for (const row of await rowsOf(closing(await openTables(copy, anchorsSchema, { readOnly: true })))) {
     const [name, before] = [nameOf(row), rows.get(nameOf(row))];
     if (row["state"] !== "final" || invalid.has(name) || before?.["state"] === "final") continue;
-    if (before !== undefined) await keepEvidence("anchor", before);
+    if (before !== undefined) await saveEvidence("anchor", before);
     await putRows(own, "anchor", ["ledger", "origin", "size"], [row]);
     mended.delete(`${name}, which is removed`);
     mended.add(name);

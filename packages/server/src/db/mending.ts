@@ -8,7 +8,7 @@ export interface Repaired {
 }
 
 /** Gets each edited row before it is overwritten or deleted. */
-export type KeepEvidence = (table: string, row: object) => void | Promise<void>;
+export type SaveEvidence = (table: string, row: object) => void | Promise<void>;
 
 /** Whether a row has these values, whatever else it has. */
 export function hasValues(row: object, values: object): boolean {

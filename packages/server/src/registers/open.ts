@@ -15,7 +15,7 @@ import { createRegisterLedgers } from "./ledger/ledgers.ts";
 import { createRegisters, type Registers } from "./registers.ts";
 import { connectLedger } from "./rules/ledger-connection.ts";
 import { createRuleRenewals } from "./rules/ledger-renewal.ts";
-import { checkSettings, keepPages } from "./rules/pending-work.ts";
+import { checkSettings, deferPageChanges } from "./rules/pending-work.ts";
 import { createSecretsKey, type RegistersLocation } from "./secrets/key.ts";
 import { createAllowance, type StrangerLimits } from "./state/allowance.ts";
 import { isPending } from "./state/application.ts";
@@ -148,7 +148,7 @@ export async function openRegisters({
     async reachedAt(url) {
       base = publicUrl ?? url;
       const own = publicUrl === undefined ? ownPage(url) : undefined;
-      const warnings = own === undefined || endPendingApplications ? [] : await keepPages(context, own);
+      const warnings = own === undefined || endPendingApplications ? [] : await deferPageChanges(context, own);
       if (own !== undefined) context.rules.setPage(own);
       const renew = async (tx: Transaction): Promise<void> => {
         for (const register of context.rules.registers) {

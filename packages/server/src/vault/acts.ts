@@ -8,7 +8,7 @@ import type { Catalogue } from "./catalogue/catalogue.ts";
 import { type LookUp, toVaultObject } from "./lookup.ts";
 import { discard, type ObjectStore } from "./objects/object-store.ts";
 import { checkActor, type Recorder } from "./recording.ts";
-import { keptUntil, type RecordClasses, retainUntil } from "./retention.ts";
+import { describeRetention, type RecordClasses, retainUntil } from "./retention.ts";
 import type { ProvedObject } from "./state/reader.ts";
 import type { Actor, Vault, VaultObject } from "./vault.ts";
 
@@ -60,7 +60,7 @@ export function createActs(parts: ActParts): Pick<Vault, "hold" | "release" | "e
         const until = retainUntil(recordClasses, recordClass, object.storedAt);
         if (until < object.retainUntil) {
           const data = { recordClass: object.recordClass, retainUntil: object.retainUntil };
-          const message = `The retention of ${recordClass} is shorter: ${object.recordClass} keeps the object ${keptUntil(object.retainUntil)}.`;
+          const message = `The retention of ${recordClass} is shorter: ${object.recordClass} keeps the object ${describeRetention(object.retainUntil)}.`;
           throw new AttestryError("POLICY_RETAINED", message, { data });
         }
         return object.recordClass === recordClass
@@ -103,6 +103,6 @@ function checkErasable({ holds, recordClass, retainUntil: until }: ProvedObject,
   }
   if (now >= until) return;
   const data = { recordClass, retainUntil: until };
-  const message = `The retention period is not over: the class ${recordClass} keeps this ${keptUntil(until)}.`;
+  const message = `The retention period is not over: the class ${recordClass} keeps this ${describeRetention(until)}.`;
   throw new AttestryError("POLICY_RETAINED", message, { data });
 }

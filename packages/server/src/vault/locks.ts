@@ -29,7 +29,7 @@ export interface Writing {
   /** The lock's name, for data written under it. */
   readonly holder: string;
   /** Renews the lock when it is time. @throws CONFLICT_LOCKED when it was lost */
-  keep(): Promise<unknown> | undefined;
+  renewLock(): Promise<unknown> | undefined;
 }
 
 /** Errors: NOT_FOUND, CONFLICT_LOCKED. */
@@ -69,11 +69,11 @@ export function createLocks(parts: LockParts): Locks {
       retry(take, (error, failures) =>
         failures <= tries && isAttestryError(error) && error.code === "CONFLICT_LOCKED" ? 20 : undefined,
       );
-    const keep = (): Promise<unknown> | undefined => (clock() - renewed >= renewAfter ? take() : undefined);
+    const renewLock = (): Promise<unknown> | undefined => (clock() - renewed >= renewAfter ? take() : undefined);
     let held: Held | undefined;
     try {
       const row = await first();
-      held = { row, holder, keep, isSettled: row.leftBy === undefined };
+      held = { row, holder, renewLock, isSettled: row.leftBy === undefined };
       return await run(held);
     } finally {
       const unlocked = catalogue.unlockUpload(id, holder, held?.isSettled === true);
@@ -86,13 +86,13 @@ export function createLocks(parts: LockParts): Locks {
     lock: (id, run) => locked(id, ({ row }) => run(row)),
     write: (id, run) =>
       locked(id, async (held) => {
-        const { holder, keep } = held;
+        const { holder, renewLock } = held;
         const row = await parts.uploadReader.prove(held.row);
         if (row.content !== undefined) throw endedAt(row.content.size);
         const saveCopy: Opening["saveCopy"] = (copy) => catalogue.saveCopy(id, holder, copy);
-        const session = await sessions.take(row, { holder, keep, saveCopy });
+        const session = await sessions.take(row, { holder, renewLock, saveCopy });
         try {
-          return await run({ row, session, holder, keep });
+          return await run({ row, session, holder, renewLock });
         } finally {
           await session.settle().catch(() => {}); // which marks it as failed
           held.isSettled = !session.hasFailed;
@@ -103,7 +103,7 @@ export function createLocks(parts: LockParts): Locks {
   };
 }
 
-interface Held extends Pick<Writing, "holder" | "keep"> {
+interface Held extends Pick<Writing, "holder" | "renewLock"> {
   readonly row: LockedUpload;
   /** Whether everything that was ever encrypted for the upload is stored. */
   isSettled: boolean;

@@ -17,7 +17,7 @@ export interface Opening {
   /** The lock's name, which is also the storage id of a copy. */
   readonly holder: string;
   /** Renews the lock when it is time. @throws CONFLICT_LOCKED when it was lost */
-  keep(): Promise<unknown> | undefined;
+  renewLock(): Promise<unknown> | undefined;
   /** Makes the copy the upload's content, durably. */
   saveCopy(copy: Pick<UploadRow, "storageId" | "header" | "tail">): Promise<void>;
 }
@@ -55,7 +55,7 @@ interface Stored extends Pick<SessionState, "index" | "size" | "hash" | "tail"> 
 /** Reads and hashes what is stored, and yields each full segment's content. */
 async function readStored(
   { row, objects, dataKey, stream }: Begin,
-  { keep }: Opening,
+  { renewLock }: Opening,
   take: (index: number, plaintext: Uint8Array) => Promise<void>,
 ): Promise<Stored> {
   const hash = createContentHash(row.declaredSize);
@@ -66,7 +66,7 @@ async function readStored(
   };
   let next = fetch(0);
   for (let index = 0; ; index++) {
-    await keep();
+    await renewLock();
     const segment = await next;
     const opened = segment && openEither(stream, index, segment);
     if (opened?.isLast === false) {

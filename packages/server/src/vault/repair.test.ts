@@ -15,8 +15,8 @@ test("repair derives edited rows again, keeps them as evidence, and takes a lost
   const [path, backup] = [join(vault.folder, "vault.db"), temporaryFolder(t)];
   const evidence: string[] = [];
   const { issuer, keys } = vault;
-  const keepEvidence = (table: string) => void evidence.push(table);
-  const parts = { storage: storageOf(dataFolder(vault.folder)), issuer, keys, keepEvidence };
+  const saveEvidence = (table: string) => void evidence.push(table);
+  const parts = { storage: storageOf(dataFolder(vault.folder)), issuer, keys, saveEvidence };
   assert.deepEqual(await repairVault(parts), { mended: [], needsBackup: [] });
   edit(path, `VACUUM INTO '${join(backup, "vault.db")}'`);
   edit(

@@ -8,7 +8,7 @@ import {
   sha256,
 } from "@attestry/core";
 import type { NotaryIssuer } from "../access/notary-issuer.ts";
-import { hasValues, type KeepEvidence, type Repaired } from "../db/mending.ts";
+import { hasValues, type Repaired, type SaveEvidence } from "../db/mending.ts";
 import type { Tables } from "../db/sql/schema.ts";
 import type { Storage } from "../db/storage.ts";
 import { openTables } from "../db/tables.ts";
@@ -32,7 +32,7 @@ export interface VaultRepairParts {
   /** Without them, data keys and labels are not checked. */
   readonly keys?: Pick<KeyWrapper, "unwrap"> | undefined;
   /** Gets wrapped keys as their hashes, so that evidence does not outlive an erasure. */
-  readonly keepEvidence: KeepEvidence;
+  readonly saveEvidence: SaveEvidence;
 }
 
 type Catalogue = Tables<CatalogueTables>;
@@ -46,11 +46,11 @@ export async function repairVault(parts: VaultRepairParts): Promise<Repaired> {
   const tables = closing(await openTables(parts.storage, catalogueSchema));
   const copies = [tables];
   if (parts.older) copies.push(closing(await openTables(parts.older, catalogueSchema, { readOnly: true })));
-  const keepEvidence: KeepEvidence = (table, row) => {
+  const saveEvidence: SaveEvidence = (table, row) => {
     const key: unknown = Reflect.get(row, "wrapped_key");
-    return parts.keepEvidence(table, key instanceof Uint8Array ? { ...row, wrapped_key: sha256(key) } : row);
+    return parts.saveEvidence(table, key instanceof Uint8Array ? { ...row, wrapped_key: sha256(key) } : row);
   };
-  const repair: Repair = { ...parts, keepEvidence, db: tables.db, mended: [], needsBackup: [] };
+  const repair: Repair = { ...parts, saveEvidence, db: tables.db, mended: [], needsBackup: [] };
   const derived = await derive(repair, copies);
   await repairObjects(repair, copies, derived);
   await repairEvents(repair, derived);
@@ -106,7 +106,7 @@ async function repairObjects(
   copies: readonly Catalogue[],
   { objects, unknown }: Derived,
 ): Promise<void> {
-  const { db, keepEvidence, mended, needsBackup } = repair;
+  const { db, saveEvidence, mended, needsBackup } = repair;
   const rows = new Map((await db.selectFrom("vault_object").selectAll().execute()).map((row) => [row.id, row]));
   const sources: KeyColumns[] = [];
   for (const copy of copies)
@@ -129,7 +129,7 @@ async function repairObjects(
     const before = rows.get(id);
     if (row === undefined) needsBackup.push(`the data key of the stored record ${id}`);
     if (row === undefined || (before !== undefined && hasValues(before, row))) continue;
-    if (before !== undefined) await keepEvidence("vault_object", { ...before });
+    if (before !== undefined) await saveEvidence("vault_object", { ...before });
     if (before !== undefined) await db.updateTable("vault_object").set(row).where("id", "=", id).execute();
     else await db.insertInto("vault_object").values(row).execute();
     mended.push(`the stored record ${id}`);
@@ -137,7 +137,7 @@ async function repairObjects(
   // While an event or a key is lost, a row that nothing explains may hold the only copy of a key.
   if (unknown.size > 0 || needsBackup.length > 0) return;
   for (const row of strays.filter(({ id }) => !objects.has(id))) {
-    await keepEvidence("vault_object", { ...row });
+    await saveEvidence("vault_object", { ...row });
     await db.deleteFrom("vault_object").where("id", "=", row.id).execute();
     mended.push(`the row ${row.id}, which is removed`);
   }
@@ -172,7 +172,7 @@ async function rowOf(
 }
 
 async function repairEvents(repair: Repair, { objects, events, unknown }: Derived): Promise<void> {
-  const { db, issuer, keepEvidence, mended } = repair;
+  const { db, issuer, saveEvidence, mended } = repair;
   const wanted = new Map<string, CustodyTable>();
   for (const [id, { entries }] of objects)
     for (const [sequence, index] of entries.entries()) {
@@ -190,7 +190,7 @@ async function repairEvents(repair: Repair, { objects, events, unknown }: Derive
     if (logged.has(encodeHex(sha256(event))) && unknown.has(parseCustodyEvent(event).subject)) continue;
     const pending: Omit<CustodyRow, "entryIndex"> = { objectId, sequence, event, statement };
     if (right === undefined && row.entry_index === null && isOwnEvent(pending, issuer.state.isOwnKey)) continue;
-    await keepEvidence("vault_custody", { ...row });
+    await saveEvidence("vault_custody", { ...row });
     await db.deleteFrom("vault_custody").where("object_id", "=", objectId).where("sequence", "=", sequence).execute();
     mended.push(`the custody events of the stored record ${objectId}`);
   }
@@ -202,12 +202,12 @@ async function repairEvents(repair: Repair, { objects, events, unknown }: Derive
 
 /** Removes the uploads and labels that the notary did not write. */
 async function repairUnlogged(repair: Repair, tables: Catalogue, { objects }: Derived): Promise<void> {
-  const { db, issuer, keys, keepEvidence, mended, needsBackup } = repair;
+  const { db, issuer, keys, saveEvidence, mended, needsBackup } = repair;
   const catalogue = sqlCatalogue(tables);
   for (const row of await db.selectFrom("vault_upload").selectAll().execute()) {
     const isSealed = async (): Promise<boolean> => issuer.isSealed(uploadContent(toUpload(row)), row.seal ?? undefined);
     if (!objects.has(row.id) && (await isSealed().catch(unlessDamaged))) continue;
-    await keepEvidence("vault_upload", { ...row });
+    await saveEvidence("vault_upload", { ...row });
     await catalogue.removeUpload(row.id);
     mended.push(`the upload ${row.id}, which is removed`);
   }
@@ -218,7 +218,7 @@ async function repairUnlogged(repair: Repair, tables: Catalogue, { objects }: De
     if (key === undefined ? !isWhole : keys === undefined) continue;
     for (const row of await db.selectFrom("vault_label").selectAll().where("object_id", "=", id).execute()) {
       if (key && keys && (await isLabelWhole(keys, key, [toBytes(row.sealed)]))) continue;
-      await keepEvidence("vault_label", row);
+      await saveEvidence("vault_label", row);
       await db.deleteFrom("vault_label").where("object_id", "=", id).where("part", "=", row.part).execute();
       mended.push(`the label of ${id}, which is removed`);
     }

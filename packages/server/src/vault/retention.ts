@@ -18,7 +18,7 @@ export const defaultRecordClasses: RecordClasses = new Map([[defaultRecordClass,
 const forever = 8_640_000_000_000;
 
 /** The end of the retention, as text. */
-export function keptUntil(seconds: number): string {
+export function describeRetention(seconds: number): string {
   return seconds >= forever ? "forever" : `until ${new Date(seconds * 1000).toISOString()}`;
 }
 

@@ -136,13 +136,13 @@ export function createUploads(parts: UploadParts): Uploads {
 }
 
 /** Stores content until it ends or the connection breaks. Returns the error that ended it. */
-async function take({ session, row, keep }: Writing, content: Parts): Promise<{ error: unknown } | undefined> {
+async function take({ session, row, renewLock }: Writing, content: Parts): Promise<{ error: unknown } | undefined> {
   let broken: { error: unknown } | undefined;
   const most = row.declaredSize ?? maxObjectSize;
   try {
     for await (const chunk of content) {
-      const kept = keep();
-      if (kept !== undefined) await kept;
+      const renewal = renewLock();
+      if (renewal !== undefined) await renewal;
       if (session.offset + chunk.length > most) {
         throw new AttestryError("POLICY_TOO_LARGE", `The content is longer than ${most} bytes.`);
       }

@@ -26,7 +26,7 @@ export function createBrowser(): Browser {
     return jar;
   };
 
-  function keep(origin: string, line: string): void {
+  function setCookie(origin: string, line: string): void {
     const [pair = "", ...attributes] = line.split("; ");
     const at = pair.indexOf("=");
     const gone = attributes.some((one) => /^max-age=0$/i.test(one) || /^expires=Thu, 01 Jan 1970/i.test(one));
@@ -42,7 +42,7 @@ export function createBrowser(): Browser {
       if (cookie !== "") headers.set("cookie", cookie);
       if (!headers.has("accept")) headers.set("accept", "text/html");
       const response = await fetch(url, { ...init, headers, redirect: "manual" });
-      for (const line of response.headers.getSetCookie()) keep(origin, line);
+      for (const line of response.headers.getSetCookie()) setCookie(origin, line);
       return response;
     },
 

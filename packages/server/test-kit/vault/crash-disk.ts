@@ -79,14 +79,14 @@ export function tapDisk(attic: string): CrashDisk {
     handle.truncate = async (length = 0) => {
       await reach(armed);
       const { size } = fs.fstatSync(handle.fd);
-      const changed = keepRange(handle.fd, Math.min(length, size), Math.abs(size - length));
+      const changed = saveRange(handle.fd, Math.min(length, size), Math.abs(size - length));
       changes.push({ kind: "write", target, ...changed });
       fs.ftruncateSync(handle.fd, length);
     };
     const change = async (position: number, length: number, make: (length: number) => number): Promise<number> => {
       const isWhole = await reach(armed, true);
       const part = isWhole ? length : Math.floor(length / 2);
-      changes.push({ kind: "write", target, ...keepRange(handle.fd, position, part) });
+      changes.push({ kind: "write", target, ...saveRange(handle.fd, position, part) });
       try {
         const bytesWritten = make(part);
         if (isWhole) return bytesWritten;
@@ -180,7 +180,7 @@ function firstBytes(buffers: readonly Uint8Array[], length: number): Uint8Array[
  * Saves a range of a file and the file's length, so that they can be restored. Uses its own descriptor, since the file
  * may be renamed.
  */
-function keepRange(descriptor: number, position: number, length: number): Pick<Change, "undo" | "drop"> {
+function saveRange(descriptor: number, position: number, length: number): Pick<Change, "undo" | "drop"> {
   const own = fs.openSync(`/proc/self/fd/${descriptor}`, "r+");
   const before = fs.fstatSync(own).size;
   const old = new Uint8Array(Math.max(0, length));

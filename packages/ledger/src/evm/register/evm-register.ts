@@ -184,9 +184,9 @@ export async function openRegisterLedger(
     },
     async prove(subject, version, head) {
       const final = await readFinalBlock(rpc, finality);
-      const place = await readBlockPosition(rpc, final === undefined ? "latest" : toQuantity(final));
+      const position = await readBlockPosition(rpc, final === undefined ? "latest" : toQuantity(final));
       const target = { origin: subject, size: version, rootHash: decodeHex(head) };
-      return createProver(`chain ${chainId}`).collect(connection, target, place);
+      return createProver(`chain ${chainId}`).collect(connection, target, position);
     },
   };
 }

@@ -1,4 +1,6 @@
-/** The templates and forms agree with Microsoft's published schemas, closed so that a misspelt property shows. */
+/**
+ * Checks the templates and forms against Microsoft's published schemas, made strict so that a misspelt property fails.
+ */
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { noSchemas, openSchemas, type Resource, type Schema } from "../../../test-kit/arm.ts";

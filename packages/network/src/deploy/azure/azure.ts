@@ -50,7 +50,10 @@ export function azureFiles(deployment: Deployment, plan: Plan, { withNotary = fa
   return inFolder("", ...folders);
 }
 
-/** A name that Azure gives a public address, known before there is one. @throws USAGE for an unknown region */
+/**
+ * The DNS name that Azure will give a public address; it is known before deployment.
+ * @throws USAGE for an unknown region
+ */
 function nameOnAzure({ id }: Pick<Deployment, "id">, { name, region }: PlannedNode): string {
   if (!/^[a-z]+[0-9]?$/.test(region) || region === "local") {
     const message = `"${region}" is not an Azure region. Write one like usgovvirginia for ${name} in network.yaml.`;

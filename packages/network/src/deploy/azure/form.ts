@@ -1,7 +1,7 @@
 /** The form that the Azure portal shows for a member's template (createUiDefinition.json). */
 import type { Key } from "../deployment.ts";
 
-/** @param account what the notary anchors with, where there is one */
+/** @param account The account that the notary anchors with, if it has one. */
 export function makeForm(machines: number, keys: readonly Key[], account: Omit<Key, "name"> | undefined): object {
   const pairs = keys.map(({ name }, at) => `'"${name}":"', steps('keys').key${at + 1}, '"'`);
   return {
@@ -158,7 +158,7 @@ function textBox(name: string, label: string, { toolTip, regex, message }: Rule)
 function keyField(name: string, label: string, { from, isHex }: Omit<Key, "name">): object {
   const toolTip = `It is in ${from}, in the network's folder on your machine.`;
   if (isHex !== true) {
-    const options = { multiple: false, uploadMode: "file", openMode: "binary" }; // gives base64
+    const options = { multiple: false, uploadMode: "file", openMode: "binary" }; // the form returns the file in base64
     return { name, type: "Microsoft.Common.FileUpload", label, toolTip, constraints: { required: true }, options };
   }
   return {

@@ -23,9 +23,9 @@ export interface VirtualMachine {
   readonly disk: number;
   /** GiB of a second disk, at `backupDevice`. */
   readonly backupDisk?: number;
-  /** An expression. */
+  /** A template expression that yields the deployment script. */
   readonly script: string;
-  /** Ids of what the script needs. */
+  /** The ids of the resources that the script depends on. */
   readonly after: readonly string[];
 }
 
@@ -130,7 +130,7 @@ export const firstStart: string = `#cloud-config\n${yaml({
   mounts: [[`${device}-part1`, "/srv", "ext4", "defaults,nofail", "0", "2"]],
 })}`;
 
-/** Written into scripts when the template is deployed: the vault's address, and the client id of the machine's identity. */
+/** Placeholders that are filled in at deployment: the vault's address, and the client id of the machine's identity. */
 export const vaultMark = "__VAULT__";
 export const identityMark = "__IDENTITY__";
 
@@ -139,9 +139,9 @@ export const secretsScript = (): string =>
   shellScript("azure-secrets.sh", { VAULT: vaultMark, IDENTITY: identityMark });
 
 /**
- * The script of a deployment: it writes the files, and restarts the services.
- * @param files by their absolute paths. Long ones are compressed, so marks in them stay as they are.
- * @param services by name: a script that runs the container of that name
+ * The deployment script, which writes the files and restarts the services.
+ * @param files By absolute path. Long files are compressed, so placeholders in them are not filled in.
+ * @param services By name: the script that runs the container of that name.
  */
 export function configureScript(
   files: Readonly<Record<string, Content>>,

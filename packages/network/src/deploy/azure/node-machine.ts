@@ -25,7 +25,7 @@ export interface NodeSetting {
   readonly aliases: readonly Alias[];
   /** The port that the member's notary reaches. */
   readonly offered: number | undefined;
-  /** The network's machines, this one too. */
+  /** All machines of the network, including this one. */
   readonly all: readonly Machine[];
 }
 

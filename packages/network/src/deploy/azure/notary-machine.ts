@@ -5,7 +5,7 @@ import { shellScript } from "../shell.ts";
 import { configureScript, identityMark, secretsScript, vaultMark } from "./machine.ts";
 import { fetchKey } from "./node-machine.ts";
 
-/** Written into the machine's files when the template is deployed. */
+/** Placeholders in the machine's files that are filled in when the template is deployed. */
 export const marks = {
   image: "__IMAGE__",
   vault: vaultMark as string,

@@ -12,7 +12,7 @@ export const databaseUrl: string =
   `[if(equals(parameters('database'), 'azure-sql'), format('sqlserver://{0}{1}/attestry', ${name}, environment().suffixes.sqlServerHostname), ` +
   `format('postgres://attestry:{0}@{1}/attestry', uriComponent(parameters('databasePassword')), reference(${postgresId}, '${api.postgres}').fullyQualifiedDomainName))]`;
 
-/** Reached from the notary's subnet alone. Blobs are not versioned: what is erased is gone. */
+/** Reachable only from the notary's subnet. Blobs are not versioned, so that an erasure is final. */
 export function storageResources(region: string): object[] {
   const child = { apiVersion: api.storage, dependsOn: [`[${storageId}]`] };
   return [
@@ -106,7 +106,7 @@ export function databaseResources(region: string): object[] {
         administratorLogin: "attestry",
         administratorLoginPassword: "[parameters('databasePassword')]",
         storage: { storageSizeGB: 128 },
-        // A standby in another zone exists in Virginia alone; both kinds are synchronous.
+        // Only the Virginia region offers a standby in another zone. Both kinds of standby are synchronous.
         highAvailability: { mode: region === "usgovvirginia" ? "ZoneRedundant" : "SameZone" },
       },
     },

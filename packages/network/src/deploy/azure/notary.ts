@@ -1,6 +1,7 @@
 /**
- * The whole service beside a member's nodes: a machine with notary and portal, its database (Azure SQL or PostgreSQL), Blob Storage
- * for records, and a Key Vault of its own with the records' key and the notary's secrets. Nothing in it names a cloud.
+ * The whole service beside a member's nodes: a machine with notary and portal, its database (Azure SQL or PostgreSQL),
+ * Blob Storage for records, and a Key Vault of its own with the records' key and the notary's secrets. It works in
+ * every Azure cloud.
  */
 import { machineResources } from "./machine.ts";
 import { marks } from "./notary-machine.ts";

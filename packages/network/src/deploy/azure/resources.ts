@@ -1,6 +1,6 @@
 /** The parts of a template that the nodes and the notary both have. An `id` is an expression without its brackets. */
 
-/** The oldest versions that Microsoft's checks still accept: Azure Government has new ones later. */
+/** The oldest API versions that Microsoft's checks still accept, because Azure Government gets new versions late. */
 export const api = {
   network: "2025-01-01",
   machine: "2025-04-01",
@@ -19,7 +19,7 @@ export const roles = {
   blobs: "ba92f5b4-2d11-453d-a403-e96b0029c9fe",
 } as const;
 
-/** @param names as they are, or `parameters('…')` */
+/** @param names Literal names, or `parameters('…')`. */
 export const idOf = (type: string, ...names: readonly string[]): string =>
   `resourceId('${type}', ${names.map((name) => (name.startsWith("parameters(") ? name : `'${name}'`)).join(", ")})`;
 
@@ -34,7 +34,7 @@ export const subnetId = (region: string, name: string): string =>
 export const clientOf = (identity: string): string => `reference(${identityId(identity)}, '${api.identity}').clientId`;
 export const vaultUri = (name: string): string => `reference(${vaultId(name)}, '${api.vault}').vaultUri`;
 
-/** A template variable, with its marks replaced by expressions. */
+/** A template variable, with its placeholders replaced by expressions. */
 export function filled(variable: string, values: Readonly<Record<string, string>>): string {
   return Object.entries(values).reduce(
     (text, [mark, value]) => `replace(${text}, '${mark}', ${value})`,
@@ -78,7 +78,7 @@ export function secretResource(vault: string, name: string, value: string, after
   };
 }
 
-/** @param name Azure refuses the same assignment under a second one */
+/** @param name Must not change: Azure refuses the same role assignment under a second name. */
 export function roleResource(
   identity: string,
   role: string,

@@ -25,7 +25,7 @@ import {
 } from "./resources.ts";
 
 export interface MemberOnAzure {
-  /** Decides its address ranges. */
+  /** The member's number, which determines its address ranges. */
   readonly number: number;
   readonly nodes: readonly (Machine & { readonly script: string; readonly privateAddress: string | undefined })[];
   readonly keys: readonly Key[];
@@ -74,7 +74,7 @@ export function makeTemplate(member: MemberOnAzure): object {
   const regions = [...new Set(nodes.map(({ region }) => region))];
   const secrets = keys.map(({ name }) => idOf("Microsoft.KeyVault/vaults/secrets", vault, name));
   const machines = nodes.flatMap((node, at) => {
-    const before = nodes[at - 1]; // one after the other, so that the network goes on
+    const before = nodes[at - 1]; // one machine at a time, so that the network keeps running
     const disk = node.programs.reduce((sum, { needs }) => sum + needs.disk, 0);
     return machineResources({
       ...node,

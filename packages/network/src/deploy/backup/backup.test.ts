@@ -105,7 +105,7 @@ const [, restoring = ""] = /### Restore a node.*?```sh\n(.*?)```/s.exec(manual) 
 const notLinux = process.platform !== "linux" && "the scripts are for Linux";
 
 for (const [target, script] of Object.entries(scripts)) {
-  test(`${target}: a daily backup holds the data, keeps a week, and fails without harm`, {
+  test(`${target}: daily backups contain the data, are retained for a week, and a failed one does no harm`, {
     skip: notLinux,
   }, async () => {
     const root = join(home, target);
@@ -160,7 +160,7 @@ for (const [target, script] of Object.entries(scripts)) {
   });
 }
 
-test("kubernetes: the job takes a snapshot, and deletes its own beyond a week", async () => {
+test("kubernetes: the job takes a snapshot, and deletes its own snapshots after a week", async () => {
   const account = join(home, "account");
   const { data } = objects.find((one) => one.data?.["snapshot.mjs"] !== undefined);
   const script = data["snapshot.mjs"]

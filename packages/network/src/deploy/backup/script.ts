@@ -6,7 +6,7 @@ import { retainedBackups } from "./slots.ts";
 
 /** Shell commands, which may use `$name` and `$data` of the current part. */
 export interface Copier {
-  /** Each is stopped and archived once the previous one is running again. */
+  /** A part is stopped and archived only after the previous one is running again. */
   readonly parts: readonly { readonly name: string; readonly data: string }[];
   readonly isRunning: string;
   readonly stop: string;
@@ -15,7 +15,10 @@ export interface Copier {
   readonly start: string;
 }
 
-/** A machine whose programs are units of systemd. @param folders of their data, below `parent` */
+/**
+ * The commands for a machine whose programs are systemd units.
+ * @param folders Their data folders, below `parent`.
+ */
 export function unitCopier(name: string, units: readonly string[], parent: string, folders: readonly string[]): Copier {
   return {
     parts: [{ name, data: parent }],
@@ -32,7 +35,10 @@ export const stateFolder = "/var/lib/ledger-backup";
 /** KiB that a daily backup leaves free: the node may have its data on the same disk. */
 const reserve = 2 * 2 ** 20;
 
-/** @param own the nodes that it copies @param others those on other machines */
+/**
+ * @param own The nodes to back up.
+ * @param others The nodes on other machines.
+ */
 export function backupScript(copier: Copier, own: readonly Machine[], others: readonly Machine[]): string {
   const addresses = others.flatMap(({ host, programs }) =>
     programs

@@ -8,7 +8,7 @@ export const retainedBackups = 7;
 export const slotMinutes = 25;
 export const copyMinutes = 20;
 
-/** More than a plan has nodes. */
+/** There are more slots than a plan can have nodes. */
 const slots = Math.floor((24 * 60) / slotMinutes);
 
 /** UTC */

@@ -8,7 +8,10 @@ const image = "node:26.10.0-slim";
 
 const account = "/var/run/secrets/kubernetes.io/serviceaccount";
 
-/** Its arguments are the programs' names. It deletes only snapshots that it took, and only when a new one can be used. */
+/**
+ * Its arguments are the programs' names. It deletes only snapshots that it took, and only once the new snapshot is
+ * ready.
+ */
 const script = `import { readFileSync } from "node:fs";
 import { setTimeout as sleep } from "node:timers/promises";
 
@@ -45,7 +48,7 @@ for (const program of process.argv.slice(2)) {
 }
 `;
 
-/** @param own the nodes of one member, among `all` */
+/** @param own The nodes of one member; a subset of `all`. */
 export function snapshotObjects(member: string, own: readonly Machine[], all: readonly Machine[]): object[] {
   const metadata = { name: `${member}-snapshots` };
   const group = "rbac.authorization.k8s.io";
@@ -70,7 +73,7 @@ export function snapshotObjects(member: string, own: readonly Machine[], all: re
   ];
 }
 
-/** @param shared names the account and the script */
+/** @param shared The name of the service account and of the script. */
 function cronJob({ name, programs }: Machine, all: readonly Machine[], shared: string): object {
   const { hour, minute } = backupTimeOf(all, name);
   const container = {

@@ -11,9 +11,9 @@ export const backupFolder = "/var/backups/ledger";
 const installed = "/usr/local/sbin/ledger-backup";
 
 /**
- * `schedule.sh` installs the rest.
- * @param own the nodes of this machine, among `all`
- * @param staysHere whether the script needs the folder that it is in
+ * The timer's files, with a `schedule.sh` that installs them.
+ * @param own The nodes of this machine; a subset of `all`.
+ * @param staysHere Whether the script must stay in its folder.
  */
 export function timerFiles(
   copier: Copier,

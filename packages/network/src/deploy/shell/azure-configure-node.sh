@@ -4,7 +4,7 @@ if ! command -v prometheus-node-exporter >/dev/null; then
   apt-get update
   DEBIAN_FRONTEND=noninteractive apt-get install --yes -o Dpkg::Options::=--force-confold prometheus-node-exporter
 fi
-# A machine among earlierMachines has no disk for backups until it is given one; they go to its system disk.
+# A machine listed in earlierMachines has no backup disk until one is attached; its backups go to the system disk.
 if [ -e @DEVICE@ ] && ! mountpoint --quiet @BACKUPS@; then
   blkid --probe @DEVICE@ >/dev/null || mkfs.ext4 -q -L ledger-backups @DEVICE@
   mkdir -p @BACKUPS@

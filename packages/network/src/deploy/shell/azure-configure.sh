@@ -2,7 +2,8 @@
 set -eu
 umask 022
 cloud-init status --wait >/dev/null || true
-# The earlier template ran Besu as the unit "ledger", with the disk at /srv/ledger. Its notary has today's unit and folder.
+# The earlier template ran Besu as the unit "ledger", with the disk at /srv/ledger. The notary's unit and folder are
+# unchanged.
 if [ -f /etc/systemd/system/ledger.service ]; then
   apt-get update
   DEBIAN_FRONTEND=noninteractive apt-get install --yes prometheus

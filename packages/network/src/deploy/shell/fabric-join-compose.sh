@@ -1,5 +1,5 @@
 #!/bin/sh
-# Has this machine's nodes join the channel with Fabric's own programs. Run it once, or use attestry network up.
+# Joins this machine's nodes to the channel, using Fabric's own programs. Run it once, or use attestry network up.
 set -eu
 cd "$(dirname "$0")"
 docker compose up --detach --wait

@@ -1,5 +1,5 @@
 #!/bin/sh
-# Has backup.sh run every day at @TIME@ UTC. Run it as root, and again when these files change.
+# Schedules backup.sh to run every day at @TIME@ UTC. Run it as root, and again when these files change.
 set -eu
 cd "$(dirname "$0")"
 install -d -m 0700 @BACKUPS@

@@ -1,4 +1,6 @@
-/** Calls of a beacon node (https://ethereum.github.io/beacon-APIs/), and the one by which Lodestar is given a peer. */
+/**
+ * Calls to a beacon node's API (https://ethereum.github.io/beacon-APIs/), and Lodestar's own call for adding a peer.
+ */
 import { AttestryError } from "@attestry/core";
 
 /** @throws UNAVAILABLE_LEDGER */
@@ -14,8 +16,8 @@ async function call<T>(url: string, path: string, method = "GET"): Promise<T> {
 }
 
 /**
- * Whether it has a block of the last eight slots. Without one it proposes none: if no node has one, the chain has
- * halted.
+ * Whether the node has a block from the last eight slots. Otherwise it proposes no blocks; if that is true of every
+ * node, the chain has halted.
  */
 export async function isFollowing(url: string): Promise<boolean> {
   return !(await call<{ is_syncing: boolean }>(url, "node/syncing")).is_syncing;

@@ -96,7 +96,7 @@ export async function runBeacon(node: BeaconNode, chain: BeaconChain): Promise<v
     "execution.urls": `http://${engine}`,
     "jwt-secret": join(executionFolder, "geth/jwtsecret"),
     suggestedFeeRecipient: node.feeRecipient,
-    "chain.blsVerifyAllMainThread": true, // a few validators need no threads, which take long to start
+    "chain.blsVerifyAllMainThread": true, // a few validators need no worker threads, which are slow to start
     "params.ALTAIR_FORK_EPOCH": 0,
     "params.BELLATRIX_FORK_EPOCH": 0,
     "params.CAPELLA_FORK_EPOCH": 0,

@@ -1,4 +1,7 @@
-/** Starts a beacon node beside each geth: on the beacon chain that runs, or else on a new one that builds on the blocks so far. */
+/**
+ * Starts a beacon node beside each geth node. It joins the running beacon chain, or else a new one that builds on the
+ * existing blocks.
+ */
 import { rm } from "node:fs/promises";
 import { join } from "node:path";
 import { AttestryError } from "@attestry/core";
@@ -19,7 +22,7 @@ export const beaconFolder = (path: string, node: string): string => pathsOf(path
 /** As in Lodestar's preset `minimal`. */
 export const slotsPerEpoch = 8;
 
-/** From the loaded programs to the first slot. */
+/** The time between loading the programs and the first slot. */
 const leadSeconds = 8;
 
 export async function start(network: EvmNetwork): Promise<StartedNetwork> {
@@ -27,7 +30,8 @@ export async function start(network: EvmNetwork): Promise<StartedNetwork> {
   const [geth, home] = [await findGeth(), await findLodestar()];
   const nodes = await describeBeacons(network);
   for (const { folder, executionFolder } of nodes) {
-    if ((await runningProcess(executionFolder)) === undefined) await stopProcess(folder); // geth gets another port for it
+    // Its geth node will restart on another port.
+    if ((await runningProcess(executionFolder)) === undefined) await stopProcess(folder);
   }
   const urls = (await startNodes(geth, network)).map(({ url }) => url);
   const file = join(path, "beacon.json");

@@ -69,7 +69,7 @@ export function Files({ words, ownKey, issuer, journal, session }: FilesProps): 
             record={record}
             waiting={waiting.length}
             onChange={setRecord}
-            onGoOn={() => take([])}
+            onContinue={() => take([])}
             onCancel={() => setWaiting([])}
           />
           {vault !== undefined && <StoreFields words={words.keep} vault={vault} keep={keep} onChange={setKeep} />}

@@ -24,11 +24,11 @@ interface RecordFieldsProps {
   /** How many dropped files wait for their number. */
   readonly waiting: number;
   onChange(record: RecordChoice): void;
-  onGoOn(): void;
+  onContinue(): void;
   onCancel(): void;
 }
 
-export function RecordFields({ words, record, waiting, onChange, onGoOn, onCancel }: RecordFieldsProps): VNode {
+export function RecordFields({ words, record, waiting, onChange, onContinue, onCancel }: RecordFieldsProps): VNode {
   return (
     <fieldset class="record" aria-describedby="record-hint">
       <legend>{words.record}</legend>
@@ -48,7 +48,7 @@ export function RecordFields({ words, record, waiting, onChange, onGoOn, onCance
               id="record-number"
               class="usa-input"
               aria-invalid={waiting > 0 && lacksNumber(record)}
-              onKeyDown={({ key }) => key === "Enter" && waiting > 0 && onGoOn()}
+              onKeyDown={({ key }) => key === "Enter" && waiting > 0 && onContinue()}
               aria-label={words.record}
               value={record.text}
               maxLength={512}
@@ -63,7 +63,7 @@ export function RecordFields({ words, record, waiting, onChange, onGoOn, onCance
           <div class="usa-alert__body">
             <p class="usa-alert__text">{words.noNumber.text}</p>
             <p class="buttons">
-              <button type="button" class="usa-button" onClick={onGoOn}>
+              <button type="button" class="usa-button" onClick={onContinue}>
                 {words.noNumber.proceed(waiting)}
               </button>
               <button type="button" class="usa-button usa-button--outline" onClick={onCancel}>

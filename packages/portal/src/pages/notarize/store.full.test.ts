@@ -47,17 +47,17 @@ async function drop(page: Page, ...files: TestFile[]): Promise<void> {
 const line = (page: Page, name: string) => page.locator(".items__one", { hasText: name });
 const kept = (page: Page, name: string) => line(page, name).locator(".items__kept", { hasText: "In the vault" });
 
-interface Kept {
+interface Stored {
   readonly id: string;
   readonly subject: string;
   readonly recordClass: string;
 }
 
-async function objectsOf(server: VaultServer): Promise<readonly Kept[]> {
-  return ((await (await server.ask("GET", "/v1/objects")).json()) as { objects: Kept[] }).objects;
+async function objectsOf(server: VaultServer): Promise<readonly Stored[]> {
+  return ((await (await server.ask("GET", "/v1/objects")).json()) as { objects: Stored[] }).objects;
 }
 
-async function contentOf(server: VaultServer, { id }: Kept): Promise<Buffer> {
+async function contentOf(server: VaultServer, { id }: Stored): Promise<Buffer> {
   return Buffer.from(await bytesOf(await server.ask("GET", `/v1/objects/${id}/content?purpose=test`)));
 }
 

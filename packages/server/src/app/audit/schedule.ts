@@ -126,11 +126,11 @@ export function openAuditing({ task, path, actions, now, logger, every, onEnded 
     await new Promise((resolve) => child.once("close", resolve));
     if (closed) return;
     const findings = Math.max(running?.findings ?? 0, named.length);
-    await keep(who, { startedAt, endedAt: time(), by: who.name, findings, limits: [], ...end, named });
+    await saveReport(who, { startedAt, endedAt: time(), by: who.name, findings, limits: [], ...end, named });
   }
 
   /** The report's hash is in the log, so it cannot be replaced by a better one. */
-  async function keep(who: Principal, report: AuditReport): Promise<void> {
+  async function saveReport(who: Principal, report: AuditReport): Promise<void> {
     const content = JSON.stringify(report);
     const { findings, problem } = report;
     last = report;

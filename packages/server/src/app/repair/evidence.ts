@@ -5,15 +5,15 @@ import { join, relative } from "node:path";
 import { encodeHex } from "@attestry/core";
 import { createLock } from "@attestry/core/lock";
 import { makeFolder, syncFolder } from "@attestry/files";
-import type { KeepEvidence } from "../../db/mending.ts";
+import type { SaveEvidence } from "../../db/mending.ts";
 
 export interface Evidence {
   /** The file of rows; undefined while nothing is kept. */
   readonly path: string | undefined;
   /** The row is on the disk when it resolves. Concurrent calls share one sync. */
-  readonly keepRow: KeepEvidence;
+  readonly saveRow: SaveEvidence;
   /** Moves a file of the data folder there. */
-  keepFile(path: string): Promise<void>;
+  saveFile(path: string): Promise<void>;
 }
 
 export function createEvidence(data: string): Evidence {
@@ -35,7 +35,7 @@ export function createEvidence(data: string): Evidence {
     exists = true;
   }
 
-  async function keepRow(table: string, row: object): Promise<void> {
+  async function saveRow(table: string, row: object): Promise<void> {
     const columns = Object.entries(row).map(([name, value]) => [
       name,
       value instanceof Uint8Array ? { hex: encodeHex(value) } : value,
@@ -48,11 +48,11 @@ export function createEvidence(data: string): Evidence {
     get path() {
       return exists ? path : undefined;
     },
-    keepRow,
-    async keepFile(file) {
+    saveRow,
+    async saveFile(file) {
       const name = relative(data, file);
       const target = `${stem}-${name.replace(/[\\/]/g, "-")}`;
-      await keepRow("files", { file: name, keptAs: relative(data, target) });
+      await saveRow("files", { file: name, keptAs: relative(data, target) });
       renameSync(file, target);
       await syncFolder(folder);
     },

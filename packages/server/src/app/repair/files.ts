@@ -22,7 +22,7 @@ import type { Older } from "./older.ts";
 /** Drops the triggers and views that the audit names, which could undo a repair. @returns also the damaged files */
 export async function dropPlantedCode(
   storage: Storage,
-  { keepRow }: Evidence,
+  { saveRow }: Evidence,
 ): Promise<{ mended: string[]; damaged: Set<string> }> {
   const found = await checkFiles(storage, schemas);
   const damaged = new Set(found.filter(({ problem }) => problem !== "extra").map(({ at }) => String(at["file"])));
@@ -33,7 +33,7 @@ export async function dropPlantedCode(
     using database = new DatabaseSync(join(storage.folder.folder, file));
     const query = "SELECT lower(type) AS type, name, sql FROM sqlite_schema WHERE lower(type) = ? AND name = ?";
     for (const row of database.prepare(query).all(at["type"] ?? "", at["name"] ?? "")) {
-      await keepRow("sqlite_schema", { file, ...row });
+      await saveRow("sqlite_schema", { file, ...row });
       database.exec(`DROP ${row["type"]} "${String(row["name"]).replaceAll('"', '""')}"`);
       mended.push(`the ${row["type"]} "${row["name"]}" in ${file}, which is removed`);
     }
@@ -56,7 +56,7 @@ export async function restoreRenewals(
   const bad = wanted.length === 0 ? [] : await flawed(copy);
   const taken = wanted.filter((file) => !bad.includes(file));
   for (const file of taken) {
-    if (existsSync(join(data, file))) await evidence.keepFile(join(data, file));
+    if (existsSync(join(data, file))) await evidence.saveFile(join(data, file));
     await writeAtomically(join(data, file), readFileSync(join(copy, file)), {
       mode: 0o600,
       folderMode: 0o700,
@@ -91,13 +91,13 @@ export async function restoreContent(parts: ContentParts, ids: ReadonlySet<strin
     const place = storageIdOf(row);
     const stat = await objects.stat(place).catch(() => undefined);
     if ((stat?.sealed === row.segments && (await isWholeIn(objects))) || !(await isWholeIn(copy))) continue;
-    await evidence.keepRow("object", { object: id, stat });
+    await evidence.saveRow("object", { object: id, stat });
     for (let at = 0; at <= row.segments; at++) {
       const [bytes, right] = [
         await objects.readSegment(place, at).catch(() => undefined),
         await copy.readSegment(place, at),
       ];
-      if (bytes && !(right && equalBytes(bytes, right))) await evidence.keepRow("segment", { object: id, at, bytes });
+      if (bytes && !(right && equalBytes(bytes, right))) await evidence.saveRow("segment", { object: id, at, bytes });
     }
     await objects.remove(place);
     if (await restoreRecord(row, older.repository, objects)) mended.push(`the content of the stored record ${id}`);

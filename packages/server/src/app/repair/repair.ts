@@ -131,7 +131,7 @@ const partsOf = ({ storage, older, passphrase, evidence }: Job) => ({
   storage,
   older: older?.storage,
   passphrase,
-  keepEvidence: evidence.keepRow,
+  saveEvidence: evidence.saveRow,
 });
 
 /** Repairs the log, with its anchors and renewals. @returns whether it has all its entries */
@@ -209,6 +209,6 @@ async function endAlarms(folder: DataFolder, evidence: Evidence): Promise<string
   if (mismatches.length < saved.mismatches.length)
     await replacePrivateFile(folder.alarms, JSON.stringify({ ...saved, mismatches }));
   const hasFailedAudit = readAlarms(folder).some(({ part }) => part === "audit");
-  if (hasFailedAudit && existsSync(folder.lastAudit)) await evidence.keepFile(folder.lastAudit);
+  if (hasFailedAudit && existsSync(folder.lastAudit)) await evidence.saveFile(folder.lastAudit);
   return readAlarms(folder).map(describeAlarm);
 }

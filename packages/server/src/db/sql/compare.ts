@@ -1,5 +1,5 @@
 /** Makes a table equal to another of the same columns, page by page, so that memory does not depend on their size. */
-import { hasValues, type KeepEvidence } from "../mending.ts";
+import { hasValues, type SaveEvidence } from "../mending.ts";
 import { take } from "./dialect.ts";
 import { insertRows } from "./rows.ts";
 import type { AnyTables, Sql } from "./schema.ts";
@@ -61,17 +61,17 @@ function compareKeys({ key }: Keyed, one: AnyRow, other: AnyRow): number {
 }
 
 export interface Alignment extends Keyed {
-  readonly keepEvidence: KeepEvidence;
+  readonly saveEvidence: SaveEvidence;
   /** Whether a row stays although the model lacks it. */
   stays?(row: AnyRow): boolean;
 }
 
 /** Deletes, replaces and inserts rows until the table is as its model. Call it in a transaction. @returns how many */
 export async function alignRows(on: Sql<AnyTables>, model: Sql<AnyTables>, alignment: Alignment): Promise<number> {
-  const { table, key, keepEvidence, stays } = alignment;
+  const { table, key, saveEvidence, stays } = alignment;
   const [wrong, lacking]: [AnyRow[], AnyRow[]] = [[], []];
   async function write(): Promise<void> {
-    await Promise.all(wrong.map((row) => keepEvidence(table, row)));
+    await Promise.all(wrong.map((row) => saveEvidence(table, row)));
     for (const row of wrong.splice(0))
       await on.db
         .deleteFrom(table)

@@ -3,7 +3,7 @@
  * newest known head are the tables made equal to it, in one transaction.
  */
 import { AttestryError, encodeHex, parseVerifierKey } from "@attestry/core";
-import { hasValues, type KeepEvidence, type Repaired } from "../../db/mending.ts";
+import { hasValues, type Repaired, type SaveEvidence } from "../../db/mending.ts";
 import { type AnyRow, alignRows } from "../../db/sql/compare.ts";
 import type { AnyTables, Sql, Tables } from "../../db/sql/schema.ts";
 import type { Storage } from "../../db/storage.ts";
@@ -26,7 +26,7 @@ export interface LogRepairParts {
   readonly passphrase?: string | undefined;
   /** C2SP verifier keys of witnesses, whose cosignatures are then checked. */
   readonly witnessKeys?: readonly string[] | undefined;
-  readonly keepEvidence: KeepEvidence;
+  readonly saveEvidence: SaveEvidence;
 }
 
 export interface LogRepair extends Repaired {
@@ -95,7 +95,7 @@ interface Plan extends LogRepairParts {
 }
 
 async function write(on: Sql<AnyTables>, plan: Plan): Promise<string[]> {
-  const { model, newest, lostEntries, lostHeads, keepEvidence } = plan;
+  const { model, newest, lostEntries, lostHeads, saveEvidence } = plan;
   const mended = (await writeLogRow(on, plan)) ? ["the log's name and checkpoint"] : [];
   const isOfLost = ({ idx }: AnyRow): boolean => lostEntries.has(toInteger(idx));
   const tables = [
@@ -107,7 +107,7 @@ async function write(on: Sql<AnyTables>, plan: Plan): Promise<string[]> {
     ["search index", keyed.lookUp, isOfLost],
   ] as const;
   for (const [name, table, stays] of tables) {
-    const count = await alignRows(on, model, { ...table, stays, keepEvidence });
+    const count = await alignRows(on, model, { ...table, stays, saveEvidence });
     if (count > 0) mended.push(`${count} ${count === 1 ? "row" : "rows"} of the log's ${name}`);
   }
   return mended;
@@ -115,7 +115,7 @@ async function write(on: Sql<AnyTables>, plan: Plan): Promise<string[]> {
 
 /** It locks the row, so that no other notary of the database appends until the transaction ends. @returns whether it was wrong */
 async function writeLogRow(on: Sql<AnyTables>, plan: Plan): Promise<boolean> {
-  const { storage, before, origin, newest, keepEvidence } = plan;
+  const { storage, before, origin, newest, saveEvidence } = plan;
   const { db } = on;
   await db
     .updateTable("log")
@@ -125,7 +125,7 @@ async function writeLogRow(on: Sql<AnyTables>, plan: Plan): Promise<boolean> {
     throw new AttestryError("CONFLICT_LOCKED", "Another notary is writing to this log. Stop all of them, then repair.");
   const right = { origin, note: newest.note, ...(storage.isShared && { size: newest.size }) };
   if (before !== undefined && hasValues(before, right)) return false;
-  if (before !== undefined) await keepEvidence("log", before);
+  if (before !== undefined) await saveEvidence("log", before);
   const query = before ? db.updateTable("log").set(right) : db.insertInto("log").values({ id: 1, ...right });
   await query.execute();
   return true;

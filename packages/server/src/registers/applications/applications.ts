@@ -124,7 +124,7 @@ async function sealValues(context: ReadContext, step: Step, values: readonly Reg
   const secrets = await context.secrets();
   const named = hashesIn(step.change);
   const sealed = values.map(({ salt, field, value }): [Hash, Secret] => {
-    const { digest, secret } = secrets.keep({ salt: decodeBase64Url(salt), field, value });
+    const { digest, secret } = secrets.sealOpening({ salt: decodeBase64Url(salt), field, value });
     if (named.has(digest)) return [digest, secret];
     throw new AttestryError("MALFORMED_STEP", `The step has no hash of the value supplied for "${field}".`);
   });

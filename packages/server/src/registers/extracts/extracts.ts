@@ -24,7 +24,7 @@ import {
   type Rules,
   recordSubject,
   type Step,
-  standing,
+  versionStatus,
 } from "@attestry/core/register";
 import type { CertificateLanguage } from "../../documents/words.ts";
 import { findNewest } from "../../log/search.ts";
@@ -85,8 +85,8 @@ export async function findExtract(
     if (found === undefined || extract === undefined || record === undefined) continue;
     const { register, record: number, version } = extract;
     const issuedAt = isoTime(found.statement.issuedAt ?? found.registeredAt);
-    const worth = standing(record, version, rules.current(register).rules);
-    return { register, number, version, standing: worth, issuedAt, entryIndex: found.index };
+    const status = versionStatus(record, version, rules.current(register).rules);
+    return { register, number, version, standing: status, issuedAt, entryIndex: found.index };
   }
   throw new AttestryError("NOT_FOUND", "The search found no extract of this notary with that thumbprint.");
 }

@@ -10,13 +10,13 @@ import { keyOfRow, type RawRows, type TableName } from "../store/raw-rows.ts";
 import type { RegisterTables } from "../store/schema.ts";
 import type { LoggedStep, RegisterStore } from "../store.ts";
 
-export type KeepEvidence = (table: string, row: object) => void | Promise<void>;
+export type SaveEvidence = (table: string, row: object) => void | Promise<void>;
 
 export interface Mender {
   readonly store: RegisterStore;
   readonly older: RegisterStore | undefined;
   /** Keeps the rows with these values as evidence. */
-  keep(...query: Parameters<RawRows["find"]>): Promise<void>;
+  saveRows(...query: Parameters<RawRows["find"]>): Promise<void>;
   /** Makes it the table's row with that key, unless it is already. */
   put<T extends TableName>(table: T, row: RegisterTables[T]): Promise<void>;
   restoreStep(step: LoggedStep, after: readonly RecordState[]): Promise<void>;
@@ -32,14 +32,14 @@ export interface Mender {
 export function createMender(
   store: RegisterStore,
   older: RegisterStore | undefined,
-  keepEvidence: KeepEvidence,
+  saveEvidence: SaveEvidence,
 ): Mender {
   const [mended, needsBackup] = [new Set<string>(), new Set<string>()];
   const note = (table: TableName): void => void mended.add(`rows of the registers' table ${table}`);
 
   async function remove<T extends TableName>(table: T, row: RegisterTables[T]): Promise<void> {
     // A name that was erased by order must not live on as evidence.
-    await keepEvidence(table, "sealed" in row ? { ...row, sealed: `SHA-256 ${hash("sha256", row.sealed)}` } : row);
+    await saveEvidence(table, "sealed" in row ? { ...row, sealed: `SHA-256 ${hash("sha256", row.sealed)}` } : row);
     await store.rows.remove(table, row);
     note(table);
   }
@@ -58,8 +58,8 @@ export function createMender(
     store,
     older,
     put,
-    async keep(table, values) {
-      for (const row of await store.rows.find(table, values)) await keepEvidence(table, row);
+    async saveRows(table, values) {
+      for (const row of await store.rows.find(table, values)) await saveEvidence(table, row);
     },
     async restoreStep(step, after) {
       const { register, number, entry } = step;

@@ -18,7 +18,7 @@ import { describeItem } from "../state/facts.ts";
 import { openRegisterState } from "../state/open.ts";
 import { createRuleFiles, type LoggedRules } from "../state/rule-files.ts";
 import { openRegisterStore, type RegisterStore } from "../store.ts";
-import { createMender, type KeepEvidence, type Mender } from "./mender.ts";
+import { createMender, type Mender, type SaveEvidence } from "./mender.ts";
 import { restoreItem, restoreValues } from "./restore.ts";
 
 export interface RepairRegistersParts {
@@ -27,7 +27,7 @@ export interface RepairRegistersParts {
   readonly passphrase?: string | undefined;
   /** A backup's copy, which is only read. */
   readonly older?: Storage | undefined;
-  readonly keepEvidence: KeepEvidence;
+  readonly saveEvidence: SaveEvidence;
   readonly logger: Logger;
 }
 
@@ -44,7 +44,7 @@ export async function repairRegisters(parts: RepairRegistersParts): Promise<Regi
   await using opened = new AsyncDisposableStack();
   const store = opened.adopt(await openRegisterStore(storage), (one) => one.close());
   const older = opened.adopt(await openOlder(parts.older), (one) => one?.close());
-  const mender = createMender(store, older, parts.keepEvidence);
+  const mender = createMender(store, older, parts.saveEvidence);
   const stores = older === undefined ? [store] : [store, older];
   const names = (await Promise.all(stores.map((one) => one.listRules())))
     .flat()

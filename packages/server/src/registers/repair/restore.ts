@@ -26,7 +26,7 @@ export interface Restoring {
 }
 
 /** The rows that an item's restoration replaces. Items that are lists of others are repaired with those. */
-const evidence: { readonly [K in ItemKind]?: (register: string, id: string) => Parameters<Mender["keep"]> } = {
+const evidence: { readonly [K in ItemKind]?: (register: string, id: string) => Parameters<Mender["saveRows"]> } = {
   record: (register, record) => ["records", { register, record }],
   application: (register, id) => ["applications", { register, number: Number(id) }],
   objections: (register, id) => ["objections", { register, application: Number(id) }],
@@ -41,8 +41,8 @@ export async function restoreItem(parts: Restoring, { item, of }: Lack): Promise
   const rows = evidence[item.kind]?.(item.register, item.id);
   const value = rows && (await findValue(parts, item));
   if (rows === undefined || value === undefined) return;
-  if (of === "rows") await mender.keep(...rows);
-  if (item.kind === "record") await keepWrongIndexRows(mender, value as RecordState);
+  if (of === "rows") await mender.saveRows(...rows);
+  if (item.kind === "record") await saveWrongIndexRows(mender, value as RecordState);
   const change = { ...item, value } as ItemChange;
   if (change.kind === "record")
     await mender.store.putDerived(item.register, [{ number: change.value.changed.number, after: [change.value] }]);
@@ -51,13 +51,13 @@ export async function restoreItem(parts: Restoring, { item, of }: Lack): Promise
 }
 
 /** Storing a record replaces its rows in these indexes. */
-async function keepWrongIndexRows({ store, keep }: Mender, state: RecordState): Promise<void> {
+async function saveWrongIndexRows({ store, saveRows }: Mender, state: RecordState): Promise<void> {
   const of = { register: state.register, record: state.number };
   for (const row of await store.rows.find("found_by", of))
-    if (!keysOf(state).includes(row.key)) await keep("found_by", row);
+    if (!keysOf(state).includes(row.key)) await saveRows("found_by", row);
   for (const row of await store.rows.find("likenesses", of))
     if (!likenessOf(state).some(({ digest }) => equalBytes(decodeHex(digest), row.digest)))
-      await keep("likenesses", row);
+      await saveRows("likenesses", row);
 }
 
 /** The value that fits the item's fact, if any source has it. */

@@ -41,7 +41,7 @@ export async function checkSettings(context: ReadContext, { page, ledgerRegister
  * their passkey page until a later start.
  * @returns a warning for each of them
  */
-export async function keepPages(context: ReadContext, page: string): Promise<string[]> {
+export async function deferPageChanges(context: ReadContext, page: string): Promise<string[]> {
   const warnings: string[] = [];
   for (const register of context.rules.registers) {
     const { rules } = context.rules.current(register);
@@ -50,7 +50,7 @@ export async function keepPages(context: ReadContext, page: string): Promise<str
       () => `what may be pending in the register "${register}"`,
     );
     if (work === undefined) continue;
-    context.rules.keepPage(register);
+    context.rules.freezePage(register);
     const passkeys = rules.page === undefined ? "no passkeys" : `passkeys only at ${rules.page}`;
     warnings.push(
       `Moving passkeys to ${page} would end ${work}. So it takes keys here, and ${passkeys}. Start again once that is decided, or with ${ending}.`,

@@ -34,7 +34,7 @@ export interface Secrets {
   /** Encrypts a value under a new hash. The caller stores the secret together with the hash. */
   seal(field: string, value: string): { readonly digest: Hash; readonly secret: Secret };
   /** A value whose hash was computed elsewhere. @throws MALFORMED_STEP */
-  keep(opening: Opening): { readonly digest: Hash; readonly secret: Secret };
+  sealOpening(opening: Opening): { readonly digest: Hash; readonly secret: Secret };
   /** The name of a party that is known by its key. */
   sealName(party: Hash, name: string): Secret;
   /**
@@ -92,7 +92,7 @@ export function createSecrets(store: RegisterStore, dataKey: Uint8Array): KeyedS
     return isLikenessField(field) ? keyed(plainName(`${field} ${value}`)) : undefined;
   }
 
-  const keep: Secrets["keep"] = (opening) => {
+  const sealOpening: Secrets["sealOpening"] = (opening) => {
     const digest = hashOfValue(opening.salt, opening.field, opening.value);
     return { digest, secret: sealAs(decodeHex(digest), opening) };
   };
@@ -110,8 +110,8 @@ export function createSecrets(store: RegisterStore, dataKey: Uint8Array): KeyedS
   return {
     lookUpOf,
     lookUpsOf: (name) => [lookUpOf(name), keyed(plainName(name))],
-    keep,
-    seal: (field, value) => keep({ salt: random(16), field, value }),
+    sealOpening,
+    seal: (field, value) => sealOpening({ salt: random(16), field, value }),
     sealName: (party, name) => sealAs(decodeHex(party), { salt: noSalt, field: "name", value: name }),
     open,
     unseal,

@@ -40,8 +40,8 @@ async function repair(data: string, older?: string) {
     const now = () => Math.floor(Date.now() / 1000);
     const issuer = await openNotaryIssuer({ notary, path: dataFolder(data).custodyKey, now });
     const evidence: string[] = [];
-    const keepEvidence = (table: string, row: object) => void evidence.push(`${table} ${JSON.stringify(row)}`);
-    const parts = { storage: filesIn(data), issuer, keepEvidence, logger: pino({ level: "silent" }) };
+    const saveEvidence = (table: string, row: object) => void evidence.push(`${table} ${JSON.stringify(row)}`);
+    const parts = { storage: filesIn(data), issuer, saveEvidence, logger: pino({ level: "silent" }) };
     return { ...(await repairRegisters({ ...parts, older: older === undefined ? older : filesIn(older) })), evidence };
   } finally {
     await notary.close();

@@ -51,7 +51,7 @@ export interface RuleBook {
   /** Sets the notary's address: the origin of the page where passkeys approve. */
   setPage(page: string): void;
   /** Leaves the page in the register's rules as it is, whatever the notary's address. */
-  keepPage(register: string): void;
+  freezePage(register: string): void;
   /** Routes the register's steps through that ledger; `begin` records this in a new version of the rules. */
   setLedger(register: string, ledger: LedgerAddress): void;
 }
@@ -87,7 +87,7 @@ export async function openRuleBook(
 ): Promise<RuleBook & RuleWriter> {
   const shipped = new Map<string, RuleFile>();
   const ledgers = new Map<string, LedgerAddress>();
-  const keptPages = new Set<string>();
+  const frozenPages = new Set<string>();
   let isLocal = false; // whether the page is on this very machine
   let files = await readFiles();
   const reading = createLock(); // so that an older result never replaces a newer one
@@ -137,7 +137,7 @@ export async function openRuleBook(
 
   /** Passkeys sign on one origin. If notaries share registers and have no public address, the first one's is kept. */
   function pageFor(rules: Rules): string | undefined {
-    if (keptPages.has(rules.register)) return rules.page;
+    if (frozenPages.has(rules.register)) return rules.page;
     return isLocal && isShared ? (rules.page ?? page) : (page ?? rules.page);
   }
 
@@ -188,7 +188,7 @@ export async function openRuleBook(
       isLocal = true;
       shipped.clear();
     },
-    keepPage: (register) => void keptPages.add(register),
+    freezePage: (register) => void frozenPages.add(register),
     setLedger(register, ledger) {
       ledgers.set(register, ledger);
       shipped.delete(register);

@@ -15,7 +15,7 @@ import type {
   RegisterRecord,
   RegisterSummary,
 } from "@attestry/core/client";
-import { type Grants, isGranted, type RecordState, type Rules, standing } from "@attestry/core/register";
+import { type Grants, isGranted, type RecordState, type Rules, versionStatus } from "@attestry/core/register";
 import { isoTime } from "../../system/iso-time.ts";
 import type { Outcome } from "../applications/advance.ts";
 import { createDescriber, describeOutcome } from "../applications/describe.ts";
@@ -143,7 +143,7 @@ export function viewFor(context: ReadContext, register: string, viewer: Viewer):
       const granted = await grantsOn(record);
       const { steps = [] } = granted === undefined ? {} : await describeRecord(context, record, granted);
       const since = steps.filter((step) => step.version > version);
-      const own = standing(record, version, rules);
+      const own = versionStatus(record, version, rules);
       const isInDoubt = own === "current" && !isConfirmed((await compareWithLedger(context, record))?.state);
       return shown({
         standing: isInDoubt ? "unknown" : own,

@@ -46,7 +46,7 @@ function folders(t: TestContext): { folder: string; attic: string } {
 }
 
 /** Runs the rest of the history, then checks that the crash left no trace. */
-async function checkAndGoOn(folder: string, acknowledged: number): Promise<void> {
+async function checkAndResume(folder: string, acknowledged: number): Promise<void> {
   const store = await openFsStore({ folder });
   await checkAfter(store, acknowledged);
   for (const call of history.slice(acknowledged)) await makeCall(store, call);
@@ -82,7 +82,7 @@ test("filesystem: a power cut at any step loses nothing that was acknowledged", 
       const left = `${folder}-${++cuts}`;
       if (existsSync(folder)) renameSync(folder, left);
       disk.arm(left, Number.POSITIVE_INFINITY, cut, () => {});
-      await checkAndGoOn(left, acknowledged);
+      await checkAndResume(left, acknowledged);
       await disk.disarm();
       rmSync(left, { recursive: true });
       if (!hasFallen) break;

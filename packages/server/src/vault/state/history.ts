@@ -46,22 +46,22 @@ const maxPending = 10_000;
 
 export function createHistories({ catalogue, issuer }: HistoryParts): Histories {
   const cache = new Map<string, Folded>(); // in the order of their last use
-  let keptObjects = 0;
+  let cachedObjects = 0;
   const lock = createKeyedLock();
 
   function take(subject: string): Folded | undefined {
     const folded = cache.get(subject);
-    if (folded !== undefined && cache.delete(subject)) keptObjects -= folded.objects.size + 1;
+    if (folded !== undefined && cache.delete(subject)) cachedObjects -= folded.objects.size + 1;
     return folded;
   }
 
-  function keep(subject: string, folded: Folded): void {
+  function cacheHistory(subject: string, folded: Folded): void {
     for (const oldest of cache.keys()) {
-      if (keptObjects < cacheSize) break;
+      if (cachedObjects < cacheSize) break;
       take(oldest);
     }
     cache.set(subject, folded);
-    keptObjects += folded.objects.size + 1;
+    cachedObjects += folded.objects.size + 1;
   }
 
   async function findEvent(index: number, digest: Uint8Array): Promise<Uint8Array | undefined> {
@@ -108,7 +108,7 @@ export function createHistories({ catalogue, issuer }: HistoryParts): Histories 
             folded.last = index;
           }
         } finally {
-          keep(subject, folded);
+          cacheHistory(subject, folded);
         }
         mismatches.clear("vault", what);
         return folded.objects;

@@ -55,7 +55,7 @@ export function Page({ words, route }: PageProps<Words>): VNode {
       {problem && <Failure words={words} error={problem} />}
       {!loaded && !problem && <p role="status">{words.loading}</p>}
       {loaded && at !== undefined && (
-        <ExtractStanding words={words} status={loaded.status} record={loaded.record} at={Math.floor(at / 1000)} />
+        <ExtractValidity words={words} status={loaded.status} record={loaded.record} at={Math.floor(at / 1000)} />
       )}
       {loaded && (
         <>
@@ -78,7 +78,7 @@ export function Page({ words, route }: PageProps<Words>): VNode {
   );
 }
 
-interface ExtractStandingProps extends Pick<Loaded, "status" | "record"> {
+interface ExtractValidityProps extends Pick<Loaded, "status" | "record"> {
   readonly words: Words;
   /** When the notary said so: seconds of Unix time. */
   readonly at: number;
@@ -99,7 +99,7 @@ function Proved({ words, record, children }: { words: Words; record: RegisterRec
   );
 }
 
-function ExtractStanding({ words, status, record, at }: ExtractStandingProps): VNode {
+function ExtractValidity({ words, status, record, at }: ExtractValidityProps): VNode {
   const asOf = (
     <p>
       {words.asOf} <Time at={at} />

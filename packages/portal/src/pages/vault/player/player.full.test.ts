@@ -29,7 +29,7 @@ async function startVault(t: TestContext): Promise<VaultServer | undefined> {
   return startVaultServer(t, { portal: distFolder });
 }
 
-interface Kept {
+interface Stored {
   readonly name: string;
   readonly type: string;
   /** What is stored in the place of the recording. */
@@ -40,7 +40,7 @@ interface Kept {
 async function keep(
   server: VaultServer,
   taken: readonly Taken[],
-  { name, type, content }: Kept,
+  { name, type, content }: Stored,
 ): Promise<readonly [string, TestRecording]> {
   const recorded = await registerRecording(server, taken, { name });
   const { id } = await server.store(content ?? recorded.file.buffer, { subject: name, type });
