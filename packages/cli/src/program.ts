@@ -9,6 +9,7 @@ import { type CommandModule, program as running } from "./command.ts";
 import { asAttestryError } from "./errors.ts";
 import { tour } from "./help.ts";
 import { interrupt } from "./interrupt.ts";
+import { useProxyFromEnvironment } from "./settings/proxy.ts";
 import { createOutput, plain, printError, writeOut } from "./terminal/output.ts";
 
 interface Entry {
@@ -97,6 +98,10 @@ async function run(args: readonly string[]): Promise<number> {
     if (entry !== undefined) await addCommand(program, entry);
     const { command, unknown } = named(program, args);
     const given = unknown ? args.filter((arg) => !isHelp(arg)) : idsLast(command, args);
+    if (command.options.some(({ long }) => long === "--server")) {
+      const warning = useProxyFromEnvironment(args);
+      if (warning !== undefined) process.stderr.write(`attestry: ${warning}\n`);
+    }
     await program.parseAsync(given, { from: "user" });
     return Number(process.exitCode ?? 0);
   } catch (thrown) {

@@ -49,6 +49,7 @@ export function configure(command: Command): void {
       "write a proof file: of a file's oldest entry that is not revoked, otherwise of the newest entry found; an existing file is kept as FILE.1",
     )
     .option("--server <url>", "the notary (default: $ATTESTRY_SERVER or http://127.0.0.1:8080)")
+    .option("--data <dir>", "taken as by other commands; nothing is read there")
     .option("--json", "print one JSON object with the entries")
     .addHelpText(
       "after",

@@ -66,6 +66,7 @@ export function configure(command: Command): void {
 function common(command: Command, withToken: boolean): Command {
   command.option("--server <url>", "the notary (default: $ATTESTRY_SERVER or http://127.0.0.1:8080)");
   if (withToken) addAdministratorOptions(command);
+  else command.option("--data <dir>", "taken as by other commands; nothing is read there");
   return command.option("--json", "print one JSON object");
 }
 

@@ -152,6 +152,11 @@ export function configure(command: Command): void {
   );
   resign.argument("<role>", "member or writer");
   action<Options>(resign, (context, options, role) => resignRole(context, options, role as string));
+
+  for (const one of [deploy, propose, rules])
+    one
+      .option("--server <url>", "the same as --notary")
+      .on("option:server", (url: string) => one.setOptionValue("notary", url));
 }
 
 async function open(options: Options): Promise<{ evm: Evm; at: ContractAt; account: EvmAccount }> {

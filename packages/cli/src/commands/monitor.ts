@@ -17,6 +17,7 @@ import { nodeUrl, optionValue, serverUrl, wholeNumber } from "../settings/settin
 import { readPolicy, readTrust } from "../trust/read.ts";
 
 interface Options extends SignerOptions {
+  readonly server?: string;
   readonly state?: string;
   readonly from?: string;
   readonly trust?: string;
@@ -41,6 +42,8 @@ export function configure(command: Command): void {
     )
     .usage("<url> --state <file> [options]")
     .argument("[url]", "the notary's address")
+    .option("--server <url>", "the same as <url> (default: $ATTESTRY_SERVER)")
+    .option("--data <dir>", "taken as by other commands; nothing is read there")
     .option("--state <file>", "where the monitor keeps its checkpoint; the first run creates it")
     .option("--from <file>", "first run only: start at this checkpoint, proof or report (default: the first entry)")
     .option("--trust <file>", "trust file: the log's keys, witnesses, issuers and ledgers")
@@ -69,7 +72,7 @@ export function configure(command: Command): void {
     );
   action<Options>(command, (context, options, url) =>
     options.check === undefined
-      ? monitor(context, options, url as string | undefined)
+      ? monitor(context, options, (url as string | undefined) ?? options.server ?? process.env["ATTESTRY_SERVER"])
       : check(context, options.check, options.signer),
   );
 }

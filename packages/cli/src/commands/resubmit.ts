@@ -21,6 +21,7 @@ export function configure(command: Command): void {
     )
     .argument("<path...>", "proof files, the files beside them, or folders")
     .option("--server <url>", "the notary (default: $ATTESTRY_SERVER or http://127.0.0.1:8080)")
+    .option("--data <dir>", "taken as by other commands; nothing is read there")
     .option("--json", "print one JSON object per statement, each on its own line")
     .addHelpText("after", examples(["attestry resubmit scans/", "every proof below that folder"]));
   action<Options>(command, (context, options, paths) => resubmit(context, options, paths as readonly string[]));

@@ -142,9 +142,11 @@ export const runningChecks: Checks<RunningNotary> = {
 
 /** The head of an answer, over a new connection. Of a body only the start is sent. */
 async function ask(url: string, timeout: number, options: http.RequestOptions = {}) {
-  const request = (url.startsWith("https:") ? https : http).request(url, {
+  const client = url.startsWith("https:") ? https : http;
+  const { proxyEnv } = (client.globalAgent as https.Agent).options;
+  const request = client.request(url, {
     ...options,
-    agent: false,
+    agent: new client.Agent({ proxyEnv }),
     signal: AbortSignal.timeout(timeout),
   });
   request.on("error", () => {}); // also after the answer

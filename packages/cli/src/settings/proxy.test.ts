@@ -1,0 +1,87 @@
+/** How commands reach a notary: `--server` and `--data`, and the proxy that the environment names. */
+import assert from "node:assert/strict";
+import { once } from "node:events";
+import { writeFileSync } from "node:fs";
+import { createServer, request } from "node:http";
+import { type AddressInfo, connect } from "node:net";
+import { join } from "node:path";
+import { type TestContext, test } from "node:test";
+import { Command } from "commander";
+import { run, startNotary, temporaryHome } from "../../test-kit/program.ts";
+import { commands } from "../program.ts";
+
+function leavesOf(command: Command): Command[] {
+  return command.commands.length === 0 ? [command] : command.commands.flatMap(leavesOf);
+}
+
+test("every command that is given a notary takes --server and --data", async () => {
+  const program = new Command("attestry");
+  for (const { name, load } of commands) (await load()).configure(program.command(name));
+  const takes = (command: Command, flags: string): boolean => command.options.some((one) => one.flags === flags);
+  const talking = leavesOf(program).filter(
+    (command) =>
+      takes(command, "--server <url>") ||
+      takes(command, "--notary <url>") ||
+      command.registeredArguments.some(({ description }) => description === "the notary's address"),
+  );
+  assert.ok(talking.length > 50, `only ${talking.length} commands were found`);
+  const lacking = talking.filter((command) => !takes(command, "--server <url>") || !takes(command, "--data <dir>"));
+  assert.deepEqual(
+    lacking.map((command) => `${command.parent?.name()} ${command.name()}`),
+    [],
+  );
+});
+
+/** A proxy that leads every request to one port of this machine. `asked` lists the hosts that were asked for. */
+async function startProxy(t: TestContext, port: number): Promise<{ address: string; asked: string[] }> {
+  const asked: string[] = [];
+  const proxy = createServer((incoming, answer) => {
+    const { hostname, pathname, search } = new URL(incoming.url ?? "");
+    asked.push(hostname);
+    const { method, headers } = incoming;
+    const onward = request({ host: "127.0.0.1", port, path: pathname + search, method, headers }, (response) =>
+      response.pipe(answer.writeHead(response.statusCode ?? 502, response.headers)),
+    );
+    incoming.pipe(onward.on("error", () => answer.destroy()));
+  });
+  proxy.on("connect", ({ url = "" }, client) => {
+    asked.push(url.replace(/:\d+$/, ""));
+    const onward = connect(port, "127.0.0.1").on("error", () => client.destroy());
+    client.on("error", () => onward.destroy()).write("HTTP/1.1 200 OK\r\n\r\n");
+    client.pipe(onward).pipe(client);
+  });
+  await once(proxy.listen(0, "127.0.0.1"), "listening");
+  t.after(() => proxy.close().closeAllConnections());
+  return { address: `127.0.0.1:${(proxy.address() as AddressInfo).port}`, asked };
+}
+
+/** Loaded into the command, so that every name is this machine's and no resolver is asked. */
+const resolver = `const dns = require("node:dns"), { lookup } = dns;
+dns.lookup = (_name, ...rest) => lookup("127.0.0.1", ...rest);`;
+
+test("commands obey HTTP_PROXY, HTTPS_PROXY and NO_PROXY, and reach this machine directly", async (t) => {
+  const home = temporaryHome(t);
+  const notary = await startNotary(t, home, ["--no-ledger"]);
+  const port = Number(new URL(notary.url).port);
+  const { address, asked } = await startProxy(t, port);
+  writeFileSync(join(home, "resolver.cjs"), resolver);
+  writeFileSync(join(home, "deed.txt"), "a deed");
+  assert.equal((await run(["notarize", "deed.txt", "--server", notary.url, "--data", notary.data], { home })).code, 0);
+  const none = { http_proxy: "", HTTP_PROXY: "", https_proxy: "", HTTPS_PROXY: "", no_proxy: "", NO_PROXY: "" };
+  const find = async (server: string, variables: Record<string, string>) => {
+    const env = { ...none, ...variables, NODE_OPTIONS: "--require ./resolver.cjs" };
+    const ran = await run(["find", "deed.txt", "--server", server, "--data", notary.data], { home, env });
+    return { outcome: [ran.code, [...new Set(asked.splice(0))].join()], stderr: ran.stderr };
+  };
+  const named = `http://notary.test:${port}`;
+  const HTTP_PROXY = `http://${address}`;
+  assert.deepEqual((await find(named, { HTTP_PROXY })).outcome, [0, "notary.test"]);
+  // The notary has no TLS, so the tunnel is opened and the handshake fails.
+  assert.deepEqual((await find(`https://notary.test:${port}`, { https_proxy: address })).outcome, [3, "notary.test"]);
+  assert.deepEqual((await find(named, { HTTP_PROXY, NO_PROXY: "other.test, notary.test" })).outcome, [0, ""]);
+  assert.deepEqual((await find(`http://localhost:${port}`, { HTTP_PROXY })).outcome, [0, ""]);
+  const wrong = await find(notary.url, { HTTP_PROXY: "http://clerk:secret@" });
+  assert.deepEqual(wrong.outcome, [0, ""]);
+  assert.match(wrong.stderr, /HTTP_PROXY cannot be used/);
+  assert.doesNotMatch(wrong.stderr, /secret/);
+});

@@ -1,0 +1,39 @@
+/** Sends requests through the proxy that HTTPS_PROXY, HTTP_PROXY and NO_PROXY name, with Node's own support. */
+
+/** Only this machine can reach these: itself, and its cloud's identity service. */
+const direct = ["localhost", "127.0.0.1", "0.0.0.0", "[::1]", "::1", "169.254.169.254"];
+
+/**
+ * Applies to every later `fetch` and `http.request` of the process; does nothing when no proxy is set. Not for a
+ * notary, which checks the address of each webhook that it connects to.
+ * @param addresses texts that name what will be asked. NO_PROXY has no ranges, so each loopback address in them is added.
+ * @returns a warning if Node cannot use the proxy; requests then go directly
+ */
+export function useProxyFromEnvironment(addresses: readonly string[] = []): string | undefined {
+  const [http, https] = [proxyUrl("http_proxy"), proxyUrl("https_proxy")];
+  const exempt = (variable("no_proxy") ?? "").split(/[,\s]+/).filter(Boolean);
+  if ((http ?? https) === undefined || exempt.includes("*")) return undefined;
+  const loopback = [...addresses, process.env["ATTESTRY_SERVER"]].join(" ").match(/\b127(\.\d{1,3}){3}\b/g) ?? [];
+  try {
+    process.getBuiltinModule("node:http").setGlobalProxyFromEnv({
+      ...(http !== undefined && { http_proxy: http }),
+      ...(https !== undefined && { https_proxy: https }),
+      no_proxy: [...exempt, ...direct, ...loopback].join(","),
+    });
+    return undefined;
+  } catch {
+    // Node's own message would show the proxy's password.
+    return "$HTTPS_PROXY or $HTTP_PROXY cannot be used, so no proxy is. Write it like http://proxy.example.gov:3128.";
+  }
+}
+
+/** The lower-case name comes first, as in curl. */
+function variable(name: string): string | undefined {
+  return process.env[name] || process.env[name.toUpperCase()] || undefined;
+}
+
+/** `proxy:3128` is common, and means HTTP. */
+function proxyUrl(name: string): string | undefined {
+  const value = variable(name)?.trim();
+  return value === undefined || value.includes("://") ? value : `http://${value}`;
+}
