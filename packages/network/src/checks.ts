@@ -69,6 +69,9 @@ export async function findPorts<Name extends string>(
   );
 }
 
+export const isAtLeast = (version: string, oldest: string): boolean =>
+  version.localeCompare(oldest, "en", { numeric: true }) >= 0;
+
 /** @param argument The option that makes the program print its version. */
 export async function checkProgram(program: string, argument: string, oldest: string, cure: string): Promise<void> {
   const { stdout } = await promisify(execFile)(program, [argument], { timeout: 120_000 }).catch(
@@ -77,7 +80,7 @@ export async function checkProgram(program: string, argument: string, oldest: st
     },
   );
   const version = /\d+\.\d+\.\d+/.exec(stdout)?.[0];
-  if (version !== undefined && version.localeCompare(oldest, "en", { numeric: true }) >= 0) return;
+  if (version !== undefined && isAtLeast(version, oldest)) return;
   throw refuse(
     `${program} has ${version ? `version ${version}` : "no known version"}, and the network needs ${oldest} or later. ${cure}`,
   );

@@ -17,6 +17,9 @@ export interface NetworkKind extends Membership {
   /** @throws USAGE_FILE where the plan disagrees with what cannot change any more, NOT_FOUND where a part is missing */
   check(network: NetworkFolder): Promise<void>;
 
+  /** @throws USAGE for a version of the nodes' program that is known not to work */
+  checkVersion?(version: string): void;
+
   /**
    * Starts the stopped nodes whose keys are on this machine, and resolves when the network accepts anchors. Each
    * process is started by `startProcess` in a folder below `nodes/`, so that it can be found and stopped.
@@ -25,6 +28,12 @@ export interface NetworkKind extends Membership {
   start(network: NetworkFolder): Promise<StartedNetwork>;
 
   observe(network: NetworkFolder, node: MemberNode): Promise<Observation>;
+
+  /**
+   * Why an anchor sent to this healthy node would not become final, with the fix; undefined if it would.
+   * @param url from its `Observation`
+   */
+  findAnchoringProblem?(network: NetworkFolder, node: MemberNode, url: string): Promise<string | undefined>;
 
   /**
    * What the notary of a member needs to anchor on the network.

@@ -11,6 +11,8 @@ export interface PlannedNode {
   readonly region: string;
   /** Where the other members reach it, for nodes on machines of their own: a host name or an IP address. */
   readonly host?: string | undefined;
+  /** The addresses that its own connections come from, where that is not `host`: behind NAT, or in a cluster. */
+  readonly outbound?: readonly string[] | undefined;
   /**
    * The address of the node's member-only API, as reached from this machine: Besu's JSON-RPC, Fabric's peer. Not passed
    * on to others.

@@ -1,4 +1,5 @@
 /** Makes a plan from options, and reads one that people have edited. */
+import { isIPv4 } from "node:net";
 import { AttestryError } from "@attestry/core";
 import { parseDocument } from "yaml";
 import { kindOf } from "./kinds.ts";
@@ -111,14 +112,22 @@ export function readMember(value: unknown): Member {
 
 function readNode(value: unknown, member: string): PlannedNode {
   const node = asObject(value, `a node of ${member}`);
-  refuseUnknown(node, `a node of ${member}`, ["name", "region", "host", "rpc", "version"]);
+  refuseUnknown(node, `a node of ${member}`, ["name", "region", "host", "outbound", "rpc", "version"]);
   const name = checkName(String(node["name"]), "node");
   const region = checkName(String(node["region"] ?? thisMachine), "region");
   const host = node["host"] === undefined ? undefined : checkHost(String(node["host"]));
   const rpc = node["rpc"] === undefined ? undefined : checkUrl(String(node["rpc"]), name);
   if (typeof node["version"] === "number") throw usage(`version of ${name} needs quotes: 4.10 would be read as 4.1.`);
   const version = node["version"] === undefined ? undefined : checkVersion(String(node["version"]));
-  return { name, region, ...(host && { host }), ...(rpc && { rpc }), ...(version && { version }) };
+  const outbound = node["outbound"] === undefined ? undefined : readOutbound(node["outbound"], name);
+  const optional = { ...(host && { host }), ...(outbound && { outbound }), ...(rpc && { rpc }) };
+  return { name, region, ...optional, ...(version && { version }) };
+}
+
+function readOutbound(value: unknown, node: string): string[] {
+  const addresses = asList(value, `outbound of ${node}`).map(String);
+  if (addresses.length <= 16 && addresses.every((address) => isIPv4(address))) return addresses;
+  throw usage(`outbound of ${node} must list up to 16 IPv4 addresses.`);
 }
 
 function checkUrl(text: string, node: string): string {

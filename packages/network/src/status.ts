@@ -5,7 +5,7 @@ import { listNodeFolders, nodeOfFolder, pathsOf } from "./folder.ts";
 import type { Observation } from "./kind.ts";
 import { kindFor } from "./kinds.ts";
 import { openFolder } from "./network.ts";
-import { nodesOf } from "./plan.ts";
+import { findPlanned, nodesOf } from "./plan.ts";
 
 export interface NodeStatus {
   readonly name: string;
@@ -23,8 +23,21 @@ export interface NodeStatus {
   readonly problem: string | null;
 }
 
-/** @throws NOT_FOUND, USAGE_FILE */
+/** A node is healthy if it follows the chain, and its member's anchors become final. @throws NOT_FOUND, USAGE_FILE */
 export async function readStatus(path: string): Promise<NodeStatus[]> {
+  const network = await openFolder(path);
+  const { findAnchoringProblem } = kindFor(network.plan);
+  return Promise.all(
+    (await readNodes(path)).map(async (node) => {
+      if (!node.healthy || node.url === null) return node;
+      const problem = await findAnchoringProblem?.(network, findPlanned(network.plan, node.name), node.url);
+      return problem === undefined ? node : { ...node, healthy: false, problem };
+    }),
+  );
+}
+
+/** The nodes alone, whatever happens to anchors: an upgrade may be the fix for those. @throws NOT_FOUND, USAGE_FILE */
+export async function readNodes(path: string): Promise<NodeStatus[]> {
   const network = await openFolder(path);
   const kind = kindFor(network.plan);
   const nodes = nodesOf(network.plan);

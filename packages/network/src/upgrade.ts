@@ -2,15 +2,16 @@
 import { existsSync } from "node:fs";
 import { AttestryError } from "@attestry/core";
 import { listNodeFolders, nodeOfFolder, pathsOf, writePlan } from "./folder.ts";
+import { kindFor } from "./kinds.ts";
 import { openFolder, startNetwork } from "./network.ts";
 import { checkVersion, nodesOf, withNodes } from "./plan.ts";
 import { runningProcess, stopProcess } from "./process.ts";
-import { type NodeStatus, readStatus } from "./status.ts";
+import { type NodeStatus, readNodes } from "./status.ts";
 import { waitFor } from "./wait.ts";
 
 /** @throws CONFLICT_INCOMPLETE */
 async function checkWell(path: string): Promise<NodeStatus[]> {
-  const nodes = await readStatus(path);
+  const nodes = await readNodes(path);
   const ill = nodes.find(({ healthy }) => !healthy);
   if (ill === undefined) return nodes;
   throw new AttestryError(
@@ -49,7 +50,7 @@ export async function restartNodes(path: string, tell?: (node: string) => void):
   for (const [node, parts] of running) {
     for (const part of parts) await stopProcess(folderOf(part));
     await startNetwork(path);
-    const isWell = await waitFor(async () => (await readStatus(path)).every(isBack), 180_000);
+    const isWell = await waitFor(async () => (await readNodes(path)).every(isBack), 180_000);
     if (!isWell) await checkWell(path);
     if ((await runningProcess(folderOf(node))) === undefined) continue; // the node of a former member
     restarted.push(node);
@@ -72,6 +73,7 @@ export interface Upgrade {
 export async function upgradeNext(path: string, wanted: string): Promise<Upgrade> {
   const version = checkVersion(wanted.trim().replace(/^v/, ""));
   const network = await openFolder(path);
+  kindFor(network.plan).checkVersion?.(version);
   const own = nodesOf(network.plan).filter(({ member }) => existsSync(pathsOf(path).keys(member)));
   const [node = null, ...left] = own.filter((one) => one.version !== version).map(({ name }) => name);
   if (node !== null && (await runningProcess(pathsOf(path).node(node))) !== undefined) {

@@ -1,12 +1,13 @@
 /**
  * Nodes that answer JSON-RPC as Besu's and GoQuorum's documentation has it, for machines without either. Contracts run on anvil;
- * blocks, validators and votes are added here, by QBFT's rules.
+ * blocks, validators and votes are added here, by QBFT's rules. They have Besu's default limits, as another member's node may.
  */
 import { createServer, type IncomingMessage, type Server } from "node:http";
 import type { AddressInfo } from "node:net";
 import { type Anvil, startAnvil } from "@attestry/ledger";
 import { openRpc } from "@attestry/ledger/rpc";
 import { type Hex, toRlp } from "viem";
+import { defaultLimits } from "./besu.ts";
 
 export type Program = "besu" | "goquorum";
 
@@ -16,6 +17,10 @@ export interface QbftChain {
   readonly urls: ReadonlyMap<string, string>;
   /** Ids of nodes that have connected. */
   readonly connected: Set<string>;
+  /** A test may lower it, since anvil takes long to make 5,000 blocks. */
+  readonly limits: { logRange: number };
+  /** Accounts with a transaction that stays pending, as those without funds have on Besu 26.4.0 to 26.7.0. */
+  readonly leavesOut: Set<string>;
   /** Methods that were called, in order. */
   readonly called: string[];
   stop(validator: string): void;
@@ -36,6 +41,8 @@ export async function startQbft(program: Program, first: readonly string[]): Pro
   const waiting: Vote[] = [];
   const blocks = new Map<number, { validators: readonly string[]; vote: Vote }>();
   const connected = new Set<string>();
+  const limits = { logRange: defaultLimits.logRange };
+  const leavesOut = new Set<string>();
   const called: string[] = [];
 
   /** The next block is produced by a validator that has a vote to cast. */
@@ -85,10 +92,19 @@ export async function startQbft(program: Program, first: readonly string[]): Pro
           admin_peers: "peers",
         };
 
+  const rangeOf = async (filter: unknown): Promise<number> => {
+    const { fromBlock, toBlock } = filter as Record<string, string>;
+    return Number(toBlock === "latest" ? await rpc.call("eth_blockNumber", []) : toBlock) - Number(fromBlock);
+  };
+
   const answer = async (validator: string, method: string, params: readonly unknown[]): Promise<object> => {
     called.push(method);
     const own = methods[names[method] ?? ""];
     if (own !== undefined) return { result: await own(validator, params) };
+    if (method === "eth_getLogs" && (await rangeOf(params[0])) > limits.logRange)
+      return { error: { code: -32005, message: "Requested range exceeds maximum RPC range limit" } };
+    if (method === "eth_getTransactionCount" && params[1] === "pending" && leavesOut.has(String(params[0])))
+      return { result: "0xffff" };
     if (method === "net_peerCount") return { result: `0x${(validators.length - 1).toString(16)}` };
     if (method === "eth_getBlockByNumber" && params[0] === "latest") await rpc.call("evm_mine", []); // QBFT makes empty blocks
     if (/^(qbft|istanbul|perm)_/.test(method)) return { error: { code: -32601, message: "Method not found" } };
@@ -109,6 +125,7 @@ export async function startQbft(program: Program, first: readonly string[]): Pro
       const { method, params } = JSON.parse(await textOf(request)) as { method: string; params: unknown[] };
       response.end(JSON.stringify({ jsonrpc: "2.0", id: 1, ...(await answer(validator, method, params)) }));
     });
+    server.maxConnections = defaultLimits.connections;
     await new Promise<void>((resolve) => server.listen(0, "127.0.0.1", resolve));
     servers.set(validator, server);
     urls.set(validator, `http://127.0.0.1:${(server.address() as AddressInfo).port}`);
@@ -121,6 +138,8 @@ export async function startQbft(program: Program, first: readonly string[]): Pro
     chainId: anvil.chainId,
     urls,
     connected,
+    limits,
+    leavesOut,
     called,
     stop,
     async close() {

@@ -18,6 +18,9 @@ import { startNotary, temporaryHome } from "../../test-kit/program.ts";
 /** The settings as the template fills them in, except for the sign-in address: `own` is the test's server. */
 const valuesWith = (own: string): Readonly<Record<keyof typeof marks, string>> => ({
   image: "agency.azurecr.us/attestry:0.1.0",
+  registry: "agency.azurecr.us",
+  manager: "https://management.usgovcloudapi.net/",
+  contract: "",
   vault: "https://agency.vault.usgovcloudapi.net/",
   identity: "2f1c0d6e-0000-4000-8000-000000000001",
   blobs: "https://agency.blob.core.usgovcloudapi.net/",

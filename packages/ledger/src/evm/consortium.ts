@@ -14,6 +14,7 @@ import {
   readContract,
   signForContract,
 } from "./contract.ts";
+import { readEventPages } from "./events.ts";
 import { notInRole, type Role, roleIds } from "./refusal.ts";
 import { type Receipt, transact } from "./transact.ts";
 
@@ -110,6 +111,18 @@ export async function approveProposal(at: ContractAt, account: EvmAccount, id: H
   return readDecision(at, id);
 }
 
+/** Whether the contract knows the log by this key. It reads no events. @throws UNAVAILABLE_LEDGER */
+export async function hasLogKey(at: ContractAt, origin: string, { x, y }: LogKey): Promise<boolean> {
+  const { keyX, keyY } = await readContract(at, "logOf", [originHash(origin)]);
+  return keyX === x && keyY === y;
+}
+
+/** Whether the account may anchor. @throws UNAVAILABLE_LEDGER */
+export async function isWriter(at: ContractAt, account: string): Promise<boolean> {
+  const writers = await readContract(at, "getWriters", []);
+  return writers.some((writer) => writer.toLowerCase() === account.toLowerCase());
+}
+
 /** Whether the contract knows the log, and by another key. @throws UNAVAILABLE_LEDGER */
 export async function hasOtherLogKey(at: ContractAt, origin: string, { x, y }: LogKey): Promise<boolean> {
   const { keyNumber, keyX, keyY } = await readContract(at, "logOf", [originHash(origin)]);
@@ -199,7 +212,7 @@ function parseAction(data: Hex): ConsortiumAction | undefined {
 
 async function readEvents<N extends ContractEventName<typeof abi>>({ rpc, contract }: ContractAt, eventName: N) {
   const topics = encodeEventTopics({ abi, eventName } as Parameters<typeof encodeEventTopics>[0]);
-  const filter = { address: contract, topics, fromBlock: "0x0", toBlock: "latest" };
-  const logs = (await rpc.call("eth_getLogs", [filter])) as Parameters<typeof parseEventLogs>[0]["logs"];
+  const pages = await Array.fromAsync(readEventPages(rpc, { address: contract, topics }));
+  const logs = pages.reverse().flat() as Parameters<typeof parseEventLogs>[0]["logs"];
   return parseEventLogs({ abi, eventName, logs });
 }

@@ -11,7 +11,7 @@ import type { LedgerAccess, NetworkKind } from "../kind.ts";
 import { runningProcess } from "../process.ts";
 import { readToken, startBridge } from "./bridge.ts";
 import { hasCards, hasNodesOf, notaryOf, readCards } from "./cards.ts";
-import { describeDeployment } from "./deployment.ts";
+import { checkCordaVersion, describeDeployment } from "./deployment.ts";
 import { isHere, makeFounders } from "./keys.ts";
 import { membership } from "./membership.ts";
 import { notaryName } from "./nodes.ts";
@@ -30,6 +30,7 @@ export const corda: NetworkKind = {
   },
   create: makeFounders,
   check,
+  checkVersion: checkCordaVersion,
   start: startCorda,
   observe,
   async openMember(network, member): Promise<LedgerAccess> {

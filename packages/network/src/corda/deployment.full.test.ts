@@ -58,15 +58,20 @@ test("other members reach the node and the notary, and nobody reaches RPC", asyn
   );
 });
 
-test("a node's version changes that node's settings alone, and one that needs another Java is refused", async () => {
+test("a node's version changes that node's settings alone, and one with another Java or database is refused", async () => {
   const planWith = (version: string): Plan =>
     withNodes(planned, (node) => (node.name === "court-1" ? { ...node, version } : node));
-  const [{ files: before }, { files }] = [await filesFor("systemd"), await filesFor("systemd", planWith("4.11.7"))];
+  const [{ files: before }, { files }] = [await filesFor("systemd"), await filesFor("systemd", planWith("4.10.6"))];
   assert.deepEqual(
     Object.keys(files).filter((name) => files[name] !== before[name]),
     ["court/court-1/etc/corda/settings.sh"],
   );
-  await assert.rejects(filesFor("systemd", planWith("4.12")), { code: "USAGE", message: /cannot run Corda 4.12/ });
+  for (const version of ["4.11.7", "4.12"])
+    await assert.rejects(filesFor("systemd", planWith(version)), {
+      code: "USAGE",
+      message: /cannot run Corda 4.1[12]/,
+    });
+  assert.match(String(files["court/court-1/corda.service"]), /^KillMode=mixed$/m, "run.sh drains the node first");
 });
 
 test("the files of 50 members are within Azure's size limits", async () => {
@@ -89,7 +94,7 @@ const skip = !existsSync(validators) && "no validators of compose and Kubernetes
 
 test("the files for Compose and Kubernetes pass their validators", { skip }, async () => {
   writeFileSync(join(home, "compose.yaml"), await read("compose", project));
-  writeFileSync(join(home, "ledger.yaml"), await read("kubernetes", "county/ledger.yaml"));
+  writeFileSync(join(home, "ledger.yaml"), await read("kubernetes", "county/usgovvirginia/ledger.yaml"));
   execFileSync(join(validators, "check-jsonschema"), ["--builtin-schema", "vendor.compose-spec", "compose.yaml"], {
     cwd: home,
   });

@@ -116,11 +116,15 @@ function programOf(node: PlacedNode, runs: readonly NodeCard[], shared: Readonly
   };
 }
 
-function formatSettings({ name, version = tested.version }: MemberNode): string {
-  if (!/^4\.1[01](\.\d+)?$/.test(version)) {
-    const message = `${name} cannot run Corda ${version}. These files are for 4.10, 4.11 and their patches: correct "version" in network.yaml.`;
-    throw new AttestryError("USAGE", message);
-  }
+/** @throws USAGE */
+export function checkCordaVersion(version: string): void {
+  if (/^4\.10(\.\d+)?$/.test(version)) return;
+  const message = `These nodes cannot run Corda ${version}, only 4.10 and its patches: from 4.11 on, Corda cannot open their database.`;
+  throw new AttestryError("USAGE", message);
+}
+
+function formatSettings({ version = tested.version }: MemberNode): string {
+  checkCordaVersion(version);
   const checksum = version === tested.version ? tested.checksum : "";
   return formatProperties({ version, checksum, opened: `(${opened.join(" ")})`, plain_code: shellWord(plainCode) });
 }

@@ -18,7 +18,6 @@ import {
   portTest,
   printHosts,
   programFiles,
-  protocolsOf,
   publicFiles,
   yaml,
 } from "./machines.ts";
@@ -130,11 +129,10 @@ function setupOf({ name, container }: Program): object {
 }
 
 function publishedPorts({ ports }: Program, isTrial: boolean, shift: number): string[] {
-  return ports.flatMap((port) => {
-    const { number, reach } = port;
+  return ports.flatMap(({ number, reach }) => {
     if (reach === "node") return [];
     if (isTrial || reach === "own") return [`127.0.0.1:${number + shift}:${number}`];
-    return protocolsOf(port).map((protocol) => `${number}:${number}/${protocol}`);
+    return [`${number}:${number}/tcp`];
   });
 }
 

@@ -29,8 +29,12 @@ export interface Deployment {
   notaryOf(member: string, near: readonly PlacedNode[]): NotaryAccess;
 }
 
-/** A node with the address where the others reach it. */
-export type PlacedNode = MemberNode & { readonly host: string };
+export type PlacedNode = MemberNode & {
+  /** Where the others reach it. */
+  readonly host: string;
+  /** Set for a node in the same cluster as the one being configured: the name of the address that its pod connects from. */
+  readonly podName?: string;
+};
 
 /** One container, or one unit of systemd. */
 export interface Program {
@@ -42,8 +46,15 @@ export interface Program {
   readonly product: string;
   /** `data` is where the disk is mounted. Without `user` the program runs as the image says. The image needs bash. */
   readonly container: { readonly image: string; readonly data: string; readonly user?: number };
-  /** How the program is installed without containers. `config` is a folder below /etc. */
-  readonly installed: { readonly user: string; readonly config: string; readonly distribution?: Distribution };
+  /** How the program is installed without containers. */
+  readonly installed: {
+    readonly user: string;
+    /** A folder below /etc. */
+    readonly config: string;
+    readonly distribution?: Distribution;
+    /** The oldest version of Java that it runs on, if it needs one. */
+    readonly java?: number;
+  };
   readonly ports: readonly Port[];
   /** Without HTTP paths, a port that accepts connections counts as healthy. */
   readonly health: { readonly port: number; readonly live?: string; readonly ready?: string };
@@ -74,8 +85,8 @@ export interface Port {
   readonly number: number;
   /** Who reaches it: all members, the node's own member, or the programs of the same node. */
   readonly reach: "members" | "own" | "node";
-  /** Whether the port is used for UDP as well as TCP. */
-  readonly udp?: boolean;
+  /** Whether the program admits connections by the address that they come from, which a load balancer must then keep. */
+  readonly checksSource?: boolean;
 }
 
 export interface Key {

@@ -1,7 +1,7 @@
 /** The script that installs a node on a machine with systemd. All that can fail comes before the first change. */
 import { basename } from "node:path";
 import type { Distribution, Program } from "./deployment.ts";
-import { type Alias, printHosts } from "./machines.ts";
+import { type Alias, portTest, printHosts, shellWord } from "./machines.ts";
 import { shellScript } from "./shell.ts";
 
 export function installScript(programs: readonly Program[], aliases: readonly Alias[]): string {
@@ -13,6 +13,12 @@ export function installScript(programs: readonly Program[], aliases: readonly Al
     CHECK_PORTS: programs
       .map(({ product, ports }) => `check_ports ${product} ${ports.map(({ number }) => number).join(" ")}`)
       .join("\n"),
+    CHECK_JAVA: programs
+      .map(({ installed: { java, config } }) =>
+        java === undefined ? "" : shellScript("install-java.sh", { VERSION: java, SETTINGS: `${config}.env` }),
+      )
+      .join(""),
+    AWAIT_PROGRAMS: programs.map((one) => `await_program ${one.product} ${shellWord(portTest(one))}`).join("\n"),
     DOWNLOAD: distributions.map(download).join(""),
     UNPACK: distributions.map(unpack).join("\n"),
     HAND_OVER: programs.map(({ installed: { user, config } }) => `hand_over ${user} ${config}`).join("\n"),

@@ -1,21 +1,21 @@
 /**
- * Kubernetes: one manifest for each member's cluster, or one trial manifest with a shared namespace if the plan names
- * no hosts. Each program has a fixed address, a persistent disk, and keys from secrets.
+ * Kubernetes: one manifest for each member and region, or trial manifests for a shared namespace if the plan names no
+ * hosts. Each program has a fixed address, a persistent disk, and keys from secrets.
  */
 import { isIP } from "node:net";
 import { encodeBase64 } from "@attestry/core";
 import type { MadeFiles } from "../kind.ts";
 import { watchCronJobs } from "./backup/alerts.ts";
 import { snapshotObjects } from "./backup/snapshots.ts";
-import type { Configuration, Deployment, Port, Program } from "./deployment.ts";
+import type { Configuration, Deployment, Program } from "./deployment.ts";
 import {
   type Alias,
   aliasesOf,
   assignMachines,
   containerLayout,
   inFolder,
+  type Machine,
   openPorts,
-  protocolsOf,
   publicFiles,
   yaml,
 } from "./machines.ts";
@@ -25,21 +25,30 @@ import { shellScript } from "./shell.ts";
 export function kubernetesFiles(deployment: Deployment): MadeFiles {
   const isTrial = deployment.nodes.every(({ host }) => host === undefined);
   const machines = assignMachines(deployment, isTrial ? ({ name }) => name : undefined);
-  const folders = [...Map.groupBy(machines, ({ member }) => member)].map(([member, own]) => {
+  const clusterOf = ({ member, region }: Machine): string =>
+    isTrial || machines.every((one) => one.member !== member || one.region === region) ? member : `${member}/${region}`;
+  const folders = [...Map.groupBy(machines, clusterOf)].map(([folder, placed]) => {
+    const { member } = placed[0] as Machine;
+    // A connection to a load balancer of the same cluster never leaves it, and so comes from the pod's own address.
+    const seen = machines.map((one) =>
+      !isTrial && placed.includes(one) ? { ...one, podName: podNameOf(one.name) } : one,
+    );
+    const own = placed.map((one) => ({ ...one, programs: deployment.programsOf(one, seen) }));
     const programs = own.flatMap((machine) => machine.programs);
     const objects = [
-      ...own.flatMap((machine) =>
-        machine.programs.flatMap((program) => objectsOf(program, isTrial ? undefined : machine.host)),
-      ),
+      ...own.flatMap((machine) => [
+        ...(isTrial ? [] : servicesForMembers(machine)),
+        ...machine.programs.flatMap((program) => objectsOf(program, machine.name, isTrial)),
+      ]),
       ...aliasesOf(
         deployment,
-        machines.filter((one) => !isTrial && one.member !== member),
+        machines.filter((one) => !isTrial && !placed.includes(one)),
       ).flatMap(nameFor),
       ...snapshotObjects(member, own, machines),
     ];
     const keys = programs.flatMap((one) => one.keys.map(({ name, from }) => ({ node: name, from, path: undefined })));
     return inFolder(
-      member,
+      folder,
       { files: { "ledger.yaml": objects.map(yaml).join("---\n") }, keys },
       publicFiles({ "backup.sh": backupScript(programs) }),
       monitoringFiles(
@@ -76,18 +85,33 @@ function nameFor({ name, host }: Alias): object[] {
 /** In a ConfigMap a file's name has no slashes. */
 const keyOf = (path: string): string => path.replaceAll("/", ".");
 
-function portsOf(ports: readonly Port[]): { name: string; port: number; protocol: string }[] {
-  return ports.flatMap((port) =>
-    protocolsOf(port).map((protocol) => ({
-      name: port.udp === true ? `${port.name}-${protocol}` : port.name,
-      port: port.number,
-      protocol: protocol.toUpperCase(),
-    })),
-  );
+const podNameOf = (node: string): string => `${node}-pod`;
+
+/** A label of all pods of a node. */
+const nodeLabel = "ledger-node";
+
+const portName = (number: number): string => `port-${number}`;
+
+/** One load balancer for all programs of a node, since they share its host. A named port leads to the pod that has it. */
+function servicesForMembers({ name, host, programs }: Machine): object[] {
+  const open = programs.flatMap(openPorts);
+  // A node is ready when it has peers, so they have to reach it before that.
+  const selecting = { selector: { [nodeLabel]: name }, publishNotReadyAddresses: true };
+  const checksSource = open.some((port) => port.checksSource === true);
+  const balancer = {
+    type: "LoadBalancer",
+    ...(isIP(host) !== 0 && { loadBalancerIP: host }),
+    ...(checksSource && { externalTrafficPolicy: "Local" }),
+    ...selecting,
+    ports: open.map(({ number }) => ({ name: portName(number), port: number, targetPort: portName(number) })),
+  };
+  return [
+    service(`${name}-${open[0]?.name}`, balancer),
+    ...(checksSource ? [service(podNameOf(name), { clusterIP: "None", ...selecting })] : []),
+  ];
 }
 
-/** @param host undefined in a trial */
-function objectsOf(program: Program, host: string | undefined): object[] {
+function objectsOf(program: Program, node: string, isTrial: boolean): object[] {
   const { name, product } = program;
   const labels = { "app.kubernetes.io/name": product, "app.kubernetes.io/instance": name };
   const configuration = program.configure(containerLayout(program));
@@ -96,17 +120,9 @@ function objectsOf(program: Program, host: string | undefined): object[] {
   const others = files.flatMap(([path, bytes]) =>
     typeof bytes === "string" ? [] : [[keyOf(path), encodeBase64(bytes)]],
   );
-  const [firstOpen] = openPorts(program);
-  const open = portsOf(openPorts(program));
-  // A node is ready when it has peers, so they have to reach it before that.
-  const selecting = { selector: labels, publishNotReadyAddresses: true };
-  const balancer = {
-    type: "LoadBalancer",
-    ...(isIP(host ?? "") !== 0 && { loadBalancerIP: host }),
-    ...selecting,
-    ports: open,
-  };
-  const fromAnywhere = open.length === 0 ? [] : [{ ports: open.map(({ port, protocol }) => ({ port, protocol })) }];
+  const open = openPorts(program).map(({ number }) => ({ port: number, protocol: "TCP" }));
+  const fromAnywhere = open.length === 0 ? [] : [{ ports: open }];
+  const ports = program.ports.map((port) => ({ name: port.name, port: port.number, protocol: "TCP" }));
   return [
     {
       apiVersion: "v1",
@@ -115,9 +131,8 @@ function objectsOf(program: Program, host: string | undefined): object[] {
       data: Object.fromEntries(texts),
       ...(others.length > 0 && { binaryData: Object.fromEntries(others) }),
     },
-    ...(firstOpen === undefined || host === undefined ? [] : [service(`${name}-${firstOpen.name}`, balancer)]),
     // In a trial the name gives the pod's own address, which its connections come from.
-    service(name, { ...(host === undefined && { clusterIP: "None" }), ...selecting, ports: portsOf(program.ports) }),
+    service(name, { ...(isTrial && { clusterIP: "None" }), selector: labels, publishNotReadyAddresses: true, ports }),
     {
       apiVersion: "networking.k8s.io/v1",
       kind: "NetworkPolicy",
@@ -128,7 +143,7 @@ function objectsOf(program: Program, host: string | undefined): object[] {
       apiVersion: "apps/v1",
       kind: "StatefulSet",
       metadata: { name },
-      spec: statefulSet(program, configuration, labels),
+      spec: statefulSet(program, configuration, labels, node),
     },
   ];
 }
@@ -136,7 +151,7 @@ function objectsOf(program: Program, host: string | undefined): object[] {
 /** Who reaches the other ports: pods of the same namespace, and of those with this label. */
 const clients = [{ podSelector: {} }, { namespaceSelector: { matchLabels: { "ledger-client": "true" } } }];
 
-function statefulSet(program: Program, configuration: Configuration, labels: object): object {
+function statefulSet(program: Program, configuration: Configuration, labels: object, node: string): object {
   const { name, keys, needs } = program;
   const { user } = program.container;
   const sources = [
@@ -144,14 +159,20 @@ function statefulSet(program: Program, configuration: Configuration, labels: obj
     ...keys.map((key) => ({ secret: { name: `${key.name}-key`, items: [{ key: "node.key", path: key.path }] } })),
   ];
   const disk = { accessModes: ["ReadWriteOnce"], resources: { requests: { storage: `${needs.disk}Gi` } } };
+  const apart = ["topology.kubernetes.io/zone", "kubernetes.io/hostname"].map((topologyKey) => ({
+    weight: 100,
+    podAffinityTerm: { topologyKey, labelSelector: { matchLabels: { "app.kubernetes.io/name": program.product } } },
+  }));
   return {
     serviceName: name,
     replicas: 1, // two pods must never run with the same key
+    podManagementPolicy: "Parallel", // otherwise a pod without peers, which is never ready, is never restarted
     selector: { matchLabels: labels },
     persistentVolumeClaimRetentionPolicy: { whenDeleted: "Retain", whenScaled: "Retain" },
     template: {
-      metadata: { labels },
+      metadata: { labels: { ...labels, [nodeLabel]: node } },
       spec: {
+        affinity: { podAntiAffinity: { preferredDuringSchedulingIgnoredDuringExecution: apart } },
         ...(user !== undefined && {
           securityContext: { runAsUser: user, runAsGroup: user, runAsNonRoot: true, fsGroup: user },
         }),
@@ -179,7 +200,7 @@ function containerOf(program: Program, { command, arguments: words, environment 
     ...(command !== undefined && { command: [command] }),
     ...(words.length > 0 && { args: words }),
     ...(environment && { env: Object.entries(environment).map(([name, value]) => ({ name, value })) }),
-    ports: program.ports.map(({ number }) => ({ containerPort: number })),
+    ports: program.ports.map(({ number }) => ({ name: portName(number), containerPort: number })),
     startupProbe: { ...probe(health.live), failureThreshold: 60 },
     livenessProbe: probe(health.live),
     readinessProbe: probe(health.ready ?? health.live),

@@ -36,8 +36,6 @@ export function containerLayout({ container }: Program): Layout {
 
 export const openPorts = ({ ports }: Program): Port[] => ports.filter(({ reach }) => reach === "members");
 
-export const protocolsOf = ({ udp }: Port): string[] => (udp === true ? ["tcp", "udp"] : ["tcp"]);
-
 export interface Alias {
   readonly name: string;
   readonly host: string;
@@ -55,7 +53,9 @@ export function aliasesOf({ dialsNames }: Deployment, machines: readonly Machine
 export function printHosts(aliases: readonly Alias[]): string {
   const lines = [...Map.groupBy(aliases, ({ host }) => host)].map(([host, same]) => {
     const names = same.map(({ name }) => name).join(" ");
-    return isIP(host) === 0 ? `getent hosts ${host} | awk '{ print $1, "${names}" }'` : `echo ${host} ${names}`;
+    if (isIP(host) !== 0) return `echo ${host} ${names}`;
+    // IPv4, since the firewall admits a name by that address. `getent hosts` gives only IPv6 where there are both.
+    return `getent ahostsv4 ${host} | awk '$2 == "STREAM" { print $1, "${names}" }'`;
   });
   return lines.join("\n");
 }

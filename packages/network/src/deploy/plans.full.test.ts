@@ -107,6 +107,10 @@ test("the largest plans pass the validators", { timeout: 300_000 }, async (t) =>
     const inFolder = { cwd: folder, encoding: "utf8" } as const;
     const check = ["--builtin-schema", "vendor.compose-spec", "trial/compose.yaml"];
     execFileSync(join(validators, "check-jsonschema"), check, inFolder);
-    execFileSync(join(validators, "kubernetes-validate"), ["--strict", "kubernetes/member-0/ledger.yaml"], inFolder);
+    execFileSync(
+      join(validators, "kubernetes-validate"),
+      ["--strict", "kubernetes/member-0/usgovvirginia/ledger.yaml"],
+      inFolder,
+    );
   });
 });

@@ -13,7 +13,6 @@ import {
   type Machine,
   openPorts,
   programFiles,
-  protocolsOf,
   publicFiles,
   shellWord,
 } from "./machines.ts";
@@ -82,6 +81,8 @@ StateDirectory=${product}
 WorkingDirectory=/var/lib/${product}
 Restart=always
 RestartSec=5
+# Only the main process is told to stop: it may have work to finish with the others.
+KillMode=mixed
 TimeoutStopSec=60
 NoNewPrivileges=yes
 ProtectSystem=strict
@@ -126,12 +127,11 @@ WantedBy=multi-user.target
 
 /** Only the other nodes reach this one. Names are resolved when the rules are loaded. */
 function firewallOf(own: Machine, machines: readonly Machine[]): string {
-  const ports = own.programs
-    .flatMap(openPorts)
-    .flatMap((port) => protocolsOf(port).map((protocol) => `${protocol} dport ${port.number}`));
+  const ports = own.programs.flatMap(openPorts).map(({ number }) => `tcp dport ${number}`);
   const sources = machines
     .filter((one) => one !== own)
-    .map(({ host }) => `${isIP(host) === 6 ? "ip6" : "ip"} saddr ${host}`);
+    .flatMap(({ host, outbound = [] }) => [host, ...outbound])
+    .map((host) => `${isIP(host) === 6 ? "ip6" : "ip"} saddr ${host}`);
   const rules = [
     ...sources.flatMap((source) => ports.map((port) => `${source} ${port} accept`)),
     ...ports.map((port) => `${port} drop`),

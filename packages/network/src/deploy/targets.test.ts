@@ -6,6 +6,7 @@ import { tmpdir } from "node:os";
 import { basename, join } from "node:path";
 import { after, test } from "node:test";
 import { noSchemas, openSchemas, type Schema } from "../../test-kit/arm.ts";
+import { applyManifest } from "../../test-kit/cluster.ts";
 import { writeFiles } from "../files.ts";
 import { writePlan } from "../folder.ts";
 import { createNetwork, openFolder } from "../network.ts";
@@ -62,6 +63,22 @@ test("only the ports for members are open, and no member's files have a key of a
     const all = files.map((one) => readFileSync(join(one.parentPath, one.name), "utf8")).join();
     for (const key of find(`networks/${kind}/keys/county/*`)) assert.ok(!all.includes(read(key).trim()), key);
   }
+});
+
+test("in a cluster one address leads to a node's orderer and to its peer", () => {
+  assert.deepEqual(applyManifest(read("fabric/kubernetes/court/ledger.yaml")).balancers, [
+    { ports: { 7050: ["court-1"], 7051: ["court-1-peer"] }, keepsSource: false },
+  ]);
+});
+
+test("install.sh refuses a Java that is too old for Besu before it changes anything", () => {
+  const script = read("quorum/systemd/court/court-1/install.sh");
+  const check = /^java_home=.*?JAVA_HOME in .*?$/ms.exec(script)?.[0] ?? "";
+  assert.ok(script.indexOf(check) < script.indexOf("systemctl stop"));
+  const withJava = (version: string): string =>
+    run("sh", "-c", `fail() { echo "$*"; }; java() { echo 'openjdk version "${version}" 2026-01-20' >&2; }\n${check}`);
+  assert.match(withJava("17.0.18"), /needs Java 25 or later, and finds 17/);
+  assert.equal(withJava("25.0.2"), "");
 });
 
 test("a plan without hosts is a trial in one cluster, which opens nothing to the outside", async () => {

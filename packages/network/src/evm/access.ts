@@ -3,6 +3,7 @@ import { existsSync } from "node:fs";
 import { AttestryError, isAttestryError, type PublicKey } from "@attestry/core";
 import {
   connect,
+  hasLogKey,
   keyCoordinates,
   openAccountFile,
   readChainId,
@@ -79,10 +80,10 @@ async function registerLog(
 ): Promise<Registration> {
   const at = await connect({ url, chainId: await readChainId(url), contract });
   const key = keyCoordinates(log);
-  const { logs, proposals } = await readConsortium(at);
+  if (await hasLogKey(at, log.origin, key)) return { registered: true };
+  const { proposals } = await readConsortium(at);
   const isThis = (one: { readonly origin: string; readonly key: typeof key }): boolean =>
     one.origin === log.origin && one.key.x === key.x && one.key.y === key.y;
-  if (logs.some(isThis)) return { registered: true };
   const [first, ...others] = await ownAccounts(network);
   if (first === undefined) return { registered: false };
   const open = proposals.find(({ action }) => action?.kind === "set-log-key" && isThis(action));

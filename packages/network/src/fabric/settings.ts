@@ -26,6 +26,8 @@ export function ordererSettings(node: FabricNode, { config, data, listen }: Layo
     ORDERER_GENERAL_LOCALMSPID: node.member.organisation,
     ORDERER_GENERAL_LOCALMSPDIR: `${config}/msp`,
     ORDERER_GENERAL_BOOTSTRAPMETHOD: "none",
+    // The default, two minutes, is longer than the leader's heartbeat allows a restarted orderer.
+    ORDERER_GENERAL_BACKOFF_MAXDELAY: "20s",
     ...tls("GENERAL"),
     ORDERER_GENERAL_CLUSTER_CLIENTCERTIFICATE: certificate,
     ORDERER_GENERAL_CLUSTER_CLIENTPRIVATEKEY: key,
@@ -66,6 +68,8 @@ export function peerSettings(
     CORE_LEDGER_SNAPSHOTS_ROOTDIR: `${data}/snapshots`,
     CORE_PEER_GOSSIP_BOOTSTRAP: addressOf("peer", other).join(":"),
     CORE_PEER_GOSSIP_EXTERNALENDPOINT: address, // without it other organizations do not find the peer
+    // The orderers refuse a newcomer's peer until the vote. By default it would then wait up to an hour.
+    CORE_PEER_DELIVERYCLIENT_RECONNECTBACKOFFTHRESHOLD: "30s",
     CORE_PEER_TLS_ENABLED: "true",
     CORE_PEER_TLS_CERT_FILE: `${config}/tls/server.crt`,
     CORE_PEER_TLS_KEY_FILE: `${config}/tls/server.key`,

@@ -5,6 +5,9 @@ import { json } from "../deploy/machines.ts";
 
 export const besuVersion = "26.8.0";
 
+/** Earlier ones do not start with this first block, or leave accounts without funds out of their blocks. */
+export const oldestBesu = "26.7.1";
+
 export type BesuPorts = Readonly<Record<"peers" | "rpc" | "metrics", number>>;
 
 export const usualPorts: BesuPorts = { peers: 30303, rpc: 8545, metrics: 9545 };
@@ -22,6 +25,8 @@ export interface BesuNode {
   readonly genesis: object;
   /** All nodes, including this one, as `enode` URLs. */
   readonly peers: readonly string[];
+  /** The same nodes at the other addresses that their connections come from. */
+  readonly alsoAdmitted?: readonly string[];
 }
 
 /**
@@ -29,26 +34,34 @@ export interface BesuNode {
  * only.
  */
 export function besuFiles(node: BesuNode, { config, data, listen, inContainer }: Layout): Record<string, string> {
-  const { host, ports, peers } = node;
+  const { host, ports, peers, alsoAdmitted = [] } = node;
   const isTrial = host === "127.0.0.1";
   const hasNames = peers.some((peer) => !/@(\[.*\]|[\d.]+):\d+$/.test(peer));
   const settings = {
-    profile: "ENTERPRISE",
+    // Besu ignores a `profile` in this file, so each setting is spelled out.
     "data-path": data,
+    "data-storage-format": "BONSAI",
+    "sync-mode": "FULL",
     "genesis-file": `${config}/genesis.json`,
     "node-private-key-file": node.key,
     "static-nodes-file": `${config}/static-nodes.json`,
     "permissions-nodes-config-file-enabled": !isTrial,
     "permissions-nodes-config-file": `${config}/allowed-nodes.toml`,
-    "p2p-host": host,
+    // All peers are static, so a node need not advertise itself. Besu refuses to start with a name as `p2p-host`.
+    ...(isIP(host) !== 0 && { "p2p-host": host }),
     "p2p-port": ports.peers,
-    ...(isTrial && { "p2p-interface": host, "nat-method": "NONE", "discovery-enabled": false }),
+    ...(isTrial && { "p2p-interface": host }),
+    "nat-method": "NONE",
+    "discovery-enabled": false,
+    "remote-connections-limit-enabled": false,
     ...(hasNames && { "Xdns-enabled": true, "Xdns-update-enabled": true }),
     "min-gas-price": 0,
     "rpc-http-enabled": true,
     "rpc-http-host": listen,
     "rpc-http-port": ports.rpc,
     "rpc-http-api": ["ETH", "NET", "QBFT", "ADMIN", "PERM"],
+    "rpc-http-max-active-connections": 300,
+    "rpc-max-logs-range": 0, // the default, 5,000 blocks, is 83 minutes of this chain
     "host-allowlist": inContainer ? ["*"] : ["localhost", "127.0.0.1"],
     "metrics-enabled": true,
     "metrics-host": listen,
@@ -60,6 +73,6 @@ export function besuFiles(node: BesuNode, { config, data, listen, inContainer }:
       .join(""),
     "genesis.json": json(node.genesis),
     "static-nodes.json": json(peers),
-    "allowed-nodes.toml": `nodes-allowlist=${JSON.stringify(peers)}\n`,
+    "allowed-nodes.toml": `nodes-allowlist=${JSON.stringify([...peers, ...alsoAdmitted])}\n`,
   };
 }

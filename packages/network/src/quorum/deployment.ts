@@ -1,10 +1,13 @@
 /** Besu on real machines. */
+import { isIP } from "node:net";
 import { AttestryError } from "@attestry/core";
+import { isAtLeast } from "../checks.ts";
 import type { Alert, Deployment, NotaryAccess, PlacedNode, Program } from "../deploy/deployment.ts";
 import { json } from "../deploy/machines.ts";
+import { shellScript } from "../deploy/shell.ts";
 import { type EvmNetwork, settingsOf } from "../evm/cards.ts";
 import { formatPlan, nodesOf, withNodes } from "../plan.ts";
-import { besuFiles, besuVersion, enode, usualPorts as ports } from "./besu.ts";
+import { besuFiles, besuVersion, enode, oldestBesu, usualPorts as ports } from "./besu.ts";
 
 type Chain = Omit<EvmNetwork, "path">;
 
@@ -13,7 +16,7 @@ const height = "ethereum_blockchain_height";
 export function describeBesu(chain: Chain): Deployment {
   const { plan, cards, genesis } = chain;
   const ids = new Map(cards.flatMap(({ nodes }) => nodes.map(({ name, id }) => [name, id])));
-  const peerOf = ({ name, host }: PlacedNode): string => {
+  const enodeOf = (name: string, host: string): string => {
     const id = ids.get(name);
     if (id === undefined) throw new AttestryError("USAGE", `${name} is in the plan and has no keys yet.`);
     return enode(id, host, ports.peers);
@@ -21,7 +24,7 @@ export function describeBesu(chain: Chain): Deployment {
   return {
     id: String(settingsOf(plan).chainId),
     nodes: nodesOf(plan),
-    programsOf: (node, all) => [programOf(node, genesis, all.map(peerOf))],
+    programsOf: (node, all) => [programOf(node, all, genesis, enodeOf)],
     metrics: { height, alerts: [stopped] },
     portStep: 1,
     notaryOf: (member, near) => notaryOf(chain, member, near),
@@ -37,29 +40,51 @@ const stopped: Alert = {
     "No new block for five minutes: more than a third of the validators are away. Start them, then restart all validators.",
 };
 
-function programOf(node: PlacedNode, genesis: object, peers: readonly string[]): Program {
+function programOf(
+  node: PlacedNode,
+  all: readonly PlacedNode[],
+  genesis: object,
+  enodeOf: (name: string, host: string) => string,
+): Program {
   const { name, member, host, version = besuVersion } = node;
+  checkBesuVersion(version);
+  const dialled = (one: PlacedNode): string => one.podName ?? one.host;
+  const peers = all.map((one) => enodeOf(one.name, dialled(one)));
+  const alsoAdmitted = all.flatMap((one) => (one.outbound ?? []).map((address) => enodeOf(one.name, address)));
+  const names = all.flatMap((one) => (one.name !== name && isIP(dialled(one)) === 0 ? [dialled(one)] : []));
   const url = `https://github.com/besu-eth/besu/releases/download/${version}/besu-${version}.tar.gz`;
   const distribution = { url, checksum: `${url}.sha256`, folder: "/opt/besu", isWrapped: true };
   return {
     name,
     product: "besu",
     container: { image: `hyperledger/besu:${version}`, data: "/var/lib/besu", user: 1000 },
-    installed: { user: "besu", config: "/etc/besu", distribution },
+    installed: { user: "besu", config: "/etc/besu", distribution, java: 25 },
     ports: [
-      { name: "peers", number: ports.peers, reach: "members", udp: true },
+      { name: "peers", number: ports.peers, reach: "members", checksSource: true },
       { name: "rpc", number: ports.rpc, reach: "own" },
       { name: "metrics", number: ports.metrics, reach: "own" },
     ],
     health: { port: ports.rpc, live: "/liveness", ready: "/readiness?minPeers=1&maxBlocksBehind=10" },
     needs: { cpus: 1, memory: 6, mostMemory: 8, disk: 128 },
     keys: [{ name, from: `keys/${member}/${name}.key`, path: "node.key", isHex: true }],
-    configure: (layout) => ({
-      files: besuFiles({ host, ports, key: `${layout.config}/node.key`, genesis, peers }, layout),
-      command: layout.inContainer ? undefined : "/opt/besu/bin/besu",
-      arguments: [`--config-file=${layout.config}/besu.toml`],
-    }),
+    configure(layout) {
+      const files = besuFiles({ host, ports, key: `${layout.config}/node.key`, genesis, peers, alsoAdmitted }, layout);
+      const option = `--config-file=${layout.config}/besu.toml`;
+      if (names.length === 0)
+        return { files, command: layout.inContainer ? undefined : "/opt/besu/bin/besu", arguments: [option] };
+      return {
+        files: { ...files, "start.sh": shellScript("besu-start.sh", { NAMES: names.join(" ") }) },
+        command: "/bin/bash",
+        arguments: [`${layout.config}/start.sh`, option],
+      };
+    },
   };
+}
+
+/** @throws USAGE */
+export function checkBesuVersion(version: string): void {
+  if (isAtLeast(version, oldestBesu)) return;
+  throw new AttestryError("USAGE", `Besu ${version} cannot run this chain, which needs ${oldestBesu} or later.`);
 }
 
 /** The public files of a network's folder. */

@@ -91,7 +91,7 @@ test("real machines: each member's folder has only its own keys, and opens only 
   const open = Object.values(compose.services).flatMap(({ ports = [] }) =>
     ports.filter((port) => !port.startsWith("127.0.0.1:")),
   );
-  assert.deepEqual(open, ["30303:30303/tcp", "30303:30303/udp"]);
+  assert.deepEqual(open, ["30303:30303/tcp"]);
 });
 
 test("a change of the plan never changes the genesis block", async (t) => {
@@ -139,7 +139,7 @@ test("third-party validators accept the Compose and Kubernetes files", { skip: n
     inFolder,
   );
   await writeFiles(real, "kubernetes", join(folder, "kubernetes"));
-  for (const member of ["county", "court", "police"]) {
-    execFileSync(join(validators, "kubernetes-validate"), ["--strict", `kubernetes/${member}/ledger.yaml`], inFolder);
-  }
+  const manifests = namesIn(folder).filter((name) => name.endsWith("ledger.yaml"));
+  assert.equal(manifests.length, 6);
+  execFileSync(join(validators, "kubernetes-validate"), ["--strict", ...manifests], inFolder);
 });

@@ -3,16 +3,19 @@
  * own folder.
  */
 import assert from "node:assert/strict";
+import { createECDH } from "node:crypto";
 import { cpSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { type TestContext, test } from "node:test";
+import { publicKey } from "@attestry/core";
 import { fundOnAnvil } from "@attestry/ledger";
+import { openRpc } from "@attestry/ledger/rpc";
 import { type Program, type QbftChain, startQbft } from "../../test-kit/qbft.ts";
 import { type MemberCard, openCards } from "../evm/cards.ts";
 import { pathsOf, readJson, writeWhole } from "../folder.ts";
 import { acceptMember, joinNetwork, removeMember, replaceNode, writeInvitation } from "../membership.ts";
-import { createNetwork, openFolder, startNetwork } from "../network.ts";
+import { createNetwork, openFolder, openMember, startNetwork } from "../network.ts";
 import { formatPlan, type Plan } from "../plan.ts";
 import { makePlan } from "../read-plan.ts";
 import { readStatus } from "../status.ts";
@@ -109,4 +112,38 @@ test("after a lone founder, the newcomer gives the last vote", { timeout: 120_00
   const { plan } = await openFolder(at("court"));
   await writeWhole(pathsOf(at("court")).plan, formatPlan(withAddress(plan, "court", url)));
   assert.equal((await acceptMember(at("court"), request)).decided, true);
+});
+
+test("a long chain within Besu's default limits", { timeout: 180_000 }, async (t) => {
+  const { chain, at } = await startConsortium(t, "besu", ["county", "court"]);
+  const rpc = openRpc([...chain.urls.values()][0] ?? "");
+  const problem = async () => (await readStatus(at("county")))[0]?.problem;
+
+  await t.test("a vote is counted over more blocks than a node takes connections", async () => {
+    await rpc.call("anvil_mine", [120, 0]);
+    assert.deepEqual((await removeMember(at("county"), "court")).votes?.[0], { on: "court-1", given: 1, needed: 2 });
+  });
+
+  await t.test("a proposal is found again on a chain that is longer than the range of a query", async () => {
+    const access = await openMember(at("county"));
+    assert.ok("registerLog" in access);
+    const log = {
+      origin: "county.example/log",
+      publicKey: publicKey("ES256", createECDH("prime256v1").generateKeys()),
+    };
+    const { proposal } = await access.registerLog(log);
+    chain.limits.logRange = 60;
+    await rpc.call("anvil_mine", [70, 0]);
+    assert.deepEqual(await access.registerLog(log), { registered: false, proposal });
+  });
+
+  await t.test("status is not healthy while blocks leave transactions out, or without a contract", async () => {
+    assert.equal(await problem(), null);
+    chain.leavesOut.add((await readJson<MemberCard>(pathsOf(at("county")).card("county"))).account);
+    assert.match((await problem()) ?? "", /a transaction of county has been in none/);
+    await writeWhole(join(at("county"), "contract.json"), JSON.stringify({ contract: `0x${"11".repeat(20)}` }));
+    assert.match((await problem()) ?? "", /takes no anchors\. There is no AttestryAnchors contract/);
+    rmSync(join(at("county"), "contract.json"));
+    assert.match((await problem()) ?? "", /no contract for anchors/);
+  });
 });

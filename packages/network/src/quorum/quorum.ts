@@ -8,7 +8,8 @@ import { evmSettings } from "../evm/settings.ts";
 import { pathsOf, writeJson } from "../folder.ts";
 import type { NetworkKind } from "../kind.ts";
 import { stopProcess } from "../process.ts";
-import { describeBesu } from "./deployment.ts";
+import { findAnchoringProblem } from "./anchoring.ts";
+import { checkBesuVersion, describeBesu } from "./deployment.ts";
 import { makeGenesis, type QbftGenesis } from "./genesis.ts";
 import { acceptMember, invite, observe, openMember, removeMember, start } from "./members.ts";
 
@@ -23,8 +24,10 @@ export const quorum: NetworkKind = {
     const { config } = (await openCards(network)).genesis as QbftGenesis;
     checkFixed(network, { chainId: config.chainId, blockPeriod: config.qbft.blockperiodseconds });
   },
+  checkVersion: checkBesuVersion,
   start,
   observe,
+  findAnchoringProblem,
   openMember,
   invite,
   join,

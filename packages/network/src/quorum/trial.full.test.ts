@@ -92,8 +92,8 @@ test("a stand-in for Besu", { timeout: 300_000 }, async (t) => {
   });
 
   await t.test("a new version is rolled out node by node, and one that is too old stops no node", async () => {
-    await install("25.2.0");
-    await assert.rejects(restartNodes(path), /has version 25\.2\.0, and the network needs 25\.11\.0/);
+    await install("26.7.0");
+    await assert.rejects(restartNodes(path), /has version 26\.7\.0, and the network needs 26\.7\.1/);
     assert.ok(await runningProcess(pathsOf(path).node("county-1")));
     await install("26.9.0");
     events.length = 0;
@@ -122,6 +122,7 @@ test("a stand-in for Besu", { timeout: 300_000 }, async (t) => {
       ]);
       chain.stop([...chain.urls.keys()][0] ?? "");
       await assert.rejects(upgradeNext(path, "26.9.0"), /while county-1 is unhealthy/);
+      await assert.rejects(upgradeNext(path, "26.4.0"), /Besu 26\.4\.0 cannot run this chain/);
       await assert.rejects(upgradeNext(path, "latest; id"), /not a version/);
     },
   );

@@ -6,7 +6,7 @@ import { type EvmNetwork, evmPathsOf, ownNodes } from "../evm/cards.ts";
 import { pathsOf, readJson, writeJson, writeWhole } from "../folder.ts";
 import { runsElsewhere } from "../plan.ts";
 import { runningProcess, startAll, startProcess } from "../process.ts";
-import { type BesuPorts, besuFiles, enode } from "./besu.ts";
+import { type BesuPorts, besuFiles, enode, oldestBesu } from "./besu.ts";
 
 const host = "127.0.0.1";
 
@@ -35,7 +35,7 @@ export async function startTrial(network: EvmNetwork): Promise<void> {
   const program = resolve(home, "bin/besu");
   const cure =
     "Unpack Besu's distribution, install the Java that it asks for, and name its folder in $ATTESTRY_BESU_HOME.";
-  await checkProgram(program, "--version", "25.11.0", cure); // the genesis block needs the Osaka fork
+  await checkProgram(program, "--version", oldestBesu, cure);
   const known = await readPorts(path);
   const own = ownNodes(network);
   const free = await findPorts(["peers", "rpc", "metrics"], own.length);

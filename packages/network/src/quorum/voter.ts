@@ -15,12 +15,18 @@ export async function openVoter(url: string): Promise<Voter> {
 }
 
 function besuVoter(rpc: Rpc): Voter {
+  const blocks = new Map<number, Promise<BlockVote>>(); // final, so each is read once
+  const voteIn = (number: number): Promise<BlockVote> => {
+    const vote = blocks.get(number) ?? readVote(rpc, number);
+    blocks.set(number, vote);
+    return vote;
+  };
   return {
     validators: async (block) => addressesOf(await rpc.call("qbft_getValidatorsByBlockNumber", [blockName(block)])),
     async propose(validator, join) {
       await rpc.call("qbft_proposeValidatorVote", [validator, join]);
     },
-    countVotes: (validator, join) => countInBlocks(rpc, validator, join),
+    countVotes: (validator, join) => countInBlocks(rpc, voteIn, validator, join),
     ...readBlocks(rpc),
     peers: () => readPeers(rpc),
   };
@@ -57,15 +63,28 @@ async function readPeers(rpc: Rpc): Promise<string[]> {
 
 /** Besu's default, and that of `genesis.ts`. All votes are reset after each epoch. */
 const epoch = 30_000;
-const atOnce = 100;
+
+/** Besu accepts 80 connections by default, and its notary needs some. */
+const atOnce = 16;
+
+interface BlockVote {
+  readonly validators: readonly string[];
+  readonly voter: string;
+  readonly vote: { readonly subject: string; readonly join: boolean } | undefined;
+}
 
 /** Besu does not report vote counts, but each vote is in its voter's block. */
-async function countInBlocks(rpc: Rpc, subject: string, join: boolean): Promise<number> {
+async function countInBlocks(
+  rpc: Rpc,
+  voteIn: (block: number) => Promise<BlockVote>,
+  subject: string,
+  join: boolean,
+): Promise<number> {
   const newest = Number(await rpc.call("eth_blockNumber", []));
   const voters = new Set<string>();
   for (let last = newest; last > newest - (newest % epoch); last -= atOnce) {
-    const numbers = Array.from({ length: Math.min(atOnce, last) }, (_, at) => last - at);
-    for (const { validators, vote, voter } of await Promise.all(numbers.map((number) => readVote(rpc, number)))) {
+    const numbers = Array.from({ length: Math.min(atOnce, last - (newest - (newest % epoch))) }, (_, at) => last - at);
+    for (const { validators, vote, voter } of await Promise.all(numbers.map(voteIn))) {
       // The vote was decided there; earlier blocks belong to another vote.
       if (validators.includes(subject) === join) return voters.size;
       if (vote?.subject === subject && vote.join === join) voters.add(voter);
@@ -74,7 +93,7 @@ async function countInBlocks(rpc: Rpc, subject: string, join: boolean): Promise<
   return voters.size;
 }
 
-async function readVote(rpc: Rpc, number: number) {
+async function readVote(rpc: Rpc, number: number): Promise<BlockVote> {
   const block = (await rpc.call("eth_getBlockByNumber", [`0x${number.toString(16)}`, false])) as Record<string, string>;
   const [, validators, vote] = fromRlp(block["extraData"] as Hex, "hex") as [Hex, Hex[], [] | [Hex, Hex]];
   const [subject, type] = vote;

@@ -80,6 +80,8 @@ const serveOrderer =
     const { orderer, common } = protos();
     const get = (name: string): string => settings[`ORDERER_${name}`] ?? "";
     const node = nodeOf(get("GENERAL_LOCALMSPID"), get("GENERAL_LOCALMSPDIR"), get("FILELEDGER_LOCATION"));
+    // Fabric 3.1.5 waits two minutes (sampleconfig/orderer.yaml), and so misses the leader's heartbeat of one.
+    assert.match(get("GENERAL_BACKOFF_MAXDELAY"), /^[1-5]?\ds$/, "the follower will leave the consensus");
     const orders = (): boolean =>
       world.channel
         .consenters()
@@ -138,6 +140,8 @@ const servePeer =
     const { peer, gateway, discovery, common } = protos();
     const get = (name: string): string => settings[`CORE_PEER_${name}`] ?? "";
     const node = nodeOf(get("LOCALMSPID"), get("MSPCONFIGPATH"), get("FILESYSTEMPATH"));
+    // Fabric 3.1.5 doubles its wait after each refusal, up to an hour (core/deliverservice/config.go).
+    assert.match(get("DELIVERYCLIENT_RECONNECTBACKOFFTHRESHOLD"), /^\d\d?s$/, "a newcomer's peer would sleep");
     const server = serveGrpc(get("LISTENADDRESS"), get("TLS_CERT_FILE"), get("TLS_KEY_FILE"));
     const respond = (signed: Message, endorsers: string[] = []): Message =>
       new peer.Response().setStatus(200).setPayload(execute(world.channel, node, signed, endorsers));

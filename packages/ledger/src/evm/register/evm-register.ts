@@ -8,11 +8,12 @@ import { admissionSeconds, type RegisterLedger, type SentStep } from "../../regi
 import type { EvmAccount } from "../account.ts";
 import { connectTo, parseAddress } from "../connect.ts";
 import type { Hex } from "../contract.ts";
+import { readEventPages } from "../events.ts";
 import { type Connection, type Finality, findFinality, readFinalBlock } from "../finality.ts";
 import { readBlockPosition } from "../position.ts";
 import { createProver } from "../prover.ts";
 import { refuse } from "../refusal.ts";
-import { openRpc, parseQuantity, toQuantity } from "../rpc.ts";
+import { asRecord, openRpc, parseQuantity, toQuantity } from "../rpc.ts";
 import { transact } from "../transact.ts";
 import { abi } from "./abi.ts";
 import { canCheck, encodeAdoption, encodeTake } from "./encode.ts";
@@ -176,11 +177,13 @@ export async function openRegisterLedger(
     readBack: (rules) => readBack(rpc, address, rules),
     async blockOf(record, version) {
       const topics = encodeEventTopics({ abi, eventName: "Taken", args: { name: `0x${record}` } });
-      const answer = await rpc.ask("eth_getLogs", [{ address: to, topics, fromBlock: "0x0", toBlock: "latest" }]);
-      const events = "result" in answer && Array.isArray(answer.result) ? answer.result : [];
       const number = version.toString(16).padStart(64, "0");
-      const event = events.find(({ data }: { readonly data: string }) => data.slice(2, 66) === number);
-      return event === undefined ? undefined : Number(event.blockNumber);
+      for await (const page of readEventPages(rpc, { address: to, topics })) {
+        const events = page.map((event) => asRecord(event, "the event"));
+        const event = events.find(({ data }) => String(data).slice(2, 66) === number);
+        if (event !== undefined) return Number(event["blockNumber"]);
+      }
+      return undefined;
     },
     async prove(subject, version, head) {
       const final = await readFinalBlock(rpc, finality);

@@ -13,7 +13,8 @@ import {
 } from "viem";
 import type { TakenStep } from "../../register-ledger.ts";
 import { type Hex, toHex } from "../contract.ts";
-import { asRecord, parseQuantity, type Rpc, toQuantity } from "../rpc.ts";
+import { readEventPages } from "../events.ts";
+import { asRecord, parseQuantity, type Rpc } from "../rpc.ts";
 import { abi } from "./abi.ts";
 import { clientDataStart } from "./encode.ts";
 
@@ -31,9 +32,9 @@ const firstRange = 64;
 
 /** As `RegisterLedger.readBack`. */
 export async function* readBack(rpc: Rpc, address: LedgerAddress, rules: Rules): AsyncGenerator<TakenStep[]> {
-  const newest = Number(parseQuantity(await rpc.call("eth_blockNumber", []), "the newest block's number"));
-  for (let [last, range] = [newest, firstRange]; last >= 0; [last, range] = [last - range, 2 * range]) {
-    const events = await readEvents(rpc, address, Math.max(0, last - range + 1), last);
+  const filter = { address: `0x${address.contract}`, topics: encodeEventTopics({ abi, eventName: "Taken" }) };
+  for await (const page of readEventPages(rpc, filter, firstRange)) {
+    const events = parseEvents(page);
     for (const inBlock of [...Map.groupBy(events, ({ block }) => block).values()].reverse()) {
       const steps = new Map<Hex, TakenStep>();
       for (const hash of new Set(inBlock.map(({ transaction }) => transaction))) {
@@ -52,11 +53,8 @@ export async function* readBack(rpc: Rpc, address: LedgerAddress, rules: Rules):
 }
 
 /** Leaves out the events of imported records, which have no step. */
-async function readEvents(rpc: Rpc, { contract }: LedgerAddress, first: number, last: number): Promise<TakenEvent[]> {
-  const topics = encodeEventTopics({ abi, eventName: "Taken" });
-  const filter = { address: `0x${contract}`, topics, fromBlock: toQuantity(first), toBlock: toQuantity(last) };
-  const found = await rpc.call("eth_getLogs", [filter]);
-  return (Array.isArray(found) ? found : [])
+function parseEvents(page: readonly unknown[]): TakenEvent[] {
+  return page
     .map((event: unknown): TakenEvent => {
       const { blockNumber, transactionHash, data } = asRecord(event, "the event");
       const block = Number(parseQuantity(blockNumber, "the event's block"));

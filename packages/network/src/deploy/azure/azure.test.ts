@@ -2,15 +2,19 @@
  * Checks the templates and forms against Microsoft's published schemas, made strict so that a misspelt property fails.
  */
 import assert from "node:assert/strict";
+import { spawnSync } from "node:child_process";
 import { test } from "node:test";
 import { noSchemas, openSchemas, type Resource, type Schema } from "../../../test-kit/arm.ts";
 import { describeBesu } from "../../quorum/deployment.ts";
 import { makePlan } from "../../read-plan.ts";
 import { azureFiles } from "./azure.ts";
 
-function makeFiles(withNotary = false): Record<string, { parameters: Schema; resources: Resource[]; outputs: object }> {
+function makeFiles(
+  withNotary = false,
+  regions = ["usgovvirginia", "usgovarizona", "usgovtexas"],
+): Record<string, { parameters: Schema; resources: Resource[]; outputs: object }> {
   const members = ["county", "court"];
-  const plan = makePlan({ kind: "quorum", members, nodes: 3, regions: ["usgovvirginia", "usgovarizona", "usgovtexas"], settings: { chainId: 4711 } }); // biome-ignore format: one line
+  const plan = makePlan({ kind: "quorum", members, nodes: 3, regions, settings: { chainId: 4711 } }); // biome-ignore format: one line
   const cards = plan.members.map(({ name, nodes }) => ({
     name,
     account: `0x${"11".repeat(20)}`,
@@ -77,4 +81,49 @@ test("every reference in a template is to a resource, variable or parameter that
     assert.deepEqual(named.filter((type) => !types.has(type)), []); // biome-ignore format: one line
     assert.doesNotMatch(text, /usgovcloudapi|windows\.net|azure\.com/, "the cloud is known when it is deployed");
   }
+});
+
+test("storage is zone-redundant only where Azure Government has zones", () => {
+  const redundancyOf = (region: string): string =>
+    makeFiles(true, [region])["county/mainTemplate.json"]?.parameters.storageRedundancy.defaultValue;
+  assert.deepEqual(["usgovvirginia", "usgovtexas"].map(redundancyOf), ["Standard_ZRS", "Standard_GRS"]);
+});
+
+const { variables, resources: deployed } = makeFiles(true)["county/mainTemplate.json"] as Schema;
+
+test("the deployment fills in every mark of the notary's script", () => {
+  const { source } = deployed.find(({ name }: Schema) => name === "notary/configure").properties;
+  for (const [mark] of variables.notaryScript.matchAll(/__[A-Z]+__/g)) assert.ok(source.script.includes(mark), mark);
+});
+
+/** Runs a part of the notary's script, with shell functions in place of its programs. */
+function runPart(part: RegExp, functions: string, marks: Readonly<Record<string, string>> = {}) {
+  const script = part.exec(variables.notaryScript)?.[0].replace(/__([A-Z]+)__/g, (mark, name) => marks[name] ?? mark);
+  assert.ok(script, String(part));
+  return spawnSync("bash", ["--norc", "-euc", `${functions}\n${script}`], { encoding: "utf8" });
+}
+
+test("the notary's machine logs in to a private registry before it pulls", () => {
+  const functions = `identity=identity; rm() { :; }; jq() { echo "$2 of $(cat)"; }
+    curl() { [[ $* != *@-* ]] || cat; echo "\${*: -1}"; }
+    docker() { [ "$1" != image ] && echo "$3 \${*: -1}" && { [ "$3" != login ] || cat; }; }`;
+  const pull = (REGISTRY: string) =>
+    runPart(/^registry=.*?^fi$/ms, functions, { REGISTRY, IMAGE: "image", MANAGER: "manager" }).stdout.split("\n");
+  assert.deepEqual(pull("registry.invalid"), [
+    "login registry.invalid",
+    ".refresh_token of .access_token of identity&resource=manager",
+    "https://registry.invalid/oauth2/exchange",
+    "pull image",
+    "",
+  ]);
+  assert.deepEqual(pull(""), [""]);
+});
+
+test("the deployment fails, with the notary's log, unless the notary becomes ready", () => {
+  const wait = (readyAfter: number) => {
+    const functions = `sleep() { SECONDS=$((SECONDS + 600)); }; curl() { [ $SECONDS -ge ${readyAfter} ]; }; journalctl() { echo why; }`;
+    const { status, stderr } = runPart(/^until curl .*readyz.*?^done$/ms, functions);
+    return [status, stderr.includes("why")];
+  };
+  assert.deepEqual([wait(1200), wait(9000)], [[0, false], [1, true]]); // biome-ignore format: one line
 });

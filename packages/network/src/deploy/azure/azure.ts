@@ -40,7 +40,9 @@ export function azureFiles(deployment: Deployment, plan: Plan, { withNotary = fa
     const keys = [...new Map(named.map((key) => [key.name, key])).values()];
     const files = {
       "mainTemplate.json": json(makeTemplate({ number, nodes, keys, notary })),
-      "createUiDefinition.json": json(makeForm(nodes.length, keys, notary?.key)),
+      "createUiDefinition.json": json(
+        makeForm(nodes.length, keys, notary && { ...notary, region: own[0]?.region ?? "" }),
+      ),
       "keys.sh": keysScript(keys, notary?.key),
       "backup.sh": backupScript(own, withNotary),
       "dashboard.json": dashboard,

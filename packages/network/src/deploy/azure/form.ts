@@ -1,8 +1,10 @@
 /** The form that the Azure portal shows for a member's template (createUiDefinition.json). */
-import type { Key } from "../deployment.ts";
+import type { Key, NotaryAccess } from "../deployment.ts";
+import { redundancyIn } from "./notary-storage.ts";
 
-/** @param account The account that the notary anchors with, if it has one. */
-export function makeForm(machines: number, keys: readonly Key[], account: Omit<Key, "name"> | undefined): object {
+type FormNotary = Pick<NotaryAccess, "key" | "contract"> & { readonly region: string };
+
+export function makeForm(machines: number, keys: readonly Key[], notary: FormNotary | undefined): object {
   const pairs = keys.map(({ name }, at) => `'"${name}":"', steps('keys').key${at + 1}, '"'`);
   return {
     $schema: "https://schema.management.azure.com/schemas/0.1.2-preview/CreateUIDefinition.MultiVm.json#",
@@ -40,6 +42,12 @@ export function makeForm(machines: number, keys: readonly Key[], account: Omit<K
               regex: "^(ssh-rsa|ssh-ed25519) [A-Za-z0-9+/=]{60,2000}( .{0,200})?$",
               message: "A public key: it begins with ssh-rsa or ssh-ed25519.",
             }),
+            textBox("operator", "That person's public IP address", {
+              toolTip: "SSH is open to this address or range alone. Leave it empty to keep SSH closed.",
+              regex: "^([0-9]{1,3}([.][0-9]{1,3}){3}(/[0-9]{1,2})?)?$",
+              message: "Such as 203.0.113.7 or 203.0.113.0/24.",
+              required: false,
+            }),
           ],
         },
         {
@@ -47,7 +55,7 @@ export function makeForm(machines: number, keys: readonly Key[], account: Omit<K
           label: "Your nodes' keys",
           elements: keys.map((key, at) => keyField(`key${at + 1}`, `Private key of ${key.name}`, key)),
         },
-        ...(account ? [notaryStep(account)] : []),
+        ...(notary ? [notaryStep(notary)] : []),
       ],
       outputs: {
         location: "[location()]",
@@ -55,9 +63,11 @@ export function makeForm(machines: number, keys: readonly Key[], account: Omit<K
         vmSize: "[steps('machines').size]",
         adminUsername: "[steps('machines').user]",
         adminPublicKey: "[steps('machines').publicKey]",
+        operatorAddress: "[coalesce(steps('machines').operator, '')]",
         earlierMachines: "[parse('[]')]",
         nodeKeys: `[parse(concat('{', ${pairs.join(", ',', ")}, '}'))]`,
-        ...(account && notaryOutputs),
+        ...(notary && { ...notaryOutputs, storageRedundancy: redundancyIn(notary.region) }),
+        ...(notary?.contract !== undefined && { contract: "[coalesce(steps('notary').contract, '')]" }),
       },
     },
   };
@@ -81,7 +91,7 @@ const pem = (name: string, label: string, toolTip: string): object => ({
   options: { multiple: false, uploadMode: "file", openMode: "text", encoding: "UTF-8" },
 });
 
-const notaryStep = (account: Omit<Key, "name">): object => ({
+const notaryStep = ({ key, contract }: FormNotary): object => ({
   name: "notary",
   label: "Notary and portal",
   elements: [
@@ -95,6 +105,12 @@ const notaryStep = (account: Omit<Key, "name">): object => ({
       toolTip: "The notary's image, in a registry that the machine can reach.",
       regex: "^[a-z0-9][a-zA-Z0-9./:@_-]{2,250}$",
       message: "Such as agency.azurecr.us/attestry:0.1.0",
+    }),
+    textBox("registry", "Name of its Azure container registry", {
+      toolTip: "It must be in this resource group. Leave it empty for a public image.",
+      regex: "^([a-zA-Z0-9]{5,50})?$",
+      message: "Such as agency",
+      required: false,
     }),
     textBox("url", "Address of the portal", {
       toolTip: "The URL that users open. Point it to the machine's address afterwards.",
@@ -127,13 +143,23 @@ const notaryStep = (account: Omit<Key, "name">): object => ({
       message: "A client id: 32 hexadecimal digits with hyphens.",
     }),
     secretBox("applicationSecret", "Its client secret", "From the application's certificates and secrets."),
-    keyField("account", "The key that the notary anchors with", account),
+    keyField("account", "The key that the notary anchors with", key),
+    ...(contract === undefined ? [] : [contractBox()]),
   ],
 });
+
+const contractBox = (): object =>
+  textBox("contract", "The anchors' contract", {
+    toolTip: "From contract.json. Leave it empty until the network has started.",
+    regex: "^(0x[0-9a-fA-F]{40})?$",
+    message: "0x and 40 hexadecimal digits.",
+    required: false,
+  });
 
 const notaryOutputs = {
   notaryName: "[steps('notary').name]",
   notaryImage: "[steps('notary').image]",
+  registry: "[coalesce(steps('notary').registry, '')]",
   publicUrl: "[steps('notary').url]",
   database: "[steps('notary').database]",
   databasePassword: "[coalesce(steps('notary').databasePassword, '')]",
@@ -148,10 +174,11 @@ interface Rule {
   readonly toolTip: string;
   readonly regex: string;
   readonly message: string;
+  readonly required?: boolean;
 }
 
-function textBox(name: string, label: string, { toolTip, regex, message }: Rule): object {
-  const constraints = { required: true, regex, validationMessage: message };
+function textBox(name: string, label: string, { toolTip, regex, message, required = true }: Rule): object {
+  const constraints = { required, regex, validationMessage: message };
   return { name, type: "Microsoft.Common.TextBox", label, toolTip, constraints };
 }
 

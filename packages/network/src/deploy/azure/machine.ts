@@ -79,7 +79,7 @@ export function machineResources(machine: VirtualMachine): object[] {
       dependsOn: [idOf("Microsoft.Compute/virtualMachines", name), ...machine.after].map((id) => `[${id}]`),
       properties: {
         source: { script: `[${machine.script}]` },
-        timeoutInSeconds: 1800,
+        timeoutInSeconds: 3600,
         treatFailureAsDeploymentFailure: true,
       },
     },

@@ -12,7 +12,6 @@ import {
   portTest,
   printHosts,
   programFiles,
-  protocolsOf,
   shellWord,
 } from "../machines.ts";
 import { monitoringFiles, scrapedOf } from "../monitoring.ts";
@@ -66,9 +65,7 @@ function startScript(program: Program, offered: number | undefined): string {
   const [config, data] = [`/run/ledger/${name}`, `/srv/ledger/${product}`];
   const published = program.ports.flatMap((port) => {
     const at = port.reach === "members" || port.number === offered ? "" : "127.0.0.1:";
-    return port.reach === "node"
-      ? []
-      : protocolsOf(port).map((protocol) => `${at}${port.number}:${port.number}/${protocol}`);
+    return port.reach === "node" ? [] : [`${at}${port.number}:${port.number}/tcp`];
   });
   const options = [
     ...["--name", `ledger-${product}`, "--network", "ledger", "--network-alias", name, "--log-driver", "local"],

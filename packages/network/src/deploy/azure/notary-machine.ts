@@ -8,6 +8,9 @@ import { fetchKey } from "./node-machine.ts";
 /** Placeholders in the machine's files that are filled in when the template is deployed. */
 export const marks = {
   image: "__IMAGE__",
+  registry: "__REGISTRY__",
+  manager: "__MANAGER__",
+  contract: "__CONTRACT__",
   vault: vaultMark as string,
   identity: identityMark as string,
   blobs: "__BLOBS__",
@@ -58,10 +61,14 @@ export function notarySettings(access: NotaryAccess): NotarySettings {
   };
 }
 
+/** The script ends when the notary is ready, so that a deployment does not succeed without one. */
 export function notaryScript(access: NotaryAccess): string {
   const settings = notarySettings(access);
   const { files } = inFolder("/etc/notary", publicFiles(settings.files));
-  return configureScript(files, { notary: startScript(settings, access) });
+  return shellScript("azure-configure-notary.sh", {
+    CONFIGURE: configureScript(files, { notary: startScript(settings, access) }),
+    URL: marks.publicUrl,
+  });
 }
 
 /** Secrets are held only in memory, except those that the notary reads from its data folder. */
@@ -79,10 +86,16 @@ function startScript(settings: NotarySettings, { files, key, contract, hosts = {
     FETCH_CONTRACT:
       contract === undefined
         ? ""
-        : shellScript("azure-fetch-contract.sh", { FILE: contract, ARGUMENTS_WITHOUT_LEDGER: run(false) }),
+        : shellScript("azure-fetch-contract.sh", {
+            CONTRACT: marks.contract,
+            FILE: contract,
+            ARGUMENTS_WITHOUT_LEDGER: run(false),
+          }),
     ADD_HOSTS: Object.entries(hosts)
       .map(([name, address]) => `--add-host ${name}:${address} `)
       .join(""),
     IMAGE: marks.image,
+    REGISTRY: marks.registry,
+    MANAGER: marks.manager,
   });
 }

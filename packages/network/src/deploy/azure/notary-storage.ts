@@ -12,6 +12,10 @@ export const databaseUrl: string =
   `[if(equals(parameters('database'), 'azure-sql'), format('sqlserver://{0}{1}/attestry', ${name}, environment().suffixes.sqlServerHostname), ` +
   `format('postgres://attestry:{0}@{1}/attestry', uriComponent(parameters('databasePassword')), reference(${postgresId}, '${api.postgres}').fullyQualifiedDomainName))]`;
 
+/** In Azure Government only Virginia is known to have zone-redundant storage. Elsewhere the copy is in the paired region. */
+export const redundancyIn = (region: string): string =>
+  /^us(gov|dod)/.test(region) && region !== "usgovvirginia" ? "Standard_GRS" : "Standard_ZRS";
+
 /** Reachable only from the notary's subnet. Blobs are not versioned, so that an erasure is final. */
 export function storageResources(region: string): object[] {
   const child = { apiVersion: api.storage, dependsOn: [`[${storageId}]`] };
@@ -22,7 +26,7 @@ export function storageResources(region: string): object[] {
       name: `[${name}]`,
       location: region,
       kind: "StorageV2",
-      sku: { name: "Standard_ZRS" },
+      sku: { name: "[parameters('storageRedundancy')]" },
       dependsOn: [`[${networkId(region)}]`],
       properties: {
         minimumTlsVersion: "TLS1_2",

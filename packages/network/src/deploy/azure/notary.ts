@@ -3,15 +3,25 @@
  * Blob Storage for records, and a Key Vault of its own with the records' key and the notary's secrets. It works in
  * every Azure cloud.
  */
+import type { NotaryAccess } from "../deployment.ts";
 import { machineResources } from "./machine.ts";
 import { marks } from "./notary-machine.ts";
-import { databaseResources, databaseUrl, postgresId, storageId, storageResources } from "./notary-storage.ts";
+import {
+  databaseResources,
+  databaseUrl,
+  postgresId,
+  redundancyIn,
+  storageId,
+  storageResources,
+} from "./notary-storage.ts";
 import {
   api,
   clientOf,
   filled,
   groupResource,
+  identityId,
   identityResource,
+  operatorRule,
   roleResource,
   roles,
   secretResource,
@@ -31,7 +41,22 @@ const secret = (description: string, more: object = {}): object => ({
   metadata: { description },
 });
 
-export const notaryParameters: Readonly<Record<string, object>> = {
+export function notaryParameters(region: string, { contract }: NotaryAccess): Record<string, object> {
+  return {
+    ...everywhere,
+    storageRedundancy: text("Of the records' storage. Standard_ZRS needs a region with availability zones.", {
+      defaultValue: redundancyIn(region),
+      allowedValues: ["Standard_ZRS", "Standard_GRS", "Standard_LRS"],
+    }),
+    ...(contract !== undefined && {
+      contract: text("The anchors' contract, from contract.json. Until there is one, the notary does not anchor.", {
+        defaultValue: "",
+      }),
+    }),
+  };
+}
+
+const everywhere = {
   notaryName: text(
     "Prefix of the notary's service names: lower-case letters and digits. Must be unique across Azure.",
     {
@@ -40,6 +65,12 @@ export const notaryParameters: Readonly<Record<string, object>> = {
     },
   ),
   notaryImage: text("The notary's container image, with the drivers for Azure and PostgreSQL (docs/install.md)."),
+  registry: text(
+    "Name of the Azure container registry in this resource group that has the image. Empty: it is public.",
+    {
+      defaultValue: "",
+    },
+  ),
   publicUrl: text("The portal's address, such as https://notary.county.gov. Point it to the machine's address."),
   database: text("The database for the log and the record catalogue.", {
     defaultValue: "azure-sql",
@@ -56,10 +87,24 @@ export const notaryParameters: Readonly<Record<string, object>> = {
 };
 
 const name = "parameters('notaryName')";
+const hasNoRegistry = "empty(parameters('registry'))";
 
-export function notaryResources(region: string): object[] {
+/** The registry is not part of the template. Azure evaluates its name even where the condition is false. */
+function pullRole(): object {
+  const registry = `format('Microsoft.ContainerRegistry/registries/{0}', if(${hasNoRegistry}, 'none', parameters('registry')))`;
+  return {
+    ...roleResource("notary", roles.pull, registry, `guid(resourceGroup().id, ${registry}, 'notary')`),
+    condition: `[not(${hasNoRegistry})]`,
+    dependsOn: [`[${identityId("notary")}]`],
+  };
+}
+
+export function notaryResources(region: string, { contract }: NotaryAccess): object[] {
   const script = filled("notaryScript", {
     [marks.image]: "parameters('notaryImage')",
+    [marks.registry]: `if(${hasNoRegistry}, '', concat(toLower(parameters('registry')), environment().suffixes.acrLoginServer))`,
+    [marks.manager]: "environment().resourceManager",
+    ...(contract !== undefined && { [marks.contract]: "parameters('contract')" }),
     [marks.vault]: vaultUri(name),
     [marks.identity]: clientOf("notary"),
     [marks.blobs]: `reference(${storageId}, '${api.storage}').primaryEndpoints.blob`,
@@ -71,10 +116,11 @@ export function notaryResources(region: string): object[] {
   const names = { name: "notary", subnet: "notary", group: "notary", identity: "notary", label: `[${name}]` };
   return [
     identityResource("notary", region),
+    pullRole(),
     ...vaultResources(region),
     ...storageResources(region),
     ...databaseResources(region),
-    groupResource("notary", region, [{ name: "portal", from: "Internet", port: 443 }]),
+    groupResource("notary", region, [{ name: "portal", from: "Internet", port: 443 }, operatorRule]),
     ...machineResources({ ...names, region, disk: 64, script, after: [vaultId(name), storageId] }),
   ];
 }

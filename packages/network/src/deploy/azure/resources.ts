@@ -12,11 +12,12 @@ export const api = {
   postgres: "2025-08-01",
 } as const;
 
-/** Built-in roles: read secrets; wrap and unwrap with keys; read and write blobs. */
+/** Built-in roles: read secrets; wrap and unwrap with keys; read and write blobs; pull images. */
 export const roles = {
   secrets: "4633458b-17de-408a-b874-0445c86b69e6",
   keys: "12338af0-0e69-4776-bea7-57ae8d297424",
   blobs: "ba92f5b4-2d11-453d-a403-e96b0029c9fe",
+  pull: "7f951dda-4ed3-4680-a7ca-43fe172d538d",
 } as const;
 
 /** @param names Literal names, or `parameters('…')`. */
@@ -103,9 +104,17 @@ export interface Rule {
   readonly name: string;
   readonly from: string;
   readonly port: number;
-  readonly udp?: boolean | undefined;
-  readonly access?: "Deny";
+  /** "Deny", or an expression. Default: "Allow" */
+  readonly access?: string;
 }
+
+/** SSH is closed to the internet, except to the operator's address where the deployment names one. */
+export const operatorRule: Rule = {
+  name: "operator",
+  from: "[if(empty(parameters('operatorAddress')), 'Internet', parameters('operatorAddress'))]",
+  port: 22,
+  access: "[if(empty(parameters('operatorAddress')), 'Deny', 'Allow')]",
+};
 
 /** The first matching rule applies. */
 export function groupResource(name: string, location: string, rules: readonly Rule[]): object {
@@ -115,7 +124,7 @@ export function groupResource(name: string, location: string, rules: readonly Ru
       priority: 100 + 10 * at,
       direction: "Inbound",
       access: rule.access ?? "Allow",
-      protocol: rule.udp === true ? "*" : "Tcp",
+      protocol: "Tcp",
       sourceAddressPrefix: rule.from,
       sourcePortRange: "*",
       destinationAddressPrefix: "*",

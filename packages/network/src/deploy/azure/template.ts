@@ -15,6 +15,7 @@ import {
   groupResource,
   identityResource,
   idOf,
+  operatorRule,
   type Rule,
   roleResource,
   roles,
@@ -47,6 +48,11 @@ const parameters = {
   },
   adminUsername: { type: "string", metadata: { description: "Who may sign in to the machines." } },
   adminPublicKey: { type: "string", metadata: { description: "That person's public SSH key." } },
+  operatorAddress: {
+    type: "string",
+    defaultValue: "",
+    metadata: { description: "The public IP address or range from which that person may use SSH. Empty: none." },
+  },
   vmSize: {
     type: "string",
     defaultValue: "Standard_D4s_v5",
@@ -90,7 +96,7 @@ export function makeTemplate(member: MemberOnAzure): object {
   return {
     $schema: "https://schema.management.azure.com/schemas/2019-04-01/deploymentTemplate.json#",
     contentVersion: "1.0.0.0",
-    parameters: { ...parameters, ...(notary && notaryParameters) },
+    parameters: { ...parameters, ...(notary && notaryParameters(regions[0] ?? "", notary)) },
     // An expression may have 24,576 characters; the machines' scripts can be longer.
     variables: {
       firstStart,
@@ -104,17 +110,17 @@ export function makeTemplate(member: MemberOnAzure): object {
       roleResource(identity, roles.secrets, vaultId(vault), `guid(${vaultId(vault)}, '${identity}')`),
       ...regions.flatMap((region, at) => networkIn(region, at, member)),
       ...machines,
-      ...(notary === undefined ? [] : notaryResources(regions[0] ?? "")),
+      ...(notary === undefined ? [] : notaryResources(regions[0] ?? "", notary)),
     ],
     outputs: { nodes: { type: "array", value: nodes.map(({ name, host }) => ({ name, host })) } },
   };
 }
 
-/** Other members' addresses are not known before they deploy, so the rules name no sources: nodes know one another by their keys. */
+/** Other members' addresses are not known before they deploy, so the rules name no sources: the programs admit their peers. */
 function networkIn(region: string, at: number, { number, nodes, notary }: MemberOnAzure): object[] {
   const name = `ledger-${region}`;
-  const open = new Map(nodes.flatMap(({ programs }) => programs.flatMap(openPorts)).map((one) => [one.number, one]));
-  const rules = [...open].map(([port, { udp }]): Rule => ({ name: `members-${port}`, from: "Internet", port, udp }));
+  const open = new Set(nodes.flatMap(({ programs }) => programs.flatMap(openPorts)).map((one) => one.number));
+  const rules = [...open].map((port): Rule => ({ name: `members-${port}`, from: "Internet", port }));
   const ranges = [`10.${number}.${at}.0/24`];
   const subnets: object[] = [
     { name: "nodes", properties: { addressPrefix: ranges[0], networkSecurityGroup: { id: `[${groupId(name)}]` } } },
@@ -129,7 +135,7 @@ function networkIn(region: string, at: number, { number, nodes, notary }: Member
     rules.push({ name: "notary", from, port }, { name: "others", from: "VirtualNetwork", port, access: "Deny" });
   }
   return [
-    groupResource(name, region, rules),
+    groupResource(name, region, [...rules, operatorRule]),
     {
       type: "Microsoft.Network/virtualNetworks",
       apiVersion: api.network,

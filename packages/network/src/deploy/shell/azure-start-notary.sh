@@ -1,4 +1,5 @@
 #!/bin/sh
+# shellcheck disable=SC2154 # azure-secrets.sh sets $identity
 @SECRETS@
 database=$(secret database)
 passphrase=$(secret passphrase)
@@ -14,6 +15,16 @@ printf '%s\n' "$entra" > "$data/entra.secret"
 @FETCH_KEY@
 set -- @ARGUMENTS@
 @FETCH_CONTRACT@
+registry='@REGISTRY@'
+if [ -n "$registry" ] && ! docker image inspect '@IMAGE@' >/dev/null 2>&1; then
+  # The registry exchanges the machine's token for one of its own (azure.github.io/acr/AAD-OAuth.html).
+  access=$(curl -fsS --retry 5 -H Metadata:true "$identity&resource=@MANAGER@" | jq -j .access_token |
+    curl -fsS -d "grant_type=access_token&service=$registry" --data-urlencode access_token@- "https://$registry/oauth2/exchange")
+  printf '%s' "$access" | jq -j .refresh_token |
+    docker --config /run/notary-registry login --username 00000000-0000-0000-0000-000000000000 --password-stdin "$registry"
+  docker --config /run/notary-registry pull '@IMAGE@'
+  rm -r /run/notary-registry
+fi
 chown -R 1000:1000 "$data" /run/notary
 exec docker run --name notary --no-healthcheck -p 443:8080 --env-file /run/notary/environment \
   @ADD_HOSTS@-v /run/notary:/run/notary:ro -v "$data":/data '@IMAGE@' "$@"

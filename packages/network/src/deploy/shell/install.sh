@@ -15,6 +15,7 @@ check_ports() {
   for port; do [ -z "$(ss -Hltn "sport = :$port")" ] || fail "Port $port is taken. Stop what listens there: ss -ltnp"; done
 }
 @CHECK_PORTS@
+@CHECK_JAVA@
 @DOWNLOAD@
 nft --check -f firewall.nft
 
@@ -33,3 +34,11 @@ systemctl daemon-reload
 systemctl enable ledger-firewall @UNITS@
 systemctl restart ledger-firewall @UNITS@
 sh schedule.sh
+await_program() {
+  for _ in $(seq 120); do
+    if bash -c "$2" 2>/dev/null; then return; fi
+    sleep 5
+  done
+  fail "$1 is installed, but does not answer after ten minutes. See why: journalctl --unit $1"
+}
+@AWAIT_PROGRAMS@

@@ -1,0 +1,37 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { readEventPages } from "./events.ts";
+import type { Rpc, RpcAnswer } from "./rpc.ts";
+
+const newest = 250_000;
+const blocks = [0, 4999, 5000, 5001, 150_000, 150_001, newest];
+
+/** It refuses as Besu 26.8.0 does (EthGetLogs), and has an event in each of `blocks`. */
+function nodeWith(limit: number): Rpc {
+  const ask = async (method: string, [filter]: readonly unknown[]): Promise<RpcAnswer> => {
+    if (method === "eth_blockNumber") return { result: `0x${newest.toString(16)}` };
+    const { fromBlock, toBlock } = filter as Record<string, string>;
+    const [from, to] = [Number(fromBlock), Number(toBlock)];
+    if (to - from > limit) return { error: { code: -32005, message: "Requested range exceeds maximum RPC range limit" } }; // biome-ignore format: one line
+    return { result: blocks.filter((block) => block >= from && block <= to) };
+  };
+  const call: Rpc["call"] = async (method, parameters) => {
+    const answer = await ask(method, parameters);
+    if ("error" in answer) throw new Error(answer.error.message);
+    return answer.result;
+  };
+  return { node: "node", ask, call };
+}
+
+const readAll = async (limit: number, firstRange?: number): Promise<unknown[]> =>
+  (await Array.fromAsync(readEventPages(nodeWith(limit), { address: "0x", topics: [] }, firstRange))).reverse().flat();
+
+test("every event is read once, whatever range the node allows", async () => {
+  for (const limit of [Number.POSITIVE_INFINITY, 5000, 1000, 100]) {
+    assert.deepEqual([await readAll(limit), await readAll(limit, 64)], [blocks, blocks], `${limit} blocks`);
+  }
+});
+
+test("a node that refuses every range is an error, not a chain without events", async () => {
+  await assert.rejects(readAll(-1), /exceeds maximum/);
+});

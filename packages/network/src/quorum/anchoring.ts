@@ -1,0 +1,42 @@
+/** Whether a member's anchors become final. A QBFT block is final at once, but a chain can grow by empty blocks alone. */
+import { existsSync } from "node:fs";
+import { isAttestryError } from "@attestry/core";
+import { connect, isWriter } from "@attestry/ledger/evm";
+import type { Rpc } from "@attestry/ledger/rpc";
+import { evmPathsOf, type MemberCard, settingsOf } from "../evm/cards.ts";
+import { type NetworkFolder, pathsOf, readJson } from "../folder.ts";
+import type { MemberNode } from "../plan.ts";
+import { waitFor } from "../wait.ts";
+
+/** `NetworkKind.findAnchoringProblem` */
+export async function findAnchoringProblem(
+  { path, plan }: NetworkFolder,
+  { member }: MemberNode,
+  url: string,
+): Promise<string | undefined> {
+  const file = evmPathsOf(path).contract;
+  if (!existsSync(file))
+    return `It makes blocks, but there is no contract for anchors. One member runs attestry network up ${path}, and gives the others its contract.json.`;
+  const { contract } = await readJson<{ contract: string }>(file);
+  const { account } = await readJson<MemberCard>(pathsOf(path).card(member));
+  const { chainId, blockPeriod } = settingsOf(plan);
+  try {
+    const at = await connect({ url, chainId, contract });
+    if (!(await isWriter(at, account)))
+      return `It makes blocks, but ${member} may not anchor yet. The members run attestry network accept.`;
+    const seconds = Math.min(5 * blockPeriod + 5, 60);
+    if (await includesTransactions(at.rpc, account, 1000 * seconds)) return undefined;
+    return `It makes blocks, but a transaction of ${member} has been in none for ${seconds} s. Check the validators' versions and logs.`;
+  } catch (error) {
+    if (isAttestryError(error)) return `It makes blocks, but takes no anchors. ${error.message}`;
+    throw error;
+  }
+}
+
+/** True at once if the account has no pending transaction. */
+async function includesTransactions(rpc: Rpc, account: string, patienceMs: number): Promise<boolean> {
+  const count = async (block: string) => Number(await rpc.call("eth_getTransactionCount", [account, block]));
+  const included = await count("latest");
+  if ((await count("pending")) <= included) return true;
+  return waitFor(async () => (await count("latest")) > included, patienceMs);
+}

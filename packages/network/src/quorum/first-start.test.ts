@@ -1,0 +1,106 @@
+/** The generated files, given to the rules of Besu and of Kubernetes. */
+import assert from "node:assert/strict";
+import { spawn } from "node:child_process";
+import { once } from "node:events";
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { dirname, join } from "node:path";
+import { test } from "node:test";
+import { startBesu } from "../../test-kit/besu.ts";
+import { applyManifest } from "../../test-kit/cluster.ts";
+import { azureFiles } from "../deploy/azure/azure.ts";
+import { composeFiles } from "../deploy/compose.ts";
+import type { Deployment } from "../deploy/deployment.ts";
+import { kubernetesFiles } from "../deploy/kubernetes.ts";
+import { systemdFiles } from "../deploy/systemd.ts";
+import { formatPlan, type PlannedNode, withNodes } from "../plan.ts";
+import { makePlan, parsePlan } from "../read-plan.ts";
+import { describeBesu } from "./deployment.ts";
+
+/** county-1 and county-3 are in Virginia, county-2 is in Texas; court's nodes the other way round. */
+const plan = makePlan({ kind: "quorum", members: ["county", "court"], nodes: 3, regions: ["usgovvirginia", "usgovtexas"] }); // biome-ignore format: one line
+const cards = plan.members.map(({ name, nodes }) => ({
+  name,
+  account: `0x${"11".repeat(20)}`,
+  nodes: nodes.map((node) => ({ name: node.name, validator: `0x${"22".repeat(20)}`, id: "33".repeat(64) })),
+}));
+
+function deployed(change: (name: string, at: number) => Partial<PlannedNode>): Deployment {
+  let at = 0;
+  const edited = formatPlan(withNodes(plan, (node) => ({ ...node, ...change(node.name, ++at) })));
+  return describeBesu({ plan: parsePlan(edited, "network.yaml"), cards, genesis: {} });
+}
+
+const bare = deployed(() => ({}));
+const named = deployed((name) => ({ host: `${name}.example.gov` }));
+const numbered = deployed((_, at) => ({ host: `192.0.2.${at}`, outbound: [`198.51.100.${at}`] }));
+
+/** Each node's files, by target and kind of address. */
+function* everyNode(): Generator<[what: string, read: (name: string) => string]> {
+  for (const { files } of [...[bare, named, numbered].map(composeFiles), ...[named, numbered].map(systemdFiles)]) {
+    for (const path of Object.keys(files).filter((one) => one.endsWith("/besu.toml")))
+      yield [path, (name) => String(files[`${dirname(path)}/${name}`])];
+  }
+  for (const [path, text] of [bare, named, numbered].flatMap((one) => Object.entries(kubernetesFiles(one).files))) {
+    const cluster = path.endsWith("ledger.yaml") ? applyManifest(String(text)) : undefined;
+    for (const program of cluster?.programs ?? []) yield [path, (name) => cluster?.file(program, name) ?? ""];
+  }
+  const { variables } = JSON.parse(String(azureFiles(bare, plan, {}).files["county/mainTemplate.json"]));
+  const written = (name: string) => new RegExp(`/${name} <<'END_OF_FILE'\\n(.*?)END_OF_FILE`, "s");
+  yield ["azure", (name) => written(name).exec(variables["county-1"])?.[1] ?? ""];
+}
+
+test("Besu starts with every target's files, dials all nodes, and answers about blocks past 5,000", () => {
+  const nodes = [...everyNode()];
+  assert.equal(nodes.length, 8 * 6 + 1);
+  for (const [what, read] of nodes) {
+    const { limits, dials } = startBesu(read);
+    assert.deepEqual([limits, dials.length], [{ logRange: 0, connections: 300 }, 6], what);
+  }
+});
+
+test("a member gets a manifest for each region, whose nodes admit their neighbours and the other clusters", () => {
+  const { files } = kubernetesFiles(numbered);
+  const [virginia, texas] = ["usgovvirginia", "usgovtexas"].map((region) =>
+    applyManifest(String(files[`county/${region}/ledger.yaml`])),
+  );
+  assert.ok(virginia && texas);
+  assert.deepEqual([virginia.programs, texas.programs], [["county-1", "county-3"], ["county-2"]]);
+  assert.deepEqual(texas.balancers, [{ ports: { 30303: ["county-2"] }, keepsSource: true }]);
+  assert.ok(texas.restartsUnready("county-2"));
+  const { admits } = startBesu((name) => virginia.file("county-1", name));
+  assert.ok(admits.map(virginia.podOf).includes("county-3"), "inside a cluster connections come from the pod");
+  assert.ok(admits.includes("198.51.100.2"), "from another they come from its outbound address");
+  assert.match(String(systemdFiles(numbered).files["court/court-1/firewall.nft"]), /198\.51\.100\.2 .* accept/);
+});
+
+test("a version of Besu that cannot run this chain is refused", () => {
+  for (const version of ["25.12.0", "26.1.0", "26.7.0"]) {
+    const old = () => composeFiles(deployed(() => ({ version })));
+    assert.throws(old, { code: "USAGE", message: /needs 26\.7\.1 or later/ });
+  }
+  assert.doesNotThrow(() => composeFiles(deployed(() => ({ version: "26.10.0" }))));
+});
+
+// EnodeURLImpl.Builder.ipAddress replaces a name that does not resolve with 127.0.0.1, and forgets the name.
+test("Besu is stopped, to be started again, when a name that was unknown at its start resolves", {
+  timeout: 60_000,
+}, async (t) => {
+  const folder = mkdtempSync(join(tmpdir(), "attestry-names-"));
+  t.after(() => rmSync(folder, { recursive: true }));
+  const program = (name: string, text: string) => writeFileSync(join(folder, name), `#!/bin/sh\n${text}\n`, { mode: 0o755 }); // biome-ignore format: one line
+  program("getent", `[ "$2" != court-1.example.gov ] || [ -e ${folder}/published ] || ! echo unknown >&2`);
+  program("sleep", "exec /bin/sleep 0.02");
+  program("besu", 'echo "started $1"; exec cat');
+  const { files } = systemdFiles(named);
+  assert.match(String(files["county/county-1/besu.service"]), /ExecStart=\/bin\/bash \/etc\/besu\/start\.sh /);
+  const script = String(files["county/county-1/etc/besu/start.sh"]).replace("/opt/besu/bin/", "");
+  const env = { PATH: `${folder}:${process.env["PATH"]}` };
+  const node = spawn("bash", ["--norc", "-c", script, "start.sh", "--config-file=besu.toml"], { env });
+  t.after(() => node.kill());
+  assert.equal(String(await once(node.stdout, "data")), "started --config-file=besu.toml\n");
+  for (let asked = 0; asked < 3; asked++) await once(node.stderr, "data");
+  assert.equal(node.signalCode, null);
+  writeFileSync(join(folder, "published"), "");
+  assert.deepEqual(await once(node, "exit"), [null, "SIGTERM"]);
+});

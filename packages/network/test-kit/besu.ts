@@ -1,0 +1,52 @@
+/**
+ * What Besu 26.8.0 makes of a node's generated files: its checks at the start, its default limits, and whom it admits.
+ * Each rule names the class of github.com/besu-eth/besu that has it.
+ */
+import { isIP } from "node:net";
+
+export interface BesuLimits {
+  /** The widest range of blocks in `eth_getLogs`; 0 for any. */
+  readonly logRange: number;
+  /** Open connections to JSON-RPC. */
+  readonly connections: number;
+}
+
+/** ApiConfigurationOptions and JsonRpcConfiguration */
+export const defaultLimits: BesuLimits = { logRange: 5000, connections: 80 };
+
+export interface StartedBesu {
+  readonly limits: BesuLimits;
+  /** The hosts that it dials. */
+  readonly dials: readonly string[];
+  /** The hosts that it accepts connections from. It compares address and port, not keys (EnodeURLImpl.sameListeningEndpoint). */
+  readonly admits: readonly string[];
+}
+
+const hostOf = (enode: string): string => /@\[?(.*?)\]?:\d+$/.exec(enode)?.[1] ?? "";
+
+function parseToml(text: string): Record<string, unknown> {
+  const lines = text.split("\n").filter((line) => line !== "");
+  return Object.fromEntries(lines.map((line) => [line.split("=")[0], JSON.parse(line.slice(line.indexOf("=") + 1))]));
+}
+
+/** @param read gives a file of the node's folder by its name @throws Besu's own message where it would not start */
+export function startBesu(read: (name: string) => string): StartedBesu {
+  const settings = parseToml(read("besu.toml"));
+  // P2PDiscoveryOptions.validateHost; Xdns-enabled does not change it.
+  const host = String(settings["p2p-host"] ?? "127.0.0.1");
+  if (isIP(host) === 0) throw new Error(`The provided --p2p-host is invalid: ${host}`);
+  // EnodeURLImpl.Builder.ipAddress
+  const dials = (JSON.parse(read("static-nodes.json")) as string[]).map(hostOf);
+  const admits = (parseToml(read("allowed-nodes.toml"))["nodes-allowlist"] as string[]).map(hostOf);
+  if (settings["Xdns-enabled"] !== true && [...dials, ...admits].some((one) => isIP(one) === 0))
+    throw new Error("Invalid ip address.");
+  // BesuCommand.ensureAllNodesAreInAllowlist
+  if (settings["permissions-nodes-config-file-enabled"] === true && dials.some((one) => !admits.includes(one)))
+    throw new Error("Specified node(s) not in nodes-allowlist");
+  // `profile` sets no limit here: AbstractConfigurationFinder takes it from the command line or the environment alone.
+  const limits = {
+    logRange: Number(settings["rpc-max-logs-range"] ?? defaultLimits.logRange),
+    connections: Number(settings["rpc-http-max-active-connections"] ?? defaultLimits.connections),
+  };
+  return { limits, dials, admits };
+}
