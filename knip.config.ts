@@ -25,6 +25,7 @@ const config: KnipConfig = {
         ...programsIn("scripts/"),
         ...programsIn("bench/"),
         "scripts/**/*.test.ts",
+        "examples/*.js",
         "scripts/{kill-recorder,restore-drill,upgrade-drill}.ts", // run by hand, as CONTRIBUTING.md says
         "scripts/enclave/recorder.ts", // bundled into the enclave
         "scripts/pack/{consumer,core-manifest}.ts", // copied into a test's project; run by npm pack
@@ -43,7 +44,7 @@ const config: KnipConfig = {
       ignoreDependencies: [/^@azure\//, "tedious"], // an add-on, locked in sdk/
     },
     "packages/cli": {
-      entry: [tests, "src/main.ts", "bin/imports.cjs", "installed/start.js", "test-kit/command-host.ts"],
+      entry: [tests, "src/main.ts", "src/library/index.ts", "bin/imports.cjs", "installed/start.js", "test-kit/command-host.ts"],
       ignoreUnresolved: ["./main.js"], // the bundle, beside installed/start.js once it is packed
     },
     "packages/ledger": {

@@ -1,11 +1,14 @@
 import assert from "node:assert/strict";
 import { type ChildProcess, execFileSync, type SpawnSyncReturns, spawn, spawnSync } from "node:child_process";
 import { once } from "node:events";
-import { existsSync, readdirSync, symlinkSync, writeFileSync } from "node:fs";
-import { delimiter, join } from "node:path";
+import { existsSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
+import { type AddressInfo, createServer } from "node:net";
+import { delimiter, dirname, join } from "node:path";
 import { createInterface } from "node:readline";
 import { suite, test } from "node:test";
 import { pathToFileURL } from "node:url";
+import { build } from "rolldown";
+import { followPages, tutorialData } from "../../packages/cli/test-kit/follow-page.ts";
 import { emptyProject, npm, outsideNpm, pack, root, whyOffline } from "./installing.ts";
 
 const offline = whyOffline();
@@ -24,6 +27,8 @@ suite("attestry, installed in an empty folder", { skip: offline ?? false }, () =
     await works(folder);
     checkTypes(folder);
     asksForAddOns(folder);
+    await t.test("the examples run after the tutorial, and obey the proxy variables", () => runExamples(folder));
+    await t.test("a bundle for browsers has none of the commands' code", () => checkBrowserBundle(folder));
     const node24 = join(root, ".nodes/older/node_modules/node-24.15/bin");
     const skip = !existsSync(node24) && "Node 24 is not here: .ci/tools gets it";
     await t.test("on Node 24, without the pinned runtime", { skip }, async (t) => {
@@ -77,6 +82,46 @@ async function works(folder: string, env = environment(folder)): Promise<void> {
   );
 }
 
+async function runExamples(folder: string): Promise<void> {
+  await using running = new AsyncDisposableStack();
+  const data = tutorialData(folder);
+  const EXAMPLES = join(folder, "node_modules/attestry/examples");
+  const PATH = [join(folder, "node_modules/.bin"), dirname(process.execPath), process.env["PATH"]].join(delimiter);
+  const { XDG_CACHE_HOME } = environment(folder);
+  const env = { HOME: folder, XDG_CACHE_HOME, PATH, EXAMPLES, ATTESTRY_DATA: data };
+  const ATTESTRY_SERVER = await startNotary(running, folder, env);
+  await followPages(["docs/tutorial.md", "examples/README.md"], { ...env, ATTESTRY_SERVER });
+
+  let connections = 0;
+  const proxy = running.use(createServer((socket) => socket.end(`HTTP/1.1 502 No ${++connections}\r\n\r\n`).resume()));
+  await once(proxy.listen(0, "127.0.0.1"), "listening");
+  const HTTP_PROXY = `http://127.0.0.1:${(proxy.address() as AddressInfo).port}`;
+  const verify = spawn(process.execPath, [join(EXAMPLES, "verify.js"), "resale.txt"], {
+    cwd: dirname(data),
+    env: { ...env, ATTESTRY_SERVER, HTTP_PROXY, NODE_USE_ENV_PROXY: "1" },
+    stdio: "ignore",
+  });
+  const [code] = await once(verify, "exit");
+  assert.deepEqual([code, connections > 0], [1, true]);
+}
+
+async function checkBrowserBundle(folder: string): Promise<void> {
+  writeFileSync(join(folder, "page.js"), 'export { verify } from "attestry";');
+  const { output } = await build({
+    cwd: folder,
+    input: "page.js",
+    platform: "browser",
+    external: /^node:/,
+    write: false,
+  });
+  const modules = output.flatMap((file) => (file.type === "chunk" ? [...file.moduleIds, ...file.imports] : []));
+  assert.ok(modules.some((name) => name.endsWith("attestry/dist/index.js")));
+  assert.deepEqual(
+    modules.filter((name) => /library\.js$|^node:fs/.test(name)),
+    [],
+  );
+}
+
 async function startNotary(running: AsyncDisposableStack, folder: string, env: NodeJS.ProcessEnv): Promise<string> {
   const binary = join(folder, "node_modules/.bin/attestry");
   const notary: ChildProcess = spawn(binary, ["up", "--port", "0"], {
@@ -99,7 +144,9 @@ function checkTypes(folder: string): void {
     'import { type Report, verify } from "attestry"; import { createNotaryClient } from "attestry/client";\n';
   const use =
     "export const check = (options: Parameters<typeof verify>[0]): Promise<Report> => verify(options); createNotaryClient;\n";
-  writeFileSync(join(folder, "program.ts"), source + use);
+  const sale = readFileSync(join(root, "examples/sale.js"), "utf8");
+  const mistake = '// @ts-expect-error: a key is required\nnotarize("deed.pdf", {});\n';
+  writeFileSync(join(folder, "program.ts"), source + use + sale + mistake);
   const compilerOptions = {
     module: "nodenext",
     target: "esnext",

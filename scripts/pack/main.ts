@@ -9,6 +9,7 @@ import { cpSync, existsSync, globSync, mkdirSync, readFileSync, renameSync, rmSy
 import { join } from "node:path";
 import { bundle } from "./bundle.ts";
 import { compile, readManifest } from "./core.ts";
+import { libraryEntry, writeLibraryTypes } from "./library.ts";
 import { licencesOf } from "./licences.ts";
 
 const root = join(import.meta.dirname, "../..");
@@ -53,11 +54,12 @@ function writeRuntime(folder: string): void {
 
 async function build(folder: string): Promise<void> {
   execFileSync(process.execPath, [join(root, "packages/portal/build.ts"), "--if-needed"], { stdio: ["ignore", 2, 2] });
-  const entries = { main: join(cli, "src/main.ts"), ...libraryEntries() };
+  const entries = { main: join(cli, "src/main.ts"), library: libraryEntry, ...libraryEntries() };
   const modules = await bundle({ root, entries, external: addOnLibraries(), folder });
   mkdirSync(join(folder, "types"));
   compile(core, join(folder, "types"));
   for (const name of globSync("types/**/*.{js,json}", { cwd: folder })) rmSync(join(folder, name));
+  writeLibraryTypes(join(folder, "types/library"));
   cpSync(join(cli, "installed"), folder, { recursive: true });
   for (const name of ["up.options", "record.options"]) cpSync(join(cli, "bin", name), join(folder, name));
   writeRuntime(join(folder, "runtime"));

@@ -1,27 +1,25 @@
 /** `attestry notarize`: hashes and signs files, registers the statements, and writes each proof. */
 import { join } from "node:path";
-import { AttestryError, checkClaims, encodeHex, type Relation, tidyText } from "@attestry/core";
-import { checkClock, createVaultClient, recordClassName, type VaultClient } from "@attestry/core/client";
+import { AttestryError, encodeHex, type Relation, tidyText } from "@attestry/core";
 import type { Command } from "commander";
 import { action, type Context, type ExitCode } from "../command.ts";
 import { excludeOption } from "../files/exclude.ts";
 import { hashStandardInput } from "../files/hash-file.ts";
-import { mediaTypeForm } from "../files/media-type.ts";
 import { readProof, relationTo } from "../files/proof.ts";
 import { type FoundFile, standardInput, type WalkEvents, walkFiles } from "../files/walk.ts";
 import { checkWritable } from "../files/writable.ts";
 import { writeFileWhole } from "../files/write-file.ts";
 import { examples } from "../help.ts";
+import { checkValues, connectIssuer } from "../notarize/connect.ts";
 import { type Connection, type NotarizeOptions, notarizeFiles } from "../notarize/notarize.ts";
 import { createRunSummary } from "../notarize/output.ts";
 import { registerOne } from "../notarize/registration.ts";
-import { storeFiles, type VaultConnection } from "../notarize/store.ts";
+import { storeFiles } from "../notarize/store.ts";
 import { signDigest } from "../notarize/thumbprint.ts";
 import { openJournal } from "../notarize/uploads.ts";
 import { bearerToken } from "../settings/administrator.ts";
-import { contactNotary } from "../settings/contact.ts";
-import { addIdentityOptions, type Identity, type IdentityOptions, openIdentity } from "../settings/identity.ts";
-import { checkForm, checkText, dataFolder, serverUrl } from "../settings/settings.ts";
+import { addIdentityOptions, type IdentityOptions, openIdentity } from "../settings/identity.ts";
+import { dataFolder, serverUrl } from "../settings/settings.ts";
 import { writeOut } from "../terminal/output.ts";
 import { createProgress, followTotals } from "../terminal/progress.ts";
 
@@ -43,9 +41,6 @@ interface Options extends IdentityOptions {
   readonly purpose?: string;
   readonly tokenFile?: string;
 }
-
-/** Time-out for one part on a slow connection, in milliseconds. What arrived by then counts. */
-const vaultTimeout = 120_000;
 
 const inputProof = "standard-input.proof";
 
@@ -121,23 +116,12 @@ async function notarize(context: Context, options: Options, paths: readonly stri
   const data = dataFolder(options.data);
   let origin = "";
   const token = options.store ? bearerToken(options, "a token with the role creator") : undefined;
-  const connect = async (): Promise<VaultConnection> => {
-    const { notary, status } = await contactNotary(server, data);
-    await checkClock({ url: server });
-    const identity = await openIdentity(options, { data, server, notary }, output);
-    checkStatement(options, identity, relation);
-    origin = status.origin;
-    const vault = createVaultClient({ url: server, ...(token && { token }), timeout: vaultTimeout });
-    if (options.recordClass !== undefined) await checkClass(vault, options.recordClass);
-    const after = await notary.newestCheckpoint();
-    return {
-      notary,
-      identity,
-      ...(after && { after }),
-      vault,
-    };
-  };
-  const connection = connect();
+  const connection = connectIssuer({ server, data, token }, options, relation, (notary) =>
+    openIdentity(options, { data, server, notary }, output),
+  ).then((connected) => {
+    origin = connected.origin;
+    return connected;
+  });
   const what = whatToState(options, connection, relation);
   if (paths[0] === standardInput) return fromStandardInput(context, options, what);
 
@@ -186,22 +170,6 @@ function checkUse(options: Options, paths: readonly string[], json: boolean): vo
     usage("--supersedes accepts one file: the one that replaces the earlier.");
 }
 
-function checkValues({ subject, type, reason, purpose, recordClass }: Options): void {
-  checkText("--subject", subject);
-  checkText("--type", type);
-  checkForm("--type", type, mediaTypeForm);
-  checkText("--reason", reason);
-  checkText("--purpose", purpose);
-  checkForm("--record-class", recordClass, recordClassName);
-}
-
-/** @throws USAGE */
-async function checkClass(vault: VaultClient, name: string): Promise<void> {
-  const known = (await vault.recordClasses()).map((one) => one.name);
-  if (known.includes(name)) return;
-  throw new AttestryError("USAGE", `--record-class takes ${known.join(", ")}, not "${name}".`, { data: { known } });
-}
-
 function whatToState(
   options: Options,
   connection: Promise<Connection>,
@@ -216,20 +184,6 @@ function whatToState(
     ...(options.force ? { force: true } : {}),
     ...((options.key ?? options.issuer ?? options.chain) === undefined ? {} : { isIssuerNamed: true }),
   };
-}
-
-/** Reports errors that would affect every file's statement at once. @throws MALFORMED_STATEMENT */
-function checkStatement(options: Options, { issuer }: Identity, relation: Relation | undefined): void {
-  const { subject = "-", type } = options;
-  const digest = new Uint8Array(32);
-  checkClaims({
-    issuer,
-    subject,
-    issuedAt: 0,
-    digest,
-    ...(type && { contentType: type }),
-    ...(relation && { relation }),
-  });
 }
 
 async function fromStandardInput({ output }: Context, options: Options, what: NotarizeOptions): Promise<ExitCode> {

@@ -9,35 +9,23 @@ import { action, type Context, type ExitCode } from "../command.ts";
 import { asAttestryError } from "../errors.ts";
 import { excludeOption } from "../files/exclude.ts";
 import { hashStandardInput } from "../files/hash-file.ts";
-import { orExported, readProofBytes } from "../files/proof.ts";
+import { orExported } from "../files/proof.ts";
 import { type FoundFile, standardInput, walkFiles } from "../files/walk.ts";
 import { examples } from "../help.ts";
+import { judgeFile, type ProofLocation } from "../library/judge-file.ts";
 import { type HashOutcome, hashFiles } from "../notarize/hash-pool.ts";
 import { proofPathFor } from "../notarize/thumbprint.ts";
-import { cameraSignature } from "../recording/camera.ts";
-import { openRecordingNote } from "../recording/open.ts";
 import { createRows } from "../recording/rows.ts";
-import { rehasher } from "../renew/rehash.ts";
 import { openPins } from "../settings/pins.ts";
 import { dataFolder, nodeUrl, serverUrl, wholeNumber } from "../settings/settings.ts";
 import { type Output, plain, printError, quoted } from "../terminal/output.ts";
 import { createProgress, followTotals } from "../terminal/progress.ts";
 import { trustFrom } from "../trust/read.ts";
-import { readCredentialFile, withCredential } from "../verify/credential.ts";
 import { createInventory } from "../verify/missing.ts";
-import { withOwnProof } from "../verify/own-proof.ts";
 import { patientFetch } from "../verify/patience.ts";
 import { detailLines, hashLines, reportJson, verdictLine } from "../verify/report-text.ts";
-import { withRestoreHint } from "../verify/restore-hint.ts";
-import { findSegments } from "../verify/segments.ts";
 import { createSummary } from "../verify/summary.ts";
-import {
-  exitOf,
-  type FileReport,
-  type VerifyContext,
-  verifyByLookUp,
-  verifyWithProof,
-} from "../verify/verification.ts";
+import { exitOf, type FileReport, type VerifyContext } from "../verify/verification.ts";
 
 interface Options {
   readonly proof?: string;
@@ -97,15 +85,7 @@ async function verifyPaths({ output }: Context, options: Options, paths: readonl
   verifying.reach?.(); // while the first file is hashed
   if (paths[0] !== standardInput) return verifyFiles(paths, options, locateProof, verifying, output);
   const { digest } = await hashStandardInput();
-  return show(standardInput, await judge(undefined, digest, locateProof(undefined), verifying), output, true);
-}
-
-/** The expected path of a file's proof; `required` when the user named it, so that its absence is an error. */
-interface ProofLocation {
-  readonly path: string;
-  readonly required: boolean;
-  /** The folder of proofs that the user named. */
-  readonly folder?: string | undefined;
+  return show(standardInput, await judgeFile(undefined, digest, locateProof(undefined), verifying), output, true);
 }
 
 /** @throws USAGE when one proof is named for several files */
@@ -223,42 +203,11 @@ async function judgeAll(
   for (let at = 0; at < outcomes.length; at += atOnce) {
     const some = outcomes.slice(at, at + atOnce).map(async ({ file, digest, error }) => {
       if (digest === undefined) return [file, asAttestryError(error)] as const;
-      return [file, await judge(file.path, digest, locateProof(file), verifying).catch(asAttestryError)] as const;
+      return [file, await judgeFile(file.path, digest, locateProof(file), verifying).catch(asAttestryError)] as const;
     });
     results.push(...(await Promise.all(some)));
   }
   return results;
-}
-
-/** @param path undefined for content that cannot be read again */
-async function judge(
-  path: string | undefined,
-  whole: Uint8Array,
-  location: ProofLocation | undefined,
-  given: VerifyContext,
-): Promise<FileReport> {
-  const verifying = { ...given, rehash: path === undefined ? undefined : rehasher(path, whole) };
-  const credential = await readCredentialFile(path);
-  const digest = credential?.digest ?? whole;
-  if (location === undefined || !(location.required || existsSync(location.path))) {
-    const found = await verifyByLookUp(digest, verifying, location?.folder === undefined ? undefined : location.path);
-    const note = path !== undefined && found.verdict === "not_found" ? openRecordingNote(path) : undefined;
-    const told = note === undefined ? found : { ...found, warnings: [...found.warnings, note] };
-    return withCredential({ ...told, hash: whole }, credential);
-  }
-  const proof = readProofBytes(location.path);
-  const verified = await verifyWithProof(
-    proof,
-    location.path,
-    digest,
-    verifying,
-    await findSegments(proof, path, digest),
-  );
-  const report = withRestoreHint(verified, location.path, path);
-  const at = report.statement?.issuedAt ?? Date.now() / 1000;
-  const camera = path && (await cameraSignature(path, verifying.trust, at));
-  const told = { ...report, hash: whole, ...(camera && { camera }) };
-  return withCredential(withOwnProof(told, path ?? standardInput, location.path, digest), credential);
 }
 
 function show(file: string, report: FileReport, output: Output, inDetail: boolean): ExitCode {

@@ -25,12 +25,33 @@ export interface ApplyOptions extends SigningOptions, ChangeOptions {
   readonly instrument?: readonly string[];
 }
 
+type Target = readonly [register: string, number: string, step: string];
+
 export async function applyFor(
-  [register, number, name]: readonly [register: string, number: string, step: string],
+  target: Target,
   client: RegisterClient,
   options: ApplyOptions,
   output: Output,
 ): Promise<ExitCode> {
+  const { state, words } = await submitApplication(target, client, options, () => openSigner(options, output));
+  if (words !== undefined) return print(state, output, words);
+  const [, number, name] = target;
+  output.value(state);
+  output.line(`${plain(name)} of ${plain(number)}: ${output.style("red", "refused")}. ${plain(state.message)}`);
+  return 1;
+}
+
+/**
+ * Applies for a step, checks that the notary returned what was asked for, and signs it. Without `words`, the notary
+ * refused it at once, and the next application gets its number.
+ * @param openKey called once the options have been checked
+ */
+export async function submitApplication(
+  [register, number, name]: Target,
+  client: RegisterClient,
+  options: ChangeOptions & Pick<ApplyOptions, "instrument">,
+  openKey: () => Promise<Signer>,
+): Promise<{ readonly state: ApplicationState; readonly words?: ApplicationWords }> {
   const rules = parseRules((await client.rules(register)).text);
   const rule = rules.steps[name];
   if (rule === undefined)
@@ -50,7 +71,7 @@ export async function applyFor(
   const { change, values } = readChange(options, { name, rule, record, others });
   const instruments: string[] = [];
   for (const path of options.instrument ?? []) instruments.push(encodeHex((await hashFile(path)).digest));
-  const signer = await openSigner(options, output);
+  const signer = await openKey();
   const draft: Step = {
     register,
     rules: rules.hash,
@@ -63,12 +84,7 @@ export async function applyFor(
     at: { number: 0, time: 0 },
   };
   const lodged = await client.apply(register, encodeStep(draft), values);
-  if (lodged.state === "refused") {
-    // It was not accepted, so the next application gets its number.
-    output.value(lodged);
-    output.line(`${plain(name)} of ${plain(number)}: ${output.style("red", "refused")}. ${plain(lodged.message)}`);
-    return 1;
-  }
+  if (lodged.state === "refused") return { state: lodged };
   const step = parseStep(decodeBase64Url(lodged.step));
   const known = {
     rules,
@@ -81,7 +97,7 @@ export async function applyFor(
       "The notary returned a different step than requested. Nothing was signed.",
     );
   const words = wordsFor(change, values, record, rule.needs, barredOffices(rules, step));
-  return print(await sign(client, register, lodged, signer), output, words);
+  return { state: await sign(client, register, lodged, signer), words };
 }
 
 function barredOffices({ apart, officials }: Rules, { applicant }: Step): string[] {
@@ -117,6 +133,21 @@ export async function approveApplication(
   output: Output,
 ): Promise<ExitCode> {
   const client = await readerForSigner(register, options, output);
+  const { application, step, words } = await describeApplication(client, register, number);
+  if (application.state === "received" || application.state === "waiting") {
+    output.line(`You approve application ${number}: ${plain(step.name)} of ${plain(`${register} ${step.record}`)}`);
+    for (const line of words.changes) output.line(`  ${plain(line)}`);
+  }
+  const signer = await openSigner(options, output);
+  return print(await sign(client, register, application, signer, options.lift), output, words);
+}
+
+/** An application, with its step and what that changes. */
+export async function describeApplication(
+  client: RegisterClient,
+  register: string,
+  number: number,
+): Promise<{ readonly application: ApplicationState; readonly step: Step; readonly words: ApplicationWords }> {
   const application = await client.application(register, number);
   const step = parseStep(decodeBase64Url(application.step));
   const rules = parseRules((await client.rules(register)).text);
@@ -128,12 +159,7 @@ export async function approveApplication(
     rules.steps[step.name]?.needs,
     barredOffices(rules, step),
   );
-  if (application.state === "received" || application.state === "waiting") {
-    output.line(`You approve application ${number}: ${plain(step.name)} of ${plain(`${register} ${step.record}`)}`);
-    for (const line of words.changes) output.line(`  ${plain(line)}`);
-  }
-  const signer = await openSigner(options, output);
-  return print(await sign(client, register, application, signer, options.lift), output, words);
+  return { application, step, words };
 }
 
 export async function sign(

@@ -32,13 +32,18 @@ export function addSigner(command: Command): Command {
 
 /** Without a token or a pass, the client reads public data. @throws as `bearerToken` for a file that was named */
 export function reader(options: RegisterOptions, pass?: RegisterClientOptions["pass"]): RegisterClient {
-  let token: string | undefined;
+  const token = tokenIfAny(options);
+  return createRegisterClient({ url: serverUrl(options.server), ...(token !== undefined && { token }), pass });
+}
+
+/** @throws as `bearerToken` for a file that was named */
+export function tokenIfAny(options: AdministratorOptions): string | undefined {
   try {
-    token = bearerToken(options, "a token");
+    return bearerToken(options, "a token");
   } catch (error) {
     if (options.tokenFile !== undefined) throw error;
+    return undefined;
   }
-  return createRegisterClient({ url: serverUrl(options.server), ...(token !== undefined && { token }), pass });
 }
 
 /** @param what describes the required token, for the error @throws POLICY_UNAUTHORISED when there is none */

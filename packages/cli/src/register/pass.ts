@@ -50,8 +50,11 @@ export async function readerForSigner(
 
 export async function readerWithPass(options: ReadingOptions, output: Output): Promise<RegisterClient> {
   const { signer, origin } = await openKey(options, output);
-  return reader(options, async () => {
-    const until = Math.floor(Date.now() / 1000) + passSeconds;
-    return encodePass(until, [await signApproval(passHash(origin, until), signer)]);
-  });
+  return reader(options, () => signPass(signer, origin));
+}
+
+/** A pass, with which the notary of that log recognizes the key's holder for a short time. */
+export async function signPass(signer: Signer, origin: string): Promise<string> {
+  const until = Math.floor(Date.now() / 1000) + passSeconds;
+  return encodePass(until, [await signApproval(passHash(origin, until), signer)]);
 }

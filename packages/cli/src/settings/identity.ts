@@ -71,8 +71,17 @@ export async function openIdentity(
   };
   const opened = openWithPassphrase(passphraseFile, open);
   const signer = await (options.key === undefined ? opened : opened.catch(wrongValue(`--key ${path}`)));
-  if (options.chain !== undefined) return certified(signer, options.chain, options.issuer);
-  return { signer, issuer: options.issuer ?? (await enrolledName(signer, target.notary)) };
+  return identityOf(signer, options, target.notary);
+}
+
+/** The key with its name: the given one, its certificate's, or the one that it is enrolled under. */
+export async function identityOf(
+  signer: Signer,
+  { issuer, chain }: { readonly issuer?: string | undefined; readonly chain?: string | undefined },
+  notary: NotaryClient,
+): Promise<Identity> {
+  if (chain !== undefined) return certified(signer, chain, issuer);
+  return { signer, issuer: issuer ?? (await enrolledName(signer, notary)) };
 }
 
 /** How an administrator enrolls this key. */

@@ -1,0 +1,12 @@
+// node approve.js APPLICATION KEY.pem
+import { approveStep, loadKey, readApplication } from "attestry";
+
+const [number, keyPath] = process.argv.slice(2);
+const key = await loadKey(keyPath);
+const application = await readApplication("land", Number(number), { key });
+for (const change of application.changes) console.log(change);
+
+if (application.name === "charge") {
+  const { state } = await approveStep(application, { key });
+  console.log(`Application ${number}: ${state}`);
+} else console.log("This program approves only charges.");

@@ -1,0 +1,54 @@
+/** Checks of arguments, for programs that no compiler has checked. */
+import { AttestryError, type Signer } from "@attestry/core";
+
+/** @throws USAGE */
+export function checkString(value: unknown, name: string): void {
+  if (typeof value !== "string" || value === "")
+    throw new AttestryError("USAGE", `${name} must be a non-empty string.`);
+}
+
+/** The key in a call's options. @throws USAGE */
+export function keyOf(options: { readonly key?: Signer | undefined } | undefined): Signer {
+  if (typeof options?.key?.sign === "function") return options.key;
+  throw new AttestryError("USAGE", 'The option key must be a loaded key: { key: await loadKey("key.pem") }');
+}
+
+/** An option that is undefined counts as not given. */
+export function defined<T extends object>(options: T): { [Name in keyof T]?: Exclude<T[Name], undefined> } {
+  return Object.fromEntries(Object.entries(options).filter(([, value]) => value !== undefined)) as never;
+}
+
+/**
+ * Refuses an option that the call does not have: a misspelled `store` or `trust` must not go unnoticed. The compiler
+ * checks that `known` is complete.
+ * @throws USAGE
+ */
+export function checkOptions<T extends object>(options: T, known: Readonly<Record<keyof T, OptionKind>>): void {
+  if (typeof options !== "object" || options === null)
+    throw new AttestryError("USAGE", "The options must be an object.");
+  for (const [name, value] of Object.entries(defined(options))) {
+    if (!Object.hasOwn(known, name))
+      throw new AttestryError(
+        "USAGE",
+        `There is no option "${name}". This call takes ${Object.keys(known).join(", ")}.`,
+      );
+    const kind = known[name as keyof T];
+    if (!kinds[kind](value)) throw new AttestryError("USAGE", `The option ${name} must be of type ${kind}.`);
+  }
+}
+
+type OptionKind = "string" | "boolean" | "number" | "object" | "string[]" | "string or object";
+
+const isString = (value: unknown): boolean => typeof value === "string";
+const isObject = (value: unknown): boolean => typeof value === "object" && value !== null && !Array.isArray(value);
+
+const kinds: Readonly<Record<OptionKind, (value: unknown) => boolean>> = {
+  string: isString,
+  boolean: (value) => typeof value === "boolean",
+  number: (value) => typeof value === "number",
+  object: isObject,
+  "string[]": (value) => Array.isArray(value) && value.every(isString),
+  "string or object": (value) => isString(value) || isObject(value),
+};
+
+export const notaryOptions = { server: "string", data: "string" } as const;

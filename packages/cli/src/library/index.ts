@@ -1,0 +1,87 @@
+/**
+ * `attestry` in Node: everything of `@attestry/core`, and a call for each everyday task. The calls run the code of the
+ * commands, which is loaded at the first call, so that a program that only verifies bytes starts quickly.
+ */
+import { AttestryError, type Signer } from "@attestry/core";
+import type { RegisterRecord } from "@attestry/core/client";
+import { asAttestryError } from "../errors.ts";
+import type {
+  Application,
+  ApproveOptions,
+  FileVerification,
+  KeyOptions,
+  Notarized,
+  NotarizeOptions,
+  ReadOptions,
+  StepOptions,
+  VerifyFileOptions,
+} from "./types.ts";
+
+export * from "@attestry/core";
+export type * from "./types.ts";
+
+/**
+ * Opens a private key file, as `attestry key new` makes it. Without a path, it opens the data folder's own key. It never
+ * asks for a passphrase.
+ */
+export function loadKey(path?: string, options: KeyOptions = {}): Promise<Signer> {
+  return call(async () => (await import("./keys.ts")).loadKey(path, options));
+}
+
+/**
+ * Signs a file's hash, registers it, and writes `FILE.proof`. It is safe to repeat: a file that has its proof is not
+ * registered again, and one that changed since is refused with `VERIFY_DIGEST`.
+ */
+export function notarize(path: string, options: NotarizeOptions): Promise<Notarized> {
+  return call(async () => (await import("./notarize.ts")).notarize(path, options));
+}
+
+/**
+ * Verifies a file against its proof, and asks the notary whether the record was revoked or replaced. A negative verdict
+ * is a result, not an error.
+ */
+export function verifyFile(path: string, options: VerifyFileOptions = {}): Promise<FileVerification> {
+  return call(async () => (await import("./verify.ts")).verifyFile(path, options));
+}
+
+/** Reads a record with its holders, entries and history, as far as the register's rules show them to you. */
+export function readRecord(register: string, record: string, options: ReadOptions = {}): Promise<RegisterRecord> {
+  return call(async () => (await import("./registers.ts")).readRecord(register, record, options));
+}
+
+/**
+ * Applies for a step, such as `transfer`, and signs it. It is registered once everybody whom the rules require has
+ * approved. A refusal by the rules is a result, not an error: check `state`.
+ */
+export function applyForStep(
+  register: string,
+  record: string,
+  step: string,
+  options: StepOptions,
+): Promise<Application> {
+  return call(async () => (await import("./registers.ts")).applyForStep([register, record, step], options));
+}
+
+/** Reads an application by its number, to show its `changes` to somebody who is to approve it. */
+export function readApplication(register: string, number: number, options: ReadOptions = {}): Promise<Application> {
+  return call(async () => (await import("./registers.ts")).readApplication(register, number, options));
+}
+
+/**
+ * Signs exactly the step of this application, which comes from `applyForStep` or `readApplication`, and returns its new
+ * state.
+ */
+export function approveStep(application: Application, options: ApproveOptions): Promise<Application> {
+  return call(async () => (await import("./registers.ts")).approveStep(application, options));
+}
+
+/** Whatever goes wrong, the promise is rejected with an `AttestryError`. */
+async function call<T>(run: () => Promise<T>): Promise<T> {
+  if (Number.parseInt(process.versions.node, 10) < 24)
+    throw new AttestryError("USAGE", `The library needs Node 24 or later, and this is ${process.versions.node}.`);
+  try {
+    return await run();
+  } catch (error) {
+    throw asAttestryError(error);
+  }
+}

@@ -1,0 +1,51 @@
+/** The report on one hashed file, whatever it is: a document, a credential or a recording. */
+import { existsSync } from "node:fs";
+import { readProofBytes } from "../files/proof.ts";
+import { standardInput } from "../files/walk.ts";
+import { cameraSignature } from "../recording/camera.ts";
+import { openRecordingNote } from "../recording/open.ts";
+import { rehasher } from "../renew/rehash.ts";
+import { readCredentialFile, withCredential } from "../verify/credential.ts";
+import { withOwnProof } from "../verify/own-proof.ts";
+import { withRestoreHint } from "../verify/restore-hint.ts";
+import { findSegments } from "../verify/segments.ts";
+import { type FileReport, type VerifyContext, verifyByLookUp, verifyWithProof } from "../verify/verification.ts";
+
+/** The expected path of a file's proof; `required` when the user named it, so that its absence is an error. */
+export interface ProofLocation {
+  readonly path: string;
+  readonly required: boolean;
+  /** The folder of proofs that the user named. */
+  readonly folder?: string | undefined;
+}
+
+/** @param path undefined for content that cannot be read again */
+export async function judgeFile(
+  path: string | undefined,
+  whole: Uint8Array,
+  location: ProofLocation | undefined,
+  given: VerifyContext,
+): Promise<FileReport> {
+  const verifying = { ...given, rehash: path === undefined ? undefined : rehasher(path, whole) };
+  const credential = await readCredentialFile(path);
+  const digest = credential?.digest ?? whole;
+  if (location === undefined || !(location.required || existsSync(location.path))) {
+    const found = await verifyByLookUp(digest, verifying, location?.folder === undefined ? undefined : location.path);
+    const note = path !== undefined && found.verdict === "not_found" ? openRecordingNote(path) : undefined;
+    const told = note === undefined ? found : { ...found, warnings: [...found.warnings, note] };
+    return withCredential({ ...told, hash: whole }, credential);
+  }
+  const proof = readProofBytes(location.path);
+  const verified = await verifyWithProof(
+    proof,
+    location.path,
+    digest,
+    verifying,
+    await findSegments(proof, path, digest),
+  );
+  const report = withRestoreHint(verified, location.path, path);
+  const at = report.statement?.issuedAt ?? Date.now() / 1000;
+  const camera = path && (await cameraSignature(path, verifying.trust, at));
+  const told = { ...report, hash: whole, ...(camera && { camera }) };
+  return withCredential(withOwnProof(told, path ?? standardInput, location.path, digest), credential);
+}

@@ -1,0 +1,31 @@
+/** The library's `loadKey`. */
+import { AttestryError, isAttestryError, type Signer } from "@attestry/core";
+import { issuerKeyPath } from "../settings/identity.ts";
+import { loadKeys } from "../settings/load-keys.ts";
+import { newPassphraseFrom } from "../settings/passphrase.ts";
+import { dataFolder } from "../settings/settings.ts";
+import { quoted } from "../terminal/output.ts";
+import { checkOptions, checkString } from "./arguments.ts";
+import type { KeyOptions } from "./types.ts";
+
+export async function loadKey(given: string | undefined, options: KeyOptions): Promise<Signer> {
+  if (given !== undefined) checkString(given, "The key's path");
+  checkOptions(options, { passphrase: "string", data: "string" });
+  const path = given ?? issuerKeyPath(dataFolder(options.data));
+  const passphrase = options.passphrase ?? newPassphraseFrom(undefined);
+  try {
+    return await (await loadKeys()).createFileSigner(path, { passphrase });
+  } catch (cause) {
+    if (!isAttestryError(cause)) throw cause;
+    const details = { data: { path }, cause };
+    if (cause.code === "NOT_FOUND")
+      throw new AttestryError(
+        cause.code,
+        `There is no key at ${path}. Create one: attestry key new --out ${quoted(path)}`,
+        details,
+      );
+    if (cause.code !== "USAGE_PASSPHRASE" || passphrase !== undefined) throw cause;
+    const message = `${path} is encrypted. Pass the option passphrase, or set ATTESTRY_PASSPHRASE.`;
+    throw new AttestryError(cause.code, message, details);
+  }
+}

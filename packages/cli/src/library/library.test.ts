@@ -1,0 +1,109 @@
+import assert from "node:assert/strict";
+import { existsSync, readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { test } from "node:test";
+import * as core from "@attestry/core";
+import { createKeyFile } from "@attestry/server/keys";
+import { run, runJson, startSuite } from "../../test-kit/program.ts";
+import * as library from "./index.ts";
+
+const { applyForStep, approveStep, loadKey, notarize, readApplication, readRecord, verifyFile } = library;
+const { home, notary, notaryArgs } = await startSuite(["--no-ledger"]);
+/** A user who has no token. */
+const user = { server: notary.url, data: join(home, "user") };
+const clerk = await loadKey(undefined, { data: notary.data });
+
+function file(name: string, content: string = name): string {
+  writeFileSync(join(home, name), content);
+  return join(home, name);
+}
+
+async function newKey(name: string): Promise<core.Signer> {
+  await createKeyFile(join(home, `${name}.pem`));
+  return loadKey(join(home, `${name}.pem`));
+}
+
+test("the entry has everything of core, unchanged", () => {
+  for (const [name, value] of Object.entries(core)) assert.equal(Reflect.get(library, name), value, name);
+});
+
+test("a file is notarized once, and its verdict follows what happens to it", async () => {
+  const deed = file("deed.txt");
+  const options = { ...user, key: clerk, subject: "4711" };
+  const first = await notarize(deed, options);
+  assert.deepEqual([first.status, first.proof], ["notarized", `${deed}.proof`]);
+  assert.equal((await notarize(deed, options)).status, "already");
+  const { verdict, statement, entry, unanswered } = await verifyFile(deed, user);
+  assert.deepEqual(
+    [verdict, statement?.subject, entry?.index, unanswered],
+    ["verified", "4711", first.index, undefined],
+  );
+  assert.equal((await verifyFile(file("copy.txt", "deed.txt"), user)).verdict, "verified");
+  assert.equal((await verifyFile(file("unknown.txt"), user)).verdict, "not_found");
+  assert.equal((await verifyFile(deed, { ...user, trust: core.emptyTrust })).verdict, "untrusted");
+
+  await notarize(file("corrected.txt"), { ...options, supersedes: { proof: first.proof, reason: "a typing error" } });
+  assert.equal((await verifyFile(deed, user)).verdict, "superseded");
+  assert.equal((await verifyFile(deed, { ...user, offline: true })).verdict, "verified");
+
+  writeFileSync(deed, "another price");
+  assert.equal((await verifyFile(deed, user)).verdict, "altered");
+  await assert.rejects(notarize(deed, options), { code: "VERIFY_DIGEST" });
+  assert.equal((await notarize(deed, { ...options, force: true })).status, "notarized");
+});
+
+test("storing takes a creator's token, and the vault returns the file", async () => {
+  const video = file("video.bin");
+  await assert.rejects(notarize(video, { ...user, key: clerk, store: true }), { code: "POLICY_UNAUTHORISED" });
+  assert.equal(existsSync(`${video}.proof`), false);
+  const { values } = await runJson(["token", "add", "camera", "--role", "creator", ...notaryArgs], { home });
+  const { object = "" } = await notarize(video, { ...user, key: clerk, store: true, token: values[0].token });
+  const got = await run(["vault", "get", object, "--out", "back.bin", "--purpose", "test", ...notaryArgs], { home });
+  assert.equal(readFileSync(join(home, "back.bin"), "utf8"), "video.bin", got.stderr);
+});
+
+test("in a closed register, parties apply, read and approve with their keys alone", async () => {
+  const [declarant, mother, stranger] = await Promise.all([newKey("clerk"), newKey("mother"), newKey("stranger")]);
+  const officer = await newKey("officer");
+  await run(["register", "appoint", "births", "clerk=clerk.pem", "officer=officer.pem", ...notaryArgs], { home });
+  const set = { name: "Ana Diaz", "date-of-birth": "2026-11-02" };
+  const birth = { ...user, key: declarant, set, add: "entitled", to: mother };
+  const declared = await applyForStep("births", "B1", "declare", birth);
+  assert.equal(declared.state, "registered", declared.message);
+  assert.ok(declared.changes.includes("sets name: Ana Diaz"));
+
+  const applied = await applyForStep("births", "B1", "register", { ...user, key: declarant });
+  assert.equal(applied.state, "waiting", applied.message);
+  await assert.rejects(readApplication("births", applied.application, { ...user, key: stranger }));
+  await assert.rejects(readRecord("births", "B1", user), { code: "NOT_FOUND" });
+  const shown = await readApplication("births", applied.application, { ...user, key: officer });
+  // The signature is for the step that was shown, whatever the number names now.
+  await assert.rejects(approveStep({ ...shown, step: declared.step }, { ...user, key: officer }));
+  assert.equal((await approveStep(shown, { ...user, key: officer })).state, "registered");
+  assert.equal((await readRecord("births", "B1", { ...user, key: mother })).version, 2);
+});
+
+test("each mistake is an error that names the cure", async () => {
+  const locked = join(home, "locked.pem");
+  await createKeyFile(locked, { passphrase: "correct horse" });
+  const [paper, key] = [file("paper.txt"), await newKey("newcomer")];
+  const mistakes: [() => Promise<unknown>, code: string, cure: RegExp][] = [
+    [() => loadKey(join(home, "none.pem")), "NOT_FOUND", /attestry key new --out/],
+    [() => loadKey(locked), "USAGE_PASSPHRASE", /option passphrase/],
+    [() => notarize(paper, undefined as never), "USAGE", /loadKey/],
+    [() => notarize(paper, { ...user, key: "key.pem" as never }), "USAGE", /loadKey/],
+    [() => notarize(paper, { ...user, key }), "POLICY_ISSUER_UNKNOWN", /attestry issuer add --key/],
+    [() => notarize(paper, { ...user, key, stor: true } as never), "USAGE", /no option "stor".*store/],
+    [() => notarize(paper, { ...user, key, recordClass: "deeds" }), "USAGE", /store: true/],
+    [() => notarize(home, { ...user, key }), "USAGE_FILE", /each file/],
+    [() => verifyFile(join(home, "none.txt"), user), "USAGE_FILE", /does not exist/],
+    [() => verifyFile(paper, { ...user, trust: { logs: [] } as never }), "USAGE", /parseTrustFile/],
+    [() => applyForStep("land", 4711 as never, "transfer", { ...user, key }), "USAGE", /string/],
+    [() => applyForStep("land", "1", "sell", { ...user, key }), "USAGE", /It has .*transfer/],
+    [() => applyForStep("land", "1", "transfer", { ...user, key, instrument: paper as never }), "USAGE", /string\[\]/],
+    [() => applyForStep("land", "1", "correct", { ...user, key, set: { "a=b": "c" } }), "USAGE", /without "="/],
+    [() => approveStep(17 as never, { ...user, key }), "USAGE", /readApplication/],
+  ];
+  for (const [call, code, message] of mistakes) await assert.rejects(call, { code, message }, String(call));
+  assert.ok(await loadKey(locked, { passphrase: "correct horse" }));
+});

@@ -1,0 +1,88 @@
+/** The library's `notarize`. */
+import { statSync } from "node:fs";
+import { basename } from "node:path";
+import { AttestryError, encodeHex, tidyText } from "@attestry/core";
+import { fileError } from "../errors.ts";
+import { readProof, relationTo } from "../files/proof.ts";
+import type { FoundFile } from "../files/walk.ts";
+import { checkValues, connectIssuer } from "../notarize/connect.ts";
+import { type NotarizeEvents, notarizeFiles, type Outcome } from "../notarize/notarize.ts";
+import { storeFiles } from "../notarize/store.ts";
+import { openJournal } from "../notarize/uploads.ts";
+import { bearerToken } from "../settings/administrator.ts";
+import { identityOf } from "../settings/identity.ts";
+import { checkText, dataFolder, serverUrl } from "../settings/settings.ts";
+import { checkOptions, checkString, defined, keyOf, notaryOptions } from "./arguments.ts";
+import type { Notarized, NotarizeOptions } from "./types.ts";
+
+export async function notarize(path: string, options: NotarizeOptions): Promise<Notarized> {
+  const key = keyOf(options);
+  checkUse(path, options);
+  const { type, out, force, store, recordClass, purpose = "storing", supersedes, chain } = options;
+  const [subject, issuer] = [options.subject, options.issuer].map((text) => text && tidyText(text));
+  const claims = { subject, type, purpose, recordClass, reason: supersedes?.reason };
+  checkValues(claims);
+  checkText("--issuer", issuer);
+  const relation = supersedes && relationTo(readProof(supersedes.proof), "supersedes", supersedes.reason);
+  const [server, data] = [serverUrl(options.server), dataFolder(options.data)];
+  const token = store ? (options.token ?? bearerToken({ data }, "a token with the role creator")) : undefined;
+  const connected = await connectIssuer({ server, data, token }, claims, relation, (notary) =>
+    identityOf(key, { issuer, chain }, notary),
+  );
+  const stated = {
+    ...defined({ subject, contentType: type, out, force, relation, recordClass }),
+    connection: Promise.resolve(connected),
+    isIssuerNamed: true,
+  };
+  const { promise: result, resolve } = Promise.withResolvers<Outcome>();
+  const events: NotarizeEvents = { onBytes() {}, onOutcome: (_file, outcome) => resolve(outcome) };
+  if (store) await storeFiles(only(path), { ...stated, server, purpose, journal: openJournal(data, server) }, events);
+  else await notarizeFiles(only(path), stated, events);
+  const outcome = await result;
+  if ("error" in outcome) throw outcome.error;
+  const { status, proofPath, digest, object } = outcome;
+  const index = outcome.status === "notarized" ? outcome.index : undefined;
+  return { status, proof: proofPath, hash: encodeHex(digest), ...defined({ index, object }) };
+}
+
+async function* only(path: string): AsyncGenerator<FoundFile> {
+  yield { path, relative: basename(path) };
+}
+
+/** @throws USAGE, USAGE_FILE */
+function checkUse(path: string, options: NotarizeOptions): void {
+  checkString(path, "The file's path");
+  checkOptions(options, {
+    ...notaryOptions,
+    key: "object",
+    subject: "string",
+    type: "string",
+    issuer: "string",
+    chain: "string",
+    out: "string",
+    supersedes: "object",
+    force: "boolean",
+    store: "boolean",
+    recordClass: "string",
+    purpose: "string",
+    token: "string",
+  });
+  if (options.supersedes !== undefined) {
+    checkString(options.supersedes.proof, "supersedes.proof");
+    checkString(options.supersedes.reason, "supersedes.reason");
+  }
+  if (!options.store && (options.recordClass ?? options.purpose) !== undefined)
+    throw new AttestryError("USAGE", "The options recordClass and purpose require store: true.");
+  if (!isFile(path))
+    throw new AttestryError("USAGE_FILE", `${path} is not a file. Call notarize for each file of a folder.`, {
+      data: { path },
+    });
+}
+
+function isFile(path: string): boolean {
+  try {
+    return statSync(path).isFile();
+  } catch (error) {
+    throw fileError(error, path, "read");
+  }
+}

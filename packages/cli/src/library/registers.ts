@@ -1,0 +1,105 @@
+/** The library's calls for registers. */
+import { AttestryError, decodeBase64Url } from "@attestry/core";
+import { createRegisterClient, type RegisterClient, type RegisterRecord } from "@attestry/core/client";
+import { parseStep, partyOf } from "@attestry/core/register";
+import { describeApplication, sign, submitApplication } from "../register/apply.ts";
+import { tokenIfAny } from "../register/notary.ts";
+import { signPass } from "../register/pass.ts";
+import { wordsFor } from "../register/words.ts";
+import { contactNotary } from "../settings/contact.ts";
+import { dataFolder, serverUrl, wholeNumber } from "../settings/settings.ts";
+import { checkOptions, checkString, defined, keyOf, notaryOptions } from "./arguments.ts";
+import type { Application, ApproveOptions, PartyKey, ReadOptions, StepOptions } from "./types.ts";
+
+const readOptions = { ...notaryOptions, key: "object", token: "string" } as const;
+
+export async function readRecord(register: string, record: string, options: ReadOptions): Promise<RegisterRecord> {
+  checkString(record, "The record's number");
+  checkOptions(options, readOptions);
+  return (await connect(register, options)).record(register, record);
+}
+
+export async function readApplication(register: string, number: number, options: ReadOptions): Promise<Application> {
+  const checked = wholeNumber(String(number), "The application's number", 0, Number.MAX_SAFE_INTEGER);
+  checkOptions(options, readOptions);
+  const { application, words } = await describeApplication(await connect(register, options), register, checked);
+  return { ...application, register, changes: words.changes };
+}
+
+export async function applyForStep(
+  target: readonly [register: string, record: string, step: string],
+  options: StepOptions,
+): Promise<Application> {
+  const [register, record, step] = target;
+  checkString(record, "The record's number");
+  checkString(step, "The step's name");
+  const key = keyOf(options);
+  checkOptions(options, {
+    ...readOptions,
+    instrument: "string[]",
+    from: "string or object",
+    to: "string or object",
+    name: "string",
+    share: "string",
+    add: "string",
+    for: "string or object",
+    forName: "string",
+    amount: "string",
+    until: "string",
+    end: "string[]",
+    set: "object",
+    parcel: "string[]",
+    into: "string[]",
+    with: "string[]",
+    holds: "object",
+    ranks: "string[]",
+    link: "string[]",
+  });
+  const { from, to, for: beneficiary, set = {}, holds = {} } = options;
+  const change = defined({
+    ...options,
+    from: from && partyText(from, "from"),
+    to: to && partyText(to, "to"),
+    for: beneficiary && partyText(beneficiary, "for"),
+    set: Object.entries(set).map(([field, value]) => pair("set", field, value)),
+    holds: Object.entries(holds).map(([number, holder]) => pair("holds", number, partyText(holder, "holds"))),
+  });
+  const { state, words } = await submitApplication(target, await connect(register, options), change, async () => key);
+  const { changes } = words ?? wordsFor(parseStep(decodeBase64Url(state.step)).change);
+  return { ...state, register, changes };
+}
+
+export async function approveStep(application: Application, options: ApproveOptions): Promise<Application> {
+  if (typeof application?.step !== "string")
+    throw new AttestryError("USAGE", "approveStep takes the result of applyForStep or readApplication.");
+  const key = keyOf(options);
+  checkOptions(options, { ...readOptions, lift: "string[]" });
+  // If it was refused at once, its number belongs to another application by now.
+  if (application.state === "refused") return application;
+  const { register, changes } = application;
+  const state = await sign(await connect(register, options), register, application, key, options.lift);
+  return { ...state, register, changes };
+}
+
+/** A client for a notary that has the pinned keys. It shows a pass if there is a key. */
+async function connect(register: string, options: ReadOptions): Promise<RegisterClient> {
+  checkString(register, "The register's name");
+  const key = options.key === undefined ? undefined : keyOf(options);
+  const [url, data] = [serverUrl(options.server), dataFolder(options.data)];
+  const { origin } = (await contactNotary(url, data)).status;
+  const token = options.token ?? tokenIfAny({ data });
+  return createRegisterClient({ url, ...defined({ token }), pass: key && (() => signPass(key, origin)) });
+}
+
+/** A party as the commands take it. */
+function partyText(party: PartyKey, option: string): string {
+  if (typeof party === "string") return party;
+  if (party?.publicKey !== undefined) return partyOf(party.publicKey);
+  throw new AttestryError("USAGE", `The option ${option} takes a loaded key, or the path of a public key.`);
+}
+
+/** A name and its value as the commands take them. */
+function pair(option: string, name: string, value: string): string {
+  if (!name.includes("=") && typeof value === "string") return `${name}=${value}`;
+  throw new AttestryError("USAGE", `In the option ${option}, "${name}" must be a name without "=" for a string.`);
+}

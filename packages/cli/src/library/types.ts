@@ -1,0 +1,167 @@
+/**
+ * The options and results of the library's calls. Users' compilers read this file, so it imports only from
+ * `@attestry/core`. `npm run docs` makes the reference from its comments.
+ */
+import type { Check, PublicKey, Report, SegmentsReport, Signer, Trust, Verdict } from "@attestry/core";
+import type { ApplicationState } from "@attestry/core/client";
+
+/** Where the notary is, and where this machine keeps its own files. */
+export interface NotaryOptions {
+  /** The notary's address. Default: `$ATTESTRY_SERVER`, or `http://127.0.0.1:8080`. */
+  readonly server?: string | undefined;
+  /** The folder with the pinned keys of logs and unfinished uploads. Default: `$ATTESTRY_DATA`, or `~/.attestry`. */
+  readonly data?: string | undefined;
+}
+
+/** How a key file is found and opened. */
+export interface KeyOptions {
+  /** For an encrypted key. Default: `$ATTESTRY_PASSPHRASE`. */
+  readonly passphrase?: string | undefined;
+  /** The folder whose `keys/issuer.pem` is the default key. Default: `$ATTESTRY_DATA`, or `~/.attestry`. */
+  readonly data?: string | undefined;
+}
+
+/** Who signs a file, and what is stated about it. */
+export interface NotarizeOptions extends NotaryOptions {
+  /** From `loadKey`, or your own `Signer`. The notary must have enrolled it. */
+  readonly key: Signer;
+  /** The number of the record that the file belongs to. It is public. Default: the file's hash. */
+  readonly subject?: string | undefined;
+  /** The media type. Default: by the file's extension. */
+  readonly type?: string | undefined;
+  /** The issuer's name. Default: the one that the key is enrolled under. */
+  readonly issuer?: string | undefined;
+  /** The path of the key's certificates, up to their root. */
+  readonly chain?: string | undefined;
+  /** The folder for the proof. Default: beside the file. */
+  readonly out?: string | undefined;
+  /** The path of an earlier file's proof, which this file replaces, and the public reason. */
+  readonly supersedes?: { readonly proof: string; readonly reason: string } | undefined;
+  /** Notarizes a file again that has a proof, even if it changed. The earlier proof is kept. */
+  readonly force?: boolean | undefined;
+  /** Also stores the file in the notary's vault. An interrupted upload resumes at the next call. */
+  readonly store?: boolean | undefined;
+  /** With `store`: the class that sets the retention. */
+  readonly recordClass?: string | undefined;
+  /** With `store`: the purpose, for the custody record. Default: `storing`. */
+  readonly purpose?: string | undefined;
+  /** With `store`: a token with the role creator. Default: `$ATTESTRY_TOKEN`, or `admin.token` in `data`. */
+  readonly token?: string | undefined;
+}
+
+/** A file that has a proof. */
+export interface Notarized {
+  /** `already`: it had a proof of this content, so nothing was registered. */
+  readonly status: "notarized" | "already";
+  /** The path of its proof. */
+  readonly proof: string;
+  /** Its SHA-256, in hexadecimal. */
+  readonly hash: string;
+  /** Its entry in the log; absent with `already`. */
+  readonly index?: number;
+  /** With `store`: its id in the vault. */
+  readonly object?: string;
+}
+
+/** Where a file's proof is, and whom you trust. */
+export interface VerifyFileOptions extends NotaryOptions {
+  /** The path of the proof. Default: `FILE.proof`; if that is missing, the notary is asked for one. */
+  readonly proof?: string | undefined;
+  /** The path of a trust file, or the result of `parseTrustFile`. Default: a log's keys are pinned at first contact. */
+  readonly trust?: string | Trust | undefined;
+  /** Uses no network, so a revocation that is not in the proof goes unnoticed. */
+  readonly offline?: boolean | undefined;
+  /** Milliseconds to wait for each answer of the notary. Default: 30,000. */
+  readonly timeout?: number | undefined;
+}
+
+/** The verdict on a file. It also has the other members of `Report`, such as `statement` and `notAfter`. */
+export interface FileVerification extends Omit<Report, "verdict" | "checks"> {
+  /** Only `verified` is a pass. */
+  readonly verdict: Verdict | "issuer_revoked";
+  /** The verdict as a sentence for people. */
+  readonly summary: string;
+  /** Each check, with its result and what it relies on. */
+  readonly checks: readonly (Omit<Check, "name"> & { readonly name: Check["name"] | "proof" })[];
+  /** Set if the verdict is `verified`, but the notary did not say whether the record was revoked or replaced. */
+  readonly unanswered?: true | undefined;
+  /** For a recording: which of its segments the file holds. */
+  readonly segments?: SegmentsReport | undefined;
+  /** Show these whatever the verdict. */
+  readonly warnings: readonly string[];
+}
+
+/** Who reads a register. Without a key or a token, you see what is public. */
+export interface ReadOptions extends NotaryOptions {
+  /** The key of a party or an official, who may see more. */
+  readonly key?: Signer | undefined;
+  /** A registrar's token shows names. Default: `$ATTESTRY_TOKEN`, or `admin.token` in `data` if it exists. */
+  readonly token?: string | undefined;
+}
+
+/** The applicant, and the change. `attestry register steps REGISTER` lists what each step may change. */
+export interface StepOptions extends ReadOptions {
+  /** The applicant's key, which signs the application. */
+  readonly key: Signer;
+  /** The paths of the supporting documents. Only their hashes are sent. */
+  readonly instrument?: readonly string[] | undefined;
+  /** The holder who gives a share. A name works too, if you may read names. */
+  readonly from?: PartyKey | undefined;
+  /** Who receives the share, holds the new record, or benefits from the added entry. */
+  readonly to?: PartyKey | undefined;
+  /** The name of `to`. It is stored encrypted. */
+  readonly name?: string | undefined;
+  /** The fraction of the whole, such as `1/2`. Default: all that `from` holds. */
+  readonly share?: string | undefined;
+  /** The kind of entry to add, such as `mortgage`. */
+  readonly add?: string | undefined;
+  /** Who benefits from the added entry if `to` receives a share, such as the buyer's lender. */
+  readonly for?: PartyKey | undefined;
+  /** The name of `for`. It is stored encrypted. */
+  readonly forName?: string | undefined;
+  /** The added entry's amount, such as `250,000.00 EUR`. */
+  readonly amount?: string | undefined;
+  /** The day on which the added entry expires, such as `2030-12-31`. */
+  readonly until?: string | undefined;
+  /** The ids of the entries to end. */
+  readonly end?: readonly string[] | undefined;
+  /** The fields to set, with their values. They are stored encrypted. */
+  readonly set?: Readonly<Record<string, string>> | undefined;
+  /** The land of a new record, with square meters: `["P1:400"]`. */
+  readonly parcel?: readonly string[] | undefined;
+  /** The records that a split or merge opens: `["4711a=P1:400", "4711b=P2:260"]`. */
+  readonly into?: readonly string[] | undefined;
+  /** The other records to merge. */
+  readonly with?: readonly string[] | undefined;
+  /** The holders of records in `into`. Default: the current holders. */
+  readonly holds?: Readonly<Record<string, PartyKey>> | undefined;
+  /** The ids of the charges, in their new order. */
+  readonly ranks?: readonly string[] | undefined;
+  /** Related records: `["freeze=land/4711"]`. */
+  readonly link?: readonly string[] | undefined;
+}
+
+/** A party: a loaded key, the path of a PEM file with its public key, or a key or id as the commands print them. */
+export type PartyKey = string | { readonly publicKey: PublicKey };
+
+/** Who approves. */
+export interface ApproveOptions extends ReadOptions {
+  /** The key of a party or an official whose approval the rules require. */
+  readonly key: Signer;
+  /** As a court: the ids of entries that would block the step, to override them. */
+  readonly lift?: readonly string[] | undefined;
+}
+
+/** An application for a step. It also has the other members of `ApplicationState`, such as `missing` and `reason`. */
+export interface Application extends ApplicationState {
+  /** The register's name. */
+  readonly register: string;
+  /** Its number in the register. */
+  readonly application: number;
+  /** Only `registered` has changed the record. `refused` is final. */
+  readonly state: "received" | "waiting" | "registered" | "refused";
+  /** Why it waits or was refused, as a sentence for people. */
+  readonly message: string;
+  /** What the step changes, a line for each change. */
+  readonly changes: readonly string[];
+}

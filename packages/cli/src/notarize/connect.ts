@@ -1,0 +1,74 @@
+/** What comes before the first file: checks of the options, the notary's keys, the clock and the issuer. */
+import { AttestryError, checkClaims, type Relation } from "@attestry/core";
+import {
+  checkClock,
+  createVaultClient,
+  type NotaryClient,
+  recordClassName,
+  type VaultClient,
+} from "@attestry/core/client";
+import { mediaTypeForm } from "../files/media-type.ts";
+import { contactNotary } from "../settings/contact.ts";
+import type { Identity } from "../settings/identity.ts";
+import { checkForm, checkText } from "../settings/settings.ts";
+import type { VaultConnection } from "./store.ts";
+
+/** What the user states about the files. */
+interface Claims {
+  readonly subject?: string | undefined;
+  readonly type?: string | undefined;
+  readonly reason?: string | undefined;
+  readonly purpose?: string | undefined;
+  readonly recordClass?: string | undefined;
+}
+
+/** Time-out for one part on a slow connection, in milliseconds. What arrived by then counts. */
+const vaultTimeout = 120_000;
+
+/** @throws as `contactNotary` and `checkClock`; USAGE or MALFORMED_STATEMENT for claims that would be refused */
+export async function connectIssuer(
+  { server, data, token }: { readonly server: string; readonly data: string; readonly token: string | undefined },
+  claims: Claims,
+  relation: Relation | undefined,
+  identify: (notary: NotaryClient) => Promise<Identity>,
+): Promise<VaultConnection & { readonly origin: string }> {
+  const { notary, status } = await contactNotary(server, data);
+  await checkClock({ url: server });
+  const identity = await identify(notary);
+  checkStatement(claims, identity, relation);
+  const vault = createVaultClient({ url: server, ...(token && { token }), timeout: vaultTimeout });
+  if (claims.recordClass !== undefined) await checkClass(vault, claims.recordClass);
+  const after = await notary.newestCheckpoint();
+  return { notary, identity, ...(after && { after }), vault, origin: status.origin };
+}
+
+/** @throws USAGE */
+export function checkValues({ subject, type, reason, purpose, recordClass }: Claims): void {
+  checkText("--subject", subject);
+  checkText("--type", type);
+  checkForm("--type", type, mediaTypeForm);
+  checkText("--reason", reason);
+  checkText("--purpose", purpose);
+  checkForm("--record-class", recordClass, recordClassName);
+}
+
+/** @throws USAGE */
+async function checkClass(vault: VaultClient, name: string): Promise<void> {
+  const known = (await vault.recordClasses()).map((one) => one.name);
+  if (known.includes(name)) return;
+  throw new AttestryError("USAGE", `--record-class takes ${known.join(", ")}, not "${name}".`, { data: { known } });
+}
+
+/** Reports errors that would affect every file's statement at once. @throws MALFORMED_STATEMENT */
+function checkStatement(options: Claims, { issuer }: Identity, relation: Relation | undefined): void {
+  const { subject = "-", type } = options;
+  const digest = new Uint8Array(32);
+  checkClaims({
+    issuer,
+    subject,
+    issuedAt: 0,
+    digest,
+    ...(type && { contentType: type }),
+    ...(relation && { relation }),
+  });
+}

@@ -1,0 +1,41 @@
+/** Follows a page of the manual as a reader does: types its `sh` blocks, and compares the `text` block after each. */
+import assert from "node:assert/strict";
+import { execFile } from "node:child_process";
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { promisify } from "node:util";
+
+const root = join(import.meta.dirname, "../../..");
+const separator = "--- next block ---\n";
+
+/** The pages run one after the other in one shell. In expected output, `…` stands for any text within a line. */
+export async function followPages(pages: readonly string[], env: NodeJS.ProcessEnv): Promise<void> {
+  const steps = pages.flatMap((page) => {
+    const found = [...readPage(page).matchAll(/^```sh\n(.*?)^```\n(?:\n```text\n(.*?)^```)?/gms)];
+    assert.ok(found.length > 0, `${page} has no commands`);
+    return found.map(([, commands = "", expected = ""]) => ({ commands, expected }));
+  });
+  const script = steps.map(({ commands }) => `${commands}printf -- '${separator}'\n`).join("");
+  const { stdout, stderr } = await promisify(execFile)("sh", ["-c", script], { cwd: env["HOME"], env });
+  assert.equal(stderr, "");
+  const outputs = stdout.split(separator);
+  for (const [at, { commands, expected }] of steps.entries()) {
+    const lines = expected.split("\n").filter(Boolean);
+    const patterns = lines.map((line) => `^${line.split("…").map(literally).join(".*")}$`);
+    assert.match(outputs[at] ?? "", new RegExp(patterns.join("[^]*"), "m"), `${commands}printed:\n${outputs[at]}`);
+  }
+}
+
+/** The data folder with which the tutorial's reader starts the notary in another terminal. */
+export function tutorialData(home: string): string {
+  const [, folder] = /^attestry up --data ~\/(\S+)$/m.exec(readPage("docs/tutorial.md")) ?? [];
+  return join(home, folder ?? assert.fail("the tutorial starts no notary"));
+}
+
+function readPage(page: string): string {
+  return readFileSync(join(root, page), "utf8");
+}
+
+function literally(text: string): string {
+  return text.replace(/[\\^$.*+?()[\]{}|]/g, "\\$&");
+}

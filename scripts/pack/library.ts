@@ -1,0 +1,24 @@
+/** The types of the package's entry for Node, which refer to those of `@attestry/core` in the folder above them. */
+import { execFileSync } from "node:child_process";
+import { readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+
+const root = join(import.meta.dirname, "../..");
+const sources = join(root, "packages/cli/src/library");
+const names = ["index", "types"];
+
+export const libraryEntry: string = join(sources, "index.ts");
+
+export function writeLibraryTypes(outDir: string): void {
+  const options = ["--ignoreConfig", "--declaration", "--emitDeclarationOnly", "--noCheck", "--noResolve"];
+  const files = names.map((name) => join(sources, `${name}.ts`));
+  const compiler = join(root, "node_modules/typescript/bin/tsc");
+  execFileSync(process.execPath, [compiler, ...options, "--outDir", outDir, ...files], { stdio: ["ignore", 2, 2] });
+  for (const name of names) {
+    const path = join(outDir, `${name}.d.ts`);
+    const text = readFileSync(path, "utf8")
+      .replace(/"@attestry\/core(\/client)?"/g, '"..$1/index.js"')
+      .replaceAll('"./types.ts"', '"./types.js"');
+    writeFileSync(path, text);
+  }
+}
