@@ -7,7 +7,7 @@ import { Command } from "commander";
 import { commands } from "./program.ts";
 
 const root = join(import.meta.dirname, "../../..");
-const pages = globSync(["*.md", "docs/**/*.md", "vectors/*.md", "packages/core/*.md"], { cwd: root });
+const pages = globSync(["*.md", "docs/**/*.md", "{examples,vectors}/*.md", "packages/core/*.md"], { cwd: root });
 const read = (page: string): string => readFileSync(join(root, page), "utf8");
 const withoutCode = (text: string): string => text.replace(/^ *```.*?^ *```/gms, "");
 
@@ -41,6 +41,16 @@ test("every page of the manual can be reached from the README", () => {
       seen.add(join(dirname(page), link));
   const lost = pages.filter((page) => !seen.has(page) && page.startsWith("docs/"));
   assert.deepEqual(lost, []);
+});
+
+test("the index names every page, except the parts of the formats", () => {
+  const index = read("docs/README.md");
+  const missing = globSync("*.md", { cwd: join(root, "docs") }).filter((page) => !index.includes(`](${page})`));
+  assert.deepEqual(missing, ["README.md"]);
+});
+
+test("the library's ten lines are the example that the tests run", () => {
+  for (const page of ["README.md", "docs/library.md"]) assert.ok(read(page).includes(read("examples/sale.js")), page);
 });
 
 test("documents that comments and messages refer to exist", () => {

@@ -31,7 +31,7 @@ function readExports(root: string): Interfaces {
 }
 
 /** From the text, since types are gone at run time. The type checker sees to it that each name exists. */
-function exportsOf(file: string): string[] {
+export function exportsOf(file: string): string[] {
   const text = readFileSync(file, "utf8");
   const found = (pattern: RegExp): string[] => [...text.matchAll(pattern)].map(([, first = ""]) => first);
   return [

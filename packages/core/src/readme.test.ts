@@ -5,12 +5,12 @@ import { test } from "node:test";
 import { testLog, testSigner } from "../test-kit/log.ts";
 import * as core from "./index.ts";
 
-const readme = readFileSync(join(import.meta.dirname, "../../../README.md"), "utf8");
+const page = readFileSync(join(import.meta.dirname, "../../../docs/library.md"), "utf8");
 
-test("the README's example runs unchanged, and says who signed", async () => {
+test("the manual's example runs unchanged, and says who signed", async () => {
   const [, code] =
-    /<!-- example: run by packages\/core\/src\/readme\.test\.ts -->\n```ts\n([\s\S]+?)```/.exec(readme) ?? [];
-  assert.ok(code !== undefined, "the README has no example any more");
+    /<!-- example: run by packages\/core\/src\/readme\.test\.ts -->\n```ts\n([\s\S]+?)```/.exec(page) ?? [];
+  assert.ok(code !== undefined, "the manual has no example any more");
   const [, names = ""] = /^import \{ (.+) \} from "@attestry\/core";\n/.exec(code) ?? [];
   const signer = testSigner();
   const log = testLog("log.example.gov/1", 1_790_000_000);
@@ -47,8 +47,8 @@ test("the README's example runs unchanged, and says who signed", async () => {
   assert.equal(said[0], "https://clerk.example.gov");
 });
 
-test("every name that the README imports is exported", () => {
-  for (const [, names = ""] of readme.matchAll(/import \{ (.+) \} from "@attestry\/core"/g)) {
+test("every name that the manual imports is exported", () => {
+  for (const [, names = ""] of page.matchAll(/import \{ (.+) \} from "@attestry\/core"/g)) {
     for (const name of names.split(", ")) assert.ok(name in core, name);
   }
 });

@@ -1,0 +1,38 @@
+/** The reference of commands, from their own help. */
+import { Command } from "commander";
+import { commands } from "../../packages/cli/src/program.ts";
+
+export async function commandsPage(): Promise<string> {
+  const program = new Command("attestry");
+  for (const { name, summary, load } of commands)
+    (await load()).configure(program.command(name).summary(summary).helpCommand(false));
+  const rows = commands.map(({ name, summary }) => `| [${name}](#attestry-${name}) | ${summary} |`);
+  return `# Commands
+
+What \`attestry COMMAND --help\` prints, for every command. \`npm run docs\` writes this page.
+
+The exit code is 0 for done or verified, 1 for a negative verdict, 2 for wrong usage, and 3 for unknown: try again later.
+
+| command | does |
+|---|---|
+${rows.join("\n")}
+
+${program.commands.flatMap((command) => sections(command, "## attestry")).join("\n")}`;
+}
+
+function sections(command: Command, parent: string): string[] {
+  const heading = `${parent} ${command.name()}`;
+  const own = `${heading}\n\n\`\`\`text\n${helpOf(command)}\n\`\`\`\n`;
+  return [own, ...command.commands.flatMap((one) => sections(one, `#${heading}`))];
+}
+
+function helpOf(command: Command): string {
+  let text = "";
+  command.configureHelp({ helpWidth: 110, minWidthToWrap: 20 });
+  command.configureOutput({ writeOut: (piece) => (text += piece), getOutHasColors: () => false });
+  command.outputHelp();
+  return text
+    .replace(/^ +-h, --help.*\n/m, "")
+    .replace(/^Options:\n(\n|$)/m, "")
+    .trimEnd();
+}

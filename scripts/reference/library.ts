@@ -1,0 +1,82 @@
+/** The reference of the library, from the declarations and comments of its source as the formatter lays them out. */
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import manifest from "../../package.json" with { type: "json" };
+import { exportsOf } from "../../packages/cli/test-kit/interfaces.ts";
+import { readManifest } from "../pack/core.ts";
+
+const root = join(import.meta.dirname, "../..");
+const read = (path: string): string => readFileSync(join(root, "packages", path), "utf8");
+const comment = String.raw`/\*\*((?:(?!\*/)[^])*)\*/\s*`;
+
+export function libraryPage(): string {
+  return `# Library reference
+
+Everything that \`attestry\` exports. [Use the library](library.md) is the introduction. \`npm run docs\` writes this page
+from the source.
+
+## Calls
+
+These need Node.
+
+${calls(read("cli/src/library/index.ts")).join("\n")}
+## Options and results
+
+${types(read("cli/src/library/types.ts")).join("\n")}
+## Reports
+
+\`verify(options: VerifyOptions): Promise<Report>\` checks a proof without any I/O.
+
+${[...types(read("core/src/verify/verify.ts"), /^VerifyOptions$/), ...types(read("core/src/verify/report.ts"), /^(Report|Check|TimeBound|VouchedBy)$/)].join("\n")}
+## Lower levels
+
+The formats, checks and HTTP clients that the calls are made of. Your editor shows each name's type and comment.
+
+${entries().join("\n")}`;
+}
+
+function calls(source: string): string[] {
+  const found = source.matchAll(new RegExp(String.raw`${comment}export function (\w+)(\([^]*?\): [^\n]*) \{\n`, "g"));
+  return [...found].map(
+    ([, about, name, signature]) => `### ${name}\n\n\`\`\`ts\n${name}${signature}\n\`\`\`\n\n${prose(about)}\n`,
+  );
+}
+
+function types(source: string, wanted = /./): string[] {
+  const declaration = String.raw`export (?:interface (\w+)(?: extends ([^\n]*))? \{\n([^]*?)\n\}|type (\w+) = ([^\n]*);)`;
+  const found = source.matchAll(new RegExp(`(?:${comment})?${declaration}`, "g"));
+  return [...found].flatMap(([, about, name, parent, body, alias = "", definition]) => {
+    if (!wanted.test(name ?? alias)) return [];
+    const parts = [
+      `### ${name ?? alias}`,
+      [prose(about), parent && `Extends \`${parent}\`.`].filter(Boolean).join(" "),
+      body === undefined ? `\`${definition}\`` : members(body),
+    ];
+    return `${parts.filter(Boolean).join("\n\n")}\n`;
+  });
+}
+
+function members(body: string): string {
+  const member = String.raw`(?<=^  )(?:${comment})?readonly (\w+\??): ((?:\{\n[^]*?\n  \}|[^\n])*);$`;
+  const rows = [...body.matchAll(new RegExp(member, "gm"))].map(([, about, name, type = ""]) => {
+    const short = type.replace(/ \| undefined$|readonly /g, "").replace(new RegExp(comment, "g"), "");
+    const cells = [`\`${name}\``, `\`${short.replace(/\s+/g, " ")}\``, prose(about)];
+    return `| ${cells.map((cell) => cell.replaceAll("|", "\\|")).join(" | ")} |`;
+  });
+  return ["| member | type | meaning |", "|---|---|---|", ...rows].join("\n");
+}
+
+function entries(): string[] {
+  const core = join(root, "packages/core");
+  const { exports } = readManifest(core);
+  return Object.keys(manifest.exports).map((path) => {
+    const listed = exportsOf(join(core, String(exports[path])))
+      .toSorted()
+      .map((name) => `\`${name}\``);
+    return `### attestry${path.slice(1)}\n\n${listed.join(", ")}\n`;
+  });
+}
+
+function prose(text = ""): string {
+  return text.replace(/\s*\n\s*\*? ?/g, " ").trim();
+}

@@ -1,0 +1,13 @@
+/** The pages of the manual that are generated from the source. */
+import { join } from "node:path";
+import { commandsPage } from "./commands.ts";
+import { errorsPage } from "./errors.ts";
+import { libraryPage } from "./library.ts";
+
+/** Each page's text, by its absolute path. */
+export async function referencePages(): Promise<Map<string, string>> {
+  const pages = { commands: await commandsPage(), errors: errorsPage, "library-reference": libraryPage() };
+  return new Map(
+    Object.entries(pages).map(([name, text]) => [join(import.meta.dirname, `../../docs/${name}.md`), text]),
+  );
+}
