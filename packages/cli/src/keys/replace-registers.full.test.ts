@@ -1,4 +1,4 @@
-/** The row of the registers' key in docs/keys.md. */
+/** The section on the registers' key in docs/keys.md. */
 import assert from "node:assert/strict";
 import { spawn } from "node:child_process";
 import { once } from "node:events";
