@@ -73,7 +73,7 @@ async function readStored(
       next = fetch(index + 1); // fetched while this one is hashed and used
       hash.memory.set(opened.plaintext);
       await Promise.all([hash.update(opened.plaintext.length), take(index, opened.plaintext)]);
-      (opened.plaintext.buffer as ArrayBuffer).transfer(0); // nobody else has it; decision 37
+      (opened.plaintext.buffer as ArrayBuffer).transfer(0); // nobody else has it; docs/decisions/vault.md
       continue;
     }
     const isTail = row.tail?.index === index;
