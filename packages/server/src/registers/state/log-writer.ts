@@ -4,15 +4,13 @@
  * is never signed again, since anybody who can write the database could have put it there.
  */
 import { AttestryError, isAttestryError, parseStatement, type Statement, sha256 } from "@attestry/core";
-import { createLock } from "@attestry/core/lock";
 import type { StatedFact } from "@attestry/core/map";
 import { pause } from "@attestry/core/retry";
 import type { NotaryIssuer } from "../../access/notary-issuer.ts";
-import type { Fact } from "../../log/map/own-state.ts";
-import type { NewPending, Pending, RegisterStore, Secret } from "../store.ts";
+import type { Pending, RegisterStore, Secret } from "../store.ts";
 import type { Blinding } from "./blinding.ts";
-import { type NewEntry, signEntries } from "./entries.ts";
-import { encodeTally, parseTally, tallyName } from "./facts.ts";
+import type { NewEntry } from "./entries.ts";
+import { createStaging, type Staged } from "./staging.ts";
 
 export interface RegisterLogWriter {
   /**
@@ -45,20 +43,16 @@ const batchLength = 2048;
 /** Milliseconds that a reader waits for another notary to write its rows, and between two polls. */
 const [longestWait, lookInterval] = [3000, 10];
 
-/** A pending item, its facts, and its waiting caller. */
-interface Waiting {
-  readonly pending: Pending;
-  readonly facts: readonly StatedFact[];
+/** A pending item with its waiting caller. */
+interface Waiting extends Staged {
   readonly done: PromiseWithResolvers<number>;
 }
 
 export function createRegisterLogWriter(parts: RegisterLogWriterParts): RegisterLogWriter {
-  const { store, issuer, blinding } = parts;
+  const { store, issuer } = parts;
   /** What is pending in the store, the oldest first. */
   const queue: Waiting[] = [];
-  /** By register: the newest tally, which may still be on its way to the log. */
-  const tallies = new Map<string, Fact>();
-  const tallying = createLock();
+  const staging = createStaging(parts);
   let working: Promise<void> | undefined;
   let settling: Promise<void> | undefined;
   /** Whether the log failed to accept a batch, or the previous run's pending items have not been checked yet. */
@@ -103,7 +97,7 @@ export function createRegisterLogWriter(parts: RegisterLogWriterParts): Register
     const refused = batch.filter((_, at) => typeof results[at] !== "number").map(({ pending }) => pending);
     await apply(taken, results.filter((result) => typeof result === "number")); // biome-ignore format: one line
     if (refused.length > 0) {
-      tallies.clear();
+      staging.forgetTallies();
       await store.withdraw(refused);
     }
     if (taken.some(({ kind }) => kind === "rules")) await parts.onRules();
@@ -170,45 +164,13 @@ export function createRegisterLogWriter(parts: RegisterLogWriterParts): Register
     }
   }
 
-  /** Adds each register's next tally to the first of its entries, if the entries change it. */
-  async function withTallies(entries: readonly NewEntry[], next: Map<string, Fact>): Promise<NewEntry[]> {
-    const facts = await blinding.open(issuer);
-    const all = [...entries];
-    for (const [register, own] of Map.groupBy(entries, (one) => one.register)) {
-      const [logged] = (await facts.read([tallyName(register)])) as [Fact];
-      const known = tallies.get(register);
-      const fact = known !== undefined && known.version > logged.version ? known : logged;
-      const before = parseTally(fact);
-      const records = own.reduce((sum, { opened = 0 }) => sum + opened, before.records);
-      const lastNumber = own.reduce((last, { application = 0 }) => Math.max(last, application), before.lastNumber);
-      if (records === before.records && lastNumber === before.lastNumber) continue;
-      const value = encodeTally({ records, lastNumber });
-      const first = own.find(({ application }) => application !== undefined) as NewEntry;
-      all[all.indexOf(first)] = { ...first, facts: [...first.facts, facts.next(fact, value)] };
-      next.set(register, { ...fact, version: fact.version + 1, value });
-    }
-    return all;
-  }
-
-  /** Tallies are stored in the order of their versions, so that a crash leaves no gap among them. */
-  function addPending(entries: readonly NewEntry[], secrets: readonly Secret[]): Promise<readonly Stored[]> {
-    return tallying.run(async () => {
-      const next = new Map<string, Fact>();
-      const signed = await signEntries(issuer, await withTallies(entries, next));
-      const adding = store.addPending(signed.map(({ pending }): NewPending => pending), secrets); // biome-ignore format: one line
-      const added = await adding;
-      for (const [register, fact] of next) tallies.set(register, fact);
-      return added.map((pending, at) => ({ pending, facts: signed[at]?.facts ?? [] }));
-    });
-  }
-
   return {
     async write(entries, secrets = []) {
       if (entries.length === 0) return undefined;
       const stored = await store
-        .durably(() => addPending(entries, secrets))
+        .durably(() => staging.stage(entries, secrets))
         .catch((error: unknown) => {
-          tallies.clear();
+          staging.forgetTallies();
           throw error;
         });
       const indexes = stored.map(({ pending, facts }) => enqueue(pending, facts));
@@ -230,7 +192,7 @@ export function createRegisterLogWriter(parts: RegisterLogWriterParts): Register
     },
     lookAgain() {
       queue.length = 0; // the waiting callers already have the error
-      tallies.clear();
+      staging.forgetTallies();
       isStuck = true;
       isRead = false;
     },
@@ -242,8 +204,6 @@ export function createRegisterLogWriter(parts: RegisterLogWriterParts): Register
     },
   };
 }
-
-type Stored = Pick<Waiting, "pending" | "facts">;
 
 /** Whether all that is pending now is settled within some seconds. */
 export async function othersSettle(store: RegisterStore): Promise<boolean> {

@@ -8,6 +8,7 @@ import type { RegisterStore } from "../store.ts";
 import { type Blinding, createBlinding } from "./blinding.ts";
 import { lockKeysOf, type ReadContext } from "./context.ts";
 import { createRegisterLogWriter, type RegisterLogWriter } from "./log-writer.ts";
+import { createNumbering } from "./numbering.ts";
 import { createProver, type ReadSet } from "./prover.ts";
 import { createReader } from "./reader.ts";
 import { openRuleBook, type RuleBook } from "./rule-book.ts";
@@ -77,7 +78,7 @@ export async function openRegisterState(parts: RegisterStateParts): Promise<Regi
     blinding,
     issuer,
     rules,
-    numbering: createKeyedLock(),
+    numbering: createNumbering(),
     marking: createKeyedLock(),
     now,
   };

@@ -33,6 +33,7 @@ import { createDraft, type Draft } from "./draft.ts";
 import { type NewEntry, stateEntry } from "./entries.ts";
 import { type ItemId, registersSubject, rulesName } from "./facts.ts";
 import type { RegisterLogWriter } from "./log-writer.ts";
+import type { Numbering } from "./numbering.ts";
 import type { Prover, ReadSet } from "./prover.ts";
 import type { RegisterReader } from "./reader.ts";
 import type { RuleBook, RuleFile, RuleWriter } from "./rule-book.ts";
@@ -43,7 +44,7 @@ import { hashesOf, markValues } from "./values.ts";
 export interface RegisterWriter {
   /** The register's next application number. It is used up only by an application or step that has it. */
   nextNumber(register: string): Promise<number>;
-  /** Calls `use` with `nextNumber`. Nobody else gets one until it has resolved. */
+  /** As `nextNumber`, for transactions that run beside others: each gets a number of its own. */
   withNextNumber<T>(register: string, use: (number: number) => Promise<T>): Promise<T>;
   /**
    * Stores the application, new or not, in its next state, and returns it.
@@ -84,8 +85,7 @@ export interface WriterParts {
   readonly blinding: Blinding;
   readonly issuer: NotaryIssuer;
   readonly rules: RuleBook & RuleWriter;
-  /** By register. */
-  readonly numbering: KeyedLock<string>;
+  readonly numbering: Numbering;
   /** By hash of a name or value: steps on different records may bring the same. */
   readonly marking: KeyedLock<string>;
   /** Whole seconds of Unix time. */
@@ -176,7 +176,7 @@ export function createWriter(parts: WriterParts, { prover, seen, reader }: Readi
 
   return {
     nextNumber,
-    withNextNumber: (register, use) => numbering.run([register], async () => use(await nextNumber(register))),
+    withNextNumber: (register, use) => numbering.withNumber(register, () => nextNumber(register), use),
     async putApplication(application, status, secrets = []) {
       const { register, number, supplied } = application;
       const next = withTimes({ ...transition(application, status), supplied: [...supplied, ...hashesOf(secrets)] });
