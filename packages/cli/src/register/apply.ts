@@ -17,7 +17,7 @@ import type { ExitCode } from "../command.ts";
 import { hashFile } from "../files/hash-file.ts";
 import { type Output, plain } from "../terminal/output.ts";
 import { type ChangeOptions, type RecordNow, readChange } from "./change.ts";
-import { openSigner, readerForSigner, type SigningOptions } from "./pass.ts";
+import { openSigner, readApplication, type SigningOptions } from "./pass.ts";
 import { warnIfBehind } from "./show.ts";
 import { type ApplicationWords, wordsFor } from "./words.ts";
 
@@ -132,7 +132,7 @@ export async function approveApplication(
   options: ApproveOptions,
   output: Output,
 ): Promise<ExitCode> {
-  const client = await readerForSigner(register, options, output);
+  const [, client] = await readApplication(register, number, options, output);
   const { application, step, words } = await describeApplication(client, register, number);
   if (application.state === "received" || application.state === "waiting") {
     output.line(`You approve application ${number}: ${plain(step.name)} of ${plain(`${register} ${step.record}`)}`);

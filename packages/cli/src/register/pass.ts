@@ -1,6 +1,6 @@
 /** How the commands of `attestry register` open the user's key, and are recognized by it when they read. */
-import type { Signer } from "@attestry/core";
-import type { RegisterClient } from "@attestry/core/client";
+import { isAttestryError, type Signer } from "@attestry/core";
+import type { ApplicationState, RegisterClient } from "@attestry/core/client";
 import { encodePass, isPublicRegister, parseRules, passHash, passSeconds, signApproval } from "@attestry/core/register";
 import type { Command } from "commander";
 import { contactNotary } from "../settings/contact.ts";
@@ -45,7 +45,28 @@ export async function readerForSigner(
   output: Output,
 ): Promise<RegisterClient> {
   const client = reader(options);
-  return isPublicRegister(parseRules((await client.rules(register)).text)) ? client : readerWithPass(options, output);
+  return (await isPublic(client, register)) ? client : readerWithPass(options, output);
+}
+
+/** An application that the user goes on to sign, and the client that may see it. Some are shown to their parties alone. */
+export async function readApplication(
+  register: string,
+  number: number,
+  options: ReadingOptions,
+  output: Output,
+): Promise<[ApplicationState, RegisterClient]> {
+  const client = reader(options);
+  try {
+    if (await isPublic(client, register)) return [await client.application(register, number), client];
+  } catch (error) {
+    if (!isAttestryError(error) || error.code !== "NOT_FOUND") throw error;
+  }
+  const own = await readerWithPass(options, output);
+  return [await own.application(register, number), own];
+}
+
+async function isPublic(client: RegisterClient, register: string): Promise<boolean> {
+  return isPublicRegister(parseRules((await client.rules(register)).text));
 }
 
 export async function readerWithPass(options: ReadingOptions, output: Output): Promise<RegisterClient> {

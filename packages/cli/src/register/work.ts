@@ -15,7 +15,7 @@ import {
   addReaderKey,
   openSigner,
   type ReadingOptions,
-  readerForSigner,
+  readApplication,
   readerWithKey,
   type SigningOptions,
 } from "./pass.ts";
@@ -39,7 +39,11 @@ export function addWork(command: Command): void {
   );
   work.option("--record <number>", "on one record");
   work.option("--awaits <key>", "those that this key can approve");
-  work.option("--state <state>", "waiting, registered or refused", "waiting");
+  work.option(
+    "--state <state>",
+    "waiting (for officers, with the unlisted ones), received, registered or refused",
+    "waiting",
+  );
   action<WorkOptions>(work, ({ output }, options, register) => list(register as string, options, output));
 
   for (const [name, kind, what] of [
@@ -69,8 +73,7 @@ export async function answer(
 ): Promise<ExitCode> {
   checkText("--reason", options.reason);
   const { reason } = options;
-  const client = await readerForSigner(register, options, output);
-  const { step } = await client.application(register, number);
+  const [{ step }, client] = await readApplication(register, number, options, output);
   const hash = answerHash({ kind, about: encodeHex(sha256(decodeBase64Url(step))), reason });
   const approval = await signApproval(hash, await openSigner(options, output));
   const send = {
@@ -83,7 +86,8 @@ export async function answer(
 }
 
 async function list(register: string, options: WorkOptions, output: Output): Promise<ExitCode> {
-  const state = (["waiting", "registered", "refused"] as const).find((one) => one === options.state) ?? "waiting";
+  const state =
+    (["received", "waiting", "registered", "refused"] as const).find((one) => one === options.state) ?? "waiting";
   const query = {
     state,
     ...(options.record !== undefined && { record: options.record }),
@@ -99,6 +103,8 @@ async function list(register: string, options: WorkOptions, output: Output): Pro
     before = page.next;
     if (before === undefined || applications.length >= 1000) break;
   }
+  if (state === "waiting")
+    applications.push(...(await client.applications(register, { ...query, state: "received" })).applications);
   const answer = { applications, ...(behind !== undefined && { behind }) };
   output.value(answer);
   warnIfBehind(answer, output);

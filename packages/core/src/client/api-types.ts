@@ -31,7 +31,7 @@ export interface AdministrativeAction {
   /** ISO 8601, e.g. 2026-11-22T10:00:00Z */
   readonly time: string;
   readonly facts: Readonly<Record<string, unknown>>;
-  /** Deterministic CBOR, base64url */
+  /** Deterministic CBOR, base64url; empty if it has facts that your role may not see */
   readonly event: string;
 }
 
@@ -104,7 +104,8 @@ export interface ApplicationQuery {
   readonly record?: string;
   /** Key thumbprint: only applications that await this person */
   readonly party?: string;
-  readonly state?: "waiting" | "registered" | "refused";
+  /** `received`: signed, but not listed yet; for registrars and office holders */
+  readonly state?: "received" | "waiting" | "registered" | "refused";
   /** `next` of the previous page */
   readonly before?: number;
 }

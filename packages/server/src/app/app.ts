@@ -35,7 +35,7 @@ import { uploadRoutes } from "../vault/routes/uploads.ts";
 import { vaultRoutes } from "../vault/routes/vault.ts";
 import type { Vault } from "../vault/vault.ts";
 import type { Agency } from "./agency.ts";
-import { type Alarms, showAlarms } from "./alarms/alarms.ts";
+import type { Alarms } from "./alarms/alarms.ts";
 import type { Auditing } from "./audit/schedule.ts";
 import type { Networks } from "./networks.ts";
 import { auditRoutes } from "./routes/audits.ts";
@@ -139,7 +139,7 @@ export async function createApp(options: AppOptions): Promise<FastifyInstance> {
     noRegisters: options.noRegisters,
     auditing: options.auditing,
     notices: options.notices,
-    alarmsFor: ({ principal }) => showAlarms(options.alarms?.list() ?? [], principal),
+    alarmsFor: ({ principal }) => options.alarms?.show(principal) ?? {},
     networks: options.networks,
   };
   addAccessHook(app, options.access?.identify ?? createIdentify({ adminToken: options.adminToken }));

@@ -19,6 +19,7 @@ import type { Notary, NotaryOptions } from "../notary/notary.ts";
 import { openNotices } from "../notices/notices.ts";
 import type { OutboxTimes } from "../notices/outbox.ts";
 import { openRegisters } from "../registers/open.ts";
+import type { Registers } from "../registers/registers.ts";
 import type { StrangerLimits } from "../registers/state/allowance.ts";
 import { isLoopback } from "../system/loopback.ts";
 import { openTimeStampAuthority } from "../tsa/open.ts";
@@ -114,7 +115,16 @@ export async function startServer(options: ServerOptions): Promise<RunningServer
   const notices = await openNotices({ folder, origin: notary.origin, logger, times: options.noticeTimes });
   opening.defer(notices.close);
   const { mismatches } = notary.state;
-  const alarms = openAlarms({ folder, mismatches, notices, registry: notary.metrics.registry, logger });
+  let registers: Registers | undefined;
+  const isPublicRegister = (name: string): boolean => registers?.isPublic(name) === true;
+  const alarms = openAlarms({
+    folder,
+    mismatches,
+    notices,
+    isPublicRegister,
+    registry: notary.metrics.registry,
+    logger,
+  });
   opening.defer(alarms.close);
   const adminToken = await openAdminToken(folder.adminToken);
   const isProxied = options.trustProxy !== undefined && options.trustProxy !== false;
@@ -140,7 +150,7 @@ export async function startServer(options: ServerOptions): Promise<RunningServer
   });
   opening.defer(vault.close);
   let noRegisters: string | undefined;
-  const registers = await openRegisters({
+  registers = await openRegisters({
     folder,
     database,
     notary,

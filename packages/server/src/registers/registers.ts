@@ -23,6 +23,7 @@ import {
   type AnswerKind,
   answerHash,
   checkPass,
+  isPublicRegister,
   type Party,
   readApproval,
   type WrittenApproval,
@@ -45,7 +46,7 @@ import {
 } from "./extracts/extracts.ts";
 import { exportRecords } from "./import/export.ts";
 import { type Imported, type ImportOptions, importRecords } from "./import/import.ts";
-import { endOrder, type NewOrder, noOrder, readOrder, takeOrder } from "./orders/orders.ts";
+import { endOrder, type NewOrder, noOrder, takeOrder } from "./orders/orders.ts";
 import { type Erase, eraseValues } from "./records/erase.ts";
 import { findByHolder } from "./records/search.ts";
 import { approveRules, listProposals, proposeOfficials, proposeRules } from "./rules/proposals.ts";
@@ -78,6 +79,8 @@ export interface Registers {
   checkPass(register: string, pass: string): Promise<Party[]>;
   list(viewer: Viewer): Promise<Shown<RegisterSummary>[]>;
   title(register: string): string;
+  /** False also for an unknown register, and one whose rules are damaged. */
+  isPublic(register: string): boolean;
   record(register: string, number: string, viewer: Viewer): Promise<Shown<RegisterRecord>>;
   search(register: string, text: string, viewer: Viewer): Promise<Shown<FoundRecord>[]>;
   /** Numbers of the records with this holder or parcel. Case, accents and punctuation of a name are ignored. */
@@ -212,9 +215,10 @@ export function createRegisters(
       checkPass(pass, { origin: notary.origin, now: Date.now() / 1000, page: book.current(register).rules.page }),
     list: (viewer) => Promise.all(book.registers.map((register) => view(register, viewer).summary())),
     title: (register) => book.current(register).rules.title,
+    isPublic: (register) => book.registers.includes(register) && isPublicRegister(book.current(register).rules),
     async record(register, number, viewer) {
       const own = view(register, viewer);
-      const record = await reader.readRecord(register, number);
+      const record = await own.readRecord(number);
       return (record && (await own.record(record))) ?? fail(noRecord(register, number));
     },
     search: async (register, text, viewer) => search(context, view(register, viewer), text),
@@ -231,7 +235,7 @@ export function createRegisters(
     },
     async application(register, number, viewer) {
       const own = view(register, viewer);
-      const application = await reader.readApplication(register, number);
+      const application = await own.readApplication(number);
       return (application && (await own.application(application))) ?? fail(noApplication(register, number));
     },
     applications: async (register, query, viewer) => listApplications(context, view(register, viewer), query),
@@ -250,13 +254,13 @@ export function createRegisters(
       return showOrder(register, withParties(anybody, signersOf(given.approvals)), order, outcomes);
     },
     readOrder: async (register, number, viewer) =>
-      showOrder(register, viewer, await readOrder(context, register, number)),
+      showOrder(register, viewer, await view(register, viewer).readOrder(number)),
     async endOrder(register, number, withdrawal) {
       const { reason, signed } = withdrawal;
       // What is malformed is refused before the order is looked up.
       readApproval(signed);
       answerHash({ kind: "withdrawal", about: "0".repeat(64), reason });
-      const order = await readOrder(context, register, number);
+      const order = await view(register, anybody).readOrder(number);
       const hash = answerHash({ kind: "withdrawal", about: order.hash, reason });
       const viewer = await withSigner(book.current(register).rules, anybody, hash, signed);
       await showOrder(register, viewer, order);
@@ -276,7 +280,7 @@ export function createRegisters(
     },
     async versionStatus(register, number, version, viewer) {
       const own = view(register, viewer);
-      const record = await reader.readRecord(register, number);
+      const record = await own.readRecord(number);
       const found = record && (await own.found(record));
       const isOpen = record !== undefined && found?.state === record.state && version <= record.version;
       if (record !== undefined && (isOpen || (await hasExtract(context, notary, { register, number, version }))))

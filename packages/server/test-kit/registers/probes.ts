@@ -133,8 +133,11 @@ export function comparable({ status, headers }: Response, body: Buffer): string 
     ? body.toString().replace(/"step":"([\w-]{100,})"/g, (_, step: string) => readable(step))
     : `${body.length} bytes`;
   const lines = [...headers].filter(([name]) => name !== "date").map(([name, value]) => `${name}: ${value}`);
-  return [status, ...lines, text]
-    .join("\n")
+  return withoutRandom([status, ...lines, text].join("\n"));
+}
+
+export function withoutRandom(text: string): string {
+  return text
     .replace(/\d{4}-\d\d-\d\dT[\d:.]+Z|\b1[7-9]\d{8}(\d{3})?\b/g, "TIME")
     .replace(/127\.0\.0\.1:\d+/g, "HOST")
     .replace(/[\w+/-]{32,}=*/g, (word) => (/\d/.test(word) && !word.includes("v1/") ? "RANDOM" : word));

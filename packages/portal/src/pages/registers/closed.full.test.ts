@@ -2,7 +2,8 @@
 import assert from "node:assert/strict";
 import { generateKeyPairSync } from "node:crypto";
 import { test } from "node:test";
-import { startTestServer } from "../../../../server/test-kit/notary.ts";
+import { partyOf } from "@attestry/core/register";
+import { signerOf, startTestServer } from "../../../../server/test-kit/notary.ts";
 import { hashOf } from "../../../../server/test-kit/register.ts";
 import { countyAt, createPeople, populate } from "../../../../server/test-kit/registers/county.ts";
 import { buildIfNeeded, distFolder } from "../../../build.ts";
@@ -47,4 +48,27 @@ test("a birth is shown to its mother's passkey, and to nobody else", async (t) =
   await screenshot(page, "closed-record-party");
   await page.goto(`${site}/births/records/B1`);
   await page.getByText("There is no record with this number, or it is not public.").waitFor();
+});
+
+test("a buyer's own words reach the seller by a link, and nobody else before the seller approves", async (t) => {
+  if ((await openBrowser(t)) === undefined) return;
+  await buildIfNeeded();
+  const server = await startTestServer(t, { portal: distFolder });
+  const [county, people] = [countyAt(server), createPeople()];
+  await populate(county, people);
+  const { privateKey } = generateKeyPairSync("ec", { namedCurve: "P-256" });
+  const seller = partyOf(signerOf(privateKey).publicKey);
+  const holders = [{ name: "C. Roe", key: seller, share: [1, 1] as const }];
+  await county.admin.importRecords("land", { records: [{ number: "2", holders }] });
+  const change = [{ verb: "move", from: { party: seller }, to: { party: people.buyer.party }, share: [1, 1] }] as const;
+  const sale = await county.apply({ about: ["land", "2", "transfer"], change, set: { deposit: "10" } }, people.buyer);
+
+  const link = `${server.url.replace("127.0.0.1", "localhost")}/registers/land/applications/${sale.application}`;
+  const page = await openPhone(t, link, { passkey: privateKey });
+  await page.getByText("If it concerns you, show your passkey below.").waitFor();
+  await page.getByRole("button", { name: "Show with your passkey" }).click();
+  await page.getByText("deposit").first().waitFor();
+  await page.getByRole("button", { name: "Approve with your passkey" }).click();
+  await page.getByRole("heading", { name: "You have approved" }).waitFor();
+  assert.equal((await county.anybody.application("land", sale.application)).state, "waiting");
 });

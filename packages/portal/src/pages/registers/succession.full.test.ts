@@ -40,7 +40,7 @@ const deed = testFile("deed.txt", new TextEncoder().encode("Ana sells a part of 
 test("an owner divides a title and joins it with another, and each record leads to the others", async (t) => {
   if ((await openBrowser(t)) === undefined) return;
   await buildIfNeeded();
-  const { server, anybody, registrar, approve, officer, surveyor } = await startRegister(t, { portal: distFolder });
+  const { server, registrar, approve, officer, surveyor } = await startRegister(t, { portal: distFolder });
   const { privateKey } = generateKeyPairSync("ec", { namedCurve: "P-256" });
   const owner = { name: "Ana Moreau", key: partyOf(signerOf(privateKey).publicKey), share: [1, 1] } as const;
   const [buyer, bank] = [person(), person()];
@@ -62,7 +62,7 @@ test("an owner divides a title and joins it with another, and each record leads 
     await phone.getByRole("button", { name: "Approve with your passkey" }).click();
     await phone.getByRole("heading", { name: "You have approved" }).first().waitFor();
     const number = Number(/applications\/(\d+)/.exec(phone.url())?.[1]);
-    assert.equal((await approve(await anybody.application("land", number), ...others)).state, "registered");
+    assert.equal((await approve(await registrar.application("land", number), ...others)).state, "registered");
   };
 
   await phone.goto(`${site}/registers/land/records/KT1`);
@@ -118,7 +118,7 @@ test("an owner divides a title and joins it with another, and each record leads 
   await phone.getByRole("button", { name: "Apply" }).click();
   await phone.getByRole("heading", { name: "Your approval is needed" }).waitFor();
   const number = Number(/applications\/(\d+)/.exec(phone.url())?.[1]);
-  await approve(await anybody.application("land", number), surveyor);
+  await approve(await registrar.application("land", number), surveyor);
 
   // A registrar sees it on their list, and on the page of either record.
   const staff = await sessionOf(server, "Olga", "registrar");

@@ -7,7 +7,7 @@ export const words = {
   loading: "Loading…",
   missing: {
     NOT_FOUND:
-      "There is no such application, or it is not public. Applications without any approval are deleted after a day.",
+      "There is no such application, or it is not public. If it concerns you, show your passkey below. Applications without any approval are deleted after a day.",
   },
   record: (number: string): string => `Record ${number}`,
   application: (number: number): string => `Application ${number}`,

@@ -20,6 +20,10 @@ export const words = {
   code: "Your code",
   nothing: "No applications are pending.",
   older: "Earlier ones",
+  unlisted: {
+    heading: "Not listed yet",
+    text: "No officer or holder has signed these. Each is deleted after a day unless one does.",
+  },
   record: (number: string): string => `Record ${number}`,
   application: (number: number): string => `application ${number}`,
   waitsFor: "Still to approve",

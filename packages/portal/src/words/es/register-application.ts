@@ -7,7 +7,8 @@ export const words: typeof en = {
   terms,
   loading: "Cargando…",
   missing: {
-    NOT_FOUND: "No hay tal solicitud, o no es pública. La que nadie aprueba se olvida al cabo de un día.",
+    NOT_FOUND:
+      "No hay tal solicitud, o no es pública. Si le concierne, muestre abajo su llave de acceso. La que nadie aprueba se olvida al cabo de un día.",
   },
   record: (number) => `Inscripción ${number}`,
   application: (number) => `Solicitud ${number}`,

@@ -23,6 +23,10 @@ export const words: typeof en = {
   code: "Su código",
   nothing: "No espera nada.",
   older: "Anteriores",
+  unlisted: {
+    heading: "Aún sin publicar",
+    text: "Ningún funcionario ni titular las ha firmado. Cada una se elimina al cabo de un día si ninguno lo hace.",
+  },
   record: (number) => `Inscripción ${number}`,
   application: (number) => `solicitud ${number}`,
   waitsFor: "Falta que apruebe",

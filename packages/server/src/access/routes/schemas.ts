@@ -99,7 +99,9 @@ export const actionList: TSchema = Type.Object({
       who: Type.String(),
       time,
       facts: Type.Record(Type.String(), Type.Unknown()),
-      event: Type.String({ description: "Deterministic CBOR, base64url" }),
+      event: Type.String({
+        description: "Deterministic CBOR, base64url; empty if it has facts that your role may not see",
+      }),
     }),
   ),
 });

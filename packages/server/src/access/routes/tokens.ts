@@ -1,18 +1,17 @@
 /** Tokens, client certificates and the record of administrative actions, for administrators and auditors. */
-import { AttestryError, encodeBase64Url } from "@attestry/core";
+import { AttestryError } from "@attestry/core";
 import type { FastifyInstance } from "fastify";
 import { Type } from "typebox";
 import { forbidCaching } from "../../http/no-store.ts";
 import { failures } from "../../http/schemas.ts";
 import { isoTime } from "../../system/iso-time.ts";
 import type { Access } from "../access.ts";
-import type { RecordedAction } from "../action-event.ts";
 import { principalOf } from "../hook.ts";
 import { hashSecret } from "../secrets.ts";
 import type { Credential, Session } from "../store.ts";
+import { showAction } from "./action-view.ts";
 import type { AccessRouteContext } from "./context.ts";
 import {
-  type ActionJson,
   type ActionQuery,
   actionList,
   actionQuery,
@@ -151,7 +150,10 @@ function addActions(app: FastifyInstance, { actions }: Access): void {
       querystring: actionQuery,
       response: { 200: actionList, ...failures },
     },
-    handler: async ({ query }) => ({ actions: (await actions.list(query.before, query.limit)).map(toActionJson) }),
+    async handler(request) {
+      const listed = await actions.list(request.query.before, request.query.limit);
+      return { actions: listed.map((action) => showAction(action, principalOf(request))) };
+    },
   });
 }
 
@@ -189,8 +191,4 @@ function toSessionJson(
     startedAt: isoTime(startedAt),
     seenAt: isoTime(seenAt),
   };
-}
-
-function toActionJson({ sequence, entryIndex, event, action, who, time, facts }: RecordedAction): ActionJson {
-  return { sequence, entryIndex, action, who, time: isoTime(time), facts, event: encodeBase64Url(event) };
 }

@@ -11,11 +11,14 @@ import type { Mismatch, Mismatches } from "../../log/map/mismatches.ts";
 import type { Notices } from "../../notices/notices.ts";
 import { createSaver } from "../../notices/saved-file.ts";
 import { type AuditReport, readReport } from "../audit/report.ts";
+import { hideInAlarm, hideInReport, type IsOpen } from "./closed-items.ts";
 import { auditAlarms, cureOf, describeAlarm, noteAuditResult, readSavedAlarms, toAlarm } from "./stored.ts";
 
 export interface Alarms {
   /** Failed audits, then mismatches, oldest first. */
   list(): Alarm[];
+  /** Administrators and auditors see the list. Others learn only that there is one, never what it concerns. */
+  show(who: Principal | undefined): Pick<NotaryStatus, "repairNeeded" | "alarms">;
   /** An audit without findings ends the alarms from before its start. */
   auditEnded(report: AuditReport): void;
   close(): Promise<void>;
@@ -25,6 +28,7 @@ export interface AlarmParts {
   readonly folder: DataFolder;
   readonly mismatches: Mismatches;
   readonly notices: Notices;
+  readonly isPublicRegister: IsOpen;
   readonly registry: Registry;
   readonly logger: Pick<Logger, "error">;
 }
@@ -40,7 +44,7 @@ const subjects: Readonly<Record<Alarm["kind"], string>> = {
 const lookEvery = 10_000;
 
 /** Open it before the features that check their data, so that alarms about data that they find repaired are cleared. */
-export function openAlarms({ folder, mismatches, notices, registry, logger }: AlarmParts): Alarms {
+export function openAlarms({ folder, mismatches, notices, isPublicRegister, registry, logger }: AlarmParts): Alarms {
   const saved = readSavedAlarms(folder);
   let { toldAudits } = saved;
   let last = readReport(folder.lastAudit);
@@ -61,13 +65,13 @@ export function openAlarms({ folder, mismatches, notices, registry, logger }: Al
   };
 
   function tell(alarm: Alarm): void {
-    const line = `${alarm.time} ${describeAlarm(alarm)}`;
+    const line = `${alarm.time} ${describeAlarm(hideInAlarm(alarm, isPublicRegister))}`;
     told = notices.send({ subject: `Attestry: ${subjects[alarm.kind]}`, line, advice: cureOf(alarm) });
     save();
   }
 
   function lookAtAudits(): Alarm[] {
-    const alarms = auditAlarms(folder, last);
+    const alarms = auditAlarms(folder, last && hideInReport(last, isPublicRegister));
     const untold = alarms.filter(({ time }) => !toldAudits.includes(time));
     toldAudits = alarms.map(({ time }) => time);
     for (const alarm of untold) tell(alarm);
@@ -85,6 +89,15 @@ export function openAlarms({ folder, mismatches, notices, registry, logger }: Al
   addMetrics(registry, list, notices);
   return {
     list,
+    show(who) {
+      const alarms = list();
+      if (alarms.length === 0) return {};
+      if (who === undefined || !can(who, "audit:run")) return { repairNeeded: true };
+      const shown = can(who, "register:read")
+        ? [...auditAlarms(folder, last), ...mismatches.list().map(toAlarm)]
+        : alarms.map((alarm) => hideInAlarm(alarm, isPublicRegister));
+      return { repairNeeded: true, alarms: shown };
+    },
     auditEnded(report) {
       last = report;
       if (report.findings === 0 && report.problem === undefined) {
@@ -100,12 +113,6 @@ export function openAlarms({ folder, mismatches, notices, registry, logger }: Al
       await written;
     },
   };
-}
-
-/** Administrators and auditors see the list. Others learn only that there is one, never what it concerns. */
-export function showAlarms(alarms: Alarm[], who: Principal | undefined): Pick<NotaryStatus, "repairNeeded" | "alarms"> {
-  if (alarms.length === 0) return {};
-  return { repairNeeded: true, ...(who !== undefined && can(who, "audit:run") && { alarms }) };
 }
 
 /** Anybody can read the metrics, so they say only whether there is an alarm. */

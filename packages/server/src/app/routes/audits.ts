@@ -1,11 +1,13 @@
 /** The audit of the notary's own data, for administrators and auditors: starts it, and reports the last result. */
-import type { FastifyInstance } from "fastify";
+import type { FastifyInstance, FastifyRequest } from "fastify";
 import { type TSchema, Type } from "typebox";
 import { principalOf } from "../../access/hook.ts";
+import { can } from "../../access/roles.ts";
 import { forbidCaching } from "../../http/no-store.ts";
 import { resource } from "../../http/resource.ts";
 import { failures } from "../../http/schemas.ts";
-import { reportSchema } from "../audit/report.ts";
+import { hideInReport } from "../alarms/closed-items.ts";
+import { type AuditReport, reportSchema } from "../audit/report.ts";
 import type { RouteContext } from "./context.ts";
 
 const tags = ["audit"];
@@ -28,9 +30,13 @@ const auditState: TSchema = resource("AuditState", "The running audit, the last 
   next: Type.Optional(Type.String({ description: "When the next scheduled audit starts; absent without a schedule" })),
 });
 
-export async function auditRoutes(app: FastifyInstance, { auditing }: RouteContext): Promise<void> {
+export async function auditRoutes(app: FastifyInstance, { auditing, registers }: RouteContext): Promise<void> {
   if (auditing === undefined) return;
   forbidCaching(app);
+  const show = <T extends { readonly last?: AuditReport }>(state: T, request: FastifyRequest): T =>
+    state.last === undefined || can(principalOf(request), "register:read")
+      ? state
+      : { ...state, last: hideInReport(state.last, (name) => registers?.isPublic(name) === true) };
 
   app.get("/v1/audit", {
     config,
@@ -40,7 +46,7 @@ export async function auditRoutes(app: FastifyInstance, { auditing }: RouteConte
       security,
       response: { 200: auditState, ...failures },
     },
-    handler: async () => auditing.state(),
+    handler: async (request) => show(auditing.state(), request),
   });
 
   app.post("/v1/audit", {
@@ -52,6 +58,6 @@ export async function auditRoutes(app: FastifyInstance, { auditing }: RouteConte
       security,
       response: { 200: auditState, ...failures },
     },
-    handler: (request) => auditing.start(principalOf(request)),
+    handler: async (request) => show(await auditing.start(principalOf(request)), request),
   });
 }

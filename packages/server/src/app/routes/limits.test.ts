@@ -114,16 +114,16 @@ test("the manual's table has exactly the limits of the code", () => {
         `${depth} levels; an object or list for each ${bytesPerContainer} bytes that the route allows, a value for each ${bytesPerValue}`,
       ],
       ["a parcel's outline", `${maxOutlineDepth} levels`],
-      ["unlisted applications, all together", size(unlistedBytes)],
+      [
+        "unlisted applications, all together",
+        `${size(unlistedBytes)}, and ${size(strangerLimits.unlistedBytesOfNetwork)} for each network`,
+      ],
       [
         "strangers' listed applications in a register",
-        `${size(listedBytes)} a day; each change counts ${size(changeBytes)} and its own size`,
+        `${size(listedBytes)} a day, ${size(strangerLimits.listedBytesOfNetwork)} of it for one network; each signer counts ${size(changeBytes)} and its own size`,
       ],
       ["those waiting on one public record", count(waitingOnRecord)],
-      [
-        "strangers' objections to one application",
-        `${count(objections)}; then one for each further client, up to ${count(strangerLimits.objectionsOfAllClients)}`,
-      ],
+      ["strangers' objections to one application", `${count(objections)}; then one for each further network`],
       ["webhooks", `${count(follows)}; ${count(followsOfRecord)} for one record`],
     ].map((row) => [...row, "", ""]),
   ];

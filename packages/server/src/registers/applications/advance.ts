@@ -1,5 +1,4 @@
 /** Decides an application by the rules, and acts on the decision: it waits, is refused, goes to the ledger, or is registered. */
-import { isAttestryError } from "@attestry/core";
 import {
   type Decision,
   encodeRegisteredStep,
@@ -16,6 +15,7 @@ import {
 import type { Asked, Taken } from "../ledger/ledgers.ts";
 import { type Application, hashOf, isDecided, isPending, type Status, transition } from "../state/application.ts";
 import { lockKeysOf, type ReadContext, type Transaction } from "../state/context.ts";
+import { skipMismatch } from "../state/mismatch.ts";
 import type { Secret } from "../store.ts";
 import { signedBy } from "./approvals.ts";
 import { followCourt } from "./court-steps.ts";
@@ -44,14 +44,6 @@ export async function reconsider(tx: Transaction, register: string, records?: re
   }
 }
 
-/** A mismatch with the log is reported and waits for its repair. It must not block other applications. */
-export function skipMismatch<T>(instead: T): (error: unknown) => T {
-  return (error) => {
-    if (isAttestryError(error) && error.code === "UNAVAILABLE_MISMATCH") return instead;
-    throw error;
-  };
-}
-
 /** Others may have waited for a step that is decided now. */
 export async function reconsiderAfter(tx: Transaction, step: Step): Promise<void> {
   // On a ledger, other applications may also have been waiting for the same land.
@@ -77,6 +69,9 @@ export async function advanceAlone(tx: Transaction, application: Application): P
   }
   const { approvals, decision, entered } = await decide(tx, rules, application);
   if (decision.decision !== "register") {
+    // A damaged record hides its parties from the decision, which must then not cost the application its place.
+    if (isPending(application) && decision.decision === "refuse")
+      await tx.reader.readRecords(register, recordsOf(step));
     const heldBack = await holdBack(tx, application, statusOf(decision), decision);
     if (heldBack !== undefined) return { application: heldBack, ...(isDecided(heldBack) && { decision }) };
     if (decision.decision === "wait") tx.ledgers.announce(rules, step);

@@ -14,8 +14,8 @@ import {
   partiesOf as partiesOn,
   partyOf,
   readApproval,
-  recordsOf,
 } from "@attestry/core/register";
+import { readRights } from "../audience/damage.ts";
 import { type Application, hashOf } from "../state/application.ts";
 import type { ReadContext, RegisterContext, Transaction } from "../state/context.ts";
 import type { Objection, StoredApproval } from "../store.ts";
@@ -64,7 +64,7 @@ export function object(
     if (strangers !== undefined && !hasRoom(tx, application, strangers, answer) && open.length > 0)
       throw new AttestryError(
         "POLICY_TOO_LARGE",
-        "Many have objected already, and the application waits until a registrar has decided. Ask the registrar to file yours.",
+        "Somebody in your network has objected already, and so have many others. The application waits until a registrar has decided. Ask the registrar to file yours.",
       );
     const { reason, signed } = answer;
     await tx.putObjection({ register, application: number, party, reason, time: now(), signed, settled: undefined });
@@ -105,7 +105,7 @@ export function withdraw(
     const application = await findOpen(tx, register, number);
     const party = await checkAnswer(tx, application, "withdrawal", answer);
     if (party === application.step.applicant) return withdrawApplication(tx, application, answer.reason);
-    await checkMayWithdraw(tx, application, party);
+    await checkMayWithdraw(tx, application, party, answer);
     if (await settleObjection(tx, application, party, answer.reason)) return advance(tx, application);
     throw new AttestryError("POLICY_FORBIDDEN", "Only the applicant can withdraw an application.");
   });
@@ -138,7 +138,7 @@ async function listStrangersObjections(
   return (await context.reader.listObjections(register, number)).filter((one) => !known.has(one.party));
 }
 
-/** Keys cost nothing, so the last places are kept for other clients, and a registrar needs none. */
+/** Keys cost nothing, so in a crowd each network has one place, which no other can take. A registrar needs none. */
 function hasRoom(
   context: ReadContext,
   application: Application,
@@ -146,9 +146,9 @@ function hasRoom(
   { address, isByRegistrar }: SignedAnswer,
 ): boolean {
   const { allowance } = context;
-  const isNewClient = address !== undefined && allowance.countObjection(application, address);
-  if (isByRegistrar === true || !isCrowded(context, strangers)) return true;
-  return isNewClient && strangers.length < allowance.limits.objectionsOfAllClients;
+  if (isByRegistrar === true) return true;
+  const isFirst = address !== undefined && allowance.countObjection(application, address);
+  return isFirst || !isCrowded(context, strangers);
 }
 
 function isCrowded({ allowance }: ReadContext, strangers: readonly Objection[] = []): boolean {
@@ -159,10 +159,15 @@ function isCrowded({ allowance }: ReadContext, strangers: readonly Objection[] =
  * Once strangers' objections have reached the limit and shut others out, their authors must not unblock the application
  * by withdrawing.
  */
-async function checkMayWithdraw(context: ReadContext, application: Application, party: Party): Promise<void> {
+async function checkMayWithdraw(
+  context: ReadContext,
+  application: Application,
+  party: Party,
+  { address }: SignedAnswer,
+): Promise<void> {
   const strangers = await listStrangersObjections(context, application, party);
   if (!strangers?.some((one) => one.party === party && one.settled === undefined)) return;
-  if (!isCrowded(context, strangers) && context.allowance.spend(application.register)) return;
+  if (!isCrowded(context, strangers) && context.allowance.spend(address)) return;
   throw new AttestryError("POLICY_FORBIDDEN", "Only a registrar can end this objection now. Write to the registrar.");
 }
 
@@ -208,16 +213,13 @@ async function checkAnswer(
  * Anybody with a right in the record may object, and everybody during a notice period. If a holder is known only by
  * name, no key can prove to be that holder, so in a public register everybody may object.
  */
-async function checkMayObject(
-  { reader, rules }: ReadContext,
-  { register, step }: Application,
-  party: Party,
-): Promise<void> {
-  const { notice = 0 } = rules.current(register).rules.steps[step.name] ?? {};
-  const records = await reader.readRecords(register, recordsOf(step));
+async function checkMayObject(context: ReadContext, { register, step }: Application, party: Party): Promise<void> {
+  const { rules } = context.rules.current(register);
+  const { notice = 0 } = rules.steps[step.name] ?? {};
+  const records = await readRights(context, rules, step);
   const parties = records.flatMap((record) => [...partiesOn(record)]);
   if (notice > 0 || parties.includes(party)) return;
-  if (parties.some(isByName) && isPublicRegister(rules.current(register).rules)) return;
+  if (parties.some(isByName) && isPublicRegister(rules)) return;
   const message = "Only somebody with a right in the record can object to this step. Write to the registrar instead.";
   throw new AttestryError("POLICY_FORBIDDEN", message);
 }

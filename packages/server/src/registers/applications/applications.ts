@@ -11,6 +11,7 @@ import {
   encodeStep,
   type Hash,
   hashesIn,
+  isPublicRegister,
   parseStep,
   readApproval,
   recordsOf,
@@ -18,6 +19,7 @@ import {
   type WrittenApproval,
 } from "@attestry/core/register";
 import { isoTime } from "../../system/iso-time.ts";
+import { readRights } from "../audience/damage.ts";
 import { mayExamine } from "../audience/grants.ts";
 import { anybody, type Viewer, withParties } from "../audience/viewer.ts";
 import { findFault, newNumbersOf } from "../fields/form.ts";
@@ -31,14 +33,13 @@ import {
   transition,
 } from "../state/application.ts";
 import { noApplication, type ReadContext, type RegisterContext, type Transaction } from "../state/context.ts";
+import { longestUnsigned } from "../state/seal.ts";
 import type { Secret } from "../store.ts";
 import { advance, advanceAlone, approveAsNotary, type Outcome, reconsiderAfter } from "./advance.ts";
 import { checkFreezable } from "./court-steps.ts";
 import { createEvaluator, isUnsigned } from "./evaluator.ts";
 import { makeRoom, withSignature } from "./strangers.ts";
 
-/** Seconds that an unsigned application is stored. */
-const longestUnsigned = 24 * 3600;
 /** Milliseconds that the last signer waits for the ledger; after that the application is reported as in progress. */
 const longestWait = 3000;
 
@@ -96,16 +97,12 @@ async function receive(
   const secrets = await sealValues(tx, draft, values);
   const { rules } = tx.rules.current(draft.register);
   const evaluator = createEvaluator(tx, rules);
-  await evaluator.expect(recordsOf(draft));
-  const records = await Promise.all(recordsOf(draft).map((number) => evaluator.read(number)));
-  const isExamined = mayExamine(
-    rules,
-    sender,
-    draft,
-    records.filter((record) => record !== undefined),
-  );
+  const rights = isPublicRegister(rules) ? [] : await readRights(tx, rules, draft);
+  const isExamined = mayExamine(rules, sender, draft, rights);
+  if (isExamined) await evaluator.expect(recordsOf(draft));
   return tx.withNextNumber(draft.register, async (number) => {
-    const step = commitStep(await evaluator.question({ ...draft, at: { number, time: tx.now() } }, []));
+    const arrived: Step = { ...draft, at: { number, time: tx.now() } };
+    const step = rules.ledger === undefined ? arrived : commitStep(await evaluator.question(arrived, []));
     const application = createApplication(step, encodeStep(step));
     const decision = await (isExamined ? evaluator.decide(step, []) : evaluator.ask(step, []));
     if (decision.decision === "refuse" && !isUnsigned(decision)) {

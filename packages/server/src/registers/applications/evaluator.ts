@@ -5,6 +5,7 @@ import {
   deadline,
   decide,
   decideUnexamined,
+  isPublicRegister,
   listMissing,
   type Party,
   partiesOf as partiesOn,
@@ -15,6 +16,7 @@ import {
   recordsOf,
   type Step,
 } from "@attestry/core/register";
+import { readRights } from "../audience/damage.ts";
 import { mayExamine } from "../audience/grants.ts";
 import type { Application } from "../state/application.ts";
 import type { ReadContext } from "../state/context.ts";
@@ -115,6 +117,8 @@ export function createEvaluator(
     return objections.filter(({ settled }) => settled === undefined).map(({ party }) => party);
   }
 
+  const rulesOf = (step: Step): Rules => (step.rules === hash ? inForce : book.rulesOf(register, step.rules));
+
   const question: Evaluator["question"] = async (step, signed, wasAllowed = false) => {
     const parcels = parcelsOpenedBy(step);
     await loadTitles(parcels);
@@ -124,9 +128,8 @@ export function createEvaluator(
     numbers.delete(step.record);
     const others = [...numbers].flatMap((number) => records.get(number) ?? []);
     const orders = record === undefined ? [] : await ordersOn(reader, register, step.record);
-    const rules = step.rules === hash ? inForce : book.rulesOf(register, step.rules);
     const given = "approvals" in signed ? signed : { approvals: signed };
-    const asked = { rules, record, others, step, ...given, now: now(), orders };
+    const asked = { rules: rulesOf(step), record, others, step, ...given, now: now(), orders };
     return wasAllowed ? asked : { ...asked, earlier: await earlierThan(step), objections: await objectorsTo(step) };
   };
   /**
@@ -139,11 +142,11 @@ export function createEvaluator(
   }
 
   const ask: Evaluator["ask"] = async (step, signed) => {
-    const asked = await question(step, signed);
-    const touched = recordsOf(step).flatMap((number) => records.get(number) ?? []);
-    return mayExamine(inForce, { roles: [], parties: asked.approvals }, step, touched)
-      ? examine(asked)
-      : decideUnexamined(asked);
+    const { approvals } = "approvals" in signed ? signed : { approvals: signed };
+    const rights = isPublicRegister(inForce) ? [] : await readRights({ reader }, inForce, step);
+    if (mayExamine(inForce, { roles: [], parties: approvals }, step, rights))
+      return examine(await question(step, signed));
+    return decideUnexamined({ rules: rulesOf(step), step, approvals, now: now() });
   };
 
   const examine = async (asked: Question): Promise<Decision> => {

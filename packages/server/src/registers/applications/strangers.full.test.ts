@@ -3,8 +3,9 @@ import assert from "node:assert/strict";
 import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
 import { test } from "node:test";
-import type { ApplicationState } from "@attestry/core/client";
+import { type ApplicationState, createRegisterClient } from "@attestry/core/client";
 import { type Change, encodeStep, writeApproval } from "@attestry/core/register";
+import { startTestServer } from "../../../test-kit/notary.ts";
 import {
   answer,
   clientOf,
@@ -13,7 +14,9 @@ import {
   person,
   type RegisterStage,
   startRegister,
+  tokenWith,
 } from "../../../test-kit/register.ts";
+import { countyAt, createPeople, populate } from "../../../test-kit/registers/county.ts";
 import { checkRoom } from "../alerts/room.ts";
 import { strangerLimits } from "../state/allowance.ts";
 
@@ -81,14 +84,14 @@ test("a holder with a key objects however many strangers have", async (t) => {
   assert.ok(objections?.some(({ party }) => party === owner.party));
 });
 
-test("one client's objections leave room for an owner who is known only by name", async (t) => {
-  const limits = { ...strangerLimits, objections: 2, objectionsOfAllClients: 4 };
+test("however many networks object, an owner who is known only by name still can", async (t) => {
+  const limits = { ...strangerLimits, objections: 2 };
   const stage = await startRegister(t, { strangerLimits: limits, trustProxy: ["127.0.0.1"] });
   const thief = person();
   const change = give(await importTitle(stage, "1"), thief);
   const theft = await stage.apply({ record: "1", name: "identify", change }, thief);
   const statuses = [];
-  for (const from of ["1::1", "1::2", "1::3", "2::1", "2::2", "3::1", "4::1"]) {
+  for (const from of ["1::1", "1::2", "1::3", "2::1", "2:1::1", "3::1", "4::1", "5::1"]) {
     const { reason, approval } = await answer(person(), "objection", hashOf(theft), "It is mine");
     const response = await fetch(`${stage.server.url}/v1/registers/land/applications/${theft.application}/objections`, {
       method: "POST",
@@ -98,22 +101,54 @@ test("one client's objections leave room for an owner who is known only by name"
     await response.arrayBuffer();
     statuses.push(response.status);
   }
-  assert.deepEqual(statuses, [200, 200, 413, 200, 413, 200, 413]);
+  assert.deepEqual(statuses, [200, 200, 413, 200, 413, 200, 200, 200]);
   const atCounter = await answer(person(), "objection", hashOf(theft), "At the counter");
   await stage.registrar.object("land", theft.application, atCounter);
   const { objections } = await stage.registrar.application("land", theft.application);
-  assert.deepEqual([objections?.length, objections?.some(({ reason }) => reason === "At the counter")], [5, true]);
+  assert.deepEqual([objections?.length, objections?.some(({ reason }) => reason === "At the counter")], [7, true]);
 });
 
-test("a name that a stranger gives a field is not listed until a holder signs", async (t) => {
-  const { apply, approve, anybody, ownTitle } = await startRegister(t);
+test("a stranger's own words are shown only to the parties and officers, until a holder signs", async (t) => {
+  const { server, apply, approve, anybody, registrar, ownTitle, judge } = await startRegister(t);
   const [owner, buyer] = [person(), person()];
   await ownTitle("1", owner);
-  const notice: Change = { verb: "set", field: "This title is void. Call 555", digest: "2".repeat(64) };
+  const auditor = createRegisterClient({ url: server.url, token: await tokenWith(server, "auditor") });
+  const words = "This title is void. Call 555";
+  const notice: Change = { verb: "set", field: words, digest: "2".repeat(64) };
   const sale = await apply({ record: "1", name: "transfer", change: [...give(owner.party, buyer), notice] }, buyer);
   assert.deepEqual([sale.state, /names a new field/.test(sale.message)], ["received", true]);
-  assert.deepEqual((await anybody.applications("land", { state: "waiting" })).applications, []);
+  const opening: Change = {
+    verb: "open",
+    holders: [{ party: buyer.party, share: [1, 1] }],
+    parcels: [{ number: "P9" }],
+  };
+  const title = await apply({ record: words, name: "register", change: [opening] }, buyer);
+  assert.equal(title.state, "received");
+  for (const client of [anybody, auditor, clientOf(server, person())]) {
+    for (const { application } of [sale, title])
+      await assert.rejects(client.application("land", application), { code: "NOT_FOUND" });
+    for (const state of ["waiting", "received"] as const)
+      assert.deepEqual((await client.applications("land", { state })).applications, []);
+  }
+  for (const client of [registrar, ...[owner, buyer, judge].map((who) => clientOf(server, who))])
+    assert.equal((await client.application("land", sale.application)).step, sale.step);
   assert.equal((await approve(sale, owner)).state, "waiting");
+  assert.equal((await anybody.application("land", sale.application)).step, sale.step);
+});
+
+test("an outline that only a stranger has signed is not drawn for the public", async (t) => {
+  const server = await startTestServer(t);
+  const [county, people] = [countyAt(server), createPeople()];
+  await populate(county, people);
+  const outline = '{"type":"Polygon","coordinates":[[[0,0],[0,1],[1,1],[0,0]]]}';
+  const holders = [{ name: "A. Moreau", key: people.owner.party, share: [1, 1] as const }];
+  await county.admin.importRecords("land", { records: [{ number: "2", holders, fields: { outline } }] });
+  const change = give(people.owner.party, people.buyer);
+  const sale = await county.apply({ about: ["land", "2", "transfer"], change, set: { outline } }, people.buyer);
+  const shown = async () => (await county.anybody.application("land", sale.application)).values?.length ?? 0;
+  assert.deepEqual([sale.state, await shown()], ["waiting", 0]);
+  await county.anybody.approve("land", sale.application, await people.owner.sign(hashOf(sale)));
+  assert.equal(await shown(), 1);
 });
 
 test("a damaged birth record is named only to officers, and blocks no other parent's list", async (t) => {
@@ -131,7 +166,7 @@ test("a damaged birth record is named only to officers, and blocks no other pare
     applications.map(({ record }) => record),
     ["B10"],
   );
-  await assert.rejects(anybody.record("births", "B9"), { code: "UNAVAILABLE_MISMATCH", message: /^(?!.*B9)/ });
+  await assert.rejects(anybody.record("births", "B9"), { code: "NOT_FOUND" });
   await assert.rejects(registrar.record("births", "B9"), { code: "UNAVAILABLE_MISMATCH", message: /record B9/ });
 });
 
@@ -173,9 +208,25 @@ test("beyond the strangers' allowance an application stays unlisted, until a hol
   const own = await claim("2", two);
   assert.deepEqual([own.state, /listed only once an officer/.test(own.message)], ["received", true]);
   assert.equal((await stage.anybody.applications("land", {})).applications.length, 3);
+  for (const client of [stage.registrar, clientOf(stage.server, stage.officer)]) {
+    const { applications } = await client.applications("land", { state: "received" });
+    assert.deepEqual([applications.length, applications[0]?.application], [2, own.application]);
+  }
   now += 8 * 3600_000;
   assert.equal((await claim("2", two)).state, "waiting", "the allowance grows again");
   assert.equal((await stage.approve(own, stage.officer, stage.senior)).state, "registered");
+});
+
+test("the parties of a listed application can sign it when the strangers' allowance is used up", async (t) => {
+  const stage = await startRegister(t, { strangerLimits: { ...strangerLimits, listedBytes: 30_000 } });
+  const [owner, buyer, lender] = [person(), person(), person()];
+  await stage.ownTitle("1", owner);
+  const loan: Change = { verb: "add", kind: "mortgage", party: lender.party };
+  const sale = await stage.apply({ record: "1", name: "transfer", change: [...give(owner.party, buyer), loan] }, buyer);
+  const other = person();
+  const next = await stage.apply({ record: "1", name: "transfer", change: give(owner.party, other) }, other);
+  assert.deepEqual([sale.state, next.state], ["waiting", "received"]);
+  assert.equal((await stage.approve(sale, lender)).state, "waiting");
 });
 
 test("a stranger's application does not reserve a record's number", async (t) => {

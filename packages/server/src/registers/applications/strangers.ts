@@ -1,21 +1,21 @@
 /**
  * Applications that only strangers have signed. Some are in good faith, such as a buyer's or a parent's, so they are
  * listed, within the allowance. Beyond it, or if that would publish their own words, they stay unlisted until an
- * official or a holder signs: nobody is turned away.
+ * official or a holder signs. Officers have a list of those, so nobody is turned away.
  */
 import { AttestryError } from "@attestry/core";
 import {
   type Decision,
-  isNameField,
+  isGranted,
   isPublicRegister,
   type Party,
   partiesIn,
-  partiesOf,
   recordsOf,
   type Step,
   type WrittenApproval,
 } from "@attestry/core/register";
-import { newNumbersOf } from "../fields/form.ts";
+import { readRights } from "../audience/damage.ts";
+import { hasOwnWords, knownPartiesOf } from "../audience/own-words.ts";
 import { type Application, type Status, transition } from "../state/application.ts";
 import type { ReadContext, RegisterContext, Transaction } from "../state/context.ts";
 import { signersOf } from "./approvals.ts";
@@ -24,10 +24,9 @@ import { signersOf } from "./approvals.ts";
 const maxApprovals = 64;
 
 /** The officials, and those with a right in the step's records. Everybody else is a stranger to it. */
-export async function knownParties({ reader, rules }: ReadContext, step: Step): Promise<Set<Party>> {
-  const records = await reader.readRecords(step.register, recordsOf(step));
-  const officials = Object.values(rules.current(step.register).rules.officials).flat();
-  return new Set([...officials, ...records.flatMap((record) => [...partiesOf(record)])]);
+export async function knownParties(context: ReadContext, step: Step): Promise<Set<Party>> {
+  const { rules } = context.rules.current(step.register);
+  return knownPartiesOf(rules, await readRights(context, rules, step));
 }
 
 /** Whether an official or a holder has signed it. */
@@ -38,14 +37,14 @@ export async function isBacked(context: ReadContext, { step, approvals }: Applic
 
 /**
  * The application with a checked signature; unchanged if the signature is of no use to it.
- * @throws POLICY_TOO_LARGE, POLICY_RATE
+ * @throws POLICY_TOO_LARGE
  */
 export async function withSignature(
   context: ReadContext,
   application: Application,
   given: WrittenApproval,
 ): Promise<Application> {
-  const { register, step, approvals, state } = application;
+  const { step, approvals, state } = application;
   const [party = "", ...signers] = signersOf([given, ...approvals]);
   const known = await knownParties(context, step);
   if (!known.has(party)) {
@@ -53,9 +52,6 @@ export async function withSignature(
     if (!isNamed || signers.includes(party)) return application;
     if (approvals.length >= maxApprovals)
       throw new AttestryError("POLICY_TOO_LARGE", `An application can have at most ${maxApprovals} signatures.`);
-    const isFree = state === "received" || signers.some((one) => known.has(one));
-    if (!isFree && !context.allowance.spend(register, sizeOf(given)))
-      throw new AttestryError("POLICY_RATE", "The register is busy. Ask an officer or a holder to sign first.");
   }
   if (state === "received" && !signers.includes(party)) context.allowance.store(application, sizeOf(given));
   return { ...application, approvals: [...approvals.filter((_, at) => signers[at] !== party), given] };
@@ -79,31 +75,30 @@ export async function holdBack(
   const isWorded = !isOwn && (await publishesOwnWords(tx, application.step));
   if (isOwn || (!isWorded && (await admit(tx, application)))) return void tx.allowance.forget(application);
   const why = isWorded ? "It names a new field or record" : "The register is busy";
-  const message = `${why}, so this is listed only once an officer or a holder signs it. Tell them its number today.`;
+  const message = `${why}, so this is listed only once an officer or a holder signs it. Send them its number or its link today.`;
   return tx.putApplication(application, { state: "received", code: "UNSIGNED", message });
 }
 
-/** Values are hashed, but the names of new fields, new numbers and links are plain text in a step. */
-async function publishesOwnWords({ reader, rules }: ReadContext, step: Step): Promise<boolean> {
-  if (!isPublicRegister(rules.current(step.register).rules)) return false;
-  if (newNumbersOf(step).length > 0) return true;
-  const records = await reader.readRecords(step.register, recordsOf(step));
-  const known = new Set(records.flatMap(({ fields }) => fields.map(({ name }) => name)));
-  const isNew = (field?: string): boolean => field !== undefined && !isNameField(field) && !known.has(field);
-  return step.change.some((one) => one.verb === "link" || (one.verb === "set" && isNew(one.field)));
+async function publishesOwnWords(context: ReadContext, step: Step): Promise<boolean> {
+  const { rules } = context.rules.current(step.register);
+  const { public: grants, confidentialBy } = rules.visibility;
+  if (confidentialBy !== undefined || !isGranted(grants, "application", step.name)) return false;
+  return hasOwnWords(rules, step, await readRights(context, rules, step));
 }
 
 async function admit(context: ReadContext, application: Application): Promise<boolean> {
   const { reader, rules, allowance } = context;
   const { register, step, bytes } = application;
+  const known = await knownParties(context, step);
   // In a register that is not public, this count would reveal applications that the signer may not see.
   if (isPublicRegister(rules.current(register).rules)) {
-    const known = await knownParties(context, step);
     const waiting = await reader.listWaiting(register, recordsOf(step));
     const strangers = waiting.filter(({ approvals }) => !signersOf(approvals).some((party) => known.has(party)));
     if (strangers.length >= allowance.limits.waitingOnRecord) return false;
   }
-  return allowance.spend(register, allowance.sizeOf(application) || bytes.length);
+  // The signatures of all strangers whom it names are paid for now, so that none of them is refused later.
+  const signers = new Set([step.applicant, ...partiesIn(step.change)]).difference(known).size;
+  return allowance.admit(application, Math.min(signers, maxApprovals), allowance.sizeOf(application) || bytes.length);
 }
 
 /** Deletes an application that was never listed, and returns it in that last status. Undefined if it was listed. */

@@ -172,7 +172,7 @@ export const orderSchema: TSchema = resource("CourtOrder", "A court's order; `ha
 export interface ApplicationsQuery {
   readonly record?: string;
   readonly party?: string;
-  readonly state?: "waiting" | "registered" | "refused";
+  readonly state?: "received" | "waiting" | "registered" | "refused";
   readonly before?: number;
 }
 export const applicationsQuery: TSchema = resource(
@@ -181,7 +181,12 @@ export const applicationsQuery: TSchema = resource(
   {
     record: Type.Optional(number),
     party: Type.Optional({ ...hash, description: "Key thumbprint: only applications that await this person" }),
-    state: Type.Optional(Type.Union(["waiting", "registered", "refused"].map((state) => Type.Literal(state)))),
+    state: Type.Optional(
+      Type.Union(
+        ["received", "waiting", "registered", "refused"].map((state) => Type.Literal(state)),
+        { description: "`received`: signed, but not listed yet; for registrars and office holders" },
+      ),
+    ),
     before: Type.Optional({ ...positive, description: "`next` of the previous page" }),
   },
   strict,

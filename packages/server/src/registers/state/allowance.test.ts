@@ -17,3 +17,28 @@ test("a flood of unlisted applications displaces its own oldest, and nobody else
     deleted.map((_, at) => `land ${at + 1}`),
   );
 });
+
+test("a network's own room outlasts a flood from any number of others, for a day", () => {
+  let now = 0;
+  const allowance = createAllowance(() => now, { ...strangerLimits, unlistedBytes: 100_000 });
+  const own = { register: "births", number: 1 };
+  allowance.store(own, 9000, "192.0.2.1");
+  for (let number = 1; number <= 500; number++) {
+    allowance.store({ register: "land", number }, 1000, `2001:db8:${number}::1`);
+    assert.deepEqual(allowance.takeExcess(), []);
+  }
+  now += 86_401;
+  allowance.takeExcess();
+  assert.equal(allowance.sizeOf(own), 0);
+});
+
+test("one network can use only its share of a day's listed applications", () => {
+  const allowance = createAllowance(() => 0);
+  const admit = (number: number, address: string): boolean => {
+    allowance.store({ register: "land", number }, 1000, address);
+    return allowance.admit({ register: "land", number }, 1, 0);
+  };
+  const admitted = Array.from({ length: 3000 }, (_, at) => admit(at, `2001:db8:1:${at}::1`)).filter(Boolean);
+  assert.equal(admitted.length, strangerLimits.listedBytesOfNetwork / strangerLimits.changeBytes);
+  assert.ok(admit(3000, "192.0.2.1"));
+});

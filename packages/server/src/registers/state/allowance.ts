@@ -1,26 +1,30 @@
 /**
- * What strangers may make a notary store (docs/limits.md). Keys cost nothing, so the bounds are on all strangers
- * together, and none of them applies to an official or to somebody with a right in the record. The counts are this
- * process's own, and start anew with it.
+ * What strangers may make a notary store (docs/limits.md). Keys cost nothing, so the bounds are on networks: each has
+ * room of its own that no other can fill. None applies to an official or to somebody with a right in the record. The
+ * counts are this process's own, and start anew with it.
  */
 import { isAttestryError } from "@attestry/core";
 import { createRateLimiter, networkOf, type RateLimiter } from "../../http/rate-limit.ts";
+import { isLoopback } from "../../system/loopback.ts";
+import { longestUnsigned } from "./seal.ts";
 
 const [KiB, MiB] = [1024, 1024 * 1024];
 
 export interface StrangerLimits {
-  /** Bytes of all unlisted applications; beyond it the client that has stored most loses its oldest. */
+  /** Bytes of all unlisted applications; beyond it the network that has stored most loses its oldest. */
   readonly unlistedBytes: number;
+  /** Bytes of a network's newest unlisted applications that are never deleted to make room. */
+  readonly unlistedBytesOfNetwork: number;
   /** Bytes that strangers' listed applications may add to a register and its log in a day. */
   readonly listedBytes: number;
+  /** One network's share of those. */
+  readonly listedBytesOfNetwork: number;
   /** What each of their changes counts as, besides its own size. */
   readonly changeBytes: number;
   /** Their listed applications that may wait on one public record. */
   readonly waitingOnRecord: number;
-  /** Their objections to one application, withdrawn ones included. */
+  /** Their objections to one application, withdrawn ones included. Beyond those, each network can still send its first. */
   readonly objections: number;
-  /** Beyond those, each client that has not objected to it that day can still do so, until there are this many. */
-  readonly objectionsOfAllClients: number;
   /** Webhooks of all registers, and of one record, before only a new site's are accepted. */
   readonly follows: number;
   readonly followsOfRecord: number;
@@ -28,11 +32,12 @@ export interface StrangerLimits {
 
 export const strangerLimits: StrangerLimits = {
   unlistedBytes: 32 * MiB,
+  unlistedBytesOfNetwork: 16 * KiB,
   listedBytes: 16 * MiB,
+  listedBytesOfNetwork: MiB,
   changeBytes: 8 * KiB,
   waitingOnRecord: 16,
   objections: 128,
-  objectionsOfAllClients: 512,
   follows: 100_000,
   followsOfRecord: 1000,
 };
@@ -52,78 +57,105 @@ export interface Allowance {
   forget(application: Unlisted): void;
   /** The unlisted applications that the caller must delete; none while all fit. */
   takeExcess(): Unlisted[];
-  /** Charges a permanent change to the register's daily allowance. False when that is used up. */
-  spend(register: string, bytes?: number): boolean;
-  /** Counts an objection from that IP address. False if its client has objected to the application within a day. */
+  /** Charges its listing to the daily allowances of its network and its register. False when either is used up. */
+  admit(application: Unlisted, changes: number, bytes: number): boolean;
+  /** Charges one change to the daily allowance of that IP address's network alone. False when that is used up. */
+  spend(address?: string): boolean;
+  /** Counts an objection from that IP address. False if its network has objected to the application before. */
   countObjection(application: Unlisted, address: string): boolean;
 }
 
 interface Counted extends Unlisted {
   readonly bytes: number;
   /** The network that lodged it. */
-  readonly client: string;
+  readonly network: string;
+  readonly time: number;
 }
 
 /** A row and its indexes. */
 const rowBytes = KiB;
 
+/** An IPv4 address, or an IPv6 /48, which is what one site can get for free. */
+const siteOf = (address: string): string =>
+  address.startsWith("::ffff:") ? address.slice(7) : networkOf(address).split(":", 3).join(":");
+
 /** @param now whole seconds of Unix time */
 export function createAllowance(now: () => number, limits: StrangerLimits = strangerLimits): Allowance {
+  /** Oldest first. */
   const unlisted = new Map<string, Counted>();
   const keyOf = ({ register, number }: Unlisted): string => `${register}/${number}`;
-  const daily = createRateLimiter(
-    { perSecond: limits.listedBytes / 86_400, burst: limits.listedBytes },
-    () => now() * 1000,
-  );
-  const objectors = createRateLimiter({ perSecond: 1 / 86_400, burst: 1 }, () => now() * 1000);
+  const daily = (bytes: number): RateLimiter =>
+    createRateLimiter({ perSecond: bytes / 86_400, burst: bytes }, () => now() * 1000);
+  const [ofRegister, ofNetwork] = [daily(limits.listedBytes), daily(limits.listedBytesOfNetwork)];
+  const objectors = new Set<string>();
   let total = 0;
+  /** What the networks' own room kept from being deleted last time. */
+  let kept = 0;
 
   function forget(application: Unlisted): void {
     total -= sizeOf(application);
     unlisted.delete(keyOf(application));
   }
 
+  function forgetExpired(): void {
+    for (const one of unlisted.values()) {
+      if (one.time >= now() - longestUnsigned) break;
+      forget(one);
+    }
+    kept = Math.min(kept, total);
+  }
+
+  // Behind a proxy that is not trusted, everybody has the machine's own address.
+  const charge = (network: string, bytes: number): boolean => isLoopback(network) || tryTake(ofNetwork, network, bytes);
   const sizeOf = (application: Unlisted): number => unlisted.get(keyOf(application))?.bytes ?? 0;
   return {
     limits,
     store({ register, number }, bytes, address = "") {
-      const before = sizeOf({ register, number });
-      const after = (before || rowBytes) + bytes;
-      const client = unlisted.get(keyOf({ register, number }))?.client ?? networkOf(address);
-      unlisted.set(keyOf({ register, number }), { register, number, bytes: after, client });
-      total += after - before;
+      const before = unlisted.get(keyOf({ register, number }));
+      const { network = siteOf(address), time = now() } = before ?? {};
+      const after = (before?.bytes ?? rowBytes) + bytes;
+      unlisted.set(keyOf({ register, number }), { register, number, bytes: after, network, time });
+      total += after - (before?.bytes ?? 0);
     },
     sizeOf,
     forget,
     takeExcess() {
-      if (total <= limits.unlistedBytes) return [];
+      forgetExpired();
+      const eighth = limits.unlistedBytes / 8;
+      if (total <= Math.max(limits.unlistedBytes, kept + eighth)) return [];
       const excess: Unlisted[] = [];
       // Drops an eighth at a time, since deleting locks all registers. The newest stays, because its number is the
       // highest.
-      for (const one of inOrderOfDeletion([...unlisted.values()].slice(0, -1))) {
-        if (total <= (limits.unlistedBytes * 7) / 8) break;
+      for (const { one, stored } of inOrderOfDeletion([...unlisted.values()].slice(0, -1))) {
+        if (total <= 7 * eighth || stored <= limits.unlistedBytesOfNetwork) break;
         excess.push(one);
         forget(one);
       }
+      kept = total;
       return excess;
     },
-    spend: (register, bytes = 0) => tryTake(daily, register, limits.changeBytes + bytes),
-    countObjection: (application, address) => tryTake(objectors, `${keyOf(application)} ${networkOf(address)}`, 1),
+    admit(application, changes, bytes) {
+      const cost = changes * limits.changeBytes + bytes;
+      const network = unlisted.get(keyOf(application))?.network ?? "";
+      return charge(network, cost) && tryTake(ofRegister, application.register, cost);
+    },
+    spend: (address = "") => charge(siteOf(address), limits.changeBytes),
+    countObjection(application, address) {
+      const key = `${keyOf(application)} ${siteOf(address)}`;
+      return objectors.size < objectors.add(key).size;
+    },
   };
 }
 
-/** Ranks each by what its client has stored from it onwards, so that a flood displaces only itself. @param all oldest first */
-function inOrderOfDeletion(all: readonly Counted[]): Counted[] {
-  const stored = new Map<string, number>();
+/** Ranks each by what its network has stored from it onwards, so that a flood displaces only itself. @param all oldest first */
+function inOrderOfDeletion(all: readonly Counted[]): { readonly one: Counted; readonly stored: number }[] {
+  const sums = new Map<string, number>();
   const ranked = all.toReversed().map((one) => {
-    const rank = (stored.get(one.client) ?? 0) + one.bytes;
-    stored.set(one.client, rank);
-    return { one, rank };
+    const stored = (sums.get(one.network) ?? 0) + one.bytes;
+    sums.set(one.network, stored);
+    return { one, stored };
   });
-  return ranked
-    .reverse()
-    .sort((a, b) => b.rank - a.rank)
-    .map(({ one }) => one);
+  return ranked.reverse().sort((a, b) => b.stored - a.stored);
 }
 
 function tryTake(limiter: RateLimiter, key: string, cost: number): boolean {

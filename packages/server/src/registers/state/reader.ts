@@ -19,6 +19,7 @@ import {
 import { type Application, parseApplication } from "./application.ts";
 import { describeItem, parseTally, type Tally, tallyName } from "./facts.ts";
 import { type HistoryStep, type LoggedErasure, proveErasures, proveSteps } from "./history.ts";
+import { skipMismatch } from "./mismatch.ts";
 import type { Prover } from "./prover.ts";
 import { isSealed, longestUnsigned } from "./seal.ts";
 
@@ -95,6 +96,12 @@ export function createReader({ store, secrets, now }: ReaderParts, prover: Prove
       : (parseApplication(application) as Proved<Application>);
   }
 
+  /** As `fitting`, for applications that may not be in the log. */
+  async function unlisted(register: string, numbers: readonly number[]): Promise<Proved<Application>[]> {
+    const read = numbers.map((number) => readApplication(register, number).catch(skipMismatch(undefined)));
+    return (await Promise.all(read)).filter((one) => one !== undefined);
+  }
+
   /** The candidates that exist and are what was asked for, in their order. */
   async function matching(
     register: string,
@@ -147,10 +154,10 @@ export function createReader({ store, secrets, now }: ReaderParts, prover: Prove
       for (let { before } = filter; found.length < limit; ) {
         const numbers = (await store.listApplications(register, { ...filter, before }, limit)).map((row) => row.number);
         const isMeant = (one: Application): boolean =>
-          one.state !== "received" &&
+          (one.state !== "received" || state === "received") &&
           (record ?? one.record) === one.record &&
           (state ?? listedAs(one)) === listedAs(one);
-        found.push(...(await fitting(register, numbers)).filter(isMeant));
+        found.push(...(await (state === "received" ? unlisted : fitting)(register, numbers)).filter(isMeant));
         if (numbers.length < limit) break;
         before = numbers.at(-1);
       }

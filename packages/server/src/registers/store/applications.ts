@@ -78,7 +78,7 @@ export interface ApplicationFilter {
   readonly before?: number | undefined;
 }
 
-/** Newest first, without those that no party has signed. `waiting` includes `submitted`. */
+/** Newest first, without unlisted ones; `received` gives those of them that have a signature. `waiting` includes `submitted`. */
 export async function listApplications(
   { db, dialect }: RegisterSql,
   register: string,
@@ -90,7 +90,7 @@ export async function listApplications(
     .selectAll()
     .where("register", "=", register)
     .where("number", "<", before)
-    .where("state", "<>", "received");
+    .where(state === "received" ? "approvals" : "state", "<>", state === "received" ? "[]" : "received");
   if (record !== undefined) query = query.where("record", "=", record);
   if (state !== undefined) query = query.where("state", "in", state === "waiting" ? pending : [state]);
   return (await take(dialect, query.orderBy("number", "desc"), limit).execute()).map(fromRow);

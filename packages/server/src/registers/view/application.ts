@@ -7,15 +7,20 @@ import {
   hashesIn,
   isGranted,
   isNameField,
+  type RecordState,
   type Rules,
-  recordsOf,
   valuesIn,
 } from "@attestry/core/register";
+import { signersOf } from "../applications/approvals.ts";
+import { isBacked } from "../applications/strangers.ts";
+import { readRights } from "../audience/damage.ts";
 import { isApplicationParty, isRecordParty, ownGrants } from "../audience/grants.ts";
+import { hasOwnWords, knownPartiesOf } from "../audience/own-words.ts";
 import type { Viewer } from "../audience/viewer.ts";
 import { isOutline, isOutlineField } from "../fields/places.ts";
 import type { Application, ReasonCode } from "../state/application.ts";
 import type { ReadContext } from "../state/context.ts";
+import { skipMismatch } from "../state/mismatch.ts";
 
 /** How a viewer is related to an application that they may see. */
 export interface Relation {
@@ -28,20 +33,37 @@ export interface Relation {
 
 /** Undefined if the viewer may not know that the application exists. @param isSender they have just lodged it */
 export async function relationTo(
-  { reader }: ReadContext,
+  context: ReadContext,
   rules: Rules,
   viewer: Viewer,
-  { step }: Application,
+  application: Application,
   isSender = false,
 ): Promise<Relation | undefined> {
-  const records = viewer.parties.length === 0 ? [] : await reader.readRecords(rules.register, recordsOf(step));
+  const { step } = application;
+  const records = viewer.parties.length === 0 ? [] : await readRights(context, rules, step);
   // Where records can be confidential, any application may be the one that asks for it.
   const open = rules.visibility.confidentialBy === undefined ? rules.visibility.public : [];
   const grants = [...open, ...ownGrants(rules, viewer, records)];
   const isParty = isApplicationParty(rules, viewer, step, records);
-  if (!isParty && !isSender && !isGranted(grants, "application", step.name)) return undefined;
   const readsFreeText = isParty || isRecordParty(viewer, records) || viewer.roles.includes("officers");
-  return { viewer, grants, isParty, readsFreeText };
+  const relation: Relation = { viewer, grants, isParty, readsFreeText };
+  if (isParty || isSender) return relation;
+  if (!isGranted(grants, "application", step.name)) return undefined;
+  return readsFreeText || !(await isStrangersText(context, rules, viewer, application)) ? relation : undefined;
+}
+
+/** A stranger's words are not published: not by the application's number, and not where an earlier version listed it. */
+async function isStrangersText(
+  context: ReadContext,
+  rules: Rules,
+  viewer: Viewer,
+  { step, state, approvals }: Application,
+): Promise<boolean> {
+  const parties = [...viewer.parties, ...signersOf(approvals)];
+  const isSo = (records: readonly RecordState[]): boolean =>
+    knownPartiesOf(rules, records).isDisjointFrom(new Set(parties)) && hasOwnWords(rules, step, records);
+  // Most applications are settled without their records.
+  return state !== "registered" && isSo([]) && isSo(await readRights(context, rules, step).catch(skipMismatch([])));
 }
 
 /** What is shown in place of free text. */
@@ -108,12 +130,14 @@ export async function showValues(
   context: ReadContext,
   { visibility }: Rules,
   application: Application,
-  { grants, isParty }: Relation,
+  { grants, isParty, readsFreeText }: Relation,
 ): Promise<RegisterValue[]> {
   const { change } = application.step;
   const fields = new Set(valuesIn(change).flatMap(({ of, digest }) => (of === "field" ? [digest] : [])));
   const isOutlined = valuesIn(change).some(({ name }) => isOutlineField(name));
   if (!isParty && !isOutlined && !isGranted(grants, "field") && !isGranted(grants, "names")) return [];
+  // Even an outline can spell something, so the public sees it once an official or a holder has signed.
+  const showsOutline = isOutlined && (readsFreeText || (await isBacked(context, application)));
   const hashes = hashesIn(change);
   const opened = await (await context.secrets()).open(hashes, application);
   return [...hashes].flatMap((hash) => {
@@ -124,7 +148,7 @@ export async function showValues(
     const allows = (some: Grants, item?: string): boolean =>
       fields.has(hash) && !isNameField(field) ? isGranted(some, "field", item) : isGranted(some, "names");
     // Anybody can write into an application, so of the public fields only an outline, which is numbers, is shown early.
-    const isPublished = allows(grants, isOutlineField(field) && isOutline(value) ? field : undefined);
+    const isPublished = allows(grants, showsOutline && isOutlineField(field) && isOutline(value) ? field : undefined);
     // Anybody can put a registered value's hash into a step, so its parties see only what came with it.
     const isSupplied = isParty && application.supplied.includes(hash);
     const isShown = isPublished || (isSupplied && allows(visibility.applicationParties, field));

@@ -16,6 +16,7 @@ import { type Viewer, withParties } from "../audience/viewer.ts";
 import { type Application, hashOf } from "../state/application.ts";
 import { noApplication, type ReadContext } from "../state/context.ts";
 import { type Relation, relationTo, showReason } from "./application.ts";
+import { viewFor } from "./view.ts";
 
 export interface SignedRequest {
   readonly register: string;
@@ -42,7 +43,7 @@ export async function ifVisible<T>(
   const signers = signed === undefined ? [] : [partyOf(readApproval(signed).key)];
   /** The application, if the viewer or a signer with a valid signature may see it. */
   const find = async (): Promise<readonly [Application, Relation] | undefined> => {
-    const application = await context.reader.readApplication(register, number);
+    const application = await viewFor(context, register, viewer).readApplication(number);
     if (application === undefined) return undefined;
     const known = await withSigner(rules, viewer, hashFor(hashOf(application)), signed);
     const relation = await relationTo(context, rules, known, application);

@@ -2,20 +2,21 @@
 import { AttestryError, tidyText } from "@attestry/core";
 import type { ApplicationSummary, FoundRecord, RegisterNews } from "@attestry/core/client";
 import { isGranted, isPartlyGranted, isPublicRegister, type Party } from "@attestry/core/register";
-import { skipMismatch } from "../applications/advance.ts";
 import { signersOf } from "../applications/approvals.ts";
 import { canApprove } from "../applications/describe.ts";
-import { ownGrants } from "../audience/grants.ts";
+import { holdsOffice, ownGrants } from "../audience/grants.ts";
 import { searchRecords } from "../records/search.ts";
 import type { Application } from "../state/application.ts";
 import type { ReadContext } from "../state/context.ts";
+import { skipMismatch } from "../state/mismatch.ts";
 import type { Shown, View } from "./view.ts";
 
 export interface ApplicationQuery {
   readonly record?: string | undefined;
   /** Only those that await this party, personally or as an office holder. */
   readonly party?: Party | undefined;
-  readonly state?: "waiting" | "registered" | "refused" | undefined;
+  /** `received`: those that their applicant has signed, but that are not listed. For officers and office holders. */
+  readonly state?: "received" | "waiting" | "registered" | "refused" | undefined;
   /** Only those with smaller numbers. */
   readonly before?: number | undefined;
 }
@@ -28,7 +29,7 @@ export interface ShownPage {
 /** Maximum applications per response. */
 const pageLength = 50;
 
-/** Newest first. Applications that no required approver has signed are omitted: they affect nobody yet. */
+/** Newest first. Unlisted applications are omitted unless they are asked for: they affect nobody yet. */
 export async function listApplications(
   { reader }: ReadContext,
   view: View,
@@ -36,10 +37,12 @@ export async function listApplications(
 ): Promise<ShownPage> {
   const { rules, viewer, grants } = view;
   const found: Shown<ApplicationSummary>[] = [];
+  const isInOffice = Object.keys(rules.officials).some((office) => holdsOffice(rules, viewer, office));
+  if (state === "received" && !isInOffice && !viewer.roles.includes("officers")) return { applications: [] };
   const seesOthers = isPartlyGranted(grants, "application");
   if (!seesOthers && viewer.parties.length === 0) return { applications: [] };
   // Anybody can make a key, so a key alone does not allow a search through a whole register's past.
-  const isPendingOnly = party !== undefined || (!seesOthers && record === undefined);
+  const isPendingOnly = state !== "received" && (party !== undefined || (!seesOthers && record === undefined));
   if (isPendingOnly && party === undefined && (state ?? "waiting") !== "waiting") return { applications: [] };
   // Somebody else's damaged record must neither block a party's list nor show in it.
   const summarize = (application: Application): Promise<Shown<ApplicationSummary> | undefined> => {

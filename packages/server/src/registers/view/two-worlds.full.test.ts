@@ -1,10 +1,17 @@
 // Two notaries that differ only in secrets give the same answers, on every route, to everybody who may not know them.
 import assert from "node:assert/strict";
+import { EventEmitter, once } from "node:events";
 import { cpSync } from "node:fs";
+import { createServer } from "node:http";
+import type { AddressInfo } from "node:net";
+import { join } from "node:path";
+import { DatabaseSync } from "node:sqlite";
+import { text } from "node:stream/consumers";
 import { type TestContext, test } from "node:test";
 import { encodeHex, sha256 } from "@attestry/core";
-import type { ApplicationState } from "@attestry/core/client";
+import { type ApplicationState, createRegisterDataClient } from "@attestry/core/client";
 import { type Change, orderHash, recordSubject, writeApproval } from "@attestry/core/register";
+import { startMailServer } from "../../../test-kit/mail.ts";
 import { startTestServer, type TestServer, temporaryFolder } from "../../../test-kit/notary.ts";
 import { answer, hashOf, type Person, passOf, tokenWith } from "../../../test-kit/register.ts";
 import { adoption, countyAt, createPeople, opening, populate } from "../../../test-kit/registers/county.ts";
@@ -15,6 +22,7 @@ import {
   draftsOf,
   listProbes,
   type OpenApi,
+  withoutRandom,
 } from "../../../test-kit/registers/probes.ts";
 import { can, roles } from "../../access/roles.ts";
 
@@ -37,6 +45,29 @@ interface World {
   readonly server: TestServer;
   /** What is signed, by register and number of the application or order. */
   readonly hashes: Map<string, string>;
+  /** What was sent to the followers of land and to the people on duty, once all of it has arrived. */
+  sent(): Promise<string[]>;
+}
+
+/** A subscriber's web server. */
+async function startFollower(t: TestContext) {
+  const bodies: string[] = [];
+  const arrivals = new EventEmitter();
+  const server = createServer(async (request, response) => {
+    const body = await text(request);
+    if (!body.includes('"challenge"')) bodies.push(`${Object.keys(request.headers)} ${body}`);
+    response.end(body);
+    arrivals.emit("body");
+  }).listen(0, "127.0.0.1");
+  t.after(() => void server.close().closeAllConnections());
+  await once(server, "listening");
+  return {
+    url: `http://127.0.0.1:${(server.address() as AddressInfo).port}/`,
+    async all(count: number): Promise<string[]> {
+      while (bodies.length < count) await once(arrivals, "body");
+      return bodies;
+    },
+  };
 }
 
 /** Both worlds get the same amount of casework, because the log's size reveals that much anyway. */
@@ -44,9 +75,15 @@ async function diverge(t: TestContext, base: string, secret: (typeof secrets)[nu
   const { isAdopted, name, reason, field, order } = secret;
   const data = temporaryFolder(t);
   cpSync(base, data, { recursive: true });
-  const server = await startTestServer(t, { data, publicUrl });
+  const [smtp, follower] = [await startMailServer(t), await startFollower(t)];
+  smtp.configure(data);
+  const noticeTimes = { gather: 1, quiet: 1, retry: 1 };
+  const server = await startTestServer(t, { data, publicUrl, noticeTimes, alertNetworks: ["127.0.0.0/8"] });
   const county = countyAt(server);
   const { admin, anybody } = county;
+  await anybody.follow("land", follower.url);
+  for (const register of ["births", "court-orders"])
+    await assert.rejects(anybody.follow(register, follower.url), { code: "POLICY_FORBIDDEN" });
   const hashes = new Map<string, string>();
   const apply: typeof county.apply = async (request, ...signers) => {
     const state = await county.apply(request, ...signers);
@@ -104,12 +141,34 @@ async function diverge(t: TestContext, base: string, secret: (typeof secrets)[nu
   await anybody.withdraw("land", withdrawn.application, await answer(owner, "withdrawal", hashOf(withdrawn), reason));
   const opposed = await sell();
   await anybody.object("land", opposed.application, await answer(owner, "objection", hashOf(opposed), reason));
-  return { server, hashes };
+  await createRegisterDataClient({ url: server.url, token: server.token }).erase("births", born, {
+    order: "5".repeat(64),
+    reason,
+    fields: ["name"],
+  });
+
+  // Damage must not give away what it has hit either.
+  using database = new DatabaseSync(join(data, "registers.db"), { timeout: 10_000 });
+  const damage = database.prepare(
+    "UPDATE records SET state = replace(state, '\"version\":', '\"version\":1') WHERE record = ?",
+  );
+  const mails: string[] = [];
+  for (const [register, number] of [
+    ["births", isAdopted ? "B5" : "B6"],
+    ["court-orders", `${order}a`],
+  ] as const) {
+    if (register === "births") await admin.importRecords(register, { records: [{ number, holders: [] }] });
+    else await make(number, "existence");
+    damage.run(number);
+    await assert.rejects(admin.record(register, number), { code: "UNAVAILABLE_MISMATCH" });
+    mails.push((await smtp.mail(mails.length + 1)).body);
+  }
+  return { server, hashes, sent: async () => [...(await follower.all(5)), ...mails] };
 }
 
 const records: Readonly<Record<string, readonly string[]>> = {
-  births: ["B1", "B3"],
-  "court-orders": ["JV-17", "C-1", "C-2"],
+  births: ["B1", "B3", "B5"],
+  "court-orders": ["JV-17", "JV-17a", "C-1", "C-2"],
   land: ["1", "2"],
 };
 const note: Change = { verb: "set", field: "note", digest: "3".repeat(64) };
@@ -176,6 +235,8 @@ test("adoptions, confidential orders, names and reasons change no answer to thos
   ];
   const words = secrets.flatMap(({ name, reason, field }) => [name, reason, `"${field}"`]);
   const differences: string[] = [];
+  const [toOne = "", toOther = ""] = await Promise.all(worlds.map(async (world) => (await world.sent()).join("\n")));
+  assert.equal(withoutRandom(toOne), withoutRandom(toOther), "webhooks and mail");
   const reached = new Set<string>();
   for (const { name, who, hasPass, token: bearer } of audiences) {
     const headers = {
@@ -183,7 +244,12 @@ test("adoptions, confidential orders, names and reasons change no answer to thos
       ...(bearer && { authorization: `Bearer ${bearer}` }),
     };
     /** The answer, and those to signing an application that it has created. */
-    const send = async ({ server: to }: World, method: string, path: string, body?: string): Promise<string> => {
+    const send = async (
+      { server: to }: Pick<World, "server">,
+      method: string,
+      path: string,
+      body?: string,
+    ): Promise<string> => {
       const type = body === undefined ? {} : { "content-type": "application/json" };
       const response = await to.fetch(path, {
         method,
@@ -201,13 +267,15 @@ test("adoptions, confidential orders, names and reasons change no answer to thos
       if (method !== "POST" || !path.endsWith("/applications") || !response.ok) return said;
       const lodged = JSON.parse(bytes.toString()) as ApplicationState;
       const approval = JSON.stringify(writeApproval(await who.sign(hashOf(lodged))));
-      return `${said}\n${await send({ server: to, hashes }, "POST", `${path}/${lodged.application}/approvals`, approval)}`;
+      return `${said}\n${await send({ server: to }, "POST", `${path}/${lodged.application}/approvals`, approval)}`;
     };
     for (const probe of probes) {
       const { route, method, path, params } = probe;
       const { register = "", application, number } = params;
       // With a role, the other features' routes would administer the notary.
       if (bearer !== undefined && method !== "GET" && register === "") continue;
+      // A custodian must be told that an erasure is still owed.
+      if (bearer !== undefined && /(B5|17a)\/erasures/.test(path)) continue;
       const drafts =
         register === ""
           ? []

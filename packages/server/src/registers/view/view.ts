@@ -22,11 +22,13 @@ import { createDescriber, describeOutcome } from "../applications/describe.ts";
 import { isConfidentialOrder, publicGrants } from "../audience/confidential.ts";
 import { holdsOffice, isRecordParty, ownGrants } from "../audience/grants.ts";
 import type { Viewer } from "../audience/viewer.ts";
+import { noOrder, readOrder } from "../orders/orders.ts";
 import { describeRecord, showState } from "../records/describe.ts";
 import { compareWithLedger, isConfirmed } from "../records/ledger-check.ts";
 import { decidedByOf } from "../records/ledger-status.ts";
 import type { Application } from "../state/application.ts";
 import type { ReadContext } from "../state/context.ts";
+import { skipMismatch } from "../state/mismatch.ts";
 import { newsOf } from "../state/reader.ts";
 import type { NewsItem } from "../store.ts";
 import { type Relation, relationTo, showApplication, showReason, showValues } from "./application.ts";
@@ -44,6 +46,12 @@ export interface View {
   readonly viewer: Viewer;
   /** What the viewer is granted throughout the register, confidential records aside. */
   readonly grants: Grants;
+  /** For the methods below. A damaged record is an error only for those who may know of every record. */
+  readRecord(number: string): Promise<RecordState | undefined>;
+  /** As `readRecord`. */
+  readApplication(number: number): Promise<Application | undefined>;
+  /** As `readRecord`. @throws NOT_FOUND */
+  readOrder(number: string): Promise<CourtOrder>;
   summary(): Promise<Shown<RegisterSummary>>;
   record(record: RecordState): Promise<Shown<RegisterRecord> | undefined>;
   found(record: RecordState): Promise<Shown<FoundRecord> | undefined>;
@@ -77,8 +85,14 @@ export function viewFor(context: ReadContext, register: string, viewer: Viewer):
   // Warnings point to other records and applications.
   const getsWarnings = viewer.roles.length > 0 && isGranted(own, "application");
 
+  /** What the viewer is granted of every record, confidential or not. */
+  const everywhere = rules.visibility.confidentialBy === undefined ? grants : own;
+  const hidingDamage = <T>(part: "record" | "application", read: Promise<T>): Promise<T | undefined> =>
+    isGranted(everywhere, part) ? read : read.catch(skipMismatch(undefined));
+
   async function grantsOn(record: RecordState): Promise<Grants | undefined> {
-    const all = [...(await publicGrants(context, record)), ...ownGrants(rules, viewer, [record])];
+    const open = await publicGrants(context, record).catch(skipMismatch([]));
+    const all = [...open, ...ownGrants(rules, viewer, [record])];
     return isGranted(all, "record") ? all : undefined;
   }
 
@@ -96,15 +110,24 @@ export function viewFor(context: ReadContext, register: string, viewer: Viewer):
 
   async function mayKnowOrder(number: string, records: readonly RecordState[]): Promise<boolean> {
     if (holdsOffice(rules, viewer, "court") || isGranted(ownGrants(rules, viewer, records), "orders")) return true;
-    return isGranted(grants, "orders") && !(await isConfidentialOrder(context, number));
+    return isGranted(grants, "orders") && !(await isConfidentialOrder(context, number).catch(skipMismatch(true)));
   }
 
   return {
     rules,
     viewer,
     grants,
+    readRecord: (number) => hidingDamage("record", reader.readRecord(register, number)),
+    readApplication: (number) => hidingDamage("application", reader.readApplication(register, number)),
+    async readOrder(number) {
+      const mayKnow = await mayKnowOrder(number, []);
+      const read = readOrder(context, register, number);
+      const order = await (mayKnow ? read : read.catch(skipMismatch(undefined)));
+      if (order === undefined) throw noOrder(register, number);
+      return order;
+    },
     async summary() {
-      const isCounted = isGranted(rules.visibility.confidentialBy === undefined ? grants : own, "count");
+      const isCounted = isGranted(everywhere, "count");
       return shown({
         name: register,
         title: rules.title,
@@ -119,9 +142,9 @@ export function viewFor(context: ReadContext, register: string, viewer: Viewer):
     async record(record) {
       const granted = await grantsOn(record);
       if (granted === undefined) return undefined;
-      const [described, waiting] = await Promise.all([
+      const [described, waiting = []] = await Promise.all([
         describeRecord(context, record, granted),
-        reader.listWaiting(register, [record.number]),
+        hidingDamage("application", reader.listWaiting(register, [record.number])),
       ]);
       const applications = await Promise.all(waiting.map((application) => summarize(application, false)));
       const entries = described.entries.map(async ({ order, ...entry }) =>

@@ -78,7 +78,7 @@ function Application({ words, route }: PageProps<ApplicationWords>): VNode {
         <Identify
           terms={words.terms}
           register={register}
-          always={shown !== undefined && hasFreeText(shown.application)}
+          always={shown === undefined || hasFreeText(shown.application)}
           besideSigning={shown !== undefined && isUndecided(shown.application)}
         />
       )}

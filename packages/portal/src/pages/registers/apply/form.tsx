@@ -35,6 +35,7 @@ import { Outlook } from "./outlook.tsx";
 import type { ApplyFormProps, PartProps } from "./part.ts";
 import { LinksPart, ParticularsPart, RanksPart } from "./particulars.tsx";
 import type { Asked } from "./sheet.ts";
+import { showPassIfNeeded } from "./show-pass.ts";
 import { firstParts } from "./succession.ts";
 import { SuccessionPart } from "./successors.tsx";
 
@@ -106,6 +107,7 @@ export function ApplyForm(props: ApplyFormProps): VNode {
         return;
       }
       if (draft.amount !== "") rememberCurrency(draft.currency);
+      await showPassIfNeeded(step.register, lodged.application);
       navigate(applicationHref(step.register, lodged.application, asked.values));
     });
   };

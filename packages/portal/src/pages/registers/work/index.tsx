@@ -90,9 +90,37 @@ function Work({ words, route }: PageProps<Words>): VNode {
           </a>
         </p>
       )}
+      <Unlisted words={words} register={register} />
       <Proposals words={words} register={register} />
       <Begin words={words} register={register} />
     </div>
+  );
+}
+
+/** What people have signed who have no right in the record, and that is not in the public list. */
+function Unlisted({ words, register }: { readonly words: Words; readonly register: string }): VNode | null {
+  const [before, setBefore] = useState<number>();
+  const { value: page } = useRemote(
+    () => registers.applications(register, { state: "received", ...(before !== undefined && { before }) }),
+    `${register} ${before}`,
+    30_000,
+  );
+  if (page === undefined || page.applications.length === 0) return null;
+  return (
+    <section aria-labelledby="unlisted">
+      <h2 id="unlisted">{words.unlisted.heading}</h2>
+      <p>{words.unlisted.text}</p>
+      <ul class="found">
+        {page.applications.map((application) => (
+          <One key={application.application} words={words} register={register} application={application} />
+        ))}
+      </ul>
+      {page.next !== undefined && (
+        <button type="button" class="usa-button usa-button--outline" onClick={() => setBefore(page.next)}>
+          {words.older}
+        </button>
+      )}
+    </section>
   );
 }
 

@@ -1,0 +1,23 @@
+/** What a reader of the record of actions sees of an action. Administrators read no registers, and auditors no free text. */
+import { encodeBase64Url } from "@attestry/core";
+import { isoTime } from "../../system/iso-time.ts";
+import type { ActionName, RecordedAction } from "../action-event.ts";
+import { can, type Principal } from "../roles.ts";
+import type { ActionJson } from "./schemas.ts";
+
+const casework: readonly string[] = [
+  "values-erased",
+  "application-refused",
+  "objection-set-aside",
+] satisfies ActionName[];
+
+export function showAction(recorded: RecordedAction, reader: Principal): ActionJson {
+  const { sequence, entryIndex, action, who, time } = recorded;
+  const mayRead = (fact: string): boolean =>
+    !casework.includes(action) ||
+    fact === "register" ||
+    can(reader, fact === "reason" ? "register:decide" : "register:read");
+  const facts = Object.fromEntries(Object.entries(recorded.facts).filter(([fact]) => mayRead(fact)));
+  const event = Object.keys(recorded.facts).every(mayRead) ? encodeBase64Url(recorded.event) : "";
+  return { sequence, entryIndex, action, who, time: isoTime(time), facts, event };
+}

@@ -1,0 +1,24 @@
+/** Administrators and the people on duty read no registers. They learn that a closed one is damaged, but not where. */
+import type { Alarm } from "@attestry/core/client";
+import type { Finding } from "../../log/audit/finding.ts";
+import type { AuditReport } from "../audit/report.ts";
+
+/** Whether the reader may know of every record of that register. */
+export type IsOpen = (register: string) => boolean;
+
+export function hideInAlarm(alarm: Alarm, isOpen: IsOpen): Alarm {
+  const [, item, register] = /^(.*) of the register "(.*)"$/.exec(alarm.what) ?? [];
+  if (register === undefined || item === "the rules" || isOpen(register)) return alarm;
+  return { ...alarm, what: `an item of the register "${register}"` };
+}
+
+export function hideInReport(report: AuditReport, isOpen: IsOpen): AuditReport {
+  return { ...report, named: report.named.map((finding) => hideInFinding(finding, isOpen)) };
+}
+
+function hideInFinding(finding: Finding, isOpen: IsOpen): Finding {
+  const { record, problem, at } = finding;
+  if (!["step", "record", "casework"].includes(record) || isOpen(String(at["register"] ?? ""))) return finding;
+  const message = "Stored data of a register differs from the log. An auditor, or attestry audit, can see which.";
+  return { record, problem, at: {}, message };
+}

@@ -1,0 +1,17 @@
+/** An error about damaged data would tell that the data exists. So who may not know that is answered as if it did not. */
+import { isPublicRegister, type RecordState, type Rules, recordsOf, type Step } from "@attestry/core/register";
+import type { ReadContext } from "../state/context.ts";
+import { skipMismatch } from "../state/mismatch.ts";
+
+/**
+ * The step's records, to find out who has a right in them; never to decide the step. In a register that is not public,
+ * a damaged record is left out, and so gives nobody a right.
+ */
+export async function readRights(
+  { reader }: Pick<ReadContext, "reader">,
+  rules: Rules,
+  step: Step,
+): Promise<RecordState[]> {
+  const read = reader.readRecords(rules.register, recordsOf(step));
+  return isPublicRegister(rules) ? read : read.catch(skipMismatch([]));
+}

@@ -1,0 +1,33 @@
+/** Values are hashed, but the names of new fields, new numbers and links are plain text in a step. */
+
+import type { Party } from "@attestry/core/register";
+import { isNameField, partiesOf, type RecordState, type Rules, type Step } from "@attestry/core/register";
+import { newNumbersOf } from "../fields/form.ts";
+
+/** The officials, and those with a right in these records. Everybody else is a stranger to them. */
+export function knownPartiesOf({ officials }: Rules, records: readonly RecordState[]): Set<Party> {
+  return new Set([...Object.values(officials).flat(), ...records.flatMap((record) => [...partiesOf(record)])]);
+}
+
+/** Members of a change that hold a hash or a fixed word. Any other text must be known to the rules or the records. */
+const withoutText: ReadonlySet<string> = new Set(["verb", "party", "digest", "currency"]);
+
+/** Whether the step has any text that its applicant chose. @param records that it touches */
+export function hasOwnWords(rules: Rules, step: Step, records: readonly RecordState[]): boolean {
+  if (newNumbersOf(step).length > 0) return true;
+  const known = new Set([
+    ...Object.keys(rules.entries),
+    ...records.flatMap(({ number, fields, entries }) => [
+      number,
+      ...fields.map(({ name }) => name),
+      ...entries.map(({ id }) => id),
+    ]),
+  ]);
+  return textsIn(step.change).some((text) => !known.has(text) && !isNameField(text));
+}
+
+function textsIn(value: unknown): string[] {
+  if (typeof value === "string") return [value];
+  if (typeof value !== "object" || value === null) return [];
+  return Object.entries(value).flatMap(([member, one]) => (withoutText.has(member) ? [] : textsIn(one)));
+}
