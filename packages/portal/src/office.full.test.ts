@@ -56,7 +56,8 @@ async function openOffice(t: TestContext): Promise<Office> {
   write(join(home, "data/seal.svg"), seal);
   const child = start(["up", "--data", "data", "--port", "0", "--json", "--no-ledger"], { home });
   stop = () => child.kill("SIGKILL");
-  const { url, portalLink } = JSON.parse(await firstLine(child));
+  const { portalLink } = JSON.parse(await firstLine(child));
+  const url = new URL(portalLink).origin;
   const [clerk, citizen] = [await openPage(t, portalLink, { viewport: laptop }), await openPage(t, url)];
   assert.ok(clerk && citizen);
   await clerk.getByRole("link", { name: "Notarize" }).click();

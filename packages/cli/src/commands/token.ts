@@ -12,7 +12,7 @@ import type { Command } from "commander";
 import { action, type ExitCode } from "../command.ts";
 import { examples } from "../help.ts";
 import { type AdministratorOptions, addAdministratorOptions, administratorToken } from "../settings/administrator.ts";
-import { checkForm, refusedValue, serverUrl, wholeNumber } from "../settings/settings.ts";
+import { checkForm, forBrowsers, refusedValue, serverUrl, wholeNumber } from "../settings/settings.ts";
 import { type Output, plain } from "../terminal/output.ts";
 
 interface Options extends AdministratorOptions {
@@ -104,7 +104,7 @@ async function revokeToken(options: Options, id: string, output: Output): Promis
 }
 
 async function makeLink(options: Options, output: Output): Promise<ExitCode> {
-  const url = serverUrl(options.server) + (await asAdministrator(options).makePortalLink());
+  const url = forBrowsers(serverUrl(options.server)) + (await asAdministrator(options).makePortalLink());
   output.value({ url });
   output.line(plain(url));
   return 0;

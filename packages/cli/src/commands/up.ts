@@ -23,6 +23,7 @@ import { policySettings } from "../serve/witness-files.ts";
 import {
   databaseUrl,
   dataFolder,
+  forBrowsers,
   isLoopback,
   optionValue,
   serverUrl,
@@ -209,7 +210,8 @@ function welcome(
   const anchoring = targets.map(({ kind, name }) => ({ kind, name }));
   // a service's output is stored and read by others, so it must not contain a link that gives full access
   const isOpen = publicUrl !== undefined || !isLoopback(url);
-  const portalLink = !isOpen || process.stdout.isTTY ? makePortalLink() : undefined;
+  const forPeople = publicUrl === undefined ? forBrowsers : (address: string): string => address;
+  const portalLink = !isOpen || process.stdout.isTTY ? forPeople(makePortalLink()) : undefined;
   output.value({
     url,
     portalLink,
@@ -224,6 +226,7 @@ function welcome(
   const reached = publicUrl ?? url.replace(/\/\/(0\.0\.0\.0|\[::\])(?=:|$)/, "//localhost"); // 0.0.0.0 cannot be opened: use a loopback address
   const server = reached === serverUrl(undefined) ? "" : ` --server ${reached}`;
   const folder = data === usualDataFolder() ? "" : ` --data ${quoted(data)}`;
+  const page = forPeople(reached);
   const name = plain(notary.origin);
   const makeLink = `${attestry} token link${server}${folder}`;
   const opening =
@@ -245,7 +248,7 @@ Notarize something, in another terminal:
 `;
   output.line(`${state}
 
-  address   ${url} (open ${reached === url ? "it" : reached} in a browser; the API is at ${reached}/docs)
+  address   ${url} (open ${page === url ? "it" : page} in a browser; the manual is at ${page}/manual, the API at ${page}/docs)
   log       ${name}, ${count(size)} ${size === 1 ? "entry" : "entries"}
   data      ${plain(data)}
   records   ${plain(recordsLine(data, database))}

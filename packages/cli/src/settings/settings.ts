@@ -62,6 +62,14 @@ export function nodeUrl(text: string): string {
   throw new AttestryError("USAGE", `"${text}" is not a node's address. Use one like http://127.0.0.1:8545.`);
 }
 
+/**
+ * The address as people should open it. Passkeys need a host name, and a session belongs to one host, so this machine is
+ * "localhost". With TLS the host stays, since the certificate may not have that name.
+ */
+export function forBrowsers(url: string): string {
+  return url.replace(/^http:\/\/(127\.0\.0\.1|\[::1\])(?=[:/]|$)/, "http://localhost");
+}
+
 export function isLoopback(url: string): boolean {
   return /^(localhost|127(\.\d+){3}|\[::1\])$/.test(new URL(url).hostname);
 }

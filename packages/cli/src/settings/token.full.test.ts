@@ -3,6 +3,7 @@ import { execFileSync } from "node:child_process";
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, test } from "node:test";
+import { createRegisterClient } from "@attestry/core/client";
 import { noOpenssl } from "../../../core/test-kit/openssl.ts";
 import { firstLine, run, runJson, start, startSuite } from "../../test-kit/program.ts";
 
@@ -86,7 +87,8 @@ describe("attestry token", { concurrency: 2 }, () => {
     const { code, stdout } = await run(["token", "link", ...notaryArgs], { home });
     assert.equal(code, 0);
     const url = stdout.trim();
-    assert.ok(url.startsWith(`${notary.url}/auth/local?code=`), url);
+    const { page } = JSON.parse((await createRegisterClient({ url: notary.url }).rules("land")).text);
+    assert.ok(url.startsWith(`${page}/auth/local?code=`), `${url} is on the host of the passkeys, ${page}`);
     const statuses = [await fetch(url, { redirect: "manual" }), await fetch(url, { redirect: "manual" })];
     assert.deepEqual(
       statuses.map(({ status }) => status),
@@ -102,7 +104,7 @@ describe("attestry token", { concurrency: 2 }, () => {
       said += String(part);
       if (said.includes("Ctrl-C")) break;
     }
-    const link = /^Open the portal: (http:\/\/127\.0\.0\.1:\d+\/auth\/local\?code=[\w-]{43})$/m.exec(said)?.[1] ?? "";
+    const link = /^Open the portal: (http:\/\/localhost:\d+\/auth\/local\?code=[\w-]{43})$/m.exec(said)?.[1] ?? "";
     assert.equal((await fetch(link, { redirect: "manual" })).status, 303, said);
     assert.match(said, /another link: attestry token link --server .* --data /);
   });
