@@ -9,6 +9,7 @@ import { join } from "node:path";
 import { promisify } from "node:util";
 import { brotliCompress, constants, gzip } from "node:zlib";
 import type { InlineConfig } from "vite";
+import { updateManual } from "./manual.ts";
 
 const root: string = join(import.meta.dirname, "../..");
 /** What the notary serves. */
@@ -49,6 +50,7 @@ function isCurrent(stamp: string): boolean {
 export async function buildIfNeeded(): Promise<void> {
   const stamp = sourcesStamp();
   if (!isCurrent(stamp)) await build(stamp);
+  await updateManual(root, distFolder);
 }
 
 async function build(stamp: string): Promise<void> {
@@ -57,6 +59,7 @@ async function build(stamp: string): Promise<void> {
   try {
     await bundle(folder);
     await compressAll(folder);
+    await updateManual(root, folder); // after the list of files that the service worker caches
     writeFileSync(join(folder, stampFile), stamp);
     replaceDist(folder, stamp);
   } finally {
@@ -153,6 +156,6 @@ async function compressAll(folder: string): Promise<void> {
 }
 
 if (import.meta.main) {
-  if (process.argv.includes("--if-needed")) await buildIfNeeded();
-  else await build(sourcesStamp());
+  if (!process.argv.includes("--if-needed")) await build(sourcesStamp());
+  await buildIfNeeded();
 }

@@ -47,7 +47,7 @@ ${criteria.map(rowOf).join("\n")}
 | 302 Functional Performance Criteria | Not Evaluated | |
 | Chapter 4, Hardware | Not Applicable | |
 | Chapter 5, Software | Not Evaluated | The command line prints plain text, and obeys \`NO_COLOR\`. |
-| 602 Support Documentation | Not Evaluated | The manual is Markdown. |
+| 602 Support Documentation | Not Evaluated | The manual is Markdown, and part of the portal. |
 | 603 Support Services | Not Applicable | Your agency provides them. |
 `,
 );

@@ -84,7 +84,7 @@ export function App(): VNode | null {
         {common.skip}
       </a>
       <Header />
-      <main id="main" class="page" tabIndex={-1} ref={main}>
+      <main id="main" class="sheet page" tabIndex={-1} ref={main}>
         {failed && <Unloaded />}
         {content}
       </main>

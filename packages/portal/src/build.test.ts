@@ -1,7 +1,18 @@
 import assert from "node:assert/strict";
+import { globSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
 import { test } from "node:test";
-import { startTestServer } from "../../server/test-kit/notary.ts";
+import { startTestServer, temporaryFolder } from "../../server/test-kit/notary.ts";
 import { buildIfNeeded, distFolder } from "../build.ts";
+import { updateManual } from "../manual.ts";
+import { type Content, filesPath, type ManualPage, pageHref, sectionsOf } from "./pages/manual/content.ts";
+import { searchManual } from "./pages/manual/search.ts";
+
+function attributesOf(content: Content, name: string): string[] {
+  if (typeof content === "string") return [];
+  const [, attributes, ...children] = content;
+  return [attributes[name] ?? [], ...children.map((child) => attributesOf(child, name))].flat();
+}
 
 test("the portal builds, and a notary serves its page with every file that the page names", async (t) => {
   await buildIfNeeded();
@@ -10,4 +21,56 @@ test("the portal builds, and a notary serves its page with every file that the p
   const files = [...page.matchAll(/(?:src|href)="(\/[^"]+)"/g)].map(([, path = ""]) => path);
   assert.ok(files.some((path) => path.endsWith(".js")) && files.some((path) => path.endsWith(".css")), page);
   for (const path of [...files, "/sw.js"]) assert.equal((await server.fetch(path)).status, 200, path);
+
+  await t.test("and the whole manual, whose links lead to its pages, headings and pictures", async () => {
+    const pages = (await (await server.fetch(`${filesPath}/pages.json`)).json()) as ManualPage[];
+    assert.ok(pages.length >= globSync("**/*.md", { cwd: join(import.meta.dirname, "../../../docs") }).length);
+    const places = new Set(pages.flatMap((one) => sectionsOf(one).map(({ anchor }) => pageHref(one.name, anchor))));
+    const named = (name: string): string[] =>
+      pages.flatMap(({ blocks }) => blocks.flatMap((one) => attributesOf(one, name)));
+    const links = [...named("href"), ...named("src")].filter((href) => href.startsWith("/"));
+    const pictures = new Set(links.filter((href) => href.startsWith(filesPath)));
+    assert.ok(links.length > 300 && pictures.size > 0, `only ${links.length} links and ${pictures.size} pictures`);
+    const fromPortal = globSync("**/*.tsx", { cwd: import.meta.dirname }).flatMap(
+      (file) => readFileSync(join(import.meta.dirname, file), "utf8").match(/(?<=")\/manual[^"]*/g) ?? [],
+    );
+    assert.deepEqual(
+      [...links, ...fromPortal].filter((href) => !places.has(href) && !pictures.has(href)),
+      [],
+    );
+    for (const path of pictures)
+      assert.match((await server.fetch(path)).headers.get("content-type") ?? "", /^image\//, path);
+    assert.ok(!(await (await server.fetch("/sw.js")).text()).includes(filesPath), "it is loaded only when asked for");
+  });
+});
+
+test("a changed document reaches the manual and its search; markup and scripts in it stay text", async (t) => {
+  const [root, portal] = [temporaryFolder(t), temporaryFolder(t)];
+  mkdirSync(join(root, "docs"));
+  const built = async (text: string): Promise<ManualPage[]> => {
+    writeFileSync(join(root, "docs", "fees.md"), text);
+    await updateManual(root, portal);
+    return JSON.parse(readFileSync(join(portal, filesPath, "pages.json"), "utf8"));
+  };
+  assert.deepEqual(await built("# Fees\n\n<b>[Pay](javascript:pay) & [see](../secret.txt)<!-- hidden -->"), [
+    {
+      name: "fees",
+      title: "Fees",
+      blocks: [
+        [
+          "p",
+          {},
+          "<b>",
+          ["span", { title: "javascript:pay" }, "Pay"],
+          " & ",
+          ["span", { title: "../secret.txt" }, "see"],
+        ],
+      ],
+    },
+  ]);
+  const pages = await built("# Fees\n\n## Deeds & `liens`\n\n| what | fee |\n|---|---|\n| a mortgage | 30 |");
+  assert.deepEqual(searchManual(pages, "mortg fee"), [
+    { href: "/manual/fees#deeds--liens", title: "Fees › Deeds & liens", excerpt: "what fee a mortgage 30" },
+  ]);
+  assert.deepEqual(searchManual(pages, "mortgage pay"), []);
 });

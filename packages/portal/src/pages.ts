@@ -82,6 +82,14 @@ const pages: readonly PageEntry[] = [
     en: () => import("./words/en/register-extract.ts"),
     es: () => import("./words/es/register-extract.ts"),
   }),
+  page("help", /^\/(?<topic>help|accessibility|privacy)$/, () => import("./pages/help/index.tsx"), {
+    en: () => import("./words/en/help.ts"),
+    es: () => import("./words/es/help.ts"),
+  }),
+  page("manual", /^\/manual(?:\/(?!files\/)(?<name>.*))?$/, () => import("./pages/manual/index.tsx"), {
+    en: () => import("./words/en/manual.ts"),
+    es: () => import("./words/es/manual.ts"),
+  }),
   page("status", /^\/status$/, () => import("./pages/status/index.tsx"), {
     en: () => import("./words/en/status.ts"),
     es: () => import("./words/es/status.ts"),

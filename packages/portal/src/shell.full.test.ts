@@ -56,6 +56,7 @@ test("every page names the signed-in person and signs out by one key, at the pro
   const session = await sessionOf(server, "<b>R. Diaz</b> of the Office of Records and Very Long Names", "custodian");
   const page = await openPage(t, `${server.url}/?lang=es`, { ...session, width: "phone" });
   assert.ok(page);
+  await page.getByRole("button", { name: "Menú" }).click();
   await page.getByText("<b>R. Diaz</b>").waitFor();
   await page.getByRole("link", { name: "Custodia" }).waitFor();
   await checkAccessibility(page);

@@ -1,21 +1,31 @@
-/** The footer of every page: what this notary is, and links for programs and experts. */
+/** The footer of every page: what this notary is, help, and links for programs and experts. */
 import type { VNode } from "preact";
 import { useShell } from "../shell.ts";
+import { Contact } from "./contact.tsx";
+
+const links = [
+  ["help", "/help"],
+  ["accessibility", "/accessibility"],
+  ["privacy", "/privacy"],
+  ["manual", "/manual"],
+  ["interface", "/docs"],
+  ["checkpoint", "/log/checkpoint"],
+] as const;
 
 export function Footer(): VNode {
   const { words } = useShell();
   return (
     <footer class="site-footer">
-      <div class="wide site-footer__row">
-        <p>{words.footer.about}</p>
+      <div class="sheet site-footer__row">
         <ul>
-          <li>
-            <a href="/docs">{words.footer.interface}</a>
-          </li>
-          <li>
-            <a href="/log/checkpoint">{words.footer.checkpoint}</a>
-          </li>
+          {links.map(([name, href]) => (
+            <li key={name}>
+              <a href={href}>{words.footer[name]}</a>
+            </li>
+          ))}
         </ul>
+        <Contact />
+        <p>{words.footer.about}</p>
       </div>
     </footer>
   );

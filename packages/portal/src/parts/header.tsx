@@ -1,5 +1,6 @@
 /** The header of every page: the agency, navigation, the signed-in user, the language. */
 import type { VNode } from "preact";
+import { useEffect, useState } from "preact/hooks";
 import { agency, siteName } from "../agency.ts";
 import { languages } from "../language.ts";
 import { useRemote } from "../remote.ts";
@@ -31,6 +32,7 @@ const links: readonly Link[] = [
     href: "/admin",
     needs: ["issuer:manage", "access:manage", "vault:manage", "action:read", "audit:run"],
   },
+  { name: "help", href: "/help" },
 ];
 
 function isFor({ needs }: Link, session: Session | undefined): boolean {
@@ -40,23 +42,20 @@ function isFor({ needs }: Link, session: Session | undefined): boolean {
 export function Header(): VNode {
   const { words, page, language, speak } = useShell();
   const { value: session } = useRemote(fetchSession, "session"); // unreachable: the page itself reports it if it matters
+  const [isOpen, setOpen] = useState(false); // the menu, on a small screen
+  useEffect(() => setOpen(false), [page]);
   return (
     <header class="site-header">
-      <Contact />
-      <div class="wide site-header__row">
+      <div class="site-header__contact">
+        <div class="sheet">
+          <Contact />
+        </div>
+      </div>
+      <div class="sheet site-header__row">
         <a class="site-header__name" href="/">
           {agency?.seal ? <img src={agency.seal} alt="" height={48} /> : <Icon name="seal" size={32} />}
           {siteName}
         </a>
-        <nav class="site-header__nav" aria-label={words.navigation}>
-          {links
-            .filter((link) => isFor(link, session))
-            .map(({ name, href }) => (
-              <a key={name} href={href} aria-current={page === name ? "page" : undefined}>
-                {words.pages[name]}
-              </a>
-            ))}
-        </nav>
         <fieldset class="site-header__languages">
           <legend class="usa-sr-only">{words.language}</legend>
           {languages.map((code) => (
@@ -65,6 +64,31 @@ export function Header(): VNode {
             </button>
           ))}
         </fieldset>
+        <button
+          type="button"
+          class="site-header__toggle"
+          aria-expanded={isOpen}
+          aria-controls="site-menu"
+          onClick={() => setOpen(!isOpen)}
+        >
+          {words.menu}
+        </button>
+      </div>
+      <div id="site-menu" class="sheet site-header__menu" data-open={isOpen}>
+        <nav class="site-header__nav" aria-label={words.navigation}>
+          {links
+            .filter((link) => isFor(link, session))
+            .map(({ name, href }) => (
+              <a
+                key={name}
+                href={href}
+                aria-current={page === name ? "page" : undefined}
+                onClick={() => setOpen(false)}
+              >
+                {words.pages[name]}
+              </a>
+            ))}
+        </nav>
         {session?.signedIn === true && <Person session={session} />}
       </div>
       <UnderWay />

@@ -7,6 +7,9 @@ import { useShell } from "../shell.ts";
 export function SignIn({ text, session }: { readonly text: string; readonly session: Session }): VNode {
   const { words } = useShell();
   const to = encodeURIComponent(location.pathname + location.search);
+  // Sign-in links of a local notary lead to "localhost", and the browser keeps the two hosts' sessions apart.
+  const { protocol, hostname, port, pathname, search } = location;
+  const named = protocol === "http:" && hostname === "127.0.0.1" ? `http://localhost:${port || 80}` : undefined;
   return (
     <section aria-labelledby="sign-in">
       <h2 id="sign-in">{words.signIn.heading}</h2>
@@ -18,7 +21,14 @@ export function SignIn({ text, session }: { readonly text: string; readonly sess
           </a>
         </p>
       ))}
-      <p>{words.signIn.local}</p>
+      <p>
+        {words.signIn.local} <code>attestry token link</code>
+      </p>
+      {named !== undefined && (
+        <p>
+          {words.signIn.moved} <a href={named + pathname + search}>{named}</a>
+        </p>
+      )}
     </section>
   );
 }

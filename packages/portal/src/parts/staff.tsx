@@ -29,7 +29,7 @@ export function Staff({ words, needs, name, children }: StaffProps): VNode {
   const { value: session, problem } = useRemote(fetchSession, "session");
   if (session !== undefined && may(session, ...needs)) return children(session);
   return (
-    <div class={`narrow ${name}`}>
+    <div class={name}>
       <h1>{words.title}</h1>
       <p class="intro">{words.intro}</p>
       {problem && <Problem error={problem} />}

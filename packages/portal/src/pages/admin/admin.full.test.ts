@@ -256,7 +256,7 @@ test("a witness and a ledger are shown as working, and as failing once they are 
   await witness.getByText(/^Cosigned 1 of 1 entries/).waitFor();
   const ledger = row(page, "Covers 1 of 1 entries");
   await ledger.getByText("Working").waitFor();
-  await row(page, "Final of the tree of size 1").waitFor();
+  await row(page, "Final for the first registration").waitFor();
   await look(page, "admin-places-working");
   await university.close();
   await chain.close();

@@ -45,7 +45,11 @@ function Witnesses({ words, status }: { readonly words: Words; readonly status: 
   return (
     <>
       <h3>{words.witnesses}</h3>
-      {witnesses.length === 0 && <p>{words.noWitnesses}</p>}
+      {witnesses.length === 0 && (
+        <p>
+          {words.noWitnesses} <a href="/manual/witness">{words.addWitness}</a>
+        </p>
+      )}
       <ul class="listed">
         {witnesses.map(({ name, url, lastSize, lastTime, healthy }) => (
           <li key={url} class="listed__one">
@@ -74,7 +78,11 @@ function Ledgers({ words, status }: { readonly words: Words; readonly status: No
   return (
     <>
       <h3>{words.ledgers}</h3>
-      {targets.length === 0 && anchoring?.problem === undefined && <p>{words.noLedgers}</p>}
+      {targets.length === 0 && anchoring?.problem === undefined && (
+        <p>
+          {words.noLedgers} <a href="/manual/ledgers">{words.addLedger}</a>
+        </p>
+      )}
       {anchoring?.problem !== undefined && (
         <p>
           {words.paused}: <span lang="en">{anchoring.problem}</span>

@@ -68,7 +68,7 @@ function Sections({ words, route, session }: SectionsProps): VNode {
   const shown = open.find(({ name }) => name === wanted);
   const context: AdminContext = { words, session, ...clients, may: (...permissions) => may(session, ...permissions) };
   return (
-    <div class="wide admin">
+    <div class="admin">
       <h1>{words.title}</h1>
       <p class="intro">{words.intro}</p>
       <div class="admin__rooms">
@@ -79,7 +79,9 @@ function Sections({ words, route, session }: SectionsProps): VNode {
             </a>
           ))}
         </nav>
-        {shown === undefined ? (
+        {!sections.some(({ name }) => name === wanted) ? (
+          <p>{words.noSection}</p>
+        ) : shown === undefined ? (
           <Forbidden words={words.forbidden} />
         ) : (
           <section class="admin__room" key={shown.name} aria-labelledby="room">

@@ -94,7 +94,7 @@ function List({ context, tokens, onChange }: ListProps): VNode {
 }
 
 export function Roles({ words, roles }: { readonly words: AdminWords; readonly roles: readonly string[] }): VNode {
-  const known: Partial<Record<string, { readonly name: string }>> = words.roles;
+  const known: Partial<Record<string, { readonly name: string }>> = { ...words.roles, device: words.deviceRole };
   return (
     <>
       {roles.map((role) => (

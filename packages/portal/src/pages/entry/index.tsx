@@ -29,7 +29,7 @@ export function Page({ words, route }: PageProps<EntryWords>): VNode {
     document.title = `${title} | ${siteName}`;
   }, [title, route]);
   return (
-    <div class="narrow entry">
+    <div class="entry">
       <h1>
         {title}{" "}
         {origin !== undefined && <span class="entry__agency">{words.keptBy(index, agency?.name ?? origin)}</span>}

@@ -5,7 +5,7 @@ import type { words as en } from "../../words/en/missing.ts";
 
 export function Page({ words }: PageProps<typeof en>): VNode {
   return (
-    <div class="narrow">
+    <div>
       <h1>{words.title}</h1>
       <p class="intro">{words.text}</p>
       <p class="buttons">

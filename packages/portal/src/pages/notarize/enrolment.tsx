@@ -2,6 +2,7 @@
 import { encodeBase64Url, encodeCoseKey, thumbprintUri } from "@attestry/core";
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
+import { Panel } from "../../parts/panel.tsx";
 import { Key, Rows } from "../../parts/rows.tsx";
 import { change, type Session } from "../../session.ts";
 import type { NotarizeWords } from "./context.ts";
@@ -17,28 +18,60 @@ export interface EnrolmentProps {
 
 export function Enrolment({ words, session, ownKey, onChange }: EnrolmentProps): VNode {
   const text = encodeBase64Url(encodeCoseKey(ownKey.publicKey));
+  const mayEnrol = session.permissions.includes("issuer:manage");
   return (
     <section aria-labelledby="enrolment">
       <h2 id="enrolment">{words.heading}</h2>
       <p>{words.text}</p>
-      <Rows
-        rows={[
-          { label: words.key, value: <Key text={thumbprintUri(ownKey.thumbprint)} /> },
-          { label: words.request, value: <Key text={text} />, note: words.requestNote },
-          { label: words.command, value: <Key text={`attestry issuer add --key ${text}`} /> },
-        ]}
-      />
-      {session.permissions.includes("issuer:manage") ? (
+      {mayEnrol ? (
         <EnrolForm words={words} session={session} text={text} onDone={onChange} />
       ) : (
-        <p>
-          {words.waiting}{" "}
-          <button type="button" class="usa-button usa-button--unstyled" onClick={onChange}>
-            {words.again}
-          </button>
-        </p>
+        <Request words={words} text={text} onChange={onChange} />
       )}
+      <Panel title={words.details} name="own-key">
+        <Rows
+          rows={[
+            { label: words.key, value: <Key text={thumbprintUri(ownKey.thumbprint)} /> },
+            { label: words.request, value: <Key text={text} />, note: words.requestNote },
+            { label: words.command, value: <Key text={`attestry issuer add --key ${text}`} /> },
+          ]}
+        />
+      </Panel>
     </section>
+  );
+}
+
+interface RequestProps extends Pick<EnrolmentProps, "words" | "onChange"> {
+  /** COSE_Key, base64url. */
+  readonly text: string;
+}
+
+/** For clerks who cannot enroll the key themselves. */
+function Request({ words, text, onChange }: RequestProps): VNode {
+  const [copying, setCopying] = useState<"copied" | "notCopied">();
+  const copy = async (): Promise<void> => {
+    try {
+      await navigator.clipboard.writeText(text);
+      setCopying("copied");
+    } catch {
+      setCopying("notCopied");
+    }
+  };
+  return (
+    <>
+      <p>
+        {words.waiting} {words.send}
+      </p>
+      <div class="buttons">
+        <button type="button" class="usa-button" onClick={copy}>
+          {words.copy}
+        </button>
+        <button type="button" class="usa-button usa-button--outline" onClick={onChange}>
+          {words.again}
+        </button>
+      </div>
+      <p role="status">{copying && words[copying]}</p>
+    </>
   );
 }
 

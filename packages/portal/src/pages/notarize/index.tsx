@@ -25,7 +25,7 @@ import "../../style/notarize.scss";
 export function Page({ words }: PageProps<NotarizeWords>): VNode {
   const { value: session, problem } = useRemote(fetchSession, "session");
   return (
-    <div class="narrow notarize">
+    <div class="notarize">
       <h1>{words.title}</h1>
       <p class="intro">{words.intro}</p>
       {problem && <Problem error={problem} />}

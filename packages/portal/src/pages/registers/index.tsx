@@ -5,6 +5,7 @@ import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import type { PageProps } from "../../page.ts";
 import { ChoiceField, TextField } from "../../parts/field.tsx";
+import { FirstStep } from "../../parts/first-step.tsx";
 import { Problem } from "../../parts/problem.tsx";
 import { useRemote } from "../../remote.ts";
 import { fetchSession, may } from "../../session.ts";
@@ -26,11 +27,18 @@ export function Page({ words, route }: PageProps<RegisterWords>): VNode {
   const register = query.get("in") ?? (readRoute(route).register || all?.[0]?.name) ?? "";
   const text = query.get("q") ?? "";
   return (
-    <div class="narrow registers">
+    <div class="registers">
       <h1>{words.title}</h1>
       <p class="intro">{words.intro}</p>
       {problem && (problem.code === "NOT_FOUND" ? <p>{words.search.noRegisters}</p> : <Problem error={problem} />)}
       {!all && !problem && <p role="status">{words.loading}</p>}
+      {text === "" && all?.every(({ records, uncounted }) => uncounted || records === 0) && (
+        <FirstStep words={words.first} href="/manual/registers">
+          <p>
+            {words.first.command} <code>attestry register import land FILE.csv</code>
+          </p>
+        </FirstStep>
+      )}
       {all && (
         <Search
           key={`${register} ${text}`}

@@ -16,7 +16,7 @@ export function Page({ words, route }: PageProps<typeof en>): VNode {
   const key = searchHref(fields, cursor ?? undefined);
   const { value, problem } = useRemote(() => search(toQuery(fields, cursor)), key);
   return (
-    <div class="wide">
+    <div>
       <h1>{words.title}</h1>
       <p class="intro">{words.intro}</p>
       <SearchForm key={searchHref(fields)} words={words} fields={fields} />

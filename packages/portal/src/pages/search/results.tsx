@@ -2,6 +2,7 @@
 import { custodyContentType } from "@attestry/core";
 import type { EntryPage, EntrySummary } from "@attestry/core/client";
 import type { VNode } from "preact";
+import { FirstStep } from "../../parts/first-step.tsx";
 import { Time } from "../../parts/time.tsx";
 import type { words as en } from "../../words/en/search.ts";
 import { type SearchFields, searchHref } from "./query.ts";
@@ -18,6 +19,8 @@ export interface ResultsProps {
 
 export function Results({ words, fields, page: { entries, next }, isLater }: ResultsProps): VNode {
   const none = next === undefined ? words.none : words.noneYet;
+  if (entries.length === 0 && next === undefined && !isLater && searchHref(fields) === "/search")
+    return <FirstStep words={words.first} href="/notarize" />;
   return (
     <>
       <p role="status">{entries.length === 0 ? none : words.found(entries.length)}</p>

@@ -51,7 +51,9 @@ function rowsOf({ checkpoint, isSigned, witnesses }: Examined, status: NotarySta
     { label: said.root, value: <Hash hex={encodeHex(checkpoint.rootHash)} /> },
     ...(status.checkpointTime === undefined ? [] : [{ label: said.time, value: <Time at={status.checkpointTime} /> }]),
     { label: said.signature, value: outcome, note: isSigned ? said.schemes : said.failNote },
-    ...(witnesses.length === 0 ? [{ label: said.cosignatures, value: said.none }] : []),
+    ...(witnesses.length === 0
+      ? [{ label: said.cosignatures, value: said.none, note: <a href="/manual/witness">{said.add}</a> }]
+      : []),
     ...witnesses.map(({ name, time }) => ({
       label: name,
       value: time === undefined ? said.notYet : <Mark good>{said.cosignature}</Mark>,

@@ -4,6 +4,7 @@ import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import { notary } from "../../api.ts";
 import type { PageProps } from "../../page.ts";
+import { FirstStep } from "../../parts/first-step.tsx";
 import { Problem } from "../../parts/problem.tsx";
 import { useRemote } from "../../remote.ts";
 import { useShell } from "../../shell.ts";
@@ -22,7 +23,7 @@ export function Page({ words, route }: PageProps<StatusWords>): VNode {
   const { value, problem, at } = useRemote(() => notary.status(), "status", isLive ? statusEvery : undefined);
   const { live } = words;
   return (
-    <div class="wide">
+    <div>
       <h1>{words.title}</h1>
       <p class="intro">{words.intro}</p>
       <p class="live">
@@ -33,6 +34,7 @@ export function Page({ words, route }: PageProps<StatusWords>): VNode {
       </p>
       {problem && <Problem error={problem} since={at} />}
       {value ? <Figures status={value} words={words} /> : !problem && <p>{words.loading}</p>}
+      {value?.treeSize === 0 && <FirstStep words={words.first} href="/notarize" />}
       <History words={words} span={route.query.get("span")} every={isLive ? historyEvery : undefined} />
       {value && <NewestCheckpoint status={value} words={words} />}
       {value && <Ledgers status={value} words={words} />}

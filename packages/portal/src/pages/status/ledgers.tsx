@@ -14,6 +14,11 @@ export function Ledgers({ status, words }: { readonly status: NotaryStatus; read
     <section aria-labelledby="ledgers">
       <h2 id="ledgers">{said.heading}</h2>
       <p>{ledgers.length === 0 ? (problem === undefined ? said.none : said.paused) : said.intro}</p>
+      {ledgers.length === 0 && (
+        <p>
+          <a href="/manual/ledgers">{said.add}</a>
+        </p>
+      )}
       {ledgers.length > 0 && (
         <ul class="cards">
           {ledgers.map((ledger) => (

@@ -20,7 +20,7 @@ export function Finder({ context, query }: FinderProps): VNode {
   const fields = readFields(query);
   const mayRead = context.may("object:read");
   return (
-    <div class="wide vault">
+    <div class="vault">
       <h1>{words.title}</h1>
       <p class="intro">{mayRead ? words.intro : words.find.auditor}</p>
       <FindForm key={vaultHref(fields)} context={context} fields={fields} mayRead={mayRead} />

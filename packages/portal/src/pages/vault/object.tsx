@@ -40,7 +40,7 @@ export function Recording({ context, reference }: RecordingProps): VNode {
   const added = (): void => setActs((count) => count + 1);
   const erasure = custody.value?.events.findLast(({ action }) => action === "erased");
   return (
-    <div class="narrow vault">
+    <div class="vault">
       <h1>{about === undefined ? words.title : recordName(about, words)}</h1>
       {problem && <Failure words={words} error={problem} />}
       {!value && !problem && <p role="status">{words.loading}</p>}

@@ -3,6 +3,7 @@ import type { ObjectLabel, VaultObject } from "@attestry/core/client";
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import { Failure } from "../../parts/failure.tsx";
+import { FirstStep } from "../../parts/first-step.tsx";
 import { Icon } from "../../parts/icons.tsx";
 import { formatBytes } from "../../parts/size.ts";
 import { Time } from "../../parts/time.tsx";
@@ -28,6 +29,8 @@ export function Results({ context, fields, cursor }: ResultsProps): VNode {
     vaultHref(fields, cursor ?? undefined),
   );
   const none = cursor === null ? words.none : words.noneLater;
+  if (value?.objects.length === 0 && cursor === null && vaultHref(fields) === "/vault")
+    return <FirstStep words={words.first} href="/notarize" />;
   return (
     <section aria-labelledby="results">
       <h2 id="results">{words.heading}</h2>

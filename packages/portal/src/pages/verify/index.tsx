@@ -1,6 +1,6 @@
 /**
  * The front page: anybody drops a file and learns who signed it, when, and whether it is unchanged. Nothing is sent
- * anywhere.
+ * anywhere. Below that, the portal's other tasks.
  */
 
 import type { VNode } from "preact";
@@ -18,6 +18,7 @@ import { prepareVerifier } from "../../verify/verifier.ts";
 import type { VerifyWords } from "./context.ts";
 import { headlineOf } from "./headline.ts";
 import { Details, Next, Result } from "./result.tsx";
+import { Tasks } from "./tasks.tsx";
 import { TrustPanel } from "./trust-panel.tsx";
 import { type Stage, useVerification } from "./use-verification.ts";
 import "../../style/verify.scss";
@@ -37,7 +38,7 @@ export function Page({ words, route }: PageProps<VerifyWords>): VNode {
 
   const trust = <TrustPanel words={words.trust} {...(answer && { answer })} onChange={repeat} />;
   return (
-    <div class="narrow verify">
+    <div class="verify">
       <h1>{words.title}</h1>
       {stage.kind === "idle" && <p class="intro">{words.intro}</p>}
       {link === "bad" && <Alert tone="error" text={words.problems.link} />}
@@ -52,7 +53,11 @@ export function Page({ words, route }: PageProps<VerifyWords>): VNode {
         <Result words={words} subject={stage.subject} answer={stage.answer} heading={heading} />
       )}
       {stage.kind === "idle" ? (
-        trust
+        <>
+          <Tasks words={words.tasks} />
+          <Points words={words} />
+          {trust}
+        </>
       ) : (
         // Hidden, not removed: it stays open when a change of the trust repeats the check.
         <Panel title={words.verdicts.summary.details} name="details" hidden={stage.kind !== "done"}>
@@ -63,7 +68,6 @@ export function Page({ words, route }: PageProps<VerifyWords>): VNode {
       {stage.kind === "done" && (
         <Next words={words} subject={stage.subject} answer={stage.answer} onFiles={drop} onAnother={reset} />
       )}
-      {stage.kind === "idle" && <Points words={words} />}
     </div>
   );
 }

@@ -7,6 +7,7 @@ export const words = {
     "Who may register and sign in, and how long records are kept. Every change is in the log before it takes effect.",
   loading: "One moment…",
   signIn: "This page is for the agency’s administrators and auditors. Checking a file needs no account.",
+  noSection: "There is no such section. Choose one from the list.",
   forbidden: {
     heading: "Your role does not permit this",
     text: "This part is for administrators or auditors. If your work needs it, ask an administrator for the role.",
@@ -158,6 +159,8 @@ export const words = {
     auditor: { name: "Auditor", may: "reads custody and the record of actions and runs audits; changes nothing" },
     registrar: { name: "Registrar", may: "reads registers with their names, imports records, refuses applications" },
   },
+  /** Given by enrollment only, so it is not among the roles to choose from. */
+  deviceRole: { name: "Recorder" },
   sessions: {
     intro:
       "People who are signed in at this portal. A session ends after half an hour without use, and after 12 hours.",
@@ -175,6 +178,8 @@ export const words = {
     witnesses: "Witnesses",
     noWitnesses: "No witness is asked to cosign the log.",
     ledgers: "Ledgers and time stamp authorities",
+    addWitness: "How to add one",
+    addLedger: "How to anchor it",
     noLedgers: "The log is not anchored.",
     paused: "Anchoring could not be started",
     kinds: { ledger: "Ledger", authority: "Time stamp authority" },
@@ -188,7 +193,7 @@ export const words = {
     why: "Why",
     anchors: "Newest anchors and time stamps",
     noAnchors: "There are none yet.",
-    of: (size: string): string => `of the tree of size ${size}`,
+    of: (size: string): string => (size === "1" ? "for the first registration" : `for the first ${size} registrations`),
     states: { submitted: "Sent", included: "In a block", final: "Final", lost: "Lost" },
   },
   vault: {

@@ -2,6 +2,7 @@
 export const words = {
   skip: "Skip to main content",
   navigation: "Main",
+  menu: "Menu",
   language: "Language",
   languages: { en: "English", es: "Español" },
   pages: {
@@ -12,13 +13,15 @@ export const words = {
     notarize: "Notarize",
     vault: "Vault",
     admin: "Administration",
+    help: "Help",
   },
   contact: "Contact:",
   signedInAs: "Signed in as",
   signIn: {
     heading: "Sign in first",
     with: (label: string): string => `Sign in with ${label}`,
-    local: "On the notary’s own machine: open the link that the command shows when the notary starts.",
+    local: "On the notary’s own machine, open the link that it printed when it started. This command prints a new one:",
+    moved: "If you signed in already, continue at",
   },
   signOut: "Sign out",
   signOutFailed: "The sign-out failed. Try again.",
@@ -55,7 +58,11 @@ export const words = {
   footer: {
     about:
       "This notary keeps signed digital fingerprints of files in a log that can only grow. The files themselves stay with their owners.",
-    interface: "Interface for programs",
+    help: "Help",
+    accessibility: "Accessibility",
+    privacy: "Privacy",
+    manual: "Manual",
+    interface: "API for developers",
     checkpoint: "Newest checkpoint of the log",
   },
 };

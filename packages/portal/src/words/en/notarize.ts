@@ -10,6 +10,11 @@ export const words = {
   enrolment: {
     heading: "Have your key enrolled",
     text: "This browser has created a signing key for you. It cannot be copied out of this browser. The notary accepts your signatures once an administrator has enrolled it.",
+    send: "Copy your key’s public part, and send it to an administrator.",
+    copy: "Copy for the administrator",
+    copied: "Copied. Paste it into a message.",
+    notCopied: "The browser does not allow the page to copy. The text is in the key’s details, below.",
+    details: "Details of the key",
     key: "Your key",
     request: "For the administrator",
     requestNote: "Send this text, or let the administrator run the command below.",

@@ -108,7 +108,7 @@ export const terms = {
   steps: {
     /** After which nobody shall ask. */
     change: "Change",
-    "take-over": "Imported from an older register",
+    "take-over": "Import from an older register",
     register: "First registration",
     identify: "Passkey of a holder",
     "replace-key": "New passkey for a lost one",

@@ -18,7 +18,8 @@ export const words = {
   passkey: "Create your passkey",
   noOffice: "Your passkey holds no office in this register yet. An administrator needs its code.",
   code: "Your code",
-  nothing: "No applications are pending.",
+  nothing:
+    "No applications are pending. Those that people send from a record’s page appear here; you can also start one below.",
   older: "Earlier ones",
   unlisted: {
     heading: "Not listed yet",

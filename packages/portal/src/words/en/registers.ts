@@ -7,6 +7,12 @@ export const words = {
   intro: "See who holds what today, which applications are pending, and the full history. You need no account.",
   terms: terms as typeof terms,
   loading: "Loading…",
+  first: {
+    heading: "There are no public records here yet",
+    text: "A register says who holds what: land, births, court orders. Every change needs the approval of the people concerned, and stays in its history.",
+    action: "How to start a register (staff)",
+    command: "Staff bring in existing records with",
+  },
   search: {
     register: "Register",
     text: "Number, parcel or place",

@@ -25,6 +25,11 @@ export const words = {
   found: (count: number): string =>
     count === 1 ? "1 registration on this page" : `${count} registrations on this page`,
   none: "Nothing was found.",
+  first: {
+    heading: "No document is registered yet",
+    text: "Each document that the agency registers is listed here, with its signer and its date. The document itself is not published.",
+    action: "Register the first file (staff)",
+  },
   noneYet: "Nothing so far. The log is long: continue to search further.",
   entry: (index: number): string => `Registration ${index}`,
   noSubject: "No record number",

@@ -32,6 +32,11 @@ export const words = {
     searching: "Searching…",
     found: (count: number): string => (count === 1 ? "1 on this page" : `${count} on this page`),
     none: "The vault has no matching records.",
+    first: {
+      heading: "The vault is empty",
+      text: "The vault keeps the files themselves, encrypted, and logs who sees them. To store one, choose “Also store the files in the vault” when you notarize it.",
+      action: "Store the first file",
+    },
     noneLater: "There are no more.",
     pages: "Pages",
     newest: "Newest",

@@ -35,6 +35,28 @@ export const words = {
     file: "Drop the file to compare here, or",
     again: "Check another file: drop it here, or",
   },
+  tasks: {
+    heading: "What else would you like to do?",
+    lookUp: {
+      title: "Look up a record",
+      text: "See who holds a property and its history, or when a document was registered.",
+      registers: "Land and other public records",
+      log: "Documents, by their number",
+    },
+    apply: {
+      title: "Apply or approve",
+      text: "Sell, buy or mortgage a property. You approve with your phone, without an account.",
+      how: "How to apply",
+      approve: "See what awaits your approval",
+    },
+    staff: {
+      title: "For staff",
+      text: "Register the agency’s documents, keep recordings, and decide applications.",
+      signIn: "Sign in to work",
+      files: "Sign and register files",
+      manual: "Read the manual",
+    },
+  },
   points: {
     private: {
       title: "Private",

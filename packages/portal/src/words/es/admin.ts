@@ -8,6 +8,7 @@ export const words: typeof en = {
     "Quién puede registrar, quién puede entrar y cómo se mantiene el servicio. Todo cambio hecho aquí está en la bitácora antes de hacerse.",
   loading: "Un momento…",
   signIn: "Esta página es para los administradores y auditores del organismo. Verificar un archivo no requiere cuenta.",
+  noSection: "No existe esa sección. Elija una de la lista.",
   forbidden: {
     heading: "Su función no abre esto",
     text: "Esta parte es para administradores o auditores. Si la necesita en su trabajo, pida la función a un administrador.",
@@ -166,6 +167,7 @@ export const words: typeof en = {
       may: "lee los registros con sus nombres, importa inscripciones y rechaza solicitudes",
     },
   },
+  deviceRole: { name: "Grabador" },
   sessions: {
     intro:
       "Personas con sesión abierta en este portal. Una sesión termina tras media hora sin uso, y tras 12 horas en todo caso.",
@@ -184,6 +186,8 @@ export const words: typeof en = {
     witnesses: "Testigos",
     noWitnesses: "No se pide a ningún testigo que cofirme la bitácora.",
     ledgers: "Libros mayores y autoridades de sellado de tiempo",
+    addWitness: "Cómo añadir uno",
+    addLedger: "Cómo anclarla",
     noLedgers: "La bitácora no está anclada en ninguna parte.",
     paused: "No se pudo iniciar el anclaje",
     kinds: { ledger: "Libro mayor", authority: "Autoridad de sellado de tiempo" },
@@ -196,7 +200,7 @@ export const words: typeof en = {
     why: "Motivo",
     anchors: "Anclajes y sellos de tiempo más recientes",
     noAnchors: "Todavía no hay ninguno.",
-    of: (size) => `del árbol de tamaño ${size}`,
+    of: (size) => (size === "1" ? "para el primer asiento" : `para los primeros ${size} asientos`),
     states: { submitted: "Enviado", included: "En un bloque", final: "Definitivo", lost: "Perdido" },
   },
   vault: {

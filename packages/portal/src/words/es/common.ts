@@ -4,6 +4,7 @@ import type { words as en } from "../en/common.ts";
 export const words: typeof en = {
   skip: "Saltar al contenido principal",
   navigation: "Principal",
+  menu: "Menú",
   language: "Idioma",
   languages: { en: "English", es: "Español" },
   pages: {
@@ -14,13 +15,15 @@ export const words: typeof en = {
     notarize: "Certificar",
     vault: "Custodia",
     admin: "Administración",
+    help: "Ayuda",
   },
   contact: "Contacto:",
   signedInAs: "Sesión de",
   signIn: {
     heading: "Primero inicie sesión",
     with: (label) => `Iniciar sesión con ${label}`,
-    local: "En la propia máquina del servicio: abra el enlace que muestra la orden al iniciar el servicio.",
+    local: "En la propia máquina del servicio, abra el enlace que mostró al iniciarse. Esta orden muestra uno nuevo:",
+    moved: "Si ya inició sesión, continúe en",
   },
   signOut: "Cerrar sesión",
   signOutFailed: "No se pudo cerrar la sesión. Inténtelo de nuevo.",
@@ -57,7 +60,11 @@ export const words: typeof en = {
   footer: {
     about:
       "Este servicio de certificación guarda huellas digitales firmadas de archivos en una bitácora que solo puede crecer. Los archivos mismos quedan con sus dueños.",
-    interface: "Interfaz para programas",
+    help: "Ayuda",
+    accessibility: "Accesibilidad",
+    privacy: "Privacidad",
+    manual: "Manual",
+    interface: "API para desarrolladores",
     checkpoint: "Último punto de control de la bitácora",
   },
 };

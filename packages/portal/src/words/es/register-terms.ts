@@ -109,7 +109,7 @@ export const terms: typeof en = {
   },
   steps: {
     change: "Cambio",
-    "take-over": "Trasladada de un registro anterior",
+    "take-over": "Traslado de un registro anterior",
     register: "Primera inscripción",
     identify: "Llave de acceso de un titular",
     "replace-key": "Nueva llave de acceso por una perdida",

@@ -21,7 +21,8 @@ export const words: typeof en = {
   passkey: "Crear su llave de acceso",
   noOffice: "Su llave de acceso todavía no tiene ningún cargo en este registro. Un administrador necesita su código.",
   code: "Su código",
-  nothing: "No espera nada.",
+  nothing:
+    "No hay solicitudes pendientes. Aquí aparecen las que se envían desde la página de una inscripción; también puede iniciar una abajo.",
   older: "Anteriores",
   unlisted: {
     heading: "Aún sin publicar",

@@ -7,6 +7,12 @@ export const words: typeof en = {
   intro: "Vea qué consta hoy, qué se ha solicitado y cómo se llegó a ello. No necesita ninguna cuenta.",
   terms,
   loading: "Cargando…",
+  first: {
+    heading: "Todavía no hay inscripciones públicas",
+    text: "Un registro dice qué consta a nombre de quién: propiedades, nacimientos, órdenes judiciales. Cada cambio necesita la aprobación de los interesados y queda en su historial.",
+    action: "Cómo empezar un registro (personal)",
+    command: "El personal importa las inscripciones existentes con",
+  },
   search: {
     register: "Registro",
     text: "Número, parcela o lugar",

@@ -26,6 +26,11 @@ export const words: typeof en = {
   searching: "Buscando…",
   found: (count: number) => (count === 1 ? "1 asiento en esta página" : `${count} asientos en esta página`),
   none: "No se encontró nada.",
+  first: {
+    heading: "Todavía no hay ningún documento asentado",
+    text: "Aquí aparece cada documento que asienta la oficina, con su firmante y su fecha. El documento mismo no se publica.",
+    action: "Asentar el primer archivo (personal)",
+  },
   noneYet: "Nada hasta ahora. La bitácora es larga: siga para buscar más allá.",
   entry: (index: number) => `Asiento ${index}`,
   noSubject: "Sin número",

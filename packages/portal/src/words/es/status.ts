@@ -15,9 +15,14 @@ export const words: typeof en = {
     entries: "Asientos en la bitácora",
     cosigned: "Testigos al día",
     of: (count: number, all: number) => `${count} de ${all}`,
-    noWitness: "ninguno",
+    noWitness: "No hay",
     anchored: "Asientos anclados",
     waiting: "Asientos en espera",
+  },
+  first: {
+    heading: "La bitácora está vacía",
+    text: "En cuanto haya un asiento, esta página muestra cómo crece la bitácora y qué testigos y cadenas de bloques avalan que nunca se reescribió.",
+    action: "Asentar el primer archivo (personal)",
   },
   checkpoint: {
     heading: "Último punto de control",
@@ -36,6 +41,7 @@ export const words: typeof en = {
     cosignature: "Cofirmado",
     notYet: "Aún no ha cofirmado este punto de control",
     none: "No se pide a ningún testigo que cofirme esta bitácora.",
+    add: "Cómo añadir un testigo",
     raw: "El punto de control como lo leen los programas",
   },
   ledgers: {
@@ -43,6 +49,7 @@ export const words: typeof en = {
     intro:
       "Los puntos de control se asientan en libros mayores que otros llevan, y los sellan autoridades de sellado de tiempo.",
     none: "Esta bitácora no está anclada en ninguna parte.",
+    add: "Cómo anclarla",
     covered: (size: string) => `Cubre los primeros ${size} asientos`,
     since: "El más reciente:",
     nothing: "Allí todavía no hay nada definitivo",

@@ -34,6 +34,11 @@ export const words: typeof en = {
     searching: "Buscando…",
     found: (count) => (count === 1 ? "1 en esta página" : `${count} en esta página`),
     none: "La bóveda no tiene nada de esto.",
+    first: {
+      heading: "La bóveda está vacía",
+      text: "La bóveda guarda los archivos mismos, cifrados, y anota quién los ve. Para guardar uno, elija guardarlo también en la bóveda al certificarlo.",
+      action: "Guardar el primer archivo",
+    },
     noneLater: "No hay más.",
     pages: "Páginas",
     newest: "Más recientes",

@@ -33,6 +33,28 @@ export const words: typeof en = {
     file: "Suelte aquí el archivo que quiere comparar, o",
     again: "Compruebe otro archivo: suéltelo aquí, o",
   },
+  tasks: {
+    heading: "¿Qué más desea hacer?",
+    lookUp: {
+      title: "Hacer una consulta",
+      text: "Vea de quién es una propiedad y su historial, o cuándo se asentó un documento.",
+      registers: "Propiedades y otras inscripciones",
+      log: "Documentos, por su número",
+    },
+    apply: {
+      title: "Solicitar o aprobar",
+      text: "Venda, compre o hipoteque una propiedad. Usted aprueba con su teléfono, sin cuenta.",
+      how: "Cómo presentar una solicitud",
+      approve: "Ver qué espera su aprobación",
+    },
+    staff: {
+      title: "Para el personal",
+      text: "Asiente los documentos de la oficina, guarde grabaciones y resuelva solicitudes.",
+      signIn: "Iniciar sesión para trabajar",
+      files: "Firmar y asentar archivos",
+      manual: "Leer el manual (en inglés)",
+    },
+  },
   points: {
     private: {
       title: "Privado",

@@ -21,6 +21,11 @@ const pages = [
   "/admin",
   "/admin/*",
   "/status",
+  "/help",
+  "/accessibility",
+  "/privacy",
+  "/manual",
+  "/manual/*",
 ];
 
 const sealPath = "/seal";
@@ -58,6 +63,7 @@ const types: Readonly<Record<string, string>> = {
   ".css": "text/css; charset=utf-8",
   ".html": html,
   ".js": "text/javascript; charset=utf-8",
+  ".json": "application/json",
   ".png": "image/png",
   ".svg": "image/svg+xml",
   ".wasm": "application/wasm",

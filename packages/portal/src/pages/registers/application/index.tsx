@@ -49,7 +49,7 @@ function Application({ words, route }: PageProps<ApplicationWords>): VNode {
   const shown = newer ?? value;
   const again = async (): Promise<void> => setNewer(await loadApplication(register, Number(number)));
   return (
-    <div class="narrow registers">
+    <div class="registers">
       {problem && (
         <>
           <h1>{words.title}</h1>

@@ -38,7 +38,7 @@ export function Page({ words, route }: PageProps<ApplicationWords>): VNode {
   const forms = loaded && findForms(loaded.rules, loaded.record);
   const chosen = forms?.find(({ name }) => name === route.query.get("step"));
   return (
-    <div class="narrow registers">
+    <div class="registers">
       <p class="registers__up">
         {number === undefined ? (
           <a href={searchHref(register)}>

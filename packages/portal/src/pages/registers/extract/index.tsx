@@ -47,7 +47,7 @@ export function Page({ words, route }: PageProps<Words>): VNode {
   const version = Number(route.query.get("version"));
   const { value: loaded, problem, at } = useRemote(() => load(register, number, version), `${route.path} ${version}`);
   return (
-    <div class="narrow registers">
+    <div class="registers">
       <h1>{words.heading(number)}</h1>
       <p class="intro">
         {titleOf(words.terms, { name: register, title: loaded?.rules.title ?? register })}, {words.version(version)}

@@ -43,7 +43,7 @@ export function Page({ words }: PageProps<ApplicationWords>): VNode {
   const [passkeys, setPasskeys] = useState(ownPasskeys);
   const { value: signing, problem } = useRemote(findSigningPage, "signing");
   return (
-    <div class="narrow registers">
+    <div class="registers">
       <h1>{own.title}</h1>
       <p class="intro">{own.intro}</p>
       {problem && <Problem error={problem} />}

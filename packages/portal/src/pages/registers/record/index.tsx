@@ -35,7 +35,7 @@ export function Page({ words, route }: PageProps<RegisterWords>): VNode {
   const { value: session } = useRemote(fetchSession, "session");
   const isStaff = session !== undefined && may(session, "register:read");
   return (
-    <div class="wide registers">
+    <div class="registers">
       <p class="registers__up">
         <a href={searchHref(register)}>{titleOf(words.terms, { name: register, title: rules?.title ?? register })}</a>
       </p>

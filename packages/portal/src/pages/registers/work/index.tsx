@@ -48,7 +48,7 @@ function Work({ words, route }: PageProps<Words>): VNode {
   );
   const all = workHref(register);
   return (
-    <div class="narrow registers">
+    <div class="registers">
       <p class="registers__up">
         <a href={searchHref(register)}>{titleOf(words.terms, { name: register, title: register })}</a>
       </p>

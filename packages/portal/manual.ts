@@ -1,0 +1,87 @@
+/**
+ * Writes the manual into a built portal: all pages as one file, which the portal loads when somebody opens the manual,
+ * and their pictures. It has a stamp of its own, so that a changed document does not rebuild the portal.
+ */
+import { createHash } from "node:crypto";
+import { existsSync, globSync, readFileSync, statSync } from "node:fs";
+import { join, posix, relative, sep } from "node:path";
+import { gzipSync } from "node:zlib";
+import { writeAtomicallySync } from "../files/src/index.ts";
+import { type Content, filesPath, type ManualPage, pageHref, textOf } from "./src/pages/manual/content.ts";
+
+const documents = ["docs/**/*.md", "*.md"];
+/** Of these, the manual has the ones that its documents link to. */
+const attachments = ["docs/**/*", "deploy/**/*", "examples/**/*", "LICENSE"];
+const picture = /\.(png|svg)$/;
+
+/** Brings the manual in `portal` up to date with the documents below `root`. */
+export async function updateManual(root: string, portal: string): Promise<void> {
+  const folder = join(portal, filesPath);
+  const files = filesOf(root, [...documents, ...attachments]);
+  const stamp = stampOf(root, files);
+  const stampPath = join(folder, ".stamp");
+  if (existsSync(stampPath) && readFileSync(stampPath, "utf8") === stamp) return;
+  const { pages, pictures } = await render(root, new Set(files));
+  const write = (name: string, content: string | Uint8Array): void =>
+    writeAtomicallySync(join(folder, name), content, { folderMode: 0o777 });
+  for (const path of pictures) write(path, readFileSync(join(root, path)));
+  const json = JSON.stringify(pages);
+  write("pages.json", json);
+  write("pages.json.gz", gzipSync(json));
+  write(".stamp", stamp);
+}
+
+/** Relative to `root`, with slashes. */
+function filesOf(root: string, patterns: readonly string[]): string[] {
+  return globSync(patterns, { cwd: root, withFileTypes: true, exclude: ["**/node_modules"] })
+    .filter((entry) => entry.isFile())
+    .map((entry) => relative(root, join(entry.parentPath, entry.name)).split(sep).join("/"))
+    .sort();
+}
+
+/** No file is read for it: an operator's keys may lie in `deploy/`. */
+function stampOf(root: string, files: readonly string[]): string {
+  const hash = createHash("sha256");
+  for (const file of files) {
+    const { size, ctimeMs } = statSync(join(root, file));
+    hash.update(`${file} ${size} ${ctimeMs}\0`);
+  }
+  return hash.digest("hex");
+}
+
+async function render(
+  root: string,
+  files: ReadonlySet<string>,
+): Promise<{ pages: ManualPage[]; pictures: Set<string> }> {
+  const { renderMarkdown } = await import("./markdown.ts");
+  const wanted = new Set(filesOf(root, documents));
+  const pictures = new Set<string>();
+
+  function resolve(from: string, href: string): string | undefined {
+    if (/^[a-z]+:/.test(href)) return /^(https?|mailto):/.test(href) ? href : undefined;
+    const [path = "", anchor] = href.split("#");
+    const target = path === "" ? from : posix.join(posix.dirname(from), path);
+    const file = [target, posix.join(target, "README.md")].find((one) => files.has(one));
+    if (file === undefined) return undefined; // source code, or a folder
+    (picture.test(file) ? pictures : wanted).add(file);
+    return picture.test(file) ? `${filesPath}/${file}` : pageHref(nameOf(file), anchor);
+  }
+
+  const pages: ManualPage[] = [];
+  // The set grows while it is read.
+  for (const file of wanted) {
+    const text = readFileSync(join(root, file), "utf8");
+    const markdown = file.endsWith(".md") ? text : `~~~~~~~~\n${text}\n~~~~~~~~`;
+    const blocks: Content[] = renderMarkdown(markdown, (href) => resolve(file, href));
+    const heading = blocks.find((block) => typeof block !== "string" && block[0] === "h1");
+    const title = heading === undefined ? file : textOf(heading);
+    pages.push({ name: nameOf(file), title, blocks: blocks.filter((block) => block !== heading) });
+  }
+  return { pages, pictures };
+}
+
+/** `docs/format/README.md` is `format`; what lies outside `docs/` is below `project`. */
+function nameOf(file: string): string {
+  const name = file.startsWith("docs/") ? file.slice("docs/".length) : `project/${file}`;
+  return name.replace(/(^|\/)README\.md$|\.md$/, "");
+}

@@ -1,0 +1,59 @@
+/** The pages of text for citizens: help, accessibility and privacy. */
+import type { VNode } from "preact";
+import { useEffect } from "preact/hooks";
+import { agency, siteName } from "../../agency.ts";
+import type { PageProps } from "../../page.ts";
+import { Contact } from "../../parts/contact.tsx";
+import type { words as en, HelpSection } from "../../words/en/help.ts";
+import "../../style/help.scss";
+
+type Words = typeof en;
+type Topic = keyof Words["topics"];
+
+/** Where the link at the end of a section leads, by the section's name. */
+const links: Readonly<Record<string, string>> = {
+  check: "/",
+  lookUp: "/registers",
+  apply: "/registers",
+  passkeys: "/registers/passkey",
+  staff: "/manual",
+  tested: "/manual/accessibility",
+  registers: "/manual/register-privacy",
+};
+
+export function Page({ words, route }: PageProps<Words>): VNode {
+  const { title, intro, sections, ask } = words.topics[route.parts["topic"] as Topic];
+  useEffect(() => {
+    document.title = `${title} | ${siteName}`;
+    document.getElementById(location.hash.slice(1))?.scrollIntoView();
+  }, [title, route]);
+  return (
+    <div class="help">
+      <h1>{title}</h1>
+      <p class="intro">{intro}</p>
+      {Object.entries<HelpSection>(sections).map(([name, section]) => (
+        <Section key={name} name={name} section={section} />
+      ))}
+      <h2>{words.contact}</h2>
+      <p>{ask(agency?.name ?? words.agency)}</p>
+      <Contact />
+    </div>
+  );
+}
+
+function Section({ name, section }: { readonly name: string; readonly section: HelpSection }): VNode {
+  const { heading, text, steps, points, link } = section;
+  const items = (steps ?? points)?.map((item) => <li key={item}>{item}</li>);
+  return (
+    <>
+      <h2 id={name}>{heading}</h2>
+      {items && (steps ? <ol>{items}</ol> : <ul>{items}</ul>)}
+      {text && <p>{text}</p>}
+      {link && (
+        <p>
+          <a href={links[name] ?? "/"}>{link}</a>
+        </p>
+      )}
+    </>
+  );
+}

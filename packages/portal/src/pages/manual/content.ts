@@ -1,0 +1,47 @@
+/**
+ * The manual as the build writes it. Its pages are trees and not HTML, because the Content-Security-Policy lets no
+ * script turn text into markup.
+ */
+
+export type Content = string | Element;
+export type Element = readonly [tag: string, attributes: Readonly<Record<string, string>>, ...children: Content[]];
+
+export interface ManualPage {
+  /** What follows `/manual/` in its address; empty for the first page. */
+  readonly name: string;
+  readonly title: string;
+  /** Without the title. */
+  readonly blocks: readonly Content[];
+}
+
+export interface Section {
+  /** Its heading's anchor; empty for the text under the page's title. */
+  readonly anchor: string;
+  readonly heading: string;
+  readonly text: string;
+}
+
+/** Address of the folder with `pages.json` and the pictures. */
+export const filesPath = "/manual/files";
+
+export function pageHref(name: string, anchor = ""): string {
+  return `/manual${name && `/${name}`}${anchor && `#${anchor}`}`;
+}
+
+export function textOf(content: Content): string {
+  if (typeof content === "string") return content;
+  const [tag, , ...children] = content;
+  return children.map(textOf).join("") + (/^(p|li|td|th|pre|br)$/.test(tag) ? " " : "");
+}
+
+export function sectionsOf({ title, blocks }: ManualPage): Section[] {
+  let section = { anchor: "", heading: title, text: "" };
+  const sections = [section];
+  for (const block of blocks) {
+    if (typeof block !== "string" && /^h\d$/.test(block[0])) {
+      section = { anchor: block[1]["id"] ?? "", heading: textOf(block), text: "" };
+      sections.push(section);
+    } else section.text += textOf(block);
+  }
+  return sections;
+}

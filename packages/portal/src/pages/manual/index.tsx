@@ -1,0 +1,139 @@
+/** The page `manual`: Attestry's documents, which the build put beside the portal, and a search in them. */
+import { AttestryError } from "@attestry/core";
+import { type ComponentChild, h, type VNode } from "preact";
+import { useEffect, useState } from "preact/hooks";
+import { siteName } from "../../agency.ts";
+import type { PageProps } from "../../page.ts";
+import { TextField } from "../../parts/field.tsx";
+import { Problem } from "../../parts/problem.tsx";
+import { useRemote } from "../../remote.ts";
+import { useShell } from "../../shell.ts";
+import type { words as en } from "../../words/en/manual.ts";
+import { type Content, filesPath, type ManualPage, pageHref, sectionsOf } from "./content.ts";
+import { searchManual } from "./search.ts";
+import "../../style/manual.scss";
+
+type Words = typeof en;
+
+/** @throws UNAVAILABLE_SERVER */
+async function fetchPages(): Promise<readonly ManualPage[]> {
+  try {
+    const response = await fetch(`${filesPath}/pages.json`);
+    if (response.ok) return await response.json();
+  } catch (cause) {
+    throw new AttestryError("UNAVAILABLE_SERVER", undefined, { cause });
+  }
+  throw new AttestryError("UNAVAILABLE_SERVER");
+}
+
+export function Page({ words, route }: PageProps<Words>): VNode {
+  const { value: pages, problem } = useRemote(fetchPages, "manual");
+  const query = route.query.get("q")?.trim() ?? "";
+  const name = route.parts["name"]?.replace(/\/$/, "") ?? "";
+  const page = query === "" ? pages?.find((one) => one.name === name) : undefined;
+
+  useEffect(() => {
+    if (page === undefined) return;
+    document.title = `${page.title} | ${siteName}`;
+    // The browser looked for the anchor before the text was there.
+    const heading = document.getElementById(anchorOf(location.hash));
+    heading?.setAttribute("tabindex", "-1");
+    heading?.scrollIntoView();
+    heading?.focus();
+  }, [page, route]);
+
+  return (
+    <div class="manual">
+      <div class="manual__side">
+        <SearchForm key={query} words={words} query={query} />
+        {(name !== "" || query !== "") && <a href={pageHref("")}>{words.contents}</a>}
+        {page && <Outline words={words} page={page} />}
+      </div>
+      <div class="manual__main">
+        {page === undefined && <h1>{query !== "" ? words.results : pages ? words.missing : words.title}</h1>}
+        {problem && <Problem error={problem} />}
+        {!pages && !problem && <p role="status">{words.loading}</p>}
+        {pages && query !== "" && <Results words={words} pages={pages} query={query} />}
+        {page && words.english !== "" && <p class="manual__note">{words.english}</p>}
+        {page && (
+          <article key={page.name} lang="en">
+            <h1>{page.title}</h1>
+            {page.blocks.map(show)}
+          </article>
+        )}
+      </div>
+    </div>
+  );
+}
+
+function anchorOf(hash: string): string {
+  try {
+    return decodeURIComponent(hash.slice(1));
+  } catch {
+    return ""; // an invalid percent escape
+  }
+}
+
+function show(content: Content): ComponentChild {
+  if (typeof content === "string") return content;
+  const [tag, attributes, ...children] = content;
+  return h(tag, { ...attributes }, ...children.map(show));
+}
+
+function SearchForm({ words, query }: { readonly words: Words; readonly query: string }): VNode {
+  const { navigate } = useShell();
+  const [typed, setTyped] = useState(query);
+  const submit = (event: Event): void => {
+    event.preventDefault();
+    navigate(`${pageHref("")}?${new URLSearchParams({ q: typed })}`);
+  };
+  return (
+    // biome-ignore lint/a11y/useSemanticElements: no browser reads out <search> yet
+    <form class="manual__search" role="search" onSubmit={submit}>
+      <TextField id="manual-query" label={words.search} value={typed} onInput={setTyped} />
+      <button type="submit" class="usa-button">
+        {words.go}
+      </button>
+    </form>
+  );
+}
+
+function Outline({ words, page }: { readonly words: Words; readonly page: ManualPage }): VNode | null {
+  const sections = sectionsOf(page).slice(1);
+  if (sections.length < 2) return null;
+  return (
+    <nav class="manual__outline" aria-label={words.outline}>
+      <p>{words.outline}</p>
+      <ul lang="en">
+        {sections.map(({ anchor, heading }) => (
+          <li key={anchor}>
+            <a href={`#${anchor}`}>{heading}</a>
+          </li>
+        ))}
+      </ul>
+    </nav>
+  );
+}
+
+interface ResultsProps {
+  readonly words: Words;
+  readonly pages: readonly ManualPage[];
+  readonly query: string;
+}
+
+function Results({ words, pages, query }: ResultsProps): VNode {
+  const found = searchManual(pages, query);
+  return (
+    <>
+      <p role="status">{found.length === 0 ? words.none : words.found}</p>
+      <ul class="manual__results" lang="en">
+        {found.map(({ href, title, excerpt }) => (
+          <li key={href}>
+            <a href={href}>{title}</a>
+            <p>{excerpt}</p>
+          </li>
+        ))}
+      </ul>
+    </>
+  );
+}

@@ -1,0 +1,157 @@
+/** English words of the pages for help, accessibility and privacy. */
+export interface HelpSection {
+  readonly heading: string;
+  readonly steps?: readonly string[];
+  readonly points?: readonly string[];
+  readonly text?: string;
+  readonly link?: string;
+}
+
+interface Topic<Name extends string> {
+  readonly title: string;
+  readonly intro: string;
+  readonly sections: Readonly<Record<Name, HelpSection>>;
+  ask(agency: string): string;
+}
+
+interface HelpWords {
+  readonly title: string;
+  readonly contact: string;
+  /** In place of the agency's name, if none is configured. */
+  readonly agency: string;
+  readonly topics: {
+    readonly help: Topic<"check" | "answers" | "paper" | "lookUp" | "apply" | "passkeys" | "staff">;
+    readonly accessibility: Topic<"works" | "limits" | "tested">;
+    readonly privacy: Topic<"files" | "public" | "registers" | "visits" | "device">;
+  };
+}
+
+export const words: HelpWords = {
+  title: "Help",
+  contact: "Ask a person",
+  agency: "the agency that runs this site",
+  topics: {
+    help: {
+      title: "Help",
+      intro:
+        "Here you can check that a document is genuine, look up a public record, and apply to change one. You need no account.",
+      sections: {
+        check: {
+          heading: "Check a document or recording",
+          steps: [
+            "Save the file exactly as you got it. A scan, a photo or a messenger’s copy is a different file.",
+            "Drop it on the start page. If a file ending in .proof came with it, drop both together.",
+            "Read the answer, and see whether the signer is the one you expected.",
+          ],
+          link: "Check a file now",
+        },
+        answers: {
+          heading: "What the answers mean",
+          points: [
+            "Verified: the file is exactly what was signed, and existed at the time shown. That does not say that its content is true.",
+            "Altered: the file differs from what its proof is for. Of a recording, you see which seconds differ.",
+            "Not found: this exact file was not registered here. Ask the sender for the original and its proof.",
+            "Replaced or revoked: it was genuine, but no longer counts.",
+            "Cannot tell: something that the check needs is missing. This says nothing against the file.",
+          ],
+        },
+        paper: {
+          heading: "If you have only paper",
+          text: "Scan the QR code on the certificate or extract. The page that opens shows whether that record exists and still counts. It cannot see your paper, so compare the two yourself.",
+        },
+        lookUp: {
+          heading: "Look up a record",
+          text: "Choose the register, and enter the number, parcel or place. You see its current state, pending applications and history. Some registers, such as births, are not public.",
+          link: "Look up a record now",
+        },
+        apply: {
+          heading: "Apply for a change",
+          steps: [
+            "Look up the record, and choose “Apply for a change”.",
+            "Choose what should happen, such as a sale, and fill in the form.",
+            "Approve it with your passkey, and send the application’s link to the others who must approve.",
+            "When everybody whom the rules name has approved, the change is registered. The link shows how far it is.",
+          ],
+          text: "If the record has no passkey of yours yet, the register’s office first checks who you are, and adds it.",
+          link: "Find your record",
+        },
+        passkeys: {
+          heading: "Passkeys",
+          text: "A passkey is a key on your phone or computer, which you unlock as you unlock the device. It takes the place of your signature. If you lose it, tell the register’s office at once.",
+          link: "Create a passkey, or see what awaits your approval",
+        },
+        staff: {
+          heading: "For staff and developers",
+          text: "The manual explains how to notarize files, keep registers and run this notary.",
+          link: "Open the manual",
+        },
+      },
+      ask: (agency) => `For questions about a document or a record, contact ${agency}.`,
+    },
+    accessibility: {
+      title: "Accessibility",
+      intro: "This site is built to meet WCAG 2.2 at level AA, and Section 508. It does not yet do so in every point.",
+      sections: {
+        works: {
+          heading: "What you can expect",
+          points: [
+            "You can use the pages with a keyboard. Wherever you can drop a file, you can also choose it with a button.",
+            "The pages fit a phone’s screen, and you can enlarge their text.",
+            "An answer is always given in words, never by color alone.",
+            "Certificates are tagged PDF files, for screen readers.",
+          ],
+        },
+        limits: {
+          heading: "Known barriers",
+          points: [
+            "Stored pictures and recordings are shown as they are, without descriptions or captions.",
+            "Lists of applications and lists for staff refresh themselves, and cannot be paused.",
+            "A staff session ends after 30 minutes without use, and gives no warning.",
+            "The manual is in English only.",
+          ],
+        },
+        tested: {
+          heading: "How it was tested",
+          text: "Automated tests check the pages against these standards and operate them by keyboard. Such tests find only some barriers. Nobody has tested the site with a screen reader yet.",
+          link: "The conformance report",
+        },
+      },
+      ask: (agency) =>
+        `If something is in your way, or you need a record in another form, contact ${agency}. Say which page it was.`,
+    },
+    privacy: {
+      title: "Privacy",
+      intro: "What this site learns about you and your files. The agency may have its own privacy notice as well.",
+      sections: {
+        files: {
+          heading: "Your files",
+          text: "A file that you check is read in your browser, and is never sent. The notary learns only which digital fingerprint or registration you ask about; the file cannot be rebuilt from that. A file is sent only when staff store it in the vault, where it is encrypted.",
+        },
+        public: {
+          heading: "What is public",
+          text: "Anybody can read the log. For each registered file it has the digital fingerprint, the signer, the time, and what the signer added, such as a record number or the reason for a revocation. Nothing can be removed from it.",
+        },
+        registers: {
+          heading: "Registers",
+          text: "Names, addresses and prices are stored encrypted, and each register’s rules say who sees them. They can be erased on a lawful order. The steps of a record, the parties’ public keys, and the texts of objections and refusals are kept forever.",
+          link: "What registers store, in detail",
+        },
+        visits: {
+          heading: "Your visit",
+          text: "This site has no advertising and no analytics, and loads nothing from other sites. The notary sees your IP address, and its operator’s logs may keep it, with the time and the kind of request. Sign-ins and refused requests are always logged.",
+        },
+        device: {
+          heading: "What your browser keeps",
+          points: [
+            "Your language and currency, the notary’s public keys, and a trust file if you install one.",
+            "A copy of these pages, so that they work offline.",
+            "Which passkeys you used here. Their secret part stays on your device.",
+            "For staff: cookies for signing in, a signing key, and the list of files being notarized.",
+          ],
+          text: "To remove all this, clear this site’s data in your browser. Staff then need to have a new key enrolled.",
+        },
+      },
+      ask: (agency) => `To see or correct what is stored about you, or to ask for its erasure, contact ${agency}.`,
+    },
+  },
+};

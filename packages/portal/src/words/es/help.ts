@@ -1,0 +1,135 @@
+/** Spanish words of the pages for help, accessibility and privacy. */
+import type { words as en } from "../en/help.ts";
+
+export const words: typeof en = {
+  title: "Ayuda",
+  contact: "Pregunte a una persona",
+  agency: "la oficina responsable de este sitio",
+  topics: {
+    help: {
+      title: "Ayuda",
+      intro:
+        "Aquí puede comprobar que un documento es auténtico, consultar una inscripción pública y solicitar que se cambie. No necesita ninguna cuenta.",
+      sections: {
+        check: {
+          heading: "Comprobar un documento o una grabación",
+          steps: [
+            "Guarde el archivo tal como lo recibió. Un escaneo, una foto o la copia de una aplicación de mensajes es otro archivo.",
+            "Suéltelo en la página de inicio. Si vino con un archivo terminado en .proof, suelte los dos juntos.",
+            "Lea la respuesta y mire si el firmante es quien usted esperaba.",
+          ],
+          link: "Comprobar un archivo ahora",
+        },
+        answers: {
+          heading: "Qué significan las respuestas",
+          points: [
+            "Verificado: el archivo es exactamente lo que se firmó y existía en la fecha indicada. Eso no dice que su contenido sea cierto.",
+            "Alterado: el archivo difiere de aquel al que corresponde su prueba. En una grabación verá qué segundos difieren.",
+            "No encontrado: este archivo exacto no se asentó aquí. Pida el original y su prueba a quien se lo envió.",
+            "Sustituido o revocado: era auténtico, pero ya no vale.",
+            "No se puede decir: falta algo que la comprobación necesita. Eso no dice nada en contra del archivo.",
+          ],
+        },
+        paper: {
+          heading: "Si solo tiene el papel",
+          text: "Escanee el código QR del certificado o del extracto. La página que se abre muestra si ese documento existe y sigue vigente. No puede ver su papel, así que compárelos usted.",
+        },
+        lookUp: {
+          heading: "Consultar una inscripción",
+          text: "Elija el registro y escriba el número, la parcela o el lugar. Verá su estado actual, las solicitudes pendientes y su historial. Algunos registros, como el de nacimientos, no son públicos.",
+          link: "Consultar una inscripción ahora",
+        },
+        apply: {
+          heading: "Solicitar un cambio",
+          steps: [
+            "Busque la inscripción y elija «Solicitar un cambio».",
+            "Elija qué debe ocurrir, por ejemplo una venta, y rellene el formulario.",
+            "Apruébelo con su llave de acceso y envíe el enlace de la solicitud a los demás que deban aprobarla.",
+            "Cuando hayan aprobado todos los que exigen las reglas, el cambio queda inscrito. El enlace muestra cómo va.",
+          ],
+          text: "Si la inscripción aún no tiene su llave de acceso, la oficina del registro comprueba primero su identidad y la añade.",
+          link: "Buscar su inscripción",
+        },
+        passkeys: {
+          heading: "Llaves de acceso",
+          text: "Una llave de acceso es una clave en su teléfono o computadora, que se desbloquea igual que el dispositivo. Hace las veces de su firma. Si la pierde, avise enseguida a la oficina del registro.",
+          link: "Crear una llave de acceso o ver qué espera su aprobación",
+        },
+        staff: {
+          heading: "Para el personal y los desarrolladores",
+          text: "El manual explica cómo certificar archivos, llevar registros y operar este servicio.",
+          link: "Abrir el manual (en inglés)",
+        },
+      },
+      ask: (agency) => `Si tiene preguntas sobre un documento o una inscripción, contacte con ${agency}.`,
+    },
+    accessibility: {
+      title: "Accesibilidad",
+      intro:
+        "Este sitio está hecho para cumplir las WCAG 2.2 en el nivel AA y la Sección 508. Todavía no las cumple en todos los puntos.",
+      sections: {
+        works: {
+          heading: "Qué puede esperar",
+          points: [
+            "Puede usar las páginas con el teclado. Donde se puede soltar un archivo, también se puede elegir con un botón.",
+            "Las páginas caben en la pantalla de un teléfono, y puede ampliar su texto.",
+            "Una respuesta siempre se da con palabras, nunca solo con un color.",
+            "Los certificados son archivos PDF etiquetados, para lectores de pantalla.",
+          ],
+        },
+        limits: {
+          heading: "Barreras conocidas",
+          points: [
+            "Las imágenes y grabaciones guardadas se muestran tal cual, sin descripciones ni subtítulos.",
+            "Las listas de solicitudes y las del personal se actualizan solas y no se pueden pausar.",
+            "La sesión del personal termina tras 30 minutos sin uso, sin aviso.",
+            "El manual solo está en inglés.",
+          ],
+        },
+        tested: {
+          heading: "Cómo se ha probado",
+          text: "Unas pruebas automáticas comprueban las páginas según estas normas y las manejan con el teclado. Esas pruebas solo encuentran algunas barreras. Nadie ha probado aún el sitio con un lector de pantalla.",
+          link: "El informe de conformidad (en inglés)",
+        },
+      },
+      ask: (agency) =>
+        `Si encuentra una barrera o necesita un documento en otro formato, contacte con ${agency}. Indique en qué página fue.`,
+    },
+    privacy: {
+      title: "Privacidad",
+      intro:
+        "Qué llega a saber este sitio de usted y de sus archivos. La oficina puede tener además su propio aviso de privacidad.",
+      sections: {
+        files: {
+          heading: "Sus archivos",
+          text: "El archivo que comprueba se lee en su navegador y nunca se envía. El servicio solo sabe por qué huella digital o asiento pregunta usted; con eso no se puede reconstruir el archivo. Un archivo solo se envía cuando el personal lo guarda en la bóveda, donde se cifra.",
+        },
+        public: {
+          heading: "Qué es público",
+          text: "Cualquiera puede leer la bitácora. De cada archivo asentado contiene la huella digital, el firmante, la hora y lo que este añadió, como un número de documento o el motivo de una revocación. De ella no se puede quitar nada.",
+        },
+        registers: {
+          heading: "Registros",
+          text: "Los nombres, las direcciones y los precios se guardan cifrados, y las reglas de cada registro dicen quién los ve. Se pueden borrar por orden legal. Los pasos de una inscripción, las claves públicas de las partes y los textos de objeciones y denegaciones se conservan para siempre.",
+          link: "Qué guardan los registros, en detalle (en inglés)",
+        },
+        visits: {
+          heading: "Su visita",
+          text: "Este sitio no tiene publicidad ni analítica, y no carga nada de otros sitios. El servicio ve su dirección IP, y quien lo opera puede conservarla, con la hora y el tipo de petición. Los inicios de sesión y las peticiones rechazadas siempre se anotan.",
+        },
+        device: {
+          heading: "Qué guarda su navegador",
+          points: [
+            "Su idioma y su moneda, las claves públicas del servicio y, si instala uno, un archivo de confianza.",
+            "Una copia de estas páginas, para que funcionen sin conexión.",
+            "Qué llaves de acceso usó aquí. Su parte secreta queda en su dispositivo.",
+            "Para el personal: cookies de inicio de sesión, una clave de firma y la lista de archivos que se están certificando.",
+          ],
+          text: "Para quitar todo esto, borre los datos de este sitio en su navegador. El personal tendrá que hacer inscribir una clave nueva.",
+        },
+      },
+      ask: (agency) =>
+        `Para ver o corregir lo que se guarda sobre usted, o pedir que se borre, contacte con ${agency}.`,
+    },
+  },
+};

@@ -1,0 +1,16 @@
+/** Spanish words around the manual's pages. */
+import type { words as en } from "../en/manual.ts";
+
+export const words: typeof en = {
+  title: "Manual",
+  loading: "Cargando…",
+  english: "El manual solo está disponible en inglés.",
+  contents: "Índice del manual",
+  outline: "En esta página",
+  search: "Buscar en el manual",
+  go: "Buscar",
+  results: "Resultados de la búsqueda",
+  found: "Las mejores coincidencias van primero.",
+  none: "Ninguna sección tiene todas estas palabras. Pruebe con menos, y en inglés.",
+  missing: "El manual no tiene esa página",
+};
