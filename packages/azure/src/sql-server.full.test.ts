@@ -272,3 +272,29 @@ test("a server that does not offer encryption is refused", skip, async (t) => {
   await assert.rejects(open(t, server, "?encrypt=mandatory"), { code: "USAGE", message: /Try encrypt=strict/ });
   assert.deepEqual(server.logins, []);
 });
+
+test("a server that the client is redirected to is verified under its own name", skip, async (t) => {
+  const validity = { notBefore: noon("2020-01-01"), notAfter: noon("2049-01-01") };
+  const root = await issue({ subject: "CN=Agency Root", ca: {}, ...validity });
+  const certificateFor = async (type: "dns" | "ip", value: string) => {
+    const { der, keys } = await issue({ subject: `CN=${value}`, by: root, names: [{ type, value }], ...validity });
+    const key = Buffer.from(await crypto.subtle.exportKey("pkcs8", keys.privateKey)).toString("base64");
+    return { key: `-----BEGIN PRIVATE KEY-----\n${key}\n-----END PRIVATE KEY-----\n`, cert: pem(der) };
+  };
+  const ca = join(temporaryFolder(t), "ca.pem");
+  writeFileSync(ca, pem(root.der));
+  const [first, second] = [await certificateFor("ip", "127.0.0.1"), await certificateFor("dns", "localhost")];
+  const redirectedTo = async (certificate: typeof first): Promise<Database> => {
+    const { port } = await start(t, { certificate, strict: true });
+    const gateway = await start(t, { certificate: first, strict: true, redirect: { host: "localhost", port } });
+    return open(t, gateway, `?encrypt=strict&sslrootcert=${ca}`);
+  };
+  await redirectedTo(second);
+  await assert.rejects(redirectedTo(first), { code: "USAGE", message: /certificate/ });
+});
+
+test("of two errors for one statement, the first keeps its number", skip, async (t) => {
+  const database = await open(t, await start(t, { answer: () => ({ error: { number: 262 }, followedBy: 2759 }) }));
+  const error = await database.query("CREATE SCHEMA attestry").catch((failure) => failure);
+  assert.equal(error.data.sqlError, 262);
+});

@@ -17,6 +17,10 @@ export async function connectSqlServer(options: ConnectOptions): Promise<SqlServ
   connection.on("end", () => {
     state.isOpen = false;
   });
+  // With encrypt=strict tedious would verify the server that it is redirected to under the first server's name.
+  connection.on("rerouting", () => {
+    connection.config.options.serverName = connection.routingData?.server;
+  });
   let refusal: number | undefined;
   connection.on("errorMessage", ({ number }) => {
     refusal ??= number; // the first error has the reason; a login error has no number
@@ -45,6 +49,7 @@ function configure(options: ConnectOptions): Tedious.ConnectionConfiguration {
       encrypt: tls === false ? false : tls.mode === "strict" ? "strict" : true,
       trustServerCertificate: false,
       ...(tls === false || tls.ca === undefined ? {} : { cryptoCredentialsDetails: { ca: tls.ca } }),
+      multiSubnetFailover: true, // an availability group has an address in each subnet, and all but one are silent
       connectTimeout: timeouts.connect,
       requestTimeout: timeouts.request,
       maxRetriesOnTransientErrors: 0, // the caller decides how long to retry
@@ -70,7 +75,7 @@ function createSession(
       const rows: unknown[][] = [];
       let columns: string[] = [];
       const request = new tedious.Request(text, (error, affected) =>
-        error ? reject(error) : resolve({ rows, columns, affected: affected ?? 0 }),
+        error ? reject(firstOf(error)) : resolve({ rows, columns, affected: affected ?? 0 }),
       );
       request.on("columnMetadata", (found) => {
         columns = [...(found as Iterable<{ colName: string }>)].map(({ colName }) => colName);
@@ -94,6 +99,9 @@ function createSession(
     },
   };
 }
+
+/** Several errors of one statement come as an aggregate without a number. The first has the reason. */
+const firstOf = (error: Error): Error => (error instanceof AggregateError ? error.errors[0] : error);
 
 /** Fixed lengths, so that the server has one plan for a statement, and not one for each length of its values. */
 function addParameter(tedious: typeof Tedious, request: Tedious.Request, name: string, value: SqlValue): void {

@@ -23,6 +23,8 @@ export interface Reply {
   readonly rows?: readonly (readonly (null | number | bigint | string | Uint8Array)[])[];
   readonly affected?: number;
   readonly error?: { readonly number: number; readonly class?: number; readonly message?: string };
+  /** The number of a second error of the same statement. */
+  readonly followedBy?: number;
 }
 
 export interface TdsOptions {
@@ -30,6 +32,8 @@ export interface TdsOptions {
   answer(asked: Asked): Reply | undefined;
   /** The error with which it answers a login. */
   readonly refusal?: Reply["error"];
+  /** Where it sends a client that logs in, as Azure SQL does by default inside Azure. */
+  readonly redirect?: { readonly host: string; readonly port: number };
   readonly certificate?: { readonly key: string; readonly cert: string };
   /** TDS 8.0: TLS first. Else, with a certificate, TLS is agreed on; without one, the server cannot encrypt. */
   readonly strict?: boolean;
@@ -101,6 +105,8 @@ function serve(socket: Socket, stream: Duplex, options: TdsOptions, logins: stri
       if (encrypts) encrypted = startTls(socket, certificate, (secure) => serve(socket, secure, options, logins));
     } else if (type === packet.login && options.refusal !== undefined) {
       send(Buffer.concat([errorToken(options.refusal), done(0xfd, 2)]));
+    } else if (type === packet.login && options.redirect !== undefined) {
+      send(Buffer.concat([loginAck, routing(options.redirect), done(0xfd, 0)]));
     } else if (type === packet.login) {
       logins.push(loginName(body));
       send(Buffer.concat([...environment, loginAck, done(0xfd, 0)]));
@@ -252,13 +258,27 @@ function errorToken({ number, class: severity = 14, message = "no" }: NonNullabl
   return token(0xaa, u32(number), Buffer.from([1, severity]), text, short("stand-in"), short(""), u32(1));
 }
 
-function tokens({ columns = [], rows, affected = rows?.length ?? 0, error }: Reply, isCall: boolean): Buffer {
+function tokens(
+  { columns = [], rows, affected = rows?.length ?? 0, error, followedBy }: Reply,
+  isCall: boolean,
+): Buffer {
   const status = (error === undefined ? 0 : 2) | 0x10;
   const end = isCall
     ? [done(0xff, status | 1, affected), Buffer.from([0x79, 0, 0, 0, 0]), done(0xfe, error === undefined ? 0 : 2)]
     : [done(0xfd, status, affected)];
   const body = rows === undefined ? [] : [metadata(rows, columns), ...rows.map(rowToken)];
-  return Buffer.concat([...body, ...(error === undefined ? [] : [errorToken(error)]), ...end]);
+  const errors = [
+    ...(error === undefined ? [] : [error]),
+    ...(followedBy === undefined ? [] : [{ number: followedBy }]),
+  ];
+  return Buffer.concat([...body, ...errors.map(errorToken), ...end]);
+}
+
+/** ENVCHANGE of type 20 (§2.2.7.9). */
+function routing({ host, port }: NonNullable<TdsOptions["redirect"]>): Buffer {
+  const value = Buffer.concat([Buffer.from([0]), u16(port), u16(host.length), Buffer.from(host, "utf16le")]);
+  const body = Buffer.concat([Buffer.from([20]), u16(value.length), value, u16(0)]);
+  return Buffer.concat([Buffer.from([0xe3]), u16(body.length), body]);
 }
 
 type Value = NonNullable<Reply["rows"]>[number][number];

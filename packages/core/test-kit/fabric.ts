@@ -1,5 +1,5 @@
 /** For tests: Fabric channels in memory, whose members have real keys and sign what real orderers, peers and clients sign. */
-import { p256 } from "@noble/curves/nist.js";
+import { p256, p384 } from "@noble/curves/nist.js";
 import type { FabricAnchor } from "../src/anchor/fabric/anchor.ts";
 import { type FabricBlock, fabricBlockHash, headerBytes } from "../src/anchor/fabric/block.ts";
 import type { FabricLedger } from "../src/anchor/fabric/ledger.ts";
@@ -31,12 +31,14 @@ export async function createTestMember(name: string): Promise<TestMember> {
 }
 
 /** The signature of a member's key as Fabric's programs make it: SHA-256, DER, s in its lower half. */
-export async function signAsMember({ keys }: Issued, data: Uint8Array): Promise<Uint8Array> {
-  const algorithm = { name: "ECDSA", hash: "SHA-256" };
+export async function signAsMember({ keys, kind }: Issued, data: Uint8Array): Promise<Uint8Array> {
+  const algorithm = kind === "Ed25519" ? kind : { name: "ECDSA", hash: "SHA-256" };
   const raw = new Uint8Array(await crypto.subtle.sign(algorithm, keys.privateKey, Uint8Array.from(data)));
-  const { r, s } = p256.Signature.fromBytes(raw);
-  const { n } = p256.Point.CURVE();
-  return new p256.Signature(r, s > n / 2n ? n - s : s).toBytes("der");
+  if (kind === "Ed25519") return raw;
+  const curve = kind === "P-384" ? p384 : p256;
+  const { r, s } = curve.Signature.fromBytes(raw);
+  const { n } = curve.Point.CURVE();
+  return new curve.Signature(r, s > n / 2n ? n - s : s).toBytes("der");
 }
 
 /** `msp.SerializedIdentity` */

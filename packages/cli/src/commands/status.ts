@@ -115,8 +115,9 @@ function describe({
   finalTime,
   problem,
 }: AnchorTargetSummary): string {
-  const covered =
-    finalTime === undefined ? "nothing final yet" : `anchored up to size ${count(finalSize)} as of ${finalTime}`;
+  // On Corda the time is the end of a window, which may still be in the future.
+  const when = `${Date.parse(finalTime ?? "") > Date.now() ? "no later than" : "as of"} ${finalTime}`;
+  const covered = finalTime === undefined ? "nothing final yet" : `anchored up to size ${count(finalSize)} ${when}`;
   const states = [`${count(final)} final`, `${count(submitted + included)} pending`, `${count(lost)} lost`];
   return `${name}: ${covered} (${states.join(", ")})${problem === undefined ? "" : `. ${problem}`}`;
 }

@@ -5,7 +5,8 @@ import { AttestryError, decodeSavedText } from "@attestry/core";
 import type { FabricLedgerSettings } from "@attestry/server";
 
 const members = ["peer", "channel", "chaincode", "organisation", "certificate", "key"] as const;
-const known: readonly string[] = [...members, "tlsRoots"];
+const optionalFiles = ["tlsRoots", "tlsCertificate", "tlsKey"] as const;
+const known: readonly string[] = [...members, ...optionalFiles, "proofsFrom"];
 
 const howToGet =
   `--fabric takes a JSON file with ${members.join(", ")}. ` +
@@ -34,8 +35,15 @@ export async function readChannelFile(path: string): Promise<FabricLedgerSetting
     );
   const [peer, channel, chaincode, organisation] = members.slice(0, 4).map(text) as [string, string, string, string];
   const [certificate, key] = await Promise.all([beside("certificate"), beside("key")]);
-  const tlsRoots = parsed["tlsRoots"] === undefined ? undefined : await beside("tlsRoots");
-  return { peer, channel, chaincode, organisation, certificate, key, tlsRoots };
+  const [tlsRoots, tlsCertificate, tlsKey] = await Promise.all(
+    optionalFiles.map((member) => (parsed[member] === undefined ? undefined : beside(member))),
+  );
+  if ((tlsCertificate === undefined) !== (tlsKey === undefined))
+    throw refuse('it needs both "tlsCertificate" and "tlsKey", or neither');
+  const { proofsFrom = 0 } = parsed;
+  if (typeof proofsFrom !== "number" || !Number.isSafeInteger(proofsFrom) || proofsFrom < 0)
+    throw refuse('"proofsFrom" is not the number of a block');
+  return { peer, channel, chaincode, organisation, certificate, key, tlsRoots, tlsCertificate, tlsKey, proofsFrom };
 }
 
 async function readText(path: string, cure: string): Promise<string> {

@@ -51,7 +51,9 @@ async function examineAnchor(
   if ("status" in finding) return finding;
   const { ledger, finality, time } = finding;
   const isNamed = trust.ledgers.includes(ledger);
-  const where = `Anchored on ${describeLedger(ledger)}, ${describePosition(finding)} of ${isoTime(time)}`;
+  // Corda's notary attests the end of a time window, which may still be in the future.
+  const when = `${ledger.kind === "corda" ? ", no later than" : " of"} ${isoTime(time)}`;
+  const where = `Anchored on ${describeLedger(ledger)}, ${describePosition(finding)}${when}`;
   const facts = {
     ...(isNamed ? { ledger: ledger.name } : {}),
     ...ledgerFacts(ledger),

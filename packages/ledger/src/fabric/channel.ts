@@ -1,7 +1,7 @@
 /** A channel through the gateway of one of its peers: querying chaincodes, reading blocks, sending calls. */
 import { createPrivateKey, type KeyObject, X509Certificate } from "node:crypto";
-import { AttestryError, encodeHex } from "@attestry/core";
-import { type FabricBlock, fabricBlockHash, parseFabricBlock } from "@attestry/core/fabric";
+import { AttestryError, encodeHex, isAttestryError } from "@attestry/core";
+import { configurationOf, type FabricBlock, fabricBlockHash, parseFabricBlock } from "@attestry/core/fabric";
 import type { FabricLibraries, Gateway } from "./libraries.ts";
 import { decode, ledger, transactions } from "./messages/index.ts";
 import type { ProposedCall } from "./proposal.ts";
@@ -13,6 +13,11 @@ export interface ChannelOptions {
   readonly peer: string;
   /** PEM; the authorities of the peer's TLS certificate. Default: those of the system. */
   readonly tlsRoots?: string | undefined;
+  /** PEM; the client's certificate and key, for a peer that requires mutual TLS. */
+  readonly tlsCertificate?: string | undefined;
+  readonly tlsKey?: string | undefined;
+  /** The number of the configuration block that proofs begin with, and that verifiers trust. Default: 0, the first block. */
+  readonly proofsFrom?: number | undefined;
   readonly channel: string;
   readonly chaincode: string;
   /** MSP ID of the notary's organization. */
@@ -91,11 +96,16 @@ export function openChannel(options: ChannelOptions): Channel {
 }
 
 function connect(options: ChannelOptions, host: string, isPlain: boolean): { gateway: Gateway; close(): void } {
-  const { libraries, organisation, certificate, tlsRoots } = options;
+  const { libraries, organisation, certificate, tlsRoots, tlsKey, tlsCertificate } = options;
   const { credentials, Client } = libraries.grpc;
-  const key = readKey(options);
-  const roots = tlsRoots === undefined ? undefined : Buffer.from(tlsRoots);
-  const client = new Client(host, isPlain ? credentials.createInsecure() : credentials.createSsl(roots), {
+  const key = readKey(options.key, certificate, "the channel");
+  if (key.asymmetricKeyType !== "ec") {
+    const message = `The notary's key for the channel is ${key.asymmetricKeyType}. Issue it a certificate with an ECDSA key.`;
+    throw new AttestryError("MALFORMED_KEY", message);
+  }
+  if (tlsKey !== undefined || tlsCertificate !== undefined) readKey(tlsKey, tlsCertificate, "TLS");
+  const tls = [tlsRoots, tlsKey, tlsCertificate].map((text) => (text === undefined ? undefined : Buffer.from(text)));
+  const client = new Client(host, isPlain ? credentials.createInsecure() : credentials.createSsl(...tls), {
     "grpc.max_receive_message_length": 32 * 1024 * 1024, // blocks
   });
   const gateway = libraries.gateway.connect({
@@ -112,16 +122,16 @@ function connect(options: ChannelOptions, host: string, isPlain: boolean): { gat
   };
 }
 
-function readKey({ key, certificate }: ChannelOptions): KeyObject {
+function readKey(key: string | undefined, certificate: string | undefined, purpose: string): KeyObject {
   try {
-    const own = createPrivateKey(key);
-    if (new X509Certificate(certificate).checkPrivateKey(own)) return own;
+    const own = createPrivateKey(key ?? "");
+    if (new X509Certificate(certificate ?? "").checkPrivateKey(own)) return own;
   } catch (cause) {
-    throw new AttestryError("MALFORMED_KEY", "The key or the certificate for the channel is not a valid PEM file.", {
+    throw new AttestryError("MALFORMED_KEY", `The key or the certificate for ${purpose} is not a valid PEM file.`, {
       cause,
     });
   }
-  throw new AttestryError("MALFORMED_KEY", "The key for the channel does not belong to the certificate beside it.");
+  throw new AttestryError("MALFORMED_KEY", `The key for ${purpose} does not belong to the certificate beside it.`);
 }
 
 function parseAddress(text: string): { readonly host: string; readonly isPlain: boolean } {
@@ -131,15 +141,30 @@ function parseAddress(text: string): { readonly host: string; readonly isPlain: 
   throw new AttestryError("USAGE", `"${text.slice(0, 200)}" is not an address like grpcs://peer0.county.example:7051.`);
 }
 
-/** The hash that identifies a channel: that of its first block, in hexadecimal. @throws as `Channel` */
-export async function readFirstHash(channel: Channel): Promise<string> {
-  return encodeHex(fabricBlockHash(await channel.readBlock(0)));
+/**
+ * The hash that identifies a channel, in hexadecimal: that of the configuration block that proofs begin with.
+ * @throws as `Channel`
+ */
+export async function readFirstHash(channel: Channel, proofsFrom = 0): Promise<string> {
+  const block = await channel.readBlock(proofsFrom).catch(async (error: unknown) => {
+    if (!isAttestryError(error) || error.code !== "POLICY_LEDGER") throw error;
+    throw refuse("refused", `${error.message} ${await adviseOnStart(channel)}`, error);
+  });
+  if (proofsFrom === 0 || configurationOf(block, "UNAVAILABLE_LEDGER") === proofsFrom)
+    return encodeHex(fabricBlockHash(block));
+  throw refuse("refused", `Block ${proofsFrom} is not a configuration block. ${await adviseOnStart(channel)}`);
+}
+
+/** A peer that joined from a snapshot has no earlier blocks. If it gives none at all, this throws its refusal. */
+async function adviseOnStart(channel: Channel): Promise<string> {
+  const newest = configurationOf(await channel.readBlock(await channel.height()), "UNAVAILABLE_LEDGER");
+  return `proofsFrom must name a configuration block that the peer has; the newest is ${newest}. See docs/fabric.md.`;
 }
 
 /** @throws POLICY_LEDGER when the peer has another channel of that name. Nothing was sent then. */
-export async function checkChannel(channel: Channel, expected: string): Promise<void> {
-  const found = await readFirstHash(channel);
+export async function checkChannel(channel: Channel, expected: string, proofsFrom: number): Promise<void> {
+  const found = await readFirstHash(channel, proofsFrom);
   if (found === expected) return;
-  const message = `The peer at ${channel.peer} has another channel of that name: its first block is ${found}, not ${expected}. Nothing was sent.`;
+  const message = `The peer at ${channel.peer} has another channel of that name: its block ${proofsFrom} is ${found}, not ${expected}. Nothing was sent.`;
   throw refuse("wrong-channel", message);
 }

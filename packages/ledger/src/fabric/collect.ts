@@ -7,23 +7,15 @@ import {
   type FabricLedger,
   isAttestryError,
 } from "@attestry/core";
-import {
-  configurationOf,
-  encodeFabricAnchor,
-  type FabricBlock,
-  fabricBlockHash,
-  parseConfiguration,
-  readChannelHeader,
-} from "@attestry/core/fabric";
+import { configurationOf, encodeFabricAnchor, fabricBlockHash, readChannelHeader } from "@attestry/core/fabric";
 import type { AnchorTarget, ProvenAnchor } from "../ledger.ts";
 import type { Channel } from "./channel.ts";
+import type { ReadConfigurations } from "./configurations.ts";
 import type { StoredAnchor } from "./position.ts";
 import type { Caller } from "./proposal.ts";
+import { refuse } from "./refusal.ts";
 
 const code = "UNAVAILABLE_LEDGER";
-
-/** Configuration blocks by their numbers: there are few, and they never change. */
-export type KnownConfigurations = Map<number, FabricBlock>;
 
 /** `Ledger.collectProof`. */
 export async function collectProof(
@@ -31,7 +23,7 @@ export async function collectProof(
   caller: Caller,
   target: AnchorTarget,
   { transaction }: StoredAnchor,
-  known: KnownConfigurations,
+  readConfigurations: ReadConfigurations,
 ): Promise<ProvenAnchor> {
   const block = await channel.blockOf(transaction);
   const { origin, size, rootHash } = target;
@@ -42,7 +34,7 @@ export async function collectProof(
     origin,
     size,
     rootHash,
-    configurations: await readConfigurations(channel, configurationOf(block, code), known),
+    configurations: await readConfigurations(configurationOf(block, code)),
     block,
     transaction: block.transactions.findIndex((envelope) => readChannelHeader(envelope, code).id === transaction),
   };
@@ -54,8 +46,8 @@ export async function collectProof(
     configurations: anchor.configurations.map(fabricBlockHash),
     basis: "the peer",
   };
+  const proof = encodeProof(anchor);
   try {
-    const proof = encodeFabricAnchor(anchor);
     const { time, blockNumber, blockHash } = await checkFabricAnchor(anchor, target, [ledger]);
     return { proof, place: { block: blockNumber, id: encodeHex(blockHash), time } };
   } catch (cause) {
@@ -68,26 +60,18 @@ export async function collectProof(
   }
 }
 
-/**
- * Reads the configuration blocks from block 0 to block `last`, in the form that `core/anchor/fabric` expects: with
- * signatures only where the previous configuration can verify them.
- */
-async function readConfigurations(channel: Channel, last: number, known: KnownConfigurations): Promise<FabricBlock[]> {
-  const blocks: FabricBlock[] = [];
-  for (let number = last; ; ) {
-    const block = known.get(number) ?? (await channel.readBlock(number));
-    known.set(number, block);
-    blocks.unshift(block);
-    if (number === 0) break;
-    // A configuration block's "last configuration" is itself, so the previous one is found through the block before it.
-    const before = configurationOf(known.get(number - 1) ?? (await channel.readBlock(number - 1)), code);
-    if (before >= number)
-      throw new AttestryError(code, `The peer at ${channel.peer} does not return the channel's configurations.`);
-    number = before;
+/** @throws POLICY_LEDGER if it is too large */
+function encodeProof(anchor: FabricAnchor): Uint8Array {
+  try {
+    return encodeFabricAnchor(anchor);
+  } catch (cause) {
+    if (!isAttestryError(cause)) throw cause;
+    const { configurations } = anchor;
+    const cure = `Set proofsFrom to ${configurations.at(-1)?.number}, as docs/fabric.md describes.`;
+    throw refuse(
+      "refused",
+      `No proof can be made. ${cause.message}${configurations.length > 1 ? ` ${cure}` : ""}`,
+      cause,
+    );
   }
-  return blocks.map((block, at) => {
-    const before = blocks[at - 1];
-    const isSigned = before !== undefined && parseConfiguration(before).consensus === "BFT";
-    return isSigned ? block : { ...block, metadata: new Uint8Array(), signatures: [] };
-  });
 }

@@ -3,7 +3,8 @@ import { AttestryError, decodeHex, encodeHex, type PublicKey } from "@attestry/c
 import { fabricBlockHash } from "@attestry/core/fabric";
 import type { AnchorPosition, AnchorTarget, BlockPosition, Ledger, ProvenAnchor, Submission } from "../ledger.ts";
 import { type Channel, type ChannelOptions, checkChannel, openChannel } from "./channel.ts";
-import { collectProof, type KnownConfigurations } from "./collect.ts";
+import { collectProof } from "./collect.ts";
+import { openConfigurations } from "./configurations.ts";
 import { readHealth } from "./health.ts";
 import { findAnchor, readNewest, type StoredAnchor } from "./position.ts";
 import { submitAnchor } from "./submit.ts";
@@ -13,7 +14,7 @@ export interface FabricLedgerOptions extends ChannelOptions {
   readonly name: string;
   /** The log's ES256 key, which its anchors are stored under. */
   readonly logKey: PublicKey;
-  /** Hash of the channel's first block, in hexadecimal: nothing is sent to another channel of that name. Default: not checked */
+  /** Hash of the block `proofsFrom`, in hexadecimal: nothing is sent to another channel of that name. Default: not checked */
   readonly firstBlock?: string | undefined;
   /** A transaction that is in no block after so many milliseconds is sent again. Default 30,000. */
   readonly patienceMs?: number | undefined;
@@ -25,14 +26,14 @@ export interface FabricLedgerDriver extends Ledger {
 
 /** Does not contact the peer. @throws USAGE, MALFORMED_KEY */
 export function createFabricLedger(options: FabricLedgerOptions): FabricLedgerDriver {
-  const { name, logKey, firstBlock, patienceMs = 30_000 } = options;
+  const { name, logKey, firstBlock, proofsFrom = 0, patienceMs = 30_000 } = options;
   const channel = openChannel(options);
-  const known: KnownConfigurations = new Map();
+  const configurations = openConfigurations(channel, proofsFrom);
   const stored = (target: AnchorTarget): Promise<StoredAnchor | undefined> => findAnchor(channel, logKey, target);
   return {
     name,
     async submitAnchor(target: AnchorTarget, submission: Submission): Promise<void> {
-      if (firstBlock !== undefined) await checkChannel(channel, firstBlock);
+      if (firstBlock !== undefined) await checkChannel(channel, firstBlock, proofsFrom);
       await submitAnchor(channel, options, logKey, target, submission, patienceMs);
     },
     async readAnchor(target: AnchorTarget): Promise<AnchorPosition> {
@@ -43,7 +44,7 @@ export function createFabricLedger(options: FabricLedgerOptions): FabricLedgerDr
       const found = await stored(target);
       if (found === undefined)
         throw new AttestryError("UNAVAILABLE_LEDGER", `The peer at ${channel.peer} does not have the anchor any more.`);
-      return collectProof(channel, options, target, found, known);
+      return collectProof(channel, options, target, found, configurations);
     },
     async readNewest(origin: string): Promise<Pick<AnchorTarget, "size" | "rootHash"> | undefined> {
       const newest = await readNewest(channel, logKey, origin);

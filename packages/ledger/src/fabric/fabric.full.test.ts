@@ -4,15 +4,17 @@ import { dirname, resolve } from "node:path";
 import { after, before, describe, test } from "node:test";
 import { checkFabricAnchor, encodeHex, type FabricLedger } from "@attestry/core";
 import { fabricBlockHash, parseFabricAnchor } from "@attestry/core/fabric";
+import { issue, pem } from "../../../core/test-kit/certificates.ts";
 import { testSigner } from "../../../core/test-kit/log.ts";
 import { rootOf } from "../../test-kit/chain.ts";
 import { openDeadEnd } from "../../test-kit/dead-end.ts";
 import { findLibraries } from "../../test-kit/fabric/grpc.ts";
+import { startFabric } from "../../test-kit/fabric/network.ts";
 import { openRealChannel } from "../../test-kit/fabric/real.ts";
-import { createFabricSetting, type FabricSetting, lacksFabric } from "../../test-kit/fabric/setting.ts";
+import { createFabricSetting, type FabricSetting, lacksFabric, pemOfKey } from "../../test-kit/fabric/setting.ts";
 import { testLedger } from "../../test-kit/ledger.contract.ts";
 import type { AnchorTarget, Submission } from "../ledger.ts";
-import { openChannel } from "./channel.ts";
+import { openChannel, readFirstHash } from "./channel.ts";
 import { proposeCall } from "./proposal.ts";
 
 const origin = "log.example.gov/1";
@@ -183,6 +185,36 @@ describe("where a channel fails", { skip: lacksFabric }, () => {
     assert.equal((await ledger.readAnchor(target)).state, "final");
   });
 
+  test("a rejected certificate needs an operator, and too few peers do not, though the gateway has one code", async () => {
+    const submit = () => setting.ledger().submitAnchor(nextTarget(), submission());
+    setting.network.fault = "stranger";
+    await assert.rejects(submit(), { code: "POLICY_LEDGER", data: { reason: "not-a-member" } });
+    setting.network.fault = "peers-away";
+    await assert.rejects(submit(), { code: "UNAVAILABLE_LEDGER" });
+    setting.network.fault = "none";
+  });
+
+  test("a peer that requires mutual TLS answers a notary with a client certificate", async (t) => {
+    const { libraries, members, options } = setting;
+    const grpc = findLibraries()?.grpc ?? assert.fail();
+    const { authority } = members[0] ?? assert.fail();
+    const names = [{ type: "dns", value: "localhost" }] as const;
+    const own = await issue({ subject: "CN=localhost", by: authority, names, notAfter: 2_400_000_000 });
+    const [tlsRoots, tlsCertificate, tlsKey] = [pem(authority.der), pem(own.der), await pemOfKey(own.keys.privateKey)];
+    const pair = { private_key: Buffer.from(tlsKey), cert_chain: Buffer.from(tlsCertificate) };
+    const tls = grpc.ServerCredentials.createSsl(Buffer.from(tlsRoots), [pair], true);
+    const network = await startFabric(grpc, members, "records", tls);
+    t.after(() => network.close());
+    const heightWith = (more: object): Promise<number> => {
+      const peer = network.url.replace("grpc://127.0.0.1", "grpcs://localhost");
+      const channel = openChannel({ ...options, libraries, peer, tlsRoots, ...more });
+      return channel.height().finally(() => channel.close());
+    };
+    await assert.rejects(heightWith({}), { code: "UNAVAILABLE_LEDGER" });
+    assert.equal(await heightWith({ tlsCertificate, tlsKey }), 0);
+    assert.throws(() => heightWith({ tlsCertificate, tlsKey: options.key }), /key for TLS does not belong/);
+  });
+
   test("a transaction that got into a block and did not take effect is made anew", async () => {
     const { network } = setting;
     const ledger = setting.ledger();
@@ -223,4 +255,27 @@ describe("where a channel fails", { skip: lacksFabric }, () => {
     assert.throws(() => setting.ledger({ peer: "https://peer0.example:7051" }), { code: "USAGE" });
     assert.throws(() => setting.ledger({ peer: "grpcs://peer0.example" }), { code: "USAGE" });
   });
+});
+
+test("a peer that joined from a snapshot serves proofs from a later configuration", {
+  skip: lacksFabric,
+}, async (t) => {
+  const setting = await createFabricSetting();
+  const channel = openChannel(setting.options);
+  t.after(() => setting.close().finally(() => channel.close()));
+  const { network, members, signer } = setting;
+  await anchorOther(setting);
+  const proofsFrom = await network.reconfigure(members);
+  network.oldest = 1;
+  const advice = { code: "POLICY_LEDGER", message: /proofsFrom must name a configuration block .* the newest is 2/ };
+  for (const wrong of [0, 1]) await assert.rejects(readFirstHash(channel, wrong), advice);
+  const ledger = setting.ledger({ proofsFrom, firstBlock: await readFirstHash(channel, proofsFrom) });
+  const target = { origin, size: 1, rootHash: rootOf(1) };
+  await network.reconfigure(members);
+  await ledger.submitAnchor(target, { signForLedger: signer, save: async () => {} });
+  await network.order();
+  const { proof } = await ledger.collectProof(target, { block: network.blocks.length - 1, id: "", time: 0 });
+  const anchor = parseFabricAnchor(proof);
+  const configurations = [fabricBlockHash(network.blocks[proofsFrom] ?? assert.fail())];
+  assert.equal((await checkFabricAnchor(anchor, target, [{ ...trusted(setting), configurations }])).finality, "sealed");
 });

@@ -54,5 +54,8 @@ export interface GrpcLibrary {
     credentials: unknown,
     options: Readonly<Record<string, unknown>>,
   ) => GrpcClient;
-  readonly credentials: { createInsecure(): unknown; createSsl(roots?: Buffer): unknown };
+  readonly credentials: {
+    createInsecure(): unknown;
+    createSsl(roots?: Buffer, key?: Buffer, certificate?: Buffer): unknown;
+  };
 }

@@ -2,7 +2,14 @@
 import { AttestryError } from "@attestry/core";
 
 /** gRPC status codes (grpc.github.io, "Status codes and their use in gRPC"). */
-const status = { unknown: 2, deadline: 4, permission: 7, unavailable: 14, unauthenticated: 16 } as const;
+const status = {
+  unknown: 2,
+  deadline: 4,
+  permission: 7,
+  precondition: 9,
+  unavailable: 14,
+  unauthenticated: 16,
+} as const;
 
 interface GatewayError extends Error {
   readonly code: number;
@@ -24,10 +31,13 @@ export function explain(error: unknown, what: string, peer: string): unknown {
   if (!isGatewayError(error)) return error;
   const said = (error.details ?? []).map(({ mspId, message }) => `${mspId}: ${message}`).join("; ");
   const why = (said || error.message).slice(0, 600);
-  if (error.code === status.unavailable || error.code === status.deadline) {
+  // Fabric's gateway has one code for a rejected certificate and for too few peers (internal/pkg/gateway).
+  const says = (text: string): boolean =>
+    error.code === status.precondition && `${error.message} ${said}`.includes(text);
+  if (error.code === status.unavailable || error.code === status.deadline || says("no combination of peers")) {
     return new AttestryError("UNAVAILABLE_LEDGER", `The peer at ${peer} could not ${what}: ${why}`, { cause: error });
   }
-  const isStranger = error.code === status.permission || error.code === status.unauthenticated;
+  const isStranger = error.code === status.permission || error.code === status.unauthenticated || says("access denied");
   const reason = isStranger ? "not-a-member" : "refused";
   const whose = isStranger ? "does not accept this notary's certificate" : `refuses to ${what}`;
   return refuse(reason, `The channel, queried at ${peer}, ${whose}: ${why}`, error);

@@ -19,7 +19,10 @@ export interface GrpcForPeers {
     options: object,
   ) => { makeBidiStreamRequest(method: string, serialize: Same, deserialize: Same): Stream; close(): void };
   readonly credentials: { createInsecure(): unknown; createSsl(roots?: Buffer): unknown };
-  readonly ServerCredentials: { createInsecure(): unknown };
+  readonly ServerCredentials: {
+    createInsecure(): unknown;
+    createSsl(roots: Buffer, pairs: { private_key: Buffer; cert_chain: Buffer }[], checksClient: boolean): unknown;
+  };
   readonly Server: new () => {
     addService(definition: object, handlers: object): void;
     bindAsync(address: string, credentials: unknown, done: (error: Error | null, port: number) => void): void;

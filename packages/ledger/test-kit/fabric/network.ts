@@ -20,6 +20,10 @@ export interface FabricNetwork {
   readonly blocks: readonly FabricBlock[];
   /** What goes wrong, until it is set to something else. */
   fault: Fault;
+  /** The oldest block that the peer has: later than 0 if it joined from a snapshot. */
+  oldest: number;
+  /** Adds a configuration block, signed by the orderers so far. @returns its number */
+  reconfigure(members: readonly TestMember[]): Promise<number>;
   /** Orders what was submitted: one block. */
   order(): Promise<void>;
   /** How many transactions took effect that wrote a key with that text in it. */
@@ -31,16 +35,17 @@ export interface FabricNetwork {
 
 /**
  * `orderers-away`: nothing is ordered. `answer-lost`: a transaction is ordered, and the client never hears of it. `peers-refuse`:
- * too few organizations endorse. `invalid`: transactions get into blocks and do not take effect.
+ * too few organizations endorse. `invalid`: transactions get into blocks and do not take effect. `stranger`: the
+ * client's certificate is rejected. `peers-away`: too few peers run.
  */
-export type Fault = "none" | "orderers-away" | "answer-lost" | "peers-refuse" | "invalid";
+export type Fault = "none" | "orderers-away" | "answer-lost" | "peers-refuse" | "invalid" | "stranger" | "peers-away";
 
 const code = "MALFORMED_REQUEST";
 const read = (bytes: Uint8Array): ProtoMessage => parseProto(bytes, code);
 /** protos.TxValidationCode */
 const validation = { valid: 0, duplicate: 9, conflict: 11 } as const;
 /** gRPC status codes */
-const status = { unknown: 2, aborted: 10, unavailable: 14 } as const;
+const status = { unknown: 2, precondition: 9, aborted: 10, unavailable: 14 } as const;
 
 class Refusal extends Error {
   readonly code: number;
@@ -55,8 +60,10 @@ export async function startFabric(
   grpc: GrpcForPeers,
   members: readonly TestMember[],
   channel = "records",
+  credentials: unknown = grpc.ServerCredentials.createInsecure(),
 ): Promise<FabricNetwork> {
-  const options = { channel, members, consensus: "BFT" } as const;
+  let options = { channel, members, consensus: "BFT" } as const;
+  let configuration = 0;
   const chaincode = await startChaincode(grpc);
   const blocks: FabricBlock[] = [configurationBlock(options)];
   const outcomes = new Map<
@@ -65,7 +72,7 @@ export async function startFabric(
   >();
   const state = new Map<string, Uint8Array>();
   let pending: Uint8Array[] = [];
-  const network = { fault: "none" as Fault };
+  const network = { fault: "none" as Fault, oldest: 0 };
 
   const methods: Readonly<Record<string, (request: ProtoMessage) => Promise<Uint8Array>>> = {
     async Evaluate(request) {
@@ -80,9 +87,19 @@ export async function startFabric(
       const call = readProposal(request.bytes(3));
       if (outcomes.has(call.transaction))
         throw new Refusal(status.aborted, "failed to endorse", ["duplicate transaction found"]);
+      // Fabric 3.1.5: internal/pkg/gateway/apiutils.go with core/endorser/msgvalidation.go, and gateway/registry.go.
+      if (network.fault === "stranger")
+        throw new Refusal(status.precondition, "failed to endorse transaction", [
+          `access denied: channel [${channel}]`,
+        ]);
+      if (network.fault === "peers-away")
+        throw new Refusal(
+          status.precondition,
+          "no combination of peers can be derived which satisfy the endorsement policy",
+        );
       if (network.fault === "peers-refuse")
         throw new Refusal(status.aborted, "failed to collect enough transaction endorsements", ["access denied"]);
-      return encodeProto({ 1: encodeProto({ 1: await endorse(call, chaincode, state, members) }) });
+      return encodeProto({ 1: encodeProto({ 1: await endorse(call, chaincode, state, options.members) }) });
     },
     async Submit(request) {
       if (network.fault === "orderers-away")
@@ -97,6 +114,8 @@ export async function startFabric(
     const block = (number: number | undefined): Uint8Array => {
       const found = blocks[number ?? -1];
       if (found === undefined) throw new Refusal(status.unknown, "no such block");
+      // Fabric 3.1.5: common/ledger/blkstorage/blockfile_mgr.go
+      if (found.number < network.oldest) throw new Refusal(status.unknown, `cannot serve block [${number}]`);
       return encodeBlock(found);
     };
     const known = outcomes.get(what);
@@ -113,8 +132,16 @@ export async function startFabric(
     if (transactions.length === 0) return;
     const previousHash = fabricBlockHash(blocks.at(-1) as FabricBlock);
     const block = { number: blocks.length, previousHash, transactions, metadata: new Uint8Array(), signatures: [] };
-    blocks.push(await signBlock(block, options, 0));
+    blocks.push(await signBlock(block, options, configuration));
     for (const envelope of transactions) commit(envelope, block.number);
+  }
+
+  async function reconfigure(next: readonly TestMember[]): Promise<number> {
+    const before = options;
+    [options, configuration] = [{ ...options, members: next }, blocks.length];
+    const block = configurationBlock(options, configuration, fabricBlockHash(blocks.at(-1) as FabricBlock));
+    blocks.push(await signBlock(block, before, configuration));
+    return configuration;
   }
 
   function commit(envelope: Uint8Array, block: number): void {
@@ -125,11 +152,12 @@ export async function startFabric(
     if (outcome === validation.valid) for (const [key, value] of writes) state.set(key, value);
   }
 
-  const { port, close } = await serve(grpc, methods);
+  const { port, close } = await serve(grpc, methods, credentials);
   return Object.assign(network, {
     url: `grpc://127.0.0.1:${port}`,
     blocks,
     order,
+    reconfigure,
     state,
     countWrites: (text: string) =>
       [...outcomes.values()].filter(({ outcome, writes }) => outcome === 0 && writes.some((key) => key.includes(text)))
@@ -230,6 +258,7 @@ function encodeBlock({ number, previousHash, transactions, metadata, signatures 
 async function serve(
   grpc: GrpcForPeers,
   methods: Readonly<Record<string, (request: ProtoMessage) => Promise<Uint8Array>>>,
+  credentials: unknown,
 ): Promise<{ port: number; close(): void }> {
   const same = (bytes: Uint8Array): Buffer => Buffer.from(bytes);
   const unary = { requestStream: false, responseStream: false };
@@ -255,9 +284,7 @@ async function serve(
   ]);
   server.addService(Object.fromEntries(definition), Object.fromEntries(handlers));
   const port = await new Promise<number>((resolve, reject) =>
-    server.bindAsync("127.0.0.1:0", grpc.ServerCredentials.createInsecure(), (error, at) =>
-      error ? reject(error) : resolve(at),
-    ),
+    server.bindAsync("127.0.0.1:0", credentials, (error, at) => (error ? reject(error) : resolve(at))),
   );
   return { port, close: () => server.forceShutdown() };
 }

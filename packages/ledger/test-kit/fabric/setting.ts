@@ -80,7 +80,7 @@ export function writeChannelFile(folder: string, options: FabricLedgerOptions): 
 }
 
 /** PKCS #8 */
-async function pemOfKey(key: CryptoKey): Promise<string> {
+export async function pemOfKey(key: CryptoKey): Promise<string> {
   const der = new Uint8Array(await crypto.subtle.exportKey("pkcs8", key)).toBase64();
   return `-----BEGIN PRIVATE KEY-----\n${der}\n-----END PRIVATE KEY-----\n`;
 }

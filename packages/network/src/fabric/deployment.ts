@@ -35,7 +35,7 @@ export async function describeFabric(folder: NetworkFolder): Promise<Deployment>
         "",
         block,
         extrasOf(
-          channel,
+          network,
           target,
           nodes.map(({ name }) => findNode(network, name)),
         ),
@@ -44,28 +44,28 @@ export async function describeFabric(folder: NetworkFolder): Promise<Deployment>
   };
 }
 
-function extrasOf(channel: string, target: Target, nodes: readonly FabricNode[]): MadeFiles | undefined {
+function extrasOf(network: FabricNetwork, target: Target, nodes: readonly FabricNode[]): MadeFiles | undefined {
   if (target === "azure") return undefined;
-  if (target === "kubernetes") return peopleFiles(channel, nodes[0] as FabricNode, ports.peer);
+  if (target === "kubernetes") return peopleFiles(network, nodes[0] as FabricNode, ports.peer);
   const people = nodes.map((node, at) =>
-    inFolder(node.member.name, peopleFiles(channel, node, ports.peer + at * portStep)),
+    inFolder(node.member.name, peopleFiles(network, node, ports.peer + at * portStep)),
   );
   return inFolder("", ...people, publicFiles({ "join.sh": joinScript(target, nodes) }));
 }
 
 /** @param port of the node's peer on its own machine */
-function peopleFiles(channel: string, { name, member }: FabricNode, port: number): MadeFiles {
+function peopleFiles(network: FabricNetwork, { name, member }: FabricNode, port: number): MadeFiles {
   const key = (what: string, path: string) => [{ node: name, from: keyPath(member.name, what), path }];
   return inFolder(
     "",
     inFolder("admin", { files: mspFiles(member, member.admin), keys: key("admin", "msp/keystore/key.pem") }),
-    inFolder("notary", { files: notaryFiles(channel, member, `localhost:${port}`), keys: key("notary", "notary.key") }),
+    inFolder("notary", { files: notaryFiles(network, member, `localhost:${port}`), keys: key("notary", "notary.key") }),
   );
 }
 
 /** What `attestry up --fabric` reads. */
 function notaryFiles(
-  channel: string,
+  { channel, plan }: FabricNetwork,
   { organisation, tlsAuthority, notary }: FabricCard,
   peer: string,
 ): Record<string, string> {
@@ -77,6 +77,7 @@ function notaryFiles(
     organisation,
     certificate: "notary.pem",
     key: "notary.key",
+    proofsFrom: plan.settings["proofsFrom"],
   };
   return { [`${channel}.json`]: json(described), "tls.pem": tlsAuthority, "notary.pem": notary };
 }
@@ -84,7 +85,7 @@ function notaryFiles(
 function notaryOf(network: FabricNetwork, { name, host }: PlacedNode): NotaryAccess {
   const { member } = findNode(network, name);
   const peer = nameOf("peer", name);
-  const files = Object.entries(notaryFiles(network.channel, member, `${peer}:${ports.peer}`));
+  const files = Object.entries(notaryFiles(network, member, `${peer}:${ports.peer}`));
   return {
     files: Object.fromEntries(files.map(([file, text]) => [`fabric/${file}`, text])),
     key: { from: keyPath(member.name, "notary"), path: "fabric/notary.key" },

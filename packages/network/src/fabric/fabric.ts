@@ -22,6 +22,11 @@ export const fabric: NetworkKind = {
       form: "a channel's name: letters, digits, dots and hyphens",
       accepts: isChannel,
     },
+    proofsFrom: {
+      initial: () => undefined,
+      form: "the number of a configuration block",
+      accepts: (value) => value === undefined || (Number.isSafeInteger(value) && Number(value) >= 0),
+    },
   },
   survival: { needed: quorumOf, fewest: 4 },
   async create({ path, plan }) {

@@ -139,6 +139,7 @@ export async function openMember(folder: NetworkFolder, name?: string): Promise<
     organisation: member.organisation,
     certificate: member.notary,
     key,
+    proofsFrom: Number(network.plan.settings["proofsFrom"] ?? 0),
   };
   const ownFirst = clients.toSorted((a, b) => Number(b.node.member === member) - Number(a.node.member === member));
   // Certificates have names, and no IP addresses.

@@ -23,7 +23,7 @@ export function fabricLedger({ everyMs, everyEntries, ...options }: FabricLedger
     async open({ receiptKey }): Promise<OpenLedger> {
       const { createFabricLedger, openChannel, readFirstHash } = await import("@attestry/ledger/fabric");
       const reading = openChannel({ ...options, libraries });
-      const firstBlock = await readFirstHash(reading).finally(() => reading.close());
+      const firstBlock = await readFirstHash(reading, options.proofsFrom).finally(() => reading.close());
       // The same for every peer of the channel, and another for another network's channel of that name.
       const name = `channel ${channel} ${chaincode} ${firstBlock.slice(0, 8)}`;
       const ledger = createFabricLedger({ ...options, libraries, name, logKey: receiptKey, firstBlock });

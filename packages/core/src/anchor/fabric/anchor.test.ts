@@ -200,3 +200,21 @@ test("with Raft one orderer signs: it is named as one, and a later configuration
   const configurations = [...(raft.trusted.configurations ?? []), fabricBlockHash(change)];
   assert.equal((await checkFabricAnchor(later, checkpoint, [{ ...raft.trusted, configurations }])).finality, "sealed");
 });
+
+test("orderers and peers may have Ed25519 or P-384 keys, as Fabric 3 allows", async () => {
+  const mixed = await Promise.all(
+    members.map(async (member, at) => {
+      const kind = at % 2 === 0 ? "Ed25519" : "P-384";
+      const own = (unit: string) => issue({ subject: `CN=0,OU=${unit},O=${member.name}`, by: member.authority, kind });
+      return { ...member, orderer: await own("orderer"), peer: await own("peer") };
+    }),
+  );
+  const changed = { ...options, members: mixed };
+  const own = await channel.anchor(checkpoint, time, { endorsers: mixed });
+  const [configurations, block] = [[configurationBlock(changed)], await signBlock(own.block, changed, 0)];
+  const ledger = { ...trusted, configurations: configurations.map(fabricBlockHash) };
+  const all = ["Clerk", "County", "Court", "Recorder"];
+  assert.deepEqual((await check({ configurations, block }, ledger)).signers, { orderers: all, endorsers: all });
+  const other = { ...block, previousHash: sha256(Uint8Array.of(9)) };
+  await refuses(check({ configurations, block: other }, ledger), "VERIFY_ANCHOR_HEADER");
+});

@@ -16,7 +16,7 @@ export interface FabricAnchor {
   readonly size: number;
   /** 32 bytes. */
   readonly rootHash: Uint8Array;
-  /** The channel's configuration blocks, oldest first; the last was in force when the block was made. */
+  /** Configuration blocks of the channel, oldest first, not necessarily all; the last was in force when the block was made. */
   readonly configurations: readonly FabricBlock[];
   /** With all its transactions: their common hash is in the header. */
   readonly block: FabricBlock;

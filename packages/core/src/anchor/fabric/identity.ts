@@ -1,6 +1,5 @@
 /** Members of a channel who signed something: `msp.SerializedIdentity`, and the rules that Fabric's peers check them by. */
 import { decodeUtf8, encodeHex } from "../../bytes.ts";
-import { verifySignature } from "../../crypto/index.ts";
 import { AttestryError, type ErrorCode, isAttestryError } from "../../errors.ts";
 import { type Certificate, checkChain, parseCertificate } from "../../x509/chain.ts";
 import { parsePemCertificates } from "../../x509/pem.ts";
@@ -58,17 +57,30 @@ async function mayBeFrom({ raw }: RevocationList, issuer: Certificate): Promise<
   return typeof scheme === "string" || (await isSignedWith(issuer.subjectKey, raw, scheme)) !== false;
 }
 
-/** Half the order of P-256: Fabric's peers refuse an s above it, since −s would be a second signature (`bccsp/utils/ecdsa.go`). */
-const halfOrder = "7fffffff800000007fffffffffffffffde737d56d38bcf4279dce5617e3192a8";
+/** Half the order of each curve: Fabric's peers refuse an s above it, since −s would be a second signature (`bccsp/utils/ecdsa.go`). */
+const halfOrders = {
+  "P-256": "7fffffff800000007fffffffffffffffde737d56d38bcf4279dce5617e3192a8",
+  "P-384": "7fffffffffffffffffffffffffffffffffffffffffffffffe3b1a6c0fa1b96efac0d06d9245853bd76760cb5666294b9",
+} as const;
 
-/** Whether the certificate's key made that signature (DER), the way that Fabric's programs make them. */
+/**
+ * Whether the certificate's key made that signature, the way that Fabric's programs make them (`msp/identities.go`):
+ * Ed25519, or ECDSA in DER with SHA-256 on either curve.
+ * @throws VERIFY_ANCHOR_CONFIGURATION where this runtime cannot check it
+ */
 export async function isSignedByMember(
-  certificate: Certificate,
-  data: Uint8Array,
+  { subjectKey }: Certificate,
+  signed: Uint8Array,
   signature: Uint8Array,
 ): Promise<boolean> {
-  const key = certificate.publicKey;
-  const raw = rawEcdsaSignature(signature, 32);
-  if (raw === undefined || key?.algorithm !== "ES256" || encodeHex(raw.subarray(32)) > halfOrder) return false;
-  return verifySignature(key, data, raw);
+  const { kind } = subjectKey;
+  if (kind === "Ed25519") return (await isSignedWith(subjectKey, { signed, signature }, { name: kind })) === true;
+  if (kind !== "P-256" && kind !== "P-384") return false;
+  const size = halfOrders[kind].length / 2;
+  const raw = rawEcdsaSignature(signature, size);
+  if (raw === undefined || encodeHex(raw.subarray(size)) > halfOrders[kind]) return false;
+  const isValid = await isSignedWith(subjectKey, { signed, signature }, { name: "ECDSA", hash: "SHA-256" });
+  if (isValid !== undefined) return isValid;
+  const message = `A member of the channel has a ${kind} key, which a browser can check only on an https page.`;
+  throw new AttestryError("VERIFY_ANCHOR_CONFIGURATION", message, { data: { reason: "unsupported_algorithm" } });
 }

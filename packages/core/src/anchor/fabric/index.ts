@@ -11,4 +11,5 @@ export {
   readChannelHeader,
 } from "./block.ts";
 export { type ChannelConfiguration, parseConfiguration } from "./configuration.ts";
+export { signedByQuorum } from "./orderers.ts";
 export { encodeProto, type ProtoField, type ProtoMessage, parseProto } from "./protobuf.ts";

@@ -50,6 +50,19 @@ export async function checkOrderers(
   return [...new Set(good.map(({ organisation }) => organisation))].sort();
 }
 
+/**
+ * The block with only the signatures of that BFT configuration's orderers; undefined unless they are a quorum. The
+ * configuration may be much older than the block: its orderers vouch for whatever enough of them have signed.
+ */
+export async function signedByQuorum(
+  block: FabricBlock,
+  configuration: ChannelConfiguration,
+): Promise<FabricBlock | undefined> {
+  const signers = await findConsenters(block, configuration);
+  const signatures = block.signatures.filter((_, at) => signers[at] !== undefined);
+  return signatures.length < quorumOf(configuration.consenters.size) ? undefined : { ...block, signatures };
+}
+
 /** SmartBFT's `computeQuorum`: ⌈(n + f + 1) / 2⌉, where f = ⌊(n − 1) / 3⌋ may be dishonest. */
 export function quorumOf(orderers: number): number {
   return Math.ceil((orderers + Math.floor((orderers - 1) / 3) + 1) / 2);

@@ -83,7 +83,8 @@ async function lock(schema: Schema, on: Sql<AnyTables>): Promise<void> {
       SELECT @result AS result`.execute(on.db);
     if ((rows[0]?.result ?? -1) < 0)
       throw new AttestryError("UNAVAILABLE_STORAGE", "Another process is changing the database's tables. Try again.");
-    await migrator.run("IF SCHEMA_ID(N'attestry') IS NULL EXEC (N'CREATE SCHEMA attestry')"); // it must be alone in its batch
+    // CREATE SCHEMA must be alone in its batch. An owner by an Entra group has no user of its own to own the schema.
+    await migrator.run("IF SCHEMA_ID(N'attestry') IS NULL EXEC (N'CREATE SCHEMA attestry AUTHORIZATION dbo')");
   }
   if (!(await migrator.hasTable(versionsTable)))
     await migrator.createTable(versionsTable, { columns: { name: "id", version: "integer" }, key: ["name"] });

@@ -31,9 +31,9 @@ test("a name supplied with an application is stored if the step is registered, a
   const field = nameFieldOf(party);
   const salt = new Uint8Array(16);
 
-  const lodge = (record: string) => {
+  const lodge = (record: string, more: object = {}) => {
     const set: Change = { verb: "set", field, digest: hashOfValue(salt, field, `Ana of ${record}`) };
-    const change: Change[] = [{ verb: "open", holders: [] }, set];
+    const change: Change[] = [{ verb: "open", holders: [], ...more }, set];
     const about = { register: "births", record, version: 0, name: "declare", rules: births?.rules ?? "" };
     const draft = { ...about, change, instruments: [], applicant: party, at: { number: 0, time: 0 } };
     const value = { salt: encodeBase64Url(salt), field, value: `Ana of ${record}` };
@@ -41,6 +41,11 @@ test("a name supplied with an application is stored if the step is registered, a
   };
   const sign = async (application: number, step: string, signer: typeof ana, client = anybody) =>
     client.approve("births", application, await signApproval(encodeHex(sha256(decodeBase64Url(step))), signer));
+
+  // SQL Server could not tell these from the numbers without the space.
+  const padded = { code: "MALFORMED_STEP", message: /"Q?1 " ends with a space/ };
+  await assert.rejects(lodge("1 "), padded);
+  await assert.rejects(lodge("1", { parcels: [{ number: "Q1 ", area: 25 }] }), padded);
 
   const first = await lodge("1");
   assert.equal(parseStep(decodeBase64Url(first.step)).at.time * 1000, now);

@@ -22,7 +22,7 @@ import { isoTime } from "../../system/iso-time.ts";
 import { readRights } from "../audience/damage.ts";
 import { mayExamine } from "../audience/grants.ts";
 import { anybody, type Viewer, withParties } from "../audience/viewer.ts";
-import { findFault, newNumbersOf } from "../fields/form.ts";
+import { findFault, newNumbersOf, newParcelsOf } from "../fields/form.ts";
 import { checkNoLedgerMismatch } from "../records/ledger-check.ts";
 import {
   type Application,
@@ -92,7 +92,7 @@ async function receive(
   sender: Viewer,
   address?: string,
 ): Promise<Outcome> {
-  const fault = findFault(newNumbersOf(draft), values);
+  const fault = findFault(newNumbersOf(draft), values, newParcelsOf(draft));
   if (fault !== undefined) throw new AttestryError("MALFORMED_STEP", `The application is refused: ${fault}.`);
   const secrets = await sealValues(tx, draft, values);
   const { rules } = tx.rules.current(draft.register);

@@ -147,6 +147,7 @@ function createOpener(
     const fault = findFault(
       [number],
       Object.entries(fields).map(([field, value]) => ({ field, value })),
+      parcels,
     );
     if (fault !== undefined) return { reason: "CHANGE", why: fault };
     const sealed: Secret[] = [];

@@ -1,0 +1,66 @@
+/**
+ * Chooses the configuration blocks of a proof. A verifier accepts a configuration that a quorum of an earlier one's
+ * orderers signed, so a proof skips all that it can: it grows with the orderers' replaced keys, not with the channel's age.
+ */
+import { AttestryError } from "@attestry/core";
+import { configurationOf, type FabricBlock, parseConfiguration, signedByQuorum } from "@attestry/core/fabric";
+import type { Channel } from "./channel.ts";
+
+const code = "UNAVAILABLE_LEDGER";
+
+type Blocks = Pick<Channel, "peer" | "readBlock">;
+
+/** The configurations for a block, given the number of the one in force. @throws as `Channel` */
+export type ReadConfigurations = (last: number) => Promise<readonly FabricBlock[]>;
+
+/** @param start The number of the configuration block that verifiers trust. Anchors before it begin at block 0. */
+export function openConfigurations(channel: Blocks, start: number): ReadConfigurations {
+  let newest: { readonly last: number; readonly blocks: readonly FabricBlock[] } | undefined;
+  return async (last) => {
+    if (newest?.last === last) return newest.blocks;
+    const blocks = await shorten(await readAll(channel, last < start ? 0 : start, last));
+    newest = { last, blocks };
+    return blocks;
+  };
+}
+
+/** Oldest first. */
+async function readAll(channel: Blocks, first: number, last: number): Promise<FabricBlock[]> {
+  const blocks: FabricBlock[] = [];
+  for (let number = last; ; ) {
+    blocks.unshift(await channel.readBlock(number));
+    if (number === first) return blocks;
+    // A configuration block's "last configuration" is itself, so the previous one is found through the block before it.
+    const before = configurationOf(await channel.readBlock(number - 1), code);
+    if (before >= number || before < first)
+      throw new AttestryError(code, `The peer at ${channel.peer} does not return the channel's configurations.`);
+    number = before;
+  }
+}
+
+/** A block that only a trust file can vouch for has no signatures in a proof. */
+const unsigned = (block: FabricBlock): FabricBlock => ({ ...block, metadata: new Uint8Array(), signatures: [] });
+
+async function shorten(all: readonly FabricBlock[]): Promise<FabricBlock[]> {
+  const chain = all.slice(0, 1).map(unsigned);
+  for (let rest = all; rest.length > 1; ) {
+    const next = await findFurthest(rest);
+    chain.push(next);
+    rest = rest.filter(({ number }) => number >= next.number);
+  }
+  return chain;
+}
+
+/** The newest block that may follow the first one in a proof. */
+async function findFurthest(blocks: readonly FabricBlock[]): Promise<FabricBlock> {
+  const [from, ...later] = blocks as [FabricBlock, FabricBlock, ...FabricBlock[]];
+  const configuration = parseConfiguration(from);
+  // One Raft orderer vouches for nothing, so the trust file names the one in force, or the first with BFT.
+  if (configuration.consensus !== "BFT")
+    return unsigned(later.find((one) => parseConfiguration(one).consensus === "BFT") ?? later.at(-1) ?? later[0]);
+  for (const block of later.toReversed()) {
+    const signed = await signedByQuorum(block, configuration);
+    if (signed !== undefined) return signed;
+  }
+  return later[0]; // the proof's own check then says what is wrong with it
+}
