@@ -47,6 +47,10 @@ const config: KnipConfig = {
       entry: [tests, "src/main.ts", "src/library/index.ts", "bin/imports.cjs", "installed/start.js", "test-kit/command-host.ts"],
       ignoreUnresolved: ["./main.js"], // the bundle, beside installed/start.js once it is packed
     },
+    "packages/demo": {
+      entry: [tests, "build.ts", "samples/make-video.ts", "src/page/main.tsx"],
+      ignoreDependencies: ["@uswds/uswds"], // its fonts are copied
+    },
     "packages/ledger": {
       entry: [tests, "test-kit/{anvil-parent,doomed-notary}.ts"],
       ignoreDependencies: [

@@ -51,8 +51,10 @@ function buildPortalWhenNeeded() {
 
 installWhenNeeded();
 const [file, ...args] = process.argv.slice(2);
-const isNotary = args[0] === "up";
+const isNotary = args[0] === "up" || args[0] === "demo";
 if (isNotary || file === undefined) buildPortalWhenNeeded();
+if (args[0] === "demo" || file === undefined)
+  spawnSync(pinnedNode(), [join(root, "packages/demo/build.ts")], { stdio: ["ignore", "ignore", "inherit"] });
 if (file === undefined) process.exit(0);
 // Options, cache and imports as in packages/cli/bin/attestry.
 const options = isNotary ? readFileSync(join(root, "packages/cli/bin/up.options"), "utf8").trim().split(" ") : [];

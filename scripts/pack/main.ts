@@ -54,6 +54,7 @@ function writeRuntime(folder: string): void {
 
 async function build(folder: string): Promise<void> {
   execFileSync(process.execPath, [join(root, "packages/portal/build.ts"), "--if-needed"], { stdio: ["ignore", 2, 2] });
+  execFileSync(process.execPath, [join(root, "packages/demo/build.ts")], { stdio: ["ignore", 2, 2] });
   const entries = { main: join(cli, "src/main.ts"), library: libraryEntry, ...libraryEntries() };
   const modules = await bundle({ root, entries, external: addOnLibraries(), folder });
   mkdirSync(join(folder, "types"));

@@ -20,6 +20,14 @@ export interface CommandModule {
 /** The running program; it sets the output before it runs a command. */
 export const program: { output: Output } = { output: createOutput(false) };
 
+const inner = new WeakMap<Command, { readonly context: Context; onExit(code: ExitCode): void }>();
+
+/** Gives a command and its subcommands another context than the process's, and another taker of their exit code. */
+export function runsWith(command: Command, context: Context, onExit: (code: ExitCode) => void): void {
+  inner.set(command, { context, onExit });
+  for (const one of command.commands) runsWith(one, context, onExit);
+}
+
 /** Sets the command's action: `body` receives the positional arguments and options, and returns the exit code. */
 export function action<Options extends object>(
   command: Command,
@@ -31,6 +39,9 @@ export function action<Options extends object>(
 ): void {
   command.action(async (...received: unknown[]) => {
     const positional = received.slice(0, -2) as (string | readonly string[] | undefined)[];
-    process.exitCode = await body({ output: program.output, untilInterrupted }, command.opts<Options>(), ...positional);
+    const { context = { output: program.output, untilInterrupted }, onExit } = inner.get(command) ?? {};
+    const code = await body(context, command.opts<Options>(), ...positional);
+    if (onExit === undefined) process.exitCode = code;
+    else onExit(code);
   });
 }

@@ -5,6 +5,7 @@ export function tour(commands: readonly { name: string; summary: string }[]): st
   return `Attestry proves who made a file, that it has not changed, and when it existed.
 
 Start here:
+  attestry demo                        see it all in five minutes, in your browser
   attestry up                          start a notary on this machine (leave it running)
   attestry notarize deed.pdf           hash the file, register the hash, write deed.pdf.proof
   attestry verify deed.pdf             check the file against its proof

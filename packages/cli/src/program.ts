@@ -20,6 +20,11 @@ interface Entry {
 }
 
 export const commands: readonly Entry[] = [
+  {
+    name: "demo",
+    summary: "try everything in an invented county, with a tour",
+    load: async () => (await import("./commands/demo.ts")).demoWith(commands),
+  },
   { name: "up", summary: "start a notary", load: () => import("./commands/up.ts") },
   {
     name: "notarize",

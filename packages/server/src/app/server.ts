@@ -5,7 +5,7 @@
 import { isAttestryError, keyThumbprint } from "@attestry/core";
 import { type Logger, pino } from "pino";
 import { openAccess } from "../access/access.ts";
-import { checkNoWitness, createDataFolder, openAdminToken } from "../folder/data-folder.ts";
+import { checkNoDemo, checkNoWitness, createDataFolder, openAdminToken } from "../folder/data-folder.ts";
 import { checkRestored } from "../folder/folder-state.ts";
 import { adjustReserve } from "../folder/reserve.ts";
 import { listen, passphraseWanted, stop } from "../http/listen.ts";
@@ -68,6 +68,8 @@ export interface ServerOptions
   readonly ledgerRegisters?: readonly string[] | undefined;
   /** Allows another address or a first ledger to end the pending applications of registers. */
   readonly endPendingApplications?: boolean | undefined;
+  /** Allows a folder of `attestry demo`, and changes nothing else. */
+  readonly isDemo?: boolean;
   /** Milliseconds that running requests have to finish when the server stops. Default 10,000. */
   readonly stopTimeout?: number;
 }
@@ -107,6 +109,7 @@ export async function startServer(options: ServerOptions): Promise<RunningServer
   checkFipsProvider();
   const folder = createDataFolder(options.data);
   checkNoWitness(folder);
+  if (options.isDemo !== true) checkNoDemo(folder);
   const agency = options.agency ?? readAgency(folder.agency);
   checkRestored(folder.folder);
   await using opening = new AsyncDisposableStack();

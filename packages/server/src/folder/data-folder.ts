@@ -24,6 +24,8 @@ export interface DataFolder {
   readonly portal: string;
   /** The name, seal and contact in the portal; written by the operator. */
   readonly agency: string;
+  /** Exists in a folder of `attestry demo`. */
+  readonly demoMark: string;
   readonly adminToken: string;
   /** Sign-ins and refusals. */
   readonly securityLog: string;
@@ -73,6 +75,7 @@ export function dataFolder(folder: string): DataFolder {
     access: join(folder, "access.db"),
     portal: join(folder, "portal.json"),
     agency: join(folder, "agency.json"),
+    demoMark: join(folder, "attestry-demo.json"),
     adminToken: join(folder, "admin.token"),
     witness: join(folder, "witness.db"),
     missingCheckpoint: join(folder, "missing.checkpoint"),
@@ -123,6 +126,13 @@ export function checkNoNotary({ folder, keys }: DataFolder): void {
 export function checkNoWitness({ folder, keys, witness }: DataFolder): void {
   if (!existsSync(witness) || hasNotary({ folder, keys })) return;
   throw new AttestryError("USAGE", `${folder} is a witness's data folder. Give the notary its own: --data DIR.`);
+}
+
+/** A demo's records are invented, and its visitors may edit them. @throws USAGE */
+export function checkNoDemo({ folder, demoMark }: DataFolder): void {
+  if (!existsSync(demoMark)) return;
+  const message = `${folder} is the folder of a demo. Start that with attestry demo, or give the notary its own: --data DIR.`;
+  throw new AttestryError("USAGE", message);
 }
 
 /** Recognized by its log, or by the log's key where the log is in a database. */

@@ -1,0 +1,84 @@
+/** `attestry demo`: an invented county on a real notary, with a tour in the browser (docs/demo.md). */
+import { join, resolve } from "node:path";
+import { fileURLToPath } from "node:url";
+import { AttestryError } from "@attestry/core";
+import type { Command } from "commander";
+import { action, type CommandModule, type Context, type ExitCode } from "../command.ts";
+import { examples } from "../help.ts";
+import { type CommandList, runCaptured } from "../run-captured.ts";
+import { ownFilesOnly } from "../serve/serving.ts";
+import { homeFolder } from "../settings/home.ts";
+import { wholeNumber } from "../settings/settings.ts";
+import { plain } from "../terminal/output.ts";
+
+interface Options {
+  readonly data?: string;
+  readonly port?: string;
+}
+
+const portal = fileURLToPath(new URL("../../../portal/dist/", import.meta.url));
+
+/** @param commands the program's commands, which the demo runs to make the county and for the visitor */
+export function demoWith(commands: CommandList): CommandModule {
+  return {
+    configure(command: Command): void {
+      command
+        .description(
+          "Starts a notary with a witness and a local chain, fills it with an invented county, and prints the address of a " +
+            "tour. It answers on this machine alone. Ctrl-C stops it; starting it again continues.",
+        )
+        .option("--data <dir>", "a new or empty folder, or an earlier demo's (default: ~/.attestry-demo)")
+        .option("--port <n>", "port; 0 picks a free one (default: 8090, or a free one if that is taken)")
+        .option("--json", "print one JSON object once the tour is ready")
+        .addHelpText(
+          "after",
+          examples(
+            ["attestry demo", "the tour is at http://localhost:8090/tour"],
+            ["attestry demo --data county --port 9000", "another county, on another port"],
+          ),
+        );
+      action<Options>(command, (context, options) => demo(context, options, commands));
+    },
+  };
+}
+
+async function demo({ output, untilInterrupted }: Context, options: Options, commands: CommandList): Promise<ExitCode> {
+  process.umask(ownFilesOnly);
+  const data = demoFolder(options.data);
+  const port = options.port === undefined ? undefined : wholeNumber(options.port, "--port", 0, 65_535);
+  const interrupted = untilInterrupted();
+  const { startDemo } = await import("@attestry/demo");
+  const starting = startDemo({
+    data,
+    port,
+    portal,
+    program: [process.execPath, ...process.argv.slice(1, 2)],
+    run: (args) => runCaptured(commands, args),
+    onFilling: () => output.note("Making Larkspur County: parcels, deeds, births, court orders and recordings …"),
+  });
+  const running = await Promise.race([starting, interrupted]);
+  if (running === undefined) {
+    output.note("Stopped before the demo was ready.");
+    return 0;
+  }
+  const { url, tour } = running;
+  output.value({ tour, url, data });
+  output.line(`${output.style(["green", "bold"], "The demo is ready.")} Open the tour:
+
+  ${output.style("bold", tour)}
+
+Its data is in ${plain(data)}; delete that folder for a new county.
+Ctrl-C stops it; starting it again continues.`);
+  await interrupted;
+  await running.close();
+  output.note("Stopped.");
+  return 0;
+}
+
+/** Never $ATTESTRY_DATA, which names a real notary's folder. @throws USAGE */
+function demoFolder(option: string | undefined): string {
+  if (option) return resolve(option);
+  const home = homeFolder();
+  if (home !== undefined) return join(home, ".attestry-demo");
+  throw new AttestryError("USAGE", "There is no home folder for the demo ($HOME). Name a folder: --data DIR.");
+}

@@ -1,0 +1,82 @@
+/** `attestry demo` through the program. The tour in a browser and in a shell is in `demo.full.test.ts`. */
+import assert from "node:assert/strict";
+import { once } from "node:events";
+import { mkdirSync, readdirSync, writeFileSync } from "node:fs";
+import { get, type IncomingMessage } from "node:http";
+import { join } from "node:path";
+import { test } from "node:test";
+import { startDemo } from "../test-kit/demo.ts";
+import { type Json, run, temporaryHome } from "../test-kit/program.ts";
+
+test("the demo makes a county, computes each chapter's verdict, and keeps to itself", async (t) => {
+  const home = temporaryHome(t);
+  const env = { ATTESTRY_DATA: join(home, "real"), ATTESTRY_TOKEN: "of-a-real-notary" };
+  const demo = await startDemo(t, { home, env });
+  const take = (step: string): Promise<Json[]> => demo.ask(`chapters/${step}`, "POST");
+  const last = async (step: string): Promise<Json> => (await take(step)).at(-1).value;
+
+  await t.test("the map has parcels of every kind", async () => {
+    const marks = Object.values((await demo.ask("map")).marks);
+    assert.ok(marks.length > 200);
+    assert.deepEqual(new Set(marks), new Set(["imported", "sold", "mortgaged", "pending", "frozen"]));
+  });
+
+  await t.test("verdicts follow from what the visitor did", async () => {
+    assert.equal((await last("deed/change?price=285001")).verdict, "altered");
+    assert.equal((await last("deed/change?price=285000")).verdict, "verified");
+    assert.deepEqual((await last("video/cut?from=3")).segments.missing, [{ from: 3, to: 7 }]);
+    const sale = [await last("sale/apply"), await last("sale/register"), await last("sale/accept")];
+    assert.equal(sale.map(({ state }) => state).join(), "waiting,waiting,registered");
+    assert.equal((await take("insider/ask"))[0].code, 0);
+    await take("insider/edit");
+    assert.equal((await take("insider/ask"))[0].value.error.code, "UNAVAILABLE_MISMATCH");
+  });
+
+  await t.test("other web pages and bad input are refused", async () => {
+    const post = async (path: string, headers: Record<string, string>): Promise<number> =>
+      (await fetch(`${demo.url}/tour/api/${path}`, { method: "POST", headers })).status;
+    const json = { "content-type": "application/json" };
+    for (const headers of [
+      { ...json, origin: "http://localhost:1" },
+      { ...json, "sec-fetch-site": "same-site" },
+      { "content-type": "text/plain" },
+    ])
+      assert.equal(await post("notary/stop", headers), 403, JSON.stringify(headers));
+    const [rebound] = await once(get(`${demo.url}/tour/api/demo`, { headers: { host: "other.example" } }), "response");
+    assert.equal((rebound as IncomingMessage).resume().statusCode, 403);
+    assert.equal(await post("chapters/deed/change?price=1'", json), 400);
+    assert.equal(await post("chapters/sale/accept", json), 400);
+    assert.equal(await post("chapters/deed/constructor", json), 404);
+    assert.equal((await fetch(`${demo.url}/tour/api/files/..%2Fadmin.token`)).status, 404);
+    assert.equal((await demo.ask("demo")).isRunning, true);
+  });
+
+  await t.test("the notary's pages say that it is a demo", async () => {
+    assert.match(await (await fetch(`${demo.url}/docs`)).text(), /<body[^>]*><aside class="demo-banner"/);
+  });
+
+  await t.test("a proof verifies with the notary stopped", async () => {
+    assert.equal((await last("offline/stop")).verdict, "verified");
+    assert.equal((await fetch(`${demo.url}/v1/status`)).status, 503);
+    assert.match(await (await fetch(demo.tour)).text(), /<script/);
+  });
+
+  await t.test("the demo and a real notary refuse each other's folders", async () => {
+    mkdirSync(join(home, "notary/keys"), { recursive: true });
+    writeFileSync(join(home, "notary/log.db"), "");
+    for (const [args, refusal] of [
+      [["demo", "--data", "notary"], /has the keys of a real notary/],
+      [["up", "--data", demo.data, "--port", "0", "--no-ledger"], /is the folder of a demo/],
+      [["demo", "--port", "0"], /A demo is already running/],
+      [["demo", "--data", "second", "--port", new URL(demo.url).port], /another program listens there/],
+    ] as const) {
+      const { code, stderr } = await run(args, { home });
+      assert.match(stderr, refusal);
+      assert.equal(code, 2);
+    }
+    assert.deepEqual(readdirSync(join(home, "notary")), ["keys", "log.db"]);
+  });
+
+  assert.equal(await demo.end("SIGINT"), 0);
+  assert.deepEqual(readdirSync(home).sort(), [".attestry-demo", "notary", "second"]);
+});

@@ -1,0 +1,40 @@
+/** Runs a command inside another one, and returns what it would have printed, both as text and as JSON. */
+import type { Ran } from "@attestry/demo";
+import { Command } from "commander";
+import { type CommandModule, type ExitCode, runsWith } from "./command.ts";
+import { asAttestryError } from "./errors.ts";
+import { type Output, plain } from "./terminal/output.ts";
+
+export type CommandList = readonly { readonly name: string; load(): Promise<CommandModule> }[];
+
+/** Only for commands that end by themselves: Ctrl-C is the outer command's. Never rejects. */
+export async function runCaptured(commands: CommandList, [name, ...args]: readonly string[]): Promise<Ran> {
+  const lines: string[] = [];
+  let value: unknown;
+  let code: ExitCode = 0;
+  const output: Output = {
+    json: false,
+    line: (text = "") => void lines.push(text),
+    note: (text) => void lines.push(text),
+    value(given) {
+      value = given;
+    },
+    style: (_, text) => text,
+  };
+  try {
+    const entry = commands.find((one) => one.name === name);
+    if (entry === undefined) throw new TypeError(`There is no command ${name}.`);
+    const command = new Command(entry.name).exitOverride();
+    (await entry.load()).configure(command);
+    runsWith(command, { output, untilInterrupted: () => new Promise(() => {}) }, (exit) => {
+      code = exit;
+    });
+    await command.parseAsync(args, { from: "user" });
+  } catch (thrown) {
+    const error = asAttestryError(thrown);
+    lines.push(`attestry: ${plain(error.message)}`);
+    value = { error: { code: error.code, message: error.message } };
+    code = error.facts.exit;
+  }
+  return { code, printed: lines.join("\n"), value };
+}

@@ -1,0 +1,33 @@
+/** A chapter of the tour, as the server sees it. Its other half, with the words, is in `page/chapters/`. */
+import { AttestryError } from "@attestry/core";
+import type { Input } from "../stage/protocol.ts";
+import type { Line, Stage } from "../stage/stage.ts";
+
+export interface Chapter<View = unknown> {
+  readonly name: string;
+  /** Adds what the chapter needs to a new county. */
+  prepare?(stage: Stage): Promise<void>;
+  /** The files of the demo's folder that its page may fetch, with their media types. */
+  readonly files?: Readonly<Record<string, string>>;
+  /**
+   * Reads the present state, and changes nothing. A chapter remembers nothing itself, so its steps can be taken in any
+   * order, again, or in a terminal. @throws USAGE for bad input
+   */
+  read(stage: Stage, input: Input): Promise<Scene<View>>;
+}
+
+export interface Scene<View> {
+  readonly view?: View;
+  /** A step that cannot be taken now is false or left out. */
+  readonly steps: Readonly<Record<string, readonly Line[] | false>>;
+}
+
+/** What the county publishes: the keys of its log, its witness and its offices. */
+export const trusted: readonly string[] = ["--trust", "trust.json"];
+
+/** @throws USAGE */
+export function numberFrom(input: Input, name: string, usual: number, most: number): number {
+  const text = input[name] ?? String(usual);
+  if (/^\d{1,15}$/.test(text) && Number(text) <= most) return Number(text);
+  throw new AttestryError("USAGE", `"${name}" takes a whole number from 0 to ${most}.`);
+}

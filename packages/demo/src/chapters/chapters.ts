@@ -1,0 +1,9 @@
+/** The tour's chapters. A new one gets a line here, and one in `page/chapters/chapters.ts`. */
+import type { Chapter } from "./chapter.ts";
+import { deed } from "./deed.ts";
+import { insider } from "./insider.ts";
+import { offline } from "./offline.ts";
+import { sale } from "./sale.ts";
+import { video } from "./video.ts";
+
+export const chapters: readonly Chapter[] = [deed, sale, insider, video, offline];

@@ -1,0 +1,46 @@
+/** Be the insider: edit the owner in the notary's own database, and see it refused, named and repaired. */
+import { DatabaseSync } from "node:sqlite";
+import { eleanorsHouse } from "../county/land.ts";
+import { castMember } from "../county/people.ts";
+import { commandLine } from "../stage/scripts.ts";
+import { line } from "../stage/stage.ts";
+import type { Chapter } from "./chapter.ts";
+
+export interface InsiderView {
+  readonly record: string;
+  readonly address: string;
+  /** The owner as the row has it, read from the file past the notary. */
+  readonly stored: { readonly party: string; readonly name: string | undefined };
+  readonly isEdited: boolean;
+  readonly owner: string;
+  readonly insider: string;
+}
+
+const { number, address } = eleanorsHouse;
+const database = "registers.db";
+const ownerPath = "'$.holders[0].party'";
+const row = `WHERE register = 'land' AND record = '${number}'`;
+
+export const insider: Chapter<InsiderView> = {
+  name: "insider",
+  async read(stage) {
+    const { attestry, path } = stage;
+    const [owner, thief] = [await castMember(stage, "eleanor"), await castMember(stage, "insider")];
+    const update = `UPDATE records SET state = json_set(state, ${ownerPath}, '${thief.party}') ${row}`;
+    const edit = line(commandLine(["./sql", database, update]), () => {
+      using db = new DatabaseSync(path(database), { timeout: 5000 });
+      return `Rows changed: ${db.prepare(update).run().changes}`;
+    });
+    using db = new DatabaseSync(path(database), { timeout: 5000 });
+    const party = String(db.prepare(`SELECT state ->> ${ownerPath} AS party FROM records ${row}`).get()?.["party"]);
+    const stored = { party, name: [owner, thief].find((one) => one.party === party)?.name };
+    const show = attestry("register", "show", "land", number);
+    const steps = {
+      edit: [edit],
+      ask: stage.notary.running() !== undefined && [show, attestry("status")],
+      repair: [stage.stop, attestry("repair"), stage.start, show],
+    };
+    const isEdited = party === thief.party;
+    return { view: { record: number, address, stored, isEdited, owner: owner.name, insider: thief.name }, steps };
+  },
+};

@@ -1,0 +1,22 @@
+/** Follow one proof to its witness and its block, then verify it with the notary stopped. */
+import { type Chapter, trusted } from "./chapter.ts";
+
+const file = "files/deed.txt";
+
+export const offline: Chapter = {
+  name: "offline",
+  async read({ attestry, notary, start, stop }) {
+    const running = notary.running();
+    const node = running?.notary.status.anchoring.places[0]?.about["url"];
+    const chain = typeof node === "string" ? ["--ledger", node] : [];
+    const steps = {
+      follow: running !== undefined && [
+        attestry("proof", "refresh", file),
+        attestry("verify", file, ...trusted, ...chain),
+      ],
+      stop: [stop, attestry("status"), attestry("verify", file, "--offline", ...trusted)],
+      start: running === undefined && [start],
+    };
+    return { steps };
+  },
+};

@@ -1,0 +1,55 @@
+/** Sell a house, as seller, buyer and registrar in turn. Afterwards the two can change roles. */
+import { writeFileSync } from "node:fs";
+import { createRegisterClient } from "@attestry/core/client";
+import { deedText } from "../county/deeds.ts";
+import { mariasHouse } from "../county/land.ts";
+import { cast, castMember, keyFile, type Role } from "../county/people.ts";
+import type { Line } from "../stage/stage.ts";
+import type { Chapter } from "./chapter.ts";
+
+export interface SaleView {
+  readonly record: string;
+  readonly address: string;
+  readonly version: number;
+  readonly owners: readonly string[];
+  readonly seller: string;
+  readonly buyer: string;
+  readonly registrar: string;
+}
+
+const { number, address } = mariasHouse;
+const sales = [
+  ["maria", "sam"],
+  ["sam", "maria"],
+] as const;
+const deedFor = (buyer: Role): string => `files/sale-to-${buyer}.txt`;
+
+export const sale: Chapter<SaleView> = {
+  name: "sale",
+  async prepare({ path }) {
+    for (const [seller, buyer] of sales)
+      writeFileSync(path(deedFor(buyer)), deedText(mariasHouse, cast[seller], cast[buyer], 310_000));
+  },
+  async read(stage) {
+    const { holders, version, applications } = await createRegisterClient(stage.connection()).record("land", number);
+    const holds = async (role: Role): Promise<boolean> => holders[0]?.party === (await castMember(stage, role)).party;
+    const [seller, buyer] = sales[(await holds("sam")) ? 1 : 0];
+    const pending = applications.find(({ name, state }) => name === "transfer" && state === "waiting");
+    const { party } = await castMember(stage, buyer);
+    const approve = (role: Role): Line[] => [
+      stage.attestry("register", "approve", "land", String(pending?.application), "--key", keyFile(role)),
+    ];
+    const transfer = ["--from", keyFile(seller), "--to", keyFile(buyer), "--name", cast[buyer]];
+    const signed = ["--instrument", deedFor(buyer), "--key", keyFile(seller)];
+    const apply = stage.attestry("register", "apply", "land", number, "transfer", ...transfer, ...signed);
+    const { missing = [] } = pending ?? {};
+    const steps = {
+      apply: pending === undefined && [apply],
+      accept: missing.some((need) => need.party === party) && approve(buyer),
+      register: missing.some((need) => need.as === "officer") && approve("registrar"),
+    };
+    const owners = holders.map((holder) => holder.name ?? holder.party);
+    const people = { seller: cast[seller], buyer: cast[buyer], registrar: cast.registrar };
+    return { view: { record: number, address, version, owners, ...people }, steps };
+  },
+};

@@ -1,0 +1,53 @@
+/** Cut four seconds out of a body camera's video, and see which. */
+import { copyFileSync, readFileSync, writeFileSync } from "node:fs";
+import { readHeader } from "@attestry/core/camera";
+import { keyFile } from "../county/people.ts";
+import { line } from "../stage/stage.ts";
+import { type Chapter, numberFrom, trusted } from "./chapter.ts";
+
+export interface VideoView {
+  readonly seconds: number;
+  readonly cutSeconds: number;
+}
+
+/** Drawn by `samples/make-video.ts`: fragmented MP4 with one fragment a second. */
+const sample = new URL("../../samples/body-camera.mp4", import.meta.url);
+const [original, cut] = ["files/body-camera.mp4", "files/cut.mp4"];
+const cutSeconds = 4;
+
+export const video: Chapter<VideoView> = {
+  name: "video",
+  files: { [original]: "video/mp4", [cut]: "video/mp4", [`${original}.proof`]: "application/octet-stream" },
+  async prepare({ must, path }) {
+    copyFileSync(sample, path(original));
+    const recording = ["--name", "camera-12", "--segment", "1s", "--out", "files", "--store"];
+    await must("record", original, ...recording, "--key", keyFile("camera"));
+  },
+  async read({ attestry, path }, input) {
+    const bytes = readFileSync(path(original));
+    const starts = fragmentStarts(bytes);
+    const from = numberFrom(input, "from", 8, starts.length - cutSeconds);
+    const [keep = 0, resume = bytes.length] = [starts[from], starts[from + cutSeconds]];
+    const edit = line(`{ head -c ${keep} ${original}; tail -c +${resume + 1} ${original}; } > ${cut}`, () => {
+      writeFileSync(path(cut), Buffer.concat([bytes.subarray(0, keep), bytes.subarray(resume)]));
+      return "";
+    });
+    const steps = {
+      verify: [attestry("verify", original, ...trusted)],
+      cut: [edit, attestry("verify", cut, "--proof", `${original}.proof`, ...trusted)],
+    };
+    return { view: { seconds: starts.length, cutSeconds }, steps };
+  },
+};
+
+/** The offset of each `moof` box (ISO 14496-12 §8.8.4). */
+function fragmentStarts(bytes: Uint8Array): number[] {
+  const starts: number[] = [];
+  for (let at = 0; at < bytes.length; ) {
+    const box = readHeader(bytes.subarray(at));
+    if (box === undefined || box.length === 0) break;
+    if (box.type === "moof") starts.push(at);
+    at += box.length;
+  }
+  return starts;
+}

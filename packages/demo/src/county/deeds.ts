@@ -1,0 +1,18 @@
+/** The county's deeds, as plain text, so that anybody can read and change one. */
+import type { Parcel } from "./survey.ts";
+
+export function dollars(amount: number): string {
+  return `$${amount.toLocaleString("en-US")}`;
+}
+
+export function deedText({ number, address, area }: Parcel, seller: string, buyer: string, price: number): string {
+  return `WARRANTY DEED
+Larkspur County (invented for a demo)
+
+${seller} sells and conveys to ${buyer} the house and land at ${address}, title ${number}, of ${area} square meters.
+
+Price: ${dollars(price)}
+
+Signed: ${seller}, ${buyer}
+`;
+}

@@ -1,0 +1,77 @@
+/** Makes the county, through the commands and the API that every office uses. */
+import { mkdirSync, writeFileSync } from "node:fs";
+import { createRegisterClient, type OldRecord } from "@attestry/core/client";
+import type { Stage } from "../stage/stage.ts";
+import { fillLand, frozenParcels } from "./land.ts";
+import { cast, castMember, keyFile, nameOf, type Role } from "./people.ts";
+import { busRoute, chance, onEarth } from "./survey.ts";
+
+const issuers = {
+  recorder: "https://larkspur.example/recorder",
+  camera: "https://larkspur.example/sheriff/camera-12",
+  bus: "https://larkspur.example/transit/bus-9",
+} as const;
+
+const offices: Readonly<Record<string, Readonly<Record<string, Role>>>> = {
+  land: { officer: "registrar", senior: "senior", court: "judge" },
+  births: { officer: "registrar", senior: "senior", clerk: "clerk" },
+  "court-orders": { judge: "judge", clerk: "clerk" },
+};
+
+export async function fillCounty(stage: Stage): Promise<void> {
+  const { must } = stage;
+  for (const name of ["people", "files", "deeds"]) mkdirSync(stage.path(name));
+  await Promise.all(Object.keys(cast).map((role) => castMember(stage, role as Role)));
+  for (const [role, name] of Object.entries(issuers))
+    await must("issuer", "add", "--key", keyFile(role as Role), "--name", name);
+  for (const [register, holders] of Object.entries(offices)) {
+    const appointed = Object.entries(holders).map(([office, role]) => `${office}=${keyFile(role)}`);
+    await must("register", "appoint", register, ...appointed);
+  }
+  await fillLand(stage);
+  await must("notarize", "files/deed.txt", "deeds", "--store", "--key", keyFile("recorder"));
+  await createRegisterClient(stage.connection()).importRecords("births", { records: births() });
+  await makeCourtOrders(stage);
+  writeFileSync(stage.path("files/bus-9.gpx"), busTrack());
+  const recording = ["--name", "bus-9", "--segment", "1k", "--out", "files", "--store", "--key", keyFile("bus")];
+  await must("record", "files/bus-9.gpx", ...recording);
+  await must("trust", "new", "--issuers", "--out", "trust.json");
+}
+
+function births(): OldRecord[] {
+  return Array.from({ length: 24 }, (_, at) => {
+    const [mother, child] = [nameOf(at * 5), nameOf(at * 3 + 1).split(" ")[0]];
+    const born = new Date(Date.UTC(2024, 0, 1 + at * 15 + Math.floor(chance(at) * 14)));
+    const fields = {
+      name: `${child} ${mother.split(" ")[1]}`,
+      "date-of-birth": born.toISOString().slice(0, 10),
+      "place-of-birth": "Larkspur County Hospital",
+      parent: mother,
+    };
+    return { number: `B-${101 + at}`, holders: [], fields };
+  });
+}
+
+/** Each order is made and sealed in the court's register, and then freezes a title in the land register. */
+async function makeCourtOrders({ must, path }: Stage): Promise<void> {
+  for (const [at, { number, address }] of frozenParcels.entries()) {
+    const [order, file] = [`CV-${17 + at}`, `files/order-${17 + at}.txt`];
+    const text = `Title ${number}, ${address}, shall not be sold or charged until the court has decided who inherits it.`;
+    writeFileSync(path(file), `ORDER ${order}\nDistrict Court of Larkspur County (invented for a demo)\n\n${text}\n`);
+    const as = (role: Role): string[] => ["--instrument", file, "--key", keyFile(role)];
+    await must("register", "apply", "court-orders", order, "make", "--set", `text=${text}`, ...as("judge"));
+    await must("register", "apply", "court-orders", order, "seal", ...as("clerk"));
+    await must("register", "order", "land", order, "--freeze", number, ...as("judge"));
+  }
+}
+
+/** GPX 1.1: the trip that ended just now. */
+function busTrack(): string {
+  const points = busRoute.map((point, at) => {
+    const [longitude, latitude] = onEarth(point);
+    const time = new Date(Date.now() - (busRoute.length - at) * 5000).toISOString();
+    return `<trkpt lat="${latitude}" lon="${longitude}"><time>${time}</time></trkpt>`;
+  });
+  const head = '<gpx version="1.1" creator="bus-9" xmlns="http://www.topografix.com/GPX/1/1"><trk><trkseg>';
+  return ['<?xml version="1.0" encoding="UTF-8"?>', head, ...points, "</trkseg></trk></gpx>\n"].join("\n");
+}

@@ -1,0 +1,139 @@
+/** The land register: every parcel is imported, and then sold, mortgaged and paid off by signed applications. */
+import { randomBytes } from "node:crypto";
+import { writeFileSync } from "node:fs";
+import { decodeBase64Url, encodeBase64Url, encodeHex, encodeUtf8, sha256 } from "@attestry/core";
+import { createRegisterClient, type OldRecord, type RegisterClient, type RegisterValue } from "@attestry/core/client";
+import { type Change, encodeStep, fieldDigest, nameFieldOf, signApproval } from "@attestry/core/register";
+import type { Stage } from "../stage/stage.ts";
+import { deedText } from "./deeds.ts";
+import { cast, castMember, nameOf, type Person, resident } from "./people.ts";
+import { chance, onEarth, type Parcel, parcelAt, parcels } from "./survey.ts";
+
+/** Maria Alvarez bought it by `files/deed.txt`. */
+export const mariasHouse: Parcel = parcelAt("303 River Street");
+export const eleanorsHouse: Parcel = parcelAt("204 Mill Lane");
+export const frozenParcels: readonly Parcel[] = [parcelAt("502 Orchard Street"), parcelAt("104 Maple Street")];
+const awaitingRegistrar = [parcelAt("404 Hill Road"), parcelAt("405 Quarry Road"), parcelAt("106 Orchard Street")];
+/** Those of the other sales are only named by their hashes. */
+const storedDeeds = 5;
+
+interface Office {
+  readonly stage: Stage;
+  readonly client: RegisterClient;
+  readonly rules: string;
+  readonly registrar: Person;
+  readonly bank: Person;
+  deeds: number;
+}
+
+interface Title {
+  readonly parcel: Parcel;
+  owner: Person;
+  version: number;
+}
+
+/** The owner at the time of the import. */
+export function firstOwner(parcel: Parcel): string {
+  return parcel === eleanorsHouse ? cast.eleanor : nameOf(parcels.indexOf(parcel));
+}
+
+/** Writes the deeds of some sales into `deeds/`, and Maria's into `files/`. */
+export async function fillLand(stage: Stage): Promise<void> {
+  const client = createRegisterClient(stage.connection());
+  const [registrar, bank] = [await castMember(stage, "registrar"), await castMember(stage, "bank")];
+  const [maria, eleanor] = [await castMember(stage, "maria"), await castMember(stage, "eleanor")];
+  const titles = parcels.map(
+    (parcel, at): Title => ({ parcel, owner: parcel === eleanorsHouse ? eleanor : resident(at), version: 1 }),
+  );
+  const { refused } = await client.importRecords("land", {
+    records: titles.map((title, at) => oldRecord(title, chance(at, 2) > 0.8 ? bank : undefined)),
+  });
+  if (refused.length > 0) throw new Error(`A parcel was refused: ${refused[0]?.why}`);
+  const office: Office = { stage, client, rules: (await client.rules("land")).hash, registrar, bank, deeds: 0 };
+  // Many at once share the log's batches and the disk's syncs.
+  const queue = titles.entries();
+  const clerks = Array.from({ length: 48 }, async () => {
+    for (const [at, title] of queue)
+      if (title.parcel === mariasHouse) await sell(office, title, maria, 285_000, "files/deed.txt");
+      else if (title.parcel !== eleanorsHouse) await makeHistory(office, title, at);
+  });
+  await Promise.all(clerks);
+}
+
+/** @param lender has a mortgage from before the import */
+function oldRecord({ parcel, owner }: Title, lender: Person | undefined): OldRecord {
+  const { number, address, area, corners } = parcel;
+  const ring = [...corners, ...corners.slice(0, 1)].map(onEarth);
+  const loan = { kind: "mortgage", amount: area * 150 * 100, currency: "USD" };
+  const isLent = lender !== undefined && parcel !== mariasHouse && parcel !== eleanorsHouse;
+  return {
+    number,
+    holders: [{ name: owner.name, key: owner.party, share: [1, 1] }],
+    parcels: [{ number: `P-${number}`, area }],
+    entries: isLent ? [{ ...loan, name: lender.name, key: lender.party }] : [],
+    fields: { place: address, outline: JSON.stringify({ type: "Polygon", coordinates: [ring] }) },
+  };
+}
+
+async function makeHistory(office: Office, title: Title, at: number): Promise<void> {
+  const price = 1000 * Math.round(title.parcel.area * (0.22 + 0.16 * chance(at, 1)));
+  const buyer = (turn: number): Person => resident(turn * parcels.length + at);
+  if (awaitingRegistrar.includes(title.parcel)) return sell(office, title, buyer(1), price);
+  const fate = chance(at, 2);
+  if (fate < 0.17) await sell(office, title, buyer(1), price);
+  if (fate < 0.13 || fate > 0.21) return;
+  const mortgage = await borrow(office, title, price * 0.7);
+  if (fate > 0.19) await take(office, title, "discharge", [office.bank], [{ verb: "end", entry: mortgage }]);
+}
+
+async function sell(office: Office, title: Title, buyer: Person, price: number, file?: string): Promise<void> {
+  const { owner: seller, parcel } = title;
+  const deed = deedText(parcel, seller.name, buyer.name, price);
+  const name = file ?? (office.deeds++ < storedDeeds ? `deeds/${parcel.number}.txt` : undefined);
+  if (name !== undefined) writeFileSync(office.stage.path(name), deed);
+  const { value, digest } = salted(nameFieldOf(buyer.party), buyer.name);
+  const change: Change[] = [
+    { verb: "move", from: { party: seller.party }, to: { party: buyer.party }, share: [1, 1] },
+    { verb: "set", field: value.field, digest },
+  ];
+  await take(office, title, "transfer", [seller, buyer], change, { value, document: deed });
+  title.owner = buyer;
+}
+
+/** Returns the mortgage's id. */
+async function borrow(office: Office, title: Title, dollars: number): Promise<string> {
+  const { value, digest } = salted("name", office.bank.name);
+  const money = { amount: Math.round(dollars) * 100, currency: "USD" };
+  const change: Change = { verb: "add", kind: "mortgage", party: office.bank.party, ...money, digest };
+  const document = `Mortgage on ${title.parcel.address}`;
+  return `${await take(office, title, "charge", [title.owner], [change], { value, document })}.0`;
+}
+
+function salted(field: string, value: string): { value: RegisterValue; digest: string } {
+  const salt = new Uint8Array(randomBytes(16));
+  return { value: { salt: encodeBase64Url(salt), field, value }, digest: fieldDigest(salt, field, value) };
+}
+
+/** The first party applies, all parties approve, and then the registrar. Returns the application's number. */
+async function take(
+  { client, rules, registrar }: Office,
+  title: Title,
+  name: string,
+  parties: readonly [Person, ...Person[]],
+  change: readonly Change[],
+  papers?: { readonly value: RegisterValue; readonly document: string },
+): Promise<number> {
+  const { parcel, version } = title;
+  const instruments = papers === undefined ? [] : [encodeHex(sha256(encodeUtf8(papers.document)))];
+  const about = { register: "land", rules, record: parcel.number, version, applicant: parties[0].party };
+  const step = encodeStep({ ...about, name, change, instruments, at: { number: 0, time: 0 } });
+  let state = await client.apply("land", step, papers === undefined ? [] : [papers.value]);
+  const hash = encodeHex(sha256(decodeBase64Url(state.step)));
+  const waits = awaitingRegistrar.includes(parcel);
+  for (const { signer } of waits ? parties : [...parties, registrar])
+    state = await client.approve("land", state.application, await signApproval(hash, signer));
+  if (state.state !== (waits ? "waiting" : "registered"))
+    throw new Error(`${name} of ${parcel.number}: ${state.message}`);
+  title.version += 1;
+  return state.application;
+}

@@ -1,0 +1,46 @@
+/** The county's map: the survey's shapes, with what the land register says of each parcel now. */
+import { isAttestryError } from "@attestry/core";
+import { createRegisterClient, createRegisterDataClient, type OldRecord } from "@attestry/core/client";
+import type { Stage } from "../stage/stage.ts";
+import { firstOwner, mariasHouse } from "./land.ts";
+import { type Parcel, parcels, type Scenery, scenery } from "./survey.ts";
+
+export type ParcelMark = "imported" | "sold" | "mortgaged" | "pending" | "frozen";
+
+export interface CountyMap extends Scenery {
+  readonly parcels: readonly Parcel[];
+  /** The parcel that is shown first. */
+  readonly featured: string;
+  /** By record number. Absent while the notary is stopped, or refuses the export because a record was edited. */
+  readonly marks?: Readonly<Record<string, ParcelMark>>;
+}
+
+export async function readMap(stage: Stage): Promise<CountyMap> {
+  const map = { ...scenery, parcels, featured: mariasHouse.number };
+  try {
+    return { ...map, marks: await readMarks(stage) };
+  } catch (error) {
+    if (isAttestryError(error) && error.code.startsWith("UNAVAILABLE_")) return map;
+    throw error;
+  }
+}
+
+async function readMarks(stage: Stage): Promise<Record<string, ParcelMark>> {
+  const client = createRegisterDataClient(stage.connection());
+  const records = new Map<string, OldRecord>();
+  let after: string | undefined;
+  do {
+    const page = await client.exportRecords("land", after);
+    for (const record of page.records) records.set(record.number, record);
+    after = page.next;
+  } while (after !== undefined);
+  const { applications } = await createRegisterClient(stage.connection()).applications("land", { state: "waiting" });
+  const markOf = (parcel: Parcel): ParcelMark => {
+    const { entries = [], holders = [] } = records.get(parcel.number) ?? {};
+    if (entries.some(({ kind }) => kind === "freeze")) return "frozen";
+    if (applications.some(({ record }) => record === parcel.number)) return "pending";
+    if (entries.some(({ kind }) => kind === "mortgage")) return "mortgaged";
+    return holders[0]?.name === firstOwner(parcel) ? "imported" : "sold";
+  };
+  return Object.fromEntries(parcels.map((parcel) => [parcel.number, markOf(parcel)]));
+}

@@ -1,0 +1,59 @@
+/** The county's people. All of them are invented. */
+import { generateKeyPairSync } from "node:crypto";
+import type { Signer } from "@attestry/core";
+import { type Party, partyOf } from "@attestry/core/register";
+import { openOrCreateSigner } from "@attestry/server";
+import { createThreadSigner } from "@attestry/server/keys";
+import type { Stage } from "../stage/stage.ts";
+
+export interface Person {
+  readonly name: string;
+  readonly signer: Signer;
+  readonly party: Party;
+}
+
+/** Those whom a visitor can play. Their keys are files in `people/`. */
+export const cast = {
+  maria: "Maria Alvarez",
+  sam: "Sam Okafor",
+  eleanor: "Eleanor Whitfield",
+  insider: "Victor Crane",
+  registrar: "Ruth Chen",
+  senior: "Walter Boyd",
+  judge: "Amara Singh",
+  clerk: "Leo Fontaine",
+  bank: "Larkspur Savings Bank",
+  recorder: "Larkspur County Recorder",
+  camera: "Body camera 12",
+  bus: "Bus 9",
+} as const;
+
+export type Role = keyof typeof cast;
+
+export function keyFile(role: Role): string {
+  return `people/${role}.pem`;
+}
+
+/** Creates the key at the first call. */
+export async function castMember(stage: Stage, role: Role): Promise<Person> {
+  const signer = await openOrCreateSigner(stage.path(keyFile(role)));
+  return { name: cast[role], signer, party: partyOf(signer.publicKey) };
+}
+
+const givenNames = `Ada Ben Carmen Dev Elena Felix Grace Hugo Imani Jonas Keiko Luis Mina Noah Olga Pablo Quinn Rosa
+  Stefan Tara Umar Vera Wen`.split(/\s+/);
+const familyNames = `Abbott Baptiste Castillo Dubois Eriksen Farah Greene Haddad Ito Jensen Kowalski Lindqvist Moreau
+  Nguyen Ortiz Patel Reyes Sandoval Tanaka Underhill Vasquez Weiss Yilmaz Zimmer Novak Brennan Osei Park Rossi`.split(
+  /\s+/,
+);
+
+/** Another name for each number below 667: the lengths of the two lists have no common divisor. */
+export function nameOf(number: number): string {
+  return `${givenNames[number % givenNames.length]} ${familyNames[(number * 7) % familyNames.length]}`;
+}
+
+/** Somebody whose key is forgotten once the county is made. */
+export function resident(number: number): Person {
+  const signer = createThreadSigner(generateKeyPairSync("ec", { namedCurve: "P-256" }).privateKey);
+  return { name: nameOf(number), signer, party: partyOf(signer.publicKey) };
+}

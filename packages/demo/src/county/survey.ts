@@ -1,0 +1,107 @@
+/** The land of the invented county: blocks of parcels on both sides of a river. The same at every start. */
+
+/** Metres east and south of the county's corner. */
+export type Point = readonly [x: number, y: number];
+
+export interface Parcel {
+  /** The number of its record. */
+  readonly number: string;
+  readonly address: string;
+  /** Square metres. */
+  readonly area: number;
+  readonly corners: readonly Point[];
+  readonly house: readonly Point[];
+}
+
+const block = { width: 150, depth: 38, street: 16 };
+const columns = 5;
+const parkAt = { column: 3, row: 1 };
+const rows = [
+  { top: 34, streets: ["Hill Road", "Maple Street"] },
+  { top: 126, streets: ["Maple Street", "River Street"] },
+  { top: 286, streets: ["Mill Lane", "Orchard Street"] },
+  { top: 378, streets: ["Orchard Street", "Quarry Road"] },
+] as const;
+
+/** A number from 0 to 1 that looks random and depends on its arguments alone. */
+export function chance(...seeds: number[]): number {
+  let state = 0x9e3779b9;
+  for (const seed of [...seeds, 1, 2]) state = Math.imul(state ^ (state >>> 15) ^ seed, 0x85ebca6b);
+  return ((state ^ (state >>> 13)) >>> 0) / 2 ** 32;
+}
+
+/** The streets follow the river's bends. */
+function bend(x: number, y: number): Point {
+  const tenths = (value: number): number => Math.round(value * 10) / 10;
+  return [tenths(x + 9 * Math.sin(y / 120 + 0.6)), tenths(y + 15 * Math.sin(x / 150 + 0.4))];
+}
+
+function rectangle(x: number, y: number, width: number, depth: number): Point[] {
+  return [bend(x, y), bend(x, y + depth), bend(x + width, y + depth), bend(x + width, y)];
+}
+
+function across(y: number, from: number, to: number): Point[] {
+  const count = Math.ceil(Math.abs(to - from) / 20);
+  return Array.from({ length: count + 1 }, (_, at) => bend(from + ((to - from) * at) / count, y));
+}
+
+const leftOf = (column: number): number => 28 + column * (block.width + block.street);
+
+/** One side of a block: the houses face its northern street, or its southern one. */
+function lotsOf(row: number, column: number, side: 0 | 1): Omit<Parcel, "number">[] {
+  const { top, streets } = rows[row] ?? rows[0];
+  const count = 5 + Math.floor(chance(row, column, side) * 3);
+  const edge = (at: number): number =>
+    leftOf(column) + (block.width * (at + (at % count === 0 ? 0 : 0.4 * chance(row, column, side, at) - 0.2))) / count;
+  return Array.from({ length: count }, (_, at) => {
+    const [x, y, width] = [edge(at), top + side * block.depth, edge(at + 1) - edge(at)];
+    const [wide, deep] = [width * (0.42 + 0.2 * chance(at, row, column)), 9 + 5 * chance(at, column, side)];
+    return {
+      address: `${100 * (column + 1) + 2 * at + 2 - side} ${streets[side]}`,
+      area: Math.round(width * block.depth),
+      corners: rectangle(x, y, width, block.depth),
+      house: rectangle(x + (width - wide) / 2, side === 0 ? y + 6 : y + block.depth - 6 - deep, wide, deep),
+    };
+  });
+}
+
+export const parcels: readonly Parcel[] = rows
+  .flatMap((_, row) =>
+    Array.from({ length: columns }, (_, column) =>
+      row === parkAt.row && column === parkAt.column ? [] : [...lotsOf(row, column, 0), ...lotsOf(row, column, 1)],
+    ).flat(),
+  )
+  .map((lot, at) => ({ number: String(1001 + at), ...lot }));
+
+export function parcelAt(address: string): Parcel {
+  const found = parcels.find((parcel) => parcel.address === address);
+  if (found === undefined) throw new TypeError(`The county has no parcel at ${address}.`);
+  return found;
+}
+
+export interface Scenery {
+  readonly size: Point;
+  readonly river: readonly Point[];
+  readonly park: readonly Point[];
+  readonly bridges: readonly (readonly Point[])[];
+  readonly streets: readonly { readonly name: string; readonly line: readonly Point[] }[];
+}
+
+const [west, east] = [leftOf(1) - block.street / 2, leftOf(4) - block.street / 2];
+const streetAt = { "Maple Street": 118, "River Street": 210, "Mill Lane": 278, "Orchard Street": 370 };
+
+export const scenery: Scenery = {
+  size: [872, 488],
+  river: across(244, -20, 900),
+  park: [...across(126, leftOf(3), leftOf(3) + 150), ...across(202, leftOf(3) + 150, leftOf(3))],
+  bridges: [west, east].map((x) => [bend(x, 214), bend(x, 274)]),
+  streets: Object.entries(streetAt).map(([name, y]) => ({ name, line: across(y, leftOf(2), leftOf(3)) })),
+};
+
+/** A round trip over both bridges. */
+export const busRoute: readonly Point[] = [...across(118, west, east), ...across(370, east, west), bend(west, 118)];
+
+/** Longitude and latitude (RFC 7946), on a prairie where there is no town. */
+export function onEarth([x, y]: Point): readonly [longitude: number, latitude: number] {
+  return [Number((-101.9 + x / 79_000).toFixed(7)), Number((44.8 - y / 111_320).toFixed(7))];
+}

@@ -1,0 +1,60 @@
+/** Puts the demo together: its folder, the notary with a witness and a chain, the county, and the tour's server. */
+import { chapters } from "./chapters/chapters.ts";
+import { fillCounty } from "./county/fill.ts";
+import { createApi } from "./http/api.ts";
+import { openFrontServer } from "./http/server.ts";
+import { claimFolder } from "./stage/folder.ts";
+import { openNotary } from "./stage/notary.ts";
+import type { Ran } from "./stage/protocol.ts";
+import { enterFolder, writeScripts } from "./stage/scripts.ts";
+import { createStage } from "./stage/stage.ts";
+
+export interface DemoOptions {
+  /** An absolute path: a new or empty folder, or one of an earlier demo. */
+  readonly data: string;
+  /** 0 picks a free one. Default: 8090, or a free one if that is taken. */
+  readonly port?: number | undefined;
+  /** The folder of the built portal. */
+  readonly portal: string;
+  /** What starts `attestry` as a process: an executable and its first arguments. */
+  readonly program: readonly string[];
+  /** Runs a command of `attestry` in this process. */
+  run(args: readonly string[]): Promise<Ran>;
+  /** Called before a county is made, which takes some seconds. */
+  onFilling(): void;
+}
+
+export interface RunningDemo {
+  /** The address of the portal and the API. */
+  readonly url: string;
+  readonly tour: string;
+  close(): Promise<void>;
+}
+
+/**
+ * Takes over the process: the folder becomes its working folder, and the user's `ATTESTRY_*` variables are dropped.
+ * @throws USAGE for a folder with other content or a port in use, CONFLICT_LOCKED while another demo uses the folder
+ */
+export async function startDemo(options: DemoOptions): Promise<RunningDemo> {
+  await using opening = new AsyncDisposableStack();
+  const names = chapters.map(({ name }) => name);
+  const folder = opening.use(claimFolder(options.data, names));
+  const front = opening.use(await openFrontServer(options.port));
+  const shell = { folder: folder.path, server: `http://127.0.0.1:${front.port}`, program: options.program };
+  enterFolder(shell);
+  writeScripts(shell);
+  // Passkeys work at a name, not at an IP address.
+  const url = `http://localhost:${front.port}`;
+  if (!folder.isFilled) options.onFilling();
+  const notary = opening.use(await openNotary({ folder, publicUrl: url, portal: options.portal }));
+  front.forwardTo(() => notary.running()?.url);
+  const stage = createStage(folder.path, notary, options.run);
+  if (!folder.isFilled) {
+    await fillCounty(stage);
+    for (const chapter of chapters) await chapter.prepare?.(stage);
+    folder.markFilled();
+  }
+  front.answerWith(opening.use(createApi(stage, chapters)).answer);
+  const opened = opening.move();
+  return { url, tour: `${url}/tour`, close: () => opened.disposeAsync() };
+}

@@ -1,0 +1,34 @@
+/** The answers of the demo's own server. */
+import type { ServerResponse } from "node:http";
+import { isAttestryError } from "@attestry/core";
+
+export interface Answer {
+  readonly status?: number;
+  readonly type: string;
+  readonly body: string | Uint8Array;
+}
+
+const headers = {
+  "content-security-policy":
+    "default-src 'self'; media-src blob:; base-uri 'none'; form-action 'none'; frame-ancestors 'none'",
+  "x-content-type-options": "nosniff",
+  "referrer-policy": "no-referrer",
+  "cross-origin-opener-policy": "same-origin",
+  "cross-origin-resource-policy": "same-origin",
+  "cache-control": "no-store",
+};
+
+export function json(value: unknown): Answer {
+  return { type: "application/json", body: JSON.stringify(value) };
+}
+
+/** RFC 9457, as the notary's clients read it. */
+export function problem(error: unknown): Answer {
+  const [code, status] = isAttestryError(error) ? [error.code, error.facts.status] : ["INTERNAL", 500];
+  const detail = error instanceof Error ? error.message : String(error);
+  return { status, type: "application/problem+json", body: JSON.stringify({ status, title: code, code, detail }) };
+}
+
+export function send(response: ServerResponse, { status = 200, type, body }: Answer): void {
+  response.writeHead(status, { ...headers, "content-type": type, "content-length": Buffer.byteLength(body) }).end(body);
+}

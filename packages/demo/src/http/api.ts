@@ -1,0 +1,81 @@
+/**
+ * The tour's shortcuts, below `/tour/api/`. They belong to the demo's own server; no notary has them.
+ *
+ *     GET  demo, map, parcels/NUMBER, chapters/NAME?INPUT, files/NAME
+ *     POST chapters/NAME/STEP?INPUT, notary/stop, notary/start, sign-in
+ */
+import { readFile } from "node:fs/promises";
+import { AttestryError, isAttestryError } from "@attestry/core";
+import { createRegisterClient } from "@attestry/core/client";
+import { createLock } from "@attestry/core/lock";
+import type { Chapter, Scene } from "../chapters/chapter.ts";
+import { readMap } from "../county/map.ts";
+import type { ChapterState, DemoState, Input, RanLine } from "../stage/protocol.ts";
+import { commandLine } from "../stage/scripts.ts";
+import { notaryStopped, type Stage } from "../stage/stage.ts";
+import { type Answer, json } from "./answer.ts";
+
+export interface Api extends AsyncDisposable {
+  /** @param route the method and the path, as "GET map" @throws NOT_FOUND, USAGE, UNAVAILABLE_* */
+  answer(route: string, input: Input): Promise<Answer>;
+}
+
+export function createApi(stage: Stage, chapters: readonly Chapter[]): Api {
+  const routes = new Map<string, (input: Input, last: string) => Promise<Answer>>();
+  const route = (name: string, read: (input: Input, last: string) => unknown): void =>
+    void routes.set(name, async (input, last) => json(await read(input, last)));
+  const enter = commandLine(["cd", stage.path(".")]);
+  route("GET demo", (): DemoState => ({ enter, isRunning: stage.notary.running() !== undefined }));
+  route("GET map", () => readMap(stage));
+  route("GET parcels/*", (_, number) => createRegisterClient(stage.connection()).record("land", number));
+  route("POST notary/stop", stage.stop.run);
+  route("POST notary/start", stage.start.run);
+  route("POST sign-in", () => {
+    const link = stage.notary.running()?.makePortalLink();
+    if (link === undefined) throw notaryStopped();
+    return { link };
+  });
+  for (const chapter of chapters) {
+    route(`GET chapters/${chapter.name}`, (input) => readChapter(stage, chapter, input));
+    route(`POST chapters/${chapter.name}/*`, async (input, step) => takeStep(await chapter.read(stage, input), step));
+    for (const [name, type] of Object.entries(chapter.files ?? {}))
+      routes.set(`GET ${name}`, async () => ({ type, body: await readFile(stage.path(name)).catch(noSuchThing) }));
+  }
+  // One at a time: no answer sees half a step, and two clicks cannot stop and start the notary at once.
+  const lock = createLock();
+  return {
+    answer(name, input) {
+      const [, first, last = ""] = /^(.*)\/([\w-]+)$/.exec(name) ?? [];
+      const answer = routes.get(name) ?? routes.get(`${first}/*`) ?? noSuchThing;
+      return lock.run(() => answer(input, last));
+    },
+    [Symbol.asyncDispose]: () => lock.run(() => routes.clear()),
+  };
+}
+
+function noSuchThing(): never {
+  throw new AttestryError("NOT_FOUND", "The tour has no such thing.");
+}
+
+async function readChapter(stage: Stage, chapter: Chapter, input: Input): Promise<ChapterState> {
+  try {
+    const { view, steps } = await chapter.read(stage, input);
+    const possible = Object.entries(steps).flatMap(([name, lines]) =>
+      lines === false ? [] : [[name, lines.map(({ text }) => text)] as const],
+    );
+    return { view, commands: Object.fromEntries(possible) };
+  } catch (error) {
+    if (isAttestryError(error) && error.code === "UNAVAILABLE_SERVER") return { commands: {} };
+    throw error;
+  }
+}
+
+/** Runs every line, whatever the ones before have said, as a shell does with pasted lines. */
+async function takeStep({ steps }: Scene<unknown>, name: string): Promise<RanLine[]> {
+  const lines = Object.hasOwn(steps, name) ? steps[name] : undefined;
+  if (lines === undefined) return noSuchThing();
+  if (lines === false) throw new AttestryError("USAGE", "This step cannot be taken now.");
+  const results: RanLine[] = [];
+  for (const { text, run } of lines) results.push({ command: text, ...(await run()) });
+  return results;
+}

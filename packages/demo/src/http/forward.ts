@@ -1,0 +1,38 @@
+/** Passes a request on to the notary. Its pages come back with the demo's banner; nothing else is changed. */
+import { type IncomingMessage, request as requestOf, type ServerResponse } from "node:http";
+import { buffer } from "node:stream/consumers";
+import { pipeline } from "node:stream/promises";
+import { brotliDecompressSync, gunzipSync } from "node:zlib";
+
+/** The style sheet shows the part in the page's language. */
+const banner = `<aside class="demo-banner" aria-label="Demo">
+<p lang="en"><strong>Demo</strong> An invented county, on this computer alone. <a href="/tour">Back to the tour</a></p>
+<p lang="es"><strong>Demo</strong> Un condado inventado, solo en este equipo. <a href="/tour">Volver al recorrido</a></p>
+</aside>`;
+const styleSheet = '<link rel="stylesheet" href="/tour/banner.css">';
+
+/** @throws when the notary does not answer, or the connection ends early */
+export async function forward(request: IncomingMessage, response: ServerResponse, notary: string): Promise<void> {
+  const { method, url: path = "/", headers } = request;
+  // An agent of its own: the global one may use a proxy, and would keep connections to a stopped notary.
+  const sent = requestOf(notary, { method, path, headers, agent: false });
+  const answer = await new Promise<IncomingMessage>((resolve, reject) => {
+    sent.on("response", resolve).on("error", reject);
+    response.on("close", () => sent.destroy());
+    request.pipe(sent);
+  });
+  const { connection: _, "keep-alive": __, ...kept } = answer.headers;
+  // Below /v1/ HTML is somebody's stored record.
+  const isPage = kept["content-type"]?.startsWith("text/html") && method !== "HEAD" && !path.startsWith("/v1/");
+  if (!isPage) return pipeline(answer, response.writeHead(answer.statusCode ?? 502, kept));
+  const { "content-encoding": coding, "content-length": ___, etag: ____, ...rest } = kept;
+  const bytes = await buffer(answer);
+  const page = coding === "br" ? brotliDecompressSync(bytes) : coding === "gzip" ? gunzipSync(bytes) : bytes;
+  const policy = String(rest["content-security-policy"] ?? "").replace(/style-src (?!'self')/, "$&'self' ");
+  response.writeHead(answer.statusCode ?? 502, { ...rest, "content-security-policy": policy });
+  response.end(withBanner(page.toString()));
+}
+
+function withBanner(page: string): string {
+  return page.replace("</head>", `${styleSheet}$&`).replace(/<body[^>]*>/, `$&${banner}`);
+}

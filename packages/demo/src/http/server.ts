@@ -1,0 +1,113 @@
+/**
+ * The demo's one address, on loopback: the tour below `/tour`, and the notary for everything else. It keeps answering
+ * while the notary is stopped.
+ */
+import { once } from "node:events";
+import { readFile } from "node:fs/promises";
+import { createServer, type IncomingMessage, type Server, type ServerResponse } from "node:http";
+import type { AddressInfo } from "node:net";
+import { extname } from "node:path";
+import { AttestryError } from "@attestry/core";
+import { notaryStopped } from "../stage/stage.ts";
+import { type Answer, problem, send } from "./answer.ts";
+import type { Api } from "./api.ts";
+import { forward } from "./forward.ts";
+
+export interface FrontServer extends Disposable {
+  readonly port: number;
+  /** @param notary gives its address; undefined while it is stopped */
+  forwardTo(notary: () => string | undefined): void;
+  /** Until then the tour's requests wait. */
+  answerWith(answer: Api["answer"]): void;
+}
+
+/** Not the notary's 8080, where commands go unless they are told otherwise. */
+const usualPort = 8090;
+/** Written by `build.ts`. */
+const pageFolder = new URL("../../dist/", import.meta.url);
+const types: Readonly<Record<string, string>> = {
+  ".css": "text/css; charset=utf-8",
+  ".html": "text/html; charset=utf-8",
+  ".jpg": "image/jpeg",
+  ".js": "text/javascript; charset=utf-8",
+  ".svg": "image/svg+xml",
+  ".woff2": "font/woff2",
+};
+
+/** @throws USAGE when the port cannot be listened on */
+export async function openFrontServer(port: number | undefined): Promise<FrontServer> {
+  let notary = (): string | undefined => undefined;
+  const api = Promise.withResolvers<Api["answer"]>();
+
+  async function respond(request: IncomingMessage, response: ServerResponse): Promise<void> {
+    checkHost(request);
+    const { pathname, searchParams } = new URL(request.url ?? "/", "http://localhost");
+    if (pathname.startsWith("/tour/api/")) {
+      checkOwnPage(request);
+      const route = `${request.method} ${pathname.slice("/tour/api/".length)}`;
+      return send(response, await (await api.promise)(route, Object.fromEntries(searchParams)));
+    }
+    if (/^\/tour(\/|$)/.test(pathname)) return send(response, await readPageFile(pathname.slice("/tour/".length)));
+    const url = notary();
+    if (url !== undefined) return forward(request, response, url);
+    if (!request.headers.accept?.includes("text/html")) throw notaryStopped();
+    response.writeHead(303, { location: "/tour" }).end();
+  }
+
+  const server = createServer((request, response) => {
+    respond(request, response).catch((error: unknown) => {
+      if (response.headersSent) response.destroy();
+      else send(response, problem(error));
+    });
+  });
+  await listen(server, port ?? usualPort).catch((error: unknown) => {
+    if (port !== undefined) throw error;
+    return listen(server, 0);
+  });
+  return {
+    port: (server.address() as AddressInfo).port,
+    forwardTo(next) {
+      notary = next;
+    },
+    answerWith: api.resolve,
+    [Symbol.dispose]: () => server.close().closeAllConnections(),
+  };
+}
+
+async function listen(server: Server, port: number): Promise<void> {
+  try {
+    await once(server.listen(port, "127.0.0.1"), "listening");
+  } catch (cause) {
+    const { code } = cause as NodeJS.ErrnoException;
+    const why = code === "EADDRINUSE" ? "another program listens there" : code;
+    const message = `Cannot listen on port ${port}: ${why}. Name another: --port N (0 picks a free one).`;
+    throw new AttestryError("USAGE", message, { cause });
+  }
+}
+
+/** Another site can point its own name at this machine (DNS rebinding). Its requests then carry that name. */
+function checkHost({ headers }: IncomingMessage): void {
+  if (/^(localhost|127\.0\.0\.1)(:\d+)?$/.test(headers.host ?? "")) return;
+  throw new AttestryError("POLICY_FORBIDDEN", "The demo answers only as localhost or 127.0.0.1.");
+}
+
+/**
+ * Browsers say which page sent a request (Fetch Metadata; Origin, RFC 6454). And they send another site's JSON only
+ * after a preflight, which is never granted here.
+ */
+function checkOwnPage({ method, headers }: IncomingMessage): void {
+  const own = `http://${headers.host}`;
+  const isOwn =
+    ["same-origin", "none", undefined].includes(headers["sec-fetch-site"]) && (headers.origin ?? own) === own;
+  if (isOwn && (method === "GET" || headers["content-type"] === "application/json")) return;
+  throw new AttestryError("POLICY_FORBIDDEN", "Only the tour's own page and scripts may use its shortcuts.");
+}
+
+async function readPageFile(given: string): Promise<Answer> {
+  const name = given || "index.html";
+  const type = /^[\w-]+\.\w+$/.test(name) ? types[extname(name)] : undefined;
+  const body = type && (await readFile(new URL(name, pageFolder)).catch(() => undefined));
+  if (type && body) return { type, body };
+  const cure = name === "index.html" ? " Build it: npm run setup" : "";
+  throw new AttestryError("NOT_FOUND", `The tour has no such page.${cure}`);
+}

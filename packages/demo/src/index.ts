@@ -1,0 +1,3 @@
+/** `@attestry/demo`: an invented county on a real notary, and the tour that leads through it (docs/demo.md). */
+export { type DemoOptions, type RunningDemo, startDemo } from "./demo.ts";
+export type { Ran } from "./stage/protocol.ts";

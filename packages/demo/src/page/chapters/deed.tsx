@@ -1,0 +1,150 @@
+/** Verify a deed, change its price, verify again. */
+import type { VNode } from "preact";
+import { useState } from "preact/hooks";
+import type { DeedView } from "../../chapters/deed.ts";
+import type { RanLine } from "../../stage/protocol.ts";
+import { useWords } from "../parts/language.ts";
+import { Fingerprint, Verdict, verificationOf } from "../parts/outcome.tsx";
+import { type ChapterPage, Scene, Step } from "../parts/step.tsx";
+import { useChapter, useFinish } from "../parts/use-chapter.ts";
+
+const en = {
+  short: "Forge a deed",
+  title: "Verify a deed, then forge it",
+  promise: "The county signed this deed’s digital fingerprint. Change one digit, and anybody can tell.",
+  verify: { title: "Check the deed as it is", button: "Verify the deed" },
+  change: { title: "Change its price", button: "Forge and verify" },
+  price: "New price in dollars",
+  verified: "This is exactly what the county’s recorder signed.",
+  altered: "This is not what the recorder signed: its fingerprint is another.",
+  fingerprints: { verify: "Fingerprint of the deed", change: "Fingerprint of your copy" },
+  own: "With your own hands: download",
+  file: "the deed",
+  and: "and",
+  proof: "its proof",
+  drop: "edit the deed, and drop both on",
+  portal: "the portal",
+};
+const es: typeof en = {
+  short: "Falsifique una escritura",
+  title: "Verifique una escritura y falsifíquela",
+  promise: "El condado firmó la huella digital de esta escritura. Cambie una cifra y cualquiera lo notará.",
+  verify: { title: "Compruebe la escritura tal como está", button: "Verificar la escritura" },
+  change: { title: "Cambie su precio", button: "Falsificar y verificar" },
+  price: "Nuevo precio en dólares",
+  verified: "Es exactamente lo que firmó el registro del condado.",
+  altered: "No es lo que firmó el registro: su huella es otra.",
+  fingerprints: { verify: "Huella de la escritura", change: "Huella de su copia" },
+  own: "Con sus propias manos: descargue",
+  file: "la escritura",
+  and: "y",
+  proof: "su prueba",
+  drop: "edite la escritura y suelte ambas en",
+  portal: "el portal",
+};
+
+function Body(): VNode {
+  const words = useWords({ en, es });
+  const [price, setPrice] = useState("85000");
+  const [shownPrice, setShownPrice] = useState<string>();
+  const chapter = useChapter<DeedView>("deed", { price: price || "0" });
+  const { view, results } = chapter;
+  useFinish("deed", verificationOf(results["change"])?.verdict === "altered");
+  const outcome = (lines: readonly RanLine[]): VNode => (
+    <Verdict lines={lines} verified={words.verified} altered={words.altered} />
+  );
+  const picture = (
+    <>
+      <Paper
+        text={view?.text ?? ""}
+        price={shownPrice}
+        verdict={verificationOf(results[shownPrice === undefined ? "verify" : "change"])?.verdict}
+      />
+      <dl class="facts">
+        {(["verify", "change"] as const).map((step) => {
+          const hash = verificationOf(results[step])?.hash;
+          return (
+            <div key={step}>
+              <dt>{words.fingerprints[step]}</dt>
+              <dd>{hash === undefined ? "–" : <Fingerprint hex={hash} />}</dd>
+            </div>
+          );
+        })}
+      </dl>
+      <p class="aside">
+        {words.own}{" "}
+        <a href="/tour/api/files/deed.txt" download>
+          {words.file}
+        </a>{" "}
+        {words.and}{" "}
+        <a href="/tour/api/files/deed.txt.proof" download>
+          {words.proof}
+        </a>
+        , {words.drop}{" "}
+        <a href="/" target="portal">
+          {words.portal}
+        </a>
+        .
+      </p>
+    </>
+  );
+  return (
+    <Scene picture={picture}>
+      <Step
+        chapter={chapter}
+        name="verify"
+        {...words.verify}
+        outcome={outcome}
+        onTake={() => setShownPrice(undefined)}
+      />
+      <Step chapter={chapter} name="change" {...words.change} outcome={outcome} onTake={() => setShownPrice(price)}>
+        <label class="field">
+          {words.price}
+          <input
+            inputMode="numeric"
+            pattern="[0-9]{1,9}"
+            maxLength={9}
+            required
+            value={price}
+            onInput={({ currentTarget }) => setPrice(currentTarget.value.replace(/\D/g, ""))}
+          />
+        </label>
+      </Step>
+    </Scene>
+  );
+}
+
+interface PaperProps {
+  readonly text: string;
+  /** In place of the deed's own. */
+  readonly price: string | undefined;
+  readonly verdict: string | undefined;
+}
+
+function Paper({ text, price, verdict }: PaperProps): VNode {
+  const [title, ...paragraphs] = text.split("\n").filter(Boolean);
+  return (
+    <div class="paper" lang="en" data-verdict={verdict}>
+      <p class="paper__title">{title}</p>
+      {paragraphs.map((paragraph) => {
+        const [, own] = /^Price: (.*)/.exec(paragraph) ?? [];
+        const other = price === undefined ? own : `$${Number(price).toLocaleString("en-US")}`;
+        if (own === undefined) return <p key={paragraph}>{paragraph}</p>;
+        return (
+          <p key={paragraph} class="paper__price">
+            Price:{" "}
+            {other === own ? (
+              own
+            ) : (
+              <>
+                <del>{own}</del> <ins>{other}</ins>
+              </>
+            )}
+          </p>
+        );
+      })}
+    </div>
+  );
+}
+
+export const deed: ChapterPage = { name: "deed", words: { en, es }, Body };

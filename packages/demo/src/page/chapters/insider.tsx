@@ -1,0 +1,165 @@
+/** Be the insider: edit the owner in the real database, and see it refused, named and repaired. */
+import type { NotaryStatus, RegisterRecord } from "@attestry/core/client";
+import type { VNode } from "preact";
+import type { InsiderView } from "../../chapters/insider.ts";
+import type { RanLine } from "../../stage/protocol.ts";
+import { useWords } from "../parts/language.ts";
+import { Fingerprint, Outcome, Unexpected } from "../parts/outcome.tsx";
+import { type ChapterPage, Scene, Step } from "../parts/step.tsx";
+import { useChapter, useFinish } from "../parts/use-chapter.ts";
+
+const en = {
+  short: "Be the insider",
+  title: "Be the insider",
+  promise:
+    "You run the county’s database, and you want a house. The notary believes no row that its log does not vouch for.",
+  edit: { title: "Make yourself the owner", button: "Edit the database" },
+  ask: { title: "Look the house up", button: "Ask the register" },
+  repair: { title: "Now be the operator", button: "Repair from the log" },
+  edited: "The database took it",
+  editedHow: (name: string) => `One SQL statement, on the notary’s real file. The row now says ${name}.`,
+  refused: "Refused, and named",
+  refusedHow: "The row differs from the log, so the notary neither shows it nor acts on it. Its alarm names:",
+  shown: "Shown as usual",
+  owner: (name: string) => `The owner is ${name}.`,
+  repaired: "Repaired",
+  intact: "Nothing needed repair",
+  evidence: "Your edit is kept as evidence:",
+  table: "Table records, in the notary’s database",
+  columns: { record: "Title", owner: "Owner", key: "Owner’s key" },
+  you: "you",
+  portal: "Look this title up in the portal",
+};
+const es: typeof en = {
+  short: "Actúe desde dentro",
+  title: "Actúe desde dentro",
+  promise:
+    "Usted administra la base de datos del condado y quiere una casa. El servicio no cree ninguna fila que su registro no avale.",
+  edit: { title: "Póngase como titular", button: "Editar la base de datos" },
+  ask: { title: "Consulte la casa", button: "Preguntar al registro" },
+  repair: { title: "Ahora sea quien opera el servicio", button: "Reparar desde el registro" },
+  edited: "La base de datos lo aceptó",
+  editedHow: (name) => `Una sentencia SQL, sobre el archivo real del servicio. La fila dice ahora ${name}.`,
+  refused: "Rechazado y señalado",
+  refusedHow: "La fila difiere del registro, así que el servicio ni la muestra ni actúa sobre ella. Su alarma señala:",
+  shown: "Se muestra con normalidad",
+  owner: (name) => `La titularidad es de ${name}.`,
+  repaired: "Reparado",
+  intact: "No había nada que reparar",
+  evidence: "Su cambio se guarda como prueba:",
+  table: "Tabla records, en la base de datos del servicio",
+  columns: { record: "Título", owner: "Titular", key: "Su clave" },
+  you: "usted",
+  portal: "Consultar este título en el portal",
+};
+
+/** What the commands of this chapter print with `--json`. */
+type Printed = Partial<RegisterRecord & Pick<NotaryStatus, "alarms">> & {
+  readonly error?: { readonly code: string };
+  readonly ok?: boolean;
+  readonly evidence?: string;
+};
+
+const printedBy = (line: RanLine | undefined): Printed => line?.value ?? {};
+
+function Body(): VNode {
+  const words = useWords({ en, es });
+  const chapter = useChapter<InsiderView>("insider");
+  const { view, results } = chapter;
+  const repair = printedBy(results["repair"]?.[1]);
+  useFinish("insider", repair.ok === true && repair.evidence !== undefined);
+
+  const edited = (): VNode => (
+    <Outcome tone="caution" title={words.edited}>
+      <p>{words.editedHow(view?.insider ?? "")}</p>
+    </Outcome>
+  );
+
+  function asked(lines: readonly RanLine[]): VNode {
+    const [{ holders, error }, { alarms = [] }] = [printedBy(lines[0]), printedBy(lines[1])];
+    if (holders !== undefined)
+      return (
+        <Outcome tone="open" title={words.shown}>
+          <p>{words.owner(holders[0]?.name ?? "")}</p>
+        </Outcome>
+      );
+    if (error?.code !== "UNAVAILABLE_MISMATCH") return <Unexpected lines={lines} />;
+    return (
+      <Outcome tone="bad" title={words.refused}>
+        <p>
+          {words.refusedHow} <strong lang="en">{alarms.map(({ what }) => what).join("; ")}</strong>
+        </p>
+      </Outcome>
+    );
+  }
+
+  function repaired(lines: readonly RanLine[]): VNode {
+    const [{ ok, evidence }, { holders }] = [printedBy(lines[1]), printedBy(lines[3])];
+    if (ok !== true || holders === undefined) return <Unexpected lines={lines} />;
+    return (
+      <Outcome tone="good" title={evidence === undefined ? words.intact : words.repaired}>
+        <p>
+          {words.owner(holders[0]?.name ?? "")}{" "}
+          {evidence && (
+            <>
+              {words.evidence} <code>{evidence.split(/[\\/]/).slice(-2).join("/")}</code>
+            </>
+          )}
+        </p>
+      </Outcome>
+    );
+  }
+
+  const picture = view && (
+    <>
+      <div class="card database" data-edited={view.isEdited}>
+        <p class="database__head">
+          <code>registers.db</code> {words.table}
+        </p>
+        <dl>
+          <dt>{words.columns.record}</dt>
+          <dd>
+            {view.record}, {view.address}
+          </dd>
+          <dt>{words.columns.owner}</dt>
+          <dd class="database__owner">
+            {view.isEdited ? (
+              <>
+                <del>{view.owner}</del>{" "}
+                <ins>
+                  {view.insider} ({words.you})
+                </ins>
+              </>
+            ) : (
+              (view.stored.name ?? "?")
+            )}
+          </dd>
+          <dt>{words.columns.key}</dt>
+          <dd>
+            <Fingerprint hex={view.stored.party} />
+          </dd>
+        </dl>
+      </div>
+      <p class="aside">
+        <a href={`/registers/land/records/${view.record}`} target="portal">
+          {words.portal}
+        </a>
+      </p>
+    </>
+  );
+  return (
+    <Scene picture={picture}>
+      <Step
+        chapter={chapter}
+        name="edit"
+        {...words.edit}
+        outcome={edited}
+        onTake={() => chapter.forget("ask", "repair")}
+      />
+      <Step chapter={chapter} name="ask" {...words.ask} outcome={asked} />
+      <Step chapter={chapter} name="repair" {...words.repair} outcome={repaired} />
+    </Scene>
+  );
+}
+
+export const insider: ChapterPage = { name: "insider", words: { en, es }, Body };

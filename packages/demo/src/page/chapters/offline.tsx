@@ -1,0 +1,174 @@
+/** Follow one proof to its witness and its block, then verify it with the notary stopped. */
+import type { Check } from "@attestry/core";
+import type { ComponentChildren, VNode } from "preact";
+import type { RanLine } from "../../stage/protocol.ts";
+import { useTour } from "../parts/api.ts";
+import { Icon } from "../parts/icon.tsx";
+import { useWords } from "../parts/language.ts";
+import { Fingerprint, Outcome, Unexpected, Verdict, type Verification, verificationOf } from "../parts/outcome.tsx";
+import { type ChapterPage, Scene, Step } from "../parts/step.tsx";
+import { useChapter, useFinish } from "../parts/use-chapter.ts";
+
+const en = {
+  short: "Stop the notary",
+  title: "Follow a proof, then stop the notary",
+  promise: "A proof file carries its own evidence. It still verifies when the office that made it is gone.",
+  follow: { title: "Follow the deed’s proof", button: "Follow the proof" },
+  stop: { title: "Do without the notary", button: "Stop it and verify" },
+  start: { title: "Open the office again", button: "Start the notary" },
+  isRunning: "It is running.",
+  followed: "Every link was checked by computing it, beginning with the deed’s own bytes.",
+  offline: "The notary did not answer. The deed, its proof and the county’s published keys were enough.",
+  altered: "The file files/deed.txt was changed.",
+  running: "The notary is running again",
+  notary: { running: "Notary running", stopped: "Notary stopped" },
+  links: {
+    content: "The deed",
+    signature: "Its signature",
+    inclusion: "The county’s log",
+    witnesses: "The witness",
+    anchors: "The block",
+  },
+  content: "Fingerprint",
+  signature: "By",
+  entry: (index: number, size: number) => `Entry ${index}, in a tree of ${size} that can only grow`,
+  witness: "The state archive cosigned that tree, so the county cannot show anybody another.",
+  block: (block: unknown) => `The tree’s root is in block ${block} of the local Ethereum chain.`,
+  unasked: "It fits the proof; the chain was not asked to confirm it.",
+  noBlock: "The proof has no block yet. Follow it while the chain runs.",
+  status: { pass: "Passed", fail: "Failed", unknown: "Open" },
+  portal: "See this entry in the portal",
+  caveat: "Here witness and chain run on your computer. In real use, others run them.",
+};
+const es: typeof en = {
+  short: "Detenga el servicio",
+  title: "Siga una prueba y detenga el servicio",
+  promise: "Un archivo de prueba lleva su propia evidencia. Se verifica aunque la oficina que lo emitió ya no exista.",
+  follow: { title: "Siga la prueba de la escritura", button: "Seguir la prueba" },
+  stop: { title: "Prescinda del servicio", button: "Detenerlo y verificar" },
+  start: { title: "Vuelva a abrir la oficina", button: "Iniciar el servicio" },
+  isRunning: "Está en marcha.",
+  followed: "Cada eslabón se comprobó calculándolo, empezando por los bytes de la escritura.",
+  offline: "El servicio no respondió. Bastaron la escritura, su prueba y las claves que publica el condado.",
+  altered: "El archivo files/deed.txt se ha cambiado.",
+  running: "El servicio vuelve a estar en marcha",
+  notary: { running: "Servicio en marcha", stopped: "Servicio detenido" },
+  links: {
+    content: "La escritura",
+    signature: "Su firma",
+    inclusion: "El registro del condado",
+    witnesses: "El testigo",
+    anchors: "El bloque",
+  },
+  content: "Huella",
+  signature: "De",
+  entry: (index, size) => `Asiento ${index}, en un árbol de ${size} que solo puede crecer`,
+  witness: "El archivo estatal firmó también ese árbol, así que el condado no puede mostrar otro a nadie.",
+  block: (block) => `La raíz del árbol está en el bloque ${block} de la cadena Ethereum local.`,
+  unasked: "Concuerda con la prueba; no se pidió a la cadena que lo confirmara.",
+  noBlock: "La prueba aún no tiene bloque. Sígala con la cadena en marcha.",
+  status: { pass: "Superada", fail: "Fallida", unknown: "Abierta" },
+  portal: "Ver este asiento en el portal",
+  caveat: "Aquí el testigo y la cadena funcionan en su equipo. En un uso real los operan otros.",
+};
+
+function Body(): VNode {
+  const words = useWords({ en, es });
+  const chapter = useChapter("offline");
+  const { results, forget } = chapter;
+  const isStopped = useTour().demo?.isRunning === false;
+  const offline = verificationOf(results["stop"]);
+  useFinish("offline", offline?.verdict === "verified");
+  const report = offline ?? verificationOf(results["follow"]);
+  const followed = (lines: readonly RanLine[]): VNode => (
+    <Verdict lines={lines} verified={words.followed} altered={words.altered} />
+  );
+  // The second line asks the notary, and must have failed.
+  const stopped = (lines: readonly RanLine[]): VNode =>
+    lines[1]?.code === 0 ? (
+      <Unexpected lines={lines} />
+    ) : (
+      <Verdict lines={lines} verified={words.offline} altered={words.altered} />
+    );
+  const picture = (
+    <>
+      <div class="card chain">
+        <p class="chain__notary" data-stopped={isStopped}>
+          {isStopped ? words.notary.stopped : words.notary.running}
+        </p>
+        <Chain report={report} />
+      </div>
+      <p class="aside">
+        {words.caveat}{" "}
+        {report?.entry && !isStopped && (
+          <a href={`/entry/${report.entry.index}`} target="portal">
+            {words.portal}
+          </a>
+        )}
+      </p>
+    </>
+  );
+  return (
+    <Scene picture={picture}>
+      <Step
+        chapter={chapter}
+        name="follow"
+        {...words.follow}
+        outcome={followed}
+        onTake={() => forget("stop", "start")}
+      />
+      <Step chapter={chapter} name="stop" {...words.stop} outcome={stopped} onTake={() => forget("start")} />
+      <Step
+        chapter={chapter}
+        name="start"
+        {...words.start}
+        hint={words.isRunning}
+        outcome={() => <Outcome tone="open" title={words.running} />}
+      />
+    </Scene>
+  );
+}
+
+const icons = { pass: "check", fail: "cross", unknown: "info" } as const;
+
+function Chain({ report }: { readonly report: Verification | undefined }): VNode {
+  const words = useWords({ en, es });
+  const checkOf = (name: string): Check | undefined => report?.checks.find((check) => check.name === name);
+  const anchor = checkOf("anchors");
+  const block = anchor?.facts?.["block"];
+  const details: Readonly<Record<keyof typeof en.links, ComponentChildren>> = {
+    content: report && (
+      <>
+        {words.content} <Fingerprint hex={report.hash} />
+      </>
+    ),
+    signature: report?.statement && (
+      <>
+        {words.signature} <code>{report.statement.issuer}</code>
+      </>
+    ),
+    inclusion: report?.entry && words.entry(report.entry.index, report.entry.treeSize),
+    witnesses: checkOf("witnesses")?.status === "pass" && words.witness,
+    anchors:
+      report &&
+      (block === undefined ? words.noBlock : `${words.block(block)} ${anchor?.status === "pass" ? "" : words.unasked}`),
+  };
+  return (
+    <ol>
+      {(Object.keys(details) as (keyof typeof details)[]).map((name) => {
+        const status = report && (checkOf(name)?.status ?? "unknown");
+        return (
+          <li key={name} data-link={name} data-status={status}>
+            <span class="chain__mark">{status && <Icon name={icons[status]} size={20} />}</span>
+            <p class="chain__name">
+              {words.links[name]} {status && <span class="chain__status">{words.status[status]}</span>}
+            </p>
+            <p>{details[name]}</p>
+          </li>
+        );
+      })}
+    </ol>
+  );
+}
+
+export const offline: ChapterPage = { name: "offline", words: { en, es }, Body };

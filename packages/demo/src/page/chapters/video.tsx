@@ -1,0 +1,165 @@
+/** Cut four seconds out of a body camera's video, and see which. */
+import type { Span } from "@attestry/core";
+import type { VNode } from "preact";
+import { useEffect, useRef, useState } from "preact/hooks";
+import type { VideoView } from "../../chapters/video.ts";
+import type { RanLine } from "../../stage/protocol.ts";
+import { useWords } from "../parts/language.ts";
+import { Verdict, verificationOf } from "../parts/outcome.tsx";
+import { type ChapterPage, Scene, Step } from "../parts/step.tsx";
+import { useChapter, useFinish } from "../parts/use-chapter.ts";
+
+const en = {
+  short: "Cut a video",
+  title: "Cut four seconds out of a video",
+  promise: "A body camera saw who hit the mailbox, and signed every second. Make the red car disappear.",
+  verify: { title: "Check the recording as it is", button: "Verify the video" },
+  cut: { title: "Choose four seconds, and cut them", button: "Cut and verify" },
+  from: "Cut",
+  span: (from: string, to: string) => `${from} to ${to}`,
+  verified: "Every second that the camera signed is here.",
+  altered: (spans: string) => `Missing: ${spans}. The check was given only the cut file and the camera’s proof.`,
+  missing: "Missing",
+  original: "The recording",
+  copy: "Your cut copy",
+  shows: "A drawn street, without sound. At 0:10 a red car knocks a mailbox over.",
+  inCut: "Seconds that the file lacks are marked on the strip.",
+};
+const es: typeof en = {
+  short: "Corte un vídeo",
+  title: "Corte cuatro segundos de un vídeo",
+  promise: "Una cámara corporal vio quién derribó el buzón y firmó cada segundo. Haga desaparecer el coche rojo.",
+  verify: { title: "Compruebe la grabación tal como está", button: "Verificar el vídeo" },
+  cut: { title: "Elija cuatro segundos y córtelos", button: "Cortar y verificar" },
+  from: "Cortar",
+  span: (from, to) => `de ${from} a ${to}`,
+  verified: "Están todos los segundos que firmó la cámara.",
+  altered: (spans) => `Falta: ${spans}. La comprobación solo recibió el archivo cortado y la prueba de la cámara.`,
+  missing: "Falta",
+  original: "La grabación",
+  copy: "Su copia cortada",
+  shows: "Una calle dibujada, sin sonido. En 0:10 un coche rojo derriba un buzón.",
+  inCut: "Los segundos que faltan en el archivo están marcados en la tira.",
+};
+
+const clock = (seconds: number): string => `0:${String(Math.round(seconds)).padStart(2, "0")}`;
+
+function Body(): VNode {
+  const words = useWords({ en, es });
+  const [from, setFrom] = useState(8);
+  const [shown, setShown] = useState<"verify" | "cut">("verify");
+  const chapter = useChapter<VideoView>("video", { from: String(from) });
+  const { seconds = 20, cutSeconds = 4 } = chapter.view ?? {};
+  const cut = shown === "cut" ? chapter.results["cut"] : undefined;
+  const missingIn = (lines: readonly RanLine[] | undefined): readonly Span[] =>
+    verificationOf(lines)?.segments?.missing ?? [];
+  useFinish("video", missingIn(cut).length > 0);
+  const describe = (span: Span): string => words.span(clock(span.from), clock(span.to));
+  const outcome = (lines: readonly RanLine[]): VNode => (
+    <Verdict
+      lines={lines}
+      verified={words.verified}
+      altered={words.altered(missingIn(lines).map(describe).join(", "))}
+    />
+  );
+  const chosen = { from, to: from + cutSeconds };
+  const picture = <Player cut={cut} missing={missingIn(cut)} chosen={chosen} seconds={seconds} describe={describe} />;
+  return (
+    <Scene picture={picture}>
+      <Step chapter={chapter} name="verify" {...words.verify} outcome={outcome} onTake={() => setShown("verify")} />
+      <Step chapter={chapter} name="cut" {...words.cut} outcome={outcome} onTake={() => setShown("cut")}>
+        <label class="field field--range">
+          {words.from} {describe(chosen)}
+          <input
+            type="range"
+            min={0}
+            max={seconds - cutSeconds}
+            value={from}
+            onInput={({ currentTarget }) => setFrom(currentTarget.valueAsNumber)}
+          />
+        </label>
+      </Step>
+    </Scene>
+  );
+}
+
+interface PlayerProps {
+  /** The step that made the cut copy; undefined for the original. */
+  readonly cut: readonly RanLine[] | undefined;
+  readonly missing: readonly Span[];
+  readonly chosen: Span;
+  readonly seconds: number;
+  describe(span: Span): string;
+}
+
+function Player({ cut, missing, chosen, seconds, describe }: PlayerProps): VNode {
+  const words = useWords({ en, es });
+  const player = useRef<HTMLVideoElement>(null);
+  const [time, setTime] = useState(0);
+  const source = useFile(cut === undefined ? "body-camera.mp4" : "cut.mp4", cut);
+  const gap = missing.find(({ from, to }) => from <= time && time < to);
+  // The copy plays from just before its gap.
+  const start = (): void => {
+    if (player.current === null || missing[0] === undefined) return;
+    player.current.currentTime = Math.max(0, missing[0].from - 2);
+    if (!matchMedia("(prefers-reduced-motion: reduce)").matches) player.current.play().catch(() => {});
+  };
+  const place = ({ from, to }: Span): { left: string; width: string } => ({
+    left: `${(100 * from) / seconds}%`,
+    width: `${(100 * (to - from)) / seconds}%`,
+  });
+  return (
+    <figure class="player">
+      <div class="player__screen">
+        <video
+          ref={player}
+          src={source}
+          controls
+          muted
+          playsInline
+          onLoadedMetadata={start}
+          onTimeUpdate={({ currentTarget }) => setTime(currentTarget.currentTime)}
+        />
+        {gap && (
+          <p class="player__gap">
+            <strong>{words.missing}</strong> {describe(gap)}
+          </p>
+        )}
+      </div>
+      <div class="strip" aria-hidden="true">
+        <img src="/tour/strip.jpg" alt="" />
+        <span class="strip__chosen" style={place(chosen)} />
+        {missing.map((span) => (
+          <span key={span.from} class="strip__missing" style={place(span)}>
+            {words.missing}
+          </span>
+        ))}
+        <span class="strip__now" style={{ left: place({ from: Math.min(time, seconds), to: seconds }).left }} />
+      </div>
+      <div class="strip__times" aria-hidden="true">
+        {[0, 1, 2, 3, 4, 5].map((fifth) => (
+          <span key={fifth}>{clock((fifth * seconds) / 5)}</span>
+        ))}
+      </div>
+      <figcaption class="aside">
+        <strong>{cut === undefined ? words.original : words.copy}.</strong>{" "}
+        {cut === undefined ? words.shows : words.inCut}
+      </figcaption>
+    </figure>
+  );
+}
+
+/** The address of a file's bytes in memory, where a player can seek. @param version changes when the file does */
+function useFile(name: string, version: unknown): string | undefined {
+  const [url, setUrl] = useState<string>();
+  useEffect(() => {
+    const loaded = fetch(`/tour/api/files/${name}`).then(async (response) =>
+      URL.createObjectURL(await response.blob()),
+    );
+    loaded.then(setUrl, () => {}); // the page says when the demo does not answer
+    return () => void loaded.then(URL.revokeObjectURL, () => {});
+  }, [name, version]);
+  return url;
+}
+
+export const video: ChapterPage = { name: "video", words: { en, es }, Body };

@@ -1,0 +1,195 @@
+/** The county's map, coloured by what the land register says now, and the record of the chosen parcel. */
+import type { RegisterRecord } from "@attestry/core/client";
+import type { VNode } from "preact";
+import { useState } from "preact/hooks";
+import type { CountyMap, ParcelMark } from "../county/map.ts";
+import type { Point } from "../county/survey.ts";
+import { Refusal, useRemote, useTour } from "./parts/api.ts";
+import { useWords } from "./parts/language.ts";
+
+const en = {
+  heading: "The county’s land register",
+  map: (count: number) => `A map of ${count} parcels on both sides of a river`,
+  choose: "Choose a parcel, here or on the map",
+  park: "Town Park",
+  marks: {
+    imported: "No change",
+    sold: "Sold",
+    mortgaged: "Mortgaged",
+    pending: "Sale pending",
+    frozen: "Frozen by a court",
+  },
+  owner: "Owner",
+  history: (record: string) => `History of title ${record}`,
+  steps: {
+    "take-over": "Entered from the old books",
+    transfer: "Sold",
+    charge: "Mortgaged",
+    discharge: "Mortgage paid off",
+    freeze: "Frozen by a court",
+  },
+  entry: (index: number) => `entry ${index} of the log`,
+  waiting: "waits for signatures",
+  mismatch: "Refused: this record differs from the log. Repair it in chapter 3.",
+  stopped: "The register does not answer while the notary is stopped.",
+  uncoloured: "No colours now: the notary is stopped, or a record needs repair.",
+  portal: "Open it in the portal",
+};
+const es: typeof en = {
+  heading: "El registro de la propiedad del condado",
+  map: (count) => `Un mapa de ${count} parcelas a ambos lados de un río`,
+  choose: "Elija una parcela, aquí o en el mapa",
+  park: "Parque",
+  marks: {
+    imported: "Sin cambios",
+    sold: "Vendida",
+    mortgaged: "Hipotecada",
+    pending: "Venta pendiente",
+    frozen: "Bloqueo judicial",
+  },
+  owner: "Titular",
+  history: (record) => `Historial del título ${record}`,
+  steps: {
+    "take-over": "Trasladada de los libros antiguos",
+    transfer: "Vendida",
+    charge: "Hipotecada",
+    discharge: "Hipoteca cancelada",
+    freeze: "Bloqueo judicial",
+  },
+  entry: (index) => `asiento ${index} del registro`,
+  waiting: "espera firmas",
+  mismatch: "Rechazado: esta inscripción difiere del registro. Repárela en el capítulo 3.",
+  stopped: "El registro no responde mientras el servicio está detenido.",
+  uncoloured: "Ahora no hay colores: el servicio está detenido, o hay que reparar una inscripción.",
+  portal: "Abrirla en el portal",
+};
+
+const pathOf = (points: readonly Point[]): string => `M${points.join("L")}`;
+
+export function County(): VNode {
+  const words = useWords({ en, es });
+  const { value: map } = useRemote<CountyMap>("map", useTour().changes);
+  const [chosen, choose] = useState<string>();
+  if (map === undefined) return <div class="card county county--loading" />;
+  const number = chosen ?? map.featured;
+  return (
+    <section class="card county" aria-label={words.heading}>
+      <div class="county__map">
+        <Drawing map={map} chosen={number} choose={choose} />
+        {map.marks === undefined ? (
+          <p class="legend">{words.uncoloured}</p>
+        ) : (
+          <ul class="legend">
+            {(Object.keys(words.marks) as ParcelMark[]).map((mark) => (
+              <li key={mark} data-mark={mark}>
+                {words.marks[mark]}
+              </li>
+            ))}
+          </ul>
+        )}
+      </div>
+      <div class="county__record">
+        <label class="field">
+          {words.choose}
+          <select value={number} onChange={({ currentTarget }) => choose(currentTarget.value)}>
+            {map.parcels.map((parcel) => (
+              <option key={parcel.number} value={parcel.number}>
+                {parcel.address}
+              </option>
+            ))}
+          </select>
+        </label>
+        <History number={number} />
+      </div>
+    </section>
+  );
+}
+
+interface DrawingProps {
+  readonly map: CountyMap;
+  readonly chosen: string;
+  choose(number: string): void;
+}
+
+/** For the pointer. The list beside it does the same for keyboards and screen readers. */
+function Drawing({ map, chosen, choose }: DrawingProps): VNode {
+  const words = useWords({ en, es });
+  const { size, parcels, marks, river, park, bridges, streets } = map;
+  const pick = ({ target }: Event): void => choose((target as SVGElement).dataset["parcel"] ?? chosen);
+  const middle = (axis: 0 | 1): number => park.reduce((sum, point) => sum + point[axis], 0) / park.length;
+  return (
+    <svg viewBox={`0 0 ${size.join(" ")}`} role="img" aria-label={words.map(parcels.length)} onPointerUp={pick}>
+      <path class="map__bank" d={pathOf(river)} />
+      <path class="map__river" d={pathOf(river)} />
+      <path class="map__bridge" d={bridges.map(pathOf).join("")} />
+      <path class="map__park" d={`${pathOf(park)}Z`} />
+      <text x={middle(0)} y={middle(1) + 4} class="map__name">
+        {words.park}
+      </text>
+      {parcels.map(({ number, corners, address }) => (
+        <path
+          key={number}
+          class="map__parcel"
+          d={`${pathOf(corners)}Z`}
+          data-parcel={number}
+          data-mark={marks?.[number]}
+        >
+          <title>{address}</title>
+        </path>
+      ))}
+      <path class="map__houses" d={parcels.map(({ house }) => `${pathOf(house)}Z`).join("")} />
+      {streets.map(({ name, line }, at) => (
+        <g key={name}>
+          <path id={`street-${at}`} d={pathOf(line)} fill="none" />
+          <text class="map__name" dy="3.5">
+            <textPath href={`#street-${at}`} startOffset="50%">
+              {name}
+            </textPath>
+          </text>
+        </g>
+      ))}
+      <path
+        class="map__chosen"
+        d={`${pathOf(parcels.find(({ number }) => number === chosen)?.corners ?? [[0, 0]])}Z`}
+      />
+    </svg>
+  );
+}
+
+function History({ number }: { readonly number: string }): VNode | null {
+  const words = useWords({ en, es });
+  const { value: record, error } = useRemote<RegisterRecord>(`parcels/${number}`, useTour().changes);
+  if (error !== undefined)
+    return (
+      <p class="county__refused">
+        {error instanceof Refusal && error.code === "UNAVAILABLE_MISMATCH" ? words.mismatch : words.stopped}
+      </p>
+    );
+  if (record === undefined) return null;
+  const nameOf = (step: string): string => (words.steps as Record<string, string>)[step] ?? step;
+  return (
+    <div aria-live="polite">
+      <p class="label">{words.owner}</p>
+      <p class="county__owner">{record.holders.map(({ name }) => name).join(", ")}</p>
+      <p class="label">{words.history(record.number)}</p>
+      <ol class="history">
+        {record.applications.map(({ application }) => (
+          <li key={`application ${application}`} class="history__pending">
+            {words.marks.pending} <small>{words.waiting}</small>
+          </li>
+        ))}
+        {record.steps
+          .toSorted((a, b) => b.version - a.version)
+          .slice(0, 4)
+          .map(({ version, name, entryIndex }) => (
+            <li key={version}>
+              {nameOf(name)} <small>{words.entry(entryIndex)}</small>
+            </li>
+          ))}
+      </ol>
+      <a href={`/registers/land/records/${record.number}`} target="portal">
+        {words.portal}
+      </a>
+    </div>
+  );
+}

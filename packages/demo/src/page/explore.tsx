@@ -1,0 +1,84 @@
+/** After the chapters: the rest of the county in the portal, and the way to a notary of one's own. */
+import type { VNode } from "preact";
+import { useState } from "preact/hooks";
+import { ask, useTour } from "./parts/api.ts";
+import { useWords } from "./parts/language.ts";
+
+const en = {
+  title: "Look around",
+  intro:
+    "This is the portal that citizens and staff use. Some pages need staff, so these buttons sign you in as the demo’s administrator.",
+  places: {
+    "/registers/land/work": ["The registrar’s work list", "Sales that wait for approval."],
+    "/registers/births/records/B-101": ["A birth", "Closed to the public, open to staff."],
+    "/registers/court-orders/records/CV-17": ["A court order", "It freezes a title until the heirs are known."],
+    "/vault": ["The vault", "Stored deeds, the video and a bus’s track."],
+    "/notarize": ["Notarize a file", "One of your own. It stays on your computer."],
+    "/status": ["The notary’s status", "Its log, its witness and its anchors."],
+  },
+  failed: "The notary does not answer.",
+  own: "For a notary of your own, without demo data and shortcuts:",
+  clone: "or, in a clone,",
+  manual: "Read the manual",
+};
+const es: typeof en = {
+  title: "Eche un vistazo",
+  intro:
+    "Este es el portal que usan la ciudadanía y el personal. Algunas páginas son solo para el personal, así que estos botones inician la sesión de administración de la demo.",
+  places: {
+    "/registers/land/work": ["La lista de trabajo del registro", "Ventas que esperan aprobación."],
+    "/registers/births/records/B-101": ["Un nacimiento", "Cerrado al público, abierto al personal."],
+    "/registers/court-orders/records/CV-17": ["Una orden judicial", "Bloquea un título hasta conocer a los herederos."],
+    "/vault": ["El depósito", "Escrituras guardadas, el vídeo y el trayecto de un autobús."],
+    "/notarize": ["Registrar un archivo", "Uno suyo. No sale de su equipo."],
+    "/status": ["El estado del servicio", "Su registro, su testigo y sus anclajes."],
+  },
+  failed: "El servicio no responde.",
+  own: "Para un servicio propio, sin datos de demo ni atajos:",
+  clone: "o, en un clon,",
+  manual: "Leer el manual",
+};
+
+export function Explore(): VNode {
+  const words = useWords({ en, es });
+  const { changed } = useTour();
+  const [hasFailed, setFailed] = useState(false);
+
+  async function open(path: string): Promise<void> {
+    try {
+      const { link } = await ask<{ link: string }>("sign-in", "POST");
+      // The session's cookie is for the name by which this page was opened.
+      const { pathname, search } = new URL(link);
+      await fetch(pathname + search, { redirect: "manual" });
+      location.assign(path);
+    } catch {
+      setFailed(true);
+      changed();
+    }
+  }
+
+  return (
+    <section class="chapter" id="explore" aria-labelledby="explore-title">
+      <div class="sheet">
+        <h2 id="explore-title">{words.title}</h2>
+        <p class="intro">{words.intro}</p>
+        <ul class="places">
+          {Object.entries(words.places).map(([path, [name, what]]) => (
+            <li key={path}>
+              <button type="button" onClick={() => open(path)}>
+                <strong>{name}</strong> {what}
+              </button>
+            </li>
+          ))}
+        </ul>
+        <p role="alert">{hasFailed && words.failed}</p>
+        <p>
+          {words.own} <code>attestry up</code> {words.clone} <code>npm run up</code>.{" "}
+          <a href="/manual" target="portal">
+            {words.manual}
+          </a>
+        </p>
+      </div>
+    </section>
+  );
+}

@@ -1,0 +1,159 @@
+/** The tour's page: the county's map, the chapters, and where to go next. */
+import { render, type VNode } from "preact";
+import { useCallback, useEffect, useState } from "preact/hooks";
+import type { DemoState } from "../stage/protocol.ts";
+import { chapters } from "./chapters/chapters.ts";
+import { County } from "./county.tsx";
+import { Explore } from "./explore.tsx";
+import { ask, TourContext, useRemote } from "./parts/api.ts";
+import { Icon } from "./parts/icon.tsx";
+import { firstLanguage, type Language, LanguageContext, languages, saveLanguage } from "./parts/language.ts";
+
+const en = {
+  tab: "Tour of the demo | Attestry",
+  banner: "An invented county, on this computer alone.",
+  portal: "Portal",
+  language: "Language",
+  title: "Try to cheat Larkspur County",
+  intro:
+    "Its people are invented. Its notary is real, and runs on your computer. Each button runs the command below it, and shows what came out.",
+  chapters: "Chapters",
+  done: "done",
+  stopped: "The notary is stopped.",
+  start: "Start it",
+  gone: "The demo does not answer. Start it again in your terminal.",
+  retry: "Try again",
+};
+const es: typeof en = {
+  tab: "Recorrido de la demo | Attestry",
+  banner: "Un condado inventado, solo en este equipo.",
+  portal: "Portal",
+  language: "Idioma",
+  title: "Intente engañar al condado de Larkspur",
+  intro:
+    "Su gente es inventada. Su servicio notarial es real y funciona en su equipo. Cada botón ejecuta la orden que tiene debajo y muestra el resultado.",
+  chapters: "Capítulos",
+  done: "hecho",
+  stopped: "El servicio está detenido.",
+  start: "Iniciarlo",
+  gone: "La demo no responde. Iníciela de nuevo en su terminal.",
+  retry: "Reintentar",
+};
+
+function App(): VNode {
+  const [language, setLanguage] = useState(firstLanguage);
+  const words = { en, es }[language];
+  const [changes, setChanges] = useState(0);
+  const [finished, setFinished] = useState<readonly string[]>([]);
+  const changed = useCallback(() => setChanges((count) => count + 1), []);
+  const finish = useCallback((name: string) => setFinished((names) => [...names, name]), []);
+  const { value: demo, error } = useRemote<DemoState>("demo", changes);
+  useEffect(() => {
+    // The visitor may come back from a terminal, or from the portal.
+    addEventListener("focus", changed);
+    return () => removeEventListener("focus", changed);
+  }, [changed]);
+  useEffect(() => {
+    document.documentElement.lang = language;
+    document.title = words.tab;
+  }, [language, words]);
+  const speak = (chosen: Language): void => {
+    saveLanguage(chosen);
+    setLanguage(chosen);
+  };
+  const start = (): void => void ask("notary/start", "POST").then(changed, changed);
+  return (
+    <LanguageContext.Provider value={language}>
+      <TourContext.Provider value={{ demo, changes, changed, finish }}>
+        <aside class="demo-banner" aria-label="Demo">
+          <p>
+            <strong>Demo</strong> {words.banner}
+          </p>
+        </aside>
+        <Header language={language} speak={speak} />
+        <main>
+          <div class="hero">
+            <div class="sheet">
+              <h1>{words.title}</h1>
+              <p class="intro">{words.intro}</p>
+              <nav aria-label={words.chapters}>
+                <ol class="contents">
+                  {chapters.map(({ name, words: own }, at) => (
+                    <li key={name}>
+                      <a href={`#${name}`} data-done={finished.includes(name)}>
+                        <span class="number">{finished.includes(name) ? <Icon name="check" size={18} /> : at + 1}</span>
+                        {own[language].short}
+                        {finished.includes(name) && <span class="unseen">, {words.done}</span>}
+                      </a>
+                    </li>
+                  ))}
+                </ol>
+              </nav>
+            </div>
+          </div>
+          <div class="sheet">
+            <County />
+          </div>
+          {chapters.map(({ name, words: own, Body }, at) => (
+            <section key={name} id={name} class="chapter" aria-labelledby={`${name}-title`}>
+              <div class="sheet">
+                <h2 id={`${name}-title`}>
+                  <span class="number">{at + 1}</span> {own[language].title}
+                </h2>
+                <p class="intro">{own[language].promise}</p>
+                <Body />
+              </div>
+            </section>
+          ))}
+          <Explore />
+          <div class="notice" role="status">
+            {error !== undefined ? (
+              <p>
+                {words.gone}{" "}
+                <button type="button" class="button" onClick={changed}>
+                  {words.retry}
+                </button>
+              </p>
+            ) : (
+              demo?.isRunning === false && (
+                <p>
+                  {words.stopped}{" "}
+                  <button type="button" class="button" onClick={start}>
+                    {words.start}
+                  </button>
+                </p>
+              )
+            )}
+          </div>
+        </main>
+      </TourContext.Provider>
+    </LanguageContext.Provider>
+  );
+}
+
+function Header({ language, speak }: { readonly language: Language; speak(language: Language): void }): VNode {
+  const words = { en, es }[language];
+  return (
+    <header class="header">
+      <div class="sheet">
+        <span class="header__name">
+          <Icon name="seal" size={32} /> Attestry
+        </span>
+        <a href="/" target="portal">
+          {words.portal}
+        </a>
+        <fieldset>
+          <legend class="unseen">{words.language}</legend>
+          {(Object.keys(languages) as Language[]).map((code) => (
+            <button key={code} type="button" lang={code} aria-pressed={code === language} onClick={() => speak(code)}>
+              {languages[code]}
+            </button>
+          ))}
+        </fieldset>
+      </div>
+    </header>
+  );
+}
+
+const root = document.querySelector("#app");
+if (root !== null) render(<App />, root);

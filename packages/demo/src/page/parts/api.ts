@@ -1,0 +1,58 @@
+/** Asks the demo's server, and asks again whenever something may have changed. */
+import { type Context, createContext } from "preact";
+import { useContext, useEffect, useState } from "preact/hooks";
+import type { DemoState } from "../../stage/protocol.ts";
+
+export interface Tour {
+  /** Undefined until the server has answered. */
+  readonly demo?: DemoState | undefined;
+  /** Counts the moments after which everything is read again. */
+  readonly changes: number;
+  changed(): void;
+  /** Notes that the visitor has seen a chapter's point. */
+  finish(chapter: string): void;
+}
+
+export const TourContext: Context<Tour> = createContext<Tour>({ changes: 0, changed() {}, finish() {} });
+
+export function useTour(): Tour {
+  return useContext(TourContext);
+}
+
+/** The server's refusal. Any other error means that it did not answer. */
+export class Refusal extends Error {
+  readonly code: string;
+
+  constructor({ code, detail }: { code: string; detail: string }) {
+    super(detail);
+    this.code = code;
+  }
+}
+
+export async function ask<T>(path: string, method: "GET" | "POST" = "GET"): Promise<T> {
+  const response = await fetch(`/tour/api/${path}`, { method, headers: { "content-type": "application/json" } });
+  if (!response.ok) throw new Refusal(await response.json());
+  return response.json();
+}
+
+export interface Remote<T> {
+  /** The last answer; it stays while the next is on its way. */
+  readonly value?: T | undefined;
+  readonly error?: unknown;
+}
+
+/** @param changes as in `Tour` */
+export function useRemote<T>(path: string, changes: number): Remote<T> {
+  const [remote, setRemote] = useState<Remote<T>>({});
+  useEffect(() => {
+    let isWanted = true;
+    ask<T>(path).then(
+      (value) => isWanted && setRemote({ value }),
+      (error: unknown) => isWanted && setRemote(({ value }) => ({ value, error })),
+    );
+    return () => {
+      isWanted = false;
+    };
+  }, [path, changes]);
+  return remote;
+}

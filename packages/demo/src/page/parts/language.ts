@@ -1,0 +1,37 @@
+/** The page's language. It is chosen and saved as in the portal, so that one choice holds for both. */
+import { type Context, createContext } from "preact";
+import { useContext } from "preact/hooks";
+
+export type Language = "en" | "es";
+/** The same words in each language. */
+export type Dictionary<Words> = Readonly<Record<Language, Words>>;
+
+export const languages: Dictionary<string> = { en: "English", es: "Español" };
+export const LanguageContext: Context<Language> = createContext<Language>("en");
+const key = "attestry.language";
+
+export function useWords<Words>(dictionary: Dictionary<Words>): Words {
+  return dictionary[useContext(LanguageContext)];
+}
+
+export function firstLanguage(): Language {
+  const asked = new URLSearchParams(location.search).get("lang");
+  const wanted = [asked, withStorage(() => localStorage.getItem(key)), ...navigator.languages];
+  return wanted.map((tag) => tag?.slice(0, 2)).find((tag) => tag === "en" || tag === "es") ?? "en";
+}
+
+export function saveLanguage(language: Language): void {
+  withStorage(() => localStorage.setItem(key, language));
+  const url = new URL(location.href);
+  url.searchParams.set("lang", language);
+  history.replaceState(null, "", url);
+}
+
+/** A browser may refuse storage; then only the address keeps the choice. */
+function withStorage<T>(use: () => T): T | undefined {
+  try {
+    return use();
+  } catch {
+    return undefined;
+  }
+}

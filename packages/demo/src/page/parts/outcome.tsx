@@ -1,0 +1,81 @@
+/** What a step showed: a symbol, a colour and a sentence. Verdicts come from `attestry verify`, by their codes. */
+import type { Check, SegmentsReport } from "@attestry/core";
+import type { ComponentChildren, VNode } from "preact";
+import type { RanLine } from "../../stage/protocol.ts";
+import { Icon } from "./icon.tsx";
+import { useWords } from "./language.ts";
+
+/** The members of `attestry verify --json` that the tour shows. */
+export interface Verification {
+  readonly verdict: string;
+  readonly hash: string;
+  readonly checks: readonly Check[];
+  readonly segments?: SegmentsReport;
+  readonly currentAsOf?: string;
+  readonly entry?: { readonly index: number; readonly treeSize: number };
+  readonly statement?: { readonly issuer: string };
+}
+
+/** Of a step whose last line verifies; undefined before it was taken, and when it ended with an error. */
+export function verificationOf(lines: readonly RanLine[] | undefined): Verification | undefined {
+  const value = lines?.at(-1)?.value as Partial<Verification> | undefined;
+  return value?.verdict === undefined ? undefined : (value as Verification);
+}
+
+const icons = { good: "check", bad: "cross", caution: "warning", open: "info" } as const;
+
+export interface OutcomeProps {
+  readonly tone: "good" | "bad" | "caution" | "open";
+  readonly title: string;
+  readonly children?: ComponentChildren;
+}
+
+export function Outcome({ tone, title, children }: OutcomeProps): VNode {
+  return (
+    <div class={`outcome outcome--${tone}`}>
+      <span class="outcome__symbol">
+        <Icon name={icons[tone]} />
+      </span>
+      <div>
+        <p class="outcome__title">{title}</p>
+        {children}
+      </div>
+    </div>
+  );
+}
+
+const en = { verified: "Verified", altered: "Altered", unexpected: "The command said something else" };
+const es: typeof en = { verified: "Verificado", altered: "Alterado", unexpected: "La orden dijo otra cosa" };
+
+/** For a result that the chapter has no words for, as after the visitor's own experiments. */
+export function Unexpected({ lines }: { readonly lines: readonly RanLine[] }): VNode {
+  const said = (lines.findLast(({ code }) => code !== 0) ?? lines.at(-1))?.printed.split("\n")[0];
+  return (
+    <Outcome tone="caution" title={useWords({ en, es }).unexpected}>
+      <p lang="en">{said}</p>
+    </Outcome>
+  );
+}
+
+export interface VerdictProps {
+  readonly lines: readonly RanLine[];
+  /** The chapter's sentences for the two verdicts that it expects. */
+  readonly verified: string;
+  readonly altered: string;
+}
+
+export function Verdict({ lines, ...sentences }: VerdictProps): VNode {
+  const words = useWords({ en, es });
+  const verdict = verificationOf(lines)?.verdict;
+  if (verdict !== "verified" && verdict !== "altered") return <Unexpected lines={lines} />;
+  return (
+    <Outcome tone={verdict === "verified" ? "good" : "bad"} title={words[verdict]}>
+      <p>{sentences[verdict]}</p>
+    </Outcome>
+  );
+}
+
+/** The start of a hash or a key, in groups of four. */
+export function Fingerprint({ hex }: { readonly hex: string }): VNode {
+  return <code>{hex.slice(0, 16).replace(/.{4}(?!$)/g, "$& ")}…</code>;
+}

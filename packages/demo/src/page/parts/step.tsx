@@ -1,0 +1,113 @@
+/** The frame of a chapter, and one of its steps: a button, what came of it, and the commands that do the same. */
+import type { ComponentChildren, VNode } from "preact";
+import type { RanLine } from "../../stage/protocol.ts";
+import { Refusal, useTour } from "./api.ts";
+import { Icon } from "./icon.tsx";
+import { type Dictionary, useWords } from "./language.ts";
+import { Outcome } from "./outcome.tsx";
+import { Terminal } from "./terminal.tsx";
+import type { ChapterControl } from "./use-chapter.ts";
+
+export interface ChapterWords {
+  /** For the list of chapters. */
+  readonly short: string;
+  readonly title: string;
+  readonly promise: string;
+}
+
+/** A chapter of the tour, as the page sees it. `name` is that of its other half in `src/chapters/`. */
+export interface ChapterPage {
+  readonly name: string;
+  readonly words: Dictionary<ChapterWords>;
+  Body(): VNode;
+}
+
+export interface SceneProps {
+  /** What the steps act on. */
+  readonly picture: ComponentChildren;
+  readonly children: ComponentChildren;
+}
+
+export function Scene({ picture, children }: SceneProps): VNode {
+  return (
+    <div class="scene">
+      <div class="scene__picture">{picture}</div>
+      <ol class="scene__steps">{children}</ol>
+    </div>
+  );
+}
+
+const en = {
+  working: "Working…",
+  failed: "That did not work",
+  gone: "The demo does not answer. Start it again in your terminal.",
+  stopped: "Start the notary first.",
+};
+const es: typeof en = {
+  working: "Un momento…",
+  failed: "No ha funcionado",
+  gone: "La demo no responde. Iníciela de nuevo en su terminal.",
+  stopped: "Inicie primero el servicio.",
+};
+
+export interface StepProps {
+  readonly chapter: ChapterControl;
+  readonly name: string;
+  readonly title: string;
+  readonly button: string;
+  /** Why it cannot be taken yet, if it cannot. */
+  readonly hint?: string;
+  /** Its result stays, and it cannot be taken again. */
+  readonly isClosed?: boolean;
+  /** Called when the button is pressed. */
+  onTake?(): void;
+  outcome(lines: readonly RanLine[]): ComponentChildren;
+  /** Fields. */
+  readonly children?: ComponentChildren;
+}
+
+export function Step({ chapter, name, title, button, hint, isClosed, onTake, outcome, children }: StepProps): VNode {
+  const words = useWords({ en, es });
+  const isStopped = useTour().demo?.isRunning === false;
+  const lines = chapter.results[name];
+  const planned = isClosed ? undefined : chapter.commands[name];
+  const commands = planned ?? lines?.map(({ command }) => command);
+  const isRunning = chapter.running === name;
+  const isPossible = planned !== undefined && chapter.running === undefined;
+  const error = chapter.failure?.step === name ? chapter.failure.error : undefined;
+  const take = (event: Event): void => {
+    event.preventDefault();
+    if (!isPossible) return;
+    onTake?.();
+    void chapter.take(name);
+  };
+  return (
+    <li class={lines ? "step step--done" : "step"} data-step={name}>
+      <span class="step__mark">{lines && <Icon name="check" size={18} />}</span>
+      <h3>{title}</h3>
+      <form onSubmit={take}>
+        {children}
+        {/* Not `disabled`, which would take the focus away. */}
+        <button
+          type="submit"
+          class={lines ? "button button--outline" : "button"}
+          aria-disabled={!isPossible}
+          aria-busy={isRunning}
+        >
+          {isRunning ? words.working : button}
+        </button>
+        {commands === undefined && <span class="step__hint">{isStopped ? words.stopped : hint}</span>}
+      </form>
+      <div aria-live="polite">
+        {error === undefined ? (
+          lines && !isRunning && outcome(lines)
+        ) : (
+          <Outcome tone="caution" title={words.failed}>
+            {error instanceof Refusal ? <p lang="en">{error.message}</p> : <p>{words.gone}</p>}
+          </Outcome>
+        )}
+      </div>
+      {commands && <Terminal commands={commands} lines={lines} />}
+    </li>
+  );
+}

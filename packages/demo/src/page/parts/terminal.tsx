@@ -1,0 +1,53 @@
+/** The command lines that do the same as a step, to copy, and what they printed. */
+import type { VNode } from "preact";
+import { useState } from "preact/hooks";
+import type { RanLine } from "../../stage/protocol.ts";
+import { useTour } from "./api.ts";
+import { useWords } from "./language.ts";
+
+const en = { title: "The same in a terminal", copy: "Copy", copied: "Copied", printed: "What it printed" };
+const es: typeof en = {
+  title: "Lo mismo en una terminal",
+  copy: "Copiar",
+  copied: "Copiado",
+  printed: "Lo que escribió",
+};
+
+export interface TerminalProps {
+  readonly commands: readonly string[];
+  readonly lines: readonly RanLine[] | undefined;
+}
+
+export function Terminal({ commands, lines }: TerminalProps): VNode {
+  const words = useWords({ en, es });
+  const enter = useTour().demo?.enter ?? "";
+  const [copied, setCopied] = useState<string>();
+  const text = `${[enter, ...commands].join("\n")}\n`;
+  const copy = (): void =>
+    void navigator.clipboard.writeText(text).then(
+      () => setCopied(text),
+      () => {},
+    );
+  return (
+    <div class="terminal">
+      <div class="terminal__head">
+        <span>{words.title}</span>
+        <button type="button" onClick={copy} onBlur={() => setCopied(undefined)}>
+          {copied === text ? words.copied : words.copy}
+        </button>
+      </div>
+      <pre class="terminal__commands" translate={false}>
+        <span class="terminal__enter">{`${enter}\n`}</span>
+        {commands.map((command) => (
+          <span key={command}>{`${command}\n`}</span>
+        ))}
+      </pre>
+      {lines && (
+        <details>
+          <summary>{words.printed}</summary>
+          <pre lang="en">{lines.map(({ command, printed }) => `$ ${command}\n${printed}`.trim()).join("\n\n")}</pre>
+        </details>
+      )}
+    </div>
+  );
+}

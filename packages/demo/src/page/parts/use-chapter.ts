@@ -1,0 +1,59 @@
+/** A chapter's state on the server, and the results of the steps that the visitor has taken on this page. */
+import { useEffect, useRef, useState } from "preact/hooks";
+import type { ChapterState, Input, RanLine } from "../../stage/protocol.ts";
+import { ask, useRemote, useTour } from "./api.ts";
+
+export interface ChapterControl<View = unknown> extends ChapterState<View> {
+  readonly results: Readonly<Record<string, readonly RanLine[]>>;
+  readonly running: string | undefined;
+  readonly failure: { readonly step: string; readonly error: unknown } | undefined;
+  take(step: string): Promise<void>;
+  /** Forgets the results of these steps. */
+  forget(...steps: string[]): void;
+}
+
+export function useChapter<View>(name: string, input: Input = {}): ChapterControl<View> {
+  const { changes, changed } = useTour();
+  const query = new URLSearchParams(input);
+  const { value } = useRemote<ChapterState<View>>(`chapters/${name}?${query}`, changes);
+  const [results, setResults] = useState<ChapterControl["results"]>({});
+  const [running, setRunning] = useState<string>();
+  const [failure, setFailure] = useState<ChapterControl["failure"]>();
+  // The picture stays while the notary is stopped.
+  const view = useRef<View | undefined>(undefined);
+  view.current = value?.view ?? view.current;
+
+  async function take(step: string): Promise<void> {
+    setRunning(step);
+    setFailure(undefined);
+    try {
+      const lines = await ask<RanLine[]>(`chapters/${name}/${step}?${query}`, "POST");
+      setResults((before) => ({ ...before, [step]: lines }));
+    } catch (error) {
+      setFailure({ step, error });
+    }
+    setRunning(undefined);
+    changed();
+  }
+
+  const forget = (...steps: string[]): void =>
+    setResults((before) => Object.fromEntries(Object.entries(before).filter(([step]) => !steps.includes(step))));
+  const commands = value?.commands ?? {};
+  return {
+    ...(view.current !== undefined && { view: view.current }),
+    commands,
+    results,
+    running,
+    failure,
+    take,
+    forget,
+  };
+}
+
+/** Ticks the chapter in the list on top once its point was made. */
+export function useFinish(name: string, isFinished: boolean): void {
+  const { finish } = useTour();
+  useEffect(() => {
+    if (isFinished) finish(name);
+  }, [name, isFinished, finish]);
+}

@@ -1,0 +1,84 @@
+/** The demo's folder: a notary's data folder with a mark, by which the demo and a real notary refuse each other's. */
+import { randomBytes } from "node:crypto";
+import { existsSync, readdirSync, readFileSync, rmSync } from "node:fs";
+import { basename, join } from "node:path";
+import { DatabaseSync } from "node:sqlite";
+import { AttestryError } from "@attestry/core";
+import { writeAtomicallySync } from "@attestry/files";
+import { createDataFolder } from "@attestry/server";
+
+export interface DemoFolder extends Disposable {
+  readonly path: string;
+  /** The log's name. Each county has its own, so that keys which a browser pinned for an earlier one do not clash. */
+  readonly origin: string;
+  readonly isFilled: boolean;
+  markFilled(): void;
+}
+
+interface Mark {
+  readonly origin: string;
+  /** The chapters that the county was made for; none until it is complete. */
+  readonly chapters: readonly string[];
+}
+
+const lockName = "attestry-demo.lock";
+const sqliteBusy = 5;
+
+/**
+ * Locks the folder. A county that was left unfinished, or made for other chapters, is deleted.
+ * @throws USAGE when the folder has anything but a demo in it; CONFLICT_LOCKED; USAGE_FILE
+ */
+export function claimFolder(path: string, chapters: readonly string[]): DemoFolder {
+  const { demoMark } = createDataFolder(path);
+  const isOwn = (name: string): boolean => name.includes(basename(demoMark)) || name.startsWith(lockName);
+  const others = (): string[] => readdirSync(path).filter((name) => !isOwn(name));
+  if (!existsSync(demoMark) && others().length > 0) throw notOurs(path);
+  using opening = new DisposableStack();
+  opening.use(lock(path));
+  const found = readMark(demoMark);
+  const isFilled = found !== undefined && found.chapters.join() === chapters.join();
+  const origin = isFilled ? found.origin : `larkspur.example/demo-${randomBytes(3).toString("hex")}`;
+  const write = (mark: Mark): void =>
+    writeAtomicallySync(demoMark, `${JSON.stringify(mark)}\n`, { sync: "content-and-name" });
+  if (!isFilled) {
+    write({ origin, chapters: [] });
+    // The chain of a demo that was killed a moment ago may still be saving itself.
+    for (const name of others()) rmSync(join(path, name), { recursive: true, force: true, maxRetries: 5 });
+  }
+  const opened = opening.move();
+  const markFilled = (): void => write({ origin, chapters });
+  return { path, origin, isFilled, markFilled, [Symbol.dispose]: () => opened.dispose() };
+}
+
+function notOurs(path: string): AttestryError {
+  const what = existsSync(join(path, "keys")) ? "has the keys of a real notary or user" : "is not empty";
+  return new AttestryError("USAGE", `${path} ${what}. The demo needs a folder of its own; name a new one: --data DIR.`);
+}
+
+/** @throws USAGE_FILE for a file that the demo did not write: nothing is deleted on its word */
+function readMark(path: string): Mark | undefined {
+  if (!existsSync(path)) return undefined;
+  try {
+    const { origin, chapters } = JSON.parse(readFileSync(path, "utf8")) as Record<string, unknown>;
+    if (typeof origin === "string" && Array.isArray(chapters)) return { origin, chapters };
+    throw new TypeError("A member is missing.");
+  } catch (cause) {
+    throw new AttestryError("USAGE_FILE", `${path} is damaged. Name a new folder: --data DIR.`, { cause });
+  }
+}
+
+/** The notary's own lock is free while the tour has it stopped. The system ends this one with the process. */
+function lock(folder: string): Disposable {
+  let db: DatabaseSync | undefined;
+  try {
+    db = new DatabaseSync(join(folder, lockName));
+    db.exec("BEGIN EXCLUSIVE");
+    return db;
+  } catch (cause) {
+    db?.close();
+    if ((cause as { errcode?: number }).errcode !== sqliteBusy)
+      throw new AttestryError("USAGE_FILE", `${folder} cannot be written. Name another: --data DIR.`, { cause });
+    const message = `A demo is already running in ${folder}. Open the address that it printed, stop it with Ctrl-C, or name another folder: --data DIR.`;
+    throw new AttestryError("CONFLICT_LOCKED", message, { cause });
+  }
+}

@@ -1,0 +1,30 @@
+/** What the tour's page and the demo's server say to each other. Types only, so that the page can import it. */
+
+/** The result of one command line. */
+export interface Ran {
+  readonly code: number;
+  /** What it prints in a terminal. */
+  readonly printed: string;
+  /** What it prints with `--json`. */
+  readonly value?: unknown;
+}
+
+export interface RanLine extends Ran {
+  readonly command: string;
+}
+
+/** What the visitor has typed or chosen in a chapter. */
+export type Input = Readonly<Record<string, string>>;
+
+export interface ChapterState<View = unknown> {
+  /** Absent while the notary that it comes from is stopped, or refuses it. */
+  readonly view?: View;
+  /** The command lines of each step that can be taken now. */
+  readonly commands: Readonly<Record<string, readonly string[]>>;
+}
+
+export interface DemoState {
+  /** The command that enters the demo's folder, where all others are run. */
+  readonly enter: string;
+  readonly isRunning: boolean;
+}

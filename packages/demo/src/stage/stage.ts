@@ -1,0 +1,57 @@
+/** What chapters act on: the demo's folder, its notary, and command lines that are both shown and run. */
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { AttestryError } from "@attestry/core";
+import type { HttpOptions } from "@attestry/core/client";
+import { dataFolder } from "@attestry/server";
+import type { DemoNotary } from "./notary.ts";
+import type { Ran } from "./protocol.ts";
+import { commandLine } from "./scripts.ts";
+
+/** A line for a shell in the demo's folder, and the same without a shell. */
+export interface Line {
+  readonly text: string;
+  run(): Promise<Ran>;
+}
+
+export interface Stage {
+  readonly notary: DemoNotary;
+  /** The absolute path of a file of the demo's folder. */
+  path(name: string): string;
+  /** How a client reaches the notary as its administrator. @throws UNAVAILABLE_SERVER while it is stopped */
+  connection(): HttpOptions;
+  attestry(...args: string[]): Line;
+  /** Runs a command of `attestry`. @throws with what it printed, unless it succeeds */
+  must(...args: string[]): Promise<void>;
+  readonly stop: Line;
+  readonly start: Line;
+}
+
+/** A line of another program. @param act does the same, and returns what the program prints */
+export function line(text: string, act: () => Promise<string> | string): Line {
+  return { text, run: async () => ({ code: 0, printed: await act() }) };
+}
+
+export function createStage(folder: string, notary: DemoNotary, run: (args: readonly string[]) => Promise<Ran>): Stage {
+  const token = readFileSync(dataFolder(folder).adminToken, "utf8").trim();
+  return {
+    notary,
+    path: (name) => join(folder, name),
+    connection() {
+      const url = notary.running()?.url;
+      if (url === undefined) throw notaryStopped();
+      return { url, token };
+    },
+    attestry: (...args) => ({ text: commandLine(["./attestry", ...args]), run: () => run(args) }),
+    async must(...args) {
+      const { code, printed } = await run(args);
+      if (code !== 0) throw new Error(`The county cannot be made: attestry ${commandLine(args)} says: ${printed}`);
+    },
+    stop: line("./notary stop", () => notary.stop().then(() => "Notary, witness and chain are stopped.")),
+    start: line("./notary start", () => notary.start().then(() => "Notary, witness and chain are running.")),
+  };
+}
+
+export function notaryStopped(): AttestryError {
+  return new AttestryError("UNAVAILABLE_SERVER", "The demo's notary is stopped. Start it in the tour: ./notary start");
+}
